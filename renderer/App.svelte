@@ -49,10 +49,11 @@
       (whyUnavailable ? withProps(UnavailableArea, { reason: whyUnavailable }) : area?.screen),
   );
   const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
+  const TIMELINE_HEIGHT_PX = 32;
   const timelineHeight = $derived(
-    labWindow.area === 'course' && labWindow.course.lesson === null
+    labWindow.area === 'start' || (labWindow.area === 'course' && labWindow.course.lesson === null)
       ? 0
-      : layout.getTimelineHeight(labWindow.area),
+      : TIMELINE_HEIGHT_PX,
   );
   /** The window stays mounted below the presenter view, so that its screen keeps its state and follows the cursor. */
   const isCovered = $derived(labWindow.presented !== null);
@@ -130,15 +131,6 @@
         {/key}
       {/if}
     </div>
-    {#if !layout.isTimelineFolded && timelineHeight > 0}
-      <ResizeHandle
-        label={text.t('panel.resizeTimeline')}
-        side="bottom"
-        size={timelineHeight}
-        onResize={(height) => layout.dragTimeline(labWindow.area, height)}
-        onReset={() => settings.setSize('timelineHeight', labWindow.area, undefined)}
-      />
-    {/if}
     {#each features.flatMap((feature) => feature.overlays ?? []) as Overlay (Overlay)}
       <Overlay />
     {/each}
@@ -154,10 +146,9 @@
       <PanelBoundary subject={selection.current}><Inspector {features} /></PanelBoundary>
       <ResizeHandle
         label={text.t('panel.resizeInspector')}
-        side="left"
         size={inspectorWidth}
         onResize={(width) => layout.dragInspector(labWindow.area, width)}
-        onReset={() => settings.setSize('inspectorWidth', labWindow.area, undefined)}
+        onReset={() => settings.setInspectorWidth(labWindow.area, undefined)}
       />
     </aside>
   {/if}

@@ -11,7 +11,6 @@ export const labMessage = defineMessages({
   'lab.partitionOffline': 'Cannot export {partition}, because it has no reachable leader.',
   'lab.partitionsOffline': 'Partitions without a reachable leader ({count}): {partitions}',
   'lab.topicRecreated': 'Topic {topic} was deleted and created again during the export.',
-  'lab.traceLimit': 'The transaction spans more of {partition} than a trace downloads from a remote cluster.',
   'lab.stateLogLimit':
     'The records of {transactionalId} were not found in the part of __transaction_state that could be downloaded.',
   'lab.readDenied': 'This user is not authorised to read topic {topic}.',
@@ -81,8 +80,6 @@ export const labMessage = defineMessages({
   'lab.outputInSource':
     'the file would be inside {directory}, which is open read-only. Choose another folder',
   'lab.tooManySnapshots': 'Cannot open another log snapshot: {count} are already open.',
-  'lab.corruptRecord': '{partition} is corrupt at offset {offset}.',
-  'lab.noTransaction': 'No partition has records of producer ID {producerId} at epoch {epoch}.',
   'lab.processorLoop': 'Records written to {topic} would return to the processor’s input in an endless loop.',
   'lab.internalTopic': 'Topic {topic} is internal to Kafka. The broker creates it when needed.',
   'lab.reservedTopic': 'Topic {topic} belongs to the demo, and will be deleted with it.',
@@ -101,7 +98,6 @@ export const labMessage = defineMessages({
   'lab.internalError': 'Internal error: {reason}',
   'lab.exportFailed': 'Cannot write {name}: {reason}',
   'lab.openFailed': 'Cannot open {name}: {reason}',
-  'lab.traceFailed': 'Cannot trace the transaction: {reason}',
   'lab.commandFailed': '{process}: {reason}',
   'lab.kafkaError': '{code} {name}: {description}',
   'lab.kafkaErrorWithDetail': '{code} {name}: {description} ({detail})',
@@ -118,8 +114,6 @@ export const labMessage = defineMessages({
   'hint.discardCopy': 'Return to your lab first.',
   'hint.restartApp': 'Restart Fencepost.',
   'hint.hexDigits': 'Enter two hexadecimal digits per byte, such as 00 ff 1a.',
-  'hint.traceRecord': 'Trace one of the transaction’s records in Logs instead.',
-  'hint.traceSnapshot': 'Export the topic as a log snapshot, and trace the transaction there.',
   'hint.selectTopics': 'Select its topics by name instead.',
   'hint.grantRead': 'Connect as a user that has the Read permission (ACL) on the topic.',
   'hint.checkBrokers': 'Check that all brokers are running, then try again.',
@@ -152,8 +146,6 @@ export const labMessage = defineMessages({
   'hint.freeSpace': 'Free up disk space, or run Fencepost on the machine that has the file.',
   'hint.selectFileAgain': 'Select the file again.',
   'hint.closeSnapshot': 'Close one first.',
-  'hint.inspectCorruption': 'Inspect the batch in the hex view, or trace another record of the transaction.',
-  'hint.compacted': 'Retention or compaction may have removed them.',
   'hint.enableWriting': 'Enable writing in the title bar, or select the built-in broker.',
   'hint.differentName': 'Enter a different name.',
   'hint.invalidSnapshot':

@@ -1,4 +1,4 @@
-/** The part of the RPC contract that covers log snapshots and transaction traces. */
+/** The part of the RPC contract that covers log snapshots. */
 import {
   array,
   boolean,
@@ -25,7 +25,6 @@ import {
   partitionNumber,
   presentSourceRef,
   sourceId,
-  sourceRef,
   topic,
   transactionalId,
 } from './common-schemas.ts';
@@ -40,7 +39,6 @@ import {
   type TransferChunk,
 } from './views/snapshot-views.ts';
 import { type Draft, STORY_SUBJECTS } from './views/story-views.ts';
-import type { TransactionTraceView } from './views/trace-views.ts';
 
 /** 256 KiB as base64. */
 const CHUNK_CHARACTERS_MAX = 349_528;
@@ -62,7 +60,7 @@ const selection = {
 };
 const json = unknown() as unknown as GenericSchema<unknown, Json>;
 
-/** The `snapshots.*` and `trace.*` calls of `labContract`. */
+/** The `snapshots.*` calls of `labContract`. */
 export const snapshotContract = {
   /** Returns the text that the user has written for exports, of every source. */
   'snapshots.listDrafts': query(null_()).returns<readonly Draft[]>(),
@@ -145,25 +143,4 @@ export const snapshotContract = {
   'snapshots.startCopy': command(object({ source: sourceId })).returns<null>(),
   /** Deletes the copy and restarts the lab on the user's data. */
   'snapshots.discardCopy': command(null_()).returns<null>(),
-
-  /** Traces the transaction of a record or transactional ID and reports missing data. Cancellable. */
-  'trace.read': query(
-    object({
-      ...sourceRef,
-      target: variant('kind', [
-        object({
-          kind: literal('record'),
-          topic,
-          partition: partitionNumber,
-          offset: integerBetween(0, OFFSET_MAX),
-        }),
-        object({
-          kind: literal('transaction'),
-          transactionalId,
-          producerId: integerBetween(0, OFFSET_MAX),
-          epoch: integerBetween(0, 32_767),
-        }),
-      ]),
-    }),
-  ).returns<TransactionTraceView>(),
 } as const;

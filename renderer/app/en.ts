@@ -35,7 +35,6 @@ export const appEn = {
     'transaction.version 2: the default since Kafka 4.0 (KIP-890), which bumps the epoch after every transaction. Restart running producers after switching.',
 
   'panel.resizeInspector': 'Width of the inspector',
-  'panel.resizeTimeline': 'Height of the timeline',
 
   'pageError.title': 'The window encountered an internal error.',
   'pageError.body': 'Reloading the window does not affect the broker, the producers or their data.',
@@ -137,7 +136,6 @@ export const appEn = {
   'palette.offsetOf': '{partition}, offset {offset}',
   'palette.theme': 'Change the theme',
   'palette.language': '한국어로 바꾸기',
-  'palette.foldTimeline': 'Collapse or expand the timeline',
   'palette.resetDemo': 'Start the demo over with transaction.version {version}',
   'palette.keys': 'Keyboard shortcuts',
 
@@ -149,6 +147,7 @@ export const appEn = {
   'keys.demo': 'next and previous step of the demo',
   'keys.process': 'pause, resume, kill the selected process',
   'keys.newProducer': 'add a producer',
+  'keys.transaction': 'open the selected record’s transaction',
   'keys.bytes': 'open the selection in the hex view',
   'keys.hexView': 'go to the child or parent field in the hex view',
   'keys.hexViewRecords': 'go to the previous or next record in the hex view',
@@ -157,8 +156,6 @@ export const appEn = {
   'keys.history': 'go to the previous or next selection',
   'keys.clear': 'clear the selection',
   'keys.regions': 'focus the next region of the window',
-  'keys.timeline': 'collapse or expand the timeline',
-  'keys.events': 'show the timeline as an event list',
   'keys.lane': 'show the partition’s records',
   'keys.momentBefore': 'go back one moment in the history',
   'keys.momentAfter': 'go forward one moment',

@@ -37,7 +37,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
     'transaction.version 2: Kafka 4.0부터의 기본값(KIP-890)으로, 트랜잭션마다 에포크를 올립니다. 바꾼 뒤에는 실행 중인 프로듀서를 재시작하세요.',
 
   'panel.resizeInspector': '인스펙터 너비',
-  'panel.resizeTimeline': '타임라인 높이',
 
   'pageError.title': '화면에서 내부 오류가 발생했습니다.',
   'pageError.body': '화면을 다시 불러와도 브로커와 프로듀서, 데이터는 그대로 유지됩니다.',
@@ -138,7 +137,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'palette.offsetOf': '{partition}, 오프셋 {offset}',
   'palette.theme': '테마 바꾸기',
   'palette.language': 'Switch to English',
-  'palette.foldTimeline': '타임라인 접기 또는 펼치기',
   'palette.resetDemo': 'transaction.version {version:으로/로} 데모 다시 시작하기',
   'palette.keys': '단축키',
 
@@ -150,6 +148,7 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'keys.demo': '데모의 다음 단계와 이전 단계',
   'keys.process': '선택한 프로세스 일시 정지, 재개, 강제 종료',
   'keys.newProducer': '프로듀서 추가',
+  'keys.transaction': '선택한 레코드의 트랜잭션 보기',
   'keys.bytes': '선택 항목을 헥스 뷰로 보기',
   'keys.hexView': '헥스 뷰: 하위 또는 상위 필드로 이동',
   'keys.hexViewRecords': '헥스 뷰: 이전 또는 다음 레코드',
@@ -158,8 +157,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'keys.history': '선택 기록에서 뒤로 또는 앞으로 이동',
   'keys.clear': '선택 해제',
   'keys.regions': '창의 다음 영역으로 포커스 이동',
-  'keys.timeline': '타임라인 접기 또는 펼치기',
-  'keys.events': '타임라인을 이벤트 목록으로 보기',
   'keys.lane': '파티션의 레코드를 표로 보기',
   'keys.momentBefore': '이전 시점으로 되감기',
   'keys.momentAfter': '다음 시점으로 이동',

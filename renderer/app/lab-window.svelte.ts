@@ -15,8 +15,6 @@ import { SourceOpener } from '../features/sources/source-opener.svelte.ts';
 import { SourceStore } from '../features/sources/source-store.svelte.ts';
 import { SliderStore } from '../features/timeline/slider-store.svelte.ts';
 import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
-import { TraceStore } from '../features/trace/trace-store.svelte.ts';
-import { toTraceTarget } from '../features/trace/trace-target.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
 import { type Area, type InspectTab, isInspectTab, parseArea, type RailEntry } from './areas.ts';
 import { Cursor } from './connection/cursor.svelte.ts';
@@ -25,14 +23,14 @@ import { Ticker } from './connection/ticker.svelte.ts';
 import type { DiagnosticsStore } from './errors/diagnostics-store.svelte.ts';
 import { loadView, saveView } from './saved-view.ts';
 import { SelectedBatchStore } from './selection/selected-batch-store.svelte.ts';
-import { type SelectedItem, SelectionStore } from './selection/selection-store.svelte.ts';
+import { SelectionStore } from './selection/selection-store.svelte.ts';
 import { SettingsStore } from './settings-store.svelte.ts';
 import { Announcer } from './shell/announcer.svelte.ts';
 import { LayoutStore } from './shell/layout-store.svelte.ts';
 import { PanelsStore } from './shell/panels-store.svelte.ts';
 import { ToastsStore } from './shell/toasts-store.svelte.ts';
 
-/** Margin before the start of a run, so that its first append is visible on the timeline. */
+/** Margin before the start of a run, so that its first append has a positive time. */
 const RUN_LEAD_MS = 200;
 
 /** The state that features share, and the navigation between them. */
@@ -47,7 +45,7 @@ export class LabWindow {
   readonly toasts = new ToastsStore();
   readonly announcer = new Announcer();
   readonly panels = new PanelsStore();
-  readonly layout: LayoutStore = new LayoutStore(this.settings, () => this.lacksTimeline);
+  readonly layout = new LayoutStore(this.settings);
   readonly session = new LabSession(this.ticker);
   /** The view before the page was reloaded. Null in a new window. */
   readonly savedView = loadView();
@@ -58,7 +56,6 @@ export class LabWindow {
   readonly logs = new LogsStore(this.session, this.source);
   readonly offsetSummary = new OffsetSummaryStore(this.session, this.source);
   readonly snapshots: SnapshotsStore = new SnapshotsStore(this);
-  readonly trace = new TraceStore(this.session, this.source);
   readonly opener: SourceOpener = new SourceOpener(this);
   readonly demo: DemoStore = new DemoStore(this);
   readonly course: CourseStore = new CourseStore(this);
@@ -71,8 +68,6 @@ export class LabWindow {
   #area: Area | undefined = $state(this.savedView?.area);
   /** The tab that was shown when the user left Inspect. */
   #inspectTab: InspectTab = 'logs';
-  /** The selection to restore when the transaction trace closes. */
-  #selectionBeforeTrace: SelectedItem | null = null;
 
   constructor(diagnostics: DiagnosticsStore) {
     this.diagnostics = diagnostics;
@@ -92,13 +87,11 @@ export class LabWindow {
     this.#area ??= lab?.launchSourceId ? 'logs' : (parseArea(lab?.windowSettings.area) ?? 'start');
   }
 
-  /** Switches to an area and closes the transaction trace. `inspect` stands for the tab that was shown last. */
+  /** Switches to an area. `inspect` stands for the tab that was shown last. */
   goTo(target: Area | RailEntry): void {
     const previous = this.area;
     if (isInspectTab(previous)) this.#inspectTab = previous;
     this.#area = target === 'inspect' ? this.#inspectTab : target;
-    if (this.selection.current?.kind === 'traceNode') this.closeTrace();
-    else this.trace.close();
     // Logs and Transactions select an item by default. Clear it in other areas, where the inspector would show an
     // unrelated item.
     if (this.#area !== previous) this.selection.clearDefault();
@@ -196,11 +189,11 @@ export class LabWindow {
   }
 
   get isDemoShown(): boolean {
-    return this.workspace === 'demo' && !this.trace.isOpen && !this.session.isReadOnly;
+    return this.workspace === 'demo' && !this.session.isReadOnly;
   }
 
   get isLessonShown(): boolean {
-    return this.workspace === 'scenario' && this.course.lesson !== null && !this.trace.isOpen;
+    return this.workspace === 'scenario' && this.course.lesson !== null;
   }
 
   /** The subject of the presenter view, or null if it is closed or the current screen has no story. */
@@ -220,7 +213,7 @@ export class LabWindow {
 
   #findStorySubject(): StorySubject | 'replay' | null {
     const { workspace, source, session } = this;
-    if (session.lab === null || this.trace.isOpen) return null;
+    if (session.lab === null) return null;
     if (source.kind === 'snapshot')
       return (this.area === 'demo' || this.area === 'verify') && !this.lacksTimeline ? 'replay' : null;
     if (source.kind === 'run') return this.isLessonShown ? 'lesson' : null;
@@ -264,41 +257,7 @@ export class LabWindow {
     const selected = this.selection.current;
     if (selected?.kind === 'batch') await this.openBatch(selected, selected.baseOffset);
     if (selected?.kind === 'transaction') await this.openTransaction(selected.transactionalId);
-    if (selected?.kind === 'state') await this.openTransaction(selected.state.transactionalId);
     if (selected?.kind === 'epochEntry') await this.openTransaction(selected.transactionalId);
-    if (selected?.kind === 'traceNode') await this.#openNode(selected.node);
-  }
-
-  /** Opens the batch that a trace node refers to. */
-  async #openNode(node: string): Promise<void> {
-    const bytes = this.trace
-      .find(node)
-      ?.bytes.find((candidate) => candidate.kind === 'file' && candidate.baseOffset !== null);
-    if (bytes?.kind !== 'file' || bytes.baseOffset === null) return;
-    await this.openBatch(bytes, bytes.baseOffset);
-  }
-
-  /** Opens the trace of the selected record or transaction; nothing happens when something else is selected. */
-  async openTrace(): Promise<void> {
-    const selected = this.selection.current;
-    const target = toTraceTarget(selected, {
-      batch: this.inspected.batch?.batch ?? null,
-      findTransaction: (id) => this.transactions.find(id),
-      fallbackVersion:
-        this.transactions.records.value.at(-1)?.value?.clientTransactionVersion ??
-        this.transactionVersion ??
-        this.session.lab?.transactionVersion,
-    });
-    if (target === null) return;
-    this.#selectionBeforeTrace = selected;
-    await this.trace.open(target);
-  }
-
-  /** Closes the transaction trace and restores the previous selection. */
-  closeTrace(): void {
-    this.trace.close();
-    this.selection.removeWhere(({ kind }) => kind === 'traceNode');
-    if (this.#selectionBeforeTrace !== null) this.selection.select(this.#selectionBeforeTrace);
   }
 
   /** Opens a batch in Logs and shows its bytes. */
@@ -350,6 +309,12 @@ export class LabWindow {
     this.goTo('transactions');
     this.selection.select({ kind: 'transaction', transactionalId });
     await this.attempt(() => this.transactions.show(transactionalId));
+  }
+
+  /** Opens the transaction of the selected batch, if the source has its coordinator's state. */
+  async openBatchTransaction(): Promise<void> {
+    const id = this.inspected.batch?.batch.transactionalId;
+    if (id && this.transactions.find(id)) await this.openTransaction(id);
   }
 
   /** Opens the record table of a partition. */

@@ -4,41 +4,32 @@ import { WINDOW_SETTINGS, type WindowSettings } from '#core/lab-api/window-setti
 import type { Language } from '../i18n/messages.svelte.ts';
 import type { Area } from './areas.ts';
 
-type PanelDimension = 'inspectorWidth' | 'timelineHeight';
 type Theme = 'system' | 'dark' | 'light';
 
 const STORAGE_KEY = 'fencepost.window';
 const BACKUP_KEY = `${STORAGE_KEY}.corrupt`;
 
-const PANEL_SIZES = v.exactOptional(v.record(v.string(), v.pipe(v.number(), v.finite())));
 const STORED_SETTINGS = v.pipe(
   v.string(),
   v.parseJson(),
   v.object({
     ...WINDOW_SETTINGS.entries,
-    isTimelineFolded: v.exactOptional(v.nullable(v.boolean())),
-    inspectorWidth: PANEL_SIZES,
-    timelineHeight: PANEL_SIZES,
+    inspectorWidth: v.exactOptional(v.record(v.string(), v.pipe(v.number(), v.finite()))),
   }),
 );
 
 interface SavedSettings {
   theme: Theme;
   language: Language;
-  /** Null if the window height determines whether the timeline is folded. */
-  isTimelineFolded: boolean | null;
   /** The inspector's width in pixels, by area. For an area without an entry, it is derived from the window size. */
   inspectorWidth: { [area in Area]?: number };
-  timelineHeight: { [area in Area]?: number };
 }
 
 function createDefaults(): SavedSettings {
   return {
     theme: 'system',
     language: navigator.language.startsWith('ko') ? 'ko' : 'en',
-    isTimelineFolded: null,
     inspectorWidth: {},
-    timelineHeight: {},
   };
 }
 
@@ -59,7 +50,7 @@ function loadSettings(): Partial<SavedSettings> | null {
 
 /**
  * The window's settings. They are stored in the lab's data directory, because in browser mode each launch of the lab
- * has a new origin and therefore an empty localStorage. localStorage holds the panel sizes, and a copy of the other
+ * has a new origin and therefore an empty localStorage. localStorage holds the inspector's widths, and a copy of the other
  * settings that applies until the lab is connected.
  */
 export class SettingsStore {
@@ -98,10 +89,6 @@ export class SettingsStore {
     return this.#saved.language;
   }
 
-  get isTimelineFolded(): boolean | null {
-    return this.#saved.isTimelineFolded;
-  }
-
   /** Switches between the dark and the light theme. */
   toggleTheme(): void {
     this.setTheme(this.shownTheme === 'dark' ? 'light' : 'dark');
@@ -115,19 +102,15 @@ export class SettingsStore {
     this.#change({ language });
   }
 
-  foldTimeline(isFolded: boolean): void {
-    this.#change({ isTimelineFolded: isFolded });
+  /** Returns the inspector's width in pixels that the user has set, if any. */
+  getInspectorWidth(area: Area): number | undefined {
+    return this.#saved.inspectorWidth[area];
   }
 
-  /** Returns the size in pixels that the user has set, if any. */
-  getSize(dimension: PanelDimension, area: Area): number | undefined {
-    return this.#saved[dimension][area];
-  }
-
-  /** Sets a panel's size in pixels. Undefined restores the default. */
-  setSize(dimension: PanelDimension, area: Area, size: number | undefined): void {
-    if (size === undefined) delete this.#saved[dimension][area];
-    else this.#saved[dimension][area] = size;
+  /** Sets the inspector's width in pixels. Undefined restores the default. */
+  setInspectorWidth(area: Area, width: number | undefined): void {
+    if (width === undefined) delete this.#saved.inspectorWidth[area];
+    else this.#saved.inspectorWidth[area] = width;
     this.#saveLocally();
   }
 
@@ -147,7 +130,7 @@ export class SettingsStore {
     try {
       localStorage.setItem(STORAGE_KEY, JSON.stringify(this.#saved));
     } catch {
-      // localStorage is disabled or full. Only the panel sizes are lost.
+      // localStorage is disabled or full. Only the inspector's widths are lost.
     }
   }
 }

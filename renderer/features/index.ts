@@ -16,7 +16,6 @@ import { createSourcesFeature } from './sources/feature.ts';
 import { createPresenterFeature } from './story/presenter/feature.ts';
 import { createReplayFeature } from './story/replay/feature.ts';
 import { createTimelineFeature } from './timeline/feature.ts';
-import { createTraceFeature } from './trace/feature.ts';
 import { createTransactionsFeature } from './transactions/feature.ts';
 import { createVerifyFeature } from './verify/feature.ts';
 
@@ -40,7 +39,6 @@ export const FEATURES: readonly FeatureFactory[] = [
   createRequestsFeature,
   createVerifyFeature,
   createSettingsFeature,
-  createTraceFeature,
   createTimelineFeature,
   createShellFeature,
 ];

@@ -26,7 +26,6 @@ import { storyEn } from '../features/story/en.ts';
 import { presenterEn } from '../features/story/presenter/en.ts';
 import { replayEn } from '../features/story/replay/en.ts';
 import { timelineEn } from '../features/timeline/en.ts';
-import { traceEn } from '../features/trace/en.ts';
 import { transactionsEn } from '../features/transactions/en.ts';
 import { verifyEn } from '../features/verify/en.ts';
 import { replayPageEn } from '../replay-page/en.ts';
@@ -66,7 +65,6 @@ export const en = {
   ...sourcesEn,
   ...storyEn,
   ...timelineEn,
-  ...traceEn,
   ...transactionsEn,
   ...verifyEn,
 } as const;

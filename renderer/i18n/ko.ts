@@ -26,7 +26,6 @@ import { storyKo } from '../features/story/ko.ts';
 import { presenterKo } from '../features/story/presenter/ko.ts';
 import { replayKo } from '../features/story/replay/ko.ts';
 import { timelineKo } from '../features/timeline/ko.ts';
-import { traceKo } from '../features/trace/ko.ts';
 import { transactionsKo } from '../features/transactions/ko.ts';
 import { verifyKo } from '../features/verify/ko.ts';
 import { replayPageKo } from '../replay-page/ko.ts';
@@ -67,7 +66,6 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...sourcesKo,
   ...storyKo,
   ...timelineKo,
-  ...traceKo,
   ...transactionsKo,
   ...verifyKo,
 };

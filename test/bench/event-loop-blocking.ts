@@ -91,16 +91,6 @@ try {
   const client = new LabClient(windowEnd);
   await report('nothing', () => new Promise((resolve) => setTimeout(resolve, 1_000)));
   const topicPartition = { topic: 'big', partition: 0 };
-  const trace = async (offset: number) =>
-    client.call('trace.read', {
-      source: (await lab.opened.open(resolveFolder('large'))).id,
-      target: { kind: 'record', ...topicPartition, offset },
-    });
-  // The first batch of each block of 64 is transactional.
-  const blocks = Math.floor(large.nextOffset / (63 * 130 + 1));
-  await report(`transaction trace in the middle of ${args.mb} MiB`, () =>
-    trace((blocks >> 1) * (63 * 130 + 1)),
-  );
   const { id } = await client.call('opened.open', { path: resolveFolder('large') });
   await report('end offsets', () => client.call('logs.partitions', { source: id }));
   await report('offset summary', () => client.call('logs.summary', { source: id, ...topicPartition }));
@@ -156,8 +146,6 @@ try {
       path: resolveFolder('wide.csv'),
     }),
   );
-  fs.rmSync(path.join(large.directory, LOG.replace('.log', '.index')));
-  await report('transaction trace without an index', () => trace((blocks >> 1) * (63 * 130 + 1)));
   await stop();
   const data = await createUncleanDirectory();
   let restarted: Awaited<ReturnType<typeof startLab>> | undefined;

@@ -108,7 +108,7 @@ test('opens and inspects a corrupt .log file without modifying it (INV-16)', {
   fs.rmSync(folder, { recursive: true, force: true });
 });
 
-test('opens an Apache Kafka log directory and shows its offset summary and a transaction trace', async ({
+test('opens an Apache Kafka log directory and shows its offset summary and the transaction of a record', async ({
   page,
   lab,
 }) => {
@@ -136,20 +136,12 @@ test('opens an Apache Kafka log directory and shows its offset summary and a tra
     await expect(ui.inspector).toContainText('orders-0 @');
   });
 
-  await test.step('trace a transaction without process or request data', async () => {
+  await test.step("open a record's transaction with one click", async () => {
     await page
       .getByRole('row', { name: /aborted/ })
       .first()
       .click();
-    await page.keyboard.press('x');
-    await expect(page.getByRole('heading', { name: 'Transaction trace' })).toBeVisible();
-    await expect(page.getByText('Log files do not record processes or requests.').first()).toBeVisible();
-    await expect(page.getByRole('button', { name: /ABORT marker at offset/ }).first()).toBeVisible();
-    await expect(page.locator(':focus')).toHaveAccessibleName(/^Partitions: orders-0: .* records?, offset/);
-    await page.keyboard.press('ArrowDown');
-    await expect(page.locator(':focus')).toHaveAttribute('aria-pressed', 'true');
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
+    await ui.expectTransactionOneClickAway();
   });
 });
 

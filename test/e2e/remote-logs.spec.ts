@@ -6,7 +6,7 @@ import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
-test('browses, traces and exports the logs of a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
+test('browses and exports the logs of a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.playDemo();
@@ -21,9 +21,7 @@ test('browses, traces and exports the logs of a remote cluster', { tag: '@long' 
   await expect(ui.inspector).not.toContainText('.log');
   await expectNoViolations(page, 'remote logs');
 
-  await aborted.press('x');
-  await expect(page.getByRole('button', { name: /ABORT marker at offset/ }).first()).toBeVisible();
-  await expect(page.getByText('requests are not recorded for a remote cluster.').first()).toBeVisible();
+  await ui.expectTransactionOneClickAway();
 
   const dialog = new ExportDialog(page);
   await dialog.open();

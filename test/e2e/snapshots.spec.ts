@@ -157,36 +157,3 @@ test('does not pin the notes of one run of the demo to the next', { tag: '@long'
   await expect(notes.getByRole('textbox')).toHaveValue('About the sandbox');
   await expect(notes).toContainText(/2 notes.*About the first run.*About its record/s);
 });
-
-test('the transaction trace leads from an aborted record to the bytes of its ABORT marker', {
-  tag: '@long',
-}, async ({ page, lab }) => {
-  const ui = new LabPage(page);
-  await ui.open(lab.url);
-  await ui.playDemo();
-  await ui.goTo('Logs');
-  await page
-    .getByRole('grid', { name: 'Records of demo-orders-0' })
-    .getByRole('row', { name: /aborted/ })
-    .first()
-    .click();
-  await page.keyboard.press('x');
-  const marker = page.getByRole('button', { name: /demo-orders-0: ABORT marker at offset 7/ });
-  await marker.click();
-  await expect(ui.inspector).toContainText('PrepareAbort');
-  await expect(ui.inspector.getByRole('listbox', { name: /^Fields of / })).toContainText('baseOffset');
-
-  await test.step('move from the marker to PrepareAbort with the keyboard', async () => {
-    await page.keyboard.press('ArrowLeft');
-    await expect(page.getByRole('button', { name: /PrepareAbort/, pressed: true })).toBeFocused();
-  });
-  await page.keyboard.press('Escape');
-  await expect(ui.inspector).toContainText('demo-orders-0 @5..6');
-
-  await test.step('switching area clears the trace selection', async () => {
-    await page.keyboard.press('x');
-    await marker.click();
-    await ui.goTo('Groups');
-    await expect(ui.inspector).toContainText('demo-orders-0 @5..6');
-  });
-});

@@ -35,10 +35,6 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
 
   await ui.goTo('Requests');
   await expect(page.getByRole('columnheader', { name: 'Broker' })).toBeVisible();
-  await ui.button('Expand the timeline').click();
-  await page.keyboard.press('Shift+T');
-  await page.getByText('Broker 1 crashed').click();
-  await expect(ui.inspector).toContainText('Broker 1 crashed');
 
   await ui.goTo('Doctor');
   await expect(page.getByText(/^orders has out-of-sync replicas/)).toBeVisible();

@@ -134,7 +134,6 @@ const OPEN = matchEitherLanguage('open.action');
 const OFFSET_SUMMARY = matchEitherLanguage('offsetSummary.title');
 const COUNT = matchEitherLanguage('offsetSummary.start');
 const COUNT_AGAIN = matchEitherLanguage('offsetSummary.again');
-const RECORDS = matchEitherLanguage('logs.records');
 
 /** Panels to check, each with its area and a function that opens it. */
 const PANELS: readonly {
@@ -157,20 +156,6 @@ const PANELS: readonly {
       await page.getByRole('radio', { name: OFFSET_SUMMARY }).click();
       await page.getByRole('button', { name: COUNT }).click();
       await expect(page.getByRole('button', { name: COUNT_AGAIN })).toBeVisible();
-    },
-  },
-  {
-    name: 'Transaction trace',
-    area: 'logs',
-    go: async (page) => {
-      const records = page.getByRole('radio', { name: RECORDS, exact: true });
-      await records.click();
-      await page
-        .getByRole('row', { name: /COMMIT/ })
-        .first()
-        .click();
-      await page.keyboard.press('x');
-      await expect(page.getByRole('heading', { level: 1 })).toContainText(/Transaction trace|트랜잭션 추적/);
     },
   },
 ];

@@ -199,7 +199,7 @@ async function investigate({ page, guide, draw }: Part): Promise<void> {
   await guide.find('button', 'First record', finding).click();
   await expect(page.getByRole('complementary')).toContainText('tx-open');
   await draw('logs');
-  await guide.press('Transaction trace');
+  await guide.press('Show transaction details');
   await expect(page.getByRole('main')).toContainText('Ongoing');
 
   await guide.find('button', 'Export', page.getByRole('banner')).click();

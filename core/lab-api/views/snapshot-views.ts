@@ -214,7 +214,7 @@ export type SnapshotArchiveView = {
   readonly archiveId: string;
   readonly name: string;
   readonly sizeBytes: number;
-  /** The extracted log directory, used for inspection and traces. */
+  /** The extracted log directory, used for inspection. */
   readonly directory: string;
   readonly writtenBy: string;
   readonly createdAtMs: number;

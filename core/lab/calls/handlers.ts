@@ -19,7 +19,6 @@ import { createRunCalls } from './run-calls.ts';
 import { createSandboxCalls } from './sandbox-calls.ts';
 import { createSnapshotCalls } from './snapshot-calls.ts';
 import { createStoryCalls } from './story-calls.ts';
-import { createTraceCalls } from './trace-calls.ts';
 import { createTransactionCalls } from './transaction-calls.ts';
 import { createVerifyCalls } from './verify-calls.ts';
 
@@ -45,7 +44,6 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createDiagramCalls(lab),
     ...createStoryCalls(lab),
     ...createDoctorCalls(lab),
-    ...createTraceCalls(lab),
     ...createVerifyCalls(lab),
     ...createConnectionCalls(lab.state),
     ...createConfigCalls(),

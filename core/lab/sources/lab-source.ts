@@ -7,14 +7,12 @@ import type { ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { projectStory } from '../views/story/project-story.ts';
-import { readTrace } from '../views/trace/read-trace.ts';
-import { readRemoteTrace } from '../views/trace/remote-trace.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { requireCapability } from './cluster.ts';
 import { createPresentState } from './lab-state.ts';
 import { toLogSource } from './logs/cluster-source.ts';
 import { createPastState, type RecordedCluster } from './past-state.ts';
-import { requirePresent, requireRetained, type Source } from './source.ts';
+import { requireRetained, type Source } from './source.ts';
 
 /** The run that narrates a lab's cluster: the demo or a lesson. */
 interface Narrator {
@@ -34,7 +32,6 @@ export function createLabSource(lab: LabContext, { isLesson, findStory }: Narrat
       ? createPresentState(lab)
       : createPastState(toRecordedCluster(lab), Math.max(at, lab.stateReporter.firstSeq));
   const { cluster, platform } = lab;
-  const { disk } = platform;
   const { fetcher } = cluster;
   return {
     at: state.at,
@@ -53,12 +50,6 @@ export function createLabSource(lab: LabContext, { isLesson, findStory }: Narrat
     },
     readRecording: async () => lab,
     readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),
-    async readTrace(target, task) {
-      requirePresent({ at });
-      if (fetcher) return readRemoteTrace(cluster, { disk, task }, target);
-      const logs = await requireCapability(cluster, 'files').capture();
-      return readTrace({ disk, logs, task, recorded: lab }, target).finally(logs.release);
-    },
     prepareExport: async ({ createTempDirectory }) =>
       fetcher
         ? createRemoteExport({ platform, cluster, fetcher, createTempDirectory })

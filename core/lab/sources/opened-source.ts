@@ -1,21 +1,18 @@
 import type { Platform } from '#core/base/platform.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
-import { dirName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isStepWithin, selectSteps } from '#core/lab-api/views/story-views.ts';
-import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { createOpenedExport } from '../export/opened-export.ts';
 import { LaneViews } from '../views/lane-views.ts';
 import { projectStory } from '../views/story/project-story.ts';
-import { readTrace } from '../views/trace/read-trace.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import type { DirectoryLogSource } from './files/directory-log-source.ts';
 import { withUserErrors } from './files/log-source-registry.ts';
 import { toLogSource } from './logs/cluster-source.ts';
 import { createPastState, type RecordedCluster } from './past-state.ts';
-import { requirePresent, requireRetained, type Source } from './source.ts';
+import { requireRetained, type Source } from './source.ts';
 
 /** Assumed for a log snapshot whose events do not state the level. */
 const TRANSACTION_VERSION_DEFAULT = 2;
@@ -54,18 +51,6 @@ export async function createOpenedSource(
     readRecording: async () => recording,
     readTransactionRecords: (id, task) =>
       past ? readTransactionRecords(past, id, task) : opened.readTransactionRecords(id, task),
-    async readTrace(target, task) {
-      requirePresent({ at });
-      const { disk } = opened.files;
-      const { path, kind } = opened.view();
-      // A transaction's other partitions and its coordinator's log are in the enclosing log directory.
-      const directory = { 'log-directory': path, partition: dirName(path), file: dirName(dirName(path)) }[
-        kind
-      ];
-      const selected = opened.partitionFiles[0]?.copy && opened.partitionFiles;
-      const logs = await captureDirectory(disk, { directory, selected, yieldIfDue: task.yieldIfDue });
-      return readTrace({ disk, logs, task, recorded: recording }, target).finally(logs.release);
-    },
     prepareExport: ({ codecs }) => createOpenedExport(platform, codecs, opened),
   };
 }

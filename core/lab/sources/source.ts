@@ -6,7 +6,6 @@ import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { Story, StorySubject } from '#core/lab-api/views/story-views.ts';
-import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import type { ExportSource, SnapshotPlatform } from '../export/export-source.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { LaneViews } from '../views/lane-views.ts';
@@ -41,8 +40,6 @@ export interface Source {
   readRecording(): Promise<Recording | null>;
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */
   readTransactionRecords(transactionalId: string, task: Task): Promise<readonly TransactionRecordView[]>;
-  /** @throws {LabError} If the target does not exist or cannot be read. */
-  readTrace(target: TraceTarget, task: Task): Promise<TransactionTraceView>;
   /** Returns the data from which a log snapshot is written. */
   prepareExport(host: SnapshotPlatform): Promise<ExportSource>;
 }

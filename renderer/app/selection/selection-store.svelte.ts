@@ -1,20 +1,13 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { ClusterEventItem, FaultItem, FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { FrameView } from '#core/lab-api/views/lab-views.ts';
 import type { RecordTarget } from '../../drawings/record-target.ts';
-
-/** A timeline item for a transaction state change. */
-export type StateChangeItem = Extract<TimelineItem, { kind: 'state' }>;
 
 export type SelectedItem =
   | { readonly kind: 'process'; readonly process: string }
   | { readonly kind: 'frame'; readonly frame: FrameView }
-  | { readonly kind: 'state'; readonly state: StateChangeItem }
-  | { readonly kind: 'clusterEvent'; readonly item: ClusterEventItem | FaultItem }
   | { readonly kind: 'transaction'; readonly transactionalId: string }
   | RecordTarget
   | { readonly kind: 'archive'; readonly archiveId: string }
-  /** A node of the open transaction trace. */
-  | { readonly kind: 'traceNode'; readonly node: string }
   | {
       readonly kind: 'epochEntry';
       readonly transactionalId: string;
@@ -31,16 +24,10 @@ export function getSelectionKey(selected: SelectedItem): string {
       return `process ${selected.process}`;
     case 'frame':
       return `frame ${selected.frame.frame}`;
-    case 'clusterEvent':
-      return `clusterEvent ${selected.item.id}`;
-    case 'state':
-      return `state ${selected.state.id}`;
     case 'transaction':
       return `transaction ${selected.transactionalId}`;
     case 'batch':
       return `batch ${selected.topic}-${selected.partition} ${selected.baseOffset}`;
-    case 'traceNode':
-      return `trace ${selected.node}`;
     case 'archive':
       return `archive ${selected.archiveId}`;
     case 'rejectedWrite':

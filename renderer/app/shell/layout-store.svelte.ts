@@ -3,27 +3,19 @@ import type { SettingsStore } from '../settings-store.svelte.ts';
 
 export type Density = 'compact' | 'normal' | 'roomy';
 
-/** Bounds of the resizable panels, in pixels at 100 %. */
+/** Bounds of the inspector's width, in pixels at 100 %. */
 const INSPECTOR_WIDTH = { min: 264, max: 560 };
-const TIMELINE_HEIGHT_MIN = 128;
-const TIMELINE_HEIGHTS = { compact: 168, normal: 200, roomy: 240 };
 /** Below this width the inspector overlays the main area and the navigation rail shows only icons. */
 const NARROW_WIDTH_PX = 1100;
-const TIMELINE_FOLDED_HEIGHT = 32;
-const TIMELINE_SHARE_MAX = 0.5;
 
 /** Derives panel sizes and density from the window size and the user's settings. */
 export class LayoutStore {
   width = $state(innerWidth);
   height = $state(innerHeight);
-  /** Whether a transaction trace is shown. It has its own time axis, so the timeline collapses. */
-  isTraceShown = $state(false);
 
   readonly #settings: SettingsStore;
-  readonly #lacksTimeline: () => boolean;
 
-  constructor(settings: SettingsStore, lacksTimeline: () => boolean) {
-    this.#lacksTimeline = lacksTimeline;
+  constructor(settings: SettingsStore) {
     this.#settings = settings;
   }
 
@@ -40,32 +32,12 @@ export class LayoutStore {
 
   /** Returns the inspector's width in pixels. */
   getInspectorWidth(area: Area): number {
-    return this.#settings.getSize('inspectorWidth', area) ?? this.#getDefaultInspectorWidth(area);
-  }
-
-  /** Returns the timeline's height in pixels, including its header. */
-  getTimelineHeight(area: Area): number {
-    if (area === 'start') return 0;
-    if (this.isTimelineFolded) return TIMELINE_FOLDED_HEIGHT;
-    return this.#settings.getSize('timelineHeight', area) ?? TIMELINE_HEIGHTS[this.density];
-  }
-
-  get isTimelineFolded(): boolean {
-    return this.isTraceShown || this.#lacksTimeline() || (this.#settings.isTimelineFolded ?? true);
+    return this.#settings.getInspectorWidth(area) ?? this.#getDefaultInspectorWidth(area);
   }
 
   dragInspector(area: Area, width: number): void {
     const { min, max } = INSPECTOR_WIDTH;
-    this.#settings.setSize('inspectorWidth', area, Math.round(Math.min(max, Math.max(min, width))));
-  }
-
-  dragTimeline(area: Area, height: number): void {
-    const max = this.height * TIMELINE_SHARE_MAX;
-    this.#settings.setSize(
-      'timelineHeight',
-      area,
-      Math.round(Math.min(max, Math.max(TIMELINE_HEIGHT_MIN, height))),
-    );
+    this.#settings.setInspectorWidth(area, Math.round(Math.min(max, Math.max(min, width))));
   }
 
   #getDefaultInspectorWidth(area: Area): number {

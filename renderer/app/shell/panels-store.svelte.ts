@@ -1,6 +1,6 @@
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 
-/** Tracks which dialogs are open and whether the timeline is shown as a list. */
+/** Tracks which dialogs are open. */
 export class PanelsStore {
   isPaletteOpen = $state(false);
   isConnectOpen = $state(false);
@@ -15,7 +15,6 @@ export class PanelsStore {
   isEnablingWrites = $state(false);
   /** The protocol switch that awaits confirmation because it restarts the demo. */
   protocolToConfirm: TransactionVersion | null = $state(null);
-  isEventList = $state(false);
 
   togglePalette(): void {
     this.isPaletteOpen = !this.isPaletteOpen;

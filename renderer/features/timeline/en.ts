@@ -24,39 +24,11 @@ export const timelineEn = {
   'slider.presentOnly': 'Not available for an earlier position.',
 
   'timeline.name': 'Timeline',
-  'timeline.drawing':
-    'Timeline of processes, requests, coordinator states and appends. The same events are in the event list (Shift+T).',
-  'timeline.everything': 'all',
-  'timeline.filters': 'Events shown',
-  'timeline.frames': 'requests',
-  'timeline.pid': 'PID {producerId}',
-  'timeline.moreRows': '{count, plural, one {# more row} other {# more rows}}',
-  'timeline.fewer': 'fewer rows',
-  'timeline.fit': 'Zoom to fit all events',
-  'timeline.zoomIn': 'Zoom in',
-  'timeline.zoomOut': 'Zoom out',
-  'timeline.fold': 'Collapse the timeline',
-  'timeline.unfold': 'Expand the timeline',
-  'timeline.eventList': 'Event list',
-  'timeline.paused': 'paused {seconds} s',
-  'timeline.seconds': '{n} s',
   'timeline.empty': 'No events yet.',
-  'timeline.kind': 'kind',
-  'timeline.source': 'source',
-  'timeline.description': 'description',
-  'timeline.kindProcess': 'process',
-  'timeline.kindRequest': 'request',
-  'timeline.kindState': 'coordinator',
-  'timeline.kindAppend': 'append',
   'timeline.describeRequest':
     '{api} v{version} from {client}{code, select, none {} other { returned {code}}}, {took} ms',
-  'timeline.cluster': 'brokers',
-  'timeline.kindGap': 'not recorded',
-  'timeline.kindFault': 'fault',
   'timeline.describeFault':
     '{api} {action, select, loseRequest {request lost} loseResponse {response lost} hold {held} delay {delayed} disconnect {disconnected} other {failed}} by an injected fault',
-  'timeline.kindBroker': 'broker',
-  'timeline.kindReplica': 'replication',
   'timeline.describeBroker':
     'Broker {nodeId} {state, select, paused {paused} stopped {stopped} crashed {crashed} other {running}}',
   'timeline.describeLeader':
@@ -69,6 +41,4 @@ export const timelineEn = {
     '{mark}{offsetCount, plural, =0 {} one { at offset {offsets}} other { at offsets {offsets}}}{hasProducer, select, yes {, PID {producerId}, epoch {epoch}} other {}}',
   'timeline.transactional': 'transactional records',
   'timeline.deduplicated': 'deduplicated retry',
-  'timeline.connection': 'connection {connection}',
-  'timeline.process': 'producer {process}',
 };

@@ -25,39 +25,11 @@ export const timelineKo: Record<keyof typeof timelineEn, string> = {
   'slider.presentOnly': '과거 시점에서는 사용할 수 없습니다.',
 
   'timeline.name': '타임라인',
-  'timeline.drawing':
-    '프로세스, 요청, 코디네이터 상태, 배치 추가를 보여 주는 타임라인. 같은 내용을 이벤트 목록(Shift+T)에서 읽을 수 있습니다.',
-  'timeline.everything': '전체',
-  'timeline.filters': '표시할 이벤트',
-  'timeline.frames': '요청',
-  'timeline.pid': 'PID {producerId}',
-  'timeline.moreRows': '{count, number}개 행 더 보기',
-  'timeline.fewer': '행 접기',
-  'timeline.fit': '전체 이벤트에 맞추기',
-  'timeline.zoomIn': '확대',
-  'timeline.zoomOut': '축소',
-  'timeline.fold': '타임라인 접기',
-  'timeline.unfold': '타임라인 펼치기',
-  'timeline.eventList': '이벤트 목록',
-  'timeline.paused': '일시 정지 {seconds}초',
-  'timeline.seconds': '{n}초',
   'timeline.empty': '아직 이벤트가 없습니다.',
-  'timeline.kind': '종류',
-  'timeline.source': '발생 위치',
-  'timeline.description': '내용',
-  'timeline.kindProcess': '프로세스',
-  'timeline.kindRequest': '요청',
-  'timeline.kindState': '코디네이터',
-  'timeline.kindAppend': '배치 추가',
   'timeline.describeRequest':
     '{api} v{version}, 클라이언트 {client}{code, select, none {} other {, 응답 {code}}}, {took} ms 소요',
-  'timeline.cluster': '브로커',
-  'timeline.kindGap': '기록되지 않음',
-  'timeline.kindFault': '장애',
   'timeline.describeFault':
     '장애 주입으로 {api} {action, select, loseRequest {요청 유실} loseResponse {응답 유실} hold {보류} delay {지연} disconnect {연결 끊김} other {오류 발생}}',
-  'timeline.kindBroker': '브로커',
-  'timeline.kindReplica': '복제',
   'timeline.describeBroker':
     '브로커 {nodeId} {state, select, paused {일시 정지됨} stopped {중지됨} crashed {강제 종료됨} other {실행 중}}',
   'timeline.describeLeader':
@@ -70,6 +42,4 @@ export const timelineKo: Record<keyof typeof timelineEn, string> = {
     '{mark}{offsetCount, plural, =0 {} other {, 오프셋 {offsets}}}{hasProducer, select, yes {, PID {producerId}, 에포크 {epoch}} other {}}',
   'timeline.transactional': '트랜잭션 레코드',
   'timeline.deduplicated': '중복 제거된 재시도',
-  'timeline.connection': '{connection}번 연결',
-  'timeline.process': '프로듀서 {process}',
 };

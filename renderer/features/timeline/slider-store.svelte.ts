@@ -7,9 +7,8 @@ import type { CourseStore } from '../course/course-store.svelte.ts';
 import type { DemoStore } from '../demo/demo-store.svelte.ts';
 import type { LabStore } from '../processes/lab-store.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
-import type { TraceStore } from '../trace/trace-store.svelte.ts';
 import { listMoments, type Moment } from './moments.ts';
-import { type LabResources, scopeTimeline } from './timeline-filter.ts';
+import { type LabResources, scopeTimeline } from './timeline-scope.ts';
 import type { TimelineStore } from './timeline-store.svelte.ts';
 
 const PLAY_STEP_MS = 1200;
@@ -25,7 +24,6 @@ interface SliderDependencies {
   readonly course: CourseStore;
   readonly source: SourceStore;
   readonly timeline: TimelineStore;
-  readonly trace: TraceStore;
 }
 
 /** The part of the history that the current screen covers, and the controls that move the cursor through it. */
@@ -54,7 +52,7 @@ export class SliderStore {
   }
 
   /** The lab's resources, without the processes of other workspaces. */
-  readonly resources: LabResources = $derived.by(() => {
+  readonly #resources: LabResources = $derived.by(() => {
     const { source, workspace } = this.#window;
     const all: LabResources = JSON.parse(this.#resourcesJson);
     const processes = all.processes.filter(
@@ -84,7 +82,7 @@ export class SliderStore {
     const last = this.isLocked ? (cursor.target ?? 0) : this.#lessonEnd;
     if (last !== undefined) return timeline.items.filter(({ seq }) => seq <= last);
     if (!source.isLive) return timeline.items;
-    const items = scopeTimeline(timeline.items, this.resources, workspace);
+    const items = scopeTimeline(timeline.items, this.#resources, workspace);
     const start = this.#demoStart;
     return start === 0 ? items : items.filter(({ seq }) => seq > start);
   });
@@ -123,8 +121,7 @@ export class SliderStore {
 
   /** Whether the screen is not a function of the position. */
   get isPresentOnly(): boolean {
-    const { area, isLessonShown, source, trace } = this.#window;
-    if (trace.isOpen) return !source.isLive;
+    const { area, isLessonShown, source } = this.#window;
     if (area === 'verify') return source.kind !== 'snapshot';
     return PRESENT_AREAS.includes(area) || (area === 'course' && !isLessonShown);
   }

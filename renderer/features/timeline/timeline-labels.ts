@@ -4,68 +4,6 @@ import type { ClusterEventItem, TimelineItem } from '#core/lab-api/views/lab-vie
 import { formatErrorLabel } from '../../drawings/error-labels.ts';
 import { formatOffsets } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import type { TimelineFilter } from './timeline-filter.ts';
-
-/** Returns the label of a timeline filter. */
-export function formatFilterLabel(filter: TimelineFilter, t: Translate): string {
-  switch (filter.kind) {
-    case 'everything':
-      return t('timeline.everything');
-    case 'transactionalId':
-      return filter.transactionalId;
-    case 'producerId':
-      return t('timeline.pid', { producerId: filter.producerId });
-    case 'partition':
-      return filter.partition;
-    case 'connection':
-      return t('timeline.connection', { connection: filter.connection });
-    case 'process':
-      return t('timeline.process', { process: toProcessLabel(filter.process) });
-  }
-}
-
-/** Returns a string that uniquely identifies a filter. */
-export function getFilterKey(filter: TimelineFilter): string {
-  return JSON.stringify(filter);
-}
-
-/** Returns the localised name of an event's kind. */
-export function formatItemKind(item: TimelineItem, t: Translate): string {
-  switch (item.kind) {
-    case 'process':
-      return t('timeline.kindProcess');
-    case 'frame':
-      return t('timeline.kindRequest');
-    case 'state':
-      return t('timeline.kindState');
-    case 'fault':
-      return t('timeline.kindFault');
-    case 'cluster':
-      if (item.type === 'gap') return t('timeline.kindGap');
-      return t(item.type === 'broker' ? 'timeline.kindBroker' : 'timeline.kindReplica');
-    case 'append':
-      return t(item.mark === 'rejected' ? 'glyph.rejected' : 'timeline.kindAppend');
-  }
-}
-
-/** Returns the process, client, transactional ID or partition that an event belongs to. */
-export function formatItemSource(item: TimelineItem): string {
-  switch (item.kind) {
-    case 'process':
-      return toProcessLabel(item.process);
-    case 'frame':
-      return toProcessLabel(item.frame.process) ?? item.frame.clientId ?? '';
-    case 'state':
-      return item.transactionalId;
-    case 'fault':
-      return item.clientId ?? '';
-    case 'cluster':
-      if (item.type === 'gap') return item.gap.clientId ?? '';
-      return item.type === 'broker' ? `broker-${item.nodeId ?? 1}` : partitionName(item);
-    case 'append':
-      return partitionName(item);
-  }
-}
 
 /** Returns a localised one-line description of an event. */
 export function formatTimelineItem(item: TimelineItem, t: Translate): string {
@@ -118,9 +56,16 @@ export function formatTimelineItem(item: TimelineItem, t: Translate): string {
 /** Returns the description of an event, preceded by its source unless the description names it. */
 export function formatMoment(item: TimelineItem, t: Translate): string {
   const description = formatTimelineItem(item, t);
-  return ['append', 'state', 'fault'].includes(item.kind)
-    ? `${formatItemSource(item)}: ${description}`
-    : description;
+  switch (item.kind) {
+    case 'append':
+      return `${partitionName(item)}: ${description}`;
+    case 'state':
+      return `${item.transactionalId}: ${description}`;
+    case 'fault':
+      return `${item.clientId ?? ''}: ${description}`;
+    default:
+      return description;
+  }
 }
 
 function formatClusterEvent(item: ClusterEventItem, t: Translate): string {

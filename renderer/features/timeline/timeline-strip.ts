@@ -1,5 +1,3 @@
-import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
-import { getErrorColour } from '../../drawings/error-labels.ts';
 import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
 import type { Moment } from './moments.ts';
 
@@ -13,29 +11,19 @@ export interface StripPath {
 /** SVG path commands from a point on the slider's line: a triangle above it, a tall bar or a short tick. */
 const SHAPES = { fault: 'v-6l-3-5h6l-3 5', outcome: 'm0-7v14', step: 'm0-3v6', prelude: 'm0-3v6' } as const;
 
-/** Returns the colour token and height of an event's tick. */
-export function getTickStyle(item: TimelineItem): { readonly colour: string; readonly isTall: boolean } {
+/** Returns the colour token of a moment's mark. Only faults and outcomes stand out. */
+function getColour({ item, kind }: Moment): string {
+  if (kind === 'step' || kind === 'prelude') return 'text-3';
   switch (item.kind) {
     case 'append':
-      if (item.mark === 'transactional' || item.mark === 'plain') return { colour: 'text-2', isTall: false };
-      return { colour: GLYPH_COLOURS[item.mark === 'deduplicated' ? 'holds' : item.mark], isTall: true };
-    case 'frame':
-      return item.frame.errorCode === 0
-        ? { colour: 'text-3', isTall: false }
-        : { colour: getErrorColour(item.frame.errorCode), isTall: false };
-    case 'cluster': {
-      if (item.type === 'leadership' || item.type === 'gap') return { colour: 'text-2', isTall: false };
-      const state = item.type === 'truncation' ? undefined : item.state;
-      const colour =
-        state === 'running' ? 'process-running' : state === 'paused' ? 'process-paused' : 'status-aborted';
-      return { colour, isTall: state !== undefined };
-    }
-    case 'fault':
-      return { colour: 'status-open', isTall: true };
+      if (item.mark === 'transactional') return 'text-3';
+      return GLYPH_COLOURS[item.mark === 'deduplicated' ? 'holds' : item.mark];
+    case 'cluster':
+      return item.type === 'broker' && item.state === 'paused' ? 'process-paused' : 'status-aborted';
     case 'process':
-      return { colour: GLYPH_COLOURS[item.state], isTall: false };
-    case 'state':
-      return { colour: 'text-3', isTall: false };
+      return GLYPH_COLOURS[item.state];
+    default:
+      return 'status-open';
   }
 }
 
@@ -45,9 +33,10 @@ export function drawMoments(
   { start, end, width }: { readonly start: number; readonly end: number; readonly width: number },
 ): StripPath[] {
   const paths = new Map<string, Set<string>>();
-  for (const { item, kind, seq } of moments) {
+  for (const moment of moments) {
+    const { kind, seq } = moment;
     const x = Math.round(((seq - start) / (end - start)) * width);
-    const colour = kind === 'fault' || kind === 'outcome' ? getTickStyle(item).colour : 'text-3';
+    const colour = getColour(moment);
     paths.set(colour, (paths.get(colour) ?? new Set()).add(`M${x} 14${SHAPES[kind]}`));
   }
   return [...paths].map(([colour, marks]) => ({ colour, d: [...marks].join('') }));

@@ -50,14 +50,4 @@ export const transactionsEn = {
   'inspector.epoch.producerIdRotated':
     'The epoch reached its maximum, so the coordinator assigned a new producer ID, which starts at epoch 0.',
   'inspector.epoch.unknown': 'The cause of this epoch bump was not recorded.',
-
-  'state.cause.initProducerId': 'A producer called initTransactions, which sent InitProducerId.',
-  'state.cause.addPartitions': 'Partitions were added to the transaction.',
-  'state.cause.endTxn': 'The producer ended the transaction with an EndTxn request.',
-  'state.cause.timeout': 'The transaction timed out, or you skipped ahead to its timeout in the lab.',
-  'state.cause.fence': 'A new producer instance called initTransactions while the transaction was open.',
-  'state.cause.admin': 'The lab aborted the transaction while removing demo or scenario data.',
-  'state.cause.markersWritten': 'A marker was written to every partition of the transaction.',
-  'state.cause.expired': 'The transactional.id expired, or was removed with its demo or scenario.',
-  'state.cause.loaded': 'The coordinator loaded this state from __transaction_state on startup.',
 };

@@ -2,7 +2,6 @@ import Merge from '@lucide/svelte/icons/merge';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import { findMatches } from '../../app/palette/palette-search.ts';
 import EpochDetails from './inspector/EpochDetails.svelte';
-import StateChangeDetails from './inspector/StateChangeDetails.svelte';
 import TransactionDetails from './inspector/TransactionDetails.svelte';
 import TransactionsScreen from './TransactionsScreen.svelte';
 
@@ -38,10 +37,16 @@ export const createTransactionsFeature: FeatureFactory = (labWindow, { t }) => {
     inspector: {
       transaction: ({ transactionalId }) => withProps(TransactionDetails, { transactionalId }),
       epochEntry: (selected) => withProps(EpochDetails, { selected }),
-      state: ({ state }) => withProps(StateChangeDetails, { state }),
     },
     paletteGroups: () => [
       { title: t('palette.transactions'), search: (query) => findMatches(query, listIds()) },
+    ],
+    shortcuts: [
+      {
+        description: 'keys.transaction',
+        keys: { X: () => labWindow.openBatchTransaction() },
+        when: () => labWindow.inspected.batch !== null,
+      },
     ],
   };
 };

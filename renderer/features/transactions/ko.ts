@@ -53,14 +53,4 @@ export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'inspector.epoch.producerIdRotated':
     '에포크가 최댓값에 도달해 새 프로듀서 ID가 발급되었습니다. 에포크는 0부터 다시 시작합니다.',
   'inspector.epoch.unknown': '에포크가 올라간 원인이 기록되어 있지 않습니다.',
-
-  'state.cause.initProducerId': '프로듀서가 initTransactions를 호출해 InitProducerId 요청을 보냈습니다.',
-  'state.cause.addPartitions': '트랜잭션에 파티션이 추가되었습니다.',
-  'state.cause.endTxn': '프로듀서가 EndTxn 요청으로 트랜잭션을 끝냈습니다.',
-  'state.cause.timeout': '트랜잭션이 타임아웃되었습니다(“타임아웃까지 건너뛰기”를 누른 경우 포함).',
-  'state.cause.fence': '트랜잭션이 열려 있을 때 같은 ID의 새 프로듀서가 initTransactions를 호출했습니다.',
-  'state.cause.admin': '데모나 시나리오 데이터를 정리하면서 트랜잭션을 중단했습니다.',
-  'state.cause.markersWritten': '트랜잭션의 모든 파티션에 마커가 기록되었습니다.',
-  'state.cause.expired': 'transactional.id가 만료되었거나 데모 또는 시나리오와 함께 삭제되었습니다.',
-  'state.cause.loaded': '코디네이터가 시작할 때 __transaction_state에서 읽어 온 상태입니다.',
 };

@@ -213,6 +213,14 @@ export class LabPage {
     return this.page.getByRole('complementary', { name: 'Inspector' });
   }
 
+  /** Checks that one click in the inspector of a selected aborted record shows the states of its transaction. */
+  async expectTransactionOneClickAway(): Promise<void> {
+    await this.inspector.getByRole('button', { name: 'Show transaction details' }).click();
+    await expect(this.page.getByRole('grid', { name: /^__transaction_state-\d+$/ })).toContainText(
+      'PrepareAbort',
+    );
+  }
+
   get timeline(): Locator {
     return this.page.getByRole('region', { name: 'Timeline' });
   }

@@ -210,16 +210,6 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
     forFrames(found).flatMap((frame) =>
       (['request', 'response'] as const).map((side) => ({ ...frame, side })),
     ),
-  'trace.read': (found) => [
-    ...forBatches(found).map(({ source, topic, partition, baseOffset }) => ({
-      source,
-      target: { kind: 'record' as const, topic, partition, offset: baseOffset },
-    })),
-    ...listTransactions(found).map(({ transactionalId, producerId, producerEpoch }) => ({
-      source: found.source,
-      target: { kind: 'transaction' as const, transactionalId, producerId, epoch: producerEpoch },
-    })),
-  ],
   'snapshots.plan': (found) => [
     selectAll(found.source),
     ...listTransactions(found)

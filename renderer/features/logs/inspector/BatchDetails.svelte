@@ -3,7 +3,6 @@
   import Binary from '@lucide/svelte/icons/binary';
   import Merge from '@lucide/svelte/icons/merge';
   import Play from '@lucide/svelte/icons/play';
-  import Scan from '@lucide/svelte/icons/scan-line';
   import StickyNote from '@lucide/svelte/icons/sticky-note';
   import { segmentFileName } from '#core/format/file-names.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
@@ -113,9 +112,11 @@
       >
         {text.t('inspector.openBytes')}
       </Button>
-      <Button size="small" icon={Scan} keyHint="X" onclick={() => void labWindow.openTrace()}>
-        {text.t('traceView.title')}
-      </Button>
+      {#if transaction}
+        <Button size="small" icon={Merge} keyHint="X" onclick={() => void labWindow.openBatchTransaction()}>
+          {text.t('inspector.openTransaction')}
+        </Button>
+      {/if}
       <Button
         size="small"
         icon={StickyNote}
@@ -189,17 +190,6 @@
           }),
         ]}
       />
-      {#if transaction}
-        <div class="button-row">
-          <Button
-            size="small"
-            icon={Merge}
-            onclick={() => void labWindow.openTransaction(batch.transactionalId ?? '')}
-          >
-            {text.t('inspector.openTransaction')}
-          </Button>
-        </div>
-      {/if}
     </InspectorSection>
   {/if}
   {#if selectedRecordOffset !== null && !batch.isRemoved}

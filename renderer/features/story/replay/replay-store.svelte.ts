@@ -63,8 +63,8 @@ export class ReplayStore {
 
   /** Whether a log snapshot's replay takes the place of the demo. */
   get isScreenShown(): boolean {
-    const { area, source, trace } = this.#labWindow;
-    return area === 'demo' && source.kind === 'snapshot' && !trace.isOpen;
+    const { area, source } = this.#labWindow;
+    return area === 'demo' && source.kind === 'snapshot';
   }
 
   /** The index of the step that was requested last, or −1 if there are none. */

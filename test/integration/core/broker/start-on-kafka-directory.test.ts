@@ -7,7 +7,7 @@ import { Broker } from '#core/broker/broker.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
-import { readStates } from '#core/lab/views/trace/transaction-history.ts';
+import { readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { summarizePartition } from '#core/snapshot/summary/summarize-partition.ts';
@@ -84,11 +84,13 @@ describe.each([
         });
       }
       const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
-      const search = { matches: () => true, endedMs: null };
-      const read = source.partitions.map((files) => readStates({ disk, task }, [files], search));
-      const states = (await Promise.all(read)).flat();
-      for (const { producerId, producerEpoch } of states) note(producerId, producerEpoch);
-      return { byProducer, ids: [...new Set(states.map(({ transactionalId }) => transactionalId))] };
+      const ids = new Set<string>();
+      for await (const { transactionalId, value } of readTransactionLog(disk, source.partitions, task)) {
+        if (value === null) continue;
+        note(value.producerId, value.producerEpoch);
+        ids.add(transactionalId);
+      }
+      return { byProducer, ids: [...ids] };
     }
 
     it('preserves transaction outcomes and never reuses a producer ID and epoch (INV-05, INV-06)', async () => {

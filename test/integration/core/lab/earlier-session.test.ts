@@ -58,18 +58,4 @@ describe('a lab restarted on an existing data directory', () => {
       ['marker-abort', 'service-1'],
     ]);
   });
-
-  it("reports the earlier session's processes and requests as unavailable in a trace", async () => {
-    const view = await client.call('trace.read', {
-      target: { kind: 'record', topic: 'orders', partition: 0, offset: 0 },
-    });
-    const reasons = view.columns.map(({ column, reason }) => [column, reason?.key ?? null]);
-    expect(reasons).toEqual([
-      ['process', 'missing.earlierProcess'],
-      ['requests', 'missing.earlierRequests'],
-      ['coordinator', null],
-      ['partition', null],
-      ['consumer', null],
-    ]);
-  });
 });

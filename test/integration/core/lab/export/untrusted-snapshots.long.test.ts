@@ -71,7 +71,7 @@ it.each(ORIGINALS)('reads everything in the older snapshot %s', async (path) => 
   const result = await exerciseSource(client, path);
   expect(listSkipped(result)).toEqual([]);
   expect(result.responses.map(({ call }) => call)).toEqual(
-    expect.arrayContaining(['requests.read', 'trace.read', 'snapshots.export']),
+    expect.arrayContaining(['requests.read', 'transactions.records', 'snapshots.export']),
   );
 });
 
@@ -150,12 +150,12 @@ describe('a snapshot with invalid contents', () => {
     expect(failures.find(({ call }) => call === 'snapshots.plan')?.failure.code).toBe('NOT_A_LOG');
   });
 
-  it('traces transactions whose causes are the name of an object property', async () => {
+  it('reads transactions whose causes are the name of an object property', async () => {
     const { responses } = await exerciseEdited((entries) => {
       const rename = (line: string) => line.replace(/"cause":"\w+"/, '"cause":"constructor"');
       setLines(entries, TIMELINE, getLines(entries, TIMELINE).map(rename));
     });
-    expect(responses.map(({ call }) => call)).toContain('trace.read');
+    expect(responses.map(({ call }) => call)).toContain('transactions.list');
   });
 
   it('is rejected with the name of an invalid manifest field', async () => {

@@ -1,21 +1,23 @@
 import { expect, it } from 'vitest';
-import { scopeTimeline } from '../../../../../renderer/features/timeline/timeline-filter.ts';
-import { buildTimelineRows } from '../../../../../renderer/features/timeline/timeline-rows.ts';
+import { scopeTimeline } from '../../../../../renderer/features/timeline/timeline-scope.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
 
-it('omits timeline rows of other workspaces and of cleared resources', async () => {
+it('omits timeline items of other workspaces and of cleared resources', async () => {
   const sandbox = await SandboxLab.start();
   const { lab, calls } = sandbox;
-  const listRows = async (workspace: 'sandbox' | null): Promise<readonly string[]> => {
+  const listOwners = async (workspace: 'sandbox' | null): Promise<readonly string[]> => {
     const { value } = await calls['timeline.read']({ sinceSeq: 0 });
     const items = scopeTimeline(
       value,
       { ...lab.workspaces.describe(), processes: lab.processes.all() },
       workspace,
     );
-    return buildTimelineRows(items, [])
-      .map(({ key }) => key)
-      .filter((key) => !key.includes('__'));
+    const owners = items.flatMap((item) => {
+      if (item.kind === 'process') return `process ${item.process}`;
+      if (item.kind === 'state') return `id ${item.transactionalId}`;
+      return item.kind === 'append' && !item.topic.startsWith('__') ? `topic ${item.topic}` : [];
+    });
+    return [...new Set(owners)];
   };
   await sandbox.openTransaction('sandbox', 'payments', 'mine');
   await sandbox.openTransaction(
@@ -23,10 +25,10 @@ it('omits timeline rows of other workspaces and of cleared resources', async () 
     await lab.workspaces.createDemoTopic({ name: 'other', partitions: 1, overrides: {} }),
     'other',
   );
-  const sandboxRows = ['process A', 'frames', 'id mine', 'partition payments-0'];
+  const sandboxOwners = ['process A', 'id mine', 'topic payments'];
 
-  expect(await listRows('sandbox')).toEqual(sandboxRows);
-  expect(await listRows(null)).toHaveLength(7);
+  expect(await listOwners('sandbox')).toEqual(sandboxOwners);
+  expect(await listOwners(null)).toHaveLength(6);
   await lab.workspaces.clear('demo');
-  expect(await listRows(null)).toEqual(sandboxRows);
+  expect(await listOwners(null)).toEqual(sandboxOwners);
 });

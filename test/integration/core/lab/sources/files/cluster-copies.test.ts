@@ -85,7 +85,7 @@ it('rejects directories of different clusters', async () => {
 });
 
 it.each(['copies', 'copies.zip', 'copies.tar.gz'])(
-  'diagnoses, traces and exports %s as one cluster',
+  'diagnoses and exports %s as one cluster',
   async (name) => {
     await writeCopies();
     const opened = await client.call('opened.open', { path: harness.path(name) });
@@ -97,8 +97,6 @@ it.each(['copies', 'copies.zip', 'copies.tar.gz'])(
     await client.call('logs.fileBytes', { source, topic: null, partition: 0, file, position: 0 });
     const diagnosis = await client.call('doctor.diagnose', { source, verifiesFiles: true });
     expect(diagnosis.findings[0]).toMatchObject(BLOCKED);
-    const target = { kind: 'record', topic: 'orders', partition: 2, offset: 0 } as const;
-    await client.call('trace.read', { source, target });
 
     const path = harness.path('export.fence');
     const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };

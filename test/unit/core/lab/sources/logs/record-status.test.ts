@@ -12,7 +12,6 @@ import { createOffsetSummarizer } from '#core/inspect/summary/offset-summary.ts'
 import { reportPartition } from '#core/inspect/transactions/partition-report.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { createLiveReader } from '#core/lab/sources/embedded/live-partition-reader.ts';
-import { readTrace } from '#core/lab/views/trace/read-trace.ts';
 import { determineVisibility } from '#core/lab-api/record-visibility.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { ATTRIBUTES, LENGTH, RECORD_COUNT } from '#core/protocol/records/batch-layout.ts';
@@ -20,7 +19,6 @@ import { crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
-import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { summarizePartition } from '#core/snapshot/summary/summarize-partition.ts';
 import {
   append,
@@ -108,34 +106,14 @@ function describeOffsets(
   );
 }
 
-async function createTracer(directory: string) {
-  const logs = await captureDirectory(disk, { directory });
-  const source = {
-    disk,
-    logs,
-    recorded: null,
-    task: { setRemaining: () => undefined, yieldIfDue: () => undefined },
-  };
-  return async ({ topic, partition }: TopicPartition, offset: number) => {
-    const { nodes } = await readTrace(source, { kind: 'record', topic, partition, offset });
-    return nodes
-      .filter(
-        ({ column, topicPartition }) =>
-          column === 'consumer' && topicPartition?.topic === topic && topicPartition.partition === partition,
-      )
-      .map(({ description }) => description);
-  };
-}
-
 /** Asserts that every reader reports the same statuses and LSO as `inspect`, and returns its reports. */
 async function compareReaders(directory: string) {
-  const logs = await captureDirectory(disk, { directory });
   const toStatus = ({ offset, verdict }: { offset: number; verdict: string }) => `${offset} ${verdict}`;
   const reports = [];
   for (const files of findPartitions(disk, directory)) {
     const report = await reportPartition(disk, files, task);
     reports.push(report);
-    const { topic, partition, logStartOffset: fromOffset, lastStableOffset } = report;
+    const { logStartOffset: fromOffset, lastStableOffset } = report;
     const records = report.records.filter(({ offset }) => offset >= fromOffset);
     const expected = records.map(toStatus);
     expect((await openPartition(directory, files)).map(toStatus)).toEqual(expect.arrayContaining(expected));
@@ -168,25 +146,14 @@ async function compareReaders(directory: string) {
         abortMarkers: count('marker-abort'),
       },
     });
-
-    for (const { offset, verdict } of topic === '__transaction_state' ? [] : records) {
-      const { record } = await readTrace(
-        { disk, logs, recorded: null, task },
-        { kind: 'record', topic, partition, offset },
-      );
-      expect(record?.verdict, `${partitionName(files)}@${offset}`).toBe(verdict);
-    }
   }
   return reports;
 }
 
 describe('the status of a record', () => {
-  it.each(SETS)(
-    'is the same in an opened directory, inspect, summary, trace and export of %s',
-    async (set) => {
-      expect(await compareReaders(fixturePath(`log-dirs/${set}/data`))).not.toEqual([]);
-    },
-  );
+  it.each(SETS)('is the same in an opened directory, inspect, summary and export of %s', async (set) => {
+    expect(await compareReaders(fixturePath(`log-dirs/${set}/data`))).not.toEqual([]);
+  });
 
   it('accounts for a transaction that only a batch emptied by compaction opens', async () => {
     const harness = new LogHarness();
@@ -234,29 +201,6 @@ describe('the status of a record', () => {
     },
   );
 
-  it.each(['txn-basic', 'delete-records'])(
-    "matches Kafka's consumers in the transaction traces of %s",
-    async (set) => {
-      const trace = await createTracer(fixturePath(`log-dirs/${set}/data`));
-      for (const recorded of loadRecorded(set).filter(({ topic }) => !topic.startsWith('__'))) {
-        for (const offset of recorded.read_uncommitted.offsets) {
-          const statements = await trace(recorded, offset);
-          const covers = (wanted: string) =>
-            statements.some(
-              ({ key, params }) =>
-                key === wanted &&
-                Number(params['firstOffset']) <= offset &&
-                offset <= Number(params['lastOffset']),
-            );
-          expect(covers('consumer.uncommittedReceives')).toBe(true);
-          expect(covers('consumer.committedReceives'), `${partitionName(recorded)}@${offset}`).toBe(
-            recorded.read_committed.offsets.includes(offset),
-          );
-        }
-      }
-    },
-  );
-
   it('is aborted above the LSO even if the marker is too far away to be read', async () => {
     const harness = new LogHarness();
     onTestFinished(() => harness.remove());
@@ -281,9 +225,6 @@ describe('the status of a record', () => {
     const { directory } = copyFixture('txn-basic');
     fs.writeFileSync(`${directory}/replication-offset-checkpoint`, '0\n1\norders 0 0\n');
     expect((await openPartition(directory, ORDERS_0))[0]?.visibility).toBe('aboveHw');
-    expect(await (await createTracer(directory))(ORDERS_0, 0)).toMatchObject([
-      { key: 'consumer.aboveHighWatermark' },
-    ]);
   });
 
   it('accounts for an abort that is missing from the transaction index', async () => {
