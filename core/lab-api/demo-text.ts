@@ -29,8 +29,7 @@ export const DEMO_TEXT = {
   'demo.sentence.initializing':
     'initTransactions() requests the producer ID (PID) and a new epoch for {transactionalId}.',
   'demo.sentence.holdsEpoch': '{producer} holds PID {producerId}, epoch {epoch}.',
-  'demo.sentence.newRun':
-    'This run has an empty topic and a new transactional.id, {transactionalId}, and therefore a new PID.',
+  'demo.sentence.newRun': 'This run has a new transactional.id, {transactionalId}, and therefore a new PID.',
   'demo.sentence.firstCommitRaisedEpoch':
     'The first commit raised the epoch to {commitEpoch}, as every commit does in Kafka 4.0 and later (TV2). Under TV1, which older courses teach, commits leave it unchanged.',
   'demo.sentence.takeoverRaisedEpoch':
@@ -66,6 +65,10 @@ export const DEMO_TEXT = {
     'A killed producer sends nothing more, but a paused or slow producer can later send with its old epoch.',
   'demo.sentence.whyNoZombie':
     'A killed producer cannot become a zombie, because it can no longer send. A paused one can resume and send with its old epoch.',
+  'demo.sentence.partitionRejection':
+    '{producer} sent epoch {rejectedEpoch}, but the partition’s epoch was {requiredEpoch}, so its leader returned {rejectedError} ({rejectedCode}).',
+  'demo.sentence.partitionEpochLags':
+    'The coordinator is at epoch {coordinatorEpoch}, but a partition has only the epoch of its latest batch or marker.',
   'demo.sentence.rejection':
     '{producer} sent {rejectedApi} with epoch {rejectedEpoch}, but the current epoch was {requiredEpoch}: {rejectedError} ({rejectedCode}).',
   'demo.sentence.endTxnRejected': 'Its EndTxn failed with {endTxnError} ({endTxnCode}).',

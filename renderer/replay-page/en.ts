@@ -23,7 +23,7 @@ export const replayPageEn = {
   'page.key': 'key',
   'page.value': 'value',
   'page.error': 'error',
-  'page.currentEpoch': 'current epoch',
+  'page.currentEpoch': 'partition’s epoch',
   'page.omitted.partial': 'Some steps of the run were not recorded or not selected.',
   'page.omitted.steps':
     'To limit the file’s size, {count, plural, one {# earlier step is} other {# earlier steps are}} left out.',

@@ -69,7 +69,12 @@ test('allows improvising, survives a reload and closes with Esc', { tag: '@long'
   await improvise('Skip to the timeout');
   await expect(presenter.headline).toContainText('timed out');
   await improvise('Resume');
+  await expect(ui.step('Let A send')).toBeEnabled();
+  await expect(presenter.headline).toContainText('timed out');
+  await expect(presenter.main).not.toContainText('zombie');
+  await ui.step('Start producer B').click();
   await expect(presenter.headline).toContainText('zombie');
+  await expect(presenter.main).toContainText('running as a zombie');
 
   await page.reload();
   await expect(presenter.headline).toContainText('zombie');

@@ -24,6 +24,8 @@ export interface ProducerResponse extends Stamp, ResponseFields {
   readonly instance: ProcessInstance | undefined;
   /** For an epoch error, the epoch that the request needed. A partition's can be lower than the coordinator's. */
   readonly requiredEpoch: number | undefined;
+  /** True if `requiredEpoch` is from the partition's producer state, which can be lower than the coordinator's epoch. */
+  readonly isPartitionEpoch: boolean;
 }
 
 /** Returns true if an error code rejects a producer's epoch. */
@@ -93,7 +95,9 @@ export class ProducerResponses {
       ? (checkedEpoch ?? this.#epochs.list(transactionalId).at(-1)?.epoch)
       : undefined;
     const responses = this.#byId.get(transactionalId) ?? [];
-    responses.push({ ...fields, seq, atMs, instance: this.#clients.findInstance(process), requiredEpoch });
+    const instance = this.#clients.findInstance(process);
+    const isPartitionEpoch = isRejected && typeof checkedEpoch === 'number';
+    responses.push({ ...fields, seq, atMs, instance, requiredEpoch, isPartitionEpoch });
     this.#byId.set(transactionalId, responses);
   }
 }

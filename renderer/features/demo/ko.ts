@@ -30,8 +30,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.sentence.initializing':
     'initTransactions()로 {transactionalId}의 프로듀서 ID(PID)와 새 에포크를 요청합니다.',
   'demo.sentence.holdsEpoch': '{producer}의 PID는 {producerId}, 에포크는 {epoch}입니다.',
-  'demo.sentence.newRun':
-    '이번 실행은 토픽을 비우고 새 transactional.id({transactionalId})로 시작하므로 PID도 새로 받습니다.',
+  'demo.sentence.newRun': '이번 실행은 새 transactional.id({transactionalId})를 쓰므로 PID도 새로 받습니다.',
   'demo.sentence.firstCommitRaisedEpoch':
     '첫 커밋으로 에포크가 {commitEpoch:으로/로} 올랐습니다. Kafka 4.0부터(TV2)는 커밋할 때마다 오르고, 기존 강의에서 다루는 TV1에서는 커밋해도 그대로입니다.',
   'demo.sentence.takeoverRaisedEpoch':
@@ -71,6 +70,10 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
     '강제 종료된 프로듀서는 요청을 보낼 수 없지만, 잠시 멈췄거나 느려진 프로듀서는 이전 에포크로 요청을 계속 보낼 수 있습니다.',
   'demo.sentence.whyNoZombie':
     '강제 종료된 프로듀서는 요청을 보낼 수 없어 좀비가 되지 않습니다. 일시 정지된 프로듀서는 재개된 뒤 이전 에포크로 요청을 보낼 수 있습니다.',
+  'demo.sentence.partitionRejection':
+    '{producer}가 보낸 에포크는 {rejectedEpoch}, 파티션의 에포크는 {requiredEpoch}입니다. 그래서 파티션 리더가 {rejectedError} ({rejectedCode}) 오류로 거부했습니다.',
+  'demo.sentence.partitionEpochLags':
+    '코디네이터의 에포크는 {coordinatorEpoch}이지만, 파티션에는 마지막 배치나 마커의 에포크만 기록되어 있습니다.',
   'demo.sentence.rejection':
     '{producer}가 보낸 {rejectedApi} 요청의 에포크는 {rejectedEpoch}, 브로커에 저장된 에포크는 {requiredEpoch}입니다. 그래서 {rejectedError} ({rejectedCode}) 오류로 거부되었습니다.',
   'demo.sentence.endTxnRejected': '이어진 EndTxn의 응답은 {endTxnError} ({endTxnCode})입니다.',

@@ -255,6 +255,12 @@ export const sandboxEn = {
     '{cause, select, fence {The new instance aborted the open transaction} timeout {The transaction timed out} other {The transaction was aborted}}, unblocking the LSO.',
   'status.aborted.detail':
     'The ABORT marker is at offset {offset} of {partition}. read_committed consumers skip the aborted records.',
+  'status.endedBlocked':
+    'The transaction of {client} was {end, select, committed {committed} other {aborted}}.',
+  'status.endedBlocked.detail':
+    'The {end, select, committed {COMMIT} other {ABORT}} marker of {client} is at offset {offset} of {partition}.',
+  'status.replaced': '{by} fenced {client}, which is no longer connected.',
+  'status.replaced.detail': 'If {client} is started again, it gets a new epoch and fences {by}.',
   'status.zombie': '{by} fenced {client}, which is now a zombie.',
   'status.zombie.detail':
     'Both producers share a transactional.id, and {client} holds an old epoch. The broker will reject the next Send or Commit from {client}.',

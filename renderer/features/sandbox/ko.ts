@@ -257,6 +257,11 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '{cause, select, fence {트랜잭션이 새 인스턴스에 의해 중단되어} timeout {트랜잭션이 타임아웃되어} other {트랜잭션이 중단되어}} 더 이상 LSO를 막지 않습니다.',
   'status.aborted.detail':
     'ABORT 마커는 {partition}의 오프셋 {offset}에 있습니다. read_committed 컨슈머는 중단된 레코드를 건너뜁니다.',
+  'status.endedBlocked': '{client}의 트랜잭션이 {end, select, committed {커밋} other {중단}}되었습니다.',
+  'status.endedBlocked.detail':
+    '{client}의 {end, select, committed {COMMIT} other {ABORT}} 마커는 {partition}의 오프셋 {offset}에 있습니다.',
+  'status.replaced': '{by:이/가} {client:을/를} 펜싱했습니다. {client:은/는} 연결이 끊긴 상태입니다.',
+  'status.replaced.detail': '{client:을/를} 다시 시작하면 새 에포크를 받아 {by:을/를} 펜싱합니다.',
   'status.zombie': '{by:이/가} {client:을/를} 펜싱했습니다. {client:은/는} 이제 좀비입니다.',
   'status.zombie.detail':
     '두 프로듀서의 transactional.id가 같고 {client}의 에포크가 더 낮습니다. {client:이/가} 전송하거나 커밋하면 거부됩니다.',

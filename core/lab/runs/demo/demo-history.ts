@@ -101,11 +101,11 @@ function findRejection(
   );
   const producer = roles.get(rejected?.instance?.process);
   if (rejected?.requiredEpoch === undefined || producer === undefined) return undefined;
-  const { seq, instance, api, errorCode, producerEpoch: epoch, requiredEpoch } = rejected;
+  const { seq, instance, api, errorCode, producerEpoch: epoch, requiredEpoch, isPartitionEpoch } = rejected;
   const later = responses.filter((response) => response.seq > seq);
   if (later.some((response) => isInit(response) && response.instance !== instance)) return undefined;
   const endTxn = later.findLast((response) => response.api === 'EndTxn' && response.instance === instance);
-  return { producer, api, errorCode, epoch, requiredEpoch, endTxnCode: endTxn?.errorCode };
+  return { producer, api, errorCode, epoch, requiredEpoch, isPartitionEpoch, endTxnCode: endTxn?.errorCode };
 }
 
 function isInit({ api, errorCode }: ProducerResponse): boolean {

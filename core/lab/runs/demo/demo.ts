@@ -136,9 +136,7 @@ function toView(demoRun: DemoRun, at: Seq, steps: readonly DemoStep[]): DemoView
     ...narration,
     startedAtMs: demoRun.startedAtMs,
     processes: { A: demoRun.findProcess('A')?.id ?? null, B: demoRun.findProcess('B')?.id ?? null },
-    pendingKeys: narration.actions.some(({ kind }) => kind === 'send')
-      ? ZOMBIE_ORDERS.map(({ key }) => key)
-      : [],
+    pendingKeys: narration.situation === 'zombie' ? ZOMBIE_ORDERS.map(({ key }) => key) : [],
     steps,
   };
 }

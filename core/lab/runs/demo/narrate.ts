@@ -49,7 +49,7 @@ const SENTENCES: { readonly [Situation in DemoSituation]: readonly DemoSentence[
   takenOver: [...INIT_SENTENCES, ...ABORT_SENTENCES, 'holdsEpoch', ...CONSUMER_SENTENCES],
   committed: ['commitRaisedEpoch', 'commitKeptEpoch', 'commitMarker', ...CONSUMER_SENTENCES],
   zombie: ['staleEpoch', 'abortedByTimeout', 'whyZombie'],
-  rejected: ['rejection', 'endTxnRejected', 'endTxnAccepted'],
+  rejected: ['partitionRejection', 'rejection', 'partitionEpochLags', 'endTxnRejected', 'endTxnAccepted'],
   recovered: ['whyNoZombie', 'commitMarker'],
   stuck: ['clientError'],
   topicDeleted: ['startOver'],
@@ -123,10 +123,19 @@ function classifyOpenTransaction(observed: DemoObservation): Classification | un
 
 function classifyZombie(observed: DemoObservation): Classification | undefined {
   if (observed.rejection !== undefined) return createClassification('rejected', observed.rejection.producer);
-  const zombie = observed.producers.find(
+  const stale = observed.producers.find(
     (candidate) => candidate.state === 'running' && hasOldEpoch(observed, candidate),
   );
-  return zombie && createClassification('zombie', zombie.role, 'send');
+  if (stale === undefined) return undefined;
+  const last = observed.transactions.at(-1);
+  // A zombie needs a newer instance. There is none if only the timeout has raised the epoch.
+  const isTimedOut =
+    last?.endCause === 'timeout' &&
+    last.writer === stale.role &&
+    observed.coordinator?.producerEpoch === last.epoch + 1;
+  return isTimedOut
+    ? addTakeoverAction(observed, createClassification('timedOut', stale.role, 'send'))
+    : createClassification('zombie', stale.role, 'send');
 }
 
 /** Classifies the remaining states: no transaction is open, and any producer with an old epoch is paused. */
@@ -206,7 +215,7 @@ function checkSentences(
   observed: DemoObservation,
   restarted: ObservedProducer | undefined,
 ): SupportedSentences {
-  const { log, consumerPosition, rejection } = observed;
+  const { log, consumerPosition, coordinator, rejection } = observed;
   const last = observed.transactions.at(-1);
   const marker = last?.marker;
   const hasEndTxn = marker !== undefined && last?.endTxnVersion !== undefined;
@@ -227,6 +236,10 @@ function checkSentences(
     abortedByTimeout: marker !== undefined && last?.endCause === 'timeout',
     commitRaisedEpoch: hasEndTxn && marker.epoch > last.epoch,
     commitKeptEpoch: hasEndTxn && marker.epoch === last.epoch,
+    partitionRejection: rejection?.isPartitionEpoch === true,
+    rejection: !rejection?.isPartitionEpoch,
+    partitionEpochLags:
+      rejection?.isPartitionEpoch === true && rejection.requiredEpoch < (coordinator?.producerEpoch ?? 0),
     endTxnRejected: rejection?.endTxnCode !== undefined && rejection.endTxnCode !== 0,
     endTxnAccepted: rejection?.endTxnCode === 0,
   };

@@ -45,6 +45,8 @@ export interface ObservedRejection {
   readonly epoch: number;
   /** The epoch that the partition or the coordinator compared it with. */
   readonly requiredEpoch: number;
+  /** True if the partition leader made the comparison. */
+  readonly isPartitionEpoch?: boolean;
   /** The error code of the producer's following EndTxn request. */
   readonly endTxnCode?: number | undefined;
 }

@@ -16,6 +16,14 @@ export function compareEpoch({
     : 'stale';
 }
 
+/** Returns whether a producer runs with an old epoch, unless only a transaction timeout has raised the epoch. */
+export function isZombie(process: ProcessView): boolean {
+  const { state, fencing, clientState, coordinatorState } = process;
+  const epochLag = (coordinatorState?.epoch ?? 0) - (clientState?.epoch ?? 0);
+  const isTimedOut = fencing?.cause === 'timeout' && epochLag === 1;
+  return state === 'running' && compareEpoch(process) === 'stale' && !isTimedOut;
+}
+
 /** Returns the glyph and label of the outcome of a producer's own latest transaction, or undefined if none is known. */
 export function describeOutcome(
   { openTransaction, coordinatorState }: ProcessView,

@@ -69,7 +69,8 @@ export function listLastingTransactions(
 /** Returns the status message with the highest priority. Its `client` parameter defaults to the selected client. */
 export function describeSandbox(state: SandboxState): Status {
   const { process, external, lastWrite } = state;
-  const open = state.open.map((transaction) => describeTransaction(transaction, state));
+  const { leading, blocking } = classifyOpenTransactions(state);
+  const open = leading.map((transaction) => describeTransaction(transaction, state));
   const isRoutine = lastWrite === undefined || ROUTINE_STATUSES.includes(lastWrite.name);
   const stopped = describeStopped(state);
   const fault = describeOutage(state) ?? describeBlockedWrites(state.replication);
@@ -81,7 +82,7 @@ export function describeSandbox(state: SandboxState): Status {
     open.find((status) => status.name === 'killedOpen' || status.name === 'pausedOpen') ??
     stopped ??
     open[0] ??
-    addAbsentBroker(describeActivity(state), state);
+    addAbsentBroker(addBlocker(describeActivity(state), blocking, state), state);
   return {
     name,
     note,
@@ -102,7 +103,44 @@ function describeBrokenGuarantee(state: SandboxState, fault: Status | undefined)
 /** Adds a note about a paused or stopped broker to a client's status. Returns only the broker's status if no client has a result yet. */
 function addAbsentBroker(activity: Status, { replication }: SandboxState): Status {
   const absent = describeAbsentBrokers(replication.brokers);
-  return absent && IDLE_STATUSES.includes(activity.name) ? absent : { ...activity, note: absent };
+  return absent && IDLE_STATUSES.includes(activity.name)
+    ? absent
+    : { ...activity, note: absent ?? activity.note };
+}
+
+/**
+ * Returns the open transactions that rank above the selected client's last action: its own and, for a consumer, those that
+ * block its input. `blocking` is the first that has records in a topic of that client.
+ */
+function classifyOpenTransactions({ open, process, external, lanes }: SandboxState): {
+  readonly leading: readonly TransactionView[];
+  readonly blocking: TransactionView | undefined;
+} {
+  const client = process ?? external;
+  if (client === undefined) return { leading: open, blocking: undefined };
+  const ownId = (process?.settings ?? external)?.transactionalId;
+  const topics = external?.topics ?? [process?.settings.topic, process?.settings.consumer?.topic];
+  const clientLanes = lanes.filter(({ topic }) => topics.includes(topic));
+  const isBlocking = (transaction: TransactionView) => findLane(transaction, clientLanes) !== undefined;
+  const own = open.filter(({ transactionalId }) => transactionalId === ownId);
+  const blocking = open.filter(isBlocking);
+  return { leading: client.role === 'producer' ? own : [...own, ...blocking], blocking: blocking[0] };
+}
+
+/** Adds a note about another client's transaction that blocks the LSO. The end of the client's own then unblocks nothing. */
+function addBlocker(activity: Status, blocking: TransactionView | undefined, state: SandboxState): Status {
+  if (blocking === undefined) return activity;
+  const note: Status = { ...describeTransaction(blocking, state), name: 'open' };
+  const { name, params } = activity;
+  return name === 'committed' || name === 'aborted'
+    ? { name: 'endedBlocked', params: { ...params, end: name }, note }
+    : { ...activity, note };
+}
+
+function findLane({ producerId }: TransactionView, lanes: readonly LaneView[]): LaneView | undefined {
+  return lanes.find(({ openTransactions }) =>
+    openTransactions.some((open) => open.producerId === producerId),
+  );
 }
 
 function findOwner(
@@ -140,8 +178,11 @@ function describeOutage({
 }
 
 function describeFencing({ process, external, lastWrite }: SandboxState): Status | undefined {
-  if (external?.isFenced && external.fencing)
-    return describeOldEpoch(external.fencing, lastWrite?.params?.['error']);
+  if (external?.isFenced && external.fencing) {
+    const status = describeOldEpoch(external.fencing, lastWrite?.params?.['error']);
+    // Without a connection, nothing shows that its process still runs.
+    return status.name === 'zombie' && !external.isConnected ? { ...status, name: 'replaced' } : status;
+  }
   if (process?.fencing === undefined || process.state === 'dead') return undefined;
   return describeOldEpoch(process.fencing, process.fatalException ?? lastWrite?.params?.['error']);
 }
@@ -157,9 +198,7 @@ function describeTransaction(transaction: TransactionView, { processes, lanes }:
   const client =
     toProcessLabel(owner?.id ?? transaction.epochHistory.at(-1)?.process ?? null) ??
     transaction.transactionalId;
-  const lane = lanes.find(({ openTransactions }) =>
-    openTransactions.some(({ producerId }) => producerId === transaction.producerId),
-  );
+  const lane = findLane(transaction, lanes);
   if (lane === undefined) return { name: 'openEmpty', params: { client } };
   const params = { client, partition: partitionName(lane), offset: lane.lastStableOffset };
   if (owner?.state === 'dead')

@@ -16,6 +16,7 @@
     compareEpoch,
     describeOutcome,
     describeProcessState,
+    isZombie,
   } from '../../processes/process/producer-state-labels.ts';
 
   interface Props {
@@ -74,7 +75,7 @@
   <section class={['card', process ? compareEpoch(process) : 'absent']} aria-label={name}>
     <b>{name}</b>
     {@render epoch(process?.clientState?.epoch)}
-    {#if process?.state === 'running' && compareEpoch(process) === 'stale'}
+    {#if process && isZombie(process)}
       {@render status({ glyph: 'fenced', label: t('figure.zombie') })}
     {:else}
       {@render status(describeProcessState(process ?? { state: 'notStarted' }, t))}

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
+import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { BrokerView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import {
@@ -95,6 +96,25 @@ it.each([
     params: { next },
     note: { name: note },
   });
+});
+
+it.each([
+  ['producer', 'payments', { name: 'committed', note: undefined }],
+  ['producer', 'orders', { name: 'endedBlocked', note: { name: 'open', params: { client: 'A' } } }],
+  ['consumer', 'orders', { name: 'killedOpen', params: { client: 'A' } }],
+] as const)("ranks another client's open transaction for a %s of %s", (role, topic, expected) => {
+  const own = { ...settings, topic, transactionalId: 'other' };
+  const process = createProcess({ id: 'B', role, settings: own, openTransaction: null });
+  const processes = [createProcess({ state: 'dead' }), process];
+  expect(describeState({}, { process, processes, lastWrite: { name: 'committed' } })).toMatchObject(expected);
+});
+
+it.each([
+  [true, 'zombie'],
+  [false, 'replaced'],
+])('reports a fenced external client with isConnected=%s as %s', (isConnected, name) => {
+  const external = { clientId: 'app', isFenced: true, fencing, isConnected } as ExternalClientView;
+  expect(describeState({}, { process: undefined, external, open: [] }).name).toBe(name);
 });
 
 it('shows the transaction of an auto-mode producer only once it is stuck', () => {

@@ -45,7 +45,7 @@ test('narrates a run whose events have left the horizon, at any of its positions
   const { situation, sentences, values, processes, steps } = await settleDemo(lab);
   expect([situation, sentences[0], values.endTxnVersion]).toEqual([
     'rejected',
-    'rejection',
+    'partitionRejection',
     expect.any(Number),
   ]);
 

@@ -91,7 +91,7 @@ describe.each([1, 2] as const)('the demo under transaction.version %i', { timeou
   });
 
   it.each([
-    ['pause', 1, 'zombie'],
+    ['pause', 1, 'timedOut'],
     ['pause', 2, 'timedOut'],
     ['kill', 2, 'timedOut'],
   ] as const)('reports a timeout on the %s path after step %i', async (path, step, situation) => {

@@ -83,7 +83,8 @@ describe('narrate', () => {
     ['takenOver', 'commit B', observe([producerA('dead'), producerB('running')], FENCED)],
     ['committed', 'resume A', observe([producerA('paused'), producerB('running')], FENCED, COMMITTED)],
     ['recovered', '', observe([producerA('dead'), producerB('running')], FENCED, COMMITTED)],
-    ['zombie', 'send A', observe([producerA('running')], TIMED_OUT)],
+    ['timedOut', 'start B, send A', observe([producerA('running')], TIMED_OUT)],
+    ['zombie', 'send A', observe([producerA('running'), producerB('running')], TIMED_OUT)],
     ['zombie', 'send B', observe([producerA('running', { epoch: 3 }), producerB('running')], FENCED)],
     ['stuck', 'kill A', observe([producerA('running', { exception: 'TimeoutException' })], OPEN)],
     ['topicDeleted', '', { ...observe([producerA('running', { isBusy: true })]), log: undefined }],
@@ -155,6 +156,16 @@ describe('narrate', () => {
       ]);
     },
   );
+
+  it.each([
+    [1, ['partitionRejection', 'partitionEpochLags']],
+    [2, ['partitionRejection']],
+  ])("distinguishes the partition's epoch %i from the coordinator's epoch 2", (requiredEpoch, sentences) => {
+    const write = { producer: 'A', api: 'Produce', errorCode: 47, epoch: 0 } as const;
+    const rejection = { ...write, requiredEpoch, isPartitionEpoch: true };
+    const observed = observe([producerA('running'), producerB('running')], FENCED);
+    expect(narrate({ ...observed, rejection }).sentences).toEqual(sentences);
+  });
 
   it('reports only the errors that the broker returned', () => {
     const rejection = {
