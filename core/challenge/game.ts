@@ -20,7 +20,7 @@ import { RequestGate } from './request-gate.ts';
 /** The labels of the first process and of the one that replaces it during a pause. */
 export const PROCESSES = ['A', 'B'] as const;
 /** The faults that a game allows once, so that `release` and `resume` need no target and two brokers stay alive. */
-const SINGLE_USE: readonly FaultMove[] = ['hold', 'pause', 'killBroker'];
+const SINGLE_USE: readonly FaultMove[] = ['delay-request', 'zombie', 'lose-leader'];
 
 /** A move that was made. */
 export interface PlayedMove {
@@ -33,7 +33,7 @@ export interface PlayedMove {
 
 /** Returns true if a fault can be injected into a request to an API. */
 export function isApplicable(fault: FaultMove, api: string): boolean {
-  return fault !== 'reject' || api === 'Produce';
+  return fault !== 'retriable-error' || api === 'Produce';
 }
 
 /** A program that runs on the real engine, one move at a time. The same program and moves always give the same history. */
@@ -113,7 +113,7 @@ export class Game {
   async #inject(fault: FaultMove, process: string): Promise<void> {
     const gate = this.#gate;
     switch (fault) {
-      case 'reject': {
+      case 'retriable-error': {
         const isTransactional = 'transactional.id' in this.program.settings;
         gate.admit({
           kind: 'error',
@@ -127,20 +127,26 @@ export class Game {
         await this.cluster.clock.advance(TICK_MS);
         this.#launch(process);
         break;
-      case 'pause':
+      case 'zombie':
         this.#instances.get(process)?.pause();
         gate.admit({ kind: 'hold' });
         await this.cluster.clock.advance(TICK_MS);
         this.#launch(PROCESSES[1]);
         break;
-      case 'killBroker':
+      case 'lose-leader':
         await this.#failBeforeReplication((leader) => leader.kill());
         break;
-      case 'pauseBroker':
+      case 'pause-broker':
         await this.#resumeAsFollower(await this.#failBeforeReplication((leader) => leader.pause()));
         break;
-      default:
-        gate.admit({ kind: fault });
+      case 'lose-request':
+        gate.admit({ kind: 'loseRequest' });
+        break;
+      case 'lose-response':
+        gate.admit({ kind: 'loseResponse' });
+        break;
+      case 'delay-request':
+        gate.admit({ kind: 'hold' });
     }
   }
 

@@ -3,27 +3,28 @@ import type { AnomalyView } from './views/challenge-views.ts';
 
 const en = {
   'challenge.move.deliver': 'Deliver',
-  'challenge.move.loseRequest': 'Lose the request',
-  'challenge.move.loseResponse': 'Lose the response',
-  'challenge.move.reject': 'Return an error',
-  'challenge.move.hold': 'Hold the request',
+  'challenge.move.lose-request': 'Lose the request',
+  'challenge.move.lose-response': 'Lose the response',
+  'challenge.move.retriable-error': 'Return an error',
+  'challenge.move.delay-request': 'Hold the request',
   'challenge.move.kill': 'Kill the process',
-  'challenge.move.pause': 'Pause the process',
-  'challenge.move.killBroker': 'Kill the leader',
-  'challenge.move.pauseBroker': 'Pause the leader',
+  'challenge.move.zombie': 'Pause the process',
+  'challenge.move.lose-leader': 'Kill the leader',
+  'challenge.move.pause-broker': 'Pause the leader',
   'challenge.move.release': 'Release',
   'challenge.move.resume': 'Resume A',
   'challenge.effect.deliver': 'The broker receives the request and handles it as usual.',
-  'challenge.effect.loseRequest': 'The request never reaches the broker.',
-  'challenge.effect.loseResponse': 'The broker handles the request, but its response (ACK) never arrives.',
-  'challenge.effect.reject': 'The broker stores nothing and returns an error. The connection stays open.',
-  'challenge.effect.hold':
+  'challenge.effect.lose-request': 'The request never reaches the broker.',
+  'challenge.effect.lose-response': 'The broker handles the request, but its response (ACK) never arrives.',
+  'challenge.effect.retriable-error':
+    'The broker stores nothing and returns an error. The connection stays open.',
+  'challenge.effect.delay-request':
     'The request stays in the network until it is released. Meanwhile the client times out.',
   'challenge.effect.kill': 'The process dies before the request leaves its machine, and then restarts.',
-  'challenge.effect.pause': 'A stops before the request leaves its machine. Instance B starts in its place.',
-  'challenge.effect.killBroker':
+  'challenge.effect.zombie': 'A stops before the request leaves its machine. Instance B starts in its place.',
+  'challenge.effect.lose-leader':
     'The leader handles the request, and dies before a follower has copied the record.',
-  'challenge.effect.pauseBroker':
+  'challenge.effect.pause-broker':
     'The leader handles the request and stalls before replicating it. It resumes after a new leader is elected.',
   'challenge.effect.release': 'The held request reaches the broker now.',
   'challenge.effect.resume': 'A continues where it stopped, and its request reaches the broker.',
@@ -35,26 +36,26 @@ const en = {
 
 const ko: Record<keyof typeof en, string> = {
   'challenge.move.deliver': '전달',
-  'challenge.move.loseRequest': '요청 유실',
-  'challenge.move.loseResponse': '응답 유실',
-  'challenge.move.reject': '오류 응답',
-  'challenge.move.hold': '요청 보류',
+  'challenge.move.lose-request': '요청 유실',
+  'challenge.move.lose-response': '응답 유실',
+  'challenge.move.retriable-error': '오류 응답',
+  'challenge.move.delay-request': '요청 보류',
   'challenge.move.kill': '프로세스 강제 종료',
-  'challenge.move.pause': '프로세스 일시 정지',
-  'challenge.move.killBroker': '리더 강제 종료',
-  'challenge.move.pauseBroker': '리더 일시 정지',
+  'challenge.move.zombie': '프로세스 일시 정지',
+  'challenge.move.lose-leader': '리더 강제 종료',
+  'challenge.move.pause-broker': '리더 일시 정지',
   'challenge.move.release': '보류 해제',
   'challenge.move.resume': 'A 재개',
   'challenge.effect.deliver': '브로커가 요청을 받아 평소대로 처리합니다.',
-  'challenge.effect.loseRequest': '요청이 브로커에 도착하지 않습니다.',
-  'challenge.effect.loseResponse': '브로커는 요청을 처리하지만 응답(ACK)이 돌아오지 않습니다.',
-  'challenge.effect.reject': '브로커가 아무것도 저장하지 않고 오류로 응답합니다. 연결은 유지됩니다.',
-  'challenge.effect.hold':
+  'challenge.effect.lose-request': '요청이 브로커에 도착하지 않습니다.',
+  'challenge.effect.lose-response': '브로커는 요청을 처리하지만 응답(ACK)이 돌아오지 않습니다.',
+  'challenge.effect.retriable-error': '브로커가 아무것도 저장하지 않고 오류로 응답합니다. 연결은 유지됩니다.',
+  'challenge.effect.delay-request':
     '보류를 해제할 때까지 요청이 네트워크에 머뭅니다. 그동안 클라이언트에서는 타임아웃이 납니다.',
   'challenge.effect.kill': '요청이 나가기 직전에 프로세스가 죽고 다시 시작합니다.',
-  'challenge.effect.pause': '요청이 나가기 직전에 A가 멈춥니다. 인스턴스 B가 대신 시작합니다.',
-  'challenge.effect.killBroker': '리더가 요청을 처리한 뒤, 팔로워가 레코드를 복제하기 전에 죽습니다.',
-  'challenge.effect.pauseBroker':
+  'challenge.effect.zombie': '요청이 나가기 직전에 A가 멈춥니다. 인스턴스 B가 대신 시작합니다.',
+  'challenge.effect.lose-leader': '리더가 요청을 처리한 뒤, 팔로워가 레코드를 복제하기 전에 죽습니다.',
+  'challenge.effect.pause-broker':
     '리더가 요청을 처리한 뒤 복제되기 전에 멈췄다가, 새 리더가 선출되면 다시 실행됩니다.',
   'challenge.effect.release': '보류했던 요청이 지금 브로커에 도착합니다.',
   'challenge.effect.resume': 'A가 멈췄던 곳에서 다시 실행되고, 보내려던 요청이 브로커에 도착합니다.',

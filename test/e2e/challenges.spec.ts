@@ -49,7 +49,7 @@ test(
     await game.open();
     await page.reload();
     await expect(game.button('challenge.move.deliver')).toBeFocused();
-    await game.play(['loseResponse']);
+    await game.play(['lose-response']);
     await expectNoViolations(page, 'part 1');
     await game.press('challenge.back');
     await expect(game.result).toContainText('receives: none');
@@ -97,7 +97,7 @@ test('ignores the second click of a double click on a button that has changed', 
   await game.open();
   await game.button('challenge.hint').dblclick();
   await expect(game.button('challenge.solution')).toBeEnabled();
-  await game.play(['loseResponse', 'deliver']);
+  await game.play(['lose-response', 'deliver']);
   await game.button('challenge.toFix').dispatchEvent('click', { detail: 2 });
   await game.button('challenge.toFix').click();
   await game.button('challenge.test').dblclick();

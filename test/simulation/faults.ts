@@ -2,6 +2,7 @@
 
 import { sleep } from '#core/base/clock.ts';
 import { findDiskError } from '#core/base/disk-error.ts';
+import type { FaultKind } from '#core/lab-api/fault-kinds.ts';
 import type { DiskOperation } from '../support/fakes/failing-disk.ts';
 import type { Environment } from './environment.ts';
 import type { SimClient } from './sim-client.ts';
@@ -23,48 +24,48 @@ interface FaultContext {
 type BrokerFault = (context: FaultContext, machine: Machine, durationMs: number) => Promise<void>;
 type ClientFault = (context: FaultContext, client: SimClient, durationMs: number) => Promise<void>;
 
-const BROKER_FAULTS: { readonly [name: string]: BrokerFault } = {
-  async kill(context, machine, durationMs) {
+const BROKER_FAULTS: { readonly [Kind in FaultKind]?: BrokerFault } = {
+  async 'crash-broker'(context, machine, durationMs) {
     await context.cluster.brokers.node(machine.nodeId).kill();
     await restart(context, machine, durationMs);
   },
 
-  async 'kill during a write'(context, machine, durationMs) {
+  async 'crash-during-write'(context, machine, durationMs) {
     const { clock, random } = context.environment;
     await Promise.race([failDiskAfter(context, machine, random.nextInt(12)), sleep(clock, DURATION_MS_MAX)]);
     await context.cluster.brokers.node(machine.nodeId).kill();
     await restart(context, machine, durationMs);
   },
 
-  async 'clean shutdown'(context, machine, durationMs) {
+  async 'stop-broker'(context, machine, durationMs) {
     await context.cluster.brokers.node(machine.nodeId).stop();
     await sleep(context.environment.clock, durationMs);
     await context.cluster.brokers.node(machine.nodeId).start();
   },
 
-  async pause({ cluster, environment }, { nodeId }, durationMs) {
+  async 'pause-broker'({ cluster, environment }, { nodeId }, durationMs) {
     await cluster.brokers.node(nodeId).pause();
     await sleep(environment.clock, durationMs);
     await cluster.brokers.node(nodeId).resume();
   },
 
-  async 'full disk'({ environment }, { disk }, durationMs) {
+  async 'full-disk'({ environment }, { disk }, durationMs) {
     disk.tornBytes = environment.random.nextInt(60);
     disk.fails = (operation) => (operation === 'write' || operation === 'replace' ? 'ENOSPC' : undefined);
     await sleep(environment.clock, durationMs);
     disk.fails = () => undefined;
   },
 
-  partition: (context, { name }, durationMs) => partition(context, name, durationMs),
+  'network-partition': (context, { name }, durationMs) => partition(context, name, durationMs),
 };
 
 /** The faults that need three brokers. */
-const REPLICATION_FAULTS: { readonly [name: string]: BrokerFault } = {
+const REPLICATION_FAULTS: typeof BROKER_FAULTS = {
   /**
    * Connections are not reset until the machine is back. Rolled segments keep their data, because recovery, like Kafka's, cannot detect
    * that a segment other than the last has lost whole batches.
    */
-  async 'power loss'(context, machine, durationMs) {
+  async 'power-loss'(context, machine, durationMs) {
     const { cluster, environment } = context;
     for (const peer of listPeers(context, machine.name))
       environment.network.block(machine.name, peer, durationMs);
@@ -82,16 +83,16 @@ const REPLICATION_FAULTS: { readonly [name: string]: BrokerFault } = {
   },
 
   /** The broker is fenced and replaced, but keeps serving requests with stale metadata. */
-  async 'isolation from the controller'({ cluster, environment }, { nodeId }, durationMs) {
+  async 'isolate-broker'({ cluster, environment }, { nodeId }, durationMs) {
     cluster.brokers.node(nodeId).setIsolated(true);
     await sleep(environment.clock, durationMs);
     cluster.brokers.node(nodeId).setIsolated(false);
   },
 
-  'preferred election': async ({ cluster }) => cluster.brokers.controller.electLeaders('preferred'),
+  'preferred-election': async ({ cluster }) => cluster.brokers.controller.electLeaders('preferred'),
 };
 
-const CLIENT_FAULTS: { readonly [name: string]: ClientFault } = {
+const CLIENT_FAULTS: { readonly [Kind in FaultKind]?: ClientFault } = {
   kill: async (_, client) => client.kill(client.process),
 
   pause({ environment }, client, durationMs) {
@@ -108,7 +109,7 @@ const CLIENT_FAULTS: { readonly [name: string]: ClientFault } = {
     zombie.kill();
   },
 
-  partition: (context, { name }, durationMs) => partition(context, name, durationMs),
+  'network-partition': (context, { name }, durationMs) => partition(context, name, durationMs),
 };
 
 /**
@@ -122,7 +123,7 @@ export async function injectFaults(context: FaultContext, onFault: (name: string
   const applicable = { ...BROKER_FAULTS, ...(cluster.machines.length > 1 && REPLICATION_FAULTS) };
   const brokerFaults = Object.entries(applicable).filter(() => random.chance(0.6));
   const clientFaults = Object.entries(CLIENT_FAULTS).filter(() => random.chance(0.6));
-  const hasPowerLoss = brokerFaults.some(([name]) => name === 'power loss');
+  const hasPowerLoss = brokerFaults.some(([name]) => name === 'power-loss');
   network.delayProbability = random.pick([0, 0.002, 0.01]);
   network.resetProbability = random.pick([0, 0.005, 0.02]);
 
@@ -170,7 +171,7 @@ export async function injectFaults(context: FaultContext, onFault: (name: string
 }
 
 function isUnclean(faultName = ''): boolean {
-  return faultName.startsWith('kill') || faultName === 'power loss';
+  return faultName.startsWith('crash-') || faultName === 'power-loss';
 }
 
 /** Resolves shortly after a leader's next append, with its node ID, so that faults hit unfinished operations. */

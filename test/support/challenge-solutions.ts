@@ -21,10 +21,10 @@ const IDEMPOTENCE = set('enable.idempotence', 'true');
 const IN_FLIGHT = 'max.in.flight.requests.per.connection';
 
 export const SOLUTIONS: readonly Solution[] = [
-  { id: 'lost-ack', attack: ['loseResponse', 'deliver'], fix: IDEMPOTENCE, wrongFix: set('retries', '0') },
+  { id: 'lost-ack', attack: ['lose-response', 'deliver'], fix: IDEMPOTENCE, wrongFix: set('retries', '0') },
   {
     id: 'reordered-retry',
-    attack: ['deliver', 'reject', ...deliver(2)],
+    attack: ['deliver', 'retriable-error', ...deliver(2)],
     fix: IDEMPOTENCE,
     wrongFix: set(IN_FLIGHT, '2'),
   },
@@ -42,25 +42,25 @@ export const SOLUTIONS: readonly Solution[] = [
   },
   {
     id: 'abort-without-rewind',
-    attack: ['reject', ...deliver(4)],
+    attack: ['retriable-error', ...deliver(4)],
     fix: { toggle: [6] },
     wrongFix: { toggle: [5] },
   },
   {
     id: 'unfenced-zombie',
-    attack: ['pause', ...deliver(3), 'resume', ...deliver(2)],
+    attack: ['zombie', ...deliver(3), 'resume', ...deliver(2)],
     fix: set('transactional.id', 'billing'),
     wrongFix: set('transaction.timeout.ms', '5000'),
   },
   {
     id: 'late-end-txn',
-    attack: ['deliver', 'hold', ...deliver(2), 'release'],
+    attack: ['deliver', 'delay-request', ...deliver(2), 'release'],
     fix: set('transaction.version', '2'),
     wrongFix: set(IN_FLIGHT, '1'),
   },
   {
     id: 'unreplicated-ack',
-    attack: ['killBroker'],
+    attack: ['lose-leader'],
     fix: set('acks', 'all'),
     wrongFix: set('min.insync.replicas', '2'),
   },

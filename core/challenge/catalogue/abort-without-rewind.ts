@@ -19,7 +19,7 @@ export const ABORT_WITHOUT_REWIND: Challenge = {
   output: 'invoices',
   expected: ['order-1', 'order-2'],
   goal: 'lost',
-  faults: ['loseResponse', 'reject', 'kill'],
+  faults: ['lose-response', 'retriable-error', 'kill'],
   fewestFaults: 1,
   text: {
     en: {

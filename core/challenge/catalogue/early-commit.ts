@@ -12,7 +12,7 @@ export const EARLY_COMMIT: Challenge = {
   expected: ['order-1', 'order-2'],
   allowsDuplicates: true,
   goal: 'lost',
-  faults: ['loseRequest', 'loseResponse', 'kill'],
+  faults: ['lose-request', 'lose-response', 'kill'],
   fewestFaults: 1,
   text: {
     en: {

@@ -23,7 +23,7 @@ export const LATE_END_TXN: Challenge = {
   expected: ['approved'],
   aborted: ['declined'],
   goal: 'aborted-read',
-  faults: ['loseRequest', 'loseResponse', 'hold'],
+  faults: ['lose-request', 'lose-response', 'delay-request'],
   fewestFaults: 1,
   text: {
     en: {

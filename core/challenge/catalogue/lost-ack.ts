@@ -15,7 +15,7 @@ export const LOST_ACK: Challenge = {
   output: 'charges',
   expected: ['charge-1'],
   goal: 'duplicate',
-  faults: ['loseRequest', 'loseResponse'],
+  faults: ['lose-request', 'lose-response'],
   fewestFaults: 1,
   text: {
     en: {

@@ -17,7 +17,7 @@ export const OFFSETS_OUTSIDE_TRANSACTION: Challenge = {
   output: 'invoices',
   expected: ['order-1'],
   goal: 'duplicate',
-  faults: ['loseRequest', 'loseResponse', 'kill'],
+  faults: ['lose-request', 'lose-response', 'kill'],
   fewestFaults: 1,
   text: {
     en: {

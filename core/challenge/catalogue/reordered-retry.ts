@@ -16,7 +16,7 @@ export const REORDERED_RETRY: Challenge = {
   expected: ['created', 'paid', 'shipped'],
   allowsDuplicates: true,
   goal: 'reordered',
-  faults: ['loseRequest', 'loseResponse', 'reject'],
+  faults: ['lose-request', 'lose-response', 'retriable-error'],
   fewestFaults: 1,
   text: {
     en: {

@@ -15,7 +15,7 @@ export const UNFENCED_ZOMBIE: Challenge = {
   output: 'invoices',
   expected: ['order-1'],
   goal: 'duplicate',
-  faults: ['loseResponse', 'kill', 'pause'],
+  faults: ['lose-response', 'kill', 'zombie'],
   fewestFaults: 1,
   text: {
     en: {

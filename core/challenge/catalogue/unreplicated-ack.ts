@@ -16,7 +16,7 @@ export const UNREPLICATED_ACK: Challenge = {
   expected: ['deposit-1'],
   allowsDuplicates: true,
   goal: 'lost',
-  faults: ['loseRequest', 'loseResponse', 'killBroker', 'pauseBroker'],
+  faults: ['lose-request', 'lose-response', 'lose-leader', 'pause-broker'],
   fewestFaults: 1,
   text: {
     en: {

@@ -1,23 +1,24 @@
 /** View types for challenges. A game is identified by its challenge, its program and its list of moves. */
 import type { ChallengeId, ChapterId } from '../course-outline.ts';
+import type { FaultKind } from '../fault-kinds.ts';
 import type { SequenceView } from './sequence-views.ts';
 import type { Bilingual } from './story-views.ts';
 import type { Anomaly } from './verify-views.ts';
 
 /** The moves that inject a fault at the waiting request. `CHALLENGE_TEXT` describes each one. */
 export const FAULT_MOVES = [
-  'loseRequest',
-  'loseResponse',
-  'reject',
-  'hold',
+  'lose-request',
+  'lose-response',
+  'retriable-error',
+  'delay-request',
   'kill',
-  'pause',
-  'killBroker',
-  'pauseBroker',
-] as const;
+  'zombie',
+  'lose-leader',
+  'pause-broker',
+] as const satisfies readonly FaultKind[];
 export type FaultMove = (typeof FAULT_MOVES)[number];
 
-/** All moves. `release` ends a `hold` and `resume` a `pause`; the others apply to the waiting request. */
+/** All moves. `release` ends a `delay-request` and `resume` a `zombie`; the others apply to the waiting request. */
 export const MOVES = ['deliver', ...FAULT_MOVES, 'release', 'resume'] as const;
 export type Move = (typeof MOVES)[number];
 

@@ -76,7 +76,7 @@ it('rejects a zombie that sends its offsets first, because it can be paused befo
 
 it('stops a program that rewinds forever', async () => {
   const input = createInput('abort-without-rewind', { toggle: [4, 6] });
-  const { instances } = await calls['challenges.play']({ ...input, moves: ['reject'] });
+  const { instances } = await calls['challenges.play']({ ...input, moves: ['retriable-error'] });
   expect(instances[0]?.error).toContain('stopped the loop');
 });
 
@@ -93,11 +93,11 @@ it('rejects a fix that cannot write after a broker failure', async () => {
 });
 
 it.each([
-  { acks: '1', moves: ['pauseBroker'], visibleValues: [], isGoalReached: true },
+  { acks: '1', moves: ['pause-broker'], visibleValues: [], isGoalReached: true },
   // The first retry reaches the former leader, which rejects it.
   {
     acks: 'all',
-    moves: ['pauseBroker', 'deliver', 'deliver'],
+    moves: ['pause-broker', 'deliver', 'deliver'],
     visibleValues: ['deposit-1'],
     isGoalReached: false,
   },
@@ -121,22 +121,28 @@ it.each([
 
 it('draws no producer state for a batch that the new leader does not have', async () => {
   const settings = { acks: 'all', 'min.insync.replicas': '3' };
-  const items = await listItems('unreplicated-ack', ['killBroker', 'deliver'], { settings });
+  const items = await listItems('unreplicated-ack', ['lose-leader', 'deliver'], { settings });
   expect(items.find(({ kind }) => kind === 'rejected')).toMatchObject({ check: 'minIsr', producers: [] });
 });
 
 it('reports the late duplicate that makes a leader reject the next sequence number', async () => {
-  const items = await listItems('late-end-txn', ['hold', 'deliver', 'deliver', 'release', 'deliver']);
+  const items = await listItems('late-end-txn', [
+    'delay-request',
+    'deliver',
+    'deliver',
+    'release',
+    'deliver',
+  ]);
   expect(items.find(({ kind }) => kind === 'rejected')).toMatchObject({ earliestSequence: 0 });
 });
 
 it('draws an uncaught exception as fatal only if the producer cannot continue', async () => {
-  const timedOut = await listItems('lost-ack', ['loseRequest'], { settings: { retries: '0' } });
+  const timedOut = await listItems('lost-ack', ['lose-request'], { settings: { retries: '0' } });
   expect(timedOut.findLast(({ kind }) => kind === 'process')).toMatchObject({ change: 'exited' });
   const { fix } = getSolution('unfenced-zombie');
   const fenced = await listItems(
     'unfenced-zombie',
-    ['deliver', 'deliver', 'pause', 'deliver', 'deliver', 'deliver', 'resume'],
+    ['deliver', 'deliver', 'zombie', 'deliver', 'deliver', 'deliver', 'resume'],
     fix,
   );
   expect(fenced.findLast(({ kind }) => kind === 'process')).toMatchObject({ change: 'failed' });
