@@ -5,7 +5,7 @@
   import type { LaneTarget } from '../drawings/lane/lane-scene.ts';
   import type { RecordTarget } from '../drawings/record-target.ts';
   import SceneFigure from '../features/story/figure/SceneFigure.svelte';
-  import { formatNarration } from '../features/story/format-narration.ts';
+  import { formatCaption } from '../features/story/format-caption.ts';
   import { listLanes, listNotes } from '../features/story/step-notes.ts';
   import { useText } from '../i18n/use-text.svelte.ts';
   import RecordDetails from './RecordDetails.svelte';
@@ -26,7 +26,7 @@
   const hasHistory = $derived(replay.isPartial || replay.omittedSteps > 0);
   const { headline, body } = $derived(
     narration
-      ? formatNarration(narration, text)
+      ? formatCaption(narration, text)
       : {
           headline: t('page.logs.headline'),
           body: t(hasHistory ? 'page.logs.noSteps' : 'page.logs.noHistory'),

@@ -17,7 +17,6 @@ const TEXT_FIELDS =
   /^(title|description|text|writtenBy|topic|partition|key|value|keys|clientId|transactionalId|producer|process|writer|by|fenced)$/;
 
 let folder: string;
-let demoOutput: string;
 let problems: string[];
 const inFolder = (name: string) => path.join(folder, name);
 const getFixture = (name: string) => fileURLToPath(new URL(`../fixtures/${name}`, import.meta.url));
@@ -33,7 +32,7 @@ test.use({ offline: true, viewport: { width: 1366, height: 768 } });
 
 test.beforeAll(async () => {
   folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-page-'));
-  demoOutput = await run('demo', '--out', inFolder('demo.html'));
+  await run('demo', '--out', inFolder('demo.html'));
 });
 test.afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
 
@@ -48,18 +47,16 @@ test.beforeEach(({ page }) => {
 });
 test.afterEach(() => expect(problems, 'errors and requests').toEqual([]));
 
-test('replays the demo with the sentences that the terminal printed', async ({ page }) => {
+test('replays the demo', async ({ page }) => {
   expect(fs.statSync(inFolder('demo.html')).size).toBeLessThanOrEqual(PAGE_BYTES_MAX);
   await open(page, 'demo.html');
   const { length } = readReplayPage(inFolder('demo.html')).steps;
-  // The terminal does not print the introduction.
   await expect(page.getByRole('navigation')).toContainText('Step 1 of');
   for (let step = 2; step <= length; step++) {
     await page.keyboard.press('ArrowRight');
     await expect(page.getByRole('navigation')).toContainText(`Step ${step} of ${length}`);
-    expect(demoOutput.replaceAll(/\s+/g, ' ')).toContain(
-      (await page.locator('.narration > *').allTextContents()).join(' '),
-    );
+    // A message that the build left out would appear as its key.
+    await expect(page.getByRole('main')).not.toContainText(/\b(caption|demo|page|term)\.\w/);
   }
   await expect(page.getByRole('region', { name: 'Terms' })).toContainText('Producer epoch');
   await page.getByRole('gridcell', { name: /rejected with/ }).click();

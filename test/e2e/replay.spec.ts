@@ -27,10 +27,10 @@ test('opens a log snapshot on its replay and steps through it', async ({ page, l
 
   await test.step('shows each note with its step or record', async () => {
     await ui.button('Replay from the start').click();
-    await expect(headline).toHaveText('Kill or pause a producer mid-transaction');
+    await expect(headline).toHaveText('The log before producer A started');
     await expect(notes).toHaveCount(0);
     await page.keyboard.press('ArrowRight');
-    await expect(headline).toContainText('A has an open transaction');
+    await expect(headline).toContainText('A started, committed one transaction');
     await expect(notes.getByRole('listitem')).toHaveText([
       /demo-orders-0, offset 5\s*This record is aborted later/,
     ]);

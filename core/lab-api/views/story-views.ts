@@ -35,7 +35,7 @@ export type Bilingual<T> = { readonly en: T; readonly ko: T };
 /** The recorded values that fill the placeholders of a message. */
 export type NarrationValues = { readonly [name: string]: string | number };
 
-/** The text of a step as data, never markup. `formatNarration` turns it into sentences. */
+/** The text of a step as data, never markup. `formatCaption` turns it into sentences. */
 export type Narration =
   | {
       readonly kind: 'demo';

@@ -11,7 +11,7 @@ import type { LessonId } from '#core/lab-api/course-outline.ts';
 import { chooseAction, type DemoPath } from '#core/lab-api/views/demo-views.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Narration, StorySubject } from '#core/lab-api/views/story-views.ts';
-import { formatNarration } from '../../../renderer/features/story/format-narration.ts';
+import { formatCaption } from '../../../renderer/features/story/format-caption.ts';
 import { createTranslator, type Language } from '../../../renderer/i18n/messages.svelte.ts';
 import { readReplayPage } from '../snapshot/replay-page.ts';
 import { exploreSandbox } from './random-sandbox.ts';
@@ -23,7 +23,7 @@ const NO_TEXT = { title: '', description: '', notes: [] };
 
 function formatInBothLanguages(narration: Narration) {
   const format = (language: Language) =>
-    formatNarration(
+    formatCaption(
       narration,
       createTranslator(() => language),
     );

@@ -10,11 +10,10 @@
   import KnownContent from '../../../ui/KnownContent.svelte';
   import LessonControl from '../../course/lesson/LessonControl.svelte';
   import ClientColumn from '../../sandbox/ClientColumn.svelte';
-  import { formatNarration } from '../format-narration.ts';
+  import { formatCaption } from '../format-caption.ts';
   import { useReplay } from '../replay/replay-store.svelte.ts';
   import StepNotes from '../replay/StepNotes.svelte';
   import Stage from './Stage.svelte';
-  import { shortenNarration } from './slides.ts';
 
   const { features }: { readonly features: readonly Feature[] } = $props();
   const labWindow = useLabWindow();
@@ -26,7 +25,7 @@
   const shown = $derived(store.shown.value);
   const isSandbox = $derived(labWindow.presented === 'sandbox');
   const { headline, body } = $derived.by(() => {
-    if (shown) return formatNarration(shortenNarration(shown.step.narration), text);
+    if (shown) return formatCaption(shown.step.narration, text, 1);
     if (!store.story.isLoaded || steps.length > 0) return { headline: '', body: '' };
     return { headline: t('presenter.empty'), body: isSandbox ? t('presenter.empty.sandbox') : '' };
   });
@@ -35,7 +34,7 @@
   const paragraphs = $derived([
     lessonText?.title ?? story?.title,
     lessonText?.question ?? story?.description,
-    shown && formatNarration(shown.step.narration, text).body,
+    shown && formatCaption(shown.step.narration, text).body,
   ]);
 </script>
 

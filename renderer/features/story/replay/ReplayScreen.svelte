@@ -12,7 +12,7 @@
   import TermText from '../../../ui/terms/TermText.svelte';
   import ImageMenu from '../../images/ImageMenu.svelte';
   import SceneFigure from '../figure/SceneFigure.svelte';
-  import { formatNarration } from '../format-narration.ts';
+  import { formatCaption } from '../format-caption.ts';
   import { useReplay } from './replay-store.svelte.ts';
   import StepList from './StepList.svelte';
   import StepNotes from './StepNotes.svelte';
@@ -43,7 +43,7 @@
 </header>
 <KnownContent known={replay.story.known}>
   {#if step}
-    {@const { headline, body } = formatNarration(step.narration, text)}
+    {@const { headline, body } = formatCaption(step.narration, text)}
     <section class="narration" aria-label={t('replay.narration')}>
       <div aria-live="polite">
         <h2>

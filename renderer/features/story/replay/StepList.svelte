@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The headlines of a replay's steps, each of which moves the cursor. */
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import { formatNarration } from '../format-narration.ts';
+  import { formatCaption } from '../format-caption.ts';
   import { useReplay } from './replay-store.svelte.ts';
 
   const replay = useReplay();
@@ -20,7 +20,7 @@
         {@attach isCurrent && ((button) => button.scrollIntoView({ block: 'nearest' }))}
       >
         <span class="mono">{index + 1}</span>
-        {formatNarration(narration, text).headline}
+        {formatCaption(narration, text).headline}
       </button>
     </li>
   {/each}

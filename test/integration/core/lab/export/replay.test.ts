@@ -167,6 +167,40 @@ describe('a reopened log snapshot', () => {
   });
 });
 
+describe('the captions of the demo', () => {
+  const ASKS_THE_READER = /\?|\b(Kill|Press|Start over)\b|까요|세요|볼 수 있/;
+  const listTexts = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
+    steps.flatMap(({ en, ko }) => [en, ko].flatMap(Object.values)).join('\n');
+
+  test('report a kill action first, name who sent the orders again, and mention nothing that did not happen', async () => {
+    const replay = await (await ReplayLab.playDemo('kill', 2)).read();
+    expect(listHeadlines(replay)).toEqual([
+      'The log before producer A started',
+      'A started, committed one transaction and opened a second.',
+      'A was killed. Its transaction stays open.',
+      'A restarted, and the coordinator aborted its open transaction.',
+      'A sent the aborted orders again and committed them.',
+    ]);
+    expect(replay.steps.at(-1)).toMatchObject({
+      en: { body: expect.stringMatching(/^The application sent them again.*Kafka never resends/) },
+      ko: { body: expect.stringMatching(/다시 보낸 것은 애플리케이션/) },
+    });
+    expect(listTexts(replay)).not.toMatch(ASKS_THE_READER);
+    expect(listTexts(replay)).not.toMatch(/zombie|좀비|TV[12]|exactly once/);
+  });
+
+  test('are the same for a log snapshot of an earlier version', async () => {
+    const driver = await ReplayLab.start();
+    const replay = await driver.read(await driver.open(fixturePath('snapshots/fencing-replay.fence')));
+    expect(listHeadlines(replay).slice(3, 6)).toEqual([
+      'B started with the same transactional.id, which aborted the open transaction.',
+      'B sent the aborted orders again and committed them.',
+      'A resumed with its old epoch. It is now a zombie.',
+    ]);
+    expect(listTexts(replay)).not.toMatch(ASKS_THE_READER);
+  });
+});
+
 describe('an export', () => {
   test('keeps excluded topics and contents out of the story and the baseline', async () => {
     const { sandbox, driver } = await startSandbox();
