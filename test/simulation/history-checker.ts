@@ -2,12 +2,12 @@
 
 import { groupBy } from '#core/base/group-by.ts';
 import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
-import type { Send } from '#core/checks/client-history.ts';
 import type { StoredRecord } from '#core/checks/stored-records.ts';
 import { findDuplicateEvidence, getFate } from '#core/history/batch.ts';
 import type { Batch, Copy } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT } from '#core/history/timeline.ts';
+import type { Send } from './client-history.ts';
 
 /** What really happened in a run. */
 interface GroundTruth {

@@ -1,4 +1,4 @@
-import type { ClientCheckerName } from '#core/checks/check-clients.ts';
+import type { ClientCheckerName } from './check-clients.ts';
 
 /** The name of a checker. See docs/simulation.md. */
 export type CheckerName = ClientCheckerName | 'replicas' | 'history' | 'progress' | 'errors';

@@ -2,10 +2,10 @@
 
 import { sleep } from '#core/base/clock.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { ClientHistory, Send, Transaction } from '#core/checks/client-history.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { ClientHistory, Send, Transaction } from './client-history.ts';
 import type { SimRandom } from './sim-random.ts';
 import { Violation } from './violation.ts';
 

@@ -2,8 +2,8 @@
 
 import { groupBy } from '#core/base/group-by.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { StoredRecord } from '#core/checks/stored-records.ts';
 import type { ClientHistory, Send } from './client-history.ts';
-import type { StoredRecord } from './stored-records.ts';
 
 /** The result of a run. */
 export interface FinalState {
