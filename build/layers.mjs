@@ -119,4 +119,4 @@ export const RENDERER_SHARED_FILES =
 
 /** View code, which projects the history and may not interpret events. The renderer reads them in one file, for invalidation. */
 export const VIEW_FILES =
-  /^core\/(lab\/)?(views|diagrams|trace|doctor|diagnosis|calls)\/|^core\/lab\/demo\/(narrate|observation)\.ts$|^renderer\/(?!app\/connection\/event-batch\.ts$)/;
+  /^(core\/doctor\/|core\/lab\/(views|diagnosis|calls)\/|core\/lab\/runs\/demo\/(demo-history|narrate|observation)\.ts$|renderer\/(?!app\/connection\/event-batch\.ts$))/;
