@@ -25,13 +25,12 @@ describe.each<TransactionVersion>([1, 2])('transaction version %i', (transaction
     expect(await harness.settle(uncommitted.endOffsets(T0))).toEqual([3]);
     const reader = await WireConsumer.open(harness, 't', { isCommitted: true });
     expect(await reader.fetch(0)).toMatchObject({ highWatermark: 3, lastStableOffset: 0, size: 0 });
-    const times = [{ topic: 't', partition: 0, timestamp: 0 }];
-    expect(await harness.settle(committed.offsetsForTimes(times))).toEqual([undefined]);
+    expect(await reader.listOffset(0)).toBe(-1);
 
     await harness.settle(producer.commitTransaction());
     expect(await harness.pollUntilIdle(committed)).toEqual(['0 a', '1 b', '2 c']);
     expect(await harness.settle(committed.endOffsets(T0))).toEqual([4]);
-    expect(await harness.settle(committed.offsetsForTimes(times))).toMatchObject([{ offset: 0 }]);
+    expect(await reader.listOffset(0)).toBe(0);
   });
 
   test('an open transaction blocks later records from other producers', async () => {

@@ -14,7 +14,7 @@ import type {
   KafkaConsumerOptions,
 } from './create-consumer-components.ts';
 import { createConsumerComponents, getConsumedOffsets } from './create-consumer-components.ts';
-import type { ListOffsetData, TimestampQuery } from './fetch/offset-fetcher.ts';
+import type { ListOffsetData } from './fetch/offset-fetcher.ts';
 
 const CLOSE_TIMEOUT_MS = 30000;
 
@@ -163,31 +163,17 @@ export class KafkaConsumer {
     return this.#requireGroup().membership.assignedMetadata;
   }
 
-  /** Returns the log start offsets, in the order of `partitions`. */
-  beginningOffsets(partitions: readonly TopicPartition[]): Promise<readonly number[]> {
-    return this.#offsetsAt(partitions, EARLIEST_TIMESTAMP);
-  }
-
   /** Returns the high watermarks, or the last stable offsets under `read_committed`. */
-  endOffsets(partitions: readonly TopicPartition[]): Promise<readonly number[]> {
-    return this.#offsetsAt(partitions, LATEST_TIMESTAMP);
-  }
-
-  async #offsetsAt(partitions: readonly TopicPartition[], timestamp: number): Promise<readonly number[]> {
-    const queries = partitions.map(({ topic, partition }) => ({ topic, partition, timestamp }));
-    return (await this.#lookupOffsets(queries)).map(({ offset }) => offset);
-  }
-
-  /** Returns the first offset at or after each timestamp, or `undefined` if there is no such record. */
-  async offsetsForTimes(times: readonly TimestampQuery[]): Promise<readonly (ListOffsetData | undefined)[]> {
-    return (await this.#lookupOffsets(times)).map((found) => (found.offset < 0 ? undefined : found));
-  }
-
-  async #lookupOffsets(queries: readonly TimestampQuery[]): Promise<readonly ListOffsetData[]> {
+  async endOffsets(partitions: readonly TopicPartition[]): Promise<readonly number[]> {
+    const queries = partitions.map(({ topic, partition }) => ({
+      topic,
+      partition,
+      timestamp: LATEST_TIMESTAMP,
+    }));
     this.#ensureOpen();
     for (const { topic } of queries) this.#components.requestedTopics.add(topic);
     const found = await this.#components.offsetFetcher.fetchOffsets(queries, this.#apiDeadline());
-    return queries.map((query) => found.get(partitionName(query)) as ListOffsetData);
+    return queries.map((query) => (found.get(partitionName(query)) as ListOffsetData).offset);
   }
 
   async partitionsFor(topic: string): Promise<readonly PartitionInfo[]> {

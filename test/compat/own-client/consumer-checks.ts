@@ -85,14 +85,6 @@ export const CONSUMER_CHECKS: Checks = {
       await consumer.poll(100);
       return (await consumer.position(partition)) === 10;
     });
-    assertEqual(await consumer.beginningOffsets([partition]), [0], 'beginning');
-    const [found, none] = await consumer
-      .offsetsForTimes([{ ...partition, timestamp: 1700000003500 }])
-      .then(async (first) => [
-        ...first,
-        ...(await consumer.offsetsForTimes([{ ...partition, timestamp: 1800000000000 }])),
-      ]);
-    assertEqual([found?.offset, none], [4, undefined], 'by time');
     const strict = harness.consumer({ 'auto.offset.reset': 'none', 'group.id': harness.uniqueName('g') });
     strict.assign([partition]);
     assertEqual(
