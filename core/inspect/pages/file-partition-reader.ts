@@ -78,7 +78,7 @@ export function createFileReader({
  * Loads the scanner's current batch into memory, yielding to the event loop if it is large.
  * @throws {DecodeError} If the batch is truncated.
  */
-export async function loadBatch(
+async function loadBatch(
   { scanner, file }: WalkedBatch,
   task: YieldingTask,
 ): ReturnType<ScannedBatch['load']> {

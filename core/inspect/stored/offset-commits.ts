@@ -4,8 +4,8 @@ import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset
 import { openBoundedRecords } from '../read/bounded-records.ts';
 
 /**
- * Yields the offset commits in a data batch of `__consumer_offsets`, up to the first undecodable record. `recordOffset` is the offset of the
- * record itself, and `offset` is −1 for a tombstone.
+ * Yields the offset commits in a data batch of `__consumer_offsets`, up to the first undecodable record.
+ * `offset` is −1 for a tombstone.
  */
 export async function* decodeOffsetCommits(batch: RecordBatch) {
   try {
@@ -14,7 +14,7 @@ export async function* decodeOffsetCommits(batch: RecordBatch) {
       if (cursor.key === null || cursor.key.readInt16BE(0) > OffsetCommitKey.versions[1]) continue;
       const key = decodeStored(OffsetCommitKey, cursor.key).value;
       const offset = cursor.value === null ? -1 : decodeStored(OffsetCommitValue, cursor.value).value.offset;
-      yield { recordOffset: batch.baseOffset + cursor.offsetDelta, key, offset };
+      yield { key, offset };
     }
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;

@@ -14,7 +14,7 @@ import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { decodeStored } from '#core/protocol/schema/codec.ts';
 import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/transaction-log.ts';
-import { type LogPosition, walkBatches } from '../pages/walk-batches.ts';
+import { walkBatches } from '../pages/walk-batches.ts';
 import { type PartitionFiles, sumSegmentBytes } from '../read/partition-files.ts';
 import { formatTransactionState } from '../stored/state-names.ts';
 import type { TransactionRecordView } from '../views/record-views.ts';
@@ -28,12 +28,6 @@ const STATE_LOG_BYTES_MAX = 1 << 29;
 
 /** The stored state of a transactional ID. */
 export type StoredTransaction = NonNullable<TransactionRecordView['value']>;
-
-/** The byte range and base offset of a batch. */
-export interface BatchLocation extends LogPosition {
-  readonly size: number;
-  readonly baseOffset: number;
-}
 
 /** True for a partition of `__transaction_state`. */
 export function isTransactionStateLog({ topic }: TopicPartition): boolean {
@@ -49,7 +43,7 @@ export async function* readTransactionLog(
   disk: Disk,
   partitions: readonly PartitionFiles[],
   task: YieldingTask,
-): AsyncGenerator<TransactionRecordView & { readonly batch: BatchLocation }, void> {
+): AsyncGenerator<TransactionRecordView, void> {
   const options = {
     from: { segment: 0, position: 0 },
     depth: 'contents',
@@ -57,17 +51,11 @@ export async function* readTransactionLog(
     usesListedSize: true,
   } as const;
   for (const files of partitions.filter(isTransactionStateLog)) {
-    for await (const { segment, scanner } of walkBatches(disk, files, options)) {
-      const { magic, position, size, baseOffset, lastOffset } = scanner.head;
+    for await (const { scanner } of walkBatches(disk, files, options)) {
+      const { magic, lastOffset } = scanner.head;
       if (magic < 2 || lastOffset < files.checkpointedLogStart) continue;
-      const batch = { segment, position, size, baseOffset };
       try {
-        for (const record of decodeTransactionBatch(
-          files.partition,
-          scanner.batch(),
-          await scanner.records(),
-        ))
-          yield { ...record, batch };
+        yield* decodeTransactionBatch(files.partition, scanner.batch(), await scanner.records());
       } catch (error) {
         if (!(error instanceof DecodeError)) throw error;
       }
@@ -121,7 +109,7 @@ export function* decodeTransactionBatch(
 }
 
 /** Decodes a state record. Returns undefined if it is malformed or has an unknown version. */
-export function tryDecodeStateRecord(
+function tryDecodeStateRecord(
   key: Buffer | null,
   bytes: Buffer | null,
 ): Pick<TransactionRecordView, 'transactionalId' | 'version' | 'value'> | undefined {

@@ -391,7 +391,6 @@ export type FrameView = {
 /** A timeline item for a change of a broker's state, of a partition's leader or ISR, for a follower's truncation or for a gap. */
 export type ClusterEventItem = {
   readonly kind: 'cluster';
-  readonly id: string;
   /** The broker concerned. Undefined for a change of leadership and for a single broker. */
   readonly nodeId?: number | undefined;
   readonly atMs: number;
@@ -419,9 +418,8 @@ export type ClusterEventItem = {
 );
 
 /** A timeline item for a fault that was injected into a request or its response. */
-export type FaultItem = Pick<EventPayload<'fault.applied'>, 'action' | 'api' | 'clientId'> & {
+type FaultItem = Pick<EventPayload<'fault.applied'>, 'action' | 'api' | 'clientId'> & {
   readonly kind: 'fault';
-  readonly id: string;
   readonly atMs: number;
   readonly seq: number;
 };
@@ -432,7 +430,6 @@ export type TimelineItem =
   | FaultItem
   | {
       readonly kind: 'process';
-      readonly id: string;
       readonly process: string;
       readonly state: ProcessState;
       readonly atMs: number;
@@ -440,25 +437,21 @@ export type TimelineItem =
     }
   | {
       readonly kind: 'frame';
-      readonly id: string;
       readonly frame: FrameView;
       readonly atMs: number;
       readonly seq: number;
     }
   | {
       readonly kind: 'state';
-      readonly id: string;
       readonly transactionalId: string;
       readonly state: string;
       readonly epoch: number;
       readonly producerId: number;
-      readonly cause: string;
       readonly atMs: number;
       readonly seq: number;
     }
   | {
       readonly kind: 'append';
-      readonly id: string;
       readonly topic: string;
       readonly partition: number;
       readonly baseOffset: number;

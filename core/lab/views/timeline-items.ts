@@ -12,7 +12,7 @@ type AppendItem = Extract<TimelineItem, { kind: 'append' }>;
 
 /** Converts an entry of the history to its timeline item, if it has one. At most one entry of each position does. */
 export function toTimelineItem(entry: Entry): TimelineItem | undefined {
-  const stamp = { id: `e${entry.seq}`, seq: entry.seq, atMs: entry.atMs };
+  const stamp = { seq: entry.seq, atMs: entry.atMs };
   const toAppendItem = (
     mark: AppendItem['mark'],
     {
@@ -46,8 +46,8 @@ export function toTimelineItem(entry: Entry): TimelineItem | undefined {
       return { kind: 'fault', ...stamp, action: entry.fault.action, api, clientId };
     }
     case 'transactionChanged': {
-      const { transactionalId, to, producerEpoch, producerId, cause } = entry.change;
-      return { kind: 'state', ...stamp, transactionalId, state: to, epoch: producerEpoch, producerId, cause };
+      const { transactionalId, to, producerEpoch, producerId } = entry.change;
+      return { kind: 'state', ...stamp, transactionalId, state: to, epoch: producerEpoch, producerId };
     }
     case 'appended': {
       const { append } = entry.copy;

@@ -1,7 +1,7 @@
 import type { YieldingTask } from '#core/base/task.ts';
 import type { ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
 import { openBoundedRecords } from '#core/inspect/read/bounded-records.ts';
-import { type BatchLocation, decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
+import { decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -63,7 +63,7 @@ export async function readTransactionRecords(
   for (let to = end, span = RECORDS_MAX; to > start && found.length < RECORDS_MAX; to -= span, span *= 2) {
     const from = Math.max(start, to - span);
     const range: TransactionRecordView[] = [];
-    for await (const { batch, ...view } of decodeTransactionLog(scanWithinLimit(from), log.partition)) {
+    for await (const view of decodeTransactionLog(scanWithinLimit(from), log.partition)) {
       if (from <= view.offset && view.offset < to && view.transactionalId === transactionalId)
         range.push(view);
       if (range.length >= 2 * RECORDS_MAX) range.splice(0, RECORDS_MAX);
@@ -79,15 +79,13 @@ export async function readTransactionRecords(
 }
 
 /** Yields the records in the batches of a `__transaction_state` partition. */
-export async function* decodeTransactionLog(
+async function* decodeTransactionLog(
   batches: AsyncIterable<ScannedBatch>,
   partition: number,
-): AsyncGenerator<TransactionRecordView & { readonly batch: BatchLocation }, void> {
-  for await (const { head, segment, load } of batches) {
+): AsyncGenerator<TransactionRecordView, void> {
+  for await (const { load } of batches) {
     const loaded = await load();
     if (!(loaded instanceof RecordBatch)) continue;
-    const batch = { segment, position: head.position, size: head.size, baseOffset: head.baseOffset };
-    for (const record of decodeTransactionBatch(partition, loaded, await openBoundedRecords(loaded)))
-      yield { batch, ...record };
+    yield* decodeTransactionBatch(partition, loaded, await openBoundedRecords(loaded));
   }
 }

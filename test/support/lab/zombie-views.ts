@@ -222,11 +222,7 @@ export function buildTransactionViews(runStep: ZombieRunStep): readonly Transact
 /** Builds the timeline up to the current step, in time order. */
 export function buildTimelineItems(runStep: ZombieRunStep): readonly TimelineItem[] {
   const { run, startedAtMs } = runStep;
-  type Unnumbered = TimelineItem extends infer I
-    ? I extends TimelineItem
-      ? Omit<I, 'seq' | 'id'>
-      : never
-    : never;
+  type Unnumbered = TimelineItem extends infer I ? (I extends TimelineItem ? Omit<I, 'seq'> : never) : never;
   const items: Unnumbered[] = [
     ...filterUpToStep(runStep, run.processes).map((entry) => ({
       kind: 'process' as const,
@@ -263,7 +259,6 @@ export function buildTimelineItems(runStep: ZombieRunStep): readonly TimelineIte
       state: entry.state,
       epoch: entry.epoch,
       producerId: PRODUCER_ID,
-      cause: entry.cause,
       atMs: startedAtMs + entry.atMs,
     })),
     ...filterUpToStep(runStep, run.batches).map((entry) => ({
@@ -296,7 +291,5 @@ export function buildTimelineItems(runStep: ZombieRunStep): readonly TimelineIte
       atMs: entry.atMs,
     })),
   ];
-  return items
-    .sort((a, b) => a.atMs - b.atMs)
-    .map((item, i) => ({ ...item, id: `event ${i}`, seq: i + 1 }) as TimelineItem);
+  return items.sort((a, b) => a.atMs - b.atMs).map((item, i) => ({ ...item, seq: i + 1 }) as TimelineItem);
 }

@@ -21,7 +21,7 @@
 
 <InspectorHeader glyph="plain" title={t('inspector.process', { process: toProcessLabel(id) })} />
 <InspectorSection title={t('timeline.name')}>
-  {#each changes as item (item.id)}
+  {#each changes as item (item.seq)}
     <p>
       <time class="mono faint">{formatRelativeTime(item.atMs, labWindow.runStartMs)}</time>
       {formatTimelineItem(item, t)}

@@ -6,10 +6,10 @@ import { sleep } from '#core/base/clock.ts';
 import { Broker } from '#core/broker/broker.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { inspect } from '#core/inspect/inspect.ts';
+import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { summarizePartition } from '#core/snapshot/summary/summarize-partition.ts';
 import { TestClient } from '../../../support/broker/broker-harness.ts';
 import { fixturePath } from '../../../support/log-harness.ts';
@@ -75,8 +75,10 @@ describe.each([
       const note = (producerId: number, epoch: number): void => {
         if (producerId >= 0) byProducer.set(producerId, Math.max(epoch, byProducer.get(producerId) ?? -1));
       };
-      const source = await captureDirectory(disk, { directory });
-      for (const files of source.partitions) {
+      const partitions = findPartitions(disk, directory).filter(
+        ({ topic }) => topic !== '__cluster_metadata',
+      );
+      for (const files of partitions) {
         await summarizePartition(disk, files, {
           checksCrc: false,
           yieldIfDue: () => undefined,
@@ -85,7 +87,7 @@ describe.each([
       }
       const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
       const ids = new Set<string>();
-      for await (const { transactionalId, value } of readTransactionLog(disk, source.partitions, task)) {
+      for await (const { transactionalId, value } of readTransactionLog(disk, partitions, task)) {
         if (value === null) continue;
         note(value.producerId, value.producerEpoch);
         ids.add(transactionalId);

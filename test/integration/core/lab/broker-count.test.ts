@@ -104,7 +104,7 @@ test("a snapshot and an offset summary read each partition's leader, and the sna
   // The snapshot stores the followers' empty fetches, but its timeline omits them like the live one.
   const { value: stored } = await client.call('timeline.read', { source: archiveId, sinceSeq: 0 });
   const { value: live } = await client.call('timeline.read', { sinceSeq: 0 });
-  expect(live.map(({ id }) => id)).toEqual(expect.arrayContaining(stored.map(({ id }) => id)));
+  expect(live.map(({ seq }) => seq)).toEqual(expect.arrayContaining(stored.map(({ seq }) => seq)));
   await expect(start({ data: directory })).rejects.toThrow('did not create');
   claimDirectory(directory);
   const { lab } = (await start({ data: directory })).running;

@@ -184,7 +184,7 @@ describe('the lab API in the sandbox', () => {
     const kinds = new Set(first.value.map((item) => item.kind));
     expect(kinds).toEqual(new Set(['process', 'frame', 'state', 'append']));
     expect(first.value.filter((item) => item.kind === 'frame' && item.frame.api === 'Fetch')).toEqual([]);
-    expect(new Set(first.value.map((item) => item.id)).size).toBe(first.value.length);
+    expect(new Set(first.value.map((item) => item.seq)).size).toBe(first.value.length);
     const next = await client.call('timeline.read', { sinceSeq: first.seq });
     expect(next.value).toEqual([]);
   });

@@ -9,12 +9,12 @@ const PRODUCER = { producerId: 1, producerEpoch: 0 };
 
 function append(seq: number, atMs: number, mark: Mark, topic = 'orders'): TimelineItem {
   const batch = { topic, partition: seq, baseOffset: 0, lastOffset: 0 };
-  return { kind: 'append', id: `e${seq}`, seq, atMs, mark, ...batch, ...PRODUCER };
+  return { kind: 'append', seq, atMs, mark, ...batch, ...PRODUCER };
 }
 
 function state(seq: number, atMs: number, name: string): TimelineItem {
-  const transaction = { transactionalId: 'a', producerId: 1, epoch: 0, cause: '' };
-  return { kind: 'state', id: `e${seq}`, seq, atMs, state: name, ...transaction };
+  const transaction = { transactionalId: 'a', producerId: 1, epoch: 0 };
+  return { kind: 'state', seq, atMs, state: name, ...transaction };
 }
 
 const summarise = (items: readonly TimelineItem[]) =>
@@ -55,7 +55,6 @@ describe('drawMoments', () => {
       append(101, 1000, 'plain'),
       {
         kind: 'fault',
-        id: 'e200',
         seq: 200,
         atMs: 2000,
         action: 'loseResponse',

@@ -27,19 +27,17 @@ function frameItem(atMs: number, options: Partial<FrameView> = {}): TimelineItem
     partitions: ['orders-0'],
     ...options,
   };
-  return { kind: 'frame', id: `f${number}`, frame: view, atMs, seq: number };
+  return { kind: 'frame', frame: view, atMs, seq: number };
 }
 
 function stateItem(atMs: number, name: string, epoch = 0): TimelineItem {
   const number = ++seq;
   return {
     kind: 'state',
-    id: `s${number}`,
     transactionalId: 'order-service-1',
     state: name,
     epoch,
     producerId: 1000,
-    cause: '',
     atMs,
     seq: number,
   };
@@ -51,7 +49,6 @@ function appendItem(atMs: number, mark: AppendOptions['mark'], options: AppendOp
   const number = ++seq;
   return {
     kind: 'append',
-    id: `a${number}`,
     topic: 'orders',
     partition: 0,
     baseOffset: number,
@@ -67,7 +64,7 @@ function appendItem(atMs: number, mark: AppendOptions['mark'], options: AppendOp
 
 function processItem(atMs: number, id: string, name: 'running' | 'paused' | 'fenced'): TimelineItem {
   const number = ++seq;
-  return { kind: 'process', id: `p${number}`, process: id, state: name, atMs, seq: number };
+  return { kind: 'process', process: id, state: name, atMs, seq: number };
 }
 
 describe('descriptions of timeline items', () => {
