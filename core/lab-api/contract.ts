@@ -403,9 +403,7 @@ export const labContract = {
    * Returns the offset gaps found by the background check. Null if the check is incomplete or its result is too large
    * to keep; use the offset summary instead.
    */
-  'opened.offsetGaps': query(object({ id: sourceId, ...partition })).returns<
-    Sequenced<readonly OffsetGap[] | null>
-  >(),
+  'opened.offsetGaps': query(object({ id: sourceId, ...partition })).returns<readonly OffsetGap[] | null>(),
 
   /** Returns the producer diagram, or null if no producer in the scope has reported a record. */
   'diagrams.producer': query(diagramScope).returns<ProducerDiagramView | null>(),

@@ -22,6 +22,7 @@ import type {
   SnapshotCopyView,
   TransactionVersion,
 } from '#core/lab-api/views/lab-views.ts';
+import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
 import { identifyClients, type SocketOwnerLookup } from './clients/identify-clients.ts';
@@ -144,6 +145,7 @@ export class Lab implements LabContext {
   /** Heartbeats and empty fetches, which would otherwise fill the timeline and evict the journal's events. */
   readonly #idleJournal: Journal;
   readonly frames: FrameStore;
+  readonly topicResolver: TopicNameResolver;
   /** The user's faults. They apply to sandbox and external clients only. */
   readonly faults: FaultInjector;
   readonly snapshots: SnapshotService | undefined;
@@ -275,6 +277,7 @@ export class Lab implements LabContext {
     this.#launcher = launcher;
     this.#diskReserve = options.diskReserve;
     this.frames = frames;
+    this.topicResolver = createTopicResolver(cluster);
     this.faults = createFaultInjector(
       this,
       (clientId) => isLabConsumer(clientId) || this.workspaces.isTemporaryClient(clientId),
@@ -337,11 +340,10 @@ export class Lab implements LabContext {
 
   #subscribe(): void {
     const { cluster, bus, frames, journal, history } = this;
-    const topicNames = createTopicResolver(cluster);
     const limiter = new RecordingLimiter(this.clock, bus, (id) => this.workspaces.isLabClient(id));
     bus.limit = limiter;
     this.scope.add(() => limiter.flush());
-    cluster.brokerEvents?.observe((exchange) => frames.add(exchange, topicNames));
+    cluster.brokerEvents?.observe((exchange) => frames.add(exchange, this.topicResolver));
     // The coordinators load their state, and may resume writing markers, while the brokers start.
     for (const event of journal.since(0)) history.add(event);
     this.scope.add(bus.subscribe((event) => this.#record(event)));

@@ -136,16 +136,13 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
     async load() {
       settings.restore(session.lab?.windowSettings ?? {});
       labWindow.resume();
-      // Load the timeline first. The event subscription resumes from its sequence number, so a view loaded earlier
-      // could miss events.
-      const seq = await timeline.reload();
+      await timeline.reload();
       await Promise.all(listActiveViews().map(({ view }) => view.reload()));
       // Also retry the views that no feature registered, which may have failed to refresh while the connection was
       // down.
       await retryFailedRefreshes();
       const isFirstLoad = loadCount++ === 0;
       await Promise.all(features.map((feature) => feature.onLoaded?.(isFirstLoad)));
-      return seq;
     },
     onEvents(batch) {
       const categories = new Set(batch.events.map(({ type }) => type.slice(0, type.indexOf('.'))));

@@ -22,7 +22,7 @@ import type {
 } from './client-views.ts';
 import type { GapView, ResendConfidence } from './sequence-views.ts';
 
-/** A query result with the sequence number of the latest event that it reflects. */
+/** A query result with the sequence number of its source's latest event that it reflects. */
 export type Sequenced<T> = { readonly seq: number; readonly value: T };
 
 /** A level of Kafka's `transaction.version` feature (KIP-890). */
@@ -76,6 +76,8 @@ export const CAPABILITIES = ['files', 'faults', 'brokerEvents', 'control'] as co
 
 /** The state of the lab as a whole: its cluster, data directory and window settings. */
 export type LabView = {
+  /** The sequence number of the lab's latest event, from which a window subscribes. */
+  readonly seq: number;
   readonly remote: RemoteView | null;
   readonly remoteLeftovers: RemoteLeftoversView | null;
   /** A demo topic on a remote cluster that was not deleted, because another client wrote to it. */
@@ -120,10 +122,13 @@ export type LabView = {
 };
 
 /** The brokers and the time of a source at one position. */
-export type SourceStateView = Pick<LabView, 'brokers' | 'transactionVersion'> & {
+export type SourceStateView = Pick<LabView, 'brokers'> & {
+  /** Null if the source has only logs. */
+  readonly transactionVersion: TransactionVersion | null;
   /** `running` if any broker is running. */
   readonly brokerState: BrokerState;
-  readonly atMs: number;
+  /** The time of the position; null if the source has no events. */
+  readonly atMs: number | null;
   /** The first and last position that calls accept as `at`; null if the source cannot be rewound. */
   readonly range: { readonly first: number; readonly last: number } | null;
 };

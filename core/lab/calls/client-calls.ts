@@ -4,8 +4,9 @@ import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
 import { rejectInternalTopic } from '../sandbox/sandbox-topics.ts';
 import { listExternalClients } from '../views/external-client-views.ts';
-import { type NamespaceHandlers, withSequence } from './handler-support.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
+import type { SourceQueries } from './source-queries.ts';
 
 /** The producer settings of every processor. */
 const PROCESSOR_SETTINGS = {
@@ -17,8 +18,16 @@ const PROCESSOR_SETTINGS = {
   config: { 'max.block.ms': '86400000', 'request.timeout.ms': '5000' },
 };
 
-/** Returns the handlers for the sandbox's consumers and processors, and for external clients. */
-export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'clients'> {
+/** The query that lists external clients. */
+export const CLIENT_QUERIES: SourceQueries<'clients'> = {
+  'clients.external': async (_, { getSource }) => {
+    const { state, lastSeq } = await getSource();
+    return { seq: lastSeq, value: state === undefined ? [] : listExternalClients(state) };
+  },
+};
+
+/** Returns the handlers for the sandbox's consumers and processors. */
+export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers'> {
   return {
     'consumers.start': async ({ output, ...input }) => {
       const source = { topic: input.topic, transactionalId: null };
@@ -42,10 +51,6 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'cl
     },
     'consumers.setCommitMode': ({ process, commitMode }) =>
       lab.processes.get(process).setCommitMode(commitMode),
-    'clients.external': async (ref) => {
-      const { state } = await lab.getSource(ref);
-      return withSequence(lab.bus, state === undefined ? [] : listExternalClients(state));
-    },
   };
 }
 

@@ -7,20 +7,25 @@ import { withUserErrors } from '../sources/files/log-source-registry.ts';
 import { requirePresent } from '../sources/source.ts';
 import { planAbort } from '../transactions/plan-abort.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
+import type { SourceQueries } from './source-queries.ts';
 
-/** Returns the handlers of the `doctor.*` calls. */
+/** The query that diagnoses a source. */
+export const DOCTOR_QUERIES: SourceQueries<'doctor'> = {
+  'doctor.diagnose': async ({ verifiesFiles, errorText, ...ref }, access, control) => {
+    requirePresent(ref);
+    const { logs: source, cluster, stoppedAtMs, readRecording } = await access.getSource();
+    const { clock } = access;
+    const scanWorker = verifiesFiles ? access.scanWorker : undefined;
+    return withUserErrors(source.path, async () => {
+      const history = (await readRecording())?.history;
+      return diagnose({ ...control, source, cluster, stoppedAtMs, clock, scanWorker, history, errorText });
+    });
+  },
+};
+
+/** Returns the handlers that abort a transaction on the lab's cluster. */
 export function createDoctorCalls(lab: Lab): NamespaceHandlers<'doctor'> {
-  const { clock } = lab;
   return {
-    'doctor.diagnose': async ({ verifiesFiles, errorText, ...ref }, control) => {
-      requirePresent(ref);
-      const { logs: source, cluster, stoppedAtMs, readRecording } = await lab.getSource(ref);
-      const scanWorker = verifiesFiles ? lab.scanWorker : undefined;
-      return withUserErrors(source.path, async () => {
-        const history = (await readRecording())?.history;
-        return diagnose({ ...control, source, cluster, stoppedAtMs, clock, scanWorker, history, errorText });
-      });
-    },
     'doctor.planAbort': (target) => withAdmin(lab, async (admin) => (await planAbort(admin, target)).view),
     'doctor.abort': ({ method, ...target }) =>
       withAdmin(lab, async (admin) => {

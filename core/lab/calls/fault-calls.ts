@@ -3,25 +3,27 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { FAULT_APIS, FAULT_ERRORS, FAULT_RANGES } from '#core/protocol/fault-rule.ts';
 import type { Lab } from '../lab.ts';
 import { requireCapability } from '../sources/cluster.ts';
-import { type NamespaceHandlers, withSequence } from './handler-support.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
+import type { SourceQueries } from './source-queries.ts';
 
 const RULES_MAX = 100;
 
+/** The query that lists the active rules and the held requests. */
+export const FAULT_QUERIES: SourceQueries<'faults'> = {
+  'faults.list': async (_, { getSource }) => {
+    const { state, at, lastSeq } = await getSource();
+    const recorded = state?.history.faults;
+    const held = recorded?.held
+      .values(at)
+      .map(({ frame, clientId, api, phase }) => ({ frame, clientId, api, phase }));
+    return { seq: lastSeq, value: { rules: recorded?.rules.values(at) ?? [], held: held ?? [] } };
+  },
+};
+
 /** Returns the handlers of the `faults.*` calls. */
 export function createFaultCalls(lab: Lab): NamespaceHandlers<'faults'> {
-  const { faults, bus, cluster } = lab;
+  const { faults, cluster } = lab;
   return {
-    'faults.list': async (ref) => {
-      const { state, at } = await lab.getSource(ref);
-      const recorded = state?.history.faults;
-      return withSequence(bus, {
-        rules: recorded?.rules.values(at) ?? [],
-        held:
-          recorded?.held
-            .values(at)
-            .map(({ frame, clientId, api, phase }) => ({ frame, clientId, api, phase })) ?? [],
-      });
-    },
     'faults.choices': () => ({
       apis: FAULT_APIS.toSorted(),
       errors: FAULT_ERRORS.toSorted(),

@@ -1,23 +1,19 @@
 import type { Task } from '#core/base/task.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { PartitionLagView } from '#core/lab-api/views/group-views.ts';
-import type { Lab } from '../lab.ts';
 import type { LogSource } from '../sources/logs/log-source.ts';
 import { countLag } from '../views/groups/count-lag.ts';
-import { createSourceReader, type NamespaceHandlers } from './handler-support.ts';
+import type { SourceQueries } from './source-queries.ts';
 
 /** The scan limits of one `groups.lag` call, divided equally among the partitions that have a lag. */
 const OFFSETS_MAX = 100_000;
 const BYTES_MAX = 8 * 1024 * 1024;
 
-/** Returns the handlers that describe consumer groups. */
-export function createGroupCalls(lab: Lab): NamespaceHandlers<'groups'> {
-  const read = createSourceReader(lab);
-  return {
-    'groups.list': (input) => read(input, (source, task) => source.listGroups(task)),
-    'groups.lag': (input) => read(input, (source, task) => readLag(source, input.groupId, task)),
-  };
-}
+/** The queries that describe consumer groups. */
+export const GROUP_QUERIES: SourceQueries<'groups'> = {
+  'groups.list': (_, { read }) => read((logs, task) => logs.listGroups(task)),
+  'groups.lag': ({ groupId }, { read }) => read((logs, task) => readLag(logs, groupId, task)),
+};
 
 async function readLag(logs: LogSource, groupId: string, task: Task): Promise<PartitionLagView[]> {
   const partitions =

@@ -1,18 +1,12 @@
-import { Task, type TaskControl, withEitherSignal } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { CallName, LabHandlers } from '#core/lab-api/contract.ts';
 import type { Sequenced } from '#core/lab-api/views/lab-views.ts';
-import type { Lab } from '../lab.ts';
-import { withUserErrors } from '../sources/files/log-source-registry.ts';
-import type { LogSource } from '../sources/logs/log-source.ts';
-import type { Recording } from '../sources/recording.ts';
-import type { Source } from '../sources/source.ts';
+import type { SourceQueryName } from './source-queries.ts';
 
-/** The handlers of the calls in the given namespaces, such as `logs` for `logs.*`. */
+/** The handlers of the calls in the given namespaces, such as `faults` for `faults.*`, except for `SourceQueries`. */
 export type NamespaceHandlers<Namespace extends string> = Pick<
   LabHandlers,
-  Extract<CallName, `${Namespace}.${string}`>
+  Extract<Exclude<CallName, SourceQueryName>, `${Namespace}.${string}`>
 >;
 
 /** Pairs a value that was read in this tick with the sequence number of the latest event. */
@@ -27,27 +21,4 @@ export function withSequence<T>(bus: EventBus, value: T): Sequenced<T> {
 export async function readWithSequence<T>(bus: EventBus, read: () => Promise<T>): Promise<Sequenced<T>> {
   const { seq } = bus;
   return { seq, value: await read() };
-}
-
-/**
- * Returns a function that runs `use` on the log source that a call names. Closing the source cancels `use`, and failures
- * become user-facing errors.
- */
-export function createSourceReader(lab: Lab) {
-  return async <T>(
-    ref: SourceRef,
-    use: (logs: LogSource, task: Task, source: Source) => Promise<T>,
-    control: TaskControl = {},
-  ): Promise<T> => {
-    const source = await lab.getSource(ref);
-    const { logs } = source;
-    return withEitherSignal(control.signal, logs.signal, (signal) =>
-      withUserErrors(logs.path, () => use(logs, new Task({ ...control, clock: lab.clock, signal }), source)),
-    );
-  };
-}
-
-/** Returns the recorded events and requests of the source that a call names, or null if it has only logs. */
-export async function readRecording(lab: Lab, ref: SourceRef): Promise<Recording | null> {
-  return (await lab.getSource(ref)).readRecording();
 }

@@ -9,24 +9,29 @@ import type { Lab } from '../lab.ts';
 import { type BrokerControl, requireCapability } from '../sources/cluster.ts';
 import { listConnections } from './connection-calls.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
+import type { SourceAccess, SourceQueries } from './source-queries.ts';
 
 /** The Apache Kafka version whose behaviour the broker implements. */
 const KAFKA_VERSION = '4.3.1';
 const WINDOW_SETTINGS_KEY = 'windowSettings';
 
-/** Returns the handlers of the `lab.*`, `source.*` and `broker.*` calls. */
-export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'source' | 'broker'> {
+/** The queries that describe a source as a whole. */
+export const STATE_QUERIES: SourceQueries<'lab' | 'source'> = {
+  'source.describe': describeSource,
+  'lab.ownership': async (_, { getSource }) =>
+    (await getSource()).state?.describeOwnership() ?? { topics: [], transactionalIds: [] },
+};
+
+/** Returns the handlers of the `lab.*` and `broker.*` calls. */
+export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
   const requireControl = (): BrokerControl => requireCapability(lab.cluster, 'control');
   return {
-    'source.describe': (ref) => describeSource(lab, ref),
     'broker.stop': (broker) => requireControl().stop('clean', broker?.nodeId),
     'broker.crash': (broker) => requireControl().stop('crash', broker?.nodeId),
     'broker.start': (broker) => requireControl().start(broker?.nodeId),
     'broker.pause': ({ nodeId }) => requireControl().pause(nodeId),
     'broker.resume': ({ nodeId }) => requireControl().resume(nodeId),
     'lab.describe': () => toLabView(lab),
-    'lab.ownership': async (ref) =>
-      (await lab.getSource(ref)).state?.describeOwnership() ?? { topics: [], transactionalIds: [] },
     'lab.reset': (options) => lab.reset(options),
     'lab.setBrokerCount': ({ brokerCount }) => {
       if (lab.copy) throw labError('ILLEGAL_STATE', labMessage('lab.copy.oneBroker'), 'hint.discardCopy');
@@ -53,10 +58,13 @@ export function requireRestart(lab: Lab): NonNullable<Lab['restart']> {
   return requireNonNull(lab.restart, "the host's restart function");
 }
 
-async function describeSource(lab: Lab, { source, at: wanted }: SourceRef): Promise<SourceStateView> {
-  const horizon = (await lab.getSource({ source })).state?.history.first ?? 0;
+async function describeSource(
+  { at: wanted }: SourceRef,
+  { getSource }: SourceAccess,
+): Promise<SourceStateView> {
+  const horizon = (await getSource({})).state?.history.first ?? 0;
   const position = wanted === undefined ? undefined : Math.max(wanted, horizon);
-  const { cluster, state, at, stoppedAtMs } = await lab.getSource({ source, at: position });
+  const { cluster, lab, state, at, stoppedAtMs } = await getSource({ at: position });
   const history = state?.history;
   const present = cluster?.control?.brokers() ?? [];
   const brokers = present.map((broker) => {
@@ -71,8 +79,8 @@ async function describeSource(lab: Lab, { source, at: wanted }: SourceRef): Prom
     brokers,
     brokerState:
       cluster === undefined ? 'stopped' : states.includes('running') ? 'running' : (states[0] ?? 'running'),
-    transactionVersion: (state ?? lab.cluster).metadata.transactionVersion(),
-    atMs: (at === PRESENT ? stoppedAtMs : history?.timeAt(at)) ?? lab.clock.nowMs(),
+    transactionVersion: state?.metadata.transactionVersion() ?? null,
+    atMs: (at === PRESENT && lab ? (stoppedAtMs ?? lab.clock.nowMs()) : history?.timeAt(at)) ?? null,
     range: history === undefined ? null : { first: history.first, last: history.last },
   };
 }
@@ -84,6 +92,7 @@ function toLabView(lab: Lab): LabView {
   listConnections(lab.state);
   lab.recentPaths.list();
   return {
+    seq: lab.bus.seq,
     remote: lab.remote.view(),
     remoteLeftovers: lab.remote.leftovers,
     keptRemoteTopic: lab.remote.keptTopic,

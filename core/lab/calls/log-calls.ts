@@ -22,15 +22,10 @@ import type { Lab } from '../lab.ts';
 import type { DirectoryLogSource } from '../sources/files/directory-log-source.ts';
 import { withUserErrors } from '../sources/files/log-source-registry.ts';
 import type { LogFiles, LogSource } from '../sources/logs/log-source.ts';
-import { createSchemaCache } from '../sources/logs/schema-cache.ts';
 import { requirePresent } from '../sources/source.ts';
-import {
-  createSourceReader,
-  type NamespaceHandlers,
-  readWithSequence,
-  withSequence,
-} from './handler-support.ts';
+import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 import { requireSnapshots } from './snapshot-calls.ts';
+import type { SourceAccess, SourceQueries } from './source-queries.ts';
 
 const SEARCH_MATCHES_MAX = 1000;
 
@@ -46,7 +41,6 @@ export function openLogPath(lab: Lab, path: string, control?: TaskControl): Prom
 /** Returns the handlers that open and close external log sources. */
 export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened'> {
   const { bus, opened, recentPaths, installation } = lab;
-  const read = createSourceReader(lab);
   return {
     'opened.list': () => withSequence(bus, opened.list()),
     'opened.open': async ({ path }, control) =>
@@ -55,91 +49,81 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened'> {
       (await requireSnapshots(lab).openLogs({ path: null, upload, control })).view(),
     'opened.openSample': async () => (await opened.open(installation.sampleDirectory)).view(),
     'opened.close': ({ id }) => opened.close(id),
-    'opened.time': ({ id }) => read({ source: id }, () => opened.get(id).readTimeMs()),
-    'opened.offsetGaps': ({ id, ...location }) => withSequence(bus, opened.get(id).findKnownGaps(location)),
+    'opened.time': ({ id }) => withUserErrors(opened.get(id).path, opened.get(id).readTimeMs),
+    'opened.offsetGaps': ({ id, ...location }) => opened.get(id).findKnownGaps(location),
   };
 }
 
-/** Returns the handlers that read any log source. */
-export function createLogCalls(lab: Lab): NamespaceHandlers<'logs'> {
-  const { bus } = lab;
-  const read = createSourceReader(lab);
-  const loadSchemas = createSchemaCache(lab.clock);
-  const openDecoded = async (source: LogSource, partition: TopicPartition) => {
-    const schemas = await loadSchemas(source);
-    return { ...(await source.openPartition(partition)), schemas };
-  };
-  return {
-    'logs.partitions': (input) =>
-      readWithSequence(bus, () => read(input, (source, task) => source.listPartitions(task))),
-    'logs.batches': (input) =>
-      readWithSequence(bus, () =>
-        read(input, async (source, task) => readBatchPage(await openDecoded(source, input), input, task)),
-      ),
-    'logs.record': (input) =>
-      read(input, async (source, task) => {
-        const record = await readRecordAt(await openDecoded(source, input), input, task);
-        if (record !== null) return record;
-        const message = labMessage('lab.noRecord', { partition: partitionName(input), offset: input.offset });
-        throw labError('NO_SUCH_RECORD', message, 'hint.offsetGap');
+/** The queries that read the logs of any source. */
+export const LOG_QUERIES: SourceQueries<'logs'> = {
+  'logs.partitions': (_, { readSequenced }) => readSequenced((source, task) => source.listPartitions(task)),
+  'logs.batches': (input, access) =>
+    access.readSequenced(async (source, task) =>
+      readBatchPage(await openDecoded(access, source, input), input, task),
+    ),
+  'logs.record': (input, access) =>
+    access.read(async (source, task) => {
+      const record = await readRecordAt(await openDecoded(access, source, input), input, task);
+      if (record !== null) return record;
+      const message = labMessage('lab.noRecord', { partition: partitionName(input), offset: input.offset });
+      throw labError('NO_SUCH_RECORD', message, 'hint.offsetGap');
+    }),
+  'logs.search': ({ text, topic }, access, control) =>
+    access.read(async (source, task) => {
+      const partitions = (await source.listPartitions(task)).filter((view) =>
+        topic === null ? isUserTopic(view.topic) : view.topic === topic,
+      );
+      const open = (partition: TopicPartition) => openDecoded(access, source, partition);
+      return searchRecords({ text, matchesMax: SEARCH_MATCHES_MAX, partitions, open }, task);
+    }, control),
+  'logs.offsetForTime': (input, { read }) =>
+    read(async (source, task) => {
+      const reader = await source.openPartition(input);
+      return (
+        (await reader.findOffsetByTimestamp(input.timestampMs, task)) ?? { offset: null, timestampMs: -1 }
+      );
+    }),
+  'logs.batchBytes': (input, { read }) => read((source, task) => readBatchBytes(source, input, task)),
+  'logs.fileBytes': ({ topic, partition, file, position, ...input }, { read }) =>
+    read(async (source, task) => {
+      const files = requireFiles(source, input);
+      const { directory } = topic === null ? files : await files.findPartition({ topic, partition });
+      const path = `${directory}/${file}`;
+      const kind = detectFileKind(baseName(file));
+      if (kind === undefined || files.disk.stat(path)?.isDirectory !== false)
+        throw labError('NO_SUCH_FILE', labMessage('lab.noFile', { file }), 'hint.deleted');
+      const baseOffset = parseSegmentFileName(file)?.baseOffset ?? 0;
+      return withUserErrors(path, () =>
+        readFileHexView(files.disk, { path, kind, baseOffset, position, topic }, task),
+      );
+    }),
+  'logs.nextBatch': (input, { read }) =>
+    read(async (source, task) => {
+      const { disk, findPartition } = requireFiles(source, input);
+      const files = await findPartition(input);
+      // Rejects a position in a segment that no longer exists.
+      getSegmentPath(files, input.segment);
+      const from = { segment: input.segment, position: input.position + 1 };
+      for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', task }))
+        return { segment, position: scanner.head.position, baseOffset: scanner.head.baseOffset };
+      return null;
+    }),
+  'logs.summary': (
+    { topic, partition, ...input },
+    { readSequenced, scanWorker },
+    { signal, onProgress = () => undefined } = {},
+  ) =>
+    readSequenced((source) =>
+      requireFiles(source, input).summarize((options) => {
+        const { result, cancel } = scanWorker.startSummary({ ...options, topic, partition }, onProgress);
+        return { result: result.finally(onAbort(signal, cancel)), cancel };
       }),
-    'logs.search': ({ text, topic, ...input }, control) =>
-      read(
-        input,
-        async (source, task) => {
-          const partitions = (await source.listPartitions(task)).filter((view) =>
-            topic === null ? isUserTopic(view.topic) : view.topic === topic,
-          );
-          const open = (partition: TopicPartition) => openDecoded(source, partition);
-          return searchRecords({ text, matchesMax: SEARCH_MATCHES_MAX, partitions, open }, task);
-        },
-        control,
-      ),
-    'logs.offsetForTime': (input) =>
-      read(input, async (source, task) => {
-        const reader = await source.openPartition(input);
-        return (
-          (await reader.findOffsetByTimestamp(input.timestampMs, task)) ?? { offset: null, timestampMs: -1 }
-        );
-      }),
-    'logs.batchBytes': (input) => read(input, (source, task) => readBatchBytes(source, input, task)),
-    'logs.fileBytes': ({ topic, partition, file, position, ...input }) =>
-      read(input, async (source, task) => {
-        const files = requireFiles(source, input);
-        const { directory } = topic === null ? files : await files.findPartition({ topic, partition });
-        const path = `${directory}/${file}`;
-        const kind = detectFileKind(baseName(file));
-        if (kind === undefined || files.disk.stat(path)?.isDirectory !== false)
-          throw labError('NO_SUCH_FILE', labMessage('lab.noFile', { file }), 'hint.deleted');
-        const baseOffset = parseSegmentFileName(file)?.baseOffset ?? 0;
-        return withUserErrors(path, () =>
-          readFileHexView(files.disk, { path, kind, baseOffset, position, topic }, task),
-        );
-      }),
-    'logs.nextBatch': (input) =>
-      read(input, async (source, task) => {
-        const { disk, findPartition } = requireFiles(source, input);
-        const files = await findPartition(input);
-        // Rejects a position in a segment that no longer exists.
-        getSegmentPath(files, input.segment);
-        const from = { segment: input.segment, position: input.position + 1 };
-        for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', task }))
-          return { segment, position: scanner.head.position, baseOffset: scanner.head.baseOffset };
-        return null;
-      }),
-    'logs.summary': ({ topic, partition, ...input }, { signal, onProgress = () => undefined } = {}) =>
-      readWithSequence(bus, () =>
-        read(input, (source) =>
-          requireFiles(source, input).summarize((options) => {
-            const { result, cancel } = lab.scanWorker.startSummary(
-              { ...options, topic, partition },
-              onProgress,
-            );
-            return { result: result.finally(onAbort(signal, cancel)), cancel };
-          }),
-        ),
-      ),
-  };
+    ),
+};
+
+async function openDecoded({ loadSchemas }: SourceAccess, source: LogSource, partition: TopicPartition) {
+  const schemas = await loadSchemas(source);
+  return { ...(await source.openPartition(partition)), schemas };
 }
 
 function requireFiles({ files, path }: LogSource, ref: SourceRef = {}): LogFiles {

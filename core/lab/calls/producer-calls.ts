@@ -9,13 +9,23 @@ import type { Lab } from '../lab.ts';
 import { ensureTopic } from '../sandbox/sandbox-topics.ts';
 import { createPresentState } from '../sources/lab-state.ts';
 import { toProcessView } from '../views/process-views.ts';
-import { type NamespaceHandlers, withSequence } from './handler-support.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
+import type { SourceQueries } from './source-queries.ts';
 
 type ProcessAction = ProcessView['availableCommands'][number];
 
+/** The query that lists the lab's processes, running or recorded. */
+export const PRODUCER_QUERIES: SourceQueries<'producers'> = {
+  'producers.list': async (_, { getSource }) => {
+    const { state, lastSeq } = await getSource();
+    const value = state?.history.processes.list(state.at).map((each) => toProcessView(each, state)) ?? [];
+    return { seq: lastSeq, value };
+  },
+};
+
 /** Returns the handlers of the `producers.*` calls. */
 export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
-  const { processes, bus } = lab;
+  const { processes } = lab;
   const toView = (process: LabProcess): ProcessView => describeProcess(lab, process);
   const act = async (id: string, action: ProcessAction, run: (process: LabProcess) => Promise<unknown>) => {
     const process = processes.get(id);
@@ -24,13 +34,6 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     return toView(process);
   };
   return {
-    'producers.list': async (ref) => {
-      const { state } = await lab.getSource(ref);
-      return withSequence(
-        bus,
-        state?.history.processes.list(state.at).map((each) => toProcessView(each, state)) ?? [],
-      );
-    },
     'producers.validate': async (settings) => {
       lab.workspaces.checkAccess('sandbox', settings);
       return { ...(await validateProducer(lab, settings)), warnings: lab.workspaces.listWarnings(settings) };

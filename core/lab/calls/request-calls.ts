@@ -7,60 +7,56 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { RequestDetailsView } from '#core/lab-api/views/request-views.ts';
-import type { Lab } from '../lab.ts';
-import { createTopicResolver } from '../sources/cluster.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '../sources/frames/decode-frame.ts';
 import { FieldTreeBuilder } from '../sources/frames/field-tree.ts';
 import { listGaps, listRequests, toRequestView } from '../sources/frames/list-requests.ts';
 import { toTimelineItem } from '../views/timeline-items.ts';
-import type { NamespaceHandlers } from './handler-support.ts';
-import { readRecording } from './handler-support.ts';
+import type { SourceAccess, SourceQueries } from './source-queries.ts';
 
 const ITEMS_MAX = 5_000;
 
-/** Returns the handlers that read the timeline and the captured request and response frames. */
-export function createRequestCalls(lab: Lab): NamespaceHandlers<'timeline' | 'requests'> {
-  return {
-    'timeline.read': (input) => readTimeline(lab, input),
-    'requests.list': async (filter) => {
-      const recording = await readRecording(lab, filter);
-      const findProcessId = (clientId: string | null) => recording?.findProcessId(clientId) ?? null;
-      const list = await listRequests(
-        recording?.frames.list(filter.at) ?? [],
-        filter,
-        findProcessId,
-        new Task({ clock: lab.clock }),
-      );
-      return { ...list, gaps: listGaps(recording?.history.gaps.list(filter.at) ?? [], filter) };
-    },
-    'requests.read': (input) => readRequest(lab, input),
-    'requests.frameBytes': (input) => readFrameBytes(lab, input),
-  };
-}
+/** The queries that read the timeline and the captured request and response frames. */
+export const REQUEST_QUERIES: SourceQueries<'timeline' | 'requests'> = {
+  'timeline.read': readTimeline,
+  'requests.list': async (filter, { readRecording, clock }) => {
+    const recording = await readRecording();
+    const findProcessId = (clientId: string | null) => recording?.findProcessId(clientId) ?? null;
+    const list = await listRequests(
+      recording?.frames.list(filter.at) ?? [],
+      filter,
+      findProcessId,
+      new Task({ clock }),
+    );
+    return { ...list, gaps: listGaps(recording?.history.gaps.list(filter.at) ?? [], filter) };
+  },
+  'requests.read': readRequest,
+  'requests.frameBytes': readFrameBytes,
+};
 
-/**
- * Returns a page of timeline items after `sinceSeq`. Its `seq` is the cursor for the next
- * page. The last page has the lab's current sequence number, whatever the source.
- */
+/** Returns a page of timeline items after `sinceSeq`. Its `seq` is the cursor for the next page. */
 async function readTimeline(
-  lab: Lab,
-  { source, sinceSeq }: InputOf<'timeline.read'>,
+  { sinceSeq }: InputOf<'timeline.read'>,
+  { readRecording }: SourceAccess,
 ): Promise<OutputOf<'timeline.read'>> {
-  const entries = (await readRecording(lab, { source }))?.history.listEntries() ?? [];
+  const history = (await readRecording())?.history;
+  const entries = history?.listEntries() ?? [];
   const items: TimelineItem[] = [];
   for (const entry of entries.slice(countBy(entries, sinceSeq))) {
     const item = toTimelineItem(entry);
     if (item !== undefined && items.push(item) >= ITEMS_MAX) return { seq: item.seq, value: items };
   }
-  return { seq: lab.bus.seq, value: items };
+  return { seq: history?.last ?? 0, value: items };
 }
 
-async function readRequest(lab: Lab, input: InputOf<'requests.read'>): Promise<RequestDetailsView> {
-  const { stored, recording, cluster = lab.cluster } = await requireFrame(lab, input);
+async function readRequest(
+  input: InputOf<'requests.read'>,
+  access: SourceAccess,
+): Promise<RequestDetailsView> {
+  const { stored, recording } = await requireFrame(access, input);
   const { api, version, request } = stored;
   const response = stored.response ?? stored.lostResponse ?? null;
-  const topicNames = createTopicResolver(cluster);
-  const createBuilder = () => new FieldTreeBuilder(version, topicNames, new Task({ clock: lab.clock }));
+  const createBuilder = () =>
+    new FieldTreeBuilder(version, recording.topicResolver, new Task({ clock: access.clock }));
   return {
     summary: toRequestView(stored, (clientId) => recording.findProcessId(clientId)),
     request: await createBuilder().build(api.request, decodeRequestFrame(api, version, request)),
@@ -70,20 +66,20 @@ async function readRequest(lab: Lab, input: InputOf<'requests.read'>): Promise<R
 }
 
 async function readFrameBytes(
-  lab: Lab,
-  { frame, side, ...ref }: InputOf<'requests.frameBytes'>,
+  { frame, side, at }: InputOf<'requests.frameBytes'>,
+  access: SourceAccess,
 ): Promise<ByteView> {
-  const { stored } = await requireFrame(lab, { ...ref, frame });
+  const { stored } = await requireFrame(access, { frame, at });
   const bytes = stored[side] ?? stored.lostResponse;
   if (bytes === undefined) throw labError('NO_RESPONSE', labMessage('lab.noResponse', { frame }));
   return toFrameHexView(bytes, frame, side, stored);
 }
 
-async function requireFrame(lab: Lab, { frame, ...ref }: InputOf<'requests.read'>) {
-  const source = await lab.getSource(ref);
+async function requireFrame({ getSource }: SourceAccess, { frame, at }: InputOf<'requests.read'>) {
+  const source = await getSource();
   const recording = await source.readRecording();
-  const stored = recording?.frames.get(frame, ref.at);
-  if (recording && stored) return { stored, recording, cluster: source.cluster };
+  const stored = recording?.frames.get(frame, at);
+  if (recording && stored) return { stored, recording };
   if (source.cluster === undefined)
     throw labError('NO_SUCH_FRAME', labMessage('lab.frameNotCaptured', { frame }));
   throw labError('NO_SUCH_FRAME', labMessage('lab.frameEvicted', { frame }), 'hint.captureLimit');

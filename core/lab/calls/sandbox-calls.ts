@@ -11,14 +11,19 @@ import {
 } from '../sandbox/sandbox-topics.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
+import type { SourceQueries } from './source-queries.ts';
+
+/** The query that lists the sandbox's topics. */
+export const TOPIC_QUERIES: SourceQueries<'topics'> = {
+  'topics.list': async (_, { getSource }) => {
+    const { state } = await getSource();
+    return state === undefined ? [] : listSandboxTopics(state);
+  },
+};
 
 /** Returns the handlers of the `sandbox.*` and `topics.*` calls. */
 export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'topics'> {
   return {
-    'topics.list': async (ref) => {
-      const { state } = await lab.getSource(ref);
-      return state === undefined ? [] : listSandboxTopics(state);
-    },
     'topics.create': ({ topic, partitions, replication }) =>
       createSandboxTopic(lab, topic, partitions, replication),
     'topics.grow': async ({ topic, partitions }) => {

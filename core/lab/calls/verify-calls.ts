@@ -6,8 +6,21 @@ import type { Lab } from '../lab.ts';
 import type { SearchService } from '../runs/verify/search-service.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { requireSnapshots } from './snapshot-calls.ts';
+import type { SourceQueries } from './source-queries.ts';
 
 const OUTPUT_LINES_MAX = 500;
+
+/** The query that returns the application's output in a trial. */
+export const VERIFY_QUERIES: SourceQueries<'verify'> = {
+  'verify.output': async ({ at }, { readRecording }) => {
+    const entries = (await readRecording())?.history.listEntries(at) ?? [];
+    return entries
+      .flatMap((entry) =>
+        entry.kind === 'processPrinted' ? { process: entry.process, text: entry.text } : [],
+      )
+      .slice(-OUTPUT_LINES_MAX);
+  },
+};
 
 /** Returns the handlers of the Verify area. */
 export function createVerifyCalls(lab: Lab): NamespaceHandlers<'verify'> {
@@ -27,15 +40,6 @@ export function createVerifyCalls(lab: Lab): NamespaceHandlers<'verify'> {
       if (path === undefined) throw labError('NO_SUCH_FILE', labMessage('lab.noSearchResult'));
       const existing = listOpened(lab).find((opened) => opened.snapshot === snapshot);
       return existing?.source ?? (await requireSnapshots(lab).open({ path, upload: null })).archiveId;
-    },
-    'verify.output': async (ref) => {
-      const source = await lab.getSource(ref);
-      const entries = (await source.readRecording())?.history.listEntries(source.at) ?? [];
-      return entries
-        .flatMap((entry) =>
-          entry.kind === 'processPrinted' ? { process: entry.process, text: entry.text } : [],
-        )
-        .slice(-OUTPUT_LINES_MAX);
     },
     'verify.save': ({ path }, control) =>
       getService(lab).save((directory) => requireSnapshots(lab).saveDirectory(directory, { path, control })),

@@ -35,6 +35,7 @@ export function createLabSource(lab: LabContext, { isLesson, findStory }: Narrat
   const { fetcher } = cluster;
   return {
     at: state.at,
+    lastSeq: lab.bus.seq,
     state,
     logs: toLogSource(state),
     cluster,

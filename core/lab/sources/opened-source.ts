@@ -38,6 +38,7 @@ export async function createOpenedSource(
   const story = opened.archive?.story ?? null;
   return {
     at: at ?? PRESENT,
+    lastSeq: history?.last ?? 0,
     logs: past ? toLogSource(past) : opened,
     ...(state && { state, lanes: new LaneViews({ clock: platform.clock, getState: () => state }) }),
     isLesson: story?.subject === 'lesson',

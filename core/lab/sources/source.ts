@@ -21,6 +21,8 @@ import type { Recording } from './recording.ts';
 export interface Source {
   /** The position at which it is read. */
   readonly at: Seq;
+  /** The sequence number of its latest event, or 0 if it has only logs. */
+  readonly lastSeq: Seq;
   readonly logs: LogSource;
   /** The cluster itself, in the present, for what only a broker can answer. */
   readonly cluster?: Cluster;

@@ -16,8 +16,8 @@ import type { Ticker } from './ticker.svelte.ts';
 export type LabConnectionState = 'connecting' | 'connected' | 'lost' | 'rejected' | 'noKey';
 
 interface SessionListener {
-  /** Loads all state after each connection and returns the sequence number of the last event included. */
-  load(): Promise<number>;
+  /** Loads all state after each connection. */
+  load(): Promise<void>;
   onEvents(batch: LabEventBatch): void;
 }
 
@@ -64,7 +64,8 @@ export class LabSession {
     const lab = this.#lab;
     const past = this.getPastState();
     if (lab === null || past === null) return lab;
-    const { brokers, brokerState, transactionVersion } = past;
+    const { brokers, brokerState } = past;
+    const transactionVersion = past.transactionVersion ?? lab.transactionVersion;
     return { ...lab, brokers, broker: { ...lab.broker, state: brokerState }, transactionVersion };
   });
 
@@ -130,7 +131,9 @@ export class LabSession {
 
   async #loadEverything(client: LabClient): Promise<void> {
     await this.describe();
-    const sinceSeq = (await this.#listener?.load()) ?? 0;
+    // Read before the views load, so that none of them misses an event.
+    const sinceSeq = this.#lab?.seq ?? 0;
+    await this.#listener?.load();
     client.subscribe({ sinceSeq, onBatch: (batch) => this.#onBatch(client, batch) });
   }
 

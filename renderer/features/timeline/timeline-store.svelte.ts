@@ -60,11 +60,10 @@ export class TimelineStore {
     if (this.#source.isLive) this.#view.invalidate();
   }
 
-  /** Reloads all items and returns the newest event's sequence number. */
-  async reload(): Promise<number> {
+  /** Reloads all items. */
+  async reload(): Promise<void> {
     this.#isResetDue = true;
     await this.#view.reload();
-    return this.#seq;
   }
 
   async #load(): Promise<readonly TimelineItem[]> {

@@ -19,7 +19,6 @@ type SourceCallName = Exclude<
   | 'opened.openSample'
   | 'opened.close'
   | 'snapshots.startCopy'
-  | `diagrams.${string}`
 >;
 
 /** The outcome of `exerciseSource`. */
@@ -193,6 +192,16 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
     sample(exercise.listResults('story.read').flatMap((story) => story?.steps ?? [])).map(
       ({ seq, figure }) => ({ source, at: seq, figure }),
     ),
+  'diagrams.sequence': ({ source }) =>
+    [[], ['unknown']].map((clientIds) => ({ source, clientIds, topics: [] })),
+  'diagrams.producer': ({ source }) => [{ source, clientIds: [], topics: [] }],
+  'diagrams.replicas': ({ partitions }) =>
+    partitions.map(({ ref: { topic, ...ref } }) => ({ ...ref, clientIds: [], topics: [topic] })),
+  'diagrams.outcome': ({ source, exercise }) =>
+    sample(exercise.listResults('producers.list').flatMap(({ value }) => value)).map(({ clientId }) => ({
+      source,
+      clientId,
+    })),
   'timeline.read': ({ source }) => [{ source, sinceSeq: 0 }],
   'requests.list': ({ source }) =>
     ['', 'a'].map((text) => ({

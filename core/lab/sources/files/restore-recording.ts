@@ -51,13 +51,14 @@ export async function restoreRecording(
   const frames = new FrameStore();
   const processes = new Map<string | null, string | null | undefined>();
   const topics = new Map<string, string>();
+  const topicResolver = { findName: (id: string) => topics.get(id) };
   for (const line of [...baseline, ...lines]) {
     if (line.type === 'topic.described' && line.data.state) topics.set(line.data.state.id, line.data.topic);
     if (line.type === 'topic.created') topics.set(line.data.topicId, line.data.topic);
     if (line.type !== 'frame.exchanged') continue;
     if (!processes.has(line.data.clientId)) processes.set(line.data.clientId, line.process);
     const exchange = tryDecodeExchange(line, captured);
-    if (exchange !== undefined) frames.add(exchange, { findName: (id) => topics.get(id) });
+    if (exchange !== undefined) frames.add(exchange, topicResolver);
     await task.yieldIfDue();
   }
   const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
@@ -87,7 +88,7 @@ export async function restoreRecording(
     hasAllSince: () => isComplete,
     lastEvictedSeq: history.first,
   };
-  return { history, journal, frames, findProcessId };
+  return { history, journal, frames, startedAtMs: lines[0]?.atMs ?? 0, topicResolver, findProcessId };
 }
 
 /**

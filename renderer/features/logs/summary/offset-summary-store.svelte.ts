@@ -59,7 +59,7 @@ export class OffsetSummaryStore {
     const id = this.#source.openedId;
     if (id === undefined) return;
     const target = { topic, partition };
-    const { value } = await this.#session.call('opened.offsetGaps', { id, topic, partition });
+    const value = await this.#session.call('opened.offsetGaps', { id, topic, partition });
     if (id === this.#source.id) this.#knownGaps = value === null ? null : { ref: target, gaps: value };
   }
 

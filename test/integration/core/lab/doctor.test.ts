@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { createDoctorCalls } from '#core/lab/calls/doctor-calls.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { withAdmin } from '#core/lab/clients/lab-clients.ts';
 import type { DiagnosisOptions } from '#core/lab/diagnosis/collect-evidence.ts';
 import { diagnose } from '#core/lab/diagnosis/diagnose.ts';
@@ -109,7 +109,7 @@ simulate('finds and aborts a transaction that completed without its marker', asy
   const { failure } = labError('BROKER_DOWN', labMessage('lab.brokerDown'));
   expect(await list({ cluster: { ...lab.cluster, bootstrap, failure } })).toEqual(['warning lso-blocked']);
 
-  const calls = createDoctorCalls(lab);
+  const calls = createLabHandlers(lab);
   expect(await calls['doctor.planAbort'](TARGET)).toMatchObject({
     method: 'marker',
     effects: expect.arrayContaining([expect.objectContaining({ key: 'abort.twoPhaseSink' })]),
@@ -139,7 +139,7 @@ simulate('suggests --command-config only on a secured cluster', async ({ lab, be
 
 simulate('aborts a tracked transaction only through its coordinator', async ({ lab, begin, list }) => {
   const producer = await begin();
-  const abort = createDoctorCalls(lab)['doctor.abort'];
+  const abort = createLabHandlers(lab)['doctor.abort'];
   await expect(abort({ ...TARGET, method: 'marker' })).rejects.toMatchObject({
     failure: { code: 'NOT_ABORTED' },
   });

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { startLab } from '#core/host/start-lab.ts';
-import { createLaneCalls } from '#core/lab/calls/lane-calls.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { createPresentState } from '#core/lab/sources/lab-state.ts';
 import { listLaneConsumers } from '#core/lab/views/consumer-views.ts';
@@ -33,7 +33,7 @@ function createTopic(lab: Lab, name: string, count: number): void {
 }
 
 async function readCounts(lab: Lab) {
-  const { value } = await createLaneCalls(lab)['lanes.list']({ topics: [], recordsMax: 1 });
+  const { value } = await createLabHandlers(lab)['lanes.list']({ topics: [], recordsMax: 1 });
   return value.map(({ consumers }) => consumers.map(({ deliveredCount }) => deliveredCount));
 }
 

@@ -16,7 +16,7 @@ import { SequenceItems } from './sequence-items.ts';
 const ITEMS_MAX = 200;
 
 interface SequenceContext {
-  /** The lab's start time, the origin of the displayed times. Another source uses the time of its first item instead. */
+  /** The start of the recording, the origin of the displayed times. A named source uses the time of its first item instead. */
   readonly startedAtMs: number;
   /**
    * Supplies the open transaction's start time if the diagram follows the present. Unlike the recorded time, it is adjusted when the
