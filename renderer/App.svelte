@@ -132,7 +132,7 @@
       {/if}
     </div>
     {#each features.flatMap((feature) => feature.overlays ?? []) as Overlay (Overlay)}
-      <Overlay />
+      <PanelBoundary subject={source.id}><Overlay /></PanelBoundary>
     {/each}
   </main>
   {#if selection.current && !isCovered}

@@ -5,8 +5,10 @@
   import PageError from './app/errors/PageError.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
   import { setText } from './i18n/use-text.svelte.ts';
+  import { setDiagnostics } from './ui/PanelBoundary.svelte';
 
   const diagnostics = new DiagnosticsStore();
+  setDiagnostics(diagnostics);
   // Uses the document's language, because `App` owns the settings and may fail before it loads them.
   setText(createTranslator(() => (document.documentElement.lang === 'ko' ? 'ko' : 'en')));
 </script>

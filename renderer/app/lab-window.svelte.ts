@@ -102,9 +102,9 @@ export class LabWindow {
    * the lab when that cluster is deleted or the area needs a running cluster. Call it in an effect.
    */
   followLessonSource(): void {
-    const { kind, isBuiltIn } = this.source;
+    const { isBuiltIn, isScripted } = this.source.capabilities;
     if (!isBuiltIn) return;
-    const readsRun = this.area === 'course' || (kind === 'run' && isInspectTab(this.area));
+    const readsRun = this.area === 'course' || (isScripted && isInspectTab(this.area));
     const run = readsRun ? this.course.lesson?.run : null;
     untrack(() => this.source.selectRun(run));
   }
@@ -123,7 +123,7 @@ export class LabWindow {
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
     const view = this.demo.live.value;
     const run = this.course.lesson?.run;
-    if (this.source.kind === 'run' && run) return run.startedAtMs - RUN_LEAD_MS;
+    if (this.source.capabilities.isScripted && run) return run.startedAtMs - RUN_LEAD_MS;
     if (this.area !== 'demo' || view === null) return labStartMs;
     return Math.max(labStartMs, view.startedAtMs - RUN_LEAD_MS);
   });
@@ -133,7 +133,7 @@ export class LabWindow {
    * matched with an application's own logs.
    */
   get timestampOriginMs(): number {
-    return this.source.kind === 'remote' ? Number.POSITIVE_INFINITY : this.runStartMs;
+    return this.source.capabilities.isPolled ? Number.POSITIVE_INFINITY : this.runStartMs;
   }
 
   /** The bootstrap address of the selected cluster, or a placeholder for files. */
@@ -143,7 +143,7 @@ export class LabWindow {
 
   /** The transaction.version of the selected cluster. Undefined for files. */
   get transactionVersion(): TransactionVersion | undefined {
-    if (this.source.kind === 'run') return this.course.lesson?.run?.transactionVersion;
+    if (this.source.capabilities.isScripted) return this.course.lesson?.run?.transactionVersion;
     return this.source.isLive ? this.session.lab?.transactionVersion : undefined;
   }
 
@@ -185,7 +185,9 @@ export class LabWindow {
 
   /** Whether the selected source has no recorded events. */
   get lacksTimeline(): boolean {
-    return !this.source.isBuiltIn && this.timeline.items.length === 0;
+    const { source, timeline } = this;
+    if (source.capabilities.isBuiltIn) return false;
+    return timeline.isLoaded ? timeline.items.length === 0 : !source.view?.archive?.timeline.events;
   }
 
   get isDemoShown(): boolean {
@@ -207,16 +209,16 @@ export class LabWindow {
     if (!this.isPresenting) return;
     this.selection.clear();
     if (this.#findStorySubject() !== null) return;
-    if (this.source.kind === 'snapshot' && !this.lacksTimeline) this.goTo('demo');
+    if (this.source.capabilities.hasReplay && !this.lacksTimeline) this.goTo('demo');
     else this.openLab('demo');
   }
 
   #findStorySubject(): StorySubject | 'replay' | null {
     const { workspace, source, session } = this;
     if (session.lab === null) return null;
-    if (source.kind === 'snapshot')
+    if (source.capabilities.hasReplay)
       return (this.area === 'demo' || this.area === 'verify') && !this.lacksTimeline ? 'replay' : null;
-    if (source.kind === 'run') return this.isLessonShown ? 'lesson' : null;
+    if (source.capabilities.isScripted) return this.isLessonShown ? 'lesson' : null;
     return (workspace === 'demo' || workspace === 'sandbox') && !session.isReadOnly ? workspace : null;
   }
 
@@ -294,7 +296,7 @@ export class LabWindow {
   openLesson(id: LessonId): void {
     if (this.source.openedId !== undefined) this.source.select(undefined);
     this.goTo('course');
-    if (this.source.kind === 'remote') return;
+    if (!this.source.capabilities.isBuiltIn) return;
     void this.course.open(id);
   }
 

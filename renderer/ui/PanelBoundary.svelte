@@ -1,6 +1,23 @@
+<script lang="ts" module>
+  import { getContext, type Snippet, setContext } from 'svelte';
+
+  /** The window's diagnostics. A replay page has none. */
+  interface Diagnostics {
+    /** Marks an error as shown by its panel, so that the window does not report it as well. */
+    markContained(error: unknown): void;
+    save(): Promise<void>;
+  }
+
+  const DIAGNOSTICS = Symbol();
+
+  /** Provides the diagnostics to every boundary below the calling component. */
+  export function setDiagnostics(diagnostics: Diagnostics): void {
+    setContext(DIAGNOSTICS, diagnostics);
+  }
+</script>
+
 <script lang="ts">
   /** Keeps a rendering error inside one part of the window, and reports it for the diagnostics. */
-  import type { Snippet } from 'svelte';
   import { useText } from '../i18n/use-text.svelte.ts';
   import Button from './controls/Button.svelte';
   import ErrorBlock from './ErrorBlock.svelte';
@@ -13,6 +30,7 @@
 
   const { subject, children }: Props = $props();
   const { t } = useText();
+  const diagnostics = getContext<Diagnostics | undefined>(DIAGNOSTICS);
   let failure: { readonly subject: unknown; readonly reset: () => void } | undefined;
 
   $effect(() => {
@@ -21,6 +39,7 @@
 
   function onError(error: unknown, reset: () => void): void {
     failure = { subject, reset };
+    diagnostics?.markContained(error);
     reportError(error);
   }
 
@@ -37,6 +56,9 @@
     <ErrorBlock title={t('ui.panelFailed')}>
       {#snippet actions()}
         <Button onclick={retry}>{t('ui.retry')}</Button>
+        {#if diagnostics}
+          <Button onclick={() => void diagnostics.save()}>{t('diagnostics.save')}</Button>
+        {/if}
       {/snippet}
     </ErrorBlock>
   {/snippet}

@@ -137,6 +137,8 @@ test('reports errors in the page and recovers from a failure to render', { tag: 
     await failRenderAfter('click');
     await ui.goTo('Settings');
     await expect(panelError).toBeVisible();
+    expect(await saveDiagnostics(page)).toContain('Error: cannot render');
+    await expect(alert).toHaveCount(0);
     await recovery.click();
     await expect(panelError).toHaveCount(0);
   }

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
+import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { PresenterPage } from './pages/presenter-page.ts';
@@ -84,4 +85,29 @@ test('opens a log snapshot without a history on its findings', async ({ page, la
   await expect(page.getByRole('article').first()).toContainText('orders-2');
   await ui.goTo('Logs');
   await expect(page.getByRole('note')).toContainText('orders-2');
+});
+
+test('keeps an error inside the inspector when it occurs after a response', async ({ context, lab }) => {
+  // The `page` fixture fails on uncaught errors.
+  const page = await context.newPage();
+  const ui = new LabPage(page);
+  const gate = await CallGate.install(page);
+  await ui.open(lab.url);
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles(resolve('test/fixtures/snapshots/fencing-replay.fence'));
+  gate.hold('rejectedWrites.find');
+  await ui.rejectedCell('demo-orders-0').click();
+  await expect.poll(() => gate.heldCount).toBe(1);
+  await page.evaluate(() => {
+    const { entries } = Object;
+    // Only the inspector lists the inputs of the broker's checks.
+    Object.entries = (value: object) => {
+      if ('currentEpoch' in value) throw new Error('cannot render');
+      return entries(value);
+    };
+  });
+  gate.release();
+  await expect(page.getByRole('alert')).toHaveText(/This panel could not be displayed/);
+  await expect(ui.inspector.getByRole('alert')).toBeVisible();
 });

@@ -4,11 +4,13 @@ import type { TextRule } from './rules/text-rules.ts';
 import {
   documentsHaveOneTitle,
   historyIsPortable,
+  noAwaitBlocks,
   noColourLiterals,
   noImportedAddons,
   noLeftOvers,
   noMathRandomInCore,
   noRawHtml,
+  noSourceKindTests,
   noSyncRemoveOrCopy,
   noUnescapedCliOutput,
   noUnsafeElectronApis,
@@ -53,6 +55,16 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     name: 'no raw HTML in the renderer',
     rule: noRawHtml,
     broken: createFile('renderer/A.svelte', '{@html x}'),
+  },
+  {
+    name: 'no await blocks in the renderer',
+    rule: noAwaitBlocks,
+    broken: createFile('renderer/A.svelte', '{#await details then value}'),
+  },
+  {
+    name: 'views test capabilities, not the kind of a source',
+    rule: noSourceKindTests,
+    broken: createFile('renderer/A.svelte', "{#if source.kind === 'lab'}"),
   },
   {
     name: 'no unsafe Electron options or calls',

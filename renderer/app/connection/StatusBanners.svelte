@@ -25,13 +25,13 @@
 
 {#if session.connectionState === 'lost' && session.lab !== null}
   <div role="status"><ErrorBlock isBar glyph="waiting" title={text.t('connection.lost')} /></div>
-{:else if source.kind === 'remote' && session.lab?.remote?.failure}
+{:else if source.pollFailure}
   <div role="status">
     <ErrorBlock
       isBar
       glyph="waiting"
       title={text.t('remoteLab.stale')}
-      text={text.format(session.lab.remote.failure.localizable.message)}
+      text={text.format(source.pollFailure.localizable.message)}
     />
   </div>
 {:else if failed !== undefined && !session.lab?.storageFailure}

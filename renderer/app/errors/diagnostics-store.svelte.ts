@@ -10,6 +10,7 @@ export class DiagnosticsStore {
   /** Whether there is an error that the user has not dismissed. */
   hasNewError = $state(false);
   #report: string | null = null;
+  #containedError: unknown;
 
   constructor() {
     window.addEventListener('error', ({ error }) => {
@@ -17,6 +18,11 @@ export class DiagnosticsStore {
       if (error != null) this.#record(error);
     });
     window.addEventListener('unhandledrejection', ({ reason }) => this.#record(reason));
+  }
+
+  /** Marks an error as shown by its panel. It is still recorded for the diagnostics file. */
+  markContained(error: unknown): void {
+    this.#containedError = error;
   }
 
   /** Saves a diagnostics file. If a browser cannot reach the lab, the file has only the page's error. */
@@ -31,6 +37,7 @@ export class DiagnosticsStore {
     const report = createErrorReport(error);
     if (report === this.#report) return;
     this.#report = report;
+    if (error === this.#containedError) return;
     // The error may be reported during rendering, when state must not change.
     queueMicrotask(() => (this.hasNewError = true));
   }

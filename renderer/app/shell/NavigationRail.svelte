@@ -11,7 +11,7 @@
   const text = useText();
   const current = $derived(isInspectTab(labWindow.area) ? 'inspect' : labWindow.area);
   /** Leaving a trial returns to the lab, so no area is unavailable. */
-  const showsTrial = $derived(current === 'verify' && labWindow.source.kind === 'snapshot');
+  const showsTrial = $derived(current === 'verify' && labWindow.source.capabilities.hasReplay);
 </script>
 
 <nav class="rail" aria-label={text.t('areas.label')} data-region>

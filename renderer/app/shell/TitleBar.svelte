@@ -39,7 +39,7 @@
     <span>{text.t('bar.search')}</span>
     <kbd>{formatShortcut('Ctrl K')}</kbd>
   </button>
-  {#if lab && source.kind === 'lab' && hasClusterControls}
+  {#if lab && source.capabilities.hasBrokerControl && hasClusterControls}
     <TransactionVersionControl />
   {/if}
   {#if !isStart}

@@ -22,7 +22,7 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
   const predict = (option: number) => () => course.lesson?.predict(option);
   const restore = async (): Promise<void> => {
     if (savedView?.challenge !== undefined) course.openChallenge(savedView.challenge);
-    if (savedView?.lesson === undefined || !source.isBuiltIn) return;
+    if (savedView?.lesson === undefined || !source.capabilities.isBuiltIn) return;
     await course.open(savedView.lesson.id);
     course.lesson?.goTo(savedView.lesson.page);
   };
@@ -31,7 +31,7 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
       id: 'course',
       icon: GraduationCap,
       screen: { component: CourseScreen },
-      whyUnavailable: () => (source.isBuiltIn ? undefined : text.t('source.needsLab')),
+      whyUnavailable: () => (source.capabilities.isBuiltIn ? undefined : text.t('source.needsLab')),
     },
     views: [
       { view: course.lessons },

@@ -55,7 +55,7 @@
 <ScreenHeader title={t('area.groups')} />
 {#if shown === undefined}
   <Panel title={t('groups.list')} isFilled known={labWindow.source.qualifyEmpty(store.live.known)}>
-    {#if labWindow.source.kind === 'lab'}
+    {#if labWindow.source.capabilities.hasBrokerControl}
       <EmptyState
         title={t('groups.empty')}
         text={t('groups.empty.body', { bootstrap: labWindow.bootstrap })}

@@ -64,7 +64,7 @@
 <div class="columns">
   <PartitionTree />
   <div class="main fill-column">
-    {#if source.kind !== 'run'}
+    {#if !source.capabilities.isScripted}
       <FindingBanner {partition} />
     {/if}
     {#if partition?.replication}
@@ -102,10 +102,13 @@
       <Panel title={text.t('logs.records')} isFilled known={source.qualifyEmpty(logs.partitions.known)}>
         <EmptyState
           title={text.t('logs.noPartition')}
-          text={text.t(source.kind === 'lab' ? 'logs.noPartition.body' : 'source.noPartitions', {
-            kind: source.kind,
-          })}
-          action={source.kind === 'lab'
+          text={text.t(
+            source.capabilities.hasBrokerControl ? 'logs.noPartition.body' : 'source.noPartitions',
+            {
+              kind: source.kind,
+            },
+          )}
+          action={source.capabilities.hasBrokerControl
             ? { label: text.t('source.openSample'), onSelect: () => void labWindow.opener.openSample() }
             : undefined}
         />

@@ -26,7 +26,8 @@
   const { selection } = labWindow;
   const { requests, matchCount, lastFrame } = $derived(store.list.value);
   const hasSeveralBrokers = $derived(
-    labWindow.source.kind === 'run' || (labWindow.source.isLive && labWindow.session.brokerCount > 1),
+    labWindow.source.capabilities.isScripted ||
+      (labWindow.source.isLive && labWindow.session.brokerCount > 1),
   );
   const columns: TableColumn<RequestView>[] = $derived([
     createMonoColumn(t('requests.time'), ({ atMs }) => formatRelativeTime(atMs, labWindow.runStartMs)),

@@ -10,7 +10,9 @@ export const createRequestsFeature: FeatureFactory = ({ session, source }, { t }
 
   function whyUnavailable(): string | undefined {
     const archive = source.view?.archive;
-    const hasRequests = archive ? archive.frames.count > 0 && archive.timeline.events > 0 : source.isBuiltIn;
+    const hasRequests = archive
+      ? archive.frames.count > 0 && archive.timeline.events > 0
+      : source.capabilities.isBuiltIn;
     return hasRequests ? undefined : t('source.lacksRequests', { kind: source.kind });
   }
 

@@ -41,7 +41,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
     },
     commands: () => [
       { title: t('lab.addProducer'), hint: t('area.sandbox'), icon: Plus, run: addProducer },
-      ...(labWindow.source.kind === 'snapshot'
+      ...(labWindow.source.capabilities.canContinue
         ? [
             {
               title: t('copy.action'),

@@ -88,7 +88,7 @@ export class SnapshotsStore {
 
   /** Whether the source has recorded events that an export can include. */
   get hasHistory(): boolean {
-    return this.#source.isBuiltIn || (this.#source.view?.archive?.timeline.events ?? 0) > 0;
+    return this.#source.capabilities.isBuiltIn || (this.#source.view?.archive?.timeline.events ?? 0) > 0;
   }
 
   /** Whether topics or a time range are selected. */

@@ -61,7 +61,7 @@
         {/if}
       </li>
     {/if}
-    {#if source.kind === 'snapshot'}
+    {#if source.view?.archive}
       <li>
         <button type="button" onclick={() => (panels.isContinueOpen = true)}>{text.t('copy.action')}</button>
       </li>
@@ -69,7 +69,7 @@
     {#if checkStatus !== null}
       <li>{checkStatus}</li>
     {/if}
-    {#if source.kind === 'directory' && source.view?.isCleanlyStopped === false}
+    {#if source.view?.isCleanlyStopped === false && !source.view.archive}
       <li>{text.t('opened.uncleanShutdown')}</li>
     {/if}
     {#if source.nowMs !== null}
@@ -116,7 +116,7 @@
       {/if}
     </li>
   {/if}
-  {#if source.kind === 'remote'}
+  {#if source.capabilities.isPolled}
     <li>
       <Term id="transactionVersion"
         >{text.t('bar.transactionVersion', { version: lab.transactionVersion })}</Term

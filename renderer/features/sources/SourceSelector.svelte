@@ -51,7 +51,7 @@
         type="button"
         {...props}
         aria-keyshortcuts="S"
-        title={source.kind === 'directory' ? source.view?.path : source.name}
+        title={source.view && !source.view.archive ? source.view.path : source.name}
       >
         <span>{t('source.label')}</span>
         <b class="truncate">{source.name ?? t(`source.kind.${source.kind}`)}</b>

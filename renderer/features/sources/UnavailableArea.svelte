@@ -23,7 +23,7 @@
       onSelect: () => void labWindow.attempt(() => source.selectCluster('lab')),
     }}
   >
-    {#if source.kind === 'snapshot'}
+    {#if source.capabilities.canContinue}
       <Button onclick={() => (labWindow.panels.isContinueOpen = true)}>{t('copy.action')}</Button>
     {/if}
   </EmptyState>

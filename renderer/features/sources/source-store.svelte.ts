@@ -1,17 +1,15 @@
 import type { Known } from '#core/base/known.ts';
 import type { TaskControl } from '#core/base/task.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
-import type { SourceStateView } from '#core/lab-api/views/lab-views.ts';
+import type { LabFailure, SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import type { IntegrityCheckView, LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { Cursor, Position } from '../../app/connection/cursor.svelte.ts';
 import { findCheckProgress, type LabEventBatch } from '../../app/connection/event-batch.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { Ticker } from '../../app/connection/ticker.svelte.ts';
+import { SOURCE_CAPABILITIES, type SourceCapabilities, type SourceKind } from './source-capabilities.ts';
 import { assignDisplayNames } from './source-names.ts';
-
-/** A `directory` can also be one partition directory or a single file. `run` is a lesson's stopped temporary cluster. */
-export type SourceKind = 'lab' | 'run' | 'directory' | 'snapshot' | 'remote';
 
 const REFRESH_INTERVAL_MS = 200;
 
@@ -97,8 +95,12 @@ export class SourceStore {
 
   /** Returns the state of an empty list. It is unknown while the selected remote cluster is unreachable. */
   qualifyEmpty(known: Known<unknown> | null): Known<unknown> | null {
-    const isUnreachable = this.kind === 'remote' && this.#session.lab?.remote?.failure;
-    return isUnreachable ? { is: 'unknown', why: 'failed' } : known;
+    return this.pollFailure ? { is: 'unknown', why: 'failed' } : known;
+  }
+
+  /** The error of the latest poll. While it is set, views show the last known state. */
+  get pollFailure(): LabFailure | null {
+    return (this.capabilities.isPolled && this.#session.lab?.remote?.failure) || null;
   }
 
   /** Whether the source is a running cluster rather than files. */
@@ -106,9 +108,8 @@ export class SourceStore {
     return this.#id === undefined;
   }
 
-  /** Whether the source is the lab's cluster or a run's, whose requests and events the lab has recorded. */
-  get isBuiltIn(): boolean {
-    return this.kind === 'lab' || this.kind === 'run';
+  get capabilities(): SourceCapabilities {
+    return SOURCE_CAPABILITIES[this.kind];
   }
 
   /** Whether the source's log files can be read, rather than only fetched over the Kafka protocol. */
@@ -116,6 +117,7 @@ export class SourceStore {
     return !this.isLive || !this.#session.lacks('files');
   }
 
+  /** Names the source in messages. Use `capabilities` to decide what to show. */
   get kind(): SourceKind {
     if (this.isLive) return this.#session.isRemote ? 'remote' : 'lab';
     if (this.#runEndedAtMs !== null) return 'run';

@@ -73,7 +73,9 @@ export class SliderStore {
 
   /** The end of a lesson's script, after which its processes and brokers shut down. Undefined for other sources. */
   readonly #lessonEnd = $derived.by(() =>
-    this.#window.source.kind === 'run' ? this.#window.course.lesson?.run?.steps.at(-1)?.seq : undefined,
+    this.#window.source.capabilities.isScripted
+      ? this.#window.course.lesson?.run?.steps.at(-1)?.seq
+      : undefined,
   );
 
   /** The timeline items of the current workspace. */
@@ -122,7 +124,7 @@ export class SliderStore {
   /** Whether the screen is not a function of the position. */
   get isPresentOnly(): boolean {
     const { area, isLessonShown, source } = this.#window;
-    if (area === 'verify') return source.kind !== 'snapshot';
+    if (area === 'verify') return !source.capabilities.hasReplay;
     return PRESENT_AREAS.includes(area) || (area === 'course' && !isLessonShown);
   }
 

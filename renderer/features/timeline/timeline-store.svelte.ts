@@ -11,18 +11,25 @@ const ITEMS_MAX = 20_000;
 const REFRESH_INTERVAL_MS = 80;
 const BUSY_REFRESH_INTERVAL_MS = 1000;
 
+/** The items of one source, with the cursor from which the next ones are read. */
+interface Loaded {
+  readonly source: string | undefined;
+  readonly seq: number;
+  readonly items: readonly TimelineItem[];
+}
+
+const NO_ITEMS: readonly TimelineItem[] = [];
+
 /** Holds the timeline items, oldest first, and loads new ones incrementally. */
 export class TimelineStore {
   readonly #session: LabSession;
   readonly #source: SourceStore;
-  readonly #view: LiveView<readonly TimelineItem[]> = new LiveView(
-    [],
+  readonly #view: LiveView<Loaded | null> = new LiveView<Loaded | null>(
+    null,
     () => this.#load(),
     REFRESH_INTERVAL_MS,
     BUSY_REFRESH_INTERVAL_MS,
   );
-  /** Sequence number of the newest event loaded. */
-  #seq = 0;
   #isResetDue = false;
 
   constructor(session: LabSession, source: SourceStore) {
@@ -30,8 +37,16 @@ export class TimelineStore {
     this.#session = session;
   }
 
-  get items(): readonly TimelineItem[] {
-    return this.#view.value;
+  /** The items of the selected source; none until they have loaded. */
+  readonly items: readonly TimelineItem[] = $derived.by(() => this.#loaded?.items ?? NO_ITEMS);
+
+  get isLoaded(): boolean {
+    return this.#loaded !== null;
+  }
+
+  get #loaded(): Loaded | null {
+    const { value } = this.#view;
+    return value?.source === this.#source.id ? value : null;
   }
 
   /** Returns a completed request by its number, if the timeline still has it. */
@@ -66,19 +81,16 @@ export class TimelineStore {
     await this.#view.reload();
   }
 
-  async #load(): Promise<readonly TimelineItem[]> {
-    if (this.#isResetDue) this.#seq = 0;
-    this.#isResetDue = false;
-    let items = this.#seq === 0 ? [] : this.items;
+  async #load(): Promise<Loaded> {
     const source = this.#source.id;
-    let sinceSeq = this.#seq;
+    let { seq, items } = (this.#isResetDue ? null : this.#loaded) ?? { seq: 0, items: NO_ITEMS };
+    this.#isResetDue = false;
     for (let hasMore = true; hasMore; ) {
-      const { seq, value } = await this.#session.call('timeline.read', { source, sinceSeq });
-      if (value.length > 0) items = evictItems(items.concat(value), ITEMS_MAX);
-      hasMore = value.length >= PAGE_SIZE;
-      sinceSeq = seq;
+      const page = await this.#session.call('timeline.read', { source, sinceSeq: seq });
+      if (page.value.length > 0) items = evictItems(items.concat(page.value), ITEMS_MAX);
+      hasMore = page.value.length >= PAGE_SIZE;
+      seq = page.seq;
     }
-    this.#seq = sinceSeq;
-    return items;
+    return { source, seq, items };
   }
 }

@@ -56,7 +56,7 @@
     <EmptyState
       title={text.t('transactions.empty')}
       text={text.t('transactions.empty.body')}
-      action={labWindow.source.kind === 'lab'
+      action={labWindow.source.capabilities.hasBrokerControl
         ? { label: text.t('source.openSample'), onSelect: () => void labWindow.opener.openSample() }
         : undefined}
     />

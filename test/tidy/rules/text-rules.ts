@@ -31,6 +31,16 @@ export const suppressionsHaveReasons: TextRule = (file) =>
 export const noRawHtml: TextRule = (file) =>
   file.path.startsWith('renderer/') ? reportMatches(file, /\{@html/, 'raw markup') : [];
 
+/** Forbids await blocks, because an error in one of their branches bypasses every `PanelBoundary`. */
+export const noAwaitBlocks: TextRule = (file) =>
+  file.path.startsWith('renderer/') ? reportMatches(file, /\{#await/, 'use a LiveView or an InputQuery') : [];
+
+/** Requires views to test a source's capabilities. Only the source selector lists sources by kind. */
+export const noSourceKindTests: TextRule = (file) =>
+  file.path.startsWith('renderer/') && !file.path.endsWith('/source-choices.ts')
+    ? reportMatches(file, /source\.kind [!=]==/i, 'use source.capabilities')
+    : [];
+
 /** Forbids the options and calls that Electron's security checklist warns against (SECURITY.md). */
 export const noUnsafeElectronApis: TextRule = (file) =>
   file.path.startsWith('electron/')

@@ -33,8 +33,7 @@ export class DiagnosisStore {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Identifies the kind of outage of the selected remote cluster. Undefined if there is none. */
   readonly #outage = $derived.by(() => {
-    const { session, source } = this.#window;
-    return source.kind === 'remote' ? session.lab?.remote?.failure?.localizable.message.key : undefined;
+    return this.#window.source.pollFailure?.localizable.message.key;
   });
 
   /** Must be called while a component initialises. */
@@ -81,7 +80,7 @@ export class DiagnosisStore {
     // Stop auto-refreshing after verifying a running broker's files, because a refresh would discard the verification
     // results.
     if (verifiesFiles && source.isLive) return;
-    const intervalMs = source.kind === 'remote' ? REMOTE_INTERVAL_MS : LOCAL_INTERVAL_MS;
+    const intervalMs = source.capabilities.isPolled ? REMOTE_INTERVAL_MS : LOCAL_INTERVAL_MS;
     const update = (): void => {
       if (source.isLive || version !== this.#filesVersion) void this.run({ isAutoRefresh: true });
       else this.#timer = setTimeout(update, intervalMs);

@@ -73,7 +73,7 @@
     />
   {:else if !source.isLive && (partition.segments.length === 0 || hasCorruptLog)}
     <EmptyState title={text.t('opened.nothing')} />
-  {:else if source.kind !== 'lab'}
+  {:else if !source.capabilities.hasBrokerControl}
     <EmptyState
       title={text.t('opened.empty')}
       text={text.t('opened.empty.body', { offset: partition.logEndOffset })}

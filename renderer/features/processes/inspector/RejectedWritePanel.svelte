@@ -4,7 +4,7 @@
   import { formatDescribeCommand, formatDescribeProducersCommand } from '#core/lab-api/kafka-commands.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { FrameView, RejectedWriteDetails } from '#core/lab-api/views/lab-views.ts';
-  import { toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
+  import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
   import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -37,12 +37,17 @@
   const text = useText();
 
   const partition = $derived(`${selected.topic}-${selected.partition}`);
-  const details = $derived(session.call('rejectedWrites.find', { ...source.ref, id: selected.id }));
+  const details = new InputQuery(async () => {
+    const { id } = selected;
+    return { id, write: await session.call('rejectedWrites.find', { ...source.ref, id }) };
+  });
   const partitionWrites = $derived(
     labStore.lanes.value.find(
       (lane) => source.isLive && lane.topic === selected.topic && lane.partition === selected.partition,
     )?.rejectedWrites ?? [],
   );
+
+  $effect(() => void details.run());
 
   function createRow(label: string, value: string | null): KeyValueRow {
     return createMonoRow(label, value ?? text.t('word.none'));
@@ -84,7 +89,13 @@
   }
 </script>
 
-{#await details then write}
+{#if details.failure}
+  <ErrorBlock
+    title={text.t('rejection.loadFailed')}
+    text={text.format(details.failure.localizable.message)}
+  />
+{:else if details.result?.id === selected.id}
+  {@const { write } = details.result}
   {#if write === null}
     <MissingDetails title={partition} />
   {:else}
@@ -117,7 +128,7 @@
         <p>{text.t('remoteLab.noEvents')}</p>
       {/if}
       <ol aria-label={text.t('rejection.checks')}>
-        {#each write.checks as check (check.check)}
+        {#each write.checks as check}
           <li class={check.outcome}>
             <span class="dot"
               ><Glyph name={check.outcome === 'passed' ? 'holds' : 'rejected'} size={12} isInherited /></span
@@ -150,12 +161,7 @@
       </InspectorSection>
     {/if}
   {/if}
-{:catch error}
-  <ErrorBlock
-    title={text.t('rejection.loadFailed')}
-    text={text.format(toLabFailure(error).localizable.message)}
-  />
-{/await}
+{/if}
 {#if partitionWrites.length > 1}
   <InspectorSection title={text.t('rejection.inPartition')}>
     <RejectedWriteList writes={partitionWrites} />

@@ -157,7 +157,7 @@ export class DraftStore {
       'seq' in pin
         ? workspace === 'demo' || (workspace === null && demo.hasStarted)
         : pin.topic === demo.live.value?.values.topic;
-    return owner?.key ?? (source.kind === 'lab' && isOfDemo ? this.#demoKey : this.#sourceKey);
+    return owner?.key ?? (source.capabilities.hasBrokerControl && isOfDemo ? this.#demoKey : this.#sourceKey);
   }
 
   #find(key: string): Draft | undefined {
@@ -171,7 +171,7 @@ export class DraftStore {
   /** A lesson's draft starts with its title and its question. */
   get #initialText(): StoryText {
     const { course, settings, source } = this.#dependencies;
-    const lesson = source.kind === 'run' ? course.lesson?.view.text[settings.language] : undefined;
+    const lesson = source.capabilities.isScripted ? course.lesson?.view.text[settings.language] : undefined;
     return lesson ? { title: lesson.title, description: lesson.question, notes: [] } : this.original.value;
   }
 

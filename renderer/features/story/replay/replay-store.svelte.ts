@@ -52,7 +52,7 @@ export class ReplayStore {
   /** Whether the replay screen, Verify or the presenter view shows the story. The demo has its own steps. */
   readonly isActive: boolean = $derived.by(() => {
     const { presented, area, source } = this.#labWindow;
-    if (area === 'verify') return source.kind === 'snapshot';
+    if (area === 'verify') return source.capabilities.hasReplay;
     return this.isScreenShown || (presented !== null && presented !== 'demo');
   });
 
@@ -64,7 +64,7 @@ export class ReplayStore {
   /** Whether a log snapshot's replay takes the place of the demo. */
   get isScreenShown(): boolean {
     const { area, source } = this.#labWindow;
-    return area === 'demo' && source.kind === 'snapshot';
+    return area === 'demo' && source.capabilities.hasReplay;
   }
 
   /** The index of the step that was requested last, or −1 if there are none. */
@@ -86,7 +86,7 @@ export class ReplayStore {
     slider.pause();
     selection.clear();
     // The last step is the present, where the sandbox accepts commands. A lesson's history continues after its last step.
-    await cursor.moveTo(index === this.steps.length - 1 && source.kind !== 'run' ? null : step.seq);
+    await cursor.moveTo(index === this.steps.length - 1 && !source.capabilities.isScripted ? null : step.seq);
     if (this.shown.value?.index !== this.index) await this.shown.reload();
   }
 

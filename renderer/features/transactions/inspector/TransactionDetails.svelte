@@ -42,7 +42,8 @@
       <StateGlyph state={transaction.state} />
     {/if}
   </InspectorSection>
-  {#if labWindow.source.isBuiltIn || transaction.epochHistory.some(({ cause }) => cause !== 'unknown')}
+  {#if labWindow.source.capabilities.isBuiltIn ||
+    transaction.epochHistory.some(({ cause }) => cause !== 'unknown')}
     <InspectorSection title={text.t('epochHistory.name')}>
       {#snippet tools()}
         <ImageMenu name="epochs" />
