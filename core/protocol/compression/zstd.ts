@@ -4,11 +4,9 @@
  * @see Kafka's `ZstdCompression`
  */
 import zlib from 'node:zlib';
-import { copyToRecyclable } from '#core/base/recycled-buffers.ts';
 import { loadNativeAddon, type NativeAddon } from '../records/native-addon.ts';
 import { corruptDataError, outputTooLargeError } from './compression-error.ts';
 import { checkOutputSize, outputLimitOptions, runZlibAsync, toCompressionError } from './gzip.ts';
-import { CONTEXT_OUTPUT_BYTES_MAX, decodeZstdFrame } from './zstd-context.ts';
 
 /** Kafka's default level. */
 const DEFAULT_LEVEL = 3;
@@ -50,21 +48,14 @@ export function decompressZstd(bytes: Buffer, maxSize: number): Buffer {
   // Decompress one frame per call, because node:zlib silently stops after the first.
   for (const frame of splitZstdFrames(bytes)) {
     try {
-      parts.push(decompressFrame(frame, remaining));
+      const output = zlib.zstdDecompressSync(frame.bytes, outputLimitOptions(remaining));
+      parts.push(checkOutputSize('zstd', remaining, output));
     } catch (error) {
       throw toCompressionError('zstd', maxSize, error);
     }
     remaining -= parts.at(-1)?.length ?? 0;
   }
   return concatParts(parts);
-}
-
-function decompressFrame(frame: ZstdFrame, maxSize: number): Buffer {
-  const decoded =
-    frame.declaredSize > CONTEXT_OUTPUT_BYTES_MAX ? undefined : decodeZstdFrame(frame.bytes, maxSize);
-  if (decoded !== undefined) return copyToRecyclable(decoded);
-  // The public API handles large frames and reports errors.
-  return checkOutputSize('zstd', maxSize, zlib.zstdDecompressSync(frame.bytes, outputLimitOptions(maxSize)));
 }
 
 /** Like `decompressZstd`, but runs in the thread pool, on any runtime. */

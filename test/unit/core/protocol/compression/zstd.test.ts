@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { CODEC, compressAsync, decompressAsync } from '#core/protocol/compression/compression.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { decompressZstd, isZstdSync, splitZstdFrames } from '#core/protocol/compression/zstd.ts';
-import { decodeZstdFrame } from '#core/protocol/compression/zstd-context.ts';
 
 /** Builds a frame with one raw 5-byte block. `flags` selects the encoding of the content size field. */
 function buildFrame(flags: string, contentSize: string): Buffer {
@@ -59,29 +58,17 @@ describe('zstd frame sizes', () => {
   });
 });
 
-describe('consecutive zstd frames', () => {
-  /** Uses the shared context where node:zlib has zstd. */
-  const read = async (frame: Buffer, maxSize = 1 << 24) =>
+describe('zstd decompression', () => {
+  const read = async (frame: Buffer, maxSize: number) =>
     isZstdSync ? decompressZstd(frame, maxSize) : decompressAsync(CODEC.zstd, frame, maxSize);
-  const hello = buildFrame('20', '05');
-
-  test('keep their own output, below and above the size of the shared buffer', async () => {
-    const inputs = [5000, 0, 5000, 2 ** 20, 2 ** 20 + 1, 10].map((size, i) => Buffer.alloc(size, `${i}-abc`));
-    const outputs: Buffer[] = [];
-    for (const input of inputs) outputs.push(await read(await compressAsync(CODEC.zstd, input)));
-    expect(outputs.map((output, i) => output.equals(inputs[i] as Buffer))).not.toContain(false);
-  });
 
   test.each([
     ['has a false content size', buildFrame('20', '04'), 100],
     ['has a corrupt block', Buffer.from('28b52ffd00582d0000ffffffffff', 'hex'), 100],
-    ['exceeds the limit', hello, 4],
+    ['exceeds the limit', buildFrame('20', '05'), 4],
     ['exceeds the limit and declares no size', buildFrame('0058', ''), 2],
-  ])('are unaffected by a frame that %s', async (_, frame, maxSize) => {
+  ])('rejects a frame that %s', async (_, frame, maxSize) => {
     await expect(read(frame, maxSize)).rejects.toThrow(CompressionError);
-    // A fallback to the public API would hide a context that no longer works.
-    const output = isZstdSync ? decodeZstdFrame(hello, 5) : await read(hello, 5);
-    expect(output?.toString()).toBe('hello');
   });
 });
 
