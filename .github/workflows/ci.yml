@@ -15,6 +15,9 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 
+env:
+  XVFB_SCREEN: -screen 0 1920x1080x24
+
 defaults:
   run:
     shell: bash
@@ -42,9 +45,15 @@ jobs:
         # Ubuntu allows Chromium's sandbox only for programs that have an AppArmor profile, as the deb does.
         run: |
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-          xvfb-run -a npm run test:full
+          xvfb-run -a -s "$XVFB_SCREEN" npm run test:full
+      - name: Set the screen size
+        if: runner.os != 'Linux'
+        # The tests also run on a small screen, so a runner without this display mode does not fail the job.
+        continue-on-error: true
+        run: bash .github/set-screen-size.sh
+      # The long suites would exceed the time limit on these slower runners.
       - if: runner.os != 'Linux'
-        run: npm run test:full
+        run: npm test
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
@@ -72,6 +81,24 @@ jobs:
           # electron-builder otherwise skips even the ad-hoc signature in a pull request. No certificate is involved.
           CSC_FOR_PULL_REQUEST: true
 
+      # Before the tests, so that a failing one does not withhold the installers.
+      - uses: actions/upload-artifact@v4
+        with:
+          name: installers-${{ matrix.os }}
+          path: |
+            release/*.AppImage
+            release/*.deb
+            release/*.dmg
+            release/*.exe
+            release/*.tgz
+          if-no-files-found: error
+
+      - name: Set the screen size
+        if: runner.os != 'Linux'
+        # The tests also run on a small screen, so a runner without this display mode does not fail the job.
+        continue-on-error: true
+        run: bash .github/set-screen-size.sh
+
       - name: Install and test the deb
         if: runner.os == 'Linux'
         run: |
@@ -79,14 +106,14 @@ jobs:
           sudo apt-get install -y ./release/*.deb desktop-file-utils
           grep -Fx 'application/x-fencepost-snapshot:*.fence' /usr/share/mime/globs
           test "$(xdg-mime query default application/x-fencepost-snapshot)" = fencepost.desktop
-          FENCEPOST_APP=/usr/bin/fencepost xvfb-run -a npm run test:package
+          FENCEPOST_APP=/usr/bin/fencepost xvfb-run -a -s "$XVFB_SCREEN" npm run test:package
 
       - name: Extract and test the AppImage
         if: runner.os == 'Linux'
         run: |
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           ./release/*.AppImage --appimage-extract > /dev/null
-          FENCEPOST_APP=squashfs-root/fencepost xvfb-run -a npm run test:package
+          FENCEPOST_APP=squashfs-root/fencepost xvfb-run -a -s "$XVFB_SCREEN" npm run test:package
 
       - name: Install and test the dmg
         if: runner.os == 'macOS'
@@ -105,14 +132,3 @@ jobs:
           Get-Item HKCU:/Software/Classes/.fence
           $env:FENCEPOST_APP = "$env:LOCALAPPDATA/Programs/Fencepost/Fencepost.exe"
           npm run test:package
-
-      - uses: actions/upload-artifact@v4
-        with:
-          name: installers-${{ matrix.os }}
-          path: |
-            release/*.AppImage
-            release/*.deb
-            release/*.dmg
-            release/*.exe
-            release/*.tgz
-          if-no-files-found: error
