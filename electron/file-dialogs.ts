@@ -47,11 +47,17 @@ export async function chooseSavePath(
   return acceptChoice('saveFolder', canceled ? undefined : filePath);
 }
 
-/** Returns the remembered folder if it still exists, and otherwise Documents. */
+/** Returns the remembered folder if it still exists, and otherwise Documents or the home folder. */
 async function findStartFolder(key: FolderKey): Promise<string> {
   const folder = readDesktopState(key);
   const exists = folder !== undefined && (await stat(folder).catch(() => undefined))?.isDirectory();
-  return exists ? folder : app.getPath('documents');
+  if (exists) return folder;
+  try {
+    return app.getPath('documents');
+  } catch {
+    // On Windows, Documents can be missing, or redirected to a drive that is offline.
+    return app.getPath('home');
+  }
 }
 
 /** Remembers the folder of a chosen path and returns the path, or null if there is none. */

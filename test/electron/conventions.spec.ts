@@ -18,12 +18,31 @@ test('remembers the window, the folders of the dialogs and recent paths', { tag:
   desktop,
 }) => {
   const first = await desktop.start();
-  const bounds = { x: 30, y: 40, width: 1100, height: 660 };
+  // A window that does not fit the screen is not restored as it was.
+  const area = await first.app.evaluate(({ screen }) => screen.getPrimaryDisplay().workArea);
+  const [width, height] = [Math.min(1100, area.width), Math.min(660, area.height)];
+  const x = area.x + Math.min(30, area.width - width);
+  const bounds = { x, y: area.y + Math.min(40, area.height - height), width, height };
   await first.app.evaluate(
     ({ BrowserWindow }, wanted) => BrowserWindow.getAllWindows()[0]?.setBounds(wanted),
     bounds,
   );
   await expect.poll(() => readBounds(first)).toEqual(bounds);
+
+  await test.step('starts in the home folder if the system has no Documents folder', async () => {
+    const home = await first.app.evaluate(({ app }) => {
+      const getPath = app.getPath.bind(app);
+      app.getPath = (name) => {
+        if (name === 'documents') throw new Error("Failed to get 'documents' path");
+        return getPath(name);
+      };
+      return getPath('home');
+    });
+    await first.stubOpenDialog(null);
+    await first.clickMenuItem('open-file');
+    await expect.poll(() => first.readDialogOptions()).toMatchObject({ defaultPath: home });
+  });
+
   await first.stubOpenDialog(LOG_DIRECTORY);
   await first.clickMenuItem('open-directory');
   await expect.poll(() => listRecent(first)).toEqual([LOG_DIRECTORY.replaceAll('\\', '/')]);

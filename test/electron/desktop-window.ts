@@ -131,8 +131,12 @@ export class DesktopWindow {
     }, id);
   }
 
-  /** Sends native key events, which reach the menu's accelerators unless the page handles them. */
-  async pressKeys(keyCode: string, modifiers: readonly ('control' | 'shift' | 'meta')[]): Promise<void> {
+  /**
+   * Presses a key with Command on macOS and Control elsewhere. The native key events reach the menu's accelerators unless the page
+   * handles them.
+   */
+  async pressShortcut(keyCode: string, ...others: readonly 'shift'[]): Promise<void> {
+    const modifiers = [process.platform === 'darwin' ? 'meta' : 'control', ...others] as const;
     await this.app.evaluate(
       ({ BrowserWindow }, keys) => {
         const [window] = BrowserWindow.getAllWindows();

@@ -9,6 +9,12 @@ function makeUnreadable(file: string): string {
   return file;
 }
 
+/** On macOS, the application menu comes first and has the Quit item. */
+const FILE_MENU =
+  process.platform === 'darwin'
+    ? { index: 1, lastItem: { en: 'Close Window', ko: '창 닫기' } }
+    : { index: 0, lastItem: { en: 'Quit Fencepost', ko: 'Fencepost 종료' } };
+
 const LANGUAGES = [
   {
     language: 'EN',
@@ -103,19 +109,20 @@ test("the menu and native dialogs follow the window's language", { tag: '@long' 
         ...(submenu?.items ?? []).filter(({ type }) => type !== 'separator').map((item) => item.label),
       ]),
     );
-  expect((await labels())[0]).toEqual([
+  expect((await labels())[FILE_MENU.index]).toEqual([
     'File',
     'Open File…',
     'Open Directory…',
     'Open Recent',
-    'Quit Fencepost',
+    FILE_MENU.lastItem.en,
   ]);
-  const english = (await labels()).flat();
+  const appName = await app.evaluate((electron) => electron.app.name);
+  const english = (await labels()).flat().filter((label) => label !== appName);
 
   await page.getByRole('radio', { name: '한국어' }).click();
   await expect
-    .poll(async () => (await labels())[0])
-    .toEqual(['파일', '파일 열기…', '디렉터리 열기…', '최근 항목 열기', 'Fencepost 종료']);
+    .poll(async () => (await labels())[FILE_MENU.index])
+    .toEqual(['파일', '파일 열기…', '디렉터리 열기…', '최근 항목 열기', FILE_MENU.lastItem.ko]);
   expect((await labels()).flat().filter((label) => english.includes(label))).toEqual([]);
   const keys = await app.evaluate(({ Menu }) =>
     ['open-file', 'open-directory'].map((id) => Menu.getApplicationMenu()?.getMenuItemById(id)?.accelerator),
@@ -123,7 +130,7 @@ test("the menu and native dialogs follow the window's language", { tag: '@long' 
   expect(keys).toEqual(['CmdOrCtrl+O', 'CmdOrCtrl+Shift+O']);
 
   await window.stubOpenDialog(null);
-  await window.pressKeys('O', ['control']);
+  await window.pressShortcut('O');
   await expect
     .poll(async () => (await window.readDialogOptions())?.['title'])
     .toBe('Kafka 파일이나 로그 스냅샷을 읽기 전용으로 열기');
@@ -140,7 +147,11 @@ test("the menu and native dialogs follow the window's language", { tag: '@long' 
   await test.step('keeps the language after a restart', async () => {
     await app.close();
     const restarted = await desktop.start();
-    const file = () => restarted.app.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items[0]?.label);
+    const file = () =>
+      restarted.app.evaluate(
+        ({ Menu }, index) => Menu.getApplicationMenu()?.items[index]?.label,
+        FILE_MENU.index,
+      );
     await expect.poll(file).toBe('파일');
   });
 });

@@ -74,10 +74,10 @@ test('opens paths with keyboard shortcuts and from the in-window dialog', { tag:
 }) => {
   const window = await desktop.start();
   await window.stubOpenDialog(PARTITION);
-  await window.pressKeys('O', ['control', 'shift']);
+  await window.pressShortcut('O', 'shift');
   await expect(window.sources.selected('orders-0')).toBeVisible();
   await window.stubOpenDialog(CORRUPT_SEGMENT);
-  await window.pressKeys('O', ['control']);
+  await window.pressShortcut('O');
   await expect(window.sources.selected(path.basename(CORRUPT_SEGMENT))).toBeVisible();
   await window.page.getByRole('button', { name: 'Open a directory or file' }).click();
   await window.stubOpenDialog(LOG_DIRECTORY);
