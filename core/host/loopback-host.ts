@@ -130,24 +130,22 @@ function isSameSecret(received: string, secret: string): boolean {
   return actual.length === expected.length && timingSafeEqual(actual, expected);
 }
 
-/** Returns the request URL, or undefined if it is malformed or the Host header does not name this server. */
+/** Returns the request URL, or undefined if the Host header does not name this server or the target is not a plain path. */
 function parseLocalUrl(request: IncomingMessage, server: Server): URL | undefined {
   const { port } = server.address() as AddressInfo;
   const { host } = request.headers;
   if (host !== `${LOOPBACK}:${port}` && host !== `localhost:${port}`) return undefined;
-  try {
-    return new URL(request.url ?? '/', `http://${host}`);
-  } catch {
-    return undefined;
-  }
+  // A URL parser takes the start of `//name/…`, `/\name/…` or `http://name/…` for a host.
+  const target = request.url ?? '';
+  return /^\/(?![/\\])/.test(target) ? new URL(`http://${host}${target}`) : undefined;
 }
 
 function isAuthorized(request: IncomingMessage, server: Server, token: string): boolean {
   const url = parseLocalUrl(request, server);
   if (url?.pathname !== '/socket') return false;
   // Browsers always send Origin. Other local clients that have the token may omit it.
-  const { origin } = request.headers;
-  if (origin !== undefined && origin !== url.origin) return false;
+  const { origin, host } = request.headers;
+  if (origin !== undefined && origin !== `http://${host}`) return false;
   return isSameSecret(url.searchParams.get('token') ?? '', token);
 }
 

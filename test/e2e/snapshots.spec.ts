@@ -99,7 +99,7 @@ test(
       await ui.addNote('Add note', 'Not committed');
       await expect(ui.inspector).toContainText('Not committed');
       // Each launch in a browser has a new origin.
-      await page.evaluate(() => localStorage.clear());
+      await page.evaluate(() => localStorage.removeItem('fencepost.window'));
       await page.reload();
       await dialog.open();
       await expectNotes(['A is mid-transaction', 'Not committed']);

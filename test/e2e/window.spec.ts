@@ -78,14 +78,32 @@ test('the top bar shows a broker address that accepts connections', async ({ pag
   });
 });
 
-test('shows instructions if the access token is missing or wrong (INV-13)', async ({ page, lab }) => {
+test('needs the access token once, and keeps it out of the address bar (INV-13)', async ({
+  page,
+  context,
+  lab,
+}) => {
   const [address = ''] = lab.url.split('#');
   await page.goto(address);
   await expect(page.getByText('The URL has no access key')).toBeVisible();
   await expect(page.getByText(/Open the full URL/)).toBeVisible();
-  await page.goto('about:blank');
   await page.goto(`${address}#of-another-run`);
   await expect(page.getByText('Invalid access key')).toBeVisible();
+
+  const firstEntry = { name: /Study the course/ };
+  await page.goto(lab.url);
+  await expect(page.getByRole('button', firstEntry)).toBeVisible();
+  await expect(page).toHaveURL(address);
+  await page.goto(lab.url);
+  await expect(page).toHaveURL(address);
+
+  const second = await context.newPage();
+  await second.goto(address);
+  await expect(second.getByRole('button', firstEntry)).toBeVisible();
+  await second.goto(`${address}#from-a-link`);
+  await expect(second.getByText('Invalid access key')).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole('main').getByRole('heading', { level: 1 })).toBeAttached();
 });
 
 test('a second window shows the same demo', { tag: '@long' }, async ({ page, context, lab }) => {

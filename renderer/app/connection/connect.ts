@@ -1,4 +1,5 @@
 import type { LabTransport } from '#core/lab-api/transport.ts';
+import { readAccessKey, storeAccessKey, watchAccessKey } from './access-key.ts';
 
 type Message = Parameters<LabTransport['send']>[0];
 
@@ -7,7 +8,7 @@ const PORT_MESSAGE = 'fencepost:port';
 
 /** Opens connections to the lab. */
 interface Connector {
-  /** False if the URL has no access key. */
+  /** False if there is no access key. */
   readonly canConnect: boolean;
   /** True for a WebSocket. Electron provides its MessagePort only once. */
   readonly canReconnect: boolean;
@@ -16,7 +17,7 @@ interface Connector {
 
 /**
  * Chooses the transport from the page URL: a MessagePort for `?host=electron`, otherwise a WebSocket authenticated with
- * the access key in the fragment.
+ * the access key.
  */
 export function createConnector(location: Location): Connector {
   if (new URLSearchParams(location.search).get('host') === 'electron') {
@@ -24,10 +25,19 @@ export function createConnector(location: Location): Connector {
     const port = waitForPort();
     return { canConnect: true, canReconnect: false, open: () => port };
   }
-  const token = location.hash.slice(1);
+  const token = readAccessKey();
+  watchAccessKey(token);
   const scheme = location.protocol === 'https:' ? 'wss:' : 'ws:';
   const address = `${scheme}//${location.host}/socket?token=${encodeURIComponent(token)}`;
-  return { canConnect: token !== '', canReconnect: true, open: () => openSocket(address) };
+  return {
+    canConnect: token !== '',
+    canReconnect: true,
+    async open() {
+      const transport = await openSocket(address);
+      storeAccessKey(token);
+      return transport;
+    },
+  };
 }
 
 /** Wraps a channel, whose events call `receive` and `notifyClosed`. Messages are buffered until there is a listener. */

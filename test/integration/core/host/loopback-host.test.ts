@@ -170,6 +170,15 @@ describe('WebSocket connections (INV-13)', () => {
     expect(await connect(`/socket?token=${host.token}`, { host: 'evil.example' })).toContain('403');
   });
 
+  it.each(['//evil.example', '/\\evil.example', 'http://evil.example'])(
+    'rejects a request whose target starts with the host %s',
+    async (prefix) => {
+      const upgrade = { connection: 'Upgrade', upgrade: 'websocket', origin: 'http://evil.example' };
+      expect((await get(`${prefix}/socket?token=${host.token}`, upgrade)).status).toBe(403);
+      expect((await get(`${prefix}/`)).status).toBe(403);
+    },
+  );
+
   it('disconnects a client that sends invalid JSON', async () => {
     const socket = new WebSocket(`ws://127.0.0.1:${host.port}/socket?token=${host.token}`);
     const closed = new Promise<number>((resolve) => socket.once('close', resolve));
