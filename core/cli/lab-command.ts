@@ -159,7 +159,7 @@ function waitForTermination(): Promise<number> {
   });
 }
 
-/** Opens the default browser. Errors are ignored because the address has already been printed. */
+/** Opens the default browser, or prints a warning if that fails. */
 function openBrowser(address: string): void {
   const [command, ...args] =
     process.platform === 'darwin'
@@ -167,7 +167,17 @@ function openBrowser(address: string): void {
       : process.platform === 'win32'
         ? ['cmd', '/c', 'start', '', address]
         : ['xdg-open', address];
-  spawn(command ?? '', args, { stdio: 'ignore', detached: true })
-    .on('error', () => undefined)
-    .unref();
+  const warn = (reason: string): void =>
+    printError('lab', `warning: no browser was opened (${reason}). Open the printed URL yourself.`);
+  try {
+    spawn(command ?? '', args, { stdio: 'ignore', detached: true, windowsHide: true })
+      .on('error', (error) => warn(error.message))
+      .on('exit', (status) => {
+        if (status) warn(`${command} exited with status ${status}`);
+      })
+      .unref();
+  } catch (error) {
+    // Node throws some errors instead of emitting them, such as EPERM for a program that a policy blocks.
+    warn((error as Error).message);
+  }
 }

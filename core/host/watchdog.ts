@@ -43,6 +43,16 @@ export class Watchdog {
   }
 
   #start(): void {
+    try {
+      this.#spawn();
+    } catch {
+      // Node throws some errors instead of emitting them, such as ENOMEM and EPERM.
+      this.#ready = Promise.resolve();
+      this.#restart(undefined);
+    }
+  }
+
+  #spawn(): void {
     // Detached, so that a signal to the lab's process group does not kill the watchdog.
     const child = spawn(
       process.execPath,
@@ -64,7 +74,7 @@ export class Watchdog {
     for (const pid of this.#pids) this.#writeLine(`+${pid}`);
   }
 
-  #restart(ended: ChildProcess): void {
+  #restart(ended: ChildProcess | undefined): void {
     if (this.#isClosed || this.#process !== ended) return;
     this.#process = undefined;
     setTimeout(() => {

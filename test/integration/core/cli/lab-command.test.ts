@@ -13,6 +13,7 @@ import {
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import WebSocket from 'ws';
@@ -152,6 +153,21 @@ describe('fencepost lab', () => {
     await ended;
     expect(url).not.toContain(hash.slice(1));
     expect(locations).toEqual(['/', `/${hash}`, '/']);
+  });
+
+  it.for([
+    ['is missing', null, 'spawn xdg-open ENOENT'],
+    ['fails', '#!/bin/sh\nexit 3\n', 'xdg-open exited with status 3'],
+  ] as const)('warns if the program that opens a browser %s', async ([, script, reason], context) => {
+    requireFeature(context, 'linux');
+    if (script !== null) writeFileSync(join(directory, 'xdg-open'), script, { mode: 0o755 });
+    const { child, ended } = spawnNode([MAIN, 'lab', '--port', '0'], { PATH: directory });
+    await once(child.stderr as Readable, 'data');
+    child.kill();
+    expect(await ended).toMatchObject({
+      status: 0,
+      err: expect.stringContaining(`no browser was opened (${reason})`),
+    });
   });
 
   it('reports which process uses its port and does not create the data directory', async () => {

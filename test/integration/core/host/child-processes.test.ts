@@ -1,9 +1,10 @@
-/** Imitates the failures and the differences of other systems around the child processes of a fault search. */
+/** Imitates the failures and the differences of other systems around child processes. */
 import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { afterEach, expect, type TestContext, test, vi } from 'vitest';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { createSearchHost } from '#core/host/search-process.ts';
+import { Watchdog } from '#core/host/watchdog.ts';
 import { stubBuiltin } from '../../../support/system/stub-builtin.ts';
 import { stubPlatform } from '../../../support/system/stub-platform.ts';
 
@@ -57,4 +58,14 @@ test('ends a stopped search whose process cannot be killed', async () => {
   vi.runAllTimers();
   await expect(ended).rejects.toThrow('without a result (SIGKILL)');
   expect(child.kill).toHaveBeenCalledWith('SIGKILL');
+});
+
+test('tries again to start a watchdog whose spawn throws', async () => {
+  vi.useFakeTimers();
+  const spawn = stubBuiltin(childProcess, 'spawn').mockImplementation(() => {
+    throw new Error('spawn ENOMEM');
+  });
+  await new Watchdog().ensureStarted();
+  vi.runOnlyPendingTimers();
+  expect(spawn).toHaveBeenCalledTimes(2);
 });
