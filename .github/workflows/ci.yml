@@ -48,7 +48,7 @@ jobs:
           xvfb-run -a -s "$XVFB_SCREEN" npm run test:full
       - name: Set the screen size
         if: runner.os != 'Linux'
-        # The tests also run on a small screen, so a runner without this display mode does not fail the job.
+        # Runs the tests even on a runner that lacks this display mode.
         continue-on-error: true
         run: bash .github/set-screen-size.sh
       # The long suites would exceed the time limit on these slower runners.
@@ -95,7 +95,7 @@ jobs:
 
       - name: Set the screen size
         if: runner.os != 'Linux'
-        # The tests also run on a small screen, so a runner without this display mode does not fail the job.
+        # Runs the tests even on a runner that lacks this display mode.
         continue-on-error: true
         run: bash .github/set-screen-size.sh
 

@@ -79,7 +79,8 @@ test('opens paths with keyboard shortcuts and from the in-window dialog', { tag:
   await window.stubOpenDialog(CORRUPT_SEGMENT);
   await window.pressShortcut('O');
   await expect(window.sources.selected(path.basename(CORRUPT_SEGMENT))).toBeVisible();
-  await window.page.getByRole('button', { name: 'Open a directory or file' }).click();
+  // In a narrow window, the inspector covers this button.
+  await window.page.getByRole('button', { name: 'Open a directory or file' }).press('Enter');
   await window.stubOpenDialog(LOG_DIRECTORY);
   await window.page.getByRole('button', { name: 'Choose a directory' }).click();
   await expect(window.sources.selected('data')).toBeVisible();
