@@ -47,6 +47,7 @@ export const labMessage = defineMessages({
   'lab.noProcess': 'Producer {process} does not exist.',
   'lab.tooManyProcesses': 'Cannot start another producer: {count} are already running.',
   'lab.processRunning': 'Producer {process} is still running.',
+  'lab.processNotKilled': 'Producer {process} was killed but is still running. End its OS process yourself.',
   'lab.processNotStarted': 'Producer {process} could not start ({reason}).',
   'lab.scenarioStalled': 'A request, response or record that the run was waiting for did not arrive.',
   'lab.positionEvicted': 'That position is no longer in the history, which keeps only the latest events.',

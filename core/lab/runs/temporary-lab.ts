@@ -51,7 +51,7 @@ export async function startTemporaryLab(
     throw error;
   });
   const stop = async (mode: 'clean' | 'crash'): Promise<void> => {
-    await Promise.all(lab.processes.all().map((process) => process.kill()));
+    await Promise.allSettled(lab.processes.all().map((process) => process.kill()));
     await lab.cluster.close(mode).finally(() => lab.stop());
   };
   return {

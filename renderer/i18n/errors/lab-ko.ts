@@ -47,6 +47,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.noProcess': '{process} 프로듀서가 없습니다.',
   'lab.tooManyProcesses': '프로듀서 {count}개가 이미 실행 중이어서 더 시작할 수 없습니다.',
   'lab.processRunning': '{process} 프로듀서가 아직 실행 중입니다.',
+  'lab.processNotKilled':
+    '{process} 프로듀서를 강제 종료했지만 아직 실행 중입니다. OS 프로세스를 직접 종료하세요.',
   'lab.processNotStarted': '{process} 프로듀서를 시작하지 못했습니다({reason}).',
   'lab.scenarioStalled': '실행 중에 기다리던 요청, 응답 또는 레코드가 도착하지 않았습니다.',
   'lab.positionEvicted': '기록에는 최근 이벤트만 남기 때문에 그 시점은 더 이상 볼 수 없습니다.',

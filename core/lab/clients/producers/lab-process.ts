@@ -26,6 +26,7 @@ import type {
 
 /** Maximum wait for a process to confirm a pause or resume, which can be slow on a loaded machine. */
 const CONFIRMATION_TIMEOUT_MS = 1_000;
+const KILL_TIMEOUT_MS = 15_000;
 
 /** The producer ID, epoch and transaction state that a process last reported. */
 export interface ReportedProducerState {
@@ -269,13 +270,26 @@ export class LabProcess implements ProcessListener {
     await Promise.race([confirmation, this.#ended, sleep(this.#options.clock, CONFIRMATION_TIMEOUT_MS)]);
   }
 
-  /** Kills the process, even if it is still being spawned, and resolves when it has exited. Does nothing if it is dead. */
+  /**
+   * Kills the process, even if it is still being spawned, and resolves when it has exited. Does nothing if it is dead.
+   * @throws {LabError} If the operating system does not end it.
+   */
   kill(): Promise<void> {
-    if (this.#state === 'dead' || this.#isKillRequested) return this.#ended;
-    this.#isKillRequested = true;
-    this.#launched?.kill();
-    this.#options.bus.publish('process.signalled', { process: this.id, text: 'SIGKILL: killed' });
-    return this.#ended;
+    if (this.#state === 'dead') return this.#ended;
+    if (!this.#isKillRequested) {
+      this.#isKillRequested = true;
+      this.#launched?.kill();
+      this.#options.bus.publish('process.signalled', { process: this.id, text: 'SIGKILL: killed' });
+    }
+    const exited = new Promise<void>((resolve, reject) => {
+      const cancel = this.#options.clock.schedule(KILL_TIMEOUT_MS, () =>
+        reject(labError('PROCESS_RUNNING', labMessage('lab.processNotKilled', { process: this.label }))),
+      );
+      void this.#ended.then(resolve).then(cancel);
+    });
+    // Callers that only clean up do not await the exit.
+    exited.catch(() => undefined);
+    return exited;
   }
 
   /** Records output of the runtime itself, such as a stack trace. The producer's own lines arrive as reports. */
