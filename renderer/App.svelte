@@ -17,6 +17,7 @@
   import ResizeHandle from './app/shell/ResizeHandle.svelte';
   import ShortcutsDialog from './app/shell/ShortcutsDialog.svelte';
   import TitleBar from './app/shell/TitleBar.svelte';
+  import { captureStepKeys } from './app/step-keys.ts';
   import FaultBanner from './features/faults/FaultBanner.svelte';
   import { FEATURES } from './features/index.ts';
   import AboutDialog from './features/settings/AboutDialog.svelte';
@@ -50,8 +51,11 @@
   );
   const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
   const TIMELINE_HEIGHT_PX = 32;
+  /** The demo has its step bar instead of the timeline. */
   const timelineHeight = $derived(
-    labWindow.area === 'start' || (labWindow.area === 'course' && labWindow.course.lesson === null)
+    labWindow.area === 'start' ||
+      labWindow.isDemoShown ||
+      (labWindow.area === 'course' && labWindow.course.lesson === null)
       ? 0
       : TIMELINE_HEIGHT_PX,
   );
@@ -66,9 +70,10 @@
   });
   $effect(() => {
     const { area } = labWindow;
-    document.title = area === 'start' ? 'Fencepost' : `${text.t(`area.${area}`)} – Fencepost`;
+    document.title = area === 'start' ? 'Fencepost' : `${text.t(labWindow.getAreaLabel(area))} – Fencepost`;
   });
   $effect(() => labWindow.ticker.start());
+  $effect(() => captureStepKeys(shortcuts, onKeyDown));
   $effect(() => labWindow.saveView());
   $effect.pre(() => labWindow.followLessonSource());
   $effect(() => {
@@ -84,13 +89,8 @@
     desktop?.setLanguage(settings.language);
   });
 
-  function interceptInput(event: KeyboardEvent | PointerEvent): boolean {
-    return features.some((feature) => feature.interceptInput?.(event));
-  }
-
   function onKeyDown(event: KeyboardEvent): void {
-    const isHandled = interceptInput(event) || runShortcut(shortcuts, event);
-    if (isHandled && event.key !== 'Tab' && event.key !== 'Escape') event.preventDefault();
+    if (runShortcut(shortcuts, event) && event.key !== 'Escape') event.preventDefault();
   }
 </script>
 
@@ -99,7 +99,6 @@
   bind:innerHeight={layout.height}
   onkeydown={onKeyDown}
   onmousedown={recoverLostClick}
-  onpointerdowncapture={interceptInput}
 />
 
 <div
@@ -152,7 +151,7 @@
       />
     </aside>
   {/if}
-  <div class="timeline" data-region>
+  <div class="timeline" data-region={timelineHeight > 0 ? '' : undefined}>
     {#if session.lab !== null && timelineHeight > 0}
       {#if labWindow.lacksTimeline}
         <p><b>{text.t('timeline.name')}</b> {text.t('source.lacksTimeline', { kind: source.kind })}</p>

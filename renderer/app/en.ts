@@ -6,6 +6,7 @@ export const appEn = {
 
   'area.start': 'Start screen',
   'area.demo': 'Demo',
+  'area.replay': 'Replay',
   'area.sandbox': 'Sandbox',
   'area.inspect': 'Inspect',
   'area.logs': 'Logs',
@@ -30,7 +31,7 @@ export const appEn = {
   'bar.language': 'Language',
   'bar.transactionVersions': 'transaction.version',
   'bar.oldProtocol':
-    'transaction.version 1: the transaction protocol before KIP-890. Restart running producers after switching.',
+    'transaction.version 1: the transaction protocol before KIP-890, which older courses teach. Restart running producers after switching.',
   'bar.newProtocol':
     'transaction.version 2: the default since Kafka 4.0 (KIP-890), which bumps the epoch after every transaction. Restart running producers after switching.',
 
@@ -144,6 +145,7 @@ export const appEn = {
   'keys.filter': 'filter the list',
   'keys.areas': 'switch between the main screens',
   'keys.settings': 'open the settings',
+  'keys.otherPath': 'kill instead of pause in the demo, or the reverse',
   'keys.demo': 'next and previous step of the demo',
   'keys.process': 'pause, resume, kill the selected process',
   'keys.newProducer': 'add a producer',

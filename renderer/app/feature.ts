@@ -78,8 +78,6 @@ export interface Feature {
   /** Searchable palette groups, such as the transactional IDs. */
   readonly paletteGroups?: () => readonly PaletteGroup[];
   readonly shortcuts?: readonly Shortcut[];
-  /** Called for every key and pointer press. Returning true prevents the key from running a shortcut. */
-  readonly interceptInput?: (event: KeyboardEvent | PointerEvent) => boolean;
 }
 
 /** Creates a feature and any stores that only it uses. Called once, when the window opens. */

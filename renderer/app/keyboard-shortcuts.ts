@@ -14,6 +14,10 @@ export interface Shortcut {
   readonly when?: (event: KeyboardEvent) => boolean;
   /** Whether it also applies in text fields and dialogs. */
   readonly isGlobal?: boolean;
+  /** Whether a held key runs it again and again. By default, each press runs it once. */
+  readonly isRepeatable?: boolean;
+  /** Whether it takes its keys from a control that was focused by a click. */
+  readonly precedesClickedControl?: boolean;
 }
 
 const KEY_NAMES: { readonly [key: string]: string } = {
@@ -44,18 +48,22 @@ function getKeyName(event: KeyboardEvent): string {
 
 /** Runs the first shortcut that applies to a key press. Returns whether there was one. */
 export function runShortcut(shortcuts: readonly Shortcut[], event: KeyboardEvent): boolean {
+  const shortcut = findShortcut(shortcuts, event);
+  if (!event.repeat || shortcut?.isRepeatable) shortcut?.keys?.[getKeyName(event)]?.(event);
+  return shortcut !== undefined;
+}
+
+/** Returns the first shortcut that applies to a key press. */
+export function findShortcut(shortcuts: readonly Shortcut[], event: KeyboardEvent): Shortcut | undefined {
   const name = getKeyName(event);
   // Ignore an Escape that a dialog, menu or tooltip has handled. That overlay has already closed when the
   // event reaches the window.
-  if (name === 'Esc' && event.defaultPrevented) return false;
+  if (name === 'Esc' && event.defaultPrevented) return undefined;
   // In text fields, Alt+Arrow is not a shortcut: on macOS it moves the caret by one word.
   const isGlobalOnly =
     isTargetWithin(event, TEXT_FIELDS) || (!event.altKey && document.querySelector(OPEN_DIALOG) !== null);
-  for (const { keys, when, isGlobal } of shortcuts) {
-    const action = keys?.[name];
-    if (action === undefined || (isGlobalOnly && !isGlobal) || when?.(event) === false) continue;
-    action(event);
-    return true;
-  }
-  return false;
+  return shortcuts.find(
+    ({ keys, when, isGlobal }) =>
+      keys?.[name] !== undefined && (isGlobal || !isGlobalOnly) && when?.(event) !== false,
+  );
 }

@@ -8,6 +8,7 @@ export const appKo: Record<keyof typeof appEn, string> = {
 
   'area.start': '시작 화면',
   'area.demo': '데모',
+  'area.replay': '리플레이',
   'area.sandbox': '샌드박스',
   'area.inspect': '분석',
   'area.logs': '로그',
@@ -32,7 +33,7 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'bar.language': '언어',
   'bar.transactionVersions': 'transaction.version',
   'bar.oldProtocol':
-    'transaction.version 1: KIP-890 이전의 트랜잭션 프로토콜입니다. 바꾼 뒤에는 실행 중인 프로듀서를 재시작하세요.',
+    'transaction.version 1: 기존 강의에서 다루는 KIP-890 이전의 트랜잭션 프로토콜입니다. 바꾼 뒤에는 실행 중인 프로듀서를 재시작하세요.',
   'bar.newProtocol':
     'transaction.version 2: Kafka 4.0부터의 기본값(KIP-890)으로, 트랜잭션마다 에포크를 올립니다. 바꾼 뒤에는 실행 중인 프로듀서를 재시작하세요.',
 
@@ -145,6 +146,7 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'keys.filter': '목록 필터',
   'keys.areas': '화면 전환',
   'keys.settings': '설정 열기',
+  'keys.otherPath': '데모에서 강제 종료와 일시 정지 중 다른 쪽 실행',
   'keys.demo': '데모의 다음 단계와 이전 단계',
   'keys.process': '선택한 프로세스 일시 정지, 재개, 강제 종료',
   'keys.newProducer': '프로듀서 추가',

@@ -16,6 +16,7 @@ import { SourceStore } from '../features/sources/source-store.svelte.ts';
 import { SliderStore } from '../features/timeline/slider-store.svelte.ts';
 import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
+import type { MessageKey } from '../i18n/en.ts';
 import { type Area, type InspectTab, isInspectTab, parseArea, type RailEntry } from './areas.ts';
 import { Cursor } from './connection/cursor.svelte.ts';
 import { LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
@@ -78,6 +79,11 @@ export class LabWindow {
 
   get area(): Area {
     return this.#area ?? 'start';
+  }
+
+  /** Returns the name of an area. A log snapshot's replay takes the place of the demo. */
+  getAreaLabel(area: Area | RailEntry): MessageKey {
+    return area === 'demo' && this.source.capabilities.hasReplay ? 'area.replay' : `area.${area}`;
   }
 
   /** Opens a new window in the area that the user left last, or in Logs if a path was given. Call it once connected. */

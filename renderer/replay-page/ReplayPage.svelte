@@ -5,7 +5,7 @@
   import type { Replay } from '#core/lab-api/views/replay-views.ts';
   import type { Bilingual } from '#core/lab-api/views/story-views.ts';
   import { runShortcut } from '../app/keyboard-shortcuts.ts';
-  import { createStepKeys } from '../app/step-keys.ts';
+  import { captureStepKeys, createStepKeys } from '../app/step-keys.ts';
   import { listLanes } from '../features/story/step-notes.ts';
   import { formatOffsets } from '../i18n/format-units.ts';
   import { setText, type Translate } from '../i18n/use-text.svelte.ts';
@@ -65,7 +65,7 @@
     index = Math.min(Math.max(index + by, 0), steps.length - 1);
   }
 
-  const { shortcut, trackInput } = createStepKeys({
+  const shortcut = createStepKeys({
     description: 'page.steps',
     isActive: () => steps.length > 1,
     next: () => move(1),
@@ -73,10 +73,10 @@
   });
 
   function onKeyDown(event: KeyboardEvent): void {
-    trackInput(event);
     if (runShortcut([shortcut], event)) event.preventDefault();
   }
 
+  $effect(() => captureStepKeys([shortcut], onKeyDown));
   $effect.pre(() => {
     document.title = title;
     document.documentElement.lang = language;
@@ -84,7 +84,7 @@
   });
 </script>
 
-<svelte:window onkeydown={onKeyDown} onpointerdown={trackInput} />
+<svelte:window onkeydown={onKeyDown} />
 
 <div class="page prose">
   <header>
@@ -123,7 +123,7 @@
   </footer>
   {#if steps.length > 1}
     <nav aria-label={t('page.steps')}>
-      <Button disabled={index === 0} onclick={() => move(-1)}>{t('page.back')}</Button>
+      <Button isRepeatable disabled={index === 0} onclick={() => move(-1)}>{t('page.back')}</Button>
       <input
         type="range"
         min="0"
@@ -133,7 +133,7 @@
         bind:value={index}
       >
       <span id="position">{t('stepper.step', { step: index + 1, count: steps.length })}</span>
-      <Button kind="primary" disabled={index === steps.length - 1} onclick={() => move(1)}>
+      <Button kind="primary" isRepeatable disabled={index === steps.length - 1} onclick={() => move(1)}>
         {t('page.next')}
       </Button>
     </nav>

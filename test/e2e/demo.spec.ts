@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { DEMO_BUTTONS, LabPage, ProcessCard } from './pages/lab-page.ts';
+import { PresenterPage } from './pages/presenter-page.ts';
 
 async function openDemo(page: Page, url: string) {
   const ui = new LabPage(page);
@@ -21,6 +22,10 @@ test('kill: the transaction stays open until the restart aborts it', async ({ pa
   await ui.step('Start producer A').click();
   await expect(narration).toContainText('Under TV1, which older courses teach, commits leave it unchanged.');
   await ui.step('Kill A').click();
+  // The second click of a double click arrives after the button has changed.
+  await expect(ui.step('Restart A')).toBeEnabled();
+  await ui.step('Restart A').dispatchEvent('click', { detail: 2 });
+  expect(await ui.step('Restart A').isEnabled()).toBe(true);
   await expect(narration).toContainText('A was killed. Its transaction stays open.');
   await expect(narration).toContainText('read_committed waits at offset 5');
   await expect(new ProcessCard(page, 'A').region.getByRole('timer')).toBeVisible();
@@ -34,7 +39,7 @@ test('kill: the transaction stays open until the restart aborts it', async ({ pa
   await expect(new ProcessCard(page, 'A').region).toContainText('last transaction aborted');
 
   await page.reload();
-  await narration.getByRole('button', { name: /^Back/ }).click();
+  await narration.getByRole('button', { name: /^Step 2 of/ }).click();
   await expect(narration).toContainText('A was killed.');
   await ui.step('Forward to step 3').click();
   await ui.step('Let A write and commit').click();
@@ -54,21 +59,19 @@ test("pause: the zombie's write is rejected", async ({ page, lab }) => {
   await expect(ui.rejectedCell('demo-orders-0')).toHaveAttribute('aria-selected', 'true');
   await expect(ui.inspector).toContainText(/EndTxn.*90 PRODUCER_FENCED/);
   await expect(page.getByText('ProducerFencedException').first()).toBeVisible();
-  await expect(ui.timeline).toBeVisible();
   expect(errors).toEqual([]);
 });
 
-test('follows the buttons on the process card and confirms a protocol switch', { tag: '@long' }, async ({
+test('follows actions outside the script and confirms a protocol switch', { tag: '@long' }, async ({
   page,
   lab,
 }) => {
   const { ui, narration } = await openDemo(page, lab.url);
-  const a = new ProcessCard(page, 'A');
   await ui.step('Start producer A').click();
   await expect(ui.step('Kill A')).toBeEnabled();
-  await a.press('Pause');
+  await ui.improvise('Pause');
   await expect(ui.step('Start producer B')).toBeEnabled();
-  await a.press('Kill');
+  await ui.improvise('Kill');
   await expect(narration).toContainText('A was killed.');
   await ui.step('Skip to the timeout').click();
   await expect(narration).toContainText('The transaction timed out');
@@ -106,14 +109,60 @@ test('fits 1280x720 and follows a remote, in both languages, under a protocol ch
   await expect(ui.lane('demo-orders-1')).toBeInViewport({ ratio: 0.99 });
   await page.setViewportSize({ width: 1366, height: 768 });
   await expect(ui.lane('demo-orders-1')).toBeInViewport({ ratio: 0.99 });
+
+  // The clicked language switch has the focus, but the arrow keys still change the step.
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('좀비');
+
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const header = page.getByRole('region', { name: /^프로듀서 A,/ }).locator('header');
+  const isCovered = (number: Element) => {
+    const { right, top, height } = number.getBoundingClientRect();
+    return (
+      number.scrollWidth > number.clientWidth ||
+      document.elementFromPoint(right - 2, top + height / 2) !== number
+    );
+  };
+  await expect.poll(() => header.getByText(/^OS /).evaluate(isCovered)).toBe(false);
 });
 
-test('plays automatically and then offers the other path', { tag: '@long' }, async ({ page, lab }) => {
-  const { ui, narration } = await openDemo(page, lab.url);
-  await ui.button('Play the demo').click();
-  await ui.step('Try killing A').click({ timeout: 60_000 });
-  await pressThrough(ui, 'Space', ['Kill A']);
-  await expect(narration).toContainText('A was killed.');
-  await ui.button('Start over').click();
+test('a remote runs both paths, one step per press, despite held keys and stray clicks', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const { ui } = await openDemo(page, lab.url);
+  const { main, headline } = new PresenterPage(page);
+  /** Holds a key until `next` is offered, and beyond. A further `down` is a repeat. */
+  const hold = async (key: string, next: string) => {
+    await page.keyboard.down(key);
+    await expect(ui.step(next)).toBeEnabled();
+    await page.keyboard.down(key);
+    await page.keyboard.up(key);
+    expect(await ui.step(next).isEnabled()).toBe(true);
+  };
   await expect(ui.step('Start producer A')).toBeEnabled();
+  await hold('F5', 'Start producer A');
+  await hold('PageDown', 'Kill A');
+  await hold('.', 'Restart A');
+  await ui
+    .lane('demo-orders-0')
+    .getByRole('gridcell', { name: /offset 5/ })
+    .click();
+  await expect(ui.inspector).toBeVisible();
+  await hold('Escape', 'Restart A');
+  await expect(main).toBeVisible();
+  await hold('ArrowRight', 'Let A write and commit');
+  await hold('ArrowLeft', 'Forward to step 3');
+  await hold('ArrowDown', 'Let A write and commit');
+  await hold('PageDown', 'Inspect the ABORT marker');
+  await hold('PageDown', 'Try pausing A');
+  await expect(ui.inspector).toContainText('ABORT');
+
+  for (const next of DEMO_BUTTONS.slice(1, -1)) await hold('PageDown', next);
+  await expect(main.locator('header')).toContainText('What will the broker do with A’s batch?');
+  await expect(main.getByRole('button', { name: /INVALID_PRODUCER_EPOCH/ })).toBeEnabled();
+  await ui.step('Let A send').focus();
+  await hold('Enter', 'Inspect the rejection');
+  await expect(headline).toContainText('rejected');
+  await expect(main).toContainText('the partition’s epoch was 4');
+  await expect(ui.inspector).toBeHidden();
 });

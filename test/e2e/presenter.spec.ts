@@ -49,10 +49,6 @@ for (const [path, buttons] of Object.entries(PATHS)) {
 
 test('allows improvising, survives a reload and closes with Esc', { tag: '@long' }, async ({ page, lab }) => {
   const { ui, presenter } = await openLab(page, lab.url);
-  const improvise = async (name: string) => {
-    await ui.button('More actions').click();
-    await page.getByLabel('More actions').getByRole('button', { name }).click();
-  };
   await ui.goTo('Logs');
   await ui.button('Present').click();
   const ring = page.locator('[data-pointer-ring]');
@@ -64,11 +60,11 @@ test('allows improvising, survives a reload and closes with Esc', { tag: '@long'
 
   await page.keyboard.press('Space');
   await expect(presenter.main).toContainText('The first commit raised the epoch to 1');
-  await improvise('Pause');
+  await ui.improvise('Pause');
   await expect(presenter.headline).toContainText('A is paused');
-  await improvise('Skip to the timeout');
+  await ui.improvise('Skip to the timeout');
   await expect(presenter.headline).toContainText('timed out');
-  await improvise('Resume');
+  await ui.improvise('Resume');
   await expect(ui.step('Let A send')).toBeEnabled();
   await expect(presenter.headline).toContainText('timed out');
   await expect(presenter.main).not.toContainText('zombie');
@@ -79,7 +75,7 @@ test('allows improvising, survives a reload and closes with Esc', { tag: '@long'
   await page.reload();
   await expect(presenter.headline).toContainText('zombie');
   await ui.button('Details').click();
-  await expect(page.getByRole('complementary')).toContainText('What will the broker do');
+  await expect(page.getByRole('complementary')).toContainText('transaction.timeout.ms expired');
   await ui.lane('demo-orders-0').getByRole('gridcell', { name: /ABORT/ }).click();
   await expect(ui.inspector).toContainText('ABORT');
   await page.keyboard.press('Escape');
@@ -88,13 +84,10 @@ test('allows improvising, survives a reload and closes with Esc', { tag: '@long'
   await ui.button('Copy image').click();
   await expect(page.getByText('The image was copied.')).toBeVisible();
 
-  await improvise('Run as in the course (TV1)');
-  await ui.button('Switch and restart').click();
+  await ui.improvise('Start over');
   await expect(presenter.main.getByRole('figure')).toContainText('demo-order-service-2');
-  await expect(page.getByRole('dialog')).toBeHidden();
   await page.keyboard.press('Escape');
   await expect(presenter.main).toBeHidden();
-  await expect(page.getByRole('radio', { name: 'TV1' })).toBeChecked();
 });
 
 for (const lesson of ['duplicates', 'linger-time', 'leader-failure'] as const) {

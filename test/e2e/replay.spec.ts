@@ -68,6 +68,12 @@ test('opens a log snapshot on its replay and steps through it', async ({ page, l
     await ui.button('Go to the end').click();
     await expect(page.getByRole('row', { name: /aborted/ }).first()).toBeVisible();
   });
+
+  await test.step('returns to the replay through its own entry', async () => {
+    await expect(ui.area('Replay')).not.toHaveAttribute('title');
+    await ui.goTo('Replay');
+    await expect(headline).toContainText('rejected');
+  });
 });
 
 test('opens a log snapshot without a history on its findings', async ({ page, lab }, testInfo) => {

@@ -43,7 +43,7 @@ test('continues from a snapshot in the sandbox and returns to the lab', { tag: '
   const banner = page.getByRole('region', { name: 'Temporary copy of exercise.fence' });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(lab.url);
-  await ui.button('Continue in the sandbox').first().click();
+  await ui.button('Continue in the sandbox').click();
   await expect(dialog).toContainText(/orders.+till.+Your lab keeps its topics/s);
   await expectNoViolations(page, 'confirmation');
   await ui.button('Continue on a copy').click();

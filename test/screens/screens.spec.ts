@@ -80,7 +80,7 @@ async function giveDemo({ page, guide, choose, draw }: Part): Promise<void> {
   await guide.press('More actions', 'Start over');
   await expect(guide.find('button', 'Start producer A')).toBeEnabled();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: guide.label('Run as in the course') }).click();
+  await page.getByRole('radio', { name: guide.label('TV1') }).click();
   await expect(page.getByRole('radio', { name: 'TV1' })).toBeChecked();
   await expect(guide.find('button', 'Start producer A')).toBeEnabled();
   await page.keyboard.press('PageDown');

@@ -26,7 +26,7 @@
       onclick={() => labWindow.goTo(entry)}
     >
       <EntryIcon size={18} strokeWidth={1.5} aria-hidden="true" />
-      <span class={{ 'sr-only': labWindow.layout.isNarrow }}>{text.t(`area.${entry}`)}</span>
+      <span class={{ 'sr-only': labWindow.layout.isNarrow }}>{text.t(labWindow.getAreaLabel(entry))}</span>
     </button>
   {/each}
 </nav>

@@ -64,6 +64,7 @@ export const createShellFeature: FeatureFactory = (labWindow, { t }) => {
       {
         description: 'keys.regions',
         keys: { F6: ({ shiftKey }) => cycleRegions(shiftKey ? -1 : 1) },
+        isRepeatable: true,
         isGlobal: true,
       },
       { description: 'keys.help', keys: { '?': showShortcuts } },

@@ -7,7 +7,6 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import { ignoreRepeatedClicks } from '../../ui/repeated-click.ts';
   import TermText from '../../ui/terms/TermText.svelte';
   import type { ChallengeStore } from './challenge-store.svelte.ts';
   import FixResults from './FixResults.svelte';
@@ -47,14 +46,11 @@
         >{t('challenge.export')}</Button
       >
     {/if}
-    <Button
-      disabled={hintCounts[part] >= hints.length}
-      onclick={ignoreRepeatedClicks(() => hintCounts[part]++)}
-    >
+    <Button disabled={hintCounts[part] >= hints.length} onclick={() => hintCounts[part]++}>
       {t(hintCounts[part] < hints.length - 1 ? 'challenge.hint' : 'challenge.solution')}
     </Button>
     {#if part === 'break'}
-      <Button disabled={game.moves.length === 0} onclick={() => show(game.moves.slice(0, -1))}
+      <Button isRepeatable disabled={game.moves.length === 0} onclick={() => show(game.moves.slice(0, -1))}
         >{t('challenge.undo')}</Button
       >
       <Button disabled={game.moves.length === 0} onclick={() => show([])}>{t('challenge.startOver')}</Button>

@@ -5,7 +5,6 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
   import Button from '../../ui/controls/Button.svelte';
-  import { ignoreRepeatedClicks } from '../../ui/repeated-click.ts';
   import TermText from '../../ui/terms/TermText.svelte';
   import TrialGrid from '../verify/TrialGrid.svelte';
   import type { GridTrial } from '../verify/trial-grid.ts';
@@ -52,9 +51,8 @@
     <h2 aria-live="polite">{t(`challenge.search.${status}`, counts)}</h2>
     <Button
       kind={status === 'idle' ? 'primary' : 'normal'}
-      onclick={ignoreRepeatedClicks(() =>
-        status === 'running' ? store.discardSearch() : labWindow.attempt(() => store.testFix()),
-      )}
+      onclick={() =>
+        status === 'running' ? store.discardSearch() : labWindow.attempt(() => store.testFix())}
       {@attach (button) => {
         if (document.activeElement === document.body) button.focus();
       }}

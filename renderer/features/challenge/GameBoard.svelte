@@ -49,10 +49,10 @@
 </div>
 {@render children()}
 <div class="slider">
-  <Button size="small" disabled={game.position === 0} onclick={() => goTo(game.position - 1)}
+  <Button size="small" isRepeatable disabled={game.position === 0} onclick={() => goTo(game.position - 1)}
     >{t('challenge.back')}</Button
   >
-  <Button size="small" disabled={!game.isPast} onclick={() => goTo(game.position + 1)}
+  <Button size="small" isRepeatable disabled={!game.isPast} onclick={() => goTo(game.position + 1)}
     >{t('challenge.next')}</Button
   >
   <input

@@ -5,7 +5,6 @@
   import { describeItem } from '../../drawings/sequence/sequence-labels.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
-  import { ignoreRepeatedClicks } from '../../ui/repeated-click.ts';
   import type { ChallengeStore } from './challenge-store.svelte.ts';
 
   interface Props {
@@ -51,20 +50,17 @@
     <Button onclick={() => labWindow.attempt(() => game.show(game.moves))}>{t('challenge.toLatest')}</Button>
   {:else if view.isGoalReached}
     <b>{t('challenge.broken', { count: faultCount, best: store.challenge.fewestFaults })}</b>
-    <Button kind="primary" onclick={ignoreRepeatedClicks(() => (store.part = 'fix'))}
-      >{t('challenge.toFix')}</Button
-    >
+    <Button kind="primary" onclick={() => (store.part = 'fix')}>{t('challenge.toFix')}</Button>
   {:else if view.legalMoves.length === 0}
     <b>{t('challenge.notBroken')}</b>
-    <Button onclick={ignoreRepeatedClicks(() => labWindow.attempt(() => game.show([])))}
-      >{t('challenge.retry')}</Button
-    >
+    <Button onclick={() => labWindow.attempt(() => game.show([]))}>{t('challenge.retry')}</Button>
   {:else}
     <b aria-live="polite">{prompt}</b>
     <div class="button-row">
       {#each moves as move (move)}
         <Button
           kind={move === 'deliver' ? 'primary' : 'normal'}
+          isRepeatable
           disabled={!view.legalMoves.includes(move)}
           onclick={() => labWindow.attempt(() => store.play(move))}
           onpointerenter={() => (pointedMove = move)}

@@ -15,8 +15,7 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
   const stepKeys = createStepKeys({
     description: 'keys.lesson',
     isActive: () => labWindow.isLessonShown,
-    // Holding the key must not skip the question or leave the lesson.
-    next: ({ repeat }) => repeat || course.advance(),
+    next: () => course.advance(),
     back: () => course.lesson?.goTo(course.lesson.index - 1),
   });
   const predict = (option: number) => () => course.lesson?.predict(option);
@@ -45,17 +44,13 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
       if (hasReset(batch)) course.reset();
     },
     shortcuts: [
-      stepKeys.shortcut,
+      stepKeys,
       {
         description: 'keys.predict',
         keys: { A: predict(0), B: predict(1), C: predict(2) },
         when: () => labWindow.isQuestionShown,
       },
     ],
-    interceptInput(event) {
-      stepKeys.trackInput(event);
-      return false;
-    },
     paletteGroups: () => [
       {
         title: text.t('area.course'),

@@ -17,12 +17,12 @@
     readonly label: string;
     readonly icon: Icon;
     /** Omitted for the default choice, which is `demo.advance()`. */
-    readonly run?: () => Promise<void>;
+    readonly run?: () => unknown;
   }
 
   /** `isQuiet` gives no action the emphasis of a primary button. */
   const { view, isQuiet = false }: { readonly view: DemoView; readonly isQuiet?: boolean } = $props();
-  const { demo, session } = useLabWindow();
+  const { demo, session, selection } = useLabWindow();
   const text = useText();
   const ICONS: { readonly [Kind in DemoAction['kind']]: Icon } = {
     start: Play,
@@ -37,6 +37,7 @@
   };
 
   const next = $derived(demo.next);
+  const otherKey = $derived(view.situation === 'open' ? 'B' : undefined);
   const choices = $derived.by((): readonly Choice[] => {
     if (next.kind === 'forward')
       return [{ label: text.t('demo.forward', { step: demo.shownStep + 1 }), icon: ChevronRight }];
@@ -48,14 +49,19 @@
         ...(action === next.action ? {} : { run: () => demo.act(action) }),
       }));
     }
-    if (next.kind !== 'inspect') return [{ label: text.t('demo.startOver'), icon: RotateCcw }];
-    const otherPath = view.situation === 'rejected' ? 'kill' : 'pause';
+    if (!('target' in next)) return [{ label: text.t('demo.startOver'), icon: RotateCcw }];
+    const { untriedPath } = demo;
     return [
       {
         label: text.t(next.target.kind === 'batch' ? 'demo.inspectMarker' : 'demo.inspectRejection'),
         icon: Search,
+        ...(next.kind === 'inspect' ? {} : { run: () => selection.select(next.target) }),
       },
-      { label: text.t(`demo.try.${otherPath}`), icon: ICONS[otherPath], run: () => demo.tryPath(otherPath) },
+      {
+        label: text.t(`demo.try.${untriedPath}`),
+        icon: ICONS[untriedPath],
+        ...(next.kind === 'tryPath' ? {} : { run: () => demo.tryPath(untriedPath) }),
+      },
     ];
   });
 </script>
@@ -66,10 +72,10 @@
     <Button
       kind={!isQuiet && (run === undefined || view.situation === 'open') ? 'primary' : 'normal'}
       {icon}
-      keyHint={run === undefined ? 'Space' : undefined}
+      keyHint={run === undefined ? 'Space' : otherKey}
       data-primary={run === undefined ? '' : undefined}
       isBusy={demo.isBusy || next.kind === 'wait'}
-      onclick={() => void (run?.() ?? demo.advance())}
+      onclick={() => void (run ? run() : demo.advance())}
     >
       {label}
     </Button>

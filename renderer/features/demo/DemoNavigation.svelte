@@ -1,53 +1,23 @@
 <script lang="ts">
-  /** The demo's secondary controls: automatic play, the course's protocol, Back and Start over. */
-  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
-  import Play from '@lucide/svelte/icons/play';
+  /** The demo's secondary controls: actions outside its script, a note on the step, and Start over. */
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
-  import Square from '@lucide/svelte/icons/square';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import Button from '../../ui/controls/Button.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
-  import CourseProtocolButton from './CourseProtocolButton.svelte';
+  import PositionNoteButton from '../snapshots/notes/PositionNoteButton.svelte';
+  import MoreActions from './MoreActions.svelte';
 
-  const { demo, slider } = useLabWindow();
-  const text = useText();
-  const next = $derived(demo.next);
+  const { demo } = useLabWindow();
+  const { t } = useText();
 </script>
 
 <div class="quiet">
-  {#if next.kind === 'act' || next.kind === 'wait'}
-    <Button
-      kind="quiet"
-      size="small"
-      icon={demo.isPlaying ? Square : Play}
-      data-play
-      onclick={() => (demo.isPlaying ? demo.stopPlaying() : void demo.play())}
-    >
-      {text.t(demo.isPlaying ? 'demo.stop' : demo.hasStarted ? 'demo.continuePlaying' : 'demo.play')}
-    </Button>
-  {/if}
-  <CourseProtocolButton />
   {#if demo.hasStarted}
-    <Button
-      kind="quiet"
-      size="small"
-      icon={ChevronLeft}
-      keyHint="←"
-      disabled={demo.shownStep === 0 || !slider.hasHistory}
-      title={slider.hasHistory ? undefined : text.t('slider.noHistory')}
-      onclick={() => void demo.back()}
-    >
-      {text.t('demo.back')}
-    </Button>
-    {#if next.kind !== 'startOver'}
-      <IconButton
-        size="small"
-        icon={RotateCcw}
-        label={text.t('demo.startOver')}
-        onclick={() => void demo.reset()}
-      />
-    {/if}
+    <MoreActions size="small" />
+  {/if}
+  <PositionNoteButton />
+  {#if demo.hasStarted && demo.next.kind !== 'startOver'}
+    <IconButton size="small" icon={RotateCcw} label={t('demo.startOver')} onclick={() => void demo.reset()} />
   {/if}
 </div>
 

@@ -8,9 +8,11 @@
 
   interface Props {
     readonly values: DemoValues;
+    /** Shows only the options, side by side and large enough for an audience. */
+    readonly isStage?: boolean;
   }
 
-  const { values }: Props = $props();
+  const { values, isStage = false }: Props = $props();
   const { demo } = useLabWindow();
   const text = useText();
   const OPTIONS: readonly Prediction[] = ['append', 'appendAbort', '47', '90'];
@@ -19,8 +21,8 @@
   const isAnswered = $derived(correctOption !== null);
 </script>
 
-<fieldset>
-  <legend>{text.t('demo.question', params)}</legend>
+<fieldset class={{ stage: isStage }}>
+  <legend class={{ 'sr-only': isStage }}>{text.t('demo.question', params)}</legend>
   <QuestionOptions
     options={OPTIONS.map((id) => ({ id, label: text.t(`demo.question.${id}`) }))}
     selectedOption={demo.prediction}
@@ -29,7 +31,7 @@
     onChoose={(option) => (demo.prediction = option)}
   />
 </fieldset>
-{#if isAnswered && demo.prediction !== null}
+{#if !isStage && isAnswered && demo.prediction !== null}
   <p>
     {text.t(demo.prediction === correctOption ? 'demo.question.correct' : 'demo.question.incorrect', params)}
   </p>
@@ -45,6 +47,19 @@
   legend {
     margin-bottom: 8px;
     font-weight: var(--fw-strong);
+  }
+  .stage {
+    --fs-dense: 1em;
+    font-size: calc(18 * var(--unit));
+    line-height: 1.2;
+  }
+  .stage :global(.options) {
+    grid-template-columns: 10fr 11fr 17fr 13fr;
+  }
+  @media (max-aspect-ratio: 3 / 2) {
+    .stage :global(.options) {
+      grid-template-columns: repeat(2, auto);
+    }
   }
   p {
     color: var(--text-2);

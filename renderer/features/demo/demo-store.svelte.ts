@@ -10,12 +10,14 @@ import { type Scene, toDemoFigure } from '#core/lab-api/views/story-views.ts';
 import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
-import type { SelectedItem, SelectionStore } from '../../app/selection/selection-store.svelte.ts';
+import {
+  getSelectionKey,
+  type SelectedItem,
+  type SelectionStore,
+} from '../../app/selection/selection-store.svelte.ts';
 import type { LabStore } from '../processes/lab-store.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import type { TransactionsStore } from '../transactions/transactions-store.svelte.ts';
-
-const PLAY_STEP_MS = 2500;
 
 /** A choice in the demo's quiz. The numbers are Kafka error codes. */
 export type Prediction = 'append' | 'appendAbort' | '47' | '90';
@@ -23,7 +25,8 @@ export type Prediction = 'append' | 'appendAbort' | '47' | '90';
 /** The action of the demo's main button, Space and a presentation remote. */
 export type DemoPrimaryAction =
   | { readonly kind: 'act'; readonly action: DemoAction }
-  | { readonly kind: 'inspect'; readonly target: SelectedItem }
+  /** After the outcome has been opened, `tryPath` follows, so that a remote with two keys reaches both paths. */
+  | { readonly kind: 'inspect' | 'tryPath'; readonly target: SelectedItem }
   | { readonly kind: 'forward' | 'wait' | 'startOver' };
 
 interface DemoDependencies {
@@ -36,19 +39,17 @@ interface DemoDependencies {
   readonly transactions: TransactionsStore;
 }
 
-/** Holds the demo's state in the present and at the cursor, the automatic play state, and the user's prediction. */
+/** Holds the demo's state in the present and at the cursor, and the user's prediction. */
 export class DemoStore {
   readonly live: LiveView<DemoView | null>;
   /** The demo at an earlier position. Null in the present and on other screens. */
   readonly past: SourceView<DemoView | null>;
   /** The error of the last call, such as a process that could not be spawned. */
   failure: LabFailure | null = $state.raw(null);
-  /** The default action on producer A while its transaction is open, used by the Space key and automatic play. */
+  /** The default action on producer A while its transaction is open. */
   path: DemoPath = $state('pause');
-  isPlaying = $state(false);
   prediction: Prediction | null = $state(null);
   #pendingCalls = $state(0);
-  #playTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #dependencies: DemoDependencies;
 
   constructor(dependencies: DemoDependencies) {
@@ -113,12 +114,21 @@ export class DemoStore {
 
   get next(): DemoPrimaryAction {
     const { view } = this;
-    if (this.#dependencies.cursor.shown !== null) return { kind: 'forward' };
+    const { cursor, selection } = this.#dependencies;
+    if (cursor.isPast) return { kind: 'forward' };
     if (view === null || isInProgress(view.situation)) return { kind: 'wait' };
     const action = chooseAction(view, this.path);
     if (action !== undefined) return { kind: 'act', action };
     const target = this.#findOutcome(view);
-    return target === undefined ? { kind: 'startOver' } : { kind: 'inspect', target };
+    if (target === undefined) return { kind: 'startOver' };
+    const isOpen =
+      selection.current !== null && getSelectionKey(selection.current) === getSelectionKey(target);
+    return { kind: isOpen ? 'tryPath' : 'inspect', target };
+  }
+
+  /** The path that a finished run did not take. */
+  get untriedPath(): DemoPath {
+    return this.view?.situation === 'rejected' ? 'kill' : 'pause';
   }
 
   /** Performs the demo's next action (`next`), unless a call is still pending. */
@@ -128,7 +138,16 @@ export class DemoStore {
     if (next.kind === 'forward') await this.show(this.#findStep((seq) => seq > this.#position));
     if (next.kind === 'act') await this.act(next.action);
     if (next.kind === 'inspect') this.#dependencies.selection.select(next.target);
+    if (next.kind === 'tryPath') await this.tryPath(this.untriedPath);
     if (next.kind === 'startOver') await this.reset();
+  }
+
+  /** Kills the producer if `advance` would pause it, and the reverse. Does nothing at any other step. */
+  async takeOtherPath(): Promise<void> {
+    const { view, next } = this;
+    if (view?.situation !== 'open' || next.kind !== 'act' || this.isBusy) return;
+    const action = view.actions.find((candidate) => candidate !== next.action);
+    if (action !== undefined) await this.act(action);
   }
 
   act(action: DemoAction): Promise<void> {
@@ -136,7 +155,6 @@ export class DemoStore {
   }
 
   reset(): Promise<void> {
-    this.stopPlaying();
     return this.#command((session) => session.call('demo.reset', null));
   }
 
@@ -152,7 +170,6 @@ export class DemoStore {
   /** Moves the cursor to a step, or to the present for the latest step. */
   async show(step: number): Promise<void> {
     const { cursor, selection } = this.#dependencies;
-    this.stopPlaying();
     selection.clear();
     await cursor.moveTo(step < this.step ? (this.live.value?.steps[step]?.seq ?? null) : null);
   }
@@ -160,18 +177,6 @@ export class DemoStore {
   async back(): Promise<void> {
     const step = this.#findStep((seq) => seq >= this.#position) - 1;
     if (step >= 0) await this.show(step);
-  }
-
-  /** Performs the remaining steps automatically. */
-  async play(): Promise<void> {
-    this.isPlaying = true;
-    await this.#dependencies.cursor.moveTo(null);
-    if (this.isPlaying) await this.#playStep();
-  }
-
-  stopPlaying(): void {
-    this.isPlaying = false;
-    clearTimeout(this.#playTimer);
   }
 
   get #position(): number {
@@ -182,14 +187,6 @@ export class DemoStore {
   #findStep(matches: (seq: number) => boolean): number {
     const index = this.live.value?.steps.findIndex(({ seq }) => matches(seq)) ?? -1;
     return index < 0 ? this.step : index;
-  }
-
-  async #playStep(): Promise<void> {
-    if (this.next.kind === 'act') await this.advance();
-    const { kind } = this.next;
-    if (this.failure !== null || (kind !== 'act' && kind !== 'wait')) this.isPlaying = false;
-    clearTimeout(this.#playTimer);
-    if (this.isPlaying) this.#playTimer = setTimeout(() => void this.#playStep(), PLAY_STEP_MS);
   }
 
   async #command(call: (session: LabSession) => Promise<unknown>): Promise<void> {

@@ -1,26 +1,17 @@
 <script lang="ts">
-  /** The bar below every screen: the slider and the button that pins a note to its position. */
-  import StickyNote from '@lucide/svelte/icons/sticky-note';
+  /** The bar below the screen: the slider and the button that pins a note to its position. */
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import IconButton from '../../ui/controls/IconButton.svelte';
+  import PositionNoteButton from '../snapshots/notes/PositionNoteButton.svelte';
   import TimelineSlider from './TimelineSlider.svelte';
 
-  const labWindow = useLabWindow();
-  const { cursor } = labWindow;
-  const { draft } = labWindow.snapshots;
+  const { cursor } = useLabWindow();
   const { t } = useText();
 </script>
 
 <section class={{ past: cursor.shown !== null }} aria-label={t('timeline.name')}>
   <TimelineSlider />
-  <IconButton
-    size="small"
-    icon={StickyNote}
-    label={t('notes.atPosition')}
-    disabled={!draft.canPinPosition}
-    onclick={() => void labWindow.attempt(() => draft.editNoteAtPosition())}
-  />
+  <PositionNoteButton />
 </section>
 
 <style>

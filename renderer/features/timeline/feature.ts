@@ -11,7 +11,7 @@ export const createTimelineFeature: FeatureFactory = ({ timeline, slider, cursor
   },
   onEvents: () => timeline.invalidate(),
   shortcuts: [
-    { description: 'keys.momentBefore', keys: { '[': () => slider.back() } },
-    { description: 'keys.momentAfter', keys: { ']': () => slider.next() } },
+    { description: 'keys.momentBefore', keys: { '[': () => slider.back() }, isRepeatable: true },
+    { description: 'keys.momentAfter', keys: { ']': () => slider.next() }, isRepeatable: true },
   ],
 });

@@ -84,9 +84,7 @@ export class SliderStore {
     const last = this.isLocked ? (cursor.target ?? 0) : this.#lessonEnd;
     if (last !== undefined) return timeline.items.filter(({ seq }) => seq <= last);
     if (!source.isLive) return timeline.items;
-    const items = scopeTimeline(timeline.items, this.#resources, workspace);
-    const start = this.#demoStart;
-    return start === 0 ? items : items.filter(({ seq }) => seq > start);
+    return scopeTimeline(timeline.items, this.#resources, workspace);
   });
 
   /** The oldest position that is still recorded, or 0 if nothing has been evicted. */
@@ -99,9 +97,7 @@ export class SliderStore {
   );
 
   /** The slider's lowest position, which precedes the first moment. */
-  readonly start: number = $derived(
-    this.#demoStart > this.#horizon ? this.#demoStart : Math.max(0, (this.moments[0]?.item.seq ?? 0) - 1),
-  );
+  readonly start: number = $derived(Math.max(0, (this.moments[0]?.item.seq ?? 0) - 1));
 
   /** The slider's highest value, which stands for the present. */
   readonly end: number = $derived(Math.max(this.start, (this.#lessonEnd ?? this.items.at(-1)?.seq ?? 0) + 1));
@@ -113,7 +109,7 @@ export class SliderStore {
 
   /** Whether events before `start` have been evicted. */
   get isTruncated(): boolean {
-    return this.#horizon > this.#demoStart;
+    return this.#horizon > 0;
   }
 
   /** Whether the source has recorded what its earlier positions need. */
@@ -129,7 +125,7 @@ export class SliderStore {
   }
 
   get canMove(): boolean {
-    return this.hasHistory && !this.isPresentOnly && this.moments.length > 0;
+    return this.hasHistory && !this.isPresentOnly && !this.#window.isDemoShown && this.moments.length > 0;
   }
 
   /** Returns the latest moment that has begun at a position. */

@@ -106,11 +106,17 @@
               ? t('replay.partway', { step })
               : formatNarration(shown.step.narration, text).headline}
           </p>
-          <Button size="small" disabled={replay.index === 0} onclick={() => replay.show(replay.index - 1)}>
+          <Button
+            size="small"
+            isRepeatable
+            disabled={replay.index === 0}
+            onclick={() => replay.show(replay.index - 1)}
+          >
             {t('replay.back')}
           </Button>
           <Button
             size="small"
+            isRepeatable
             disabled={replay.nextIndex === replay.steps.length}
             onclick={() => replay.show(replay.nextIndex)}
           >

@@ -14,6 +14,11 @@
     readonly keyHint?: string | undefined;
     /** Shows a spinner and ignores clicks. */
     readonly isBusy?: boolean;
+    /**
+     * Accepts every click of a rapid series, and a held Enter key, as a button that turns pages should. By default only the first
+     * counts, because it can change the button's meaning or put another button under the pointer.
+     */
+    readonly isRepeatable?: boolean;
     /** Pressed state of a toggle button. */
     readonly isPressed?: boolean | undefined;
     readonly children: Snippet;
@@ -25,6 +30,7 @@
     icon: IconComponent,
     keyHint,
     isBusy = false,
+    isRepeatable = false,
     isPressed,
     children,
     onclick,
@@ -33,6 +39,16 @@
   }: Props = $props();
   const getHighlightedName = useHighlight();
   const isHighlighted = $derived(Boolean(rest.name) && rest.name === getHighlightedName?.());
+
+  function ignoreRepeatedClick(event: MouseEvent): void {
+    if (isRepeatable || event.detail <= 1) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  function ignoreHeldEnter(event: KeyboardEvent): void {
+    if (!isRepeatable && event.repeat && event.key === 'Enter') event.preventDefault();
+  }
 </script>
 
 <button
@@ -45,6 +61,8 @@
   aria-busy={isBusy || undefined}
   aria-disabled={isBusy || undefined}
   {disabled}
+  onclickcapture={ignoreRepeatedClick}
+  onkeydowncapture={ignoreHeldEnter}
   onclick={isBusy ? undefined : onclick}
 >
   {#if isBusy && size === 'normal'}

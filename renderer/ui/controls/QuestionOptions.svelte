@@ -48,7 +48,7 @@
   }
   button {
     display: grid;
-    grid-template-columns: 22px minmax(0, 1fr) auto;
+    grid-template-columns: max(22px, 1.4em) minmax(0, 1fr) auto;
     gap: 8px;
     align-items: center;
     min-height: 36px;
@@ -75,7 +75,7 @@
     color: var(--text-3);
     font-size: var(--fs-dense);
     font-weight: var(--fw-strong);
-    line-height: 20px;
+    line-height: max(20px, 1.3em);
     text-align: center;
   }
   .correct {

@@ -107,6 +107,12 @@ export class LabPage {
       .getByRole('button', { name: new RegExp(`^${name}( Space)?$`) });
   }
 
+  /** Presses one of the demo's buttons in "More actions". */
+  async improvise(name: string): Promise<void> {
+    await this.button('More actions').click();
+    await this.page.getByLabel('More actions').getByRole('button', { name }).click();
+  }
+
   lane(partition: string): Locator {
     return this.page.getByRole('grid', { name: partition });
   }

@@ -84,13 +84,18 @@
       </button>
     {/each}
   </nav>
-  <Button icon={ChevronLeft} disabled={lesson.index === 0} onclick={() => lesson.goTo(lesson.index - 1)}
+  <Button
+    icon={ChevronLeft}
+    isRepeatable
+    disabled={lesson.index === 0}
+    onclick={() => lesson.goTo(lesson.index - 1)}
     >{t('lesson.back')}</Button
   >
   <Button
     kind={lesson.isAwaitingPrediction ? 'normal' : 'primary'}
     keyHint="Space"
     data-primary
+    isRepeatable={nextLabel === 'lesson.next'}
     isBusy={page === undefined && lesson.isRunning}
     onclick={() => course.advance()}
     >{t(nextLabel)}</Button

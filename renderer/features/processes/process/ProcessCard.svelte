@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A producer process: its identity, epoch, latest transaction, output and controls. */
+  /** A producer process: its identity, epoch, latest transaction and output. */
 
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
@@ -10,7 +10,6 @@
   import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
   import { formatExit } from '../inspector/process-details.ts';
   import EpochLine from './EpochLine.svelte';
-  import ProcessActions from './ProcessActions.svelte';
   import ProcessOutput from './ProcessOutput.svelte';
   import { compareEpoch, describeOutcome, describeProcessState } from './producer-state-labels.ts';
 
@@ -94,14 +93,11 @@
       {isCompact}
       onOpenFrame={(frame) => labWindow.selectFrame(frame)}
     />
-    <div class="controls">
-      <div class="actions"><ProcessActions {process} /></div>
-      {#if process.openTransaction !== null}
-        <div class="timeout">
-          <TimeoutCountdown transaction={process.openTransaction} {nowMs} />
-        </div>
-      {/if}
-    </div>
+    {#if process.openTransaction !== null}
+      <div class="timeout">
+        <TimeoutCountdown transaction={process.openTransaction} {nowMs} />
+      </div>
+    {/if}
   {:else}
     <p class="waiting">{note}</p>
   {/if}
@@ -126,15 +122,16 @@
   header {
     display: flex;
     flex: none;
-    gap: 8px;
+    flex-wrap: wrap;
+    gap: 0 8px;
     align-items: center;
     justify-content: space-between;
-    height: 38px;
+    min-height: 38px;
     padding: 0 8px 0 10px;
     border-bottom: 1px solid var(--line);
   }
   .compact header {
-    height: 34px;
+    min-height: 34px;
   }
   .identity {
     display: flex;
@@ -173,22 +170,9 @@
     font: var(--fs-micro) / 1.15 var(--font-mono);
     white-space: nowrap;
   }
-  .controls {
-    display: flex;
-    flex: none;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    border-top: 1px solid var(--line);
-  }
-  .actions {
-    display: flex;
-    gap: 5px;
-    padding: 7px 10px;
-  }
   .timeout {
-    margin-left: auto;
-    padding-right: 10px;
+    padding: 4px 10px;
+    border-top: 1px solid var(--line);
   }
   .notStarted {
     border-style: dashed;

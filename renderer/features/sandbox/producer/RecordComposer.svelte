@@ -94,6 +94,7 @@
       size="small"
       kind="primary"
       name="send"
+      isRepeatable
       disabled={!canSend || typeof records === 'string'}
       onclick={() => submit('producers.send')}
       >{text.t('process.send')}</Button

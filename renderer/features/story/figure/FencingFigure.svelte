@@ -161,6 +161,15 @@
     align-items: center;
     gap: 5px;
   }
+  /* A 4:3 projector has height to spare. */
+  @media (max-aspect-ratio: 3 / 2) {
+    .stage .card {
+      font-size: var(--fs-read);
+    }
+    .stage .epoch {
+      font-size: 2.5rem;
+    }
+  }
   @container (max-width: 560px) {
     .cards {
       grid-template-columns: minmax(0, 1fr) 20px minmax(0, 1fr) 20px minmax(0, 1fr);

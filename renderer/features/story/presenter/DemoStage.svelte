@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The fencing demo in the presenter view. */
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import type { DemoView } from '#core/lab-api/views/demo-views.ts';
   import { toDemoNarration } from '#core/lab-api/views/story-views.ts';
   import type { Feature } from '../../../app/feature.ts';
@@ -11,9 +12,9 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import CoordinatorPanel from '../../demo/CoordinatorPanel.svelte';
   import DemoActions from '../../demo/DemoActions.svelte';
+  import MoreActions from '../../demo/MoreActions.svelte';
   import PredictQuestion from '../../demo/PredictQuestion.svelte';
   import { formatNarration } from '../format-narration.ts';
-  import MoreActions from './MoreActions.svelte';
   import Stage from './Stage.svelte';
   import { shortenNarration } from './slides.ts';
 
@@ -23,12 +24,22 @@
   const { t } = text;
   const narration = $derived(toDemoNarration(view));
   const { headline, body } = $derived(formatNarration(shortenNarration(narration), text));
+  const question = $derived(
+    view.situation === 'zombie' ? t('demo.question', { producer: view.values.producer }) : '',
+  );
 </script>
 
 {#if demo.failure}
   <div role="alert"><ErrorBlock isBar {...formatFailure(demo.failure, text)} /></div>
 {/if}
-<Stage {features} {headline} sentence={body} scene={demo.scene} detailsLabel={t('presenter.details')}>
+<Stage
+  {features}
+  {headline}
+  sentence={body}
+  {question}
+  scene={demo.scene}
+  detailsLabel={t('presenter.details')}
+>
   <Button
     icon={ChevronLeft}
     disabled={demo.shownStep === 0 || !slider.hasHistory}
@@ -40,11 +51,17 @@
     <span>{t('presenter.step', { step: demo.shownStep })}</span>
   {/if}
   <DemoActions {view} isQuiet />
-  <MoreActions />
-  {#snippet details()}
+  <MoreActions>
+    <Button kind="quiet" size="small" icon={RotateCcw} onclick={() => void demo.reset()}
+      >{t('demo.startOver')}</Button
+    >
+  </MoreActions>
+  {#snippet answers()}
     {#if view.situation === 'zombie' || view.situation === 'rejected'}
-      <PredictQuestion values={view.values} />
+      <PredictQuestion values={view.values} isStage />
     {/if}
+  {/snippet}
+  {#snippet details()}
     <p class="prose">{formatNarration(narration, text).body}</p>
     <CoordinatorPanel />
   {/snippet}

@@ -19,6 +19,10 @@
     readonly features: readonly Feature[];
     readonly headline: string;
     readonly sentence: string;
+    /** A question for the audience, shown after the sentence. */
+    readonly question?: string;
+    /** Shown below the figure, unless the side panel needs the room. */
+    readonly answers?: Snippet;
     readonly scene: Scene | undefined;
     readonly highlightAfterSeq?: number | null;
     /** The controls that change the step. */
@@ -36,6 +40,8 @@
     features,
     headline,
     sentence,
+    question = '',
+    answers,
     scene,
     highlightAfterSeq = null,
     children,
@@ -73,6 +79,9 @@
     <header aria-live={labWindow.isDemoShown ? 'off' : 'polite'}>
       <h1 style:--length={measureText(headline, { size: 1, font: 'ui', weight: 600 })}>{headline}</h1>
       <p>{sentence}</p>
+      {#if question}
+        <p class="question">{question}</p>
+      {/if}
     </header>
     <div class="fill-column" bind:this={picture}>
       {#if scene}
@@ -86,6 +95,9 @@
         />
       {/if}
     </div>
+    {#if !hasDetails}
+      {@render answers?.()}
+    {/if}
   </div>
   {#if hasDetails}
     <aside aria-label={selected ? t('inspector.title') : detailsLabel}>
@@ -141,6 +153,16 @@
     font-size: calc(22 * var(--unit));
     line-height: 1.35;
     text-wrap: pretty;
+  }
+  .question {
+    color: var(--text-1);
+    font-weight: var(--fw-strong);
+  }
+  /* A 4:3 projector has height to spare, so the text can be larger and take more lines. */
+  @media (max-aspect-ratio: 3 / 2) {
+    .slide {
+      --unit: min(100vw / 1024, 100vh / 768);
+    }
   }
   aside {
     display: flex;

@@ -4,7 +4,6 @@ export const presenterEn = {
   'presenter.step': 'Step {step}',
   'presenter.back': 'Back',
   'presenter.next': 'Next',
-  'presenter.more': 'More actions',
   'presenter.details': 'Details',
   'presenter.controls': 'Controls',
   'presenter.copyImage': 'Copy image',

@@ -11,6 +11,13 @@ export const createPresenterFeature: FeatureFactory = (labWindow, { t }) => {
       { description: 'keys.presenter', keys: { P: toggle } },
       {
         description: 'keys.presenter',
+        // A presentation remote's start button sends F5 and Esc in turn.
+        keys: { F5: () => (labWindow.isPresenting ? undefined : toggle()) },
+        labels: [],
+        when: () => labWindow.isDemoShown || labWindow.presented !== null,
+      },
+      {
+        description: 'keys.presenter',
         keys: { Esc: toggle },
         labels: [],
         // With a selection, Esc first closes its details.

@@ -6,7 +6,6 @@ export const presenterKo: Record<keyof typeof presenterEn, string> = {
   'presenter.step': '{step}단계',
   'presenter.back': '이전',
   'presenter.next': '다음',
-  'presenter.more': '다른 동작',
   'presenter.details': '자세히',
   'presenter.controls': '조작 패널',
   'presenter.copyImage': '이미지 복사',

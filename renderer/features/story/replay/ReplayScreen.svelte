@@ -52,13 +52,19 @@
         <p><TermText text={shown?.isPartway ? t('replay.partway.body', { headline }) : body} /></p>
       </div>
       <nav aria-label={t('replay.steps')}>
-        <Button icon={ChevronLeft} disabled={index === 0} onclick={() => void replay.show(index - 1)}>
+        <Button
+          icon={ChevronLeft}
+          isRepeatable
+          disabled={index === 0}
+          onclick={() => void replay.show(index - 1)}
+        >
           {t('replay.back')}
         </Button>
         <Button
           kind="primary"
           icon={isLast ? RotateCcw : ChevronRight}
           data-primary
+          isRepeatable={!isLast}
           disabled={isLast && index === 0}
           onclick={() => void replay.show(isLast ? 0 : replay.nextIndex)}
         >
@@ -80,9 +86,6 @@
         isFilled
       >
         {#snippet tools()}
-          <Button kind="quiet" size="small" onclick={() => (labWindow.panels.isContinueOpen = true)}>
-            {t('copy.action')}
-          </Button>
           <ImageMenu name="replay" getTarget={() => figure?.querySelector('figure') ?? undefined} />
         {/snippet}
         {#if shown}

@@ -8,6 +8,7 @@ export const createReplayFeature: FeatureFactory = (labWindow) => {
   const replay = setReplay(new ReplayStore(labWindow));
   const stepKeys = createStepKeys({
     description: 'keys.replay',
+    isPresenting: () => labWindow.presented !== null,
     isActive: () => replay.isActive,
     next: () => replay.show(replay.nextIndex),
     back: () => replay.show(replay.index - 1),
@@ -20,10 +21,6 @@ export const createReplayFeature: FeatureFactory = (labWindow) => {
     onEvents() {
       if (replay.isActive && labWindow.source.isLive) replay.story.invalidate();
     },
-    shortcuts: [stepKeys.shortcut],
-    interceptInput(event) {
-      stepKeys.trackInput(event);
-      return false;
-    },
+    shortcuts: [stepKeys],
   };
 };

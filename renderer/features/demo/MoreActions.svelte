@@ -1,16 +1,22 @@
 <script lang="ts">
   /** The demo's actions that are not part of its script. */
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
-  import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
+  import type { Snippet } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
-  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { useText } from '../../../i18n/use-text.svelte.ts';
-  import Button from '../../../ui/controls/Button.svelte';
-  import Popover from '../../../ui/overlays/Popover.svelte';
-  import CourseProtocolButton from '../../demo/CourseProtocolButton.svelte';
-  import ProcessActions from '../../processes/process/ProcessActions.svelte';
-  import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Popover from '../../ui/overlays/Popover.svelte';
+  import ProcessActions from '../processes/process/ProcessActions.svelte';
+  import TimeoutCountdown from '../transactions/TimeoutCountdown.svelte';
 
+  interface Props {
+    readonly size?: 'normal' | 'small';
+    /** Further buttons, shown last. */
+    readonly children?: Snippet;
+  }
+
+  const { size = 'normal', children }: Props = $props();
   const labWindow = useLabWindow();
   const { demo, labStore, ticker } = labWindow;
   const { t } = useText();
@@ -19,9 +25,9 @@
   const openTransaction = $derived(producers.find((process) => process.openTransaction)?.openTransaction);
 </script>
 
-<Popover label={t('presenter.more')} bind:isOpen>
+<Popover label={t('demo.more')} bind:isOpen>
   {#snippet trigger(props)}
-    <Button {...props} kind="quiet" icon={Ellipsis}>{t('presenter.more')}</Button>
+    <Button {...props} kind="quiet" {size} icon={Ellipsis}>{t('demo.more')}</Button>
   {/snippet}
   <!-- biome-ignore lint/a11y/noStaticElementInteractions: the panel covers the log, so a click on any of its buttons closes it -->
   <div class="actions" role="presentation" onclick={() => (isOpen = false)}>
@@ -39,12 +45,7 @@
         onSkip={() => void labWindow.attempt(() => labStore.skipToTimeout(transactionalId))}
       />
     {/if}
-    <div class="button-row">
-      <Button kind="quiet" size="small" icon={RotateCcw} onclick={() => void demo.reset()}
-        >{t('demo.startOver')}</Button
-      >
-      <CourseProtocolButton />
-    </div>
+    {@render children?.()}
   </div>
 </Popover>
 
