@@ -54,7 +54,7 @@ export class LabWindow {
   readonly labStore = new LabStore(this.session, this.source);
   readonly timeline = new TimelineStore(this.session, this.source);
   readonly transactions = new TransactionsStore(this.session, this.source);
-  readonly logs = new LogsStore(this.session, this.source);
+  readonly logs = new LogsStore(this.session, this.source, this.settings);
   readonly offsetSummary = new OffsetSummaryStore(this.session, this.source);
   readonly snapshots: SnapshotsStore = new SnapshotsStore(this);
   readonly opener: SourceOpener = new SourceOpener(this);
@@ -260,23 +260,26 @@ export class LabWindow {
     await this.attempt(() => this.labStore.runCommand(process, action));
   }
 
-  /** Opens the selection in its own area: a batch in Logs, or a transaction in Transactions. */
+  /** Opens the selection in its own area: a batch in the hex view, or a transaction in Transactions. */
   async openSelection(): Promise<void> {
     const selected = this.selection.current;
-    if (selected?.kind === 'batch') await this.openBatch(selected, selected.baseOffset);
+    if (selected?.kind === 'batch') await this.openBytes(selected, selected.baseOffset);
     if (selected?.kind === 'transaction') await this.openTransaction(selected.transactionalId);
     if (selected?.kind === 'epochEntry') await this.openTransaction(selected.transactionalId);
   }
 
-  /** Opens a batch in Logs and shows its bytes. */
+  /** Selects a batch in Logs. */
   async openBatch(ref: TopicPartition, baseOffset: number, offset = baseOffset): Promise<void> {
     const { topic, partition } = ref;
     this.goTo('logs');
     this.selection.select({ kind: 'batch', topic, partition, baseOffset, offset });
-    await this.attempt(async () => {
-      await this.logs.openPartition({ topic, partition });
-      await this.logs.showBytes({ kind: 'batch', baseOffset });
-    });
+    await this.attempt(() => this.logs.follow({ topic, partition, baseOffset }));
+  }
+
+  /** Selects a batch in Logs and opens the hex view. */
+  async openBytes(ref: TopicPartition, baseOffset: number): Promise<void> {
+    await this.openBatch(ref, baseOffset);
+    await this.attempt(() => this.logs.openHexView());
   }
 
   /** Opens the batch that contains an offset, or just the partition if there is none. */

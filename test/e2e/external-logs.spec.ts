@@ -205,6 +205,7 @@ test('the filter searches the internal topic on screen, and does not keep it for
 }, async ({ page, lab }) => {
   await new LabPage(page).open(lab.url);
   await openPath(page, LOG_DIRECTORY);
+  await page.getByRole('button', { name: '__transaction_state', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Search records' });
   for (const [partition, expected] of [
     [/^__transaction_state-/, /\d+ records contain/],

@@ -132,6 +132,8 @@ test('decodes, summarises and filters records of the internal topics', {
   await openPath(page, path.join(LOG_DIRS, 'txn-basic/data'));
 
   await test.step('transaction state records', async () => {
+    await expect(page.getByRole('button', { name: '__transaction_state-15' })).toHaveCount(0);
+    await ui.button('__transaction_state').click();
     const grid = await openPartition(page, '__transaction_state-15');
     await expect(locateRow(grid, 2)).toContainText('Ongoing, PID 6, epoch 0, 2 partitions');
     await locateRow(grid, 2).click();
@@ -142,6 +144,8 @@ test('decodes, summarises and filters records of the internal topics', {
   });
 
   await test.step('offset commit records and their fields', async () => {
+    await ui.button('__consumer_offsets').click();
+    await ui.button('Show the hex view').click();
     const grid = await openPartition(page, '__consumer_offsets-42');
     await expect(locateRow(grid, 1)).toContainText('group g1, orders-0');
     await expect(locateRow(grid, 1)).toContainText('offset 5');
@@ -233,6 +237,7 @@ test('the field list keeps focus when the clicked field scrolls out of view', { 
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
   const grid = await openPartition(page, 'plain-2');
   await locateRow(grid, 3).click();
+  await ui.button('Show the hex view').click();
   await locateFields(page)
     .getByRole('option', { name: /batchLength/ })
     .click();
@@ -248,6 +253,7 @@ test('G opens "Go to byte" from the fields or the bytes, and Escape focuses the 
   await new LabPage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
   await openPartition(page, 'plain-1');
+  await page.getByRole('button', { name: 'Show the hex view' }).click();
   const position = page.getByRole('textbox', { name: 'Go to byte' });
   for (const target of [locateFields(page), locateBytes(page)]) {
     await target.focus();

@@ -1,4 +1,7 @@
 import { expect } from '@playwright/test';
+import { StateStore } from '#core/lab/state-store.ts';
+import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
+import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
@@ -19,6 +22,7 @@ test('the Logs area shows the records, markers and index entries written by the 
       .getByRole('row', { name: /COMMIT marker/ })
       .first()
       .click();
+    await ui.button('Show the hex view').click();
     const field = page.getByRole('option', { name: /producerEpoch/ });
     await field.click();
     await expect(field).toContainText('51–52');
@@ -74,5 +78,22 @@ test('a record in a lane links to the record table and the hex view', {
   await expect(page.getByRole('grid', { name: 'Records of demo-orders-1' })).toContainText('o-14');
   await ui.goTo('Demo');
   await record.dblclick();
-  await expect(page.getByRole('listbox', { name: /^Fields of / })).toContainText('baseOffset');
+  const fields = page.getByRole('listbox', { name: /^Fields of / });
+  await expect(ui.button('Show the hex view')).toBeVisible();
+  await expect(fields).toHaveCount(0);
+  await ui.inspector.getByRole('button', { name: 'Open in hex view' }).click();
+  await expect(fields).toContainText('baseOffset');
+
+  await test.step('the hex view stays open or closed after a reload', async () => {
+    await page.reload();
+    await expect(fields).toBeVisible();
+    await ui.button('Hide the hex view').click();
+    await expect(ui.button('Show the hex view')).toBeFocused();
+    await expect(fields).toHaveCount(0);
+    const readStored = () =>
+      new StateStore(new NodeDisk(), lab.dataDirectory).read('windowSettings', WINDOW_SETTINGS);
+    await expect.poll(readStored).toMatchObject({ isHexViewOpen: false });
+    await page.reload();
+    await expect(ui.button('Show the hex view')).toBeVisible();
+  });
 });

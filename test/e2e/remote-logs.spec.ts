@@ -15,6 +15,7 @@ test('browses and exports the logs of a remote cluster', { tag: '@long' }, async
   await ui.goTo('Logs');
   const aborted = page.getByRole('row', { name: /aborted/ }).first();
   await aborted.click();
+  await ui.button('Show the hex view').click();
   await expect(page.locator('[data-log-bytes]')).toContainText('orders-0');
   await expect(page.locator('[data-log-bytes]').getByRole('tab')).toHaveText(/^\s*Offset \d+\s*$/);
   await expect(page.getByRole('radio', { name: 'Offset summary' })).toBeDisabled();
@@ -60,6 +61,7 @@ test('follows what another application does on a remote cluster', { tag: '@long'
     await ui.goTo('Logs');
     await page.getByRole('button', { name: `${topic}-0`, exact: true }).click();
     await expect(ui.inspector).toContainText('stuck');
+    await ui.button('Show the hex view').click();
     await admin.deleteTopics({ topics: [topic] });
     await expect.soft(page.getByText(`${topic}-0 was not found`)).toBeVisible();
     await expect.soft(ui.inspector.getByText('stuck')).toHaveCount(0);

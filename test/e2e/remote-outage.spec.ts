@@ -87,6 +87,7 @@ test('names the partitions that a search skipped, and shows their records once t
     await expect.soft(offline).toBeVisible();
     await cluster.control('start 2');
     await expect(page.getByRole('row', { name: /order-1/ })).toBeVisible();
+    await ui.button('Show the hex view').click();
     await expect(page.locator('[data-log-bytes]')).toContainText('orders-1');
   });
 

@@ -18,9 +18,6 @@
       patternUnits="userSpaceOnUse"
       patternTransform="rotate({hatch.angle})"
     >
-      {#if hatch.background}
-        <rect width={hatch.spacing} height={hatch.spacing} fill="var(--{hatch.background})" />
-      {/if}
       <line
         x1="0"
         x2="0"

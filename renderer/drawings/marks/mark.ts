@@ -15,7 +15,6 @@ export const HATCHES = {
     width: 1.6,
     opacity: 0.42,
     angle: -45,
-    background: null,
   },
   'hatch-waiting': {
     colour: 'status-open',
@@ -23,15 +22,6 @@ export const HATCHES = {
     width: 1.2,
     opacity: 0.5,
     angle: 45,
-    background: null,
-  },
-  'hatch-paused': {
-    colour: 'process-paused',
-    spacing: 6,
-    width: 2.4,
-    opacity: 1,
-    angle: 45,
-    background: 'process-paused-tint',
   },
 } as const;
 

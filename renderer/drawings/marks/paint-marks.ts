@@ -40,15 +40,11 @@ export class CanvasPalette {
   #getHatch(name: HatchName): CanvasPattern | string {
     const cached = this.#hatches.get(name);
     if (cached !== undefined) return cached;
-    const { colour, spacing, width, opacity, angle, background } = HATCHES[name];
+    const { colour, spacing, width, opacity, angle } = HATCHES[name];
     const tile = new OffscreenCanvas(spacing * 4, spacing * 4);
     const context = tile.getContext('2d');
     if (context === null) return this.resolveToken(colour);
     context.scale(4, 4);
-    if (background !== null) {
-      context.fillStyle = this.resolveToken(background);
-      context.fillRect(0, 0, spacing, spacing);
-    }
     context.globalAlpha = opacity;
     context.fillStyle = this.resolveToken(colour);
     context.fillRect(0, 0, width / 2, spacing);

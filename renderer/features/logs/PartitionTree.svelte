@@ -1,8 +1,12 @@
 <script lang="ts">
   /**
    * Lists the source's partitions by topic, and its other files. Internal partitions come last and appear only if they have been written to.
+   * An internal topic is collapsed at first.
    */
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Folder from '@lucide/svelte/icons/folder';
+  import { SvelteSet } from 'svelte/reactivity';
   import { isSamePartition } from '#core/base/topic-partition.ts';
   import { isRebuildable } from '#core/format/corruption-messages.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
@@ -12,12 +16,15 @@
   import NameFilter from '../../ui/controls/NameFilter.svelte';
   import Panel from '../../ui/Panel.svelte';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
+  import { useDiagnosis } from '../doctor/state/diagnosis-store.svelte.ts';
   import FindingBadge from '../doctor/state/FindingBadge.svelte';
   import { formatPartitionLabel, shortenFileName } from './partition-labels.ts';
 
   const labWindow = useLabWindow();
   const { logs, source, selection } = labWindow;
+  const diagnosis = useDiagnosis();
   const text = useText();
+  const expandedTopics = new SvelteSet<string>();
 
   const visiblePartitions = $derived(
     logs.partitions.value.filter(
@@ -48,6 +55,16 @@
   function isOpen(partition: PartitionView): boolean {
     return logs.open !== null && isSamePartition(logs.open, partition);
   }
+
+  /** A collapsed topic still lists the open partition and those with a problem. */
+  function isListed(partition: PartitionView): boolean {
+    if (!partition.isInternal || expandedTopics.has(partition.topic) || isOpen(partition)) return true;
+    return !partition.corruptions.every(isRebuildable) || diagnosis.findByPartition(partition).length > 0;
+  }
+
+  function toggleTopic(topic: string): void {
+    if (!expandedTopics.delete(topic)) expandedTopics.add(topic);
+  }
 </script>
 
 <div class="tree">
@@ -63,13 +80,26 @@
           {@attach attachRovingTabindex}
         >
           {#each topics.filter((topic) => matches.has(topic)) as topic (topic)}
-            <h3>
-              <Folder size={13} strokeWidth={1.5} aria-hidden="true" />
-              <span class="truncate" title={topic}>{topic}</span>
-            </h3>
-            {#each visiblePartitions.filter(
-              (view) => view.topic === topic,
-            ) as partition (partition.partition)}
+            {@const partitions = visiblePartitions.filter((view) => view.topic === topic)}
+            {#if partitions[0]?.isInternal}
+              {@const Chevron = expandedTopics.has(topic) ? ChevronDown : ChevronRight}
+              <h3>
+                <button
+                  type="button"
+                  aria-expanded={expandedTopics.has(topic)}
+                  onclick={() => toggleTopic(topic)}
+                >
+                  <Chevron size={13} strokeWidth={1.5} aria-hidden="true" />
+                  <span class="truncate" title={topic}>{topic}</span>
+                </button>
+              </h3>
+            {:else}
+              <h3>
+                <Folder size={13} strokeWidth={1.5} aria-hidden="true" />
+                <span class="truncate" title={topic}>{topic}</span>
+              </h3>
+            {/if}
+            {#each partitions.filter(isListed) as partition (partition.partition)}
               {@const name = formatPartitionLabel(partition)}
               <button
                 type="button"
@@ -140,6 +170,19 @@
     color: var(--text-3);
     font-size: var(--fs-dense);
     font-weight: var(--fw-normal);
+  }
+  h3 button {
+    display: flex;
+    flex: 1;
+    align-items: center;
+    gap: inherit;
+    min-width: 0;
+    min-height: 24px;
+    margin: -4px 0;
+    padding: 0;
+  }
+  h3 button:hover {
+    color: var(--text-1);
   }
   h3 :global(svg) {
     flex: none;

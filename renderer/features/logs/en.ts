@@ -24,6 +24,8 @@ export const logsEn = {
   'logs.hexView': 'Hex view',
   'logs.remote.noSummary':
     'The offset summary needs log files. Export the topic as a log snapshot and open it.',
+  'logs.hexViewOpen': 'Show the hex view',
+  'logs.hexViewClose': 'Hide the hex view',
   'logs.hexViewRange': '{range}  {file}',
   'logs.hexViewEmpty': 'Select a batch to see its bytes.',
   'logs.filter': 'filter',

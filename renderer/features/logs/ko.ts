@@ -23,6 +23,8 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.older': '이전 레코드 보기',
   'logs.hexView': '헥스 뷰',
   'logs.remote.noSummary': '오프셋 요약에는 로그 파일이 필요합니다. 토픽을 로그 스냅샷으로 내보낸 뒤 여세요.',
+  'logs.hexViewOpen': '헥스 뷰 펼치기',
+  'logs.hexViewClose': '헥스 뷰 접기',
   'logs.hexViewRange': '{range}  {file}',
   'logs.hexViewEmpty': '배치를 선택하면 바이트를 볼 수 있습니다.',
   'logs.filter': '필터',

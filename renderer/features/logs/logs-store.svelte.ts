@@ -7,6 +7,7 @@ import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { CursorFollower } from '../../app/connection/cursor.svelte.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, toKnown } from '../../app/connection/live-view.svelte.ts';
+import type { SettingsStore } from '../../app/settings-store.svelte.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { FilteredLog } from './paging/filtered-log.svelte.ts';
@@ -55,8 +56,10 @@ export class LogsStore implements CursorFollower {
 
   readonly #session: LabSession;
   readonly #source: SourceStore;
+  readonly #settings: SettingsStore;
 
-  constructor(session: LabSession, source: SourceStore) {
+  constructor(session: LabSession, source: SourceStore, settings: SettingsStore) {
+    this.#settings = settings;
     this.#session = session;
     this.#source = source;
     this.partitions = new LiveView<readonly SourcePartitionView[]>(
@@ -305,14 +308,14 @@ export class LogsStore implements CursorFollower {
     return offset === null ? null : this.jumpTo(offset);
   }
 
-  /** Opens the partition of a batch that was selected anywhere, and shows its bytes. */
+  /** Opens the partition of a batch that was selected anywhere, and shows its bytes if the hex view is open. */
   async follow(ref: TopicPartition & { readonly baseOffset: number }): Promise<void> {
     await this.openPartition(ref);
     const { hexTarget } = this;
     const isRequested = hexTarget?.kind === 'batch' && hexTarget.baseOffset === ref.baseOffset;
     const isUnwritten = this.#source.ref.at !== undefined && ref.baseOffset >= this.#logEnd;
     if (isUnwritten || (isRequested && this.bytes?.is !== 'unknown')) return;
-    await this.showBytes({ kind: 'batch', baseOffset: ref.baseOffset });
+    await this.#setHexTarget({ kind: 'batch', baseOffset: ref.baseOffset });
   }
 
   /** Reverses the row order and keeps the position. */
@@ -321,12 +324,30 @@ export class LogsStore implements CursorFollower {
     void this.scroll.reloadInPlace();
   }
 
-  /** Loads a batch, byte position or file into the hex view. */
-  async showBytes(hexTarget: HexViewTarget): Promise<void> {
+  /** Opens the hex view with a batch, byte position or file. */
+  showBytes(hexTarget: HexViewTarget): Promise<void> {
+    this.#settings.setHexViewOpen(true);
+    return this.#setHexTarget(hexTarget);
+  }
+
+  /** Opens the hex view with its current target, unless it is open. */
+  async openHexView(): Promise<void> {
+    if (this.#settings.isHexViewOpen) return;
+    this.#settings.setHexViewOpen(true);
+    if (this.hexTarget !== null) await this.#setHexTarget(this.hexTarget);
+  }
+
+  /** Sets the content of the hex view. Its bytes are read only while it is open. */
+  async #setHexTarget(hexTarget: HexViewTarget): Promise<void> {
     const { partition } = this;
     if (partition === null || this.isOffline) return;
     this.hexTarget = hexTarget;
     if (hexTarget.kind === 'batch') this.lastBatchOffset = hexTarget.baseOffset;
+    if (!this.#settings.isHexViewOpen) {
+      this.bytes = null;
+      this.loadedHexTarget = null;
+      return;
+    }
     await this.#storeBytes(this.#readBytes(partition, hexTarget), {
       hexTarget,
       isWanted: () => this.hexTarget === hexTarget,

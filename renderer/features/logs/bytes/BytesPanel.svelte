@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** The hex view of the selected batch or of one of its segment's auxiliary files. */
+  /** The hex view of the selected batch or of one of its segment's auxiliary files. Closed, it is only a header. */
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronUp from '@lucide/svelte/icons/chevron-up';
   import { getKnownValue } from '#core/base/known.ts';
   import type { PartitionView, SegmentView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -7,6 +9,7 @@
   import { findInitialField } from '../../../drawings/hex-view/hex-view-layout.ts';
   import { formatDecodeError } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
   import Tabs from '../../../ui/controls/Tabs.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
@@ -21,9 +24,11 @@
 
   const { partition }: Props = $props();
   const labWindow = useLabWindow();
-  const { logs, inspected, selection, source } = labWindow;
+  const { logs, inspected, selection, settings, source } = labWindow;
   const text = useText();
-  const bytes = $derived(getKnownValue(logs.bytes));
+  const isOpen = $derived(settings.isHexViewOpen);
+  const known = $derived(isOpen ? logs.bytes : null);
+  const bytes = $derived(getKnownValue(known));
 
   const shownBatch = $derived.by(() => {
     const target = logs.loadedHexTarget;
@@ -82,6 +87,11 @@
     return offset === segment?.baseOffset ? `.${kind}` : `${offset}.${kind}`;
   }
 
+  function toggle(): void {
+    if (isOpen) settings.setHexViewOpen(false);
+    else void labWindow.attempt(() => logs.openHexView());
+  }
+
   function selectTab(id: string): void {
     void labWindow.attempt(async () => {
       if (id === 'position') return;
@@ -97,22 +107,29 @@
 </script>
 
 <div
-  class={['bytes', { position: logs.loadedHexTarget?.kind === 'position' }]}
+  class={['bytes', { open: isOpen, position: logs.loadedHexTarget?.kind === 'position' }]}
   style:--range-digits={range.length + 1}
   data-log-bytes
 >
   <Panel
     title={text.t('logs.hexView')}
     subtitle={bytes === null ? '' : text.t('logs.hexViewRange', { range, file: bytes.file })}
-    known={logs.bytes ?? undefined}
-    isFilled
+    known={known ?? undefined}
+    isFilled={isOpen}
   >
     {#snippet tools()}
-      <Tabs label={text.t('logs.files')} {tabs} selected={selectedTab} onSelect={selectTab} />
+      {#if isOpen}
+        <Tabs label={text.t('logs.files')} {tabs} selected={selectedTab} onSelect={selectTab} />
+      {/if}
+      <IconButton
+        size="small"
+        icon={isOpen ? ChevronDown : ChevronUp}
+        label={text.t(isOpen ? 'logs.hexViewClose' : 'logs.hexViewOpen')}
+        aria-expanded={isOpen}
+        onclick={toggle}
+      />
     {/snippet}
-    {#if bytes === null}
-      <EmptyState title={text.t('logs.hexViewEmpty')} />
-    {:else}
+    {#if bytes !== null}
       {#if bytes.error && logs.loadedHexTarget?.kind !== 'position'}
         <ErrorBlock
           isBar
@@ -128,6 +145,8 @@
         onSelect={(field) => (selectedField = field)}
         hasFilePositions={logs.loadedHexTarget?.kind === 'position'}
       />
+    {:else if isOpen}
+      <EmptyState title={text.t('logs.hexViewEmpty')} />
     {/if}
   </Panel>
 </div>
@@ -135,8 +154,14 @@
 <style>
   .bytes {
     display: flex;
-    flex: 0 1 232px;
+    flex: none;
     flex-direction: column;
+  }
+  .bytes:not(.open) :global(header) {
+    border-bottom: 0;
+  }
+  .open {
+    flex: 0 1 232px;
     min-height: 150px;
   }
   .bytes :global(header h2) {
@@ -150,14 +175,14 @@
     overflow-x: auto;
     scrollbar-width: thin;
   }
-  :global([data-density="compact"]) .bytes {
+  :global([data-density="compact"]) .open {
     flex-basis: 210px;
   }
-  :global([data-density="roomy"]) .bytes {
+  :global([data-density="roomy"]) .open {
     flex-basis: 300px;
   }
   /* When corrupt bytes are shown, take space from the record table. */
-  .bytes.position {
+  .open.position {
     flex: 3 1 0;
     min-height: 200px;
   }

@@ -108,7 +108,7 @@
         size="small"
         icon={Binary}
         keyHint="B"
-        onclick={() => void labWindow.openBatch(selected, selected.baseOffset)}
+        onclick={() => void labWindow.openBytes(selected, selected.baseOffset)}
       >
         {text.t('inspector.openBytes')}
       </Button>

@@ -82,6 +82,7 @@
 
   function open(row: DataRow): void {
     select(row);
+    void labWindow.attempt(() => logs.openHexView());
     focusFields();
   }
 </script>
