@@ -322,10 +322,16 @@ export class LabWindow {
     await this.attempt(() => this.transactions.show(transactionalId));
   }
 
-  /** Opens the transaction of the selected batch, if the source has its coordinator's state. */
+  /** Shows the state records of the selected batch's transaction, if the source has them. The batch stays selected. */
   async openBatchTransaction(): Promise<void> {
-    const id = this.inspected.batch?.batch.transactionalId;
-    if (id && this.transactions.find(id)) await this.openTransaction(id);
+    const selected = this.selection.current;
+    const batch = this.inspected.batch?.batch;
+    const id = batch?.transactionalId;
+    if (selected === null || !id || !this.transactions.find(id)) return;
+    // A copy, because leaving an area clears its default selection.
+    this.selection.select({ ...selected });
+    this.goTo('transactions');
+    await this.attempt(() => this.transactions.show(id, batch));
   }
 
   /** Opens the record table of a partition. */

@@ -5,16 +5,26 @@
   import StateGlyph from '../../drawings/glyphs/StateGlyph.svelte';
   import { formatRelativeTime } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Panel from '../../ui/Panel.svelte';
   import Table from '../../ui/table/Table.svelte';
   import { createMonoColumn, createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
+  import { findBatchTransactions } from './batch-transactions.ts';
 
   const labWindow = useLabWindow();
   const { transactions, selection } = labWindow;
   const text = useText();
   const TOPIC = '__transaction_state';
-  const rows = $derived([...transactions.records.value].reverse());
+  const { shownBatch } = $derived(transactions);
+  const matches = $derived(shownBatch ? findBatchTransactions(transactions.records.value, shownBatch) : []);
+  const isLimited = $derived(matches.length > 0);
+  const rows = $derived((isLimited ? matches.flat() : transactions.records.value).toReversed());
+  const subtitle = $derived.by(() => {
+    if (shownBatch === null || !transactions.records.isLoaded) return text.t('transactions.recordsSub');
+    const { producerId, producerEpoch } = shownBatch;
+    return text.t('transactions.recordsOfBatch', { count: matches.length, producerId, epoch: producerEpoch });
+  });
   const transaction = $derived(
     transactions.shownId === null ? null : transactions.find(transactions.shownId),
   );
@@ -81,13 +91,18 @@
   {/if}
 {/snippet}
 
-<div class="tail fill-column">
-  <Panel
-    {title}
-    subtitle={text.t('transactions.recordsSub')}
-    known={transaction === null ? undefined : transactions.records.known}
-    isFilled
-  >
+<div
+  class={['tail fill-column', { tall: shownBatch !== null }]}
+  {@attach (element) => (shownBatch === null ? undefined : element.scrollIntoView({ block: 'nearest' }))}
+>
+  <Panel {title} {subtitle} known={transaction === null ? undefined : transactions.records.known} isFilled>
+    {#snippet tools()}
+      {#if isLimited}
+        <Button kind="quiet" size="small" onclick={() => (transactions.shownBatch = null)}>
+          {text.t('transactions.allRecords')}
+        </Button>
+      {/if}
+    {/snippet}
     <Table
       label={title}
       {columns}
@@ -106,5 +121,8 @@
 <style>
   .tail {
     flex: 1 0 120px;
+  }
+  .tall {
+    flex-basis: 220px;
   }
 </style>

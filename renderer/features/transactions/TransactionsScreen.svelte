@@ -20,7 +20,8 @@
       .size,
   );
 
-  let hasSelectedDefault = false;
+  /** Opened from a record, the screen keeps that record in the inspector. */
+  let hasSelectedDefault = transactions.shownId !== null;
 
   /** Loads the selected ID's records. Initially selects the most recently updated ID, preferring an open one. */
   $effect(() => {

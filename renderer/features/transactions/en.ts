@@ -6,6 +6,9 @@ export const transactionsEn = {
   'transactions.mapSub': 'each transition is one record in __transaction_state',
   'transactions.moreIds': '{count, plural, one {# more ID} other {# more IDs}}',
   'transactions.list': 'Transactional IDs',
+  'transactions.recordsOfBatch':
+    '{count, plural, =0 {no state record found for PID {producerId}, epoch {epoch}; showing all} one {the transaction of PID {producerId}, epoch {epoch}} other {# transactions share PID {producerId}, epoch {epoch}}}',
+  'transactions.allRecords': 'Show all records',
   'transactions.recordsSub': 'decoded state records, newest first',
   'transactions.noSelection': 'Select a transactional ID to see its __transaction_state records.',
   'transactions.noRecentRecords':

@@ -8,6 +8,9 @@ export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'transactions.mapSub': '상태 전이마다 __transaction_state에 레코드 하나가 기록됩니다',
   'transactions.moreIds': '외 ID {count, number}개',
   'transactions.list': 'transactional.id 목록',
+  'transactions.recordsOfBatch':
+    '{count, plural, =0 {PID {producerId}, 에포크 {epoch}의 상태 레코드가 없어 전체를 표시합니다} =1 {PID {producerId}, 에포크 {epoch}의 트랜잭션} other {PID {producerId}, 에포크 {epoch}의 트랜잭션 #개}}',
+  'transactions.allRecords': '모든 레코드 보기',
   'transactions.recordsSub': '디코딩한 상태 레코드, 최신순',
   'transactions.noSelection': 'transactional.id를 선택하면 해당 __transaction_state 레코드를 볼 수 있습니다.',
   'transactions.noRecentRecords':

@@ -4,6 +4,7 @@ import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
+import type { BatchProducer } from './batch-transactions.ts';
 
 /** Holds the coordinator's state for every transactional ID, and the state records of the selected one. */
 export class TransactionsStore {
@@ -11,6 +12,8 @@ export class TransactionsStore {
   /** The `__transaction_state` records for `shownId`, oldest first. */
   readonly records: SourceView<readonly TransactionRecordView[]>;
   shownId: string | null = $state(null);
+  /** The batch to whose transaction the listed records are limited, if any. */
+  shownBatch: BatchProducer | null = $state.raw(null);
   /** True if the source has no `__transaction_state` partition. */
   isLogMissing = $state(false);
 
@@ -44,7 +47,8 @@ export class TransactionsStore {
   }
 
   /** Selects a transactional ID and loads its records. */
-  async show(transactionalId: string): Promise<void> {
+  async show(transactionalId: string, batch: BatchProducer | null = null): Promise<void> {
+    this.shownBatch = batch;
     if (this.shownId === transactionalId) return;
     this.shownId = transactionalId;
     this.records.clear();

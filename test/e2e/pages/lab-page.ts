@@ -222,9 +222,11 @@ export class LabPage {
   /** Checks that one click in the inspector of a selected aborted record shows the states of its transaction. */
   async expectTransactionOneClickAway(): Promise<void> {
     await this.inspector.getByRole('button', { name: 'Show transaction details' }).click();
-    await expect(this.page.getByRole('grid', { name: /^__transaction_state-\d+$/ })).toContainText(
-      'PrepareAbort',
-    );
+    const records = this.page.getByRole('grid', { name: /^__transaction_state-\d+$/ });
+    await expect(records.getByRole('row', { name: /PrepareAbort/ })).toBeInViewport();
+    await expect(records).toContainText('Ongoing');
+    await expect(records).not.toContainText('Commit');
+    await expect(this.inspector).toContainText('This record was aborted');
   }
 
   get timeline(): Locator {
