@@ -61,6 +61,11 @@
         {/if}
       </li>
     {/if}
+    {#if source.view?.archive}
+      <li>
+        <button type="button" onclick={() => (panels.isContinueOpen = true)}>{text.t('copy.action')}</button>
+      </li>
+    {/if}
     {#if checkStatus !== null}
       <li>{checkStatus}</li>
     {/if}

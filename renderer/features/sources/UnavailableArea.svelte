@@ -2,7 +2,6 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   /** Replaces an area that the selected source cannot provide. */
-  import Button from '../../ui/controls/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
@@ -22,9 +21,5 @@
       label: t('source.useLab'),
       onSelect: () => void labWindow.attempt(() => source.selectCluster('lab')),
     }}
-  >
-    {#if source.capabilities.canContinue}
-      <Button onclick={() => (labWindow.panels.isContinueOpen = true)}>{t('copy.action')}</Button>
-    {/if}
-  </EmptyState>
+  />
 </Panel>
