@@ -9,7 +9,7 @@
   import { SvelteSet } from 'svelte/reactivity';
   import { isSamePartition } from '#core/base/topic-partition.ts';
   import { isRebuildable } from '#core/format/corruption-messages.ts';
-  import type { PartitionView } from '#core/inspect/views/log-views.ts';
+  import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -46,18 +46,18 @@
     void labWindow.attempt(() => logs.openStandaloneFile(name));
   }
 
-  function open(partition: PartitionView): void {
+  function open(partition: SourcePartitionView): void {
     // Deselect the batch, which would otherwise make Logs switch back to its partition.
     if (selection.current?.kind === 'batch') selection.clear();
     void labWindow.attempt(() => logs.openPartition(partition));
   }
 
-  function isOpen(partition: PartitionView): boolean {
+  function isOpen(partition: SourcePartitionView): boolean {
     return logs.open !== null && isSamePartition(logs.open, partition);
   }
 
   /** A collapsed topic still lists the open partition and those with a problem. */
-  function isListed(partition: PartitionView): boolean {
+  function isListed(partition: SourcePartitionView): boolean {
     if (!partition.isInternal || expandedTopics.has(partition.topic) || isOpen(partition)) return true;
     return !partition.corruptions.every(isRebuildable) || diagnosis.findByPartition(partition).length > 0;
   }
