@@ -46,7 +46,12 @@ test.for([
   const remote = await local.remote.connect({ bootstrap: server.lab.cluster.bootstrap });
   await local.remote.setWritable(true);
 
-  expect(await play(remote, path)).toEqual(await play(local, path));
+  const actual = await play(remote, path);
+  const expected = await play(local, path);
+  // A Produce response does not contain the partition's epoch, so a remote run reports the coordinator's.
+  for (const step of expected.steps)
+    step.sentences = step.sentences.map((id) => (id === 'partitionRejection' ? 'rejection' : id));
+  expect(actual).toEqual(expected);
 
   await stop();
   expect(server.lab.topicNames()).toEqual([]);
