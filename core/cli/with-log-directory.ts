@@ -2,6 +2,7 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import { resolveLogPath } from '#core/inspect/read/nested-log-directory.ts';
+import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
@@ -25,6 +26,7 @@ export async function withLogDirectory<T>(
   if (!(isSnapshot || isLogArchiveName(path)) || !tryStat(disk, path)?.isFile)
     return use(await resolveLogPath(createSourceDisk(disk, path), path, task));
   const archive = { disk, codecs: new NodeArchiveCodecs(), path, task };
+  const { extractLogs, nameArchiveIn } = await import('#core/snapshot/archive/extract-logs.ts');
   const folder = resolvePath(createTemporaryDirectory('pack'));
   const remove = removeOnExit(disk, folder);
   try {
@@ -32,11 +34,14 @@ export async function withLogDirectory<T>(
       await (await import('#core/snapshot/archive/read-archive.ts')).openArchive(archive, folder);
       return await use(`${folder}/${ARCHIVE_FILES.logs}`, folder);
     }
-    const logs = await (await import('#core/snapshot/archive/extract-logs.ts')).extractLogs(archive, folder);
+    const logs = await extractLogs(archive, folder);
     return await use(logs.path, logs.root);
   } catch (error) {
     if (error instanceof InvalidSnapshotError)
-      throw new CommandError(`${path} cannot be opened: ${error.message}`);
+      throw new CommandError(
+        `${path} cannot be opened: ${nameArchiveIn(error.description, folder, path).text}`,
+      );
+    if (error instanceof NotALogError) throw new NotALogError(nameArchiveIn(error.description, folder, path));
     throw error;
   } finally {
     remove();

@@ -34,7 +34,7 @@ export async function findSourcePartitions(
 ): Promise<readonly PartitionFiles[]> {
   const find = (directory: string) => findPartitionsAsync(disk, directory, () => task.yieldIfDue());
   const directories = await findLogDirectories(disk, path, task);
-  if (directories.length === 1) return find(path);
+  if (directories[0] === path) return find(path);
   const copies: { readonly files: PartitionFiles }[] = [];
   for (const directory of directories)
     for (const files of await find(directory).catch(skipEmptyBroker)) copies.push({ files });
@@ -45,7 +45,7 @@ export async function findSourcePartitions(
 /** Like `listPath`, but also accepts a folder with the log directories of one cluster. */
 export async function listSource(disk: Disk, path: string, task: Task): Promise<PathListing> {
   const directories = await findLogDirectories(disk, path, task);
-  if (directories.length === 1) return listPath(disk, path, task);
+  if (directories[0] === path) return listPath(disk, path, task);
   const brokers: PathListing[] = [];
   for (const directory of directories) brokers.push(await listPath(disk, directory, task));
   const copies = brokers.flatMap(({ partitions }) => partitions);

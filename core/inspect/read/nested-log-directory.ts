@@ -4,7 +4,7 @@ import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { tryListDirectory, tryReadText, tryStat } from './file-access.ts';
-import { baseName, NotALogError, readPartitionDirectory } from './partition-files.ts';
+import { baseName, dirName, NotALogError, readPartitionDirectory } from './partition-files.ts';
 import { pathMessage } from './path-messages.ts';
 
 /** Enough for `incident/broker-1/var/lib/kafka/data`. */
@@ -48,12 +48,32 @@ export async function findLogDirectories(
 }
 
 /**
- * Returns the only log directory below a path, and otherwise the path itself.
+ * Returns the only log directory below a path, and otherwise the path itself. A link beside it counts as another directory, so that an
+ * export can report it.
  * @throws {NotALogError} Like `findLogDirectories`.
  */
 export async function resolveLogPath(disk: Disk, path: string, task: YieldingTask): Promise<string> {
   const [first = path, ...others] = await findLogDirectories(disk, path, task);
-  return others.length === 0 ? first : path;
+  return others.length === 0 && listSkippedEntries(disk, path, [first]).length === 0 ? first : path;
+}
+
+/** Returns the paths of the links and special files that the search for `directories` passed below `path`. Each could be a broker's. */
+export function listSkippedEntries(
+  disk: Disk,
+  path: string,
+  directories: readonly string[],
+): readonly string[] {
+  const parents = new Set<string>();
+  for (const directory of directories)
+    for (let parent = directory; toRelativePath(path, parent) !== ''; ) {
+      parent = dirName(parent);
+      parents.add(parent);
+    }
+  return [...parents].flatMap((parent) =>
+    tryListDirectory(disk, parent)
+      .filter(({ isFile, isDirectory }) => !isFile && !isDirectory)
+      .map(({ name }) => `${parent}/${name}`),
+  );
 }
 
 /** Returns the path of a directory within `parent`. */

@@ -23,7 +23,7 @@ import {
   type StorySubject,
   type StoryText,
 } from '#core/lab-api/views/story-views.ts';
-import { extractLogs } from '#core/snapshot/archive/extract-logs.ts';
+import { extractLogs, nameArchiveIn } from '#core/snapshot/archive/extract-logs.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
@@ -282,7 +282,9 @@ export class SnapshotService {
         return await open({ path, name, folder }, task);
       } catch (error) {
         await disk.removeAsync(folder);
-        throw toSnapshotError(error, (reason) => labMessage('lab.openFailed', { name, reason }));
+        throw toSnapshotError(error, (reason) =>
+          labMessage('lab.openFailed', { name, reason: nameArchiveIn(reason, folder, name) }),
+        );
       } finally {
         if (upload !== null) this.transfers.drop(upload);
       }

@@ -2,6 +2,7 @@
 import type { ArchiveCodecs, ArchiveEntry } from '#core/base/archive-codecs.ts';
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
+import type { Message } from '#core/base/message.ts';
 import { type Task, TaskCancelledError } from '#core/base/task.ts';
 import { resolveLogPath } from '#core/inspect/read/nested-log-directory.ts';
 import { baseName, dirName } from '#core/inspect/read/partition-files.ts';
@@ -14,6 +15,7 @@ import { zipMessage } from '../zip/zip-messages.ts';
 import { ZipReader } from '../zip/zip-reader.ts';
 import { ENTRIES_MAX, FREE_SPACE_FACTOR, getExtractedBytesMax } from './entries.ts';
 
+const ROOT_NAME = 'archive';
 const CHUNK_SIZE = 64 * 1024;
 const ZEROS = Buffer.alloc(CHUNK_SIZE);
 const MAGIC = { zip: 0x504b, gzip: 0x1f8b };
@@ -41,7 +43,7 @@ export async function extractLogs(
   folder: string,
 ): Promise<{ readonly root: string; readonly path: string }> {
   const { disk, task } = archive;
-  const root = `${folder}/archive`;
+  const root = `${folder}/${ROOT_NAME}`;
   disk.makeDirectory(root);
   const file = disk.open(archive.path, 'read');
   try {
@@ -56,6 +58,21 @@ export async function extractLogs(
     file.close();
   }
   return { root, path: await resolveLogPath(createSourceDisk(disk, root), root, task) };
+}
+
+/** Returns a message about files that were extracted to the temporary `folder`, with the archive's name in place of that folder. */
+export function nameArchiveIn(message: Message, folder: string, name: string): Message {
+  // A message can also begin with the root's own name.
+  const rename = (text: string) =>
+    text
+      .replace(new RegExp(`^${ROOT_NAME}(?= |$)`), () => name)
+      .replaceAll(`${folder}/${ROOT_NAME}`, () => name)
+      .replaceAll(folder, () => name);
+  const params = Object.entries(message.params).map(([key, value]) => {
+    if (typeof value === 'number') return [key, value];
+    return [key, typeof value === 'string' ? rename(value) : nameArchiveIn(value, folder, name)];
+  });
+  return { key: message.key, params: Object.fromEntries(params), text: rename(message.text) };
 }
 
 function readMagic(file: DiskFile): number {
@@ -129,16 +146,29 @@ class EntryWriter {
     const needed = Math.ceil(sizeBytes * FREE_SPACE_FACTOR);
     const free = disk.statVolume(this.#root).usableBytes;
     if (needed > free) throw new InvalidSnapshotError(snapshotMessage('snapshot.noSpace', { needed, free }));
-    for (let parent = dirName(name); parent !== '.'; parent = dirName(parent)) this.#directories.add(parent);
+    this.#addParents(name);
     const path = `${this.#root}/${name}`;
     disk.makeDirectory(dirName(path));
-    if (disk.exists(path))
-      throw new InvalidSnapshotError(zipMessage('zip.duplicate', { name: quoteName(name) }));
+    if (disk.exists(path)) {
+      const key = this.#directories.has(name) ? 'zip.fileAndDirectory' : 'zip.duplicate';
+      throw new InvalidSnapshotError(zipMessage(key, { name: quoteName(name) }));
+    }
     const file = disk.open(path, 'write');
     try {
       await this.#writeSparse(file, chunks);
     } finally {
       file.close();
+    }
+  }
+
+  /** Counts the directories of an entry. The disk decides whether one is already a file, because it may ignore case. */
+  #addParents(name: string): void {
+    const components = name.split('/');
+    for (let length = 1; length < components.length; length++) {
+      const parent = components.slice(0, length).join('/');
+      if (!this.#directories.has(parent) && this.#archive.disk.stat(`${this.#root}/${parent}`)?.isFile)
+        throw new InvalidSnapshotError(zipMessage('zip.fileAndDirectory', { name: quoteName(parent) }));
+      this.#directories.add(parent);
     }
   }
 

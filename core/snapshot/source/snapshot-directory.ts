@@ -17,7 +17,12 @@ import {
 } from '#core/format/file-names.ts';
 import { formatPartitionMetadata, readTopicId } from '#core/format/partition-metadata.ts';
 import { findSourcePartitions } from '#core/inspect/cluster-copies.ts';
-import { findLogDirectories } from '#core/inspect/read/nested-log-directory.ts';
+import { describeNonFile } from '#core/inspect/read/file-access.ts';
+import {
+  findLogDirectories,
+  listSkippedEntries,
+  toRelativePath,
+} from '#core/inspect/read/nested-log-directory.ts';
 import { baseName, type PartitionFiles, sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
 import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
@@ -107,7 +112,9 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
   for (const each of directories) assertNotLocked(disk, each);
   const isClean = isCleanNow();
   const ranges: ExportRange[] = [];
-  const exclusions: SnapshotCheck[] = [];
+  const exclusions = listSkippedEntries(disk, directory, directories).map((path) =>
+    createExclusionCheck(toRelativePath(directory, path), describeNonFile(disk, path)),
+  );
   const found = await findSourcePartitions(disk, directory, task);
   for (const each of directories) assertDirectoryReadable(disk, each);
   const scan = createPartitionScanner(source, isClean);

@@ -99,3 +99,13 @@ it('rejects a tar archive with too many entries', async () => {
 it('rejects a compressed file that is not a tar archive', async () => {
   await expectRejection(extract(gzipSync('text'.repeat(1000))), 'not a tar archive');
 });
+
+it.each([
+  ['a', 'a/b/c'],
+  ['a/b', 'a'],
+])('rejects a tar in which %s and %s need a file and a directory of one name', async (...names) => {
+  await expectRejection(
+    extract(await buildTar(names.map((name) => ({ name })))),
+    '"a" is both a file and a directory',
+  );
+});

@@ -124,3 +124,27 @@ it('reads an archive in doctor, inspect and export', async () => {
   );
   expect(exported).toMatchObject({ status: 0, out: expect.stringContaining('archive verified') });
 });
+
+it.each([['a'], ['a', 'b']])('reports a linked broker directory beside %s in an export', async (...nodes) => {
+  for (const node of nodes) writeReplica(`brokers/${node}`, [0]);
+  writeReplica('elsewhere', [0, 0]);
+  fs.symlinkSync(harness.path('elsewhere'), harness.path('brokers/linked'), 'junction');
+  const { id: source } = await client.call('opened.open', { path: harness.path('brokers') });
+  const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+  const { checks } = await client.call('snapshots.export', {
+    ...selection,
+    source,
+    path: null,
+    scenario: null,
+  });
+  expect(checks.filter(({ check }) => check === 'leftOut')).toMatchObject([{ params: { file: 'linked' } }]);
+  await client.call('opened.close', { id: source });
+});
+
+it('names an archive without logs, not the folder to which it was extracted', async () => {
+  const path = harness.path('notes.tar.gz');
+  fs.writeFileSync(path, gzipSync(await buildTar([{ name: 'notes.txt' }])));
+  const reason = 'notes.tar.gz contains no partitions';
+  await expect(client.call('opened.open', { path })).rejects.toThrow(reason);
+  expect((await runCli('inspect', path)).err).toContain(reason);
+});
