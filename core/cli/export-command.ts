@@ -12,6 +12,7 @@ import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { parsePartitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { tryListDirectory } from '#core/inspect/read/file-access.ts';
 import { NotALogError, statUserPath, UnreadableError } from '#core/inspect/read/partition-files.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
 import type {
   ExportFormat,
@@ -34,6 +35,7 @@ import {
   SnapshotChangedError,
 } from '#core/snapshot/source/log-snapshot.ts';
 import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
+import { isMetadataTopic } from '#core/snapshot/source/snapshot-directory.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import {
   CommandError,
@@ -282,7 +284,9 @@ async function exportPartition(
   args: ExportArguments,
   { input, out, task, progress }: ExportContext,
 ): Promise<number> {
-  const files = await input.loadPartition(parsePartitionName(args.partition ?? '') as TopicPartition);
+  const partition = parsePartitionName(args.partition ?? '') as TopicPartition;
+  if (isMetadataTopic(partition.topic)) throw new NotALogError(labMessage('lab.metadataNotExported'));
+  const files = await input.loadPartition(partition);
   if (files.fault?.isSkipped)
     throw new NotALogError(verbatim(`${files.directory}: ${files.fault.reason.text}`));
   if (args.segment === undefined) assertPartitionReadable(input.disk, files);

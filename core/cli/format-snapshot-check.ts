@@ -46,6 +46,8 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
     `${pluralize(count, 'request')} in the packet capture can contain records of unselected topics, such as ${topic}`,
   mixedRequestsOmitted: ({ count }) =>
     `${pluralize(count, 'request is', 'requests are')} omitted from the packet capture for also covering unselected topics`,
+  sensitiveRequestsOmitted: ({ count }) =>
+    `${pluralize(count, 'request is', 'requests are')} omitted from the packet capture for possibly containing a password`,
   itemsSkipped: ({ file, count }) => `${file}: ${pluralize(count, 'item')} skipped as invalid or unsupported`,
   timelineForgotten: () => 'the oldest timeline events are no longer retained',
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',

@@ -78,6 +78,8 @@ export const labMessage = defineMessages({
   'lab.uploadIncomplete': 'The upload is incomplete: received {received} of {size} bytes.',
   'lab.noUpload': 'Upload {upload} does not exist.',
   'lab.frameNotCaptured': 'The log snapshot does not contain the bytes of frame {frame}.',
+  'lab.metadataNotExported':
+    '__cluster_metadata is never exported, because it stores passwords in clear text. If you need its files, copy them yourself.',
   'lab.outputInSource':
     'the file would be inside {directory}, which is open read-only. Choose another folder',
   'lab.tooManySnapshots': 'Cannot open another log snapshot: {count} are already open.',

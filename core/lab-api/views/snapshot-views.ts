@@ -91,6 +91,8 @@ export type SnapshotCheckName =
   | 'unfilteredRequests'
   /** `count`: Produce or Fetch requests are omitted from the capture, because they also cover topics that are not selected. */
   | 'mixedRequestsOmitted'
+  /** `count`: requests are omitted from the capture, because they can contain a password. */
+  | 'sensitiveRequestsOmitted'
   /** `file`, `count`: events, checks or results in this entry of an opened snapshot are invalid, unknown or beyond a limit. */
   | 'itemsSkipped'
   /** The event journal no longer covers the start of the selected time range. */

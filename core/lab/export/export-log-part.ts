@@ -17,6 +17,7 @@ import {
 } from '#core/snapshot/source/assert-readable.ts';
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { readPrefix, referenceFileIfExists, type SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
+import { isMetadataTopic } from '#core/snapshot/source/snapshot-directory.ts';
 import { type Cluster, requireCapability } from '../sources/cluster.ts';
 import type { Source } from '../sources/source.ts';
 import { downloadPartitions } from './remote-export.ts';
@@ -57,6 +58,7 @@ export async function exportLogPart(
   request: LogPartExport,
 ): Promise<readonly SnapshotCheck[]> {
   const { topic, partition, source, part, path, task } = request;
+  if (isMetadataTopic(topic)) throw labError('BAD_INPUT', labMessage('lab.metadataNotExported'));
   const { disk } = lab.platform;
   const name = partitionName(request);
   const isSelected = (candidate: TopicPartition): boolean => partitionName(candidate) === name;

@@ -36,6 +36,7 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   framesForgotten: { count: number },
   unfilteredRequests: { count: number, topic: text },
   mixedRequestsOmitted: { count: number },
+  sensitiveRequestsOmitted: { count: number },
   timelineForgotten: {},
   onlyLogs: {},
   notesOmitted: { count: number },

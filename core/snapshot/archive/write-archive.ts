@@ -30,6 +30,8 @@ interface RecordedFrame extends CapturedFrame {
   readonly topics: readonly string[];
   /** True for a heartbeat or an empty fetch. */
   readonly isIdle: boolean;
+  /** True if the request can contain a password. */
+  readonly isSensitive: boolean;
 }
 
 /** The events and request frames that the lab recorded. */
@@ -283,10 +285,14 @@ export function selectHistory(history: SnapshotHistory | null, selection: Snapsh
   const retained = [...new Set(exchanges.flatMap((event) => findFrame(event) ?? []))];
   const isSelected = createTopicFilter(isFiltered(selection) ? selection.topics : null);
   // A frame is exported whole or not at all, so one that can hold records of another topic is omitted.
-  const frames = retained.filter((frame) => !canHoldRecords(frame) || frame.topics.every(isSelected));
-  const count = hasPart(selection, 'frames') ? retained.length - frames.length : 0;
-  const checks: SnapshotCheck[] =
-    count === 0 ? [] : [{ check: 'mixedRequestsOmitted', outcome: 'note', params: { count } }];
+  const unmixed = retained.filter((frame) => !canHoldRecords(frame) || frame.topics.every(isSelected));
+  const frames = unmixed.filter(({ isSensitive }) => !isSensitive);
+  const report = (check: SnapshotCheck['check'], count: number): SnapshotCheck[] =>
+    count > 0 && hasPart(selection, 'frames') ? [{ check, outcome: 'note', params: { count } }] : [];
+  const checks = [
+    ...report('mixedRequestsOmitted', retained.length - unmixed.length),
+    ...report('sensitiveRequestsOmitted', unmixed.length - frames.length),
+  ];
   return { events, frames, evictedCount: exchanges.length - retained.length, checks };
 }
 

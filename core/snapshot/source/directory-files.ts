@@ -2,6 +2,7 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { selectPublicConfigs } from '#core/config/broker/public-configs.ts';
 import type { SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import {
   CLEANER_CHECKPOINT,
@@ -99,7 +100,7 @@ export function tryReadClusterState(disk: Disk, directory: string): ClusterState
 /**
  * Returns `fencepost.json` for the selected topics, so that a Fencepost broker started on the export uses the
  * source's settings and producer IDs. It omits the brokers and replicas of a cluster, because an export holds
- * one copy of each partition.
+ * one copy of each partition, and every config that could be a password.
  */
 export function createClusterFile(
   state: ClusterState | undefined,
@@ -111,11 +112,19 @@ export function createClusterFile(
     .filter(({ name, leaderEpochs }) =>
       leaderEpochs.some((_, partition) => options.partitionFilter({ topic: name, partition })),
     )
-    .map(({ partitions: _, ...topic }) => topic);
+    .map(({ partitions: _, ...topic }) => ({ ...topic, configs: selectPublicConfigs(topic.configs) }));
+  const configs = {
+    brokerConfigs: selectPublicConfigs(state.brokerConfigs),
+    brokerDefaultConfigs: selectPublicConfigs(state.brokerDefaultConfigs),
+    groupConfigs: state.groupConfigs.map(({ groupId, configs }) => ({
+      groupId,
+      configs: selectPublicConfigs(configs),
+    })),
+  };
   return [
     createMemoryFile(
       CLUSTER_FILE,
-      formatClusterState({ ...state, members: undefined, topics, hasUnknownDefaults: true }),
+      formatClusterState({ ...state, ...configs, members: undefined, topics, hasUnknownDefaults: true }),
       options.nowMs,
     ),
   ];

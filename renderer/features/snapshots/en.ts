@@ -28,6 +28,8 @@ export const snapshotsEn = {
   'snapshots.check.leftOut': '{file} is omitted from the snapshot: {reason}.',
   'snapshots.check.unfilteredRequests':
     '{count, plural, one {# request also covers} other {# requests also cover}} topics that are not selected, such as {topic}.',
+  'snapshots.check.sensitiveRequestsOmitted':
+    '{count, plural, one {# request is omitted because it} other {# requests are omitted because they}} can contain a password.',
   'snapshots.check.mixedRequestsOmitted':
     '{count, plural, one {# request is omitted because it also covers} other {# requests are omitted because they also cover}} topics that are not selected.',
   'snapshots.check.itemsSkipped':
@@ -52,7 +54,7 @@ export const snapshotsEn = {
   'snapshots.check.notesOmitted':
     '{count, plural, one {# note is omitted, because its position or topic is} other {# notes are omitted, because their positions or topics are}} not included.',
   'snapshots.check.redacted':
-    'Keys, values and header values are redacted, and requests, process output and lesson results are omitted. These remain: topics, client IDs, transactional IDs, groups, header keys, host addresses, settings, record sizes in the timeline, a lesson’s text, and the title, description and notes.',
+    'Keys, values and header values are redacted, and requests, process output and lesson results are omitted. These remain: topics, client IDs, transactional IDs, groups, header keys, host addresses, settings other than passwords, record sizes in the timeline, a lesson’s text, and the title, description and notes.',
   'snapshots.check.notRedactable':
     '{file}: omitted {bytes, plural, one {# byte} other {# bytes}}, because corrupt or unreadable data cannot be redacted.',
   'snapshots.check.noSteps': 'The selection has no history to replay, so the page shows the partitions.',

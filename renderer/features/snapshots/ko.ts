@@ -28,6 +28,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.leftOut': '{file} 파일은 스냅샷에서 제외됩니다: {reason}.',
   'snapshots.check.unfilteredRequests':
     '요청 {count, number}개에는 {topic} 등 선택하지 않은 토픽도 함께 담겨 있습니다.',
+  'snapshots.check.sensitiveRequestsOmitted':
+    '비밀번호가 들어 있을 수 있는 요청 {count, number}개는 스냅샷에서 제외됩니다.',
   'snapshots.check.mixedRequestsOmitted':
     '선택하지 않은 토픽이 함께 담긴 요청 {count, number}개는 스냅샷에서 제외됩니다.',
   'snapshots.check.itemsSkipped':
@@ -49,7 +51,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.onlyLogs': '원본에 로그만 있어 스냅샷에는 타임라인과 요청이 없습니다.',
   'snapshots.check.notesOmitted': '메모 {count, number}개는 해당 위치나 토픽이 파일에 없어 제외됩니다.',
   'snapshots.check.redacted':
-    '키, 값, 헤더 값은 마스킹되고 요청, 프로세스 출력, 레슨 결과는 제외됩니다. 토픽, 클라이언트 ID, 트랜잭션 ID, 그룹, 헤더 키, 호스트 주소, 설정, 타임라인의 레코드 크기, 레슨 본문과 제목, 설명, 메모는 그대로 남습니다.',
+    '키, 값, 헤더 값은 마스킹되고 요청, 프로세스 출력, 레슨 결과는 제외됩니다. 토픽, 클라이언트 ID, 트랜잭션 ID, 그룹, 헤더 키, 호스트 주소, 비밀번호를 뺀 설정, 타임라인의 레코드 크기, 레슨 본문과 제목, 설명, 메모는 그대로 남습니다.',
   'snapshots.check.notRedactable':
     '{file}: 손상되었거나 읽을 수 없는 {bytes, number}바이트는 마스킹할 수 없어 제외됩니다.',
   'snapshots.check.noSteps': '선택한 범위에 재생할 기록이 없어 페이지에는 파티션만 표시됩니다.',

@@ -79,6 +79,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.uploadIncomplete': '업로드가 완료되지 않았습니다. {size}바이트 중 {received}바이트를 받았습니다.',
   'lab.noUpload': '업로드({upload})를 찾을 수 없습니다.',
   'lab.frameNotCaptured': '로그 스냅샷에 {frame}번 프레임의 데이터가 없습니다.',
+  'lab.metadataNotExported':
+    '__cluster_metadata에는 비밀번호가 평문으로 저장되므로 내보내지 않습니다. 파일이 필요하면 직접 복사하세요.',
   'lab.outputInSource':
     '읽기 전용으로 연 디렉터리({directory}) 안에는 저장할 수 없습니다. 다른 폴더를 선택하세요.',
   'lab.tooManySnapshots': '로그 스냅샷 {count}개가 이미 열려 있어 더 열 수 없습니다.',

@@ -1,3 +1,4 @@
+import { isPublicConfig } from '#core/config/broker/public-configs.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { findErrorCode } from '#core/history/request.ts';
@@ -6,6 +7,7 @@ import type { RequestView } from '#core/lab-api/views/request-views.ts';
 import type { CompletedExchange } from '#core/protocol/interceptor.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { Heartbeat } from '#core/protocol/messages/12-heartbeat.ts';
+import { SaslAuthenticate } from '#core/protocol/messages/36-sasl-authenticate.ts';
 import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-group-heartbeat.ts';
 import { findTopicName, listTopics, type TopicNameResolver } from '#core/protocol/request-resources.ts';
 import type { ApiDefinition, ResponseData } from '#core/protocol/schema/api.ts';
@@ -44,6 +46,8 @@ export interface StoredFrame {
   readonly expectsResponse: boolean;
   /** True for a successful heartbeat or an empty fetch without an injected fault. */
   readonly isIdle: boolean;
+  /** True if the request can contain a password. It is never exported. */
+  readonly isSensitive: boolean;
   faults: readonly (RequestView['faults'][number] & { readonly seq: Seq })[];
   /** Null while a fault holds or delays the request or its response. */
   completion: EventPayload<'frame.exchanged'> | null;
@@ -114,6 +118,7 @@ export class FrameStore {
       topics: listExchangeTopics(exchange, topicNames),
       expectsResponse: exchange.request['acks'] !== 0,
       isIdle,
+      isSensitive: isSensitiveExchange(exchange),
       faults,
       completion: null,
       completedSeq: PRESENT,
@@ -206,6 +211,15 @@ function listExchangeTopics({ request, response }: CompletedExchange, known: Top
       ...entries.flatMap((entry) => findTopicName(entry, names) ?? []),
     ]),
   ];
+}
+
+/** Returns true for SASL credentials, and for a request that sets a config which is not public, even if the broker rejected it. */
+function isSensitiveExchange({ api, request }: CompletedExchange): boolean {
+  // AlterConfigs and IncrementalAlterConfigs have `resources`, and CreateTopics has `topics`.
+  const entries = request['resources'] ?? request['topics'];
+  const setsSecret = ({ configs = [] }: { readonly configs?: readonly { readonly name: string }[] }) =>
+    configs.some(({ name }) => !isPublicConfig(name));
+  return api === SaslAuthenticate || (Array.isArray(entries) && entries.some(setsSecret));
 }
 
 /** Returns true for what an idle consumer or follower keeps sending: a successful heartbeat or a fetch that returns no records. */

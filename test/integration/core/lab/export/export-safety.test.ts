@@ -10,6 +10,10 @@ import type { LabClient } from '#core/lab-api/client.ts';
 import { SNAPSHOT_ARCHIVE_PARTS, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
+import { AlterConfigs } from '#core/protocol/messages/33-alter-configs.ts';
+import { SaslAuthenticate } from '#core/protocol/messages/36-sasl-authenticate.ts';
+import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
 import { randomUuid } from '#core/protocol/uuid.ts';
 import { TestClient } from '../../../../support/broker/broker-harness.ts';
 import {
@@ -17,10 +21,13 @@ import {
   startLabWithClient,
   waitForProcess,
 } from '../../../../support/lab/running-lab.ts';
+import { fixturePath } from '../../../../support/log-harness.ts';
 import { type Entries, getLines, readEntries } from '../../../../support/snapshot/edit-archive.ts';
+import { runCli } from '../../../../support/system/cli.ts';
 
 const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 const TOPICS = ['orders', 'other'];
+const PASSWORD = 'MARK-password';
 const SCENARIO = { id: 'a-run', definition: {}, verdicts: [{ observed: 'MARK-scenario' }] };
 /** Every non-empty combination of parts. */
 const COMBINATIONS = Array.from({ length: 2 ** SNAPSHOT_ARCHIVE_PARTS.length - 1 }, (_, index) =>
@@ -79,6 +86,43 @@ async function writeToDeletedTopic(): Promise<void> {
   external.close();
 }
 
+/** Sets passwords in each way that a request can, of which the broker accepts only the first two. */
+async function setPasswords(): Promise<void> {
+  const external = new TestClient(
+    await createNodePlatform().network.connect('127.0.0.1', running.lab.cluster.port),
+  );
+  const value = PASSWORD;
+  const broker = { resourceType: 4, resourceName: '1' };
+  const name = 'listener.name.plaintext.ssl.keystore.password';
+  const clusterWide = [
+    { name: 'plugin.pin', value },
+    { name: 'log.retention.ms', value: '86400000000' },
+  ];
+  await external.request(AlterConfigs, 2, {
+    resources: [{ ...broker, resourceName: '', configs: clusterWide }],
+    validateOnly: false,
+  });
+  await external.request(IncrementalAlterConfigs, 1, {
+    resources: [{ ...broker, configs: [{ name, configOperation: 0, value }] }],
+    validateOnly: false,
+  });
+  await external.request(CreateTopics, 7, {
+    topics: [
+      {
+        name: 'rejected',
+        numPartitions: 1,
+        replicationFactor: 1,
+        assignments: [],
+        configs: [{ name, value }],
+      },
+    ],
+    timeoutMs: 1000,
+    validateOnly: false,
+  });
+  await external.request(SaslAuthenticate, 2, { authBytes: Buffer.from(`\0user\0${value}`) });
+  external.close();
+}
+
 function exportTo(
   path: string,
   selection: Partial<SnapshotSelection> & { readonly source?: string; readonly redact?: boolean },
@@ -94,6 +138,7 @@ beforeAll(async () => {
   }
   await writeMixedRequest();
   await writeToDeletedTopic();
+  await setPasswords();
   await exportTo(original, {});
   ({ archiveId } = await client.call('snapshots.open', { path: original, upload: null }));
 });
@@ -121,12 +166,46 @@ describe.each([
         ...(parts.includes('frames') && topics.length === 0 ? ['MARK-deleted'] : []),
       ];
       expect(
-        [...TOPICS.flatMap(listMarkers), 'MARK-scenario', 'MARK-deleted'].filter((marker) =>
+        [...TOPICS.flatMap(listMarkers), 'MARK-scenario', 'MARK-deleted', PASSWORD].filter((marker) =>
           text.includes(marker),
         ),
       ).toEqual(expected);
     },
   );
+});
+
+it('keeps the configs that are not passwords, and reports the requests that it omits', async () => {
+  expect(readFileSync(join(running.lab.directory, 'fencepost.json'), 'utf8').split(PASSWORD)).toHaveLength(3);
+  const { brokerConfigs, brokerDefaultConfigs } = JSON.parse(
+    String((await readEntries(original)).get('logs/fencepost.json')),
+  );
+  expect({ ...brokerConfigs, ...brokerDefaultConfigs }).toEqual({ 'log.retention.ms': '86400000000' });
+  const { checks } = await client.call('snapshots.plan', EVERYTHING);
+  expect(checks).toContainEqual({ check: 'sensitiveRequestsOmitted', outcome: 'note', params: { count: 4 } });
+});
+
+it('does not save Kafka’s metadata log, which stores passwords', async () => {
+  const directory = fixturePath('kafka-directories/crlf');
+  const { id: source } = await client.call('opened.open', { path: directory });
+  const part = {
+    source,
+    topic: '__cluster_metadata',
+    partition: 0,
+    part: { kind: 'partition' },
+    path: null,
+  } as const;
+  await expect(client.call('snapshots.save', part)).rejects.toThrow('is never exported');
+  const { err } = await runCli(
+    'export',
+    directory,
+    '--partition',
+    '__cluster_metadata-0',
+    '--format',
+    'json',
+    '--out',
+    join(folder, 'metadata.json'),
+  );
+  expect(err).toContain('is never exported');
 });
 
 it('reports the notes that a selection omits', async () => {
