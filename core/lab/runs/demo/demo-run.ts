@@ -132,6 +132,19 @@ export class DemoRun {
     };
   }
 
+  /** Returns true if the lab's consumers have received what they can of the run's latest transaction, in every partition. */
+  isDelivered(): boolean {
+    const { history, cluster } = this.run.lab;
+    const copies = history.transactions.list(this.transactionalId).at(-1)?.copies ?? [];
+    return copies.every(({ append }) => {
+      const { lastStableOffset = 0, highWatermark = 0 } = cluster.metadata.partition(append) ?? {};
+      const hasRead = (isolation: 'read_committed' | 'read_uncommitted', limit: number) =>
+        (history.deliveries.find(append, isolation)?.position ?? Infinity) >=
+        Math.min(limit, append.lastOffset + 1);
+      return hasRead('read_committed', lastStableOffset) && hasRead('read_uncommitted', highWatermark);
+    });
+  }
+
   /**
    * Starts an action. Does not wait for the producer's requests, because the process can be paused at any time.
    *

@@ -148,11 +148,11 @@ function moveToStep(steps: readonly DemoStep[], step: DemoStep): readonly DemoSt
   return [...(index < 0 ? steps : steps.slice(0, index)), step];
 }
 
-/** Returns true when no step is in progress and the consumer has read as much of the demo's records as it can. */
+/** Returns true when no step is in progress and the consumers have read as much of the demo's records as they can. */
 function isSettled(demoRun: DemoRun): boolean {
   const observed = demoRun.observe();
   const { log, consumerPosition } = observed;
-  if (isInProgress(narrate(observed).situation)) return false;
+  if (isInProgress(narrate(observed).situation) || !demoRun.isDelivered()) return false;
   const marker = observed.transactions.findLast((transaction) => transaction.marker !== undefined)?.marker;
   if (log === undefined || consumerPosition === undefined || marker === undefined) return true;
   return consumerPosition >= Math.min(log.lastStableOffset, marker.offset + 1);
