@@ -20,6 +20,7 @@ import {
   CHANGE_MOMENTS,
   FIGURE_DIAGRAMS,
   FIGURE_LAYERS,
+  FIGURE_NAMES_MAX,
   type FigureSpec,
   OUTCOME_MOMENTS,
   STORY_LIMITS,
@@ -29,7 +30,6 @@ import {
 } from './views/story-views.ts';
 
 const PANELS_MAX = 4;
-const NAMES_MAX = 100;
 const VALUES_MAX = 100;
 const SENTENCES_MAX = 20;
 
@@ -43,16 +43,17 @@ export const FIGURE: Field<FigureSpec> = struct({
   panels: list(
     struct({
       title: optional(metadata(v.object({ en: title, ko: title }))),
-      clientIds: list(name, NAMES_MAX),
-      topics: list(name, NAMES_MAX),
+      clientIds: list(name, FIGURE_NAMES_MAX),
+      topics: list(name, FIGURE_NAMES_MAX),
       partition: optional(metadata(partitionNumber)),
+      partitions: optional(list(name, FIGURE_NAMES_MAX)),
       at: optional(position),
     }),
     PANELS_MAX,
   ),
   omits: optional(list(oneOf(...FIGURE_LAYERS), FIGURE_LAYERS.length)),
   transactionalId: optional(name),
-  incoming: optional(struct({ writer: name, epoch: integer, keys: list(preview, NAMES_MAX) })),
+  incoming: optional(struct({ writer: name, epoch: integer, keys: list(preview, FIGURE_NAMES_MAX) })),
 });
 
 const demoKey = <Name extends string>(prefix: string) =>

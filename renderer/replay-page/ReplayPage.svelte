@@ -35,12 +35,16 @@
 
   const { steps } = $derived(replay);
   const step = $derived(steps[index]);
-  const subject = $derived(
-    step?.narration === null ? 'logs' : step?.narration.kind === 'demo' ? 'fencing' : 'story',
-  );
+  const subject = $derived.by(() => {
+    if (step?.narration?.kind !== 'demo') return step?.narration === null ? 'logs' : 'story';
+    const hasZombie = steps.some(
+      ({ narration }) => narration?.kind === 'demo' && narration.situation === 'rejected',
+    );
+    return hasZombie ? 'fencing' : 'recovery';
+  });
   const title = $derived(replay.title || t(`page.title.${subject}`));
   const description = $derived(
-    replay.description || (subject === 'fencing' ? t('page.description.fencing') : ''),
+    replay.description || (step?.narration?.kind === 'demo' ? t('page.description.demo') : ''),
   );
   const omissions = $derived(
     [
@@ -146,7 +150,7 @@
     display: flex;
     flex-direction: column;
     gap: 12px;
-    max-width: 80rem;
+    max-width: 86rem;
     min-height: 100dvh;
     margin: 0 auto;
     padding: 12px clamp(8px, 2vw, 24px) 0;

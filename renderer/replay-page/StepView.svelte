@@ -1,5 +1,6 @@
 <script lang="ts">
-  /** One step of a replay: its text and figure, the author's notes, the selected record and the terms that it uses. */
+  /** One step of a replay: its text and figure, the author's notes, the selected record and the replay's terms. */
+  import { tick } from 'svelte';
   import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
   import type { Replay, ReplayStep } from '#core/lab-api/views/replay-views.ts';
   import type { LaneTarget } from '../drawings/lane/lane-scene.ts';
@@ -9,7 +10,7 @@
   import { listLanes, listNotes } from '../features/story/step-notes.ts';
   import { useText } from '../i18n/use-text.svelte.ts';
   import RecordDetails from './RecordDetails.svelte';
-  import { listTerms } from './step-contents.ts';
+  import { hasEpochs, listTerms } from './step-contents.ts';
 
   interface Props {
     readonly replay: Replay;
@@ -21,22 +22,33 @@
   const { t } = text;
   let selected = $state.raw<RecordTarget | null>(null);
 
-  const { narration, scene } = $derived(step);
+  let heading: HTMLElement | undefined = $state();
+  let detailsCard: HTMLElement | undefined = $state();
+
+  const { scene } = $derived(step);
   const index = $derived(replay.steps.indexOf(step));
   const hasHistory = $derived(replay.isPartial || replay.omittedSteps > 0);
-  const { headline, body } = $derived(
-    narration
-      ? formatCaption(narration, text)
-      : {
-          headline: t('page.logs.headline'),
-          body: t(hasHistory ? 'page.logs.noSteps' : 'page.logs.noHistory'),
-        },
-  );
-  const terms = $derived(listTerms(`${headline} ${body}`, scene));
+  const { headline, body } = $derived(formatStep(step));
+  const definitions = $derived.by(() => {
+    const terms = listTerms(replay.steps, (each) => Object.values(formatStep(each)).join(' '));
+    return [
+      t('page.term.partition'),
+      ...(terms.includes('marker') ? [t('page.term.transaction')] : []),
+      ...terms.map((term) => t(`term.${term}`)),
+    ];
+  });
   const lanes = $derived(listLanes(scene));
   const notes = $derived(listNotes(replay, index, scene));
   /** The selection outlasts the step, so that the reader can watch a record's status change. */
   const details = $derived(selected && findDetails(selected));
+
+  function formatStep({ narration }: ReplayStep) {
+    if (narration) return formatCaption(narration, text);
+    return {
+      headline: t('page.logs.headline'),
+      body: t(hasHistory ? 'page.logs.noSteps' : 'page.logs.noHistory'),
+    };
+  }
 
   function findDetails(wanted: RecordTarget) {
     for (const lane of lanes.filter((each) => isSamePartition(each, wanted))) {
@@ -53,58 +65,74 @@
     return null;
   }
 
-  /** Scrolls to the details whenever the selection changes. */
-  function reveal(element: HTMLElement): void {
-    if (selected) element.scrollIntoView({ block: 'nearest' });
+  async function select(target: RecordTarget): Promise<void> {
+    selected = target;
+    await tick();
+    detailsCard?.scrollIntoView({ block: 'nearest' });
   }
+
+  // Each step starts at its narration, wherever the reader had scrolled to.
+  $effect(() => {
+    void step;
+    if (heading && heading.getBoundingClientRect().top < 0) heading.scrollIntoView();
+  });
 </script>
 
-<div class="narration" aria-live="polite">
+<div class="narration" aria-live="polite" bind:this={heading}>
   <h2>{headline}</h2>
   <p>{body}</p>
 </div>
-<div class={['figure', { fixed: scene.diagram === 'sequence' }]}>
-  <svelte:boundary>
-    <SceneFigure
-      {scene}
-      {selected}
-      highlightAfterSeq={replay.steps[index - 1]?.seq ?? null}
-      onSelect={(target) => (selected = target)}
-    />
-    {#snippet failed()}
-      <p>{t('ui.panelFailed')}</p>
-    {/snippet}
-  </svelte:boundary>
+<div class="columns">
+  <div class="step">
+    <div class={['figure', { fixed: scene.diagram === 'sequence' }]}>
+      <svelte:boundary>
+        <SceneFigure
+          {scene}
+          {selected}
+          highlightAfterSeq={replay.steps[index - 1]?.seq ?? null}
+          onSelect={(target) => void select(target)}
+        />
+        {#snippet failed()}
+          <p>{t('ui.panelFailed')}</p>
+        {/snippet}
+      </svelte:boundary>
+    </div>
+    {#if lanes.length > 0}
+      <p class="faint">{hasEpochs(scene) ? t('page.legend.epochs') : ''} {t('page.selectHint')}</p>
+    {/if}
+    {#if notes.length > 0}
+      <section class="card notes" aria-labelledby="notes">
+        <h3 id="notes">{t('page.notes')}</h3>
+        {#each notes as note}
+          <p>
+            {#if 'offset' in note}
+              <b>{t('page.record', { partition: partitionName(note), offset: note.offset })}:</b>
+            {/if}
+            <span>{note.text}</span>
+          </p>
+        {/each}
+      </section>
+    {/if}
+  </div>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <!-- biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it -->
+  <section class="reference" tabindex="0" aria-label={t('page.reference')}>
+    {#if details}
+      <section class="card" aria-label={t('page.details')} bind:this={detailsCard}>
+        <RecordDetails {...details} />
+      </section>
+    {/if}
+    <section aria-labelledby="terms">
+      <h3 id="terms">{t('page.terms')}</h3>
+      <ul class="terms">
+        {#each definitions as line}
+          {@const [name, ...definition] = line.split(': ')}
+          <li><b>{name}</b>: {definition.join(': ')}</li>
+        {/each}
+      </ul>
+    </section>
+  </section>
 </div>
-{#if details}
-  <section class="card" aria-label={t('page.details')} {@attach reveal}>
-    <RecordDetails {...details} />
-  </section>
-{:else if lanes.length > 0}
-  <p class="faint">{t('page.selectHint')}</p>
-{/if}
-{#if notes.length > 0}
-  <section class="card notes" aria-labelledby="notes">
-    <h3 id="notes">{t('page.notes')}</h3>
-    {#each notes as note}
-      <p>
-        {#if 'offset' in note}
-          <b>{t('page.record', { partition: partitionName(note), offset: note.offset })}:</b>
-        {/if}
-        <span>{note.text}</span>
-      </p>
-    {/each}
-  </section>
-{/if}
-<section aria-labelledby="terms" hidden={terms.length === 0}>
-  <h3 id="terms">{t('page.terms')}</h3>
-  <ul class="terms">
-    {#each terms as term (term)}
-      {@const [name, ...definition] = t(`term.${term}`).split(': ')}
-      <li><b>{name}</b>: {definition.join(': ')}</li>
-    {/each}
-  </ul>
-</section>
 
 <style>
   /* Room for two lines of explanation, so that the figure stays in place between steps. */
@@ -122,6 +150,14 @@
   }
   h3 {
     font-size: inherit;
+  }
+  .columns,
+  .step,
+  .reference {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: 10px;
   }
   .figure,
   .card {
@@ -152,15 +188,29 @@
     white-space: pre-line;
   }
   .terms {
-    columns: 22rem;
-    column-gap: 24px;
     color: var(--text-2);
   }
   .terms li {
     padding-top: 4px;
-    break-inside: avoid;
   }
   .terms b {
     color: var(--text-1);
+  }
+  /* Beside the figure, the details and terms scroll by themselves, so that the narration stays on screen. */
+  @media (width >= 72rem) {
+    .columns {
+      flex: 1;
+      grid-template-columns: minmax(0, 1fr) 21rem;
+      align-content: stretch;
+      gap: 16px;
+    }
+    .reference {
+      contain: size;
+      overflow-y: auto;
+      font-size: var(--fs-dense);
+    }
+    .card {
+      scroll-margin-bottom: 0;
+    }
   }
 </style>

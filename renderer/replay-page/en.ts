@@ -1,10 +1,11 @@
 /** English text for the exported replay page. */
 export const replayPageEn = {
   'page.title.fencing': 'How Kafka fences a transactional producer',
+  'page.title.recovery': 'What happens to a Kafka transaction when its producer stops',
   'page.title.story': 'A Kafka run, step by step',
   'page.title.logs': 'Kafka partitions',
-  'page.description.fencing':
-    'Producers write records to a Kafka log in transactions. The coordinator lets only one producer use a transactional.id at a time. This is a recording of a real run: press Next.',
+  'page.description.demo':
+    'A recording of a real run. A producer writes records in transactions under a name, its transactional.id. The coordinator, a part of the broker, keeps track of them.',
   'page.otherLanguage': '한국어',
   'page.darkTheme': 'Dark theme',
   'page.program': 'Program',
@@ -14,7 +15,12 @@ export const replayPageEn = {
   'page.logs.headline': 'The partitions at the time of the export',
   'page.logs.noHistory': 'This source has no history, so there are no steps to replay.',
   'page.logs.noSteps': 'The steps of this run are not included.',
-  'page.selectHint': 'Select a record or a marker to see its details.',
+  'page.legend.epochs': '= and ≠ compare a producer’s epoch with the coordinator’s; e1 is short for epoch 1.',
+  'page.selectHint': 'Each record and marker shows its details when selected.',
+  'page.reference': 'Details and terms',
+  'page.term.partition':
+    'Partition: one of the ordered logs that make up a topic. An offset is a position in it.',
+  'page.term.transaction': 'Transaction: records, in any partitions, that are all committed or all aborted.',
   'page.notes': 'Notes',
   'page.terms': 'Terms',
   'page.details': 'Details',

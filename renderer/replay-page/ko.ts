@@ -3,10 +3,11 @@ import type { replayPageEn } from './en.ts';
 /** Korean text for the exported replay page. */
 export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string } = {
   'page.title.fencing': 'Kafka가 트랜잭션 프로듀서를 펜싱하는 과정',
+  'page.title.recovery': '프로듀서가 멈추면 Kafka 트랜잭션에 일어나는 일',
   'page.title.story': '단계별로 보는 Kafka 실행 기록',
   'page.title.logs': 'Kafka 파티션',
-  'page.description.fencing':
-    '프로듀서는 트랜잭션 단위로 Kafka 로그에 레코드를 씁니다. 코디네이터는 transactional.id 하나를 한 번에 한 프로듀서만 쓰게 합니다. 실제 실행을 기록한 것이니 다음 버튼으로 한 단계씩 따라가 보세요.',
+  'page.description.demo':
+    '실제 실행 기록입니다. 프로듀서는 transactional.id라는 이름으로 트랜잭션을 열어 레코드를 쓰고, 브로커 안의 코디네이터가 그 트랜잭션을 관리합니다.',
   'page.otherLanguage': 'English',
   'page.darkTheme': '어두운 테마',
   'page.program': '프로그램',
@@ -16,6 +17,11 @@ export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string }
   'page.logs.headline': '내보낸 시점의 파티션',
   'page.logs.noHistory': '이 소스에는 실행 기록이 없어 재생할 단계가 없습니다.',
   'page.logs.noSteps': '이 실행의 단계는 파일에 들어 있지 않습니다.',
+  'page.legend.epochs':
+    '=와 ≠는 프로듀서와 코디네이터의 에포크가 같은지를 나타내고, e1은 에포크 1을 뜻합니다.',
+  'page.reference': '상세 정보와 용어',
+  'page.term.partition': '파티션: 토픽을 이루는, 순서가 있는 로그입니다. 오프셋은 그 안에서의 위치입니다.',
+  'page.term.transaction': '트랜잭션: 여러 파티션에 걸쳐 함께 커밋되거나 함께 중단되는 레코드 묶음입니다.',
   'page.selectHint': '레코드나 마커를 선택하면 자세한 내용을 볼 수 있습니다.',
   'page.notes': '메모',
   'page.terms': '용어',

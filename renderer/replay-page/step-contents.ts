@@ -1,16 +1,29 @@
-/** Finds the offsets and terms that belong to a step of a replay. */
+/** Finds the offsets and terms of a replay. */
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+import type { ReplayStep } from '#core/lab-api/views/replay-views.ts';
 import type { FigureLayer, Scene } from '#core/lab-api/views/story-views.ts';
 import { splitTerms, type TermId } from '../ui/terms/terms.ts';
 
+/** These are listed first, because other definitions use them. */
+const BASIC_TERMS: readonly TermId[] = [
+  'transactionalId',
+  'coordinator',
+  'epoch',
+  'marker',
+  'readCommitted',
+  'lso',
+];
+
 /** The terms that each diagram draws as labels. */
 const FIGURE_TERMS: { readonly [Diagram in Scene['diagram']]: readonly TermId[] } = {
-  fencing: ['epoch', 'coordinator', 'pid', 'marker', 'readCommitted', 'lso', 'hw', 'leo'],
+  fencing: ['marker', 'readCommitted', 'readUncommitted', 'lso', 'hw', 'leo'],
   lanes: ['lso', 'hw', 'leo'],
   sequence: ['ack', 'sequence'],
   producer: ['partitioner', 'batchSize', 'lingerMs'],
   replicas: ['isr', 'hw', 'leo'],
 };
+
+const EPOCH_TERMS: readonly TermId[] = ['transactionalId', 'coordinator', 'epoch', 'pid', 'fencing'];
 
 /** The terms that a figure no longer draws when it omits a layer. */
 const LAYER_TERMS: { readonly [Layer in FigureLayer]: readonly TermId[] } = {
@@ -27,9 +40,26 @@ export function getLaneEnd({ untilOffset, logEndOffset }: LaneView): number {
   return untilOffset ?? logEndOffset;
 }
 
-/** Returns the terms in a step's text, and then those in its figure. */
-export function listTerms(text: string, scene: Scene): readonly TermId[] {
-  const omitted = scene.omits?.flatMap((layer) => LAYER_TERMS[layer]) ?? [];
-  const drawn = FIGURE_TERMS[scene.diagram].filter((term) => !omitted.includes(term));
-  return [...new Set([...splitTerms(text).flatMap(({ term }) => term ?? []), ...drawn])];
+/** Returns true if a scene compares the epochs of producers and their coordinator. */
+export function hasEpochs(scene: Scene): boolean {
+  return scene.diagram === 'fencing' || (scene.diagram === 'lanes' && scene.epochs !== undefined);
+}
+
+/** Returns the terms in the texts and figures of all steps, so that the list stays the same while the reader moves through them. */
+export function listTerms(
+  steps: readonly ReplayStep[],
+  getText: (step: ReplayStep) => string,
+): readonly TermId[] {
+  const used = new Set(
+    steps.flatMap((step) => {
+      const { scene } = step;
+      const omitted = scene.omits?.flatMap((layer) => LAYER_TERMS[layer]) ?? [];
+      return [
+        ...splitTerms(getText(step)).flatMap(({ term }) => term ?? []),
+        ...FIGURE_TERMS[scene.diagram].filter((term) => !omitted.includes(term)),
+        ...(hasEpochs(scene) ? EPOCH_TERMS : []),
+      ];
+    }),
+  );
+  return [...new Set([...BASIC_TERMS.filter((term) => used.has(term)), ...used])];
 }

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, type Page, test } from '@playwright/test';
+import { listLanes } from '../../renderer/features/story/step-notes.ts';
 import { REPLAY_DATA, readReplayPage } from '../support/snapshot/replay-page.ts';
 import { expectNoViolations } from './accessibility.ts';
 
@@ -58,9 +59,13 @@ test('replays the demo', async ({ page }) => {
     // A message that the build left out would appear as its key.
     await expect(page.getByRole('main')).not.toContainText(/\b(caption|demo|page|term)\.\w/);
   }
-  await expect(page.getByRole('region', { name: 'Terms' })).toContainText('Producer epoch');
+  // A step is captured only after the consumers of both partitions have caught up.
+  for (const step of readReplayPage(inFolder('demo.html')).steps.slice(-3))
+    for (const { consumers, logEndOffset } of listLanes(step.scene))
+      expect(consumers).toMatchObject([{ position: logEndOffset }, { position: logEndOffset }]);
+  await expect(page.getByText('Producer epoch', { exact: true })).toBeInViewport();
   await page.getByRole('gridcell', { name: /rejected with/ }).click();
-  const details = page.getByRole('region', { name: 'Details' });
+  const details = page.getByRole('region', { name: 'Details', exact: true });
   await expect(details).toContainText('B fenced A');
   await expect(details).toContainText('INVALID_PRODUCER_EPOCH');
   await page
@@ -68,6 +73,7 @@ test('replays the demo', async ({ page }) => {
     .first()
     .click();
   await expect(details).toContainText('read_committed consumers skip this record');
+  await expect(page.getByRole('heading', { level: 2 })).toBeInViewport({ ratio: 1 });
   await expectNoViolations(page, 'the last step');
 
   await page.getByRole('slider').fill('1');
@@ -82,9 +88,16 @@ test.describe('on a Korean phone in dark mode', () => {
     const next = page.getByRole('button', { name: '다음' });
     while (await next.isEnabled()) await next.tap();
     await expect(page.getByRole('gridcell', { name: /거부/ })).toBeInViewport();
+    await expect(page.getByRole('button', { name: '← 앞부분' }).first()).toBeInViewport();
     await expect(page.locator('html')).toHaveJSProperty('scrollWidth', 390);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     await expectNoViolations(page, 'the last step');
+
+    await page.getByRole('gridcell', { name: /거부/ }).tap();
+    await page.getByRole('listitem').last().scrollIntoViewIfNeeded();
+    await page.getByRole('button', { name: '이전' }).tap();
+    await expect(page.getByRole('heading', { level: 2 })).toBeInViewport();
+    await next.tap();
 
     await page.getByRole('button', { name: 'English' }).tap();
     await page.getByRole('button', { name: 'Dark theme' }).tap();
@@ -120,7 +133,7 @@ test('shows markup as text, also in a sandboxed frame', async ({ page }) => {
     .first()
     .click();
   for (const name of ['Details', 'Notes'])
-    await expect(frame.getByRole('region', { name })).toContainText(MARKUP);
+    await expect(frame.getByRole('region', { name, exact: true })).toContainText(MARKUP);
   await expect(frame.getByRole('heading', { level: 1 })).toHaveText(MARKUP);
   await expect(frame.locator('title').first()).toHaveJSProperty('text', MARKUP);
   await expect(frame.locator('img')).toHaveCount(0);

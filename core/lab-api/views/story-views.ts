@@ -14,6 +14,9 @@ import type { SequenceView } from './sequence-views.ts';
 /** The limits of a story, in items and characters. */
 export const STORY_LIMITS = { steps: 100, notes: 200, title: 200, text: 4_000 } as const;
 
+/** The limit of each list of names in a figure. */
+export const FIGURE_NAMES_MAX = 100;
+
 /** The parts of a lab that a story can be about. */
 export const STORY_SUBJECTS = ['demo', 'sandbox', 'lesson'] as const;
 export type StorySubject = (typeof STORY_SUBJECTS)[number];
@@ -76,6 +79,8 @@ export type FigurePanel = {
   readonly topics: readonly string[];
   /** The only partition to draw. By default `replicas` draws partition 0, and lanes are drawn for all. */
   readonly partition?: number | undefined;
+  /** For lanes: the names of the only partitions to draw, such as `orders-0`. */
+  readonly partitions?: readonly string[] | undefined;
   /** Replaces the step's position, in the log snapshots of earlier lessons, whose compared panels ran in turn. */
   readonly at?: number | undefined;
 };
@@ -93,7 +98,7 @@ export type FigureSpec = {
   readonly diagram: (typeof FIGURE_DIAGRAMS)[number];
   readonly panels: readonly FigurePanel[];
   readonly omits?: readonly FigureLayer[] | undefined;
-  /** For `fencing`: the ID whose producers and coordinator are drawn. */
+  /** For `fencing` and `lanes`: the ID whose producers and coordinator are drawn. */
   readonly transactionalId?: string | undefined;
   readonly incoming?: PendingBatch | undefined;
 };
@@ -115,12 +120,15 @@ export type StoryText = {
 
 /** An author's text for a source, which the lab stores until it is exported. */
 export type Draft = StoryText & {
-  /** Identifies the source or run. The window chooses it. */
+  /** Identifies the source or run, for which the window chooses it, or a `NoteTopic`. */
   readonly key: string;
   readonly editedAtMs: number;
   /** Whether a file holds all of it. */
   readonly isExported: boolean;
 };
+
+/** A topic of a running cluster. The notes on its records are one draft, whose key is derived from the topic ID. */
+export type NoteTopic = { readonly topic: string; readonly key: string; readonly isOfDemo: boolean };
 
 /** A narrated walk through a source's history. */
 export type Story = StoryText & {
@@ -135,24 +143,30 @@ type ScenePanels<View> = {
   readonly panels: readonly { readonly title?: Bilingual<string> | undefined; readonly view: View }[];
 };
 
+/** The holders of a transactional ID's epochs. */
+export type SceneEpochs = {
+  readonly transactionalId: string;
+  /** The processes with that ID, in start order. The last two are drawn. */
+  readonly producers: readonly ProcessView[];
+  /** The coordinator's state; null before the ID is initialized. */
+  readonly transaction: TransactionView | null;
+};
+
 /** Everything that a figure draws at one position, as plain JSON. */
 export type Scene = {
   /** The time of the position (epoch ms), for countdowns. */
   readonly atMs: number;
   readonly omits?: FigureSpec['omits'];
 } & (
-  | {
+  | (SceneEpochs & {
       readonly diagram: 'fencing';
-      readonly transactionalId: string;
-      /** The processes with that ID, in start order. */
-      readonly producers: readonly ProcessView[];
-      /** The coordinator's state; null before the ID is initialized. */
-      readonly transaction: TransactionView | null;
       readonly transactionVersion: number;
       readonly lanes: readonly LaneView[];
       readonly incoming: PendingBatch | null;
-    }
-  | ({ readonly diagram: 'lanes' } & ScenePanels<readonly LaneView[]>)
+    })
+  | ({ readonly diagram: 'lanes'; readonly epochs?: SceneEpochs | undefined } & ScenePanels<
+      readonly LaneView[]
+    >)
   | ({ readonly diagram: 'sequence' } & ScenePanels<SequenceView>)
   | ({ readonly diagram: 'producer' } & ScenePanels<ProducerDiagramView | null>)
   | ({ readonly diagram: 'replicas' } & ScenePanels<ReplicaDiagramView | null>)

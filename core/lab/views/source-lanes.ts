@@ -1,3 +1,4 @@
+import { partitionName } from '#core/base/topic-partition.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { ClusterPartition } from '../sources/cluster.ts';
 import type { Source } from '../sources/source.ts';
@@ -10,6 +11,8 @@ interface LaneQuery {
   readonly topics: readonly string[];
   /** Selects one partition of each topic. */
   readonly partition?: number | undefined;
+  /** Selects partitions by name, such as `orders-0`. */
+  readonly partitions?: readonly string[] | undefined;
   readonly recordsMax: number;
   readonly lanesMax?: number;
 }
@@ -17,7 +20,7 @@ interface LaneQuery {
 /** Returns the lanes of a source at its position; none if it has only logs. */
 export async function listLanes(
   { state, lanes, isLesson }: Source,
-  { topics, partition, recordsMax, lanesMax }: LaneQuery,
+  { topics, partition, partitions, recordsMax, lanesMax }: LaneQuery,
 ): Promise<LaneView[]> {
   if (state === undefined || lanes === undefined) return [];
   const { history, metadata, at } = state;
@@ -43,6 +46,7 @@ export async function listLanes(
     (topics.length === 0 ? [...workspaces.keys()].sort() : topics)
       .flatMap((topic) => metadata.partitions(topic))
       .filter(({ topicPartition }) => partition === undefined || topicPartition.partition === partition)
+      .filter(({ topicPartition }) => partitions?.includes(partitionName(topicPartition)) ?? true)
       .slice(0, lanesMax)
       .map(read),
   );

@@ -42,7 +42,7 @@ export function selectStory(
       : isSelected(note.topic),
   );
   const { steps, ...rest } = selectSteps(
-    story,
+    { ...story, steps: story.steps.map((step) => narrowFigure(step, isSelected)) },
     (step) =>
       range !== null && isStepWithin(step, range.first, range.last) && listTopics(step).every(isSelected),
   );
@@ -50,6 +50,19 @@ export function selectStory(
   const scope = createExportScope(selection);
   const exported = steps.map((step) => STORY_STEP.toExported(step, { ...scope, topic: listTopics(step)[0] }));
   return { ...rest, notes, steps: exported };
+}
+
+/** Removes the excluded topics from the figure of a projected step that also draws a selected one, as a transaction's can. */
+function narrowFigure(step: StoryStep, isSelected: (topic: string) => boolean): StoryStep {
+  if (step.narration.kind !== 'moment') return step;
+  const panels = step.figure.panels.map((panel) => {
+    const topics = panel.topics.filter(isSelected);
+    const partitions = panel.partitions?.filter((name) =>
+      isSelected(parsePartitionName(name)?.topic ?? name),
+    );
+    return topics.length === 0 ? panel : { ...panel, topics, partitions };
+  });
+  return { ...step, figure: { ...step.figure, panels } };
 }
 
 /** Returns the topics that a step draws or names. */

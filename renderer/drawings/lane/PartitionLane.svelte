@@ -16,7 +16,7 @@
   import LaneDrawing from './LaneDrawing.svelte';
   import LaneGrid from './LaneGrid.svelte';
   import { LaneAnimator } from './lane-animator.ts';
-  import type { LaneSize } from './lane-geometry.ts';
+  import { type LaneSize, TRACK_START } from './lane-geometry.ts';
   import { layoutLane } from './lane-layout.ts';
   import { formatMemberName } from './lane-members.ts';
   import { getVisiblePart, type IncomingBatch, type LaneCell, type LaneTarget } from './lane-scene.ts';
@@ -184,6 +184,11 @@
         {/each}
       </div>
     </div>
+    {#if size === 'stage' && scrollLeft > TRACK_START}
+      <button type="button" class="link earlier" onclick={() => scroller?.scrollBy(-visibleWidth / 2, 0)}>
+        {text.t('lane.earlier')}
+      </button>
+    {/if}
     <FollowButton count={newCount} position="end" onFollow={follow} />
   {/if}
 </div>
@@ -209,6 +214,13 @@
   }
   .track {
     position: relative;
+  }
+  .earlier {
+    position: absolute;
+    top: 4px;
+    left: 0;
+    min-height: var(--hit-min);
+    font-size: var(--fs-dense);
   }
   .hint {
     position: absolute;

@@ -7,6 +7,8 @@ const LABEL_STYLE = { size: 10.5, weight: 600 } as const;
 /** Leaves a gap above a transaction's label in a compact lane. */
 const FLAG_HEIGHT = 13;
 
+type FlagContext = Pick<LaneContext, 'lane' | 'columns' | 'isStage'>;
+
 interface FlagPlan {
   readonly key: string;
   readonly terms: readonly ('lso' | 'hw' | 'leo')[];
@@ -15,7 +17,7 @@ interface FlagPlan {
 }
 
 /** Equal offsets share one flag: `LSO = HW = LEO 11`. A stage omits that flag, because no consumer is held back. */
-function planFlags(context: LaneContext): FlagPlan[] {
+function planFlags(context: FlagContext): FlagPlan[] {
   const { lastStableOffset: lso, highWatermark: hw, logEndOffset: leo } = context.lane;
   const ends: FlagPlan[] =
     hw === leo
@@ -34,14 +36,24 @@ function formatLabel({ terms, offset }: FlagPlan): string {
   return `${terms.join(' = ').toUpperCase()} ${offset}`;
 }
 
-/** Positions the offset flags. A flag points left if its label does not fit on the right. */
-export function layoutFlags(context: LaneContext, bottom: number): LaneFlag[] {
-  if (context.columns.columns.length === 0 && context.lane.logEndOffset === 0) return [];
-  const placed = planFlags(context).map((plan) => ({
+function placeFlags(context: FlagContext) {
+  return planFlags(context).map((plan) => ({
     plan,
     x: context.columns.getX(plan.offset) - (plan.isLso ? 3 : 1),
     w: measureText(formatLabel(plan), LABEL_STYLE) + 12,
   }));
+}
+
+/** Returns the track width that the last flag needs to point right, or 0 if it can point left without covering another. */
+export function measureFlagRoom(context: FlagContext): number {
+  const [last, previous] = placeFlags(context).toReversed();
+  return last && previous && last.x - last.w < previous.x + previous.w ? Math.ceil(last.x + last.w) : 0;
+}
+
+/** Positions the offset flags. A flag points left if its label does not fit on the right. */
+export function layoutFlags(context: LaneContext, bottom: number): LaneFlag[] {
+  if (context.columns.columns.length === 0 && context.lane.logEndOffset === 0) return [];
+  const placed = placeFlags(context);
   return placed.map(({ plan, x, w }, index) => {
     const next = placed[index + 1];
     const room = (next ? next.x : context.trackWidth) - x;

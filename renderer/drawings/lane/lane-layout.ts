@@ -8,7 +8,7 @@ import { fitMiddle, measureText } from '../marks/text-width.ts';
 import { layoutBlocks } from './lane-blocks.ts';
 import { layoutCells } from './lane-cells.ts';
 import { LaneColumns, type LaneFold } from './lane-columns.ts';
-import { layoutFlags } from './lane-flags.ts';
+import { layoutFlags, measureFlagRoom } from './lane-flags.ts';
 import {
   CELL_WIDTH_WITH_VALUE,
   fitCellWidth,
@@ -103,7 +103,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   const fittingCount = Math.floor((visible - TRACK_START - endWidth) / cellWidth);
   const fold = showsValues ? findFold(unfolded, lane.lastStableOffset, fittingCount) : undefined;
   const columns = fold ? new LaneColumns(lane.batches, lane, cellWidth, fold) : unfolded;
-  const needed = columns.endX + endWidth;
+  const needed = Math.max(columns.endX + endWidth, measureFlagRoom({ lane, columns, isStage }));
   const transactions = groupTransactions(lane.batches, lane.logEndOffset).filter(
     ({ firstOffset, closeOffset }) => !fold || firstOffset < fold.first || closeOffset > fold.last,
   );

@@ -51,4 +51,6 @@ export const storyEn = {
   'caption.commitRaisedEpoch': 'The commit raised the epoch to {commitEpoch}.',
   'caption.takeoverRaisedEpoch':
     'The epoch rose twice: to {abortEpoch} for the abort, then to {epoch} for the new process.',
+  'caption.epochRose':
+    'The epoch rose to {newEpoch}{epochCause, select, initTransactions { when {epochBy} completed initTransactions()} endTxnCommit { with the commit} endTxnAbort { with the abort} fence { when the open transaction was aborted for a new instance} timeout { with the timeout} other {}}.',
 };

@@ -39,8 +39,8 @@ const SENTENCES: { readonly [Sentence in DemoSentence]: MessageKey | null } = {
   abortedByTimeout: 'demo.sentence.abortedByTimeout',
   earlierCommit: 'caption.earlierCommit',
   commitMarker: 'demo.sentence.commitMarker',
-  noMarker: 'demo.sentence.noMarker',
   firstCommitRaisedEpoch: 'caption.commitRaisedEpoch',
+  noMarker: 'demo.sentence.noMarker',
   commitRaisedEpoch: 'caption.commitRaisedEpoch',
   takeoverRaisedEpoch: 'caption.takeoverRaisedEpoch',
   initRaisedEpoch: 'demo.sentence.initRaisedEpoch',
@@ -66,7 +66,11 @@ export function formatCaption(
   text: Pick<Translator, 't' | 'language'>,
   sentencesMax = Infinity,
 ): NarrationText {
-  if (narration.kind !== 'demo') return formatNarration(narration, text);
+  if (narration.kind !== 'demo') {
+    const { headline, body } = formatNarration(narration, text);
+    if (narration.kind === 'text' || !('newEpoch' in narration.values)) return { headline, body };
+    return { headline, body: `${body} ${text.t('caption.epochRose', narration.values)}` };
+  }
   const { situation, sentences, values } = narration;
   const params = {
     ...values,

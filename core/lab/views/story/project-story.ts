@@ -1,12 +1,14 @@
 /** Derives a story from a history, for the sandbox and for log snapshots that contain none. */
 import type { YieldingTask } from '#core/base/task.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import type { History } from '#core/history/history.ts';
-import { getTransactionStatus } from '#core/history/transaction.ts';
+import { type Seq, sliceBy } from '#core/history/timeline.ts';
+import { type Epoch, getTransactionStatus } from '#core/history/transaction.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import {
   createStory,
+  FIGURE_NAMES_MAX,
   type FigureSpec,
   type Narration,
   type NarrationValues,
@@ -14,12 +16,13 @@ import {
   type Story,
   type StoryStep,
 } from '#core/lab-api/views/story-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { findWriteOutcome } from '../diagrams/outcome/write-outcome.ts';
 import { findClientId, listMoments, type Moment } from './list-moments.ts';
 
 type MomentNarration = Extract<Narration, { kind: 'moment' }>;
 
-/** A topic with more partitions is drawn only with the one that a step concerns. */
+/** A topic with more partitions is drawn only with those that a step concerns. */
 const LANES_MAX = 4;
 /** The moments that are about requests, which lanes do not show. */
 const SEQUENCE_MOMENTS: readonly MomentNarration['name'][] = [
@@ -54,14 +57,21 @@ export async function projectStory(
   ];
   const kept = new Set(byPriority.slice(-STORY_LIMITS.steps));
   const steps: StoryStep[] = [];
+  const explained = new Set<Epoch>();
   let topic: string | undefined;
+  let previous: string | undefined;
   for (const moment of all.filter((each) => kept.has(each))) {
     await task.yieldIfDue();
     topic = findTopic(history, moment) ?? topic;
     const narration = narrate(history, moment);
-    if (narration === undefined || JSON.stringify(narration) === JSON.stringify(steps.at(-1)?.narration))
-      continue;
-    steps.push({ seq: moment.seq, narration, figure: chooseFigure(history, moment, narration, topic) });
+    if (narration === undefined || JSON.stringify(narration) === previous) continue;
+    previous = JSON.stringify(narration);
+    const values = { ...narration.values, ...describeEpochRise(history, moment, narration, explained) };
+    steps.push({
+      seq: moment.seq,
+      narration: { ...narration, values },
+      figure: chooseFigure(history, moment, narration, topic),
+    });
   }
   return createStory('sandbox', steps, kept.size < all.length || !history.isComplete);
 }
@@ -139,23 +149,86 @@ function findFencer(history: History, { entry, seq }: Moment): string | null {
   );
 }
 
+/** Returns the transactional ID of the client that a moment is about, if it has one. */
+function findTransactionalId(history: History, { entry, process }: Moment): string | undefined {
+  if (entry.kind === 'transactionChanged') return entry.change.transactionalId;
+  if (entry.kind === 'appended') return entry.copy.transaction?.transactionalId;
+  return history.processes.find(process ?? '', entry.seq)?.settings.transactionalId ?? undefined;
+}
+
+/** Returns the values that explain the latest rise of an ID's epoch, unless an earlier step or this step's own text has explained it. */
+function describeEpochRise(
+  history: History,
+  moment: Moment,
+  { name }: MomentNarration,
+  explained: Set<Epoch>,
+): NarrationValues {
+  const latest = history.epochs.list(findTransactionalId(history, moment) ?? '', moment.seq).at(-1);
+  if (latest === undefined || latest.epoch === 0 || explained.has(latest)) return {};
+  explained.add(latest);
+  if (name === 'zombie') return {};
+  return { newEpoch: latest.epoch, epochCause: latest.cause, epochBy: toProcessLabel(latest.process) ?? '?' };
+}
+
 function chooseFigure(
   history: History,
-  { process, partition, seq }: Moment,
+  moment: Moment,
   { name }: MomentNarration,
   topicName: string | undefined,
 ): FigureSpec {
+  const { process, partition, seq } = moment;
   const topic = history.cluster.findTopic(topicName ?? '', seq);
-  const topics = topicName === undefined ? [] : [topicName];
+  const clientId = process ? findClientId(history, process) : undefined;
+  const clientIds = clientId ? [clientId] : [];
+  const own = topicName === undefined ? [] : [{ topic: topicName, partition: partition?.partition ?? 0 }];
+  const transactionalId = findTransactionalId(history, moment);
+  const written = [...listTransactionPartitions(history, transactionalId, seq), ...own];
   // Earlier versions did not record the state of topics, without which lanes cannot be drawn.
-  if (topic === undefined || SEQUENCE_MOMENTS.includes(name)) {
-    const clientId = process ? findClientId(history, process) : undefined;
-    return { diagram: 'sequence', panels: [{ clientIds: clientId ? [clientId] : [], topics }] };
-  }
-  const isReplicas = topic.minIsr !== null && REPLICA_MOMENTS.includes(name);
-  const isSingle = isReplicas || topic.partitionCount > LANES_MAX;
+  if (topic === undefined || SEQUENCE_MOMENTS.includes(name))
+    return { diagram: 'sequence', panels: [{ clientIds, topics: listTopics(written) }] };
+  if (topic.minIsr !== null && REPLICA_MOMENTS.includes(name))
+    return {
+      diagram: 'replicas',
+      panels: [{ clientIds: [], topics: [topic.name], partition: partition?.partition ?? 0 }],
+    };
+  const concerned = [...listInputPartitions(history, moment), ...written];
+  const topics = listTopics(concerned);
+  const partitions = topics.flatMap((each) => {
+    const all = history.cluster
+      .listPartitions(each, seq)
+      .map(({ partition }) => ({ topic: each, partition }));
+    return all.length <= LANES_MAX
+      ? all
+      : all.filter((one) => concerned.some((other) => isSamePartition(one, other)));
+  });
   return {
-    diagram: isReplicas ? 'replicas' : 'lanes',
-    panels: [{ clientIds: [], topics, ...(isSingle && { partition: partition?.partition ?? 0 }) }],
+    diagram: 'lanes',
+    panels: [{ clientIds, topics, partitions: partitions.slice(0, FIGURE_NAMES_MAX).map(partitionName) }],
+    ...(transactionalId !== undefined && { transactionalId }),
   };
+}
+
+/** Returns the partitions of user topics to which the latest transaction of an ID had written at a position. */
+function listTransactionPartitions(
+  history: History,
+  transactionalId: string | undefined,
+  at: Seq,
+): readonly TopicPartition[] {
+  const copies = history.transactions.list(transactionalId ?? '', at).at(-1)?.copies ?? [];
+  return sliceBy(copies, at).flatMap(({ append }) => (isInternalTopic(append.topic) ? [] : append));
+}
+
+/** Returns the first partitions with records of the topic that a consumer or processor reads. */
+function listInputPartitions(history: History, { entry, process, seq }: Moment): readonly TopicPartition[] {
+  const topic = history.processes.find(process ?? '', entry.seq)?.settings.consumer?.topic;
+  if (topic === undefined) return [];
+  return history.cluster
+    .listPartitions(topic, seq)
+    .filter(({ logEndOffset }) => logEndOffset > 0)
+    .slice(0, LANES_MAX)
+    .map(({ partition }) => ({ topic, partition }));
+}
+
+function listTopics(partitions: readonly TopicPartition[]): readonly string[] {
+  return [...new Set(partitions.map(({ topic }) => topic))].slice(0, FIGURE_NAMES_MAX);
 }

@@ -3,7 +3,7 @@ import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { FigurePanel, FigureSpec, Scene } from '#core/lab-api/views/story-views.ts';
+import type { FigurePanel, FigureSpec, Scene, SceneEpochs } from '#core/lab-api/views/story-views.ts';
 import type { Source } from '../../sources/source.ts';
 import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
 import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
@@ -50,6 +50,7 @@ export async function readScene(
     case 'lanes':
       return {
         diagram,
+        ...(figure.transactionalId !== undefined && { epochs: readEpochs(source, history, figure) }),
         ...(await drawPanels(async (panel) => {
           const lanes = await listLanes(await getSource(panel.at), { ...panel, ...LANE_LIMITS });
           return figure.omits?.includes('consumers')
@@ -74,25 +75,33 @@ export async function readScene(
   }
 }
 
-async function readFencing(
-  source: Source,
+function readEpochs(
+  { state, at }: Source,
   history: History,
-  { panels, transactionalId = '', incoming }: FigureSpec,
-) {
-  const { state, at } = source;
+  { panels, transactionalId = '' }: FigureSpec,
+): SceneEpochs {
   const transaction = state?.metadata.transaction(transactionalId);
-  const processes = history.processes
+  const all = history.processes
     .list(at)
     .filter(({ settings }) => settings.transactionalId === transactionalId);
+  // Only two are drawn, and one of them must be the client that the step is about.
+  const older = all.slice(0, -2).find(({ clientId }) => panels[0]?.clientIds.includes(clientId));
+  const processes = older ? [older, ...all.slice(-1)] : all;
   return {
-    diagram: 'fencing' as const,
     transactionalId,
     producers: state === undefined ? [] : processes.map((process) => toProcessView(process, state)),
     transaction: transaction === undefined ? null : toTransactionView(transaction, history, at),
-    transactionVersion: state?.metadata.transactionVersion() ?? 0,
-    incoming: incoming ?? null,
+  };
+}
+
+async function readFencing(source: Source, history: History, figure: FigureSpec) {
+  return {
+    diagram: 'fencing' as const,
+    ...readEpochs(source, history, figure),
+    transactionVersion: source.state?.metadata.transactionVersion() ?? 0,
+    incoming: figure.incoming ?? null,
     lanes: await listLanes(source, {
-      topics: panels.flatMap(({ topics }) => topics),
+      topics: figure.panels.flatMap(({ topics }) => topics),
       ...LANE_LIMITS,
     }),
   };

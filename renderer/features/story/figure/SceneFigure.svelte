@@ -12,6 +12,7 @@
   import { alignSequences } from '../../../drawings/sequence/align-sequences.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Scaled from '../../../ui/Scaled.svelte';
+  import EpochCards from './EpochCards.svelte';
   import FencingFigure from './FencingFigure.svelte';
   import { measurePanels, measureScene } from './figure-size.ts';
   import PanelDiagram from './PanelDiagram.svelte';
@@ -81,6 +82,9 @@
     {#if scene.diagram === 'fencing'}
       <FencingFigure {scene} {isStage} {laneSize} {isSelected} {onSelect} />
     {:else}
+      {#if scene.diagram === 'lanes' && scene.epochs}
+        <EpochCards epochs={scene.epochs} {isStage} />
+      {/if}
       {#key isStacked}
         <div class="panels" {@attach !isStacked && alignSequences}>
           {#each panels as { title }, index (index)}
@@ -123,8 +127,10 @@
     display: flex;
     flex: 1;
     flex-direction: column;
+    gap: 6px;
     min-width: 0;
     min-height: 0;
+    container-type: inline-size;
     overflow: auto;
     background: var(--bg-2);
     font-size: var(--fs-base);

@@ -9,6 +9,7 @@ const LANES_WIDTH = 700;
 const DIAGRAM_WIDTH = 880;
 const DIAGRAM_HEIGHT = 340;
 const FENCING_HEIGHT = 260;
+const EPOCHS_HEIGHT = 132;
 const TITLE_HEIGHT = 18;
 const PANEL_GAP = 2;
 /** The narrowest panels that do not scroll sideways. */
@@ -22,7 +23,7 @@ export function measureScene(scene: Scene): { readonly width: number; readonly h
       title ? TITLE_HEIGHT : 0,
       ...view.map(measureStageLane),
     ]);
-    return { width: LANES_WIDTH, height: sum(heights) };
+    return { width: LANES_WIDTH, height: sum(heights) + (scene.epochs ? EPOCHS_HEIGHT : 0) };
   }
   return { width: Math.max(DIAGRAM_WIDTH, measurePanels(scene)), height: DIAGRAM_HEIGHT };
 }

@@ -359,6 +359,16 @@ describe('LSO, HW and LEO flags', () => {
     expect(flagTexts({ lastStableOffset: 5, highWatermark: 7 })).toEqual(['LSO 5', 'HW 7', 'LEO 8']);
   });
 
+  it.each([2, 5, 6, 7])('do not overlap on a phone if the LSO is %i', (lastStableOffset) => {
+    const { flags, trackWidth } = layoutLane(demoLane({ lastStableOffset }), {
+      t,
+      size: 'stage',
+      width: 364,
+    });
+    const edges = flags.flatMap(({ hint }) => [hint.x, hint.x + hint.width]);
+    expect([...edges, trackWidth]).toEqual([...edges, trackWidth].toSorted((a, b) => a - b));
+  });
+
   it('point left when there is no room on the right', () => {
     const narrow = layoutLane(demoLane({ lastStableOffset: 5 }), { ...OPTIONS, width: 512 });
     const leo = narrow.flags.at(-1);
