@@ -32,13 +32,14 @@ import { DRAFT, STORY_TEXT } from './story-schema.ts';
 import {
   type CopyPlanView,
   EXPORT_FORMATS,
+  EXPORTED_RUNS,
   type ExportedFileView,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchiveView,
   type SnapshotPlanView,
   type TransferChunk,
 } from './views/snapshot-views.ts';
-import { type Draft, STORY_SUBJECTS } from './views/story-views.ts';
+import { type Draft, type NoteTopic, STORY_SUBJECTS } from './views/story-views.ts';
 
 /** 256 KiB as base64. */
 const CHUNK_CHARACTERS_MAX = 349_528;
@@ -50,6 +51,8 @@ const name = pipe(string(), minLength(1), maxLength(64));
 const target = { path: nullable(path) };
 const selection = {
   ...presentSourceRef,
+  /** Leaves out the rest of the lab. Selected topics and IDs are included whichever run they belong to. */
+  run: optional(picklist(EXPORTED_RUNS)),
   topics: pipe(array(topic), maxLength(LIST_ITEMS_MAX), readonly()),
   transactionalIds: pipe(array(transactionalId), maxLength(LIST_ITEMS_MAX), readonly()),
   fromMs: nullable(integerBetween(0, OFFSET_MAX)),
@@ -64,6 +67,8 @@ const json = unknown() as unknown as GenericSchema<unknown, Json>;
 export const snapshotContract = {
   /** Returns the text that the user has written for exports, of every source. */
   'snapshots.listDrafts': query(null_()).returns<readonly Draft[]>(),
+  /** Returns the cluster's topics, by whose IDs the notes on records are stored. */
+  'snapshots.listNoteTopics': query(null_()).returns<readonly NoteTopic[]>(),
   /** Stores a draft durably, in place of the one with its key. */
   'snapshots.saveDraft': command(DRAFT).returns<null>(),
   'snapshots.deleteDraft': command(object({ key: DRAFT.entries.key })).returns<null>(),
@@ -78,6 +83,8 @@ export const snapshotContract = {
       format: optional(picklist(EXPORT_FORMATS)),
       /** Replaces record contents with tokens, and omits the parts that are not in `REDACTABLE_PARTS`. */
       redact: optional(boolean()),
+      /** The time from which the window counts. By default the start of the lab, or the origin of an opened log snapshot. */
+      originMs: optional(integerBetween(0, OFFSET_MAX)),
       /** The author's text, and the subject as in `story.read`. Without it, the export keeps the text of an opened log snapshot. */
       story: optional(object({ ...STORY_TEXT, subject: optional(picklist(STORY_SUBJECTS)) })),
       scenario: nullable(

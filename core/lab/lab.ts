@@ -432,7 +432,11 @@ export class Lab implements LabContext {
     if (id === undefined)
       return createLabSource(
         this,
-        { isLesson: false, findStory: (subject) => this.demo.findStory(subject) },
+        {
+          isLesson: false,
+          findStory: (subject) => this.demo.findStory(subject),
+          demoRun: this.demo.currentRun,
+        },
         at,
       );
     const lesson = this.lessons.findRecording(id);

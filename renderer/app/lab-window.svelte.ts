@@ -124,8 +124,13 @@ export class LabWindow {
 
   /** The origin for displayed times: the start of the demo or lesson on screen, otherwise the start of the lab. */
   readonly runStartMs = $derived.by(() => {
-    // For files, times are relative to the first recorded event. If there is none, they are shown as dates.
-    if (this.source.openedId !== undefined) return this.timeline.items[0]?.atMs ?? Number.POSITIVE_INFINITY;
+    // Files keep the origin of their export, or else count from the first recorded event. Without either, times are shown as dates.
+    if (this.source.openedId !== undefined)
+      return (
+        this.source.view?.archive?.timeline.originMs ??
+        this.timeline.items[0]?.atMs ??
+        Number.POSITIVE_INFINITY
+      );
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
     const view = this.demo.live.value;
     const run = this.course.lesson?.run;
@@ -239,10 +244,11 @@ export class LabWindow {
     this.goTo(area);
   }
 
-  /** Opens the Export dialog. From the sandbox, the export narrates the sandbox even if the demo has run. */
+  /** Opens the Export dialog. The demo and the sandbox export their own run, and the other areas the whole source. */
   openExport(): void {
-    const { workspace } = this;
-    this.snapshots.openDialog(workspace === 'sandbox' ? workspace : undefined);
+    const { workspace, demo } = this;
+    const isRun = workspace === 'sandbox' || (workspace === 'demo' && demo.hasStarted);
+    this.snapshots.openDialog(isRun && this.source.capabilities.hasBrokerControl ? workspace : undefined);
   }
 
   /** Selects a request by its number. */

@@ -110,7 +110,7 @@ test(
       await notes.getByRole('button', { name: 'Delete note' }).first().click();
       await expectNotes(['Still open']);
       await notes.getByRole('button', { name: 'Undo' }).click();
-      await expectNotes(['Still open', 'A is mid-transaction']);
+      await expectNotes(['A is mid-transaction', 'Still open']);
     });
 
     await test.step('export with redaction', async () => {
@@ -131,8 +131,8 @@ test(
       await page.locator('input[type="file"]').setInputFiles(file);
       await expect(page.getByRole('banner')).toContainText('redacted');
       await dialog.open();
-      await expectNotes(['Still open', 'A is mid-transaction']);
-      await notes.getByText(/^3 notes of another source/).click();
+      await expectNotes(['A is mid-transaction', 'Still open']);
+      await notes.getByText(/^2 notes of another source/).click();
       await expect(notes.getByText('Written later')).toBeVisible();
     });
   },
@@ -151,9 +151,91 @@ test('does not pin the notes of one run of the demo to the next', { tag: '@long'
   await ui.addNote('Add a note at this position', 'About the first run');
   await ui.lane('demo-orders-0').getByRole('gridcell', { name: /open/ }).first().click();
   await ui.addNote('Add note', 'About its record');
+  await dialog.open();
+  await dialog.root.getByLabel('Title').fill('First run');
+  await dialog.close();
   await ui.button('Start over').click();
   await expect(ui.step('Start producer A')).toBeEnabled();
   await dialog.open();
   await expect(notes.getByRole('textbox')).toHaveValue('About the sandbox');
-  await expect(notes).toContainText(/2 notes.*About the first run.*About its record/s);
+  for (const text of ['About the first run', 'About its record']) await expect(notes).toContainText(text);
+  await expect(dialog.root.getByLabel('Title')).toHaveValue('');
+  await dialog.close();
+  await ui.step('Start producer A').click();
+  await expect(ui.step('Pause A')).toBeEnabled();
+  await dialog.open();
+  await expect(dialog.root.getByLabel('Title')).toHaveValue('');
+  await expect(notes.getByRole('textbox')).toHaveCount(0);
 });
+
+test(
+  'keeps a note with its record, and the title with the sandbox, when the lab restarts',
+  { tag: '@long' },
+  async ({ page, lab }, testInfo) => {
+    const file = testInfo.outputPath('exercise.fence');
+    const ui = new LabPage(page);
+    const dialog = new ExportDialog(page);
+    const notes = dialog.root.getByRole('region', { name: 'Notes' });
+    const selectRecord = () =>
+      ui
+        .lane('orders-0')
+        .getByRole('gridcell', { name: /offset 0/ })
+        .click();
+    const readTime = async () => /\d\d:\d\d\.\d\d/.exec((await ui.inspector.textContent()) ?? '')?.[0];
+    const sendRecord = async () => {
+      const producer = await ui.addProducer({ guarantee: 'Idempotent', topic: 'orders' });
+      for (const name of ['Send', 'Flush']) await producer.press(name);
+    };
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    await sendRecord();
+    await selectRecord();
+    await ui.addNote('Add note', 'Prepared in the evening');
+    await dialog.open();
+    await dialog.root.getByLabel('Title').fill('Exercise 1');
+    await dialog.close();
+
+    await test.step('offer the note to another cluster, but do not pin it there', async () => {
+      await ui.button('1 broker').click();
+      await ui.button('Restart').click();
+      await expect(ui.button('3 of 3 brokers running')).toBeVisible();
+      await ui.openSandbox();
+      await sendRecord();
+      await dialog.open();
+      await notes.getByText(/^1 note of another source/).click();
+      await expect(notes.getByRole('button', { name: /^Attach/ })).toBeVisible();
+      await expect(notes.getByRole('textbox')).toHaveCount(0);
+      await dialog.close();
+    });
+
+    await test.step('export it after returning to the first cluster', async () => {
+      await ui.button('3 of 3 brokers running').click();
+      await ui.button('Restart').click();
+      await expect(ui.button('1 broker')).toBeVisible();
+      await ui.openSandbox();
+      await selectRecord();
+      await expect(ui.inspector).toContainText('Prepared in the evening');
+      await sendRecord();
+      await dialog.open();
+      await expect(dialog.root.getByLabel('Title')).toHaveValue('Exercise 1');
+      await (await dialog.download()).saveAs(file);
+      expect(String((await readEntries(file)).get('story.json'))).toContain('Prepared in the evening');
+      await dialog.close();
+    });
+
+    await test.step('show the same time for a record in the lab and in the file', async () => {
+      const selectLatest = async () => {
+        await ui
+          .lane('orders-0')
+          .getByRole('gridcell', { name: /offset 1/ })
+          .click();
+        await expect.poll(readTime).toBeDefined();
+        return readTime();
+      };
+      const time = await selectLatest();
+      await page.locator('input[type="file"]').setInputFiles(file);
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Exercise 1');
+      expect(await selectLatest()).toBe(time);
+    });
+  },
+);

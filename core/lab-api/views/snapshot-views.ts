@@ -22,6 +22,10 @@ export type SnapshotSelection = {
   readonly parts?: readonly SnapshotArchivePart[] | undefined;
 };
 
+/** The runs that share the lab's cluster, each of which can be exported without the other. */
+export const EXPORTED_RUNS = ['demo', 'sandbox'] as const;
+export type ExportedRun = (typeof EXPORTED_RUNS)[number];
+
 /** The files that a source can be exported as, named after their extensions: a log snapshot and a replay page. */
 export const EXPORT_FORMATS = ['fence', 'html'] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
@@ -232,6 +236,8 @@ export type SnapshotArchiveView = {
     readonly events: number;
     readonly firstMs: number | null;
     readonly lastMs: number | null;
+    /** The time from which the exporting window counted. */
+    readonly originMs?: number | undefined;
     readonly byType: { readonly [type: string]: number };
   };
   readonly frames: { readonly count: number; readonly byApi: { readonly [api: string]: number } };

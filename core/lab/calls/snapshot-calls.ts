@@ -2,7 +2,7 @@ import type { TaskControl } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { deleteDraft, listDrafts, saveDraft } from '../export/drafts.ts';
+import { deleteDraft, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
 import { toSnapshotError } from '../export/snapshot-service.ts';
 import { Lab, type SnapshotCopy } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -19,11 +19,25 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
     'snapshots.listDrafts': () => listDrafts(lab.state),
+    'snapshots.listNoteTopics': () => listNoteTopics(lab),
     'snapshots.saveDraft': (draft) => saveDraft(lab.state, draft),
     'snapshots.deleteDraft': ({ key }) => deleteDraft(lab.state, key),
-    'snapshots.plan': ({ source, ...selection }) => getService().plan(selection, source),
-    'snapshots.export': ({ path, scenario, story, source, format, redact, ...selection }, control) =>
-      getService().export(selection, { path, control, scenario, story, source, format, redact }),
+    'snapshots.plan': ({ source, run, ...selection }) => getService().plan(selection, { source, run }),
+    'snapshots.export': (
+      { path, scenario, story, source, run, format, redact, originMs, ...selection },
+      control,
+    ) =>
+      getService().export(selection, {
+        path,
+        control,
+        scenario,
+        story,
+        source,
+        run,
+        format,
+        redact,
+        originMs,
+      }),
     'snapshots.save': ({ path, ...part }, control) => getService().save(part, { path, control }),
     'snapshots.downloadChunk': ({ download, position }) => getService().transfers.fetch(download, position),
     'snapshots.releaseTransfer': ({ download }) => getService().transfers.drop(download),

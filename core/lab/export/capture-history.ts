@@ -2,6 +2,12 @@ import type { AnyEvent } from '#core/events/event-bus.ts';
 import { createBaseline } from '#core/history/baseline.ts';
 import type { SnapshotHistory } from '#core/snapshot/archive/write-archive.ts';
 import type { Recording } from '../sources/recording.ts';
+import type { RunScope } from './run-scope.ts';
+
+type CaptureOptions = { readonly fromMs: number | null } & Pick<
+  SnapshotHistory,
+  'brokerPort' | 'originMs'
+> & { readonly [Key in 'afterSeq' | 'includesEvent']?: RunScope[Key] | undefined };
 
 /**
  * Returns a recording's events from a time on, and the baseline that replaces the earlier ones. Both are taken now, because a live
@@ -12,17 +18,17 @@ import type { Recording } from '../sources/recording.ts';
 export function captureHistory(
   recording: Recording,
   retained: readonly AnyEvent[],
-  { fromMs, brokerPort }: { readonly fromMs: number | null; readonly brokerPort: number },
+  { fromMs, afterSeq = 0, includesEvent = () => true, ...rest }: CaptureOptions,
 ): SnapshotHistory {
   const { history, journal, frames } = recording;
   const start = retained.findIndex(({ atMs }) => fromMs === null || atMs >= fromMs);
   const lastExcluded = start < 0 ? retained.at(-1) : retained[start - 1];
-  const horizon = Math.max(history.first, journal.lastEvictedSeq, lastExcluded?.seq ?? 0);
+  const horizon = Math.max(history.first, journal.lastEvictedSeq, lastExcluded?.seq ?? 0, afterSeq);
   return {
-    events: retained.filter(({ seq }) => seq > horizon),
-    baseline: horizon === 0 ? [] : createBaseline(history, horizon),
+    events: retained.filter((event) => event.seq > horizon && includesEvent(event)),
+    baseline: horizon === 0 ? [] : createBaseline(history, horizon).filter(includesEvent),
     findFrame: (frame) => frames.get(frame),
     findProcessId: (clientId) => recording.findProcessId(clientId),
-    brokerPort,
+    ...rest,
   };
 }

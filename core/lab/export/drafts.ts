@@ -1,12 +1,30 @@
 /** Stores the titles, descriptions and notes that the user writes for exports. A browser's storage would lose them with its origin. */
 import * as v from 'valibot';
 import { DRAFT } from '#core/lab-api/story-schema.ts';
-import { type Draft, hasUnexportedNotes } from '#core/lab-api/views/story-views.ts';
+import { type Draft, hasUnexportedNotes, type NoteTopic } from '#core/lab-api/views/story-views.ts';
+import { ZERO_UUID } from '#core/protocol/uuid.ts';
+import type { LabContext } from '../runs/lab-context.ts';
 import type { StateStore } from '../state-store.ts';
 
 const STATE_KEY = 'drafts';
 /** Older drafts are deleted, unless they have unexported notes. */
 export const RECENT_DRAFTS_MAX = 20;
+/** The notes on records are kept for longer, because the records may still exist in the cluster of either broker count. */
+const TOPIC_DRAFTS_MAX = 200;
+const TOPIC_KEY_PREFIX = 'topic ';
+
+/** Returns the recorded topics that have an ID, which is also possible while the brokers are down. */
+export function listNoteTopics({ history, stateReporter }: LabContext): readonly NoteTopic[] {
+  stateReporter.flush();
+  return history.cluster
+    .listTopics(history.last)
+    .filter(({ id }) => id !== ZERO_UUID)
+    .map(({ name, id, workspace }) => ({
+      topic: name,
+      key: TOPIC_KEY_PREFIX + id,
+      isOfDemo: workspace === 'demo',
+    }));
+}
 
 /** Returns the drafts, most recently saved first. */
 export function listDrafts(state: StateStore): readonly Draft[] {
@@ -18,7 +36,11 @@ export function saveDraft(state: StateStore, draft: Draft): void {
   const drafts = [draft, ...listDrafts(state).filter(({ key }) => key !== draft.key)];
   state.write(
     STATE_KEY,
-    drafts.filter((each, index) => index < RECENT_DRAFTS_MAX || hasUnexportedNotes(each)),
+    drafts.filter(
+      (each, index) =>
+        index < (each.key.startsWith(TOPIC_KEY_PREFIX) ? TOPIC_DRAFTS_MAX : RECENT_DRAFTS_MAX) ||
+        hasUnexportedNotes(each),
+    ),
   );
 }
 

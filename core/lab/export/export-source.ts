@@ -1,6 +1,10 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Task } from '#core/base/task.ts';
-import type { SnapshotCheck, SnapshotPlanView } from '#core/lab-api/views/snapshot-views.ts';
+import type {
+  SnapshotCheck,
+  SnapshotPlanView,
+  SnapshotSelection,
+} from '#core/lab-api/views/snapshot-views.ts';
 import type { SnapshotHistory } from '#core/snapshot/archive/write-archive.ts';
 import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import type { KnownTopics } from '#core/snapshot/source/resolve-selection.ts';
@@ -15,8 +19,8 @@ export interface SnapshotPlatform {
 
 /** The data that a log snapshot is exported from. */
 export interface ExportSource extends KnownTopics {
-  /** Returns the recorded events and requests from a time (epoch ms) on, or null if there are only logs. */
-  getHistory(fromMs: number | null): SnapshotHistory | null;
+  /** Returns the recorded events and requests from the start of a resolved selection on, or null if there are only logs. */
+  getHistory(selection: SnapshotSelection): SnapshotHistory | null;
   /** Checks that report missing events or requests. */
   readonly checks: readonly SnapshotCheck[];
   /** Describes the selected logs without reading their batches. */

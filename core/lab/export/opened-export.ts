@@ -34,8 +34,13 @@ export async function createOpenedExport(
     topics: new Set(partitionFiles.map(({ topic }) => topic)),
     exportedSelection: archive?.selection,
     findTopics: (id) => findTransactionTopics(disk, partitionFiles, id, new Task({ clock, signal })),
-    getHistory: (fromMs) =>
-      history && captureHistory(history, history.journal.since(0), { fromMs, brokerPort: BROKER_PORT }),
+    getHistory: ({ fromMs }) =>
+      history &&
+      captureHistory(history, history.journal.since(0), {
+        fromMs,
+        brokerPort: BROKER_PORT,
+        originMs: archive?.timeline.originMs,
+      }),
     checks: [
       ...(archive?.checks.filter(({ check }) => check === 'redacted') ?? []),
       ...(history?.journal.hasAllSince(0) ? [] : [note]),

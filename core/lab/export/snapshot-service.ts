@@ -10,6 +10,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
   ExportedFileView,
+  ExportedRun,
   ExportFormat,
   SnapshotArchiveView,
   SnapshotCheck,
@@ -63,11 +64,17 @@ interface OpenOptions {
 type AuthoredStory = StoryText &
   Partial<Pick<Story, 'steps' | 'isPartial'>> & { readonly subject?: StorySubject | undefined };
 
+/** The source to export, by default the lab's cluster, and the run to which it is limited. */
+interface ExportedSource {
+  readonly source?: string | undefined;
+  readonly run?: ExportedRun | undefined;
+}
+
 /** The inputs of `snapshots.export`, apart from the selection. */
-interface ExportOptions {
+interface ExportOptions extends ExportedSource {
   readonly path: string | null;
   readonly control?: TaskControl | undefined;
-  readonly source?: string | undefined;
+  readonly originMs?: number | undefined;
   readonly format?: ExportFormat | undefined;
   readonly redact?: boolean | undefined;
   readonly story?: AuthoredStory | undefined;
@@ -111,17 +118,20 @@ export class SnapshotService {
   }
 
   /** Returns the contents and size of an export without writing it. */
-  plan(selection: SnapshotSelection, sourceId?: string): Promise<SnapshotPlanView> {
-    return this.#createPlan(selection, sourceId).catch((error: unknown) => {
+  plan(selection: SnapshotSelection, exported: ExportedSource = {}): Promise<SnapshotPlanView> {
+    return this.#createPlan(selection, exported).catch((error: unknown) => {
       throw toSnapshotError(error, (reason) => reason);
     });
   }
 
-  async #createPlan(selection: SnapshotSelection, sourceId: string | undefined): Promise<SnapshotPlanView> {
-    const source = await this.#getSource(sourceId);
+  async #createPlan(selection: SnapshotSelection, exported: ExportedSource): Promise<SnapshotPlanView> {
+    const source = await this.#getSource(exported);
     const selected = await resolveSelection(selection, source);
     const logs = await source.estimate(selected.partitionFilter);
-    const { events, frames, checks } = selectHistory(source.getHistory(selection.fromMs), selected.selection);
+    const { events, frames, checks } = selectHistory(
+      source.getHistory(selected.selection),
+      selected.selection,
+    );
     const frameBytes = frames.reduce(
       (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
       0,
@@ -144,7 +154,7 @@ export class SnapshotService {
       const parts = format === 'html' ? REPLAY_PARTS : selection.parts;
       if (parts?.length === 0)
         throw labError('EMPTY_SELECTION', labMessage('lab.emptySelection'), 'hint.selectPart');
-      const source = await this.#getSource(options.source);
+      const source = await this.#getSource(options);
       const selected = await resolveSelection({ ...selection, ...(parts && { parts }) }, source);
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
@@ -162,12 +172,13 @@ export class SnapshotService {
     try {
       const { disk, clock, random } = this.#lab.platform;
       const { codecs, writtenBy, createTempDirectory } = this.#host;
+      const history = source.getHistory(selected.selection);
       const written = await (options.redact ? writeRedactedArchive : writeArchive)(
         { disk, clock, random, codecs, createTempDirectory, path, task },
         {
           snapshot,
           selection: selected.selection,
-          history: source.getHistory(selected.selection.fromMs),
+          history: history && { ...history, originMs: options.originMs ?? history.originMs },
           story,
           scenario: options.scenario,
           checks: source.checks,
@@ -330,8 +341,8 @@ export class SnapshotService {
     return { ...(story ?? createStory('sandbox', [])), ...text };
   }
 
-  async #getSource(id: string | undefined): Promise<ExportSource> {
-    return (await this.#lab.getSource({ source: id })).prepareExport(this.#host);
+  async #getSource({ source, run }: ExportedSource): Promise<ExportSource> {
+    return (await this.#lab.getSource({ source })).prepareExport(this.#host, run);
   }
 
   #assertOutsideSources(path: string): void {

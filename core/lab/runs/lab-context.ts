@@ -32,6 +32,8 @@ export interface TemporaryLab {
 /** The parts of `Lab` that the demo, lessons and scenarios use. */
 export interface LabContext extends ObservedLab, Recording {
   readonly platform: Platform;
+  /** Epoch ms. */
+  readonly startedAtMs: number;
   readonly isStopped: boolean;
   readonly journal: Journal;
   readonly processes: ProcessManager;

@@ -1,10 +1,12 @@
 import type { Seq } from '#core/history/timeline.ts';
 import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/lab-api/views/story-views.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import { isFiltered } from '#core/snapshot/source/resolve-selection.ts';
 import { captureHistory } from '../export/capture-history.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';
 import type { ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
+import { type DemoRunStart, findRunScope, type RunScope } from '../export/run-scope.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { projectStory } from '../views/story/project-story.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
@@ -19,13 +21,18 @@ interface Narrator {
   readonly isLesson: boolean;
   /** Returns undefined if the run has no story about the subject, which is then projected from the history. */
   findStory(subject: StorySubject | undefined): Story | undefined;
+  readonly demoRun?: DemoRunStart | undefined;
 }
 
 /**
  * Returns the source of a lab's cluster, whether embedded, remote or a lesson's, at a position or by default in the present.
  * @throws {LabError} EVICTED if the position is before the horizon.
  */
-export function createLabSource(lab: LabContext, { isLesson, findStory }: Narrator, at?: Seq): Source {
+export function createLabSource(
+  lab: LabContext,
+  { isLesson, findStory, demoRun }: Narrator,
+  at?: Seq,
+): Source {
   if (at !== undefined) requireRetained(lab.history, at);
   const state =
     at === undefined
@@ -51,10 +58,10 @@ export function createLabSource(lab: LabContext, { isLesson, findStory }: Narrat
     },
     readRecording: async () => lab,
     readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),
-    prepareExport: async ({ createTempDirectory }) =>
+    prepareExport: async ({ createTempDirectory }, run) =>
       fetcher
         ? createRemoteExport({ platform, cluster, fetcher, createTempDirectory })
-        : createEmbeddedExport(lab),
+        : createEmbeddedExport(lab, run && findRunScope(lab, run, demoRun)),
   };
 }
 
@@ -69,13 +76,23 @@ function toRecordedCluster({ history, cluster }: LabContext): RecordedCluster {
   };
 }
 
-function createEmbeddedExport(lab: LabContext): ExportSource {
+function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): ExportSource {
   const { cluster, journal, clock } = lab;
   const snapshot = (partitionFilter: PartitionFilter) =>
     requireCapability(cluster, 'files').snapshot(partitionFilter);
   return {
-    getHistory: (fromMs) => captureHistory(lab, lab.listEvents(), { fromMs, brokerPort: cluster.port }),
-    checks: journal.hasAllSince(0) ? [] : [{ check: 'timelineForgotten', outcome: 'note', params: {} }],
+    getHistory: (selection) =>
+      captureHistory(lab, lab.listEvents(), {
+        fromMs: selection.fromMs,
+        afterSeq: scope?.afterSeq,
+        includesEvent: isFiltered(selection) ? undefined : scope?.includesEvent,
+        brokerPort: cluster.port,
+        originMs: lab.startedAtMs,
+      }),
+    isDefaultTopic: scope?.includesTopic,
+    checks: journal.hasAllSince(scope?.afterSeq ?? 0)
+      ? []
+      : [{ check: 'timelineForgotten', outcome: 'note', params: {} }],
     snapshot,
     async estimate(partitionFilter) {
       const { partitions, files, checks, release } = await snapshot(partitionFilter);

@@ -5,6 +5,7 @@ import type { TransactionRecordView } from '#core/inspect/views/record-views.ts'
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import type { Story, StorySubject } from '#core/lab-api/views/story-views.ts';
 import type { ExportSource, SnapshotPlatform } from '../export/export-source.ts';
 import type { LabContext } from '../runs/lab-context.ts';
@@ -42,8 +43,8 @@ export interface Source {
   readRecording(): Promise<Recording | null>;
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */
   readTransactionRecords(transactionalId: string, task: Task): Promise<readonly TransactionRecordView[]>;
-  /** Returns the data from which a log snapshot is written. */
-  prepareExport(host: SnapshotPlatform): Promise<ExportSource>;
+  /** Returns the data from which a log snapshot is written. Only the lab's own cluster has several runs. */
+  prepareExport(host: SnapshotPlatform, run?: ExportedRun): Promise<ExportSource>;
 }
 
 /** Rejects a position, for a call that examines the files or the brokers as they are now. @throws {LabError} NO_HISTORY */

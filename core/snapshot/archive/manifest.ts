@@ -118,6 +118,8 @@ const manifestSchema = object({
     events: countSchema,
     firstMs: nullable(timeSchema),
     lastMs: nullable(timeSchema),
+    /** The time from which the exporting window counted. Absent in older snapshots. */
+    originMs: optional(timeSchema),
     byType: countsSchema,
   }),
   frames: object({

@@ -74,7 +74,8 @@ export function isEventSelected(
   );
 }
 
-function getEventTopics(data: { readonly [field: string]: unknown }): readonly string[] {
+/** Returns the topics that an event's data names. */
+export function getEventTopics(data: { readonly [field: string]: unknown }): readonly string[] {
   if (typeof data['topic'] === 'string') return [data['topic']];
   if (Array.isArray(data['topics'])) return data['topics'];
   const partitions = (data['partitions'] ?? []) as readonly string[];

@@ -43,6 +43,8 @@ export interface SnapshotHistory {
   readonly findFrame: (frame: number) => RecordedFrame | undefined;
   readonly findProcessId: (clientId: string | null) => string | null;
   readonly brokerPort: number;
+  /** The time (epoch ms) from which a reader counts the times that it shows. */
+  readonly originMs?: number | undefined;
 }
 
 /** The data to write to a snapshot archive. */
@@ -206,6 +208,7 @@ class ArchiveWriter {
         events: timelineEvents.length,
         firstMs: timelineEvents[0]?.atMs ?? null,
         lastMs: timelineEvents.at(-1)?.atMs ?? null,
+        originMs: history?.originMs,
         byType: countBy(timelineEvents.map(({ type }) => type)),
       },
       frames: {

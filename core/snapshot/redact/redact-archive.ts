@@ -108,12 +108,9 @@ async function redactHistory(
     return events;
   };
   // The frames are not written, but their topics decide which events a selection includes.
-  const { findFrame, findProcessId, brokerPort } = history;
   return {
+    ...history,
     events: await redact(history.events),
     baseline: await redact(history.baseline),
-    findFrame,
-    findProcessId,
-    brokerPort,
   };
 }

@@ -21,6 +21,8 @@ export interface ResolvedSelection {
 /** The topics of a source, against which a selection is resolved. */
 export interface KnownTopics {
   readonly topics: ReadonlySet<string>;
+  /** Limits a selection without topics or transactional IDs, which otherwise matches everything. */
+  readonly isDefaultTopic?: ((topic: string) => boolean) | undefined;
   /** The selection with which the source was exported, if it is a log snapshot. */
   readonly exportedSelection?: SnapshotSelection | undefined;
   /** Returns the topics that a transactional ID wrote to, or undefined if the ID is unknown. */
@@ -57,7 +59,9 @@ export async function resolveSelection(
     ? { ...selection, topics: [...topics].sort() }
     : (known.exportedSelection ?? selection);
   const resolved = { ...selection, topics: filter.topics, transactionalIds: filter.transactionalIds };
-  const isTopicSelected = createTopicFilter(isFiltered(resolved) ? resolved.topics : null);
+  const isTopicSelected = isFiltered(resolved)
+    ? createTopicFilter(resolved.topics)
+    : (known.isDefaultTopic ?? (() => true));
   return { selection: resolved, partitionFilter: ({ topic }) => isTopicSelected(topic), checks };
 }
 

@@ -146,9 +146,10 @@ export const snapshotsEn = {
   'export.format.fence.hint': 'Opens in Fencepost. Its logs also work with Kafka’s tools and brokers.',
   'export.format.html.hint':
     'Opens in any browser, offline. Of a large source it shows a part, and says what it left out.',
-  'export.subject': 'Steps to narrate',
-  'export.subject.demo': 'Demo steps',
-  'export.subject.sandbox': 'Sandbox steps',
+  'export.run': 'What to export',
+  'export.run.demo': 'Demo run',
+  'export.run.sandbox': 'Sandbox',
+  'export.run.all': 'Everything',
   'export.storyTitle': 'Title',
   'export.fileName': 'File name: {name}',
   'export.description': 'Description',
@@ -180,7 +181,8 @@ export const snapshotsEn = {
   'notes.unsaved':
     'Notes cannot be saved in the data folder. Export them before you reload or close the window.',
   'notes.unexported':
-    '{count, plural, one {# note} other {# notes}} of another source or an earlier run, never exported ({time})',
+    '{count, plural, one {# note} other {# notes}} of another source or run, never exported ({time})',
+  'notes.attach': 'Attach to the records at the same offsets',
   'notes.discard': 'Delete these notes',
   'notes.discard.confirm': 'Delete permanently',
 };

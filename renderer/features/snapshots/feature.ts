@@ -16,6 +16,7 @@ export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => {
       { view: snapshots.plan, followsSource: true, invalidatedBy: ['topic', 'broker'] },
       { view: snapshots.story, followsSource: true },
       { view: draft.all },
+      { view: draft.topics, invalidatedBy: ['topic'] },
       { view: draft.original, followsSource: true },
     ],
     onSourceChanged: () => snapshots.clear(),

@@ -141,9 +141,10 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     'Fencepost에서 열 수 있고, 안에 든 로그는 Kafka 도구와 브로커에서도 쓸 수 있습니다.',
   'export.format.html.hint':
     '어느 브라우저에서나 오프라인으로 열 수 있습니다. 소스가 크면 일부만 담고 빠진 내용을 표시합니다.',
-  'export.subject': '해설할 단계',
-  'export.subject.demo': '데모 단계',
-  'export.subject.sandbox': '샌드박스 단계',
+  'export.run': '내보낼 범위',
+  'export.run.demo': '이번 데모',
+  'export.run.sandbox': '샌드박스',
+  'export.run.all': '전체',
   'export.storyTitle': '제목',
   'export.fileName': '파일 이름: {name}',
   'export.description': '설명',
@@ -173,7 +174,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'notes.pin.record': '{partition}, 오프셋 {offset}',
   'notes.pin.start': '기록된 첫 이벤트 이전',
   'notes.unsaved': '데이터 폴더에 메모를 저장할 수 없습니다. 창을 새로 고치거나 닫기 전에 내보내세요.',
-  'notes.unexported': '다른 소스나 이전 실행에서 쓰고 내보내지 않은 메모 {count, number}개({time})',
+  'notes.unexported': '다른 소스나 실행에서 쓰고 내보내지 않은 메모 {count, number}개({time})',
+  'notes.attach': '같은 오프셋의 레코드에 붙이기',
   'notes.discard': '이 메모 모두 삭제',
   'notes.discard.confirm': '영구 삭제',
 };

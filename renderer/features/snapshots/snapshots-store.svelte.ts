@@ -1,6 +1,7 @@
 import type { TaskControl } from '#core/base/task.ts';
 import {
   type ExportedFileView,
+  type ExportedRun,
   type ExportScope,
   REDACTABLE_PARTS,
   SNAPSHOT_ARCHIVE_PARTS,
@@ -40,9 +41,6 @@ export interface TimeRangeInputs {
   readonly to: string;
 }
 
-/** The part of the lab whose steps an export narrates. */
-type Subject = 'demo' | 'sandbox';
-
 /** The state of the Export dialog, and the saving of parts of a log. */
 export class SnapshotsStore {
   /** Like `story`, it is null while the dialog is closed. */
@@ -58,8 +56,8 @@ export class SnapshotsStore {
   isSelectionShown = $state(false);
   format: 'fence' | 'html' = $state('fence');
   isRedacted = $state(false);
-  /** Undefined lets the lab choose. */
-  subject: Subject | undefined = $state();
+  /** The run to export and narrate. Undefined exports the whole source, and lets the lab choose the steps. */
+  run: ExportedRun | undefined = $state();
   /** Topics to export. Empty means all topics. */
   topics: readonly string[] = $state.raw([]);
   /** Transactional IDs whose topics are also exported. */
@@ -74,16 +72,18 @@ export class SnapshotsStore {
   savingName = $state('');
   readonly #session: LabSession;
   readonly #source: SourceStore;
+  readonly #dependencies: DraftDependencies;
 
   constructor(dependencies: DraftDependencies) {
     const { session, source } = dependencies;
     this.#session = session;
     this.#source = source;
+    this.#dependencies = dependencies;
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
     this.story = new LiveView<Story | null>(null, async () =>
-      this.#isPlanning ? session.call('story.read', { source: source.id, subject: this.subject }) : null,
+      this.#isPlanning ? session.call('story.read', { source: source.id, subject: this.run }) : null,
     );
-    this.draft = new DraftStore(dependencies);
+    this.draft = new DraftStore(dependencies, () => (this.isDialogOpen ? this.run : undefined));
   }
 
   /** Whether the source has recorded events that an export can include. */
@@ -122,15 +122,15 @@ export class SnapshotsStore {
   }
 
   /** Opens the dialog. It shows an earlier selection, which would otherwise narrow the export unnoticed. */
-  openDialog(subject: Subject | undefined): void {
+  openDialog(run: ExportedRun | undefined): void {
     this.isDialogOpen = true;
     this.isSelectionShown = this.isNarrowed || this.parts.length < SNAPSHOT_ARCHIVE_PARTS.length;
     this.plan.clear();
-    this.chooseSubject(subject);
+    this.chooseRun(run);
   }
 
-  chooseSubject(subject: Subject | undefined): void {
-    this.subject = subject;
+  chooseRun(run: ExportedRun | undefined): void {
+    this.run = run;
     this.story.clear();
     void this.story.reload();
     this.#replan();
@@ -184,11 +184,13 @@ export class SnapshotsStore {
   async export(name: string): Promise<ExportedFileView | null> {
     this.draft.finishEditing();
     const { current, text } = this.draft;
+    const { runStartMs } = this.#dependencies;
     const input = {
       ...this.#buildSelection(),
       format: this.format,
       redact: this.isRedacted,
-      story: { ...text, subject: this.subject },
+      originMs: Number.isSafeInteger(runStartMs) && runStartMs >= 0 ? runStartMs : undefined,
+      story: { ...text, subject: this.run },
       scenario: this.#source.view?.archive?.scenario ?? null,
     };
     const path = await this.#chooseTarget(name);
@@ -246,11 +248,15 @@ export class SnapshotsStore {
     return (await desktop.chooseTarget(name)) ?? undefined;
   }
 
-  #buildSelection(): SnapshotSelection & { readonly source: string | undefined } {
+  #buildSelection(): SnapshotSelection & {
+    readonly source: string | undefined;
+    readonly run: ExportedRun | undefined;
+  } {
     const { timeRange } = this;
     const bounds = timeRange.kind === 'between' ? timeRange : { fromMs: null, toMs: null };
     return {
       source: this.#source.id,
+      run: this.run,
       topics: [...this.topics],
       transactionalIds: [...this.transactionalIds],
       fromMs:

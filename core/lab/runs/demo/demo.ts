@@ -34,6 +34,11 @@ export class Demo {
     this.#runner = new Runner(lab);
   }
 
+  /** The run that is on screen, if there is one. */
+  get currentRun(): Pick<DemoRun, 'topic' | 'startedAtMs'> | undefined {
+    return this.#demoRun;
+  }
+
   /** Returns the current state. The first call creates the demo topic. @throws {LabError} READ_ONLY */
   describe(): Promise<DemoView> {
     return this.#runner.enqueue(async () => this.#capture(this.#demoRun ?? (await this.#startRun())));

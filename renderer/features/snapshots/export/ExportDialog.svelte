@@ -29,7 +29,8 @@
   const { t } = text;
   const id = $props.id();
   const { format, exportedFile, whyUnavailable } = $derived(snapshots);
-  const subject = $derived(snapshots.subject ?? snapshots.story.value?.subject);
+  const subject = $derived(snapshots.run ?? snapshots.story.value?.subject);
+  const runs = $derived([...(demo.hasStarted ? (['demo'] as const) : []), 'sandbox', 'all'] as const);
   const defaultName = $derived(
     source.name?.replace(/\.fence$/i, '') ?? (subject === 'demo' ? 'fencing-demo' : (subject ?? 'sandbox')),
   );
@@ -70,15 +71,15 @@
               value={format}
               onChange={(value) => snapshots.chooseFormat(value)}
             />
-            {#if source.isLive && demo.hasStarted}
+            {#if source.capabilities.hasBrokerControl}
               <SegmentedControl
-                label={t('export.subject')}
-                options={(['demo', 'sandbox'] as const).map((value) => ({
+                label={t('export.run')}
+                options={runs.map((value) => ({
                   value,
-                  label: t(`export.subject.${value}`),
+                  label: t(`export.run.${value}`),
                 }))}
-                value={subject === 'sandbox' ? 'sandbox' : 'demo'}
-                onChange={(value) => snapshots.chooseSubject(value)}
+                value={snapshots.run ?? 'all'}
+                onChange={(value) => snapshots.chooseRun(value === 'all' ? undefined : value)}
               />
             {/if}
           </div>

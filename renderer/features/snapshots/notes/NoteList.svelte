@@ -63,12 +63,16 @@
   {#if draft.isUnsaved}
     <ErrorBlock isBar title={t('notes.unsaved')} />
   {/if}
-  {#each draft.unexported as { key, notes, editedAtMs } (key)}
+  {#each draft.unexported as other (other.key)}
+    {@const { key, notes, editedAtMs } = other}
     <details>
       <summary>{t('notes.unexported', { count: notes.length, time: formatDateTime(editedAtMs) })}</summary>
       {#each notes as { text }}
         <blockquote>{text}</blockquote>
       {/each}
+      {#if draft.listAttachable(other).length > 0}
+        <Button size="small" onclick={() => draft.attach(other)}>{t('notes.attach')}</Button>
+      {/if}
       <Button size="small" kind={keyToDiscard === key ? 'danger' : 'normal'} onclick={() => discard(key)}>
         {t(keyToDiscard === key ? 'notes.discard.confirm' : 'notes.discard')}
       </Button>

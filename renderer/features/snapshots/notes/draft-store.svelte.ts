@@ -1,7 +1,10 @@
 import { SvelteSet } from 'svelte/reactivity';
+import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import {
   type Draft,
   hasUnexportedNotes,
+  type Note,
+  type NoteTopic,
   STORY_LIMITS,
   type StoryText,
 } from '#core/lab-api/views/story-views.ts';
@@ -15,6 +18,7 @@ import type { SourceStore } from '../../sources/source-store.svelte.ts';
 import { getPinKey, type NotePin, putNote } from './note-pin.ts';
 
 const NO_TEXT: StoryText = { title: '', description: '', notes: [] };
+const SANDBOX_KEY = 'sandbox';
 
 /** The parts of the window that decide to which draft a note belongs. */
 export interface DraftDependencies {
@@ -24,26 +28,37 @@ export interface DraftDependencies {
   readonly settings: SettingsStore;
   readonly demo: DemoStore;
   readonly workspace: Workspace | null;
+  readonly runStartMs: number;
 }
 
 /**
  * The title, description and notes that the user writes for each source, which the lab stores. A draft outlives its source, so that a
  * reset of the lab or a new run does not discard notes that were never exported.
+ *
+ * A file has one draft. A cluster's text is divided by what it lasts for: a note on a record follows the topic ID, a note on a position
+ * belongs to one start of the lab or one run of the demo, and a title to the sandbox or one run of the demo.
  */
 export class DraftStore {
   /** The drafts of all sources. An edit appears here at once. */
   readonly all: LiveView<readonly Draft[]>;
   /** The text that an opened log snapshot contains, from which its draft starts. */
   readonly original: LiveView<StoryText>;
+  readonly topics: LiveView<readonly NoteTopic[]>;
   /** The note that the note dialog edits, or null while it is closed. */
   editedPin: NotePin | null = $state.raw(null);
   /** The keys of the drafts whose last change could not be stored. */
   readonly #unsavedKeys = new SvelteSet<string>();
   readonly #dependencies: DraftDependencies;
+  readonly #getRun: () => ExportedRun | undefined;
 
-  constructor(dependencies: DraftDependencies) {
+  /** @param getRun Returns the run to which the text is limited, if any. */
+  constructor(dependencies: DraftDependencies, getRun: () => ExportedRun | undefined) {
     const { session, source } = dependencies;
     this.#dependencies = dependencies;
+    this.#getRun = getRun;
+    this.topics = new LiveView<readonly NoteTopic[]>([], () =>
+      session.call('snapshots.listNoteTopics', null),
+    );
     this.all = new LiveView<readonly Draft[]>([], async () => {
       const unsaved = this.all.value.filter(({ key }) => this.#unsavedKeys.has(key));
       await Promise.all(unsaved.map((draft) => this.#save(draft)));
@@ -65,13 +80,14 @@ export class DraftStore {
 
   /** The text of the selected source. A note that is being edited can be blank. */
   get text(): StoryText {
-    const { title, description, notes } = this.#read(this.#sourceKey);
-    return { title, description, notes: [...notes, ...this.#read(this.#demoKey).notes] };
+    const { title, description } = this.#read(this.#titleKey);
+    return { title, description, notes: this.#noteKeys.flatMap((key) => this.#read(key).notes) };
   }
 
   /** The drafts that make up `text`. */
   get current(): readonly Draft[] {
-    return this.all.value.filter(({ key }) => key === this.#sourceKey || key === this.#demoKey);
+    const keys = [this.#titleKey, ...this.#noteKeys];
+    return this.all.value.filter(({ key }) => keys.includes(key));
   }
 
   /** The drafts of other sources and earlier runs that have notes which were never exported. */
@@ -82,7 +98,10 @@ export class DraftStore {
 
   /** Whether a note can be added. Before the existing notes are loaded, a new draft would hide them. */
   get canAddNote(): boolean {
-    return this.all.isLoaded && this.original.isLoaded && this.text.notes.length < STORY_LIMITS.notes;
+    return (
+      [this.all, this.original, this.topics].every(({ isLoaded }) => isLoaded) &&
+      this.text.notes.length < STORY_LIMITS.notes
+    );
   }
 
   /** Whether a note can be added to the position on screen. */
@@ -95,8 +114,8 @@ export class DraftStore {
     return this.text.notes.find((note) => getPinKey(note) === getPinKey(pin))?.text;
   }
 
-  /** Changes a draft, by default the selected source's. */
-  update(changes: Partial<StoryText>, key = this.#sourceKey): void {
+  /** Changes a draft, by default the one with the title. */
+  update(changes: Partial<StoryText>, key = this.#titleKey): void {
     const { title, description, notes } = { ...this.#read(key), ...changes };
     this.#store({ key, title, description, notes, editedAtMs: Date.now(), isExported: false });
   }
@@ -109,6 +128,20 @@ export class DraftStore {
   deleteNote(pin: NotePin): void {
     const key = this.#chooseKey(pin);
     this.update({ notes: this.#read(key).notes.filter((note) => getPinKey(note) !== getPinKey(pin)) }, key);
+  }
+
+  /** Returns the notes of another draft that name a topic of the cluster, and a record that has no note. */
+  listAttachable({ notes }: Draft): readonly Note[] {
+    return notes.filter(
+      (note) => this.#findTopicKey(note) !== undefined && this.findNote(note) === undefined,
+    );
+  }
+
+  /** Moves those notes to the cluster's records. Only the user can tell that they are the same, as in the drafts of version 0.2. */
+  attach(draft: Draft): void {
+    const moved = this.listAttachable(draft).slice(0, STORY_LIMITS.notes - this.text.notes.length);
+    for (const note of moved) this.setNote(note, note.text);
+    this.update({ notes: draft.notes.filter((note) => !moved.includes(note)) }, draft.key);
   }
 
   /** Opens the note dialog for the position on screen. @throws {LabError} If the position cannot be read. */
@@ -144,20 +177,46 @@ export class DraftStore {
     return view?.path ?? `${kind} ${this.#dependencies.session.lab?.startedAtMs} ${id ?? ''}`;
   }
 
-  /** Each run of the demo has its own notes, because the next run reuses its topic name and offsets. */
+  /** Each run of the demo has its own text. */
   get #demoKey(): string {
     return `${this.#sourceKey} demo ${this.#dependencies.demo.live.value?.startedAtMs}`;
+  }
+
+  get #titleKey(): string {
+    const { source, demo, session } = this.#dependencies;
+    if (!source.isLive) return this.#sourceKey;
+    if ((this.#getRun() ?? (demo.hasStarted ? 'demo' : 'sandbox')) === 'demo') return this.#demoKey;
+    return session.isRemote || session.lab?.snapshotCopy ? this.#sourceKey : SANDBOX_KEY;
+  }
+
+  get #noteKeys(): readonly string[] {
+    if (!this.#dependencies.source.isLive) return [this.#sourceKey];
+    const run = this.#getRun();
+    return [
+      ...(run === 'demo' ? [] : [this.#sourceKey]),
+      ...(run === 'sandbox' ? [] : [this.#demoKey]),
+      ...this.#noteTopics.map(({ key }) => key),
+    ];
+  }
+
+  get #noteTopics(): readonly NoteTopic[] {
+    const run = this.#getRun();
+    if (!this.#dependencies.source.isLive) return [];
+    return this.topics.value.filter(({ isOfDemo }) => run === undefined || isOfDemo === (run === 'demo'));
+  }
+
+  #findTopicKey(pin: NotePin): string | undefined {
+    return 'seq' in pin ? undefined : this.#noteTopics.find(({ topic }) => topic === pin.topic)?.key;
   }
 
   /** Returns the key of the draft that has a note, or else of the one to which it is added. */
   #chooseKey(pin: NotePin): string {
     const { demo, source, workspace } = this.#dependencies;
     const owner = this.current.find(({ notes }) => notes.some((note) => getPinKey(note) === getPinKey(pin)));
-    const isOfDemo =
-      'seq' in pin
-        ? workspace === 'demo' || (workspace === null && demo.hasStarted)
-        : pin.topic === demo.live.value?.values.topic;
-    return owner?.key ?? (source.capabilities.hasBrokerControl && isOfDemo ? this.#demoKey : this.#sourceKey);
+    const isOfDemo = 'seq' in pin && (workspace === 'demo' || (workspace === null && demo.hasStarted));
+    return (
+      owner?.key ?? this.#findTopicKey(pin) ?? (source.isLive && isOfDemo ? this.#demoKey : this.#sourceKey)
+    );
   }
 
   #find(key: string): Draft | undefined {
@@ -165,7 +224,11 @@ export class DraftStore {
   }
 
   #read(key: string): StoryText {
-    return this.#find(key) ?? (key === this.#sourceKey ? this.#initialText : NO_TEXT);
+    const draft = this.#find(key);
+    // The sandbox's title waits for its export across restarts, but is not offered for the next day's work.
+    const startedAtMs = this.#dependencies.session.lab?.startedAtMs ?? 0;
+    if (key === SANDBOX_KEY && draft?.isExported && draft.editedAtMs < startedAtMs) return NO_TEXT;
+    return draft ?? (key === this.#sourceKey ? this.#initialText : NO_TEXT);
   }
 
   /** A lesson's draft starts with its title and its question. */

@@ -2,18 +2,24 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { RECENT_DRAFTS_MAX } from '#core/lab/export/drafts.ts';
 import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { listLanes } from '../../../../../renderer/features/story/step-notes.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 import { readWindow } from '../../../../support/lab/window-queries.ts';
 import { fixturePath } from '../../../../support/log-harness.ts';
-import { readEntries, writeEntries } from '../../../../support/snapshot/edit-archive.ts';
+import { getLines, readEntries, writeEntries } from '../../../../support/snapshot/edit-archive.ts';
 
 const TEXT = { title: 'Fencing', description: 'Why A’s write fails', notes: [] };
 
 const listHeadlines = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
   steps.map(({ en }) => en.headline);
+
+const listLastLanes = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
+  listLanes(steps.at(-1)?.scene).map(partitionName);
 
 /** Returns the views that the Inspect area and the lanes show at a position. */
 async function readViews({ calls }: ReplayLab, ref: Parameters<typeof readWindow>[1]) {
@@ -245,6 +251,58 @@ describe('an export', () => {
   });
 });
 
+describe('an export of one run', () => {
+  /** Rehearses the demo before and after the sandbox's first record. */
+  async function rehearse() {
+    const { sandbox, driver } = await startSandbox();
+    await driver.playDemo('kill');
+    const rehearsedSeq = sandbox.sim.lab.bus.seq;
+    const producer = await sandbox.startProducer({});
+    await sandbox.send(producer, 'first');
+    await driver.playDemo('kill');
+    await sandbox.send(producer, 'second');
+    return { driver, rehearsedSeq };
+  }
+
+  async function reopen(driver: ReplayLab, run: 'demo' | 'sandbox') {
+    driver.live = { subject: run };
+    const path = await driver.export({ run, originMs: 1234 });
+    const archive = await driver.calls['snapshots.open']({ path, upload: null });
+    const events = getLines(await readEntries(path), 'timeline.ndjson').map((line) => JSON.parse(line));
+    const replay = await driver.read({ source: archive.archiveId });
+    const live = await driver.read();
+    expect(replay).toMatchObject({ isPartial: false, steps: live.steps.map(({ en }) => ({ en })) });
+    return {
+      archive,
+      topics: [...new Set(archive.partitions.flatMap(({ topic, isInternal }) => (isInternal ? [] : topic)))],
+      started: events.flatMap(({ type, data }) => (type === 'process.started' ? data.name : [])),
+      firstSeq: events[0].seq,
+      scenes: [replay, live].map(({ steps }) => steps.map(({ scene }) => scene)),
+    };
+  }
+
+  test('of the sandbox has no rehearsal of the demo', async () => {
+    const { driver, rehearsedSeq } = await rehearse();
+    const { topics, started, firstSeq, scenes } = await reopen(driver, 'sandbox');
+    expect({ topics, started }).toEqual({ topics: ['payments'], started: ['service'] });
+    expect(firstSeq).toBeGreaterThan(rehearsedSeq * 0.9);
+    expect(scenes[0]?.map(listLanes)).toEqual(scenes[1]?.map(listLanes));
+  });
+
+  test('of the demo has only its latest run, and keeps the origin of its times when it is exported again', async () => {
+    const { driver } = await rehearse();
+    const { topics, started, scenes, archive } = await reopen(driver, 'demo');
+    expect({ topics, started }).toEqual({
+      topics: ['demo-orders'],
+      started: ['order-service', 'order-service'],
+    });
+    expect(scenes[0]).toEqual(scenes[1]);
+    const path = await driver.export({ source: archive.archiveId });
+    const copy = await driver.calls['snapshots.open']({ path, upload: null });
+    expect([archive, copy].map(({ timeline }) => timeline.originMs)).toEqual([1234, 1234]);
+  });
+});
+
 test('keeps recent drafts, and older ones with unexported notes until they are deleted', async () => {
   const { calls } = await ReplayLab.start();
   const save = (key: string, isExported: boolean) =>
@@ -276,7 +334,17 @@ describe("the sandbox's story", () => {
     await sandbox.startProducer({ transactionalId: 'shop' });
     await sandbox.sim.settle(zombie.resume());
     await sandbox.send(zombie, 'late').catch(() => undefined);
-    expect(listHeadlines(await driver.read())).toEqual([
+    const replay = await driver.read();
+    expect(replay.steps.at(-2)?.en.body).toContain(
+      'The epoch rose to 2 when C completed initTransactions().',
+    );
+    expect(replay.steps.at(-1)?.scene).toMatchObject({
+      epochs: {
+        producers: [{ clientState: { epoch: 0 } }, { clientState: { epoch: 2 } }],
+        transaction: { producerEpoch: 2 },
+      },
+    });
+    expect(listHeadlines(replay)).toEqual([
       'The ACK to A was lost.',
       'Producer A retried, and the broker stored a duplicate.',
       'The broker stored 1 record from B.',
@@ -286,6 +354,47 @@ describe("the sandbox's story", () => {
       'Producer B was resumed.',
       'C fenced B, so the broker rejected its request.',
     ]);
+  });
+
+  test('draws every partition of a transaction, except those of a topic that an export excludes', async () => {
+    const { sandbox, driver } = await startSandbox();
+    const { sim } = sandbox;
+    await sim.settle(sim.lab.createTopic('wide', 8));
+    const producer = new KafkaProducer({
+      platform: sim.lab.platform,
+      config: { 'bootstrap.servers': sim.lab.cluster.bootstrap, 'transactional.id': 'shop' },
+    });
+    await sim.settle(producer.initTransactions());
+    producer.beginTransaction();
+    for (const [topic, partition] of [
+      ['wide', 2],
+      ['wide', 6],
+      ['payments', 0],
+    ] as const)
+      await sim.settle(producer.send({ topic, partition, key: null, value: 'v' }));
+    expect(listLastLanes(await driver.read())).toEqual(['wide-2', 'wide-6', 'payments-0']);
+    const narrowed = await driver.open(await driver.export({ topics: ['payments'] }));
+    expect(listLastLanes(await driver.read(narrowed))).toEqual(['payments-0']);
+    await sim.settle(producer.commitTransaction().finally(() => producer.close()));
+    expect(listLastLanes(await driver.read())).toEqual(['wide-2', 'wide-6', 'payments-0']);
+  });
+
+  test('draws the input of a processor above its output', async () => {
+    const { sandbox, driver } = await startSandbox();
+    const { sim } = sandbox;
+    await sim.settle(sim.lab.createTopic('orders', 1));
+    await sandbox.send(await sandbox.startProducer({ topic: 'orders' }), 'order');
+    const output = { topic: 'payments', transactionalId: 'processor' };
+    const input = {
+      topic: 'orders',
+      groupId: 'processors',
+      isolation: 'read_committed',
+      commitMode: 'auto',
+    } as const;
+    await sim.settle(Promise.resolve(driver.calls['consumers.start']({ ...input, output })));
+    await sim.waitFor(async () =>
+      expect(listLastLanes(await driver.read())).toEqual(['orders-0', 'payments-0']),
+    );
   });
 
   test('calls no killed producer a zombie, and repeats no write when its topic is deleted', async () => {
