@@ -8,6 +8,8 @@ const EXAMPLES = [
   'fencepost demo --out fencing.html',
   'fencepost demo --kill --bootstrap kafka:9093 --command-config client.properties',
   `fencepost verify --input orders:3 --output invoices:3 --value '{"id":"{id}","amount":{n}}' -- node billing.js`,
+  `fencepost verify --input orders:3 --read 'sqlite3 {tmp}/db "select id from invoices"' -- python billing.py {tmp}/db`,
+  "fencepost verify --send 'curl -sf -d {id} localhost:{port}/orders' --output orders -- java -jar shop.jar --server.port={port}",
   'fencepost verify --replay failure-1.fence -- node billing.js',
   'fencepost inspect ./kafka-logs/orders-0',
   'fencepost dump ./kafka-logs/orders-0/00000000000000000000.log',

@@ -1,14 +1,17 @@
 /** Validates the options of `fencepost verify`. */
 import { readFileSync, statSync } from 'node:fs';
-import { availableParallelism, totalmem } from 'node:os';
+import { totalmem } from 'node:os';
 import * as v from 'valibot';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Guarantee } from '#core/lab-api/views/verify-views.ts';
 import { tryParseJson } from '#core/snapshot/archive/text-entry.ts';
+import type { UserCommands } from '#core/verify/trial/user-commands.ts';
 import type { VerifyOptions } from '#core/verify/verify-application.ts';
 import {
-  LAST_STEP,
+  listTemplates,
   RECORD_TEMPLATE,
+  RECORDS_MIN,
+  TOPIC,
   WORKLOAD,
   WORKLOAD_LIMITS,
   type Workload,
@@ -17,67 +20,85 @@ import { parsePortOption, UsageError } from './command.ts';
 
 /** The records must fit into a log snapshot's `scenario.json`. */
 const RECORDS_KIB_MAX = 512;
-/** A trial mostly waits, so memory limits the default as much as the cores do. */
-const DEFAULT_JOBS = { perCore: 4, bytesEach: 768 * 2 ** 20, max: 16 };
+/** A trial mostly waits, and the search watches the load, so only memory limits the default. */
+const DEFAULT_JOBS = { bytesEach: 768 * 2 ** 20, max: 32 };
 
 /** Options of `fencepost verify`. */
 export interface VerifyArguments
-  extends Readonly<
+  extends UserCommands,
+    Readonly<
       Record<
-        'key' | 'value' | 'budget' | 'shard' | 'seed' | 'port' | 'brokers' | 'transactionVersion',
+        'key' | 'value' | 'settle' | 'shard' | 'seed' | 'port' | 'brokers' | 'transactionVersion',
         string
       >
     >,
-    Readonly<
-      Partial<Record<'input' | 'count' | 'records' | 'check' | 'jobs' | 'replay' | 'out' | 'junit', string>>
-    > {
-  readonly output?: readonly string[];
+    Readonly<Partial<Record<'count' | 'records' | 'budget' | 'jobs' | 'replay' | 'out' | 'junit', string>>>,
+    Readonly<Partial<Record<'input' | 'output' | 'deadLetter', readonly string[]>>> {
   readonly guarantee: Guarantee;
+  readonly allowRestart: boolean;
   readonly keepTrials: boolean;
   readonly json: boolean;
 }
 
 /** @throws {UsageError} */
 export function parseSearchOptions(args: VerifyArguments): Omit<VerifyOptions, 'workload' | 'outDirectory'> {
+  const { send, read, reset, check, budget } = args;
   const [, index = 0, count = 0] = /^(\d{1,4})\/(\d{1,4})$/.exec(args.shard)?.map(Number) ?? [];
   if (index < 1 || index > count)
     throw new UsageError(`--shard ${args.shard}: expected I/N with I from 1 to N, such as 2/4`);
-  const { perCore, bytesEach, max } = DEFAULT_JOBS;
+  const commands = { send, read, reset, check };
+  for (const [option, command] of Object.entries(commands))
+    if (command?.trim() === '') throw new UsageError(`--${option}: expected a command`);
+  if (send !== undefined && !send.includes('{id}'))
+    throw new UsageError('--send: the command must contain {id}, which identifies each input in the output');
   const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || totalmem());
-  const jobs = Math.min(perCore * availableParallelism(), Math.ceil(memoryBytes / bytesEach), max);
+  const jobs = Math.min(Math.ceil(memoryBytes / DEFAULT_JOBS.bytesEach), DEFAULT_JOBS.max);
   return {
-    budgetMs: 1000 * parseInteger('--budget', args.budget, 1, 86_400),
+    commands,
+    budgetMs: budget === undefined ? undefined : 1000 * parseInteger('--budget', budget, 1, 86_400),
+    settleMs: 1000 * parseInteger('--settle', args.settle, 1, 3_600),
     jobs: parseInteger('--jobs', args.jobs ?? String(jobs), 1, 64),
     seed: parseInteger('--seed', args.seed, 0, 2 ** 31 - 1),
     shard: { index, count },
     port: parsePortOption('--port', args.port),
-    checkCommand: args.check,
+    allowsRestart: args.allowRestart,
     keepsTrials: args.keepTrials,
   };
 }
 
 /** @throws {UsageError} */
 export function parseWorkload(args: VerifyArguments): Workload {
-  if (args.input === undefined || args.output === undefined)
-    throw new UsageError('name the topics with --input and --output, or repeat a trial with --replay');
-  const input = parseTopic('--input', args.input);
-  const outputs = args.output.map((text) => parseTopic('--output', text));
-  if (
-    new Set([input, ...outputs].map(({ name }) => name.toLowerCase().replaceAll('.', '_'))).size <=
-    outputs.length
-  )
-    throw new UsageError('--input and each --output must name different topics');
-  if (outputs.length > WORKLOAD_LIMITS.outputs)
-    throw new UsageError(`--output can be given at most ${WORKLOAD_LIMITS.outputs} times`);
+  if (args.input === undefined && args.send === undefined)
+    throw new UsageError('name the input with --input or --send, or repeat a trial with --replay');
+  if (args.output === undefined && args.read === undefined)
+    throw new UsageError('name the output with --output, or with --read if it is outside Kafka');
+  const inputs = parseTopics('--input', args.input);
+  const partitions = Math.max(1, ...inputs.map((input) => input.partitions));
+  const outputs = parseTopics('--output', args.output);
+  // A dead letter usually keeps the number of its partition.
+  const deadLetters = parseTopics('--dead-letter', args.deadLetter, partitions);
+  const names = [...inputs, ...outputs, ...deadLetters].map(({ name }) =>
+    name.toLowerCase().replaceAll('.', '_'),
+  );
+  if (new Set(names).size < names.length)
+    throw new UsageError('each --input, --output and --dead-letter must name a different topic');
   const templates =
-    args.records === undefined ? [{ key: args.key, value: args.value }] : readTemplates(args.records);
-  const count = templates.length >= LAST_STEP ? templates.length : Math.max(6, 4 * input.partitions);
+    args.records === undefined
+      ? [{ key: args.key, value: args.value, headers: {} }]
+      : readTemplates(args.records, inputs);
+  const templateCount = Math.max(0, ...inputs.map(({ name }) => listTemplates({ templates }, name).length));
+  const countMax = Math.floor(WORKLOAD_LIMITS.records / Math.max(inputs.length, 1));
+  const count = Math.min(
+    templateCount >= RECORDS_MIN ? templateCount : Math.max(6, 4 * partitions),
+    countMax,
+  );
   return v.parse(WORKLOAD, {
-    input,
+    inputs,
     outputs,
+    deadLetters,
     templates,
     guarantee: args.guarantee,
-    count: parseInteger('--count', args.count ?? String(count), LAST_STEP, WORKLOAD_LIMITS.records),
+    count: parseInteger('--count', args.count ?? String(count), RECORDS_MIN, countMax),
     brokerCount: Number(args.brokers),
     transactionVersion: Number(args.transactionVersion),
   });
@@ -92,16 +113,26 @@ export function accessFile<T>(option: string, operation: () => T): T {
   }
 }
 
-function parseTopic(option: string, text: string): Workload['input'] {
-  const [name, partitions = '1', ...rest] = text.split(':');
+function parseTopics(
+  option: string,
+  texts: readonly string[] = [],
+  defaultPartitions = 1,
+): Workload['inputs'] {
+  if (texts.length > WORKLOAD_LIMITS.topics)
+    throw new UsageError(`${option} can be given at most ${WORKLOAD_LIMITS.topics} times`);
+  return texts.map((text) => parseTopic(option, text, defaultPartitions));
+}
+
+function parseTopic(option: string, text: string, defaultPartitions: number): Workload['inputs'][number] {
+  const [name, partitions = String(defaultPartitions), ...rest] = text.split(':');
   const topic = { name, partitions: Number(partitions) };
-  if (rest.length === 0 && v.is(WORKLOAD.entries.input, topic)) return topic;
+  if (rest.length === 0 && v.is(TOPIC, topic)) return topic;
   throw new UsageError(
     `${option} ${text}: expected a topic name and 1 to ${WORKLOAD_LIMITS.partitions} partitions, such as orders:3`,
   );
 }
 
-function readTemplates(path: string): Workload['templates'] {
+function readTemplates(path: string, inputs: Workload['inputs']): Workload['templates'] {
   const option = `--records ${path}`;
   const stat = accessFile(option, () => statSync(path));
   if (!stat.isFile() || stat.size > RECORDS_KIB_MAX * 1024)
@@ -116,8 +147,15 @@ function readTemplates(path: string): Workload['templates'] {
         `${option}, line ${index + 1}: expected a record such as {"key":"text","value":{"base64":"AAE="}}`,
       );
     });
-  if (templates.length > 0 && templates.length <= WORKLOAD_LIMITS.records) return templates;
-  throw new UsageError(`${option}: expected 1 to ${WORKLOAD_LIMITS.records} records`);
+  if (templates.length === 0 || templates.length > WORKLOAD_LIMITS.records)
+    throw new UsageError(`${option}: expected 1 to ${WORKLOAD_LIMITS.records} records`);
+  const unknown = templates.find(
+    ({ topic }) => topic !== undefined && !inputs.some(({ name }) => name === topic),
+  );
+  if (unknown) throw new UsageError(`${option}: the topic "${unknown.topic}" is not an --input`);
+  const unfed = inputs.find(({ name }) => listTemplates({ templates }, name).length === 0);
+  if (unfed) throw new UsageError(`${option}: no record is for --input ${unfed.name}`);
+  return templates;
 }
 
 function parseInteger(option: string, text: string, min: number, max: number): number {

@@ -6,12 +6,15 @@ import { pluralize } from '#core/base/pluralize.ts';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { formatCommandLine } from '#core/host/command-line.ts';
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
-import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
+import { DEFAULT_SETTLE_SECONDS, type VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { assertSafeOutputPath, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { formatCoverage, formatJUnit, formatViolation } from '#core/verify/format-report.ts';
 import { needsSignals } from '#core/verify/plan.ts';
+import { describeRestarts } from '#core/verify/report.ts';
+import { REPORT_PAGE } from '#core/verify/result-files.ts';
+import { COMMAND_OPTIONS } from '#core/verify/trial/user-commands.ts';
 import { readTrial } from '#core/verify/trial-snapshot.ts';
-import { REPORT_PAGE, type VerifyOptions, verifyApplication } from '#core/verify/verify-application.ts';
+import { type VerifyOptions, verifyApplication } from '#core/verify/verify-application.ts';
 import { SetupError, type VerifyHost } from '#core/verify/verify-host.ts';
 import {
   CommandError,
@@ -38,7 +41,7 @@ export function runVerify(command: readonly string[], args: VerifyArguments): Pr
   const search = parseSearchOptions(args);
   const out = args.out ?? (args.replay === undefined ? DEFAULT_OUT : join(DEFAULT_OUT, 'replay'));
   return runStoppably(async (signal) => {
-    const host = new ApplicationHost(command, signal);
+    const host = new ApplicationHost(command);
     const line = new ProgressLine(process.stderr);
     try {
       const subject =
@@ -79,17 +82,18 @@ export function runVerify(command: readonly string[], args: VerifyArguments): Pr
 async function loadReplay(
   host: VerifyHost,
   path: string,
-  { check }: VerifyArguments,
+  args: VerifyArguments,
 ): Promise<Pick<VerifyOptions, 'workload' | 'replay'>> {
-  const { workload, schedule, hasCheck } = await readTrial(host, resolvePath(path)).catch(
-    (error: unknown) => {
-      throw new UsageError(describeError(error).text);
-    },
-  );
-  if (hasCheck && check === undefined)
+  const { workload, schedule, options } = await readTrial(host, resolvePath(path)).catch((error: unknown) => {
+    throw new UsageError(describeError(error).text);
+  });
+  const missing = options.filter((option) => option !== 'reset' && args[option] === undefined);
+  if (missing.length > 0)
     throw new UsageError(
-      `${path} was judged by --check. Give that option again; a file never supplies a command.`,
+      `${path} needs ${missing.map((option) => `--${option}`).join(' and ')} again, because a file never supplies a command.`,
     );
+  if (args.send !== undefined && !options.includes('send'))
+    throw new UsageError(`${path} takes its input from a topic. Omit --send.`);
   if (!host.hasSignals && schedule.some(({ kind }) => needsSignals(kind)))
     throw new CommandError(
       `${path} pauses or terminates the application, which Windows cannot do. Replay it in WSL.`,
@@ -115,41 +119,57 @@ function prepareOutput({ platform }: VerifyHost, out: string, { junit, replay }:
 }
 
 function createProgressPrinter(line: ProgressLine): (report: VerifyReport) => void {
-  let announced = 0;
+  const announced = new Set<string>();
   let loggedMs = -LOG_INTERVAL_MS;
   return (report) => {
-    const time = `[${Math.round(report.elapsedMs / 1000)} s]`;
+    const { violations, trialDetails, summary, elapsedMs } = report;
+    const time = `[${Math.round(elapsedMs / 1000)} s]`;
+    const announce = (key: string, text: string): void => {
+      if (!announced.has(key)) writeStderr(`${time} ${text}\n`);
+      announced.add(key);
+    };
     line.clear();
-    for (const { anomaly, schedule } of report.violations.slice(announced))
-      writeStderr(`${time} Found: ${anomaly}. ${describeSchedule(schedule).text}\n`);
-    announced = report.violations.length;
+    for (const { anomaly, schedule, snapshot } of violations)
+      announce(snapshot, `Found: ${anomaly}. ${describeSchedule(schedule).text}`);
+    if (
+      violations.length === 0 &&
+      trialDetails.some(({ status, anomaly }) => status === 'running' && anomaly)
+    )
+      announce('suspicion', summary.text);
     const text = `${time} ${formatProgress(report)}`;
     line.show(text);
-    if (process.stderr.isTTY || report.elapsedMs - loggedMs < LOG_INTERVAL_MS) return;
-    loggedMs = report.elapsedMs;
+    if (process.stderr.isTTY || elapsedMs - loggedMs < LOG_INTERVAL_MS) return;
+    loggedMs = elapsedMs;
     writeStderr(`${text}\n`);
   };
 }
 
-function formatProgress({ trialDetails }: VerifyReport): string {
-  const faulty = trialDetails.filter(({ purpose }) => purpose !== 'clean');
-  if (faulty.length === 0) return 'Running the application without faults';
-  const done = faulty.filter(({ durationMs }) => durationMs !== null).length;
-  if (faulty.some(({ purpose }) => purpose === 'pair'))
-    return `${done} trials; trying pairs of faults until the budget ends`;
-  return `${done} of ${faulty.length} trials, ${faulty.filter(({ status }) => status === 'failed').length} failed`;
+function formatProgress({ trialDetails, violations, remainingMs }: VerifyReport): string {
+  const singles = trialDetails.filter(({ purpose }) => purpose === 'single');
+  const pairs = trialDetails.filter(({ purpose, durationMs }) => purpose === 'pair' && durationMs !== null);
+  if (pairs.length > 0)
+    return `${pluralize(pairs.length, 'pair')} of faults; trying more until the budget ends`;
+  if (trialDetails.every(({ schedule }) => schedule.length === 0))
+    return 'Running the application without faults';
+  if (singles.length === 0) return 'Replaying the fault';
+  return [
+    `${singles.filter(({ durationMs }) => durationMs !== null).length} of ${singles.length} faults`,
+    ...(violations.length > 0 ? [pluralize(violations.length, 'distinct violation')] : []),
+    ...(remainingMs === null ? [] : [`about ${Math.ceil(remainingMs / 10_000) * 10} s left`]),
+  ].join(', ');
 }
 
 function printReport(
   report: VerifyReport,
   out: string,
   command: readonly string[],
-  { port, check }: VerifyArguments,
+  args: VerifyArguments,
 ): void {
-  const { result, summary, violations, trials, applicationOutput } = report;
+  const { violations, applicationOutput } = report;
   const options = [
-    ...(port === '0' ? [] : ['--port', port]),
-    ...(check === undefined ? [] : ['--check', check]),
+    ...(args.port === '0' ? [] : ['--port', args.port]),
+    ...(args.settle === String(DEFAULT_SETTLE_SECONDS) ? [] : ['--settle', args.settle]),
+    ...COMMAND_OPTIONS.flatMap((option) => (args[option] === undefined ? [] : [`--${option}`, args[option]])),
   ];
   const page = join(out, REPORT_PAGE);
   const sections = [
@@ -166,11 +186,20 @@ function printReport(
       ];
       return `${formatViolation(violation)}\n  Replay: ${formatCommandLine(words)}`;
     }),
-    applicationOutput.length > 0 &&
-      ["The application's last output:", ...applicationOutput.map(({ text }) => text)].join('\n  '),
+    applicationOutput[0] &&
+      [
+        `The last output of instance-${applicationOutput[0].instance}:`,
+        ...applicationOutput.map(({ text }) => text),
+      ].join('\n  '),
     existsSync(page) && `Report: ${page}`,
-    result === 'passed' && summary.text,
-    result === 'failed' && `${pluralize(violations.length, 'distinct violation')} in ${trials} trials.`,
+    formatLastLine(report),
   ];
   for (const section of sections) if (section) printLine(`\n${section}`);
+}
+
+/** The reason for an inconclusive result follows on stderr. */
+function formatLastLine({ result, summary, violations, trials, trialDetails }: VerifyReport): string {
+  if (result === 'passed') return summary.text;
+  const verdict = result === 'failed' ? pluralize(violations.length, 'distinct violation') : 'No verdict';
+  return `${verdict} in ${pluralize(trials, 'trial')}. ${describeRestarts(trialDetails)?.text ?? ''}`.trimEnd();
 }

@@ -1,10 +1,11 @@
-import { type Command, Option } from 'commander';
-import { GUARANTEES } from '#core/lab-api/views/verify-views.ts';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { DEFAULT_SETTLE_SECONDS, GUARANTEES } from '#core/lab-api/views/verify-views.ts';
 import type { VerifyArguments } from './verify-arguments.ts';
 
 const WORKLOAD_OPTIONS = [
   'input',
   'output',
+  'deadLetter',
   'guarantee',
   'key',
   'value',
@@ -14,24 +15,39 @@ const WORKLOAD_OPTIONS = [
   'transactionVersion',
 ];
 
+const EXIT_HELP = `
+In the application's arguments and in the commands, {tmp} is the trial's folder, {trial} its number, {port} a free port of the
+current instance and {bootstrap} the broker's address.
+
+Exit status: 0 no violation under any single fault, 1 violation, 2 usage, 3 inconclusive.`;
+
 /** Adds `fencepost verify`, which calls `exit` with its status. */
 export function addVerify(fencepost: Command, exit: (status: number) => void): void {
-  fencepost
+  const verify = fencepost
     .command('verify')
     .description('Search for a fault that makes your application lose or duplicate a record')
     .usage('[options] -- <command...>')
-    .argument(
-      '<command...>',
-      "starts the application; the broker's address is in KAFKA_BOOTSTRAP_SERVERS and replaces {bootstrap}",
-    )
-    .option('--input <topic[:partitions]>', 'the topic that the application reads')
-    .option(
-      '--output <topic[:partitions]>',
-      'a topic that it writes; can be repeated',
-      (value, previous: readonly string[] = []) => [...previous, value],
-    )
+    .argument('<command...>', "starts the application; the broker's address is in KAFKA_BOOTSTRAP_SERVERS")
+    .addHelpText('after', EXIT_HELP)
+    .action(async (command: readonly string[], options: VerifyArguments) => {
+      const { runVerify } = await import('./verify-command.ts');
+      exit(await runVerify(command, options));
+    });
+  addApplicationOptions(verify);
+  addSearchOptions(verify);
+}
+
+function addApplicationOptions(verify: Command): void {
+  verify
+    .optionsGroup('Input:')
+    .option('--input <topic[:partitions]>', 'a topic that the application reads; can be repeated', collect)
     .addOption(
-      new Option('--guarantee <name>', 'the guarantee to check').choices(GUARANTEES).default('exactly-once'),
+      new Option(
+        '--send <command>',
+        'instead of a topic: submits one {id}, and exits with 0 if it was accepted',
+      )
+        .argParser(rejectRepetition)
+        .conflicts(['input', 'key', 'value', 'records']),
     )
     .option(
       '--key <template>',
@@ -39,19 +55,46 @@ export function addVerify(fencepost: Command, exit: (status: number) => void): v
       '{id}',
     )
     .option('--value <template>', 'value of each input record', '{id}')
-    .option('--count <records>', 'number of input records (default: 4 per partition, at least 6)')
+    .option('--count <records>', 'number of records in each input (default: 4 per partition, at least 6)')
     .addOption(
-      new Option('--records <file>', 'input records as JSON lines with key, value and headers').conflicts([
-        'key',
-        'value',
-      ]),
+      new Option(
+        '--records <file>',
+        'input records as JSON lines with key, value, headers and topic',
+      ).conflicts(['key', 'value']),
     )
+    .optionsGroup('Output:')
+    .option('--output <topic[:partitions]>', 'a topic that it writes; can be repeated', collect)
+    .option('--read <command>', 'prints one line with the {id} for each stored row', rejectRepetition)
+    .option('--reset <command>', 'runs before each trial, to empty a database', rejectRepetition)
+    .option(
+      '--dead-letter <topic[:partitions]>',
+      'a topic whose records count as handled; can be repeated',
+      collect,
+    )
+    .addOption(
+      new Option('--guarantee <name>', 'the guarantee to check').choices(GUARANTEES).default('exactly-once'),
+    )
+    .option(
+      '--settle <seconds>',
+      'the longest that the application may delay an output',
+      String(DEFAULT_SETTLE_SECONDS),
+    )
+    .option('--allow-restart', 'accept trials that finish only after a live application is restarted', false)
     .option(
       '--check <command>',
       'your own check; receives the input and output files, and exits with 1 to reject them',
+      rejectRepetition,
+    );
+}
+
+function addSearchOptions(verify: Command): void {
+  verify
+    .optionsGroup('Search:')
+    .option(
+      '--budget <seconds>',
+      'stop after this time, and try pairs of faults until then (default: all single faults)',
     )
-    .option('--budget <seconds>', 'time after which no more faults are tried', '300')
-    .option('--jobs <count>', 'trials to run at once (default: depends on the cores and memory)')
+    .option('--jobs <count>', 'the most trials to run at once (default: as many as the load allows)')
     .option('--shard <i/n>', 'run only the i-th of n parts of the trials', '1/1')
     .option('--seed <number>', 'selects the pairs of faults', '1')
     .option('--port <port>', 'a fixed broker port, which runs one trial at a time', '0')
@@ -67,16 +110,23 @@ export function addVerify(fencepost: Command, exit: (status: number) => void): v
         'repeat the trial in a .fence file, with its topics and records',
       ).conflicts(WORKLOAD_OPTIONS),
     )
+    .optionsGroup('Results:')
     .option(
       '--out <dir>',
       'directory for report.html and the .fence files (default: fencepost-verify, or fencepost-verify/replay)',
     )
     .option('--keep-trials', 'save a .fence file for every trial', false)
     .option('--junit <file>', 'write the trials as JUnit XML')
-    .option('--json', 'print one JSON object instead of text', false)
-    .addHelpText('after', '\nExit status: 0 no violation found, 1 violation, 2 usage, 3 inconclusive.')
-    .action(async (command: readonly string[], options: VerifyArguments) => {
-      const { runVerify } = await import('./verify-command.ts');
-      exit(await runVerify(command, options));
-    });
+    .option('--json', 'print one JSON object instead of text', false);
+}
+
+function collect(value: string, previous: readonly string[] = []): readonly string[] {
+  return [...previous, value];
+}
+
+/** A second command would silently replace the first, and leave part of the application unchecked. */
+function rejectRepetition(value: string, previous: string | undefined): string {
+  if (previous !== undefined)
+    throw new InvalidArgumentError('Give this option once, and join commands with &&.');
+  return value;
 }

@@ -752,6 +752,17 @@ const DIRECT_EVENTS = {
     'A lab process printed a line.',
     'high',
   ),
+  'command.observed': event(
+    {
+      /** `sent`: the command that submits an input began. `accepted`, `failed`: it ended. `stored`: another command first printed a row. */
+      kind: oneOf('sent', 'accepted', 'failed', 'stored'),
+      /** The input's ID, which the search generated. */
+      id: name,
+      /** The instance that was running. For `stored`, it need not be the one that wrote the row. */
+      clientId: name,
+    },
+    "A fault search observed something outside Kafka, through one of the user's commands.",
+  ),
   'process.signalled': event({ process: name, text: name }, 'The lab paused or killed a process.'),
   'producer.accumulatorChanged': event(
     {

@@ -124,6 +124,8 @@ type EntryFields = {
   /** A process called `beginTransaction()`, which sends no request. */
   transactionBegun: { readonly process: string };
   processPrinted: { readonly process: string; readonly text: string };
+  /** A fault search submitted an input, or saw a stored row, outside Kafka. */
+  commandObserved: { readonly observation: EventPayload<'command.observed'> };
   brokerChanged: {
     /** Undefined if there is one broker. */
     readonly nodeId: number | undefined;

@@ -1,16 +1,18 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { MessageError } from '#core/base/message.ts';
+import type { Network } from '#core/base/network.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
-import { onAbort } from '#core/base/task.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { TemporaryDirectory } from '#core/lab/runs/temporary-lab.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { findSocketOwners } from '#core/platform/node/socket-owners.ts';
 import {
   createTemporaryDirectory,
   removeStaleTemporaryDirectories,
@@ -19,41 +21,45 @@ import {
 import {
   type ApplicationLaunch,
   type ApplicationProcess,
+  fillPlaceholders,
   SetupError,
   type VerifyHost,
 } from '#core/verify/verify-host.ts';
 import { formatCommandLine } from './command-line.ts';
 import { describeInstallation } from './installation.ts';
 import { splitLines } from './line-splitter.ts';
+import { createLoadMeter } from './load-meter.ts';
 import { createProcessTag, PROCESS_TAG, signalProcessTree, signalTaggedProcesses } from './process-tree.ts';
 import { isListenError } from './running-lab.ts';
 import { Watchdog } from './watchdog.ts';
 
-const CHECK_TIMEOUT_MS = 60_000;
+/** Below the ephemeral ports of every system, so that no connection takes a port before a starting application binds it. */
+const PORTS = { first: 20_000, count: 12_000 };
 const KILL_TIMEOUT_MS = 15_000;
 /** The time to wait for a process's last output, because a process that left its group can keep the pipes open. */
-const DRAIN_MS = 500;
+const DRAIN_MS = 2_000;
 /** The pause after each chunk of output. A process that floods its pipe then blocks, instead of starving the brokers. */
 const READ_PAUSE_MS = 10;
 
 /**
- * Runs the user's command for `fencepost verify`. Each run is a process group, and all temporary files share one directory, so that
+ * Runs the user's commands for `fencepost verify`. Each run is a process group, and all temporary files share one directory, so that
  * the watchdog can remove both if this process is killed.
  */
 export class ApplicationHost implements VerifyHost {
   readonly platform = createNodePlatform();
   readonly cores = availableParallelism();
   readonly hasSignals = process.platform !== 'win32';
+  readonly findSocketOwners = findSocketOwners;
+  readonly measureLoad = createLoadMeter();
   readonly #command: readonly string[];
-  readonly #signal: AbortSignal;
   readonly #root = createTemporaryDirectory('verify');
   readonly #watchdog = new Watchdog(this.#root);
   #spawnCount = 0;
+  #portIndex = this.platform.random.nextInt(PORTS.count);
 
-  /** @param signal Kills a running check. */
-  constructor(command: readonly string[], signal: AbortSignal) {
+  /** @param command The application's program and arguments. */
+  constructor(command: readonly string[]) {
     this.#command = command;
-    this.#signal = signal;
     void this.#watchdog.ensureStarted();
     removeStaleTemporaryDirectories();
   }
@@ -63,11 +69,26 @@ export class ApplicationHost implements VerifyHost {
     return { path, remove: () => removeTemporaryDirectory(path) };
   }
 
-  startLab(options: Parameters<VerifyHost['startLab']>[0]): Promise<Lab> {
+  async findFreePort(): Promise<number> {
+    for (let attempt = 1; ; attempt++) {
+      const port = PORTS.first + (this.#portIndex++ % PORTS.count);
+      try {
+        await (await this.platform.network.listen(port, (socket) => socket.destroy())).close();
+        return port;
+      } catch (error) {
+        if (!isListenError(error) || attempt === PORTS.count) throw error;
+      }
+    }
+  }
+
+  startLab(
+    options: Parameters<VerifyHost['startLab']>[0],
+    network: Network = this.platform.network,
+  ): Promise<Lab> {
     const installation = describeInstallation();
     return Lab.start({
       ...options,
-      platform: this.platform,
+      platform: { ...this.platform, network },
       launcher: {
         pauseMethod: 'signal',
         launch: () => Promise.reject(new Error('A trial has no lab processes.')),
@@ -87,10 +108,9 @@ export class ApplicationHost implements VerifyHost {
     });
   }
 
-  launch({ bootstrap, directory, onLine }: ApplicationLaunch): Promise<ApplicationProcess> {
-    const [program = '', ...args] = this.#command.map((word) =>
-      word.replaceAll('{bootstrap}', bootstrap).replaceAll('{tmp}', directory),
-    );
+  launch({ placeholders, directory, onLine }: ApplicationLaunch): Promise<ApplicationProcess> {
+    const { bootstrap } = placeholders;
+    const [program = '', ...args] = this.#command.map((word) => fillPlaceholders(word, placeholders));
     const { ELECTRON_RUN_AS_NODE, JAVA_TOOL_OPTIONS = '', ...inherited } = process.env;
     const env = {
       PYTHONUNBUFFERED: '1',
@@ -102,7 +122,8 @@ export class ApplicationHost implements VerifyHost {
       TMP: directory,
       TEMP: directory,
       // The JVM ignores TMPDIR, and Kafka Streams keeps its state under java.io.tmpdir by default.
-      JAVA_TOOL_OPTIONS: `${JAVA_TOOL_OPTIONS} -Djava.io.tmpdir="${directory}"`.trim(),
+      // Its optimising compiler would take much of a short run's CPU time; spring-boot:run turns it off too.
+      JAVA_TOOL_OPTIONS: `-XX:TieredStopAtLevel=1 ${JAVA_TOOL_OPTIONS} -Djava.io.tmpdir="${directory}"`,
     };
     return this.#spawn(program, args, { env }, onLine).catch((error: unknown) => {
       if (process.platform !== 'win32') throw error;
@@ -111,32 +132,9 @@ export class ApplicationHost implements VerifyHost {
     });
   }
 
-  async runCheck(command: string, files: Parameters<VerifyHost['runCheck']>[1]): Promise<string | null> {
-    const home = this.createDirectory();
-    const [input, output] = [join(home.path, 'input.jsonl'), join(home.path, 'output.jsonl')];
-    writeFileSync(input, files.input);
-    writeFileSync(output, files.output);
-    let line = '';
-    const check = await this.#spawn(
-      `${command} ${formatCommandLine([input, output])}`,
-      [],
-      { shell: true },
-      (text) => {
-        line ||= text;
-      },
-    );
-    const kill = () => check.signal('SIGKILL');
-    const cleanups = [
-      this.platform.clock.schedule(CHECK_TIMEOUT_MS, kill),
-      onAbort(this.#signal, kill),
-      home.remove,
-    ];
-    const { exitCode, signal } = await check.exited.finally(() => {
-      for (const cleanup of cleanups) cleanup();
-    });
-    if (exitCode === 0) return null;
-    if (exitCode === 1) return line;
-    throw new MessageError(verifyMessage('verify.error.check', { status: exitCode ?? String(signal), line }));
+  runShell(...[command, args, onLine]: Parameters<VerifyHost['runShell']>): Promise<ApplicationProcess> {
+    const line = args.length === 0 ? command : `${command} ${formatCommandLine(args)}`;
+    return this.#spawn(line, [], { shell: true, isBrief: true }, onLine);
   }
 
   /** Removes all temporary files. The watchdog kills any process that is left. */
@@ -145,19 +143,20 @@ export class ApplicationHost implements VerifyHost {
     this.#watchdog.close();
   }
 
+  /** A brief command runs too often to search for its escaped descendants each time, so those are left to the watchdog. */
   async #spawn(
     program: string,
     args: readonly string[],
-    options: SpawnOptions,
-    onLine: (line: string) => void,
+    { isBrief = false, ...options }: SpawnOptions & { readonly isBrief?: boolean },
+    onLine: Parameters<VerifyHost['runShell']>[2],
   ): Promise<ApplicationProcess> {
     await this.#watchdog.ensureStarted();
     const tagPath = `${this.#root}/${++this.#spawnCount}`;
-    // Standard input stays open, because some applications run until it ends.
+    // Some applications run until their standard input ends. A brief command must not wait for it, as at a password prompt.
     const child = spawn(program, args, {
       ...options,
       env: { ...(options.env ?? process.env), [PROCESS_TAG]: createProcessTag(tagPath) },
-      stdio: 'pipe',
+      stdio: [isBrief ? 'ignore' : 'pipe', 'pipe', 'pipe'],
       detached: this.hasSignals,
       windowsHide: true,
     });
@@ -171,8 +170,9 @@ export class ApplicationHost implements VerifyHost {
       );
     }
     this.#watchdog.watch(-osPid);
-    for (const stream of [child.stdout, child.stderr]) {
-      splitLines(stream, (line) => onLine(line.trimEnd()));
+    for (const name of ['stdout', 'stderr'] as const) {
+      const stream = child[name];
+      splitLines(stream, (line) => onLine(stripVTControlCharacters(line).trimEnd(), name));
       stream?.on('data', () => {
         stream.pause();
         setTimeout(() => stream.resume(), READ_PAUSE_MS);
@@ -189,11 +189,11 @@ export class ApplicationHost implements VerifyHost {
         hasExited = true;
         // A wrapper such as `npm start` can leave its children behind.
         if (this.hasSignals) signalProcessTree(osPid, 'SIGKILL');
-        signalTaggedProcesses(tagPath, 'SIGKILL');
+        if (!isBrief) signalTaggedProcesses(tagPath, 'SIGKILL');
         this.#watchdog.unwatch(-osPid);
         const finish = () => resolve({ exitCode, signal });
         child.once('close', finish);
-        setTimeout(finish, DRAIN_MS);
+        setTimeout(finish, DRAIN_MS).unref();
       });
     });
     return {

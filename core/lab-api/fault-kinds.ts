@@ -6,7 +6,7 @@ export type FaultKind =
   // Faults of the application's process.
   /** SIGKILL, and a new instance. */
   | 'kill'
-  /** SIGKILL while its output is held and its offsets can be committed. */
+  /** SIGKILL while its output is held and it can commit offsets or report success. */
   | 'hold-then-kill'
   /** SIGKILL, and a new instance after the transaction has timed out. */
   | 'kill-then-timeout'

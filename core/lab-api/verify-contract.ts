@@ -66,7 +66,7 @@ export const EXAMPLE_APPLICATION: Readonly<ApplicationSettings> = {
   input: 'orders:1',
   outputs: 'invoices:1',
   value: '{n}',
-  options: '--count 3 --budget 120',
+  options: '--count 3',
 };
 
 /** The latest fault search. */

@@ -1,77 +1,86 @@
 /** Learns from runs without faults what an application must write, and compares other runs with that. */
 import { groupBy } from '#core/base/group-by.ts';
 import { checkDelivery, type DeliveryFinding, isForbidden } from '#core/checks/check-delivery.ts';
-import type { StoredRecord } from '#core/checks/stored-records.ts';
 import type { Guarantee } from '#core/lab-api/views/verify-views.ts';
-import { findInputIds, type InputRecord } from './workload.ts';
+import { isRow, type Observation, type OutputRecord } from './observation.ts';
+import { findInputIds } from './workload.ts';
 
-type Output = readonly StoredRecord[];
+type Output = readonly OutputRecord[];
 
 /** The output that an application must produce. */
 export interface Expectation {
   /** `id`: by the input ID in each record. `content`: as a multiset. `total`: by the last number of each key. */
   readonly matching: 'id' | 'content' | 'total';
-  /** False if every input causes the same number of records in each topic, which rules out output that is written once per batch. */
-  readonly mayDependOnBatching: boolean;
-  /**
-   * Returns the anomalies in a committed output, or null if it differs in a way that proves nothing.
-   * @param inputs The records that were written, including any aborted ones.
-   */
-  check(inputs: readonly InputRecord[], output: Output, guarantee: Guarantee): DeliveryFinding[] | null;
+  /** Returns the anomalies in a run, or null if its output differs in a way that proves nothing. */
+  check(run: Observation, guarantee: Guarantee): DeliveryFinding[] | null;
 }
 
-/** Returns the most precise expectation on which the committed outputs of all clean runs agree, if there is one. */
-export function learnExpectation(
-  inputs: readonly InputRecord[],
-  runs: readonly Output[],
-): Expectation | undefined {
-  const agrees = (create: (clean: Output) => Expectation | undefined) =>
-    runs.every((clean) =>
-      runs.every((other) => create(clean)?.check(inputs, other, 'exactly-once')?.length === 0),
-    );
-  const candidates = [
-    (clean: Output) => expectIds(inputs, clean, true),
-    (clean: Output) => expectIds(inputs, clean, false),
-    // A cache, as in Kafka Streams, can reduce a run to its final totals, so one run with updates is enough.
-    ...(runs.some(hasUpdatedKey) ? [expectTotals] : []),
-    (clean: Output) => expectContents(inputs, clean),
-  ];
-  return candidates.find(agrees)?.(runs[0] ?? []);
+/** Returns the expectation that counts input IDs, if the outputs of all clean runs agree on it. It is exact. */
+export function learnIdExpectation(runs: readonly Observation[]): Expectation | undefined {
+  return learn(runs, (clean) => expectIds(clean, true)) ?? learn(runs, (clean) => expectIds(clean, false));
 }
 
-function expectIds(
-  cleanInputs: readonly InputRecord[],
-  clean: Output,
-  isOrdered: boolean,
+/**
+ * Returns the comparisons without IDs on which all clean runs agree, strictest first. Each is a guess about the meaning of the output,
+ * so use one only if `noticesRepetition`.
+ */
+export function guessExpectations(runs: readonly Observation[]): Expectation[] {
+  return [expectContents, expectTotals].flatMap((create) => learn(runs, create) ?? []);
+}
+
+/** Returns whether an expectation finds a duplicate in a control run, in which one input was written twice. */
+export function noticesRepetition(expectation: Expectation, control: Observation): boolean {
+  return expectation.check(control, 'exactly-once')?.some(({ anomaly }) => anomaly === 'duplicate') ?? false;
+}
+
+function learn(
+  runs: readonly Observation[],
+  create: (clean: Observation) => Expectation | undefined,
 ): Expectation | undefined {
-  const attribute = (output: Output) =>
-    output.flatMap((record) => findInputIds(record).map((id) => ({ ...record, id })));
-  const byId = groupBy(attribute(clean), ({ id }) => id);
+  const expectations = runs.map(create);
+  const agree = expectations.every((each) =>
+    runs.every((run) => each?.check(run, 'exactly-once')?.length === 0),
+  );
+  return agree ? expectations[0] : undefined;
+}
+
+function expectIds(clean: Observation, isOrdered: boolean): Expectation | undefined {
+  const byId = groupBy(attribute(clean.output), ({ id }) => id);
+  const accepted = clean.inputs.filter(({ outcome }) => outcome === 'accepted');
   // An aggregate can name some inputs, or name them again, depending on when it is emitted.
   const skipsUpdates =
-    byId.size < cleanInputs.length &&
-    listUpdates(clean).some((updates) => new Set(updates.flatMap(findInputIds)).size > 1);
+    byId.size < accepted.length &&
+    listUpdates(clean.output).some((updates) => new Set(updates.flatMap(findInputIds)).size > 1);
   const accumulates =
-    clean.some((record) => findInputIds(record).length > 1) &&
+    clean.output.some((record) => findInputIds(record).length > 1) &&
     [...byId.values()].some(({ length }) => length > 1);
   if (byId.size === 0 || skipsUpdates || accumulates) return undefined;
-  const countExpected = (id: string) => countByTopic(byId.get(id) ?? []);
+  // A command submits other IDs in each run, so all of them must cause the same output.
+  const modelId = accepted.find(({ record }) => record === undefined)?.id;
+  const countExpected = (id: string) => countByTopic(byId.get(modelId ?? id) ?? []);
+  const rejectedIds = new Set(clean.deadLetters.flatMap(findInputIds));
   return {
     matching: 'id',
-    mayDependOnBatching: new Set(cleanInputs.map(({ id }) => [...countExpected(id)].sort().join())).size > 1,
-    check(inputs, output, guarantee) {
+    check({ inputs, output, deadLetters }, guarantee) {
       const attributed = attribute(output);
-      const findings = checkDelivery(
-        inputs.map(({ id, key, isAborted }) => ({
-          id,
-          isAborted,
-          expected: countExpected(id),
-          // An application may process different keys concurrently.
-          orderKey: isOrdered ? key?.toString('latin1') : undefined,
-        })),
-        attributed,
-        guarantee,
-      );
+      const seenIds = new Set(attributed.map(({ id }) => id));
+      const deadIds = new Set(deadLetters.flatMap(findInputIds));
+      // An indeterminate input that has any output did take effect.
+      const effective = inputs.filter(({ id, outcome }) => outcome !== 'indeterminate' || seenIds.has(id));
+      const delivery = effective.map(({ id, outcome, record }) => ({
+        id,
+        isAborted: outcome === 'aborted',
+        expected: countExpected(id),
+        // An application may process different keys concurrently.
+        orderKey: isOrdered && record?.key ? `${record.topic} ${record.key.toString('latin1')}` : undefined,
+      }));
+      const lostDeadLetters = effective
+        .filter(({ id }) => rejectedIds.has(id) && !seenIds.has(id) && isForbidden('lost', guarantee))
+        .map(({ id }): DeliveryFinding => ({ anomaly: 'lost', id, outputs: [], isMissing: true }));
+      const findings = [...checkDelivery(delivery, attributed, guarantee), ...lostDeadLetters]
+        .filter(({ id, isMissing }) => !(isMissing && deadIds.has(id ?? '')))
+        // A database returns its rows in any order.
+        .filter(({ anomaly, outputs }) => !(anomaly === 'reordered' && outputs.some(isRow)));
       // A record in another topic than without faults can be a second copy, or only the report of an error.
       const hasUnexpected = attributed.some(({ id, topic }) => !countExpected(id).has(topic));
       return findings.length === 0 && hasUnexpected && isForbidden('duplicate', guarantee) ? null : findings;
@@ -79,17 +88,21 @@ function expectIds(
   };
 }
 
+function attribute(output: Output): (OutputRecord & { readonly id: string })[] {
+  return output.flatMap((record) => findInputIds(record).map((id) => ({ ...record, id })));
+}
+
 /** Applies to counts and sums. They only grow, so a total that is too high has counted an input twice. */
-function expectTotals(clean: Output): Expectation | undefined {
-  const series = listUpdates(clean).map((updates) => updates.map(({ value }) => parseTotal(value)));
+function expectTotals(clean: Observation): Expectation | undefined {
+  const series = listUpdates(clean.output).map((updates) => updates.map(({ value }) => parseTotal(value)));
   const grows = series.every((totals) => totals.every((total, index) => total > (totals[index - 1] ?? 0)));
-  if (!grows) return undefined;
+  if (!grows || clean.output.some(({ key }) => key === null)) return undefined;
   return compareGroups('total', clean, toTopicKey, (records) => parseTotal(records.at(-1)?.value ?? '0'));
 }
 
-function expectContents(inputs: readonly InputRecord[], clean: Output): Expectation | undefined {
+function expectContents(clean: Observation): Expectation | undefined {
   // Fewer updates than inputs can be an aggregation whose intermediate values depend on timing.
-  if (clean.length < inputs.length && hasUpdatedKey(clean)) return undefined;
+  if (clean.output.length < clean.inputs.length && hasUpdatedKey(clean.output)) return undefined;
   return compareGroups(
     'content',
     clean,
@@ -101,22 +114,23 @@ function expectContents(inputs: readonly InputRecord[], clean: Output): Expectat
 /** Returns an expectation that compares one number for each group of output records. */
 function compareGroups(
   matching: Expectation['matching'],
-  clean: Output,
-  getGroup: (record: StoredRecord) => string,
+  clean: Observation,
+  getGroup: (record: OutputRecord) => string,
   measure: (records: Output) => number,
 ): Expectation {
-  const expected = groupBy(clean, getGroup);
+  const expected = groupBy(clean.output, getGroup);
   return {
     matching,
-    mayDependOnBatching: true,
-    check(inputs, output, guarantee) {
+    check({ inputs, output, deadLetters }, guarantee) {
       const actual = groupBy(output, getGroup);
-      const hasAborted = inputs.some(({ isAborted }) => isAborted);
+      const hasAborted = inputs.some(({ outcome }) => outcome === 'aborted');
       const findings: DeliveryFinding[] = [];
       for (const group of new Set([...expected.keys(), ...actual.keys()])) {
         const outputs = actual.get(group) ?? [];
         const surplus = measure(outputs) - measure(expected.get(group) ?? []);
         if (Number.isNaN(surplus) || !(expected.has(group) || hasAborted)) return null;
+        // Without IDs, nothing shows whether a new dead letter is the missing record.
+        if (surplus < 0 && deadLetters.length > clean.deadLetters.length) return null;
         const excess = hasAborted ? 'aborted-read' : 'duplicate';
         if (surplus !== 0)
           findings.push({
@@ -155,7 +169,7 @@ function hasUpdatedKey(output: Output): boolean {
   return listUpdates(output).some(({ length }) => length > 1);
 }
 
-function toTopicKey({ topic, key }: StoredRecord): string {
+function toTopicKey({ topic, key }: OutputRecord): string {
   return `${topic} ${key}`;
 }
 

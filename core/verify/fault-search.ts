@@ -22,7 +22,9 @@ export type TrialResult = Pick<TrialView, 'status' | 'note' | 'snapshot'> & {
 export interface FaultSearchOptions {
   readonly clock: Clock;
   /** @throws {TaskCancelledError} If the search was stopped or its budget has run out. */
-  readonly runTrial: (trial: TrialView) => Promise<TrialResult>;
+  readonly runTrial: (trial: Mutable<TrialView>) => Promise<TrialResult>;
+  /** Resolves when the machine can take a trial beside those that are running. It is called for one trial at a time. */
+  readonly waitForCapacity: (trial: TrialView, countRunning: () => number) => Promise<void>;
   readonly onChange: () => void;
 }
 
@@ -30,11 +32,12 @@ type Failure = Pick<TrialView, 'id' | 'schedule'> & { readonly explanation: Expl
 
 /** Runs schedules concurrently. The first failure of each kind is shrunk and replayed, and later ones are grouped with it. */
 export class FaultSearch {
-  readonly trials: Mutable<TrialView>[] = [];
+  trials: readonly Mutable<TrialView>[] = [];
   readonly #violations = new Map<string, Mutable<ViolationView>>();
   readonly #options: FaultSearchOptions;
-  /** Shared by the planned trials and the replays. */
-  #jobs = new Semaphore(1);
+  /** Keeps the trials that wait for capacity in order. */
+  readonly #admission = new Semaphore(1);
+  #lastId = 0;
 
   constructor(options: FaultSearchOptions) {
     this.#options = options;
@@ -44,10 +47,15 @@ export class FaultSearch {
     return [...this.#violations.values()];
   }
 
+  /** Returns whether a violation with the same anomaly and cause has been found. */
+  isKnown(explanation: Explanation): boolean {
+    return this.#violations.has(toKey(explanation));
+  }
+
   /** Adds a pending trial. */
   plan(purpose: TrialPurpose, schedule: Schedule): Mutable<TrialView> {
     const trial: TrialView = {
-      id: this.trials.length + 1,
+      id: ++this.#lastId,
       purpose,
       schedule,
       status: 'pending',
@@ -56,11 +64,18 @@ export class FaultSearch {
       durationMs: null,
       snapshot: null,
     };
-    this.trials.push(trial);
+    this.trials = [...this.trials, trial];
     return trial;
   }
 
-  /** Runs planned trials in order, `jobs` at a time. After an error, it waits for the running ones and then throws it. */
+  /** Repeats a trial that had no result under a new ID. It keeps its status if the repetition is cancelled. */
+  planAgain(trial: TrialView): Mutable<TrialView> {
+    this.trials = this.trials.filter((each) => each !== trial);
+    const { purpose, schedule, status, note } = trial;
+    return Object.assign(this.plan(purpose, schedule), { status, note });
+  }
+
+  /** Runs planned trials in order, at most `jobs` at a time. After an error, it waits for the running ones and then throws it. */
   async runAll(trials: Iterable<Mutable<TrialView>>, jobs: number): Promise<void> {
     // A generator ends for every worker as soon as one of them throws.
     const queue = (function* () {
@@ -68,20 +83,22 @@ export class FaultSearch {
     })();
     const work = async (): Promise<void> => {
       for (const trial of queue) {
-        const failure = await this.#run(trial);
+        const failure = await this.run(trial);
         if (failure !== undefined) await this.#investigate(failure, trial.purpose !== 'replay');
       }
     };
-    this.#jobs = new Semaphore(jobs);
     await runConcurrently(jobs, work);
   }
 
-  async #run(trial: Mutable<TrialView>): Promise<Failure | undefined> {
-    const { clock, runTrial, onChange } = this.#options;
-    const release = await this.#jobs.acquire();
+  /** Runs one trial when there is capacity, and records its result. */
+  async run(trial: Mutable<TrialView>, runTrial = this.#options.runTrial): Promise<Failure | undefined> {
+    const { clock, waitForCapacity, onChange } = this.#options;
+    const release = await this.#admission.acquire();
+    await waitForCapacity(trial, () => this.trials.filter(({ status }) => status === 'running').length);
     const startedMs = clock.monotonicMs();
     const previous = trial.status === 'pending' ? 'notTried' : trial.status;
     trial.status = 'running';
+    release();
     onChange();
     try {
       const { explanation, ...result } = await runTrial(trial);
@@ -95,14 +112,13 @@ export class FaultSearch {
       if (error instanceof TaskCancelledError) return undefined;
       throw error;
     } finally {
-      release();
       onChange();
     }
   }
 
   async #investigate(found: Failure, replays: boolean): Promise<void> {
-    const { anomaly, cause } = found.explanation;
-    const key = `${anomaly} ${cause?.key}`;
+    const { anomaly } = found.explanation;
+    const key = toKey(found.explanation);
     const known = this.#violations.get(key);
     if (known !== undefined) {
       known.trialIds = [...known.trialIds, found.id];
@@ -119,7 +135,7 @@ export class FaultSearch {
     this.#violations.set(key, violation);
     if (!replays) return;
     const reproduce = async (trial: TrialView) => {
-      const failure = await this.#run(trial);
+      const failure = await this.run(trial);
       return failure?.explanation.anomaly === anomaly ? failure : undefined;
     };
     const { id, schedule, explanation } = await shrinkSchedule(found, (smaller) =>
@@ -135,6 +151,10 @@ export class FaultSearch {
     };
     await runConcurrently(REPLAYS, replay);
   }
+}
+
+function toKey({ anomaly, cause }: Explanation): string {
+  return `${anomaly} ${cause?.key}`;
 }
 
 /** Runs copies of a task. Unlike `Promise.all`, it waits for all of them before it throws, so that no trial is left running. */

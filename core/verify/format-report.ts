@@ -5,6 +5,7 @@ import { pluralize } from '#core/base/pluralize.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
 import type { TrialView, VerifyReport, ViolationView } from '#core/lab-api/views/verify-views.ts';
+import { isJudged } from './report.ts';
 
 /** Returns a violation's schedule, the story of one record, and the cause. */
 export function formatViolation(violation: ViolationView): string {
@@ -25,14 +26,13 @@ export function formatViolation(violation: ViolationView): string {
 /** Returns what was tried, what was not, and the notes. */
 export function formatCoverage({ trialDetails, notTried, notes }: VerifyReport): string {
   const faults = trialDetails
-    .filter(
-      ({ purpose, status }) =>
-        (purpose === 'single' || purpose === 'replay') && (status === 'passed' || status === 'failed'),
-    )
+    .filter((trial) => (trial.purpose === 'single' || trial.purpose === 'replay') && isJudged(trial))
     .flatMap(({ schedule }) => schedule);
   const tried = [...groupBy(faults, ({ kind }) => kind)].map(([kind, group]) => {
-    const apis = [...new Set(group.flatMap(({ api }) => api ?? []))];
-    return apis.length === 0 ? kind : `${kind}: ${apis.join(', ')}`;
+    const places = [...groupBy(group, ({ phase }) => phase)].flatMap(([phase, faults]) =>
+      phase === undefined ? [] : `${phase} ${[...new Set(faults.map(({ api }) => api))].join(', ')}`,
+    );
+    return places.length === 0 ? kind : `${kind}: ${places.join('; ')}`;
   });
   return Object.entries({
     Tried: tried,
@@ -97,7 +97,10 @@ function toTestCase(
 }
 
 function formatFrequency({ trialIds, reproduced }: ViolationView): string {
-  return `in ${pluralize(trialIds.length, 'trial')}; reproduced in ${reproduced.times} of ${pluralize(reproduced.of, 'replay')}`;
+  const { times, of } = reproduced;
+  const replays =
+    of === 0 ? 'the search ended before any replay' : `reproduced in ${times} of ${pluralize(of, 'replay')}`;
+  return `in ${pluralize(trialIds.length, 'trial')}; ${replays}`;
 }
 
 function escapeXml(text: string): string {

@@ -1,53 +1,56 @@
 /** Summarises the trials of a search, including everything that it did not try. */
+import { groupBy } from '#core/base/group-by.ts';
 import type { Message } from '#core/base/message.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
 import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
-import type { TrialStatus, TrialView, VerifyReport } from '#core/lab-api/views/verify-views.ts';
-import type { Expectation } from './expectation.ts';
-import type { Shard } from './plan.ts';
-
-/** A search in which a larger share of the trials has no result is inconclusive as a whole. */
-const INCONCLUSIVE_SHARE_MAX = 0.1;
+import type {
+  ApplicationLine,
+  TrialStatus,
+  TrialView,
+  VerifyReport,
+} from '#core/lab-api/views/verify-views.ts';
+import type { Baseline } from './baseline.ts';
+import type { Plan, Shard } from './plan.ts';
+import { listHandledIds } from './trial/clean-run.ts';
+import type { UserCommands } from './trial/user-commands.ts';
 
 /** The facts from which a report is derived. */
 export interface SearchState
-  extends Pick<VerifyReport, 'trialDetails' | 'violations' | 'applicationOutput' | 'seed' | 'elapsedMs'> {
+  extends Pick<VerifyReport, 'trialDetails' | 'violations' | 'seed' | 'elapsedMs'> {
   readonly isRunning: boolean;
   /** The reason why the search ended early, if it did. */
   readonly obstacle: Message | undefined;
   /** Undefined until the clean runs agree. */
-  readonly matching: Expectation['matching'] | 'check' | undefined;
-  /** The numbers of records in a clean run. */
-  readonly cleanCounts: { readonly inputs: number; readonly outputs: number };
-  readonly hasSignals: boolean;
-  readonly brokerCount: number;
+  readonly baseline: Baseline | undefined;
+  /** Undefined before the baseline, and for a replay. */
+  readonly plan: Plan | undefined;
+  /** The time that single faults have been running, and the most that can run at once. */
+  readonly pace: { readonly elapsedMs: number; readonly jobs: number };
+  /** The last lines of the application in the trials that were inconclusive, by trial ID. */
+  readonly lastLines: ReadonlyMap<number, readonly ApplicationLine[]>;
+  readonly commands: UserCommands;
   readonly shard: Shard;
-  readonly isReplay: boolean;
+  readonly settleMs: number;
+  readonly allowsRestart: boolean;
 }
 
 /** Returns the report for the current state of a search. */
 export function createReport(state: SearchState): VerifyReport {
-  const { trialDetails, violations, applicationOutput, seed, elapsedMs, matching } = state;
-  const trials = count(trialDetails, 'passed') + count(trialDetails, 'failed');
-  const restarted = trialDetails.flatMap(({ status, schedule, note }) =>
-    status === 'passed' && note ? describeTrial(schedule, note) : [],
-  );
+  const { trialDetails, violations, seed, elapsedMs, baseline, isRunning } = state;
+  const remainingMs = estimateRemainingMs(state);
+  const { result, summary } = decide(state, remainingMs);
+  const blocker = baseline ? listRequired(trialDetails).find(isUnjudged) : trialDetails.findLast(isUnjudged);
   return {
-    ...decide(state, trials),
-    trials,
+    result,
+    summary: isRunning ? summary : addCaveats(summary, state),
+    trials: trialDetails.filter(isJudged).length,
     violations: violations.map((violation) => ({ ...violation })),
-    notTried: matching === undefined ? [] : [...listNotTried(state)],
-    notes:
-      matching === undefined
-        ? []
-        : [
-            verifyMessage(`verify.matching.${matching}`),
-            verifyMessage('verify.note.baseline', state.cleanCounts),
-            verifyMessage('verify.note.timers'),
-            ...restarted,
-          ],
-    applicationOutput,
+    notTried: baseline === undefined ? [] : [...listNotTried(state, baseline)],
+    notes: baseline === undefined ? [] : [...listNotes(state, baseline)],
+    applicationOutput: (result === 'inconclusive' && blocker && state.lastLines.get(blocker.id)) || [],
     seed,
     elapsedMs,
+    remainingMs,
     // Pairs never run out, so those that the budget cut short are of no interest.
     trialDetails: trialDetails
       .filter(({ purpose, status }) => purpose !== 'pair' || status !== 'notTried')
@@ -55,71 +58,154 @@ export function createReport(state: SearchState): VerifyReport {
   };
 }
 
-function decide(
-  { isRunning, violations, obstacle, trialDetails }: SearchState,
-  trials: number,
-): Pick<VerifyReport, 'result' | 'summary'> {
-  const [violation] = violations;
-  if (isRunning)
-    return { result: 'running', summary: violation?.headline ?? verifyMessage('verify.summary.running') };
-  if (violation !== undefined) return { result: 'failed', summary: violation.headline };
-  if (obstacle !== undefined) return { result: 'inconclusive', summary: obstacle };
-  const faulty = trialDetails.filter(({ purpose }) => purpose !== 'clean');
-  const [passed, inconclusive] = [count(faulty, 'passed'), count(faulty, 'inconclusive')];
-  if (inconclusive > (passed + inconclusive) * INCONCLUSIVE_SHARE_MAX)
-    return {
-      result: 'inconclusive',
-      summary: verifyMessage('verify.summary.undecided', {
-        count: inconclusive,
-        total: passed + inconclusive,
-      }),
-    };
-  if (passed === 0) return { result: 'inconclusive', summary: verifyMessage('verify.summary.noFault') };
-  const skipped = count(
-    faulty.filter(({ purpose }) => purpose === 'single'),
-    'notTried',
-  );
-  return {
-    result: 'passed',
-    summary:
-      skipped > 0
-        ? verifyMessage('verify.summary.partial', { trials, skipped })
-        : verifyMessage('verify.summary.passed', { trials }),
-  };
+/** Returns whether a trial has a verdict. */
+export function isJudged({ status }: TrialView): boolean {
+  return status === 'passed' || status === 'failed' || status === 'restarted';
 }
 
-function* listNotTried({
-  trialDetails,
-  hasSignals,
-  brokerCount,
-  shard,
-  isReplay,
-}: SearchState): Iterable<Message> {
-  for (const { purpose, status, schedule, note } of trialDetails) {
-    if (purpose === 'clean') continue;
-    if (status === 'inconclusive' && note) yield describeTrial(schedule, note);
-    if (status === 'notReached' && purpose !== 'pair')
-      yield describeTrial(schedule, verifyMessage('verify.notTried.notReached'));
+/** Returns whether a trial ran without a verdict, although its fault applies. */
+export function isUnjudged({ status }: TrialView): boolean {
+  return status === 'inconclusive' || status === 'notReached';
+}
+
+/** Returns the trials that a pass needs. */
+function listRequired(trials: readonly TrialView[]): readonly TrialView[] {
+  return trials.filter(({ purpose }) => purpose === 'single' || purpose === 'replay');
+}
+
+function decide(state: SearchState, remainingMs: number | null): Pick<VerifyReport, 'result' | 'summary'> {
+  const { isRunning, violations, trialDetails } = state;
+  const [violation] = violations;
+  if (isRunning) {
+    const suspicion = trialDetails.find(
+      ({ status, anomaly }) => status === 'running' && anomaly !== null,
+    )?.note;
+    return {
+      result: 'running',
+      summary: violation?.headline ?? suspicion ?? verifyMessage('verify.summary.running'),
+    };
   }
-  if (isReplay) {
+  if (violation !== undefined) return { result: 'failed', summary: violation.headline };
+  const doubt = findDoubt(state, remainingMs);
+  if (doubt !== undefined) return { result: 'inconclusive', summary: doubt };
+  const trials = trialDetails.filter(isJudged).length;
+  return { result: 'passed', summary: verifyMessage('verify.summary.passed', { trials }) };
+}
+
+/** Returns the reason why a search without a violation is not a pass, if there is one. */
+function findDoubt(state: SearchState, remainingMs: number | null): Message | undefined {
+  const { obstacle, trialDetails, plan, elapsedMs, allowsRestart } = state;
+  if (obstacle !== undefined) return obstacle;
+  const required = listRequired(trialDetails);
+  const total = required.length;
+  if (
+    plan === undefined &&
+    !required.some(({ status }) => status !== 'notReached' && status !== 'notApplicable')
+  )
+    return verifyMessage('verify.summary.notReplayed');
+  const untried = count(required, 'notTried');
+  if (untried > 0) {
+    const seconds = Math.ceil((elapsedMs + (remainingMs ?? 0)) / 10_000) * 10;
+    return verifyMessage('verify.summary.untried', { count: untried, total, seconds });
+  }
+  const unjudged = required.filter(isUnjudged);
+  if (unjudged[0] !== undefined)
+    return verifyMessage('verify.summary.unjudged', {
+      count: unjudged.length,
+      total,
+      first: describeTrial(unjudged[0]),
+    });
+  if (count(trialDetails, 'restarted') > 0 && !allowsRestart) return verifyMessage('verify.summary.stalled');
+  return undefined;
+}
+
+/** Appends the facts that a reader of only the last line must not miss. */
+function addCaveats(summary: Message, { trialDetails, baseline, violations }: SearchState): Message {
+  const caveats = [
+    describeRestarts(trialDetails),
+    violations.length === 0 && baseline && describeUnread(baseline),
+  ];
+  return caveats.reduce<Message>(
+    (first, second) => (second ? verifyMessage('verify.sentences', { first, second }) : first),
+    summary,
+  );
+}
+
+/** Returns a sentence about the trials that finished only after a forced restart, if there are any. */
+export function describeRestarts(trials: readonly TrialView[]): Message | undefined {
+  const restarts = count(trials, 'restarted');
+  return restarts === 0 ? undefined : verifyMessage('verify.summary.restarts', { count: restarts });
+}
+
+function describeUnread({ inputs, partitions }: Baseline): Message | undefined {
+  const written = new Set(inputs.flatMap(({ record }) => (record ? partitionName(record) : [])));
+  const unread = [...written].filter((name) => !partitions.includes(name));
+  return unread.length === 0
+    ? undefined
+    : verifyMessage('verify.summary.unread', { partitions: unread.join(', ') });
+}
+
+/** Extrapolates from the single faults that have ended or, before the first, from the clean runs. */
+function estimateRemainingMs({ trialDetails, pace }: SearchState): number | null {
+  const singles = trialDetails.filter(({ purpose }) => purpose === 'single');
+  const done = singles.filter(({ durationMs }) => durationMs !== null).length;
+  if (done === singles.length) return null;
+  const cleanMs = (trialDetails[0]?.durationMs ?? 0) / pace.jobs;
+  return Math.round((singles.length - done) * (done === 0 ? cleanMs : pace.elapsedMs / done));
+}
+
+function* listNotTried(
+  { trialDetails, plan, shard, commands }: SearchState,
+  baseline: Baseline,
+): Iterable<Message> {
+  const required = listRequired(trialDetails);
+  yield* required.filter((trial) => isUnjudged(trial) || trial.status === 'notApplicable').map(describeTrial);
+  const unread = describeUnread(baseline);
+  if (unread !== undefined) yield unread;
+  if (plan === undefined) {
     yield verifyMessage('verify.notTried.replay');
     return;
   }
-  const singles = trialDetails.filter(({ purpose }) => purpose === 'single');
-  const pairs = trialDetails.filter(({ purpose }) => purpose === 'pair');
-  const skipped = count(singles, 'notTried');
-  if (skipped > 0) yield verifyMessage('verify.notTried.budget', { count: skipped, total: singles.length });
-  yield verifyMessage('verify.notTried.pairs', { count: count(pairs, 'passed') + count(pairs, 'failed') });
+  const singles = required.filter(({ purpose }) => purpose === 'single');
+  const untried = count(singles, 'notTried');
+  if (untried > 0) yield verifyMessage('verify.notTried.budget', { count: untried, total: singles.length });
+  for (const [reason, cells] of groupBy(plan.omitted, (cell) => cell.reason))
+    yield verifyMessage('verify.notTried.omitted', {
+      count: cells.length,
+      kinds: [...new Set(cells.map(({ fault }) => fault.kind))].join(', '),
+      reason: verifyMessage(`verify.omitted.${reason}`),
+    });
+  yield verifyMessage('verify.notTried.otherRequests');
+  yield verifyMessage('verify.notTried.pairs', {
+    count: trialDetails.filter((trial) => trial.purpose === 'pair' && isJudged(trial)).length,
+  });
   if (shard.count > 1) yield verifyMessage('verify.notTried.shard', shard);
-  if (!hasSignals) yield verifyMessage('verify.notTried.signals');
-  if (brokerCount === 1) yield verifyMessage('verify.notTried.leaders');
-  yield verifyMessage('verify.notTried.concurrent');
   yield verifyMessage('verify.notTried.lateRequest');
-  yield verifyMessage('verify.notTried.external');
+  yield verifyMessage(commands.read === undefined ? 'verify.notTried.external' : 'verify.notTried.unread');
+  if ((commands.read ?? commands.send) !== undefined)
+    yield verifyMessage('verify.notTried.betweenStatements');
 }
 
-function describeTrial(schedule: TrialView['schedule'], note: Message): Message {
-  return verifyMessage('verify.note.trial', { schedule: describeSchedule(schedule), note });
+function* listNotes({ trialDetails, settleMs }: SearchState, baseline: Baseline): Iterable<Message> {
+  const { expectation, inputs, output } = baseline;
+  const accepted = inputs.filter(({ outcome }) => outcome === 'accepted');
+  const handled = listHandledIds(baseline);
+  const dropped = accepted.filter(({ id }) => !handled.has(id)).length;
+  yield verifyMessage(`verify.matching.${expectation?.matching ?? 'check'}`);
+  yield verifyMessage('verify.note.baseline', { inputs: accepted.length, outputs: output.length });
+  if (expectation?.matching === 'id' && dropped > 0)
+    yield verifyMessage('verify.note.dropped', { count: dropped });
+  yield verifyMessage('verify.note.settle', { seconds: settleMs / 1000 });
+  yield verifyMessage('verify.note.timers');
+  yield* trialDetails.filter(({ status }) => status === 'restarted').map(describeTrial);
+}
+
+function describeTrial({ schedule, note, snapshot }: TrialView): Message {
+  const trial = verifyMessage('verify.note.trial', {
+    schedule: describeSchedule(schedule),
+    note: note ?? '',
+  });
+  return snapshot === null ? trial : verifyMessage('verify.note.snapshot', { trial, snapshot });
 }
 
 function count(trials: readonly TrialView[], status: TrialStatus): number {

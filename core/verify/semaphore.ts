@@ -10,6 +10,11 @@ export class Semaphore {
     this.#limit = limit;
   }
 
+  /** True if `acquire` would have to wait. */
+  get isFull(): boolean {
+    return this.#holders.size >= this.#limit;
+  }
+
   /** Waits for a permit, in order of arrival, and returns the function that releases it. */
   async acquire(): Promise<Cancel> {
     const holder = {};
@@ -18,8 +23,8 @@ export class Semaphore {
         this.#holders.add(holder);
         resolve();
       };
-      if (this.#holders.size < this.#limit) admit();
-      else this.#waiting.push(admit);
+      if (this.isFull) this.#waiting.push(admit);
+      else admit();
     });
     return () => {
       if (this.#holders.delete(holder)) this.#waiting.shift()?.();

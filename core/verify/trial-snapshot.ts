@@ -1,43 +1,20 @@
 /** Saves a trial as a log snapshot that narrates it and holds what `--replay` needs. A snapshot never holds a command. */
-import * as v from 'valibot';
 import { type Message, MessageError, translateMessage } from '#core/base/message.ts';
 import type { Json } from '#core/events/events.ts';
 import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
 import type { SnapshotService } from '#core/lab/export/snapshot-service.ts';
-import { integerBetween } from '#core/lab-api/common-schemas.ts';
 import { describeSchedule, verifyMessage, verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
 import { STORY_LIMITS, type StoryStep } from '#core/lab-api/views/story-views.ts';
-import {
-  type Explanation,
-  FAULT_KINDS,
-  type Schedule,
-  type VerifyReport,
-} from '#core/lab-api/views/verify-views.ts';
+import type { Explanation, Schedule, VerifyReport } from '#core/lab-api/views/verify-views.ts';
+import { violationMessagesKo } from '#core/lab-api/violation-messages.ts';
 import { formatOverview } from './format-report.ts';
-import { POINT_APIS } from './plan.ts';
+import { parseStoredTrial, type StoredTrial } from './stored-trial.ts';
 import type { Trial } from './trial/trial.ts';
+import { COMMAND_OPTIONS } from './trial/user-commands.ts';
 import type { VerifyHost } from './verify-host.ts';
-import { LAST_STEP, WORKLOAD, WORKLOAD_LIMITS } from './workload.ts';
 
 const SCENARIO_ID = 'verify';
-const FAULTS_MAX = 8;
 const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
-const STORED_TRIAL = v.object({
-  workload: WORKLOAD,
-  hasCheck: v.boolean(),
-  schedule: v.pipe(
-    v.array(
-      v.object({
-        kind: v.picklist(FAULT_KINDS),
-        api: v.optional(v.picklist(POINT_APIS)),
-        topic: v.optional(v.string()),
-        step: integerBetween(1, LAST_STEP - 1),
-        nth: integerBetween(1, WORKLOAD_LIMITS.records),
-      }),
-    ),
-    v.maxLength(FAULTS_MAX),
-  ),
-});
 
 /** Writes a trial's log snapshot. Its story ends at the violation, if there is one. */
 export async function saveTrial(
@@ -47,10 +24,11 @@ export async function saveTrial(
   explanation: Explanation | undefined,
 ): Promise<void> {
   const { lab, instances, context } = trial;
-  const { workload, checkCommand } = context;
+  const { workload, commands } = context;
+  const options = COMMAND_OPTIONS.filter((option) => commands[option] !== undefined);
   const panel = {
     clientIds: instances.map(({ clientId }) => clientId),
-    topics: [workload.input, ...workload.outputs].map(({ name }) => name),
+    topics: [...workload.inputs, ...workload.outputs, ...workload.deadLetters].map(({ name }) => name),
   };
   const faults = describeSchedule(schedule);
   const lines = explanation?.story ?? [{ seq: trial.endSeq ?? lab.history.last, text: faults }];
@@ -73,7 +51,7 @@ export async function saveTrial(
     },
     scenario: {
       id: SCENARIO_ID,
-      definition: { workload, schedule, hasCheck: checkCommand !== undefined } satisfies Json,
+      definition: { workload, schedule, options } satisfies StoredTrial & Json,
       verdicts: [],
     },
   });
@@ -83,12 +61,12 @@ export async function saveTrial(
  * Returns the workload and the schedule in a trial's log snapshot.
  * @throws {MessageError} If it has none. Also throws the `LabError` of an invalid file.
  */
-export function readTrial(host: VerifyHost, path: string): Promise<v.InferOutput<typeof STORED_TRIAL>> {
+export function readTrial(host: VerifyHost, path: string): Promise<StoredTrial> {
   return withSnapshots(host, async (snapshots) => {
     const { scenario } = await snapshots.open({ path, upload: null });
-    const parsed = v.safeParse(STORED_TRIAL, scenario?.definition);
-    if (!parsed.success) throw new MessageError(verifyMessage('verify.error.noSchedule', { path }));
-    return parsed.output;
+    const stored = parseStoredTrial(scenario?.definition);
+    if (stored === undefined) throw new MessageError(verifyMessage('verify.error.noSchedule', { path }));
+    return stored;
   });
 }
 
@@ -133,5 +111,5 @@ function toNarration(headline: Message, body: readonly Message[]): StoryStep['na
     headline: translateMessage(headline, templates),
     body: body.map((message) => translateMessage(message, templates)).join(' '),
   });
-  return { kind: 'text', en: translate({}), ko: translate(verifyMessagesKo) };
+  return { kind: 'text', en: translate({}), ko: translate({ ...verifyMessagesKo, ...violationMessagesKo }) };
 }

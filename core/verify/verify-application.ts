@@ -1,58 +1,64 @@
 /** The fault search of `fencepost verify`. docs/verify.md describes its method and its limits. */
 import { requireNonNull } from '#core/base/assert.ts';
+import { sleep } from '#core/base/clock.ts';
 import { describeError, type Message, MessageError } from '#core/base/message.ts';
-import { onAbort, TaskCancelledError } from '#core/base/task.ts';
+import type { Mutable } from '#core/base/mutable.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import { verifyMessage } from '#core/lab-api/verify-messages.ts';
-import type {
-  ApplicationLine,
-  Schedule,
-  ScheduledFault,
-  TrialView,
-  VerifyReport,
-} from '#core/lab-api/views/verify-views.ts';
+import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
+import type { ApplicationLine, Schedule, TrialView, VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
-import { learnExpectation } from './expectation.ts';
-import { explain } from './explain.ts';
+import { type Baseline, type CleanRunner, learnBaseline } from './baseline.ts';
+import { explain } from './explain/explain.ts';
 import { FaultSearch, type TrialResult } from './fault-search.ts';
-import { adaptSchedule, isInShard, planFaults, planPairs, type Shard } from './plan.ts';
-import { createReport } from './report.ts';
+import { adaptSchedule, isInShard, type Plan, planFaults, planPairs, type Shard } from './plan.ts';
+import { createReport, isUnjudged } from './report.ts';
+import { ResultFiles } from './result-files.ts';
 import { Semaphore } from './semaphore.ts';
-import { type Baseline, type CleanRun, runClean } from './trial/clean-run.ts';
-import { Judge } from './trial/judge.ts';
+import { type CleanRun, runClean } from './trial/clean-run.ts';
+import { Judge, type LossReporter } from './trial/judge.ts';
 import { ScheduleRunner } from './trial/schedule-runner.ts';
 import { type Trial, type TrialContext, withTrial } from './trial/trial.ts';
-import { saveTrial, writeReportPage } from './trial-snapshot.ts';
+import type { UserCommands } from './trial/user-commands.ts';
 import { SetupError, type VerifyHost } from './verify-host.ts';
-import { createInput, type Workload } from './workload.ts';
 
-/** The name of the replay page in the output directory. */
-export const REPORT_PAGE = 'report.html';
-const CLEAN_RUNS = 2;
+/** Trials start this far apart, so that the load that one causes is measured before the next. */
+const ADMISSION_INTERVAL_MS = 150;
+/** All brokers share this process. Above this load, their responses would be late enough to disturb the application. */
+const EVENT_LOOP_LOAD_MAX = 0.75;
+/** The number of times that a single fault without a result is tried again. */
+const RETRIES = 2;
 
 /** The settings of a search. */
-export interface VerifyOptions extends Pick<TrialContext, 'port' | 'checkCommand'> {
-  readonly workload: Workload;
+export interface VerifyOptions extends Pick<TrialContext, 'workload' | 'commands' | 'port' | 'settleMs'> {
   /** Runs only this schedule, after the clean runs. */
   readonly replay?: Schedule | undefined;
-  /** The time after which no more faults are tried. The clean runs and the replays of a failure always finish. */
-  readonly budgetMs: number;
+  /**
+   * The time after which no more faults are tried, and until which pairs are. The clean runs and the confirmation of a loss always
+   * finish. Without it, the search ends after the single faults.
+   */
+  readonly budgetMs?: number | undefined;
+  /** The most trials to run at once. Fewer run while the machine is busy. */
   readonly jobs: number;
   readonly shard: Shard;
   readonly seed: number;
+  /** Accepts trials that finish only after a live application was restarted. */
+  readonly allowsRestart: boolean;
   /** An existing directory for the report page and the log snapshots. */
   readonly outDirectory: string;
-  /** Saves every trial's log snapshot, not only one per violation. */
+  /** Saves every trial's log snapshot, not only those of violations and forced restarts. */
   readonly keepsTrials: boolean;
   /** Stops the search, which then resolves with what it has found. */
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((report: VerifyReport) => void) | undefined;
 }
 
+type Verdict = Omit<TrialResult, 'snapshot'>;
+
 /**
  * Searches for faults under which the host's application breaks a guarantee, and writes the report page and the log snapshots.
- * @throws {SetupError} If the command cannot be started or the port is unavailable.
+ * @throws {SetupError} If a command cannot be started or the port is unavailable.
  */
 export function verifyApplication(host: VerifyHost, options: VerifyOptions): Promise<VerifyReport> {
   return new Verification(host, options).run();
@@ -62,200 +68,229 @@ class Verification {
   readonly #host: VerifyHost;
   readonly #options: VerifyOptions;
   readonly #search: FaultSearch;
+  readonly #files: ResultFiles;
   readonly #gate: Semaphore;
-  readonly #budget = new AbortController();
   readonly #startedMs: number;
-  readonly #snapshotDirectory: string;
-  /** By trial ID. */
-  readonly #cleanRuns = new Map<number, CleanRun>();
+  readonly #lastLines = new Map<number, readonly ApplicationLine[]>();
   #jobs: number;
   #baseline: Baseline | undefined;
+  #plan: (Plan & { readonly startedMs: number }) | undefined;
   #obstacle: Message | undefined;
-  #applicationOutput: readonly ApplicationLine[] = [];
 
   constructor(host: VerifyHost, options: VerifyOptions) {
-    const { clock } = host.platform;
     this.#host = host;
     this.#options = options;
-    this.#jobs = options.port === 0 ? options.jobs : 1;
+    this.#jobs = options.port === 0 && !isStateShared(options.commands) ? options.jobs : 1;
     this.#gate = new Semaphore(host.cores);
-    this.#startedMs = clock.monotonicMs();
-    this.#snapshotDirectory = options.keepsTrials ? options.outDirectory : host.createDirectory().path;
+    this.#startedMs = this.#nowMs;
+    this.#files = new ResultFiles(host, options);
     this.#search = new FaultSearch({
-      clock,
-      runTrial: (view) => this.#runTrial(view),
-      onChange: () => options.onProgress?.(this.#createReport(true)),
+      clock: host.platform.clock,
+      runTrial: (view) => this.#runFaults(view),
+      waitForCapacity: (view, countRunning) => this.#waitForCapacity(view, countRunning),
+      onChange: () => this.#reportProgress(),
     });
+  }
+
+  get #nowMs(): number {
+    return this.#host.platform.clock.monotonicMs();
+  }
+
+  get #isStopped(): boolean {
+    return this.#options.signal?.aborted ?? false;
+  }
+
+  get #isBudgetSpent(): boolean {
+    return (
+      this.#isStopped || this.#nowMs - this.#startedMs > (this.#options.budgetMs ?? Number.POSITIVE_INFINITY)
+    );
   }
 
   async run(): Promise<VerifyReport> {
-    const { signal, budgetMs } = this.#options;
-    const endBudget = () => this.#budget.abort();
-    const cleanups = [onAbort(signal, endBudget), this.#host.platform.clock.schedule(budgetMs, endBudget)];
     try {
-      this.#baseline = await this.#learnBaseline();
-      if (this.#baseline !== undefined) await this.#tryFaults(this.#baseline);
-    } finally {
-      for (const cleanup of cleanups) cleanup();
+      this.#baseline = await learnBaseline(this.#runClean, this.#options.commands, this.#jobs > 1);
+      if (!this.#baseline.canRunConcurrently) this.#jobs = 1;
+      await this.#tryFaults(this.#baseline);
+    } catch (error) {
+      if (!isInconclusive(error) && !(error instanceof TaskCancelledError)) throw error;
+      this.#obstacle = describeError(error);
     }
-    if (signal?.aborted) this.#obstacle = verifyMessage('verify.summary.stopped');
+    if (this.#isStopped) this.#obstacle = verifyMessage('verify.summary.stopped');
     const report = this.#createReport(false);
-    await this.#writeFiles(report);
+    await this.#files.write(report);
     return report;
   }
 
-  /** Returns undefined, and sets the obstacle, unless the clean runs work and agree. */
-  async #learnBaseline(): Promise<Baseline | undefined> {
-    const search = this.#search;
-    const { workload, checkCommand } = this.#options;
-    const inputs = createInput(workload).filter(({ isAborted }) => !isAborted);
-    const learn = () =>
-      learnExpectation(
-        inputs,
-        [...this.#cleanRuns.values()].map(({ output }) => output),
-      );
-    const trials = Array.from({ length: CLEAN_RUNS }, () => search.plan('clean', []));
-    await search.runAll(trials, this.#jobs);
-    if (
-      this.#jobs > 1 &&
-      (this.#cleanRuns.size === 1 ||
-        new Set([...this.#cleanRuns.values()].map(({ hasCrashed }) => hasCrashed)).size > 1)
-    ) {
-      // Two copies of the application may need the same port or lock file.
-      this.#jobs = 1;
-      await search.runAll(
-        trials.filter(({ status }) => status !== 'passed'),
-        1,
-      );
-    }
-    if (
-      this.#cleanRuns.size === CLEAN_RUNS &&
-      checkCommand === undefined &&
-      learn()?.mayDependOnBatching !== false
-    )
-      await search.runAll([search.plan('clean', [])], 1);
-    const failed = search.trials.find(({ status }) => status !== 'passed');
-    const expectation = checkCommand === undefined ? learn() : undefined;
-    if (failed !== undefined || (expectation === undefined && checkCommand === undefined)) {
-      this.#obstacle = failed?.note ?? verifyMessage('verify.error.nondeterministic');
-      return undefined;
-    }
-    const runs = trials.map(({ id }) => requireNonNull(this.#cleanRuns.get(id), 'clean run'));
-    const points = new Map(runs.flatMap((run) => run.points).map((point) => [JSON.stringify(point), point]));
-    const patienceMs = Math.max(...runs.map((run) => run.patienceMs));
-    return { ...requireNonNull(runs[0], 'clean run'), points: [...points.values()], patienceMs, expectation };
-  }
+  readonly #runClean: CleanRunner = async (purpose, options) => {
+    const view = this.#search.plan(purpose, []);
+    let run: CleanRun | undefined;
+    await this.#search.run(view, () =>
+      this.#runTrial(
+        view,
+        () => this.#isStopped,
+        async (trial) => {
+          run = await runClean(trial, options);
+          return { status: 'passed', note: null };
+        },
+      ),
+    );
+    if (run !== undefined) return run;
+    throw view.note === null ? new TaskCancelledError() : new MessageError(view.note);
+  };
 
-  async #tryFaults({ points }: Baseline): Promise<void> {
+  async #tryFaults(baseline: Baseline): Promise<void> {
     const search = this.#search;
     const { workload, shard, replay } = this.#options;
-    if (replay !== undefined) return search.runAll([search.plan('replay', adaptSchedule(replay, points))], 1);
-    const faults = planFaults(points, { ...workload, hasSignals: this.#host.hasSignals });
-    const singles = faults
-      .filter((fault) => isInShard([fault], shard))
-      .map((fault) => search.plan('single', [fault]));
-    await search.runAll(singles, this.#jobs);
-    await search.runAll(this.#planFollowUps(singles, faults), this.#jobs);
+    if (replay !== undefined)
+      return search.runAll([search.plan('replay', adaptSchedule(replay, baseline.points))], 1);
+    const { points, hasGroup } = baseline;
+    const plan = planFaults({ ...workload, points, hasGroup, hasSignals: this.#host.hasSignals });
+    this.#plan = { ...plan, startedMs: this.#nowMs };
+    const singles = plan.faults.filter((fault) => isInShard([fault], shard));
+    await search.runAll(
+      singles.map((fault) => search.plan('single', [fault])),
+      this.#jobs,
+    );
+    for (let round = 0; round < RETRIES && !this.#isOver; round++) {
+      const unjudged = search.trials.filter((trial) => trial.purpose === 'single' && isUnjudged(trial));
+      await search.runAll(
+        unjudged.map((trial) => search.planAgain(trial)),
+        this.#jobs,
+      );
+    }
+    if (this.#options.budgetMs !== undefined) await search.runAll(this.#planPairs(plan), this.#jobs);
   }
 
-  /** Yields the inconclusive trials once more and then pairs, until there is a violation, which most pairs would only repeat. */
-  *#planFollowUps(singles: readonly TrialView[], faults: readonly ScheduledFault[]): Iterable<TrialView> {
+  /** True once further trials are pointless. After a violation, most would only repeat it. */
+  get #isOver(): boolean {
+    return this.#isBudgetSpent || this.#search.violations.length > 0;
+  }
+
+  *#planPairs({ faults }: Plan): Iterable<TrialView> {
     const { seed, shard } = this.#options;
-    const isOver = () => this.#budget.signal.aborted || this.#search.violations.length > 0;
-    if (!isOver()) yield* singles.filter(({ status }) => status === 'inconclusive');
-    const unusable = singles
-      .filter(({ status, note }) => status !== 'passed' || note !== null)
-      .flatMap(({ schedule }) => schedule);
-    for (const pair of planPairs(faults, new SeededRandom(seed))) {
-      if (isOver()) return;
-      if (isInShard(pair, shard) && !pair.some((fault) => unusable.includes(fault)))
-        yield this.#search.plan('pair', pair);
+    const unusable = this.#search.trials.flatMap(({ status, schedule }) =>
+      status === 'passed' ? [] : schedule,
+    );
+    const usable = faults.filter((fault) => !unusable.includes(fault));
+    for (const pair of planPairs(usable, new SeededRandom(seed))) {
+      if (this.#isOver) return;
+      if (isInShard(pair, shard)) yield this.#search.plan('pair', pair);
     }
   }
 
-  async #runTrial(view: TrialView): Promise<TrialResult> {
-    const { id, purpose, schedule } = view;
-    const { keepsTrials } = this.#options;
-    const signal = purpose === 'single' || purpose === 'pair' ? this.#budget.signal : this.#options.signal;
-    if (signal?.aborted) throw new TaskCancelledError();
-    return withTrial({ ...this.#options, host: this.#host, gate: this.#gate, signal }, async (trial) => {
-      const result = await this.#judge(trial, view).catch((error: unknown): Omit<TrialResult, 'snapshot'> => {
-        const isExpected = [MessageError, LabError, KafkaError].some((type) => error instanceof type);
-        if (!isExpected || error instanceof SetupError) throw error;
-        if (purpose === 'clean') this.#applicationOutput = trial.current.lastLines;
+  /** Trials mostly wait, so another starts whenever no instance is waiting to start and the brokers have time to spare. */
+  async #waitForCapacity({ schedule }: TrialView, countRunning: () => number): Promise<void> {
+    const hasCapacity = () =>
+      countRunning() < this.#jobs &&
+      !this.#gate.isFull &&
+      this.#host.measureLoad().eventLoop < EVENT_LOOP_LOAD_MAX;
+    while (countRunning() > 0 && !(schedule.length > 0 && this.#isBudgetSpent)) {
+      await sleep(this.#host.platform.clock, ADMISSION_INTERVAL_MS);
+      if (hasCapacity()) return;
+    }
+  }
+
+  /** The budget ends a trial unless it is the requested replay, or is confirming a loss. */
+  #runFaults(view: Mutable<TrialView>): Promise<TrialResult> {
+    const isExempt = () => view.anomaly !== null || this.#options.replay !== undefined;
+    const isCancelled = () => this.#isStopped || (this.#isBudgetSpent && !isExempt());
+    return this.#runTrial(view, isCancelled, (trial) => this.#judge(trial, view));
+  }
+
+  async #runTrial(
+    view: TrialView,
+    isCancelled: () => boolean,
+    judge: (trial: Trial) => Promise<Verdict>,
+  ): Promise<TrialResult> {
+    const { id, purpose } = view;
+    if (isCancelled()) throw new TaskCancelledError();
+    const context = {
+      host: this.#host,
+      gate: this.#gate,
+      id,
+      repeatsInput: purpose === 'control',
+      isCancelled,
+    };
+    return withTrial({ ...this.#options, ...context }, async (trial) => {
+      const verdict = await judge(trial).catch((error: unknown): Verdict => {
+        if (!isInconclusive(error)) throw error;
+        const instance = trial.instances.findLast(({ exitStatus }) => exitStatus) ?? trial.findCurrent();
+        this.#lastLines.set(id, instance?.lastLines ?? []);
         return { status: 'inconclusive', note: describeError(error) };
       });
       await trial.stopApplication();
-      if (keepsTrials || result.status === 'failed' || id === 1)
-        await saveTrial(trial, this.#getSnapshotPath(id), schedule, result.explanation);
-      return { ...result, snapshot: keepsTrials ? getSnapshotName(id) : null };
+      return { ...verdict, snapshot: await this.#files.saveTrial(trial, view, verdict) };
     });
   }
 
-  async #judge(trial: Trial, { id, schedule }: TrialView): Promise<Omit<TrialResult, 'snapshot'>> {
-    const baseline = this.#baseline;
-    if (baseline === undefined) {
-      this.#cleanRuns.set(id, await runClean(trial, id > CLEAN_RUNS));
-      return { status: 'passed', note: null };
-    }
-    const injected = await new ScheduleRunner(trial, baseline).run(schedule);
-    const { finding, rejection, note = null } = await new Judge(trial, baseline, injected.length).decide();
-    if (finding === undefined)
-      return { status: injected.length < schedule.length ? 'notReached' : 'passed', note };
-    if (injected.length === 0) throw new MessageError(verifyMessage('verify.error.nondeterministic'));
-    return { status: 'failed', note, explanation: explain(trial, injected, finding, rejection) };
+  async #judge(trial: Trial, view: Mutable<TrialView>): Promise<Verdict> {
+    const baseline = requireNonNull(this.#baseline, 'baseline');
+    const { injected, missed } = await new ScheduleRunner(trial, baseline).run(view.schedule);
+    const show = (suspicion: Pick<TrialView, 'anomaly' | 'note'>): void => {
+      Object.assign(view, suspicion);
+      this.#reportProgress();
+    };
+    const reporter: LossReporter = {
+      suspect: async (finding) => {
+        const explanation = await explain(trial, baseline, injected, finding);
+        const values = { schedule: describeSchedule(view.schedule), seconds: this.#options.settleMs / 1000 };
+        const key = finding.rejection === undefined ? 'confirmingLoss' : 'confirmingCheck';
+        show({ anomaly: finding.anomaly, note: verifyMessage(`verify.summary.${key}`, values) });
+        return () => this.#search.isKnown(explanation);
+      },
+      withdraw: () => show({ anomaly: null, note: null }),
+    };
+    const { finding, restart } = await new Judge(trial, baseline, reporter, injected.length).decide();
+    if (injected.length === 0 && (finding ?? restart) !== undefined)
+      throw new MessageError(verifyMessage('verify.error.withoutFault'));
+    if (finding !== undefined)
+      return {
+        status: 'failed',
+        note: restart ?? null,
+        explanation: await explain(trial, baseline, injected, finding),
+      };
+    if (restart !== undefined) return { status: 'restarted', note: restart };
+    return { status: missed ?? 'passed', note: missed ? verifyMessage(`verify.note.${missed}`) : null };
+  }
+
+  #reportProgress(): void {
+    this.#options.onProgress?.(this.#createReport(true));
   }
 
   #createReport(isRunning: boolean): VerifyReport {
-    const { workload, seed, shard, replay } = this.#options;
+    const nowMs = this.#nowMs;
     return createReport({
+      ...this.#options,
       isRunning,
-      seed,
-      shard,
-      isReplay: replay !== undefined,
-      brokerCount: workload.brokerCount,
-      hasSignals: this.#host.hasSignals,
       trialDetails: this.#search.trials,
       violations: this.#search.violations,
-      cleanCounts: { inputs: workload.count, outputs: this.#baseline?.output.length ?? 0 },
       obstacle: this.#obstacle,
-      matching: this.#baseline && (this.#baseline.expectation?.matching ?? 'check'),
-      applicationOutput: this.#baseline ? [] : this.#applicationOutput,
-      elapsedMs: Math.round(this.#host.platform.clock.monotonicMs() - this.#startedMs),
+      baseline: this.#baseline,
+      plan: this.#plan,
+      pace: {
+        elapsedMs: nowMs - (this.#plan?.startedMs ?? nowMs),
+        jobs: Math.min(this.#jobs, this.#host.cores),
+      },
+      lastLines: this.#lastLines,
+      elapsedMs: Math.round(nowMs - this.#startedMs),
     });
-  }
-
-  /** The page shows the first violation, or else the first clean run. */
-  async #writeFiles(report: VerifyReport): Promise<void> {
-    const { disk } = this.#host.platform;
-    const { outDirectory } = this.#options;
-    this.#removeEarlierResults(report);
-    for (const { snapshot, trialIds } of report.violations)
-      disk.replace(
-        `${outDirectory}/${snapshot}`,
-        disk.readFile(this.#getSnapshotPath(requireNonNull(trialIds[0], 'trial'))),
-      );
-    const snapshot = this.#getSnapshotPath(report.violations[0]?.trialIds[0] ?? 1);
-    if (!disk.exists(snapshot)) return;
-    await writeReportPage(this.#host, report, { snapshot, path: `${outDirectory}/${REPORT_PAGE}` });
-  }
-
-  /** Removes files that would look like this search's. An inconclusive search, as after a mistyped command, keeps the failures. */
-  #removeEarlierResults({ result, trialDetails }: VerifyReport): void {
-    const { disk } = this.#host.platform;
-    const { outDirectory } = this.#options;
-    const current = new Set(trialDetails.map(({ snapshot }) => snapshot));
-    const pattern = result === 'inconclusive' ? /^trial-\d+\.fence$/ : /^(failure|trial)-\d+\.fence$/;
-    for (const { name } of disk.list(outDirectory))
-      if (name === REPORT_PAGE || (pattern.test(name) && !current.has(name)))
-        disk.remove(`${outDirectory}/${name}`);
-  }
-
-  #getSnapshotPath(id: number): string {
-    return `${this.#snapshotDirectory}/${getSnapshotName(id)}`;
   }
 }
 
-function getSnapshotName(id: number): string {
-  return `trial-${id}.fence`;
+/** Returns whether an error ends only its trial, without a result. */
+function isInconclusive(error: unknown): boolean {
+  return (
+    [MessageError, LabError, KafkaError].some((type) => error instanceof type) &&
+    !(error instanceof SetupError)
+  );
+}
+
+/** Returns whether concurrent trials would use the same database or service, because a command does not tell them apart. */
+function isStateShared({ send, read, reset }: UserCommands): boolean {
+  const isShared = (command: string | undefined, separator: RegExp) =>
+    command !== undefined && !separator.test(command);
+  return (
+    [read, reset].some((command) => isShared(command, /\{(tmp|trial)\}/)) ||
+    isShared(send, /\{(tmp|trial|port|bootstrap)\}/)
+  );
 }

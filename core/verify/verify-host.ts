@@ -1,10 +1,13 @@
 /** The operating system's part in a fault search. `core/host` implements it. */
+import { getOwn } from '#core/base/get-own.ts';
 import { MessageError } from '#core/base/message.ts';
+import type { Network } from '#core/base/network.ts';
 import type { Platform } from '#core/base/platform.ts';
+import type { SocketOwnerLookup } from '#core/lab/clients/identify-clients.ts';
 import type { Lab, LabOptions } from '#core/lab/lab.ts';
 import type { TemporaryDirectory } from '#core/lab/runs/temporary-lab.ts';
 
-/** One run of the user's command, with the processes that it starts. */
+/** One run of the application or of another command of the user, with the processes that it starts. */
 export interface ApplicationProcess {
   readonly osPid: number;
   /** Rejects with a `MessageError` if the process is still running some seconds after SIGKILL. */
@@ -13,12 +16,26 @@ export interface ApplicationProcess {
   signal(name: 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT'): void;
 }
 
-/** The environment of one run of the user's command. */
+/** The values of `{bootstrap}`, `{tmp}`, `{trial}` and `{port}` in the user's commands. */
+export type Placeholders = Readonly<Record<'bootstrap' | 'tmp' | 'trial' | 'port', string>>;
+
+/** Replaces the placeholders in a command or one of its arguments, and leaves any other braces. */
+export function fillPlaceholders(text: string, values: { readonly [name: string]: string }): string {
+  return text.replaceAll(/\{(\w+)\}/g, (match, name: string) => getOwn(values, name) ?? match);
+}
+
+/** The environment of one run of the application. */
 export interface ApplicationLaunch {
-  readonly bootstrap: string;
+  readonly placeholders: Placeholders;
   /** The directory for its temporary files, so that no state passes from one trial to another. */
   readonly directory: string;
   readonly onLine: (line: string) => void;
+}
+
+/** The shares of recent time, from 0 to 1, for which the processors and this process's event loop were busy. */
+export interface Load {
+  readonly machine: number;
+  readonly eventLoop: number;
 }
 
 /** Starts the clusters and the processes of trials. */
@@ -27,21 +44,24 @@ export interface VerifyHost {
   readonly cores: number;
   /** False on Windows, where a process can only be killed. */
   readonly hasSignals: boolean;
+  readonly findSocketOwners: SocketOwnerLookup;
+  measureLoad(): Load;
   createDirectory(): TemporaryDirectory;
+  /** Returns a free port that this host has not returned recently. */
+  findFreePort(): Promise<number>;
   /** @throws {SetupError} If the port is unavailable. */
   startLab(
     options: Pick<LabOptions, 'directory' | 'port' | 'brokerCount' | 'brokerConfig' | 'transactionVersion'>,
+    network?: Network,
   ): Promise<Lab>;
-  /** @throws {SetupError} If the command cannot be started. */
+  /** @throws {SetupError} If the application cannot be started. */
   launch(launch: ApplicationLaunch): Promise<ApplicationProcess>;
-  /**
-   * Runs the user's check on the contents of two files. Returns its first line if it rejects them, and null if it accepts them.
-   * @throws {MessageError} If it does neither.
-   */
-  runCheck(
+  /** Starts a command line in the system's shell. `args` are quoted and appended. */
+  runShell(
     command: string,
-    files: { readonly input: string; readonly output: string },
-  ): Promise<string | null>;
+    args: readonly string[],
+    onLine: (line: string, stream: 'stdout' | 'stderr') => void,
+  ): Promise<ApplicationProcess>;
 }
 
 /** A mistake in how the search was invoked, which no other trial could avoid. */

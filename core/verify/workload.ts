@@ -2,24 +2,28 @@
 import * as v from 'valibot';
 import { requireNonNull } from '#core/base/assert.ts';
 import { groupBy } from '#core/base/group-by.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { integerBetween } from '#core/lab-api/common-schemas.ts';
 import { GUARANTEES } from '#core/lab-api/views/verify-views.ts';
 
-/** These limits keep a whole trial within the recorded history. */
-export const WORKLOAD_LIMITS = { records: 500, partitions: 32, outputs: 8 } as const;
-/** The input is released in three steps. The last has no faults, and its output shows that the application is past the others. */
-export const LAST_STEP = 3;
+/** These limits keep a whole trial within the recorded history. `records` counts all input topics together. */
+export const WORKLOAD_LIMITS = { records: 500, partitions: 32, topics: 8 } as const;
+/** A partition needs a record before the faults, one during them and one after them. */
+export const RECORDS_MIN = 3;
 /** An ID is short enough to be shown in full in a diagram's record. */
-const ID_PATTERN = /rec\d{3}x/gi;
+const ID_PATTERN = /rec\d{3,4}x/gi;
 
-const TOPIC = v.object({
+/** The schema of a topic's name and partition count. */
+export const TOPIC = v.object({
   name: v.pipe(v.string(), v.regex(/^(?!\.\.?$|__)[\w.-]{1,249}$/)),
   partitions: integerBetween(1, WORKLOAD_LIMITS.partitions),
 });
+const TOPICS = v.pipe(v.array(TOPIC), v.maxLength(WORKLOAD_LIMITS.topics));
 const DATA = v.nullable(v.union([v.string(), v.strictObject({ base64: v.pipe(v.string(), v.base64()) })]));
 
-/** The schema of a record template. Text may contain `{id}` and `{n}`. */
+/** The schema of a record template. Text may contain `{id}` and `{n}`. With a `topic`, it is used only for that input topic. */
 export const RECORD_TEMPLATE = v.strictObject({
+  topic: v.optional(v.string()),
   key: v.optional(DATA, null),
   value: DATA,
   headers: v.optional(v.record(v.string(), DATA), {}),
@@ -27,22 +31,24 @@ export const RECORD_TEMPLATE = v.strictObject({
 
 /** The schema of `Workload`, which is also read from log snapshots. */
 export const WORKLOAD = v.object({
-  input: TOPIC,
-  outputs: v.pipe(v.array(TOPIC), v.minLength(1), v.maxLength(WORKLOAD_LIMITS.outputs)),
+  /** Empty if a command submits the input. */
+  inputs: TOPICS,
+  /** Can be empty if a command reads the output. */
+  outputs: TOPICS,
+  deadLetters: v.optional(TOPICS, []),
   guarantee: v.picklist(GUARANTEES),
-  /** Used in turn until there are `count` records. */
+  /** Used in turn until there are `count` records in each input topic. */
   templates: v.pipe(v.array(RECORD_TEMPLATE), v.minLength(1), v.maxLength(WORKLOAD_LIMITS.records)),
-  count: integerBetween(LAST_STEP, WORKLOAD_LIMITS.records),
+  count: integerBetween(RECORDS_MIN, WORKLOAD_LIMITS.records),
   brokerCount: v.picklist([1, 3]),
   transactionVersion: v.picklist([0, 1, 2]),
 });
 export type Workload = v.InferOutput<typeof WORKLOAD>;
 
-/** A record to write to the input topic. */
-export interface InputRecord {
+/** A record to write to an input topic. */
+export interface InputRecord extends TopicPartition {
   readonly id: string;
   readonly step: number;
-  readonly partition: number;
   readonly key: Buffer | null;
   readonly value: Buffer | null;
   readonly headers: readonly { readonly key: string; readonly value: Buffer | null }[];
@@ -50,18 +56,53 @@ export interface InputRecord {
   readonly isAborted: boolean;
 }
 
-/** Returns the input. Each partition's first record is in step 1 and its last in the last step. Equal keys share a partition. */
-export function createInput({ input, templates, count }: Workload): InputRecord[] {
+/**
+ * Returns the number of the last step. The input is released in steps: the first starts the application, each input topic then has
+ * one for the faults, and the last has no faults, so that its output shows that the application is past the others.
+ */
+export function getLastStep({ inputs }: Pick<Workload, 'inputs'>): number {
+  return 2 + Math.max(inputs.length, 1);
+}
+
+/** Returns the ID of the nth input, from 1. */
+export function formatInputId(n: number): string {
+  return `rec${String(n).padStart(3, '0')}x`;
+}
+
+/** Returns the templates that apply to an input topic. */
+export function listTemplates(
+  { templates }: Pick<Workload, 'templates'>,
+  name: string,
+): Workload['templates'] {
+  return templates.filter(({ topic = name }) => topic === name);
+}
+
+/** Returns the records of the input topics. Each partition's first record is in step 1 and its last in the last step. */
+export function createInput(workload: Workload): InputRecord[] {
+  const records: InputRecord[] = [];
+  for (const [index, topic] of workload.inputs.entries())
+    records.push(...createTopicInput(workload, topic, { step: 2 + index, firstNumber: records.length + 1 }));
+  return records;
+}
+
+/** Equal keys share a partition. */
+function createTopicInput(
+  workload: Workload,
+  topic: Workload['inputs'][number],
+  { step, firstNumber }: { readonly step: number; readonly firstNumber: number },
+): InputRecord[] {
+  const { count } = workload;
+  const templates = listTemplates(workload, topic.name);
   // With few records, fewer partitions are used, so that each has a record in every step.
-  const partitionCount = Math.min(input.partitions, Math.floor(count / LAST_STEP));
+  const partitionCount = Math.min(topic.partitions, Math.floor(count / RECORDS_MIN));
   const partitions = new Map<string, number>();
   const records = Array.from({ length: count + partitionCount }, (_, index) => {
     const template = requireNonNull(templates[index % templates.length], 'template');
-    const n = String(index + 1);
-    const id = `rec${n.padStart(3, '0')}x`;
+    const n = firstNumber + index;
+    const id = formatInputId(n);
     const fill = (data: typeof template.value) =>
       typeof data === 'string'
-        ? Buffer.from(data.replaceAll('{id}', id).replaceAll('{n}', n))
+        ? Buffer.from(data.replaceAll('{id}', id).replaceAll('{n}', String(n)))
         : data && Buffer.from(data.base64, 'base64');
     const key = fill(template.key);
     const route = key?.toString('latin1') ?? id;
@@ -71,11 +112,12 @@ export function createInput({ input, templates, count }: Workload): InputRecord[
       key: name,
       value: fill(data),
     }));
-    return { id, step: 2, partition, key, value: fill(template.value), headers, isAborted: index >= count };
+    const value = fill(template.value);
+    return { id, step, topic: topic.name, partition, key, value, headers, isAborted: index >= count };
   });
   for (const group of groupBy(records.slice(0, count), ({ partition }) => partition).values()) {
     requireNonNull(group[0], 'first record').step = 1;
-    requireNonNull(group.at(-1), 'last record').step = LAST_STEP;
+    requireNonNull(group.at(-1), 'last record').step = getLastStep(workload);
   }
   return records;
 }

@@ -65,6 +65,8 @@ export class Clients {
     else if (type === 'process.stateChanged') this.#onStateChanged(event);
     else if (type === 'process.belief') this.#onReported(event);
     else if (type === 'process.output') this.#add({ kind: 'processPrinted', seq, atMs, ...data });
+    else if (type === 'command.observed')
+      this.#add({ kind: 'commandObserved', seq, atMs, observation: data });
     else if (type === 'frame.exchanged') this.#onExchanged(event);
     else if (type === 'producer.batchSent') this.#onBatchSent(event);
     else if (type === 'producer.batchRetried' || type === 'producer.batchCompleted') this.#endAttempt(event);

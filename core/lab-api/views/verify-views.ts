@@ -1,9 +1,13 @@
 /** The schedules, trials and report of a fault search, as plain data. `fencepost verify --json` prints a `VerifyReport`. */
 import type { Message } from '#core/base/message.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type { FaultKind } from '../fault-kinds.ts';
 
 export const GUARANTEES = ['exactly-once', 'at-least-once', 'at-most-once'] as const;
 export type Guarantee = (typeof GUARANTEES)[number];
+
+/** The default for the longest time that an application may delay an output. */
+export const DEFAULT_SETTLE_SECONDS = 60;
 
 /** The ways in which a guarantee can break. `check-failed` is a failure of the user's own check that names none of the others. */
 export const ANOMALIES = [
@@ -17,18 +21,19 @@ export const ANOMALIES = [
 ] as const;
 export type Anomaly = (typeof ANOMALIES)[number];
 
-/** The faults, most productive first. docs/verify.md describes each. */
-export const FAULT_KINDS = [
+/** The faults of a search, most productive first. */
+export const SEARCH_FAULTS = [
   'hold-then-kill',
   'aborted-input',
-  'restart',
+  'kill',
   'fatal-error',
-  'pause',
-  'kill-before',
-  'kill-after',
+  'zombie',
+  'transaction-timeout',
+  'lasting-error',
+  'restart',
   'hold-response',
   'lose-response',
-  'transaction-timeout',
+  'rebalance',
   'session-timeout',
   'repeated-error',
   'error-after-write',
@@ -39,13 +44,19 @@ export const FAULT_KINDS = [
   'lose-request',
   'delay-request',
   'open-input',
-] as const;
-export type FaultKind = (typeof FAULT_KINDS)[number];
+] as const satisfies readonly FaultKind[];
+export type SearchFault = (typeof SEARCH_FAULTS)[number];
+
+/** The two moments of a request: before the broker handles it, and after that but before the client has the response. */
+export const PHASES = ['before', 'after'] as const;
+export type Phase = (typeof PHASES)[number];
 
 /** A request, addressed so that it can be found again although the order of requests differs between runs. */
 export type FaultPoint = {
   /** The step of the input from whose release requests are counted, from 1. Step 1 includes the application's start. */
   readonly step: number;
+  /** The input topic that this step releases, if there are several. */
+  readonly input?: string | undefined;
   /** Absent for a fault that needs no request, such as `restart`. */
   readonly api?: string | undefined;
   /** The topic of a Produce request. */
@@ -54,23 +65,31 @@ export type FaultPoint = {
   readonly nth: number;
 };
 
-export type ScheduledFault = FaultPoint & { readonly kind: FaultKind };
+/** A fault and its place. It has a phase if it has an API. */
+export type ScheduledFault = FaultPoint & { readonly kind: SearchFault; readonly phase?: Phase | undefined };
 
 /** The faults of one trial. Each becomes active when the previous one has ended. */
 export type Schedule = readonly ScheduledFault[];
 
-/** `notReached`: a fault's request was never sent. `notTried`: the search ended first. */
+/**
+ * - `restarted`: it found no violation, but finished only after the search had restarted a live application.
+ * - `notReached`: a request of every clean run was not sent, so its fault was not injected.
+ * - `notApplicable`: the application was in no state for the fault, or did not send a request that it sends only sometimes.
+ * - `notTried`: the search ended first.
+ */
 export type TrialStatus =
   | 'pending'
   | 'running'
   | 'passed'
   | 'failed'
+  | 'restarted'
   | 'inconclusive'
   | 'notReached'
+  | 'notApplicable'
   | 'notTried';
 
-/** The reason for a trial. `shrink` and `replay` follow a failure. */
-export type TrialPurpose = 'clean' | 'single' | 'pair' | 'shrink' | 'replay';
+/** The reason for a trial. A `control` run repeats one input to test the comparison. `shrink` and `replay` follow a failure. */
+export type TrialPurpose = 'clean' | 'control' | 'single' | 'pair' | 'shrink' | 'replay';
 
 /** One run of the application on a new cluster. */
 export type TrialView = {
@@ -78,11 +97,12 @@ export type TrialView = {
   readonly purpose: TrialPurpose;
   readonly schedule: Schedule;
   readonly status: TrialStatus;
+  /** While it runs, the loss that it is waiting to confirm. */
   readonly anomaly: Anomaly | null;
-  /** Why it was inconclusive, or that it finished only after a hung application was restarted. */
+  /** The reason for any status but `passed` and `failed`. */
   readonly note: Message | null;
   readonly durationMs: number | null;
-  /** The name of its log snapshot in the output directory, if every trial is kept. */
+  /** The name of its log snapshot in the output directory, if every trial is kept or it was `restarted`. */
   readonly snapshot: string | null;
 };
 
@@ -95,8 +115,9 @@ export type ApplicationLine = { readonly instance: number; readonly text: string
 export type Explanation = {
   readonly anomaly: Anomaly;
   readonly headline: Message;
-  /** The affected input record. Null if the output cannot be matched to single input records. */
+  /** The affected input record. Null if the input is a command, or the output cannot be matched to single input records. */
   readonly input: (RecordLocation & { readonly id: string }) | null;
+  /** Its output records in Kafka. */
   readonly outputs: readonly RecordLocation[];
   /** What happened to that record. `seq` is a position in the snapshot, and the last one shows the violation. */
   readonly story: readonly { readonly seq: number; readonly text: Message }[];
@@ -105,7 +126,7 @@ export type Explanation = {
   readonly fix: Message | null;
   /** The ID of the lesson that teaches the concept. */
   readonly lesson: string;
-  /** The application's last lines. */
+  /** The application's lines from around the fault. */
   readonly applicationOutput: readonly ApplicationLine[];
 };
 
@@ -124,16 +145,18 @@ export type VerifyReport = {
   readonly result: 'running' | 'passed' | 'failed' | 'inconclusive';
   /** The result in one sentence. For `inconclusive`, the reason and what to change. */
   readonly summary: Message;
-  /** The number of trials that passed or failed. */
+  /** The number of trials that were judged. */
   readonly trials: number;
   /** Every planned and finished trial. */
   readonly trialDetails: readonly TrialView[];
   readonly violations: readonly ViolationView[];
   readonly notTried: readonly Message[];
-  /** How the output was checked, which timers were shortened, and where a hung application was restarted. */
+  /** How the output was checked, which timers were shortened, and where a live application was restarted. */
   readonly notes: readonly Message[];
-  /** The application's last lines, if it failed without a fault. */
+  /** The last lines of the instance that made the result inconclusive. */
   readonly applicationOutput: readonly ApplicationLine[];
   readonly seed: number;
   readonly elapsedMs: number;
+  /** The estimated time for the single faults that have not run. Null until there is a plan, and if none remains. */
+  readonly remainingMs: number | null;
 };

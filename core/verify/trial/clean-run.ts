@@ -1,11 +1,12 @@
 /** Runs the application without faults, to learn its output, its requests and its pace. */
 import { sleep } from '#core/base/clock.ts';
-import { MessageError } from '#core/base/message.ts';
-import type { StoredRecord } from '#core/checks/stored-records.ts';
+import { type Message, MessageError } from '#core/base/message.ts';
+import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { FaultPoint } from '#core/lab-api/views/verify-views.ts';
-import type { Expectation } from '../expectation.ts';
-import { findInputIds, LAST_STEP } from '../workload.ts';
+import type { Observation, OutputRecord } from '../observation.ts';
+import { findInputIds, getLastStep } from '../workload.ts';
+import { CommandInput } from './command-input.ts';
 import { START_TIMEOUT_MS, type Trial } from './trial.ts';
 import { runUserCheck } from './user-check.ts';
 
@@ -13,89 +14,166 @@ import { runUserCheck } from './user-check.ts';
 const PATIENCE_MS = 7_000;
 /** Exceeds the default of `commit.interval.ms`, for which Kafka Streams can keep its output in a cache. */
 const FLUSH_WAIT_MS = 35_000;
-const SETTLE_MS = { step: 300, last: 1_500, incomplete: 3_000 };
+const SETTLE_MS = { step: 300, last: 1_500, unmatched: 3_000 };
 const DISCONNECT_POLL_MS = 50;
 
 /** The observations of one run without faults. */
-export interface CleanRun {
-  readonly output: readonly StoredRecord[];
+export interface CleanRun extends Observation {
+  /** The committed records of every topic but the input. */
+  readonly records: readonly OutputRecord[];
   readonly points: readonly FaultPoint[];
-  /** `TrialTopics.outputCount` at the end of each step. */
+  /** The names of the input partitions that the application read. */
+  readonly partitions: readonly string[];
+  /** `Trial.outputCount` at the end of each step. */
   readonly outputCounts: readonly number[];
   /** The time without progress after which the application is taken to have nothing left to do. */
   readonly patienceMs: number;
-  readonly commitsOffsets: boolean;
+  /** True if it commits its offsets, or its input is a command. */
+  readonly confirmsInput: boolean;
+  readonly hasGroup: boolean;
   readonly hasCrashed: boolean;
 }
 
-/** The behaviour with which trials are compared. It has no expectation if the user's check decides. */
-export type Baseline = CleanRun & { readonly expectation: Expectation | undefined };
+/** The differences between the runs without faults. */
+export interface CleanRunOptions {
+  /** Releases all input at once, which shows whether the output depends on how the input arrives. */
+  readonly isBatched: boolean;
+  /** The first run, whose output this one waits for. */
+  readonly first: CleanRun | undefined;
+}
 
 /**
  * Runs the application to the end of its input.
- * @param isBatched Releases all input at once, which shows whether the output depends on how the input arrives.
  * @throws {MessageError} If the application does not work even without faults.
  */
-export async function runClean(trial: Trial, isBatched: boolean): Promise<CleanRun> {
-  const { topics, traffic } = trial;
+export async function runClean(trial: Trial, { isBatched, first }: CleanRunOptions): Promise<CleanRun> {
+  const { topics, traffic, context, instances } = trial;
+  const lastStep = getLastStep(context.workload);
   const outputCounts: number[] = [];
-  await trial.startInstance();
-  await trial.waitUntilReady();
-  for (let step = isBatched ? LAST_STEP : 1; step <= LAST_STEP; step++) {
-    await trial.release(step, isBatched ? 1 : step);
-    await trial.waitUntil(() => trial.quietMs > getSettleMs(trial, step));
-    requireReading(trial);
-    outputCounts.push(topics.outputCount);
+  await trial.start();
+  await trial.waitUntilReading(first?.partitions.length);
+  for (let step = isBatched ? lastStep : 1; step < lastStep; step++) {
+    await trial.release(step);
+    await trial.waitUntil(() => trial.quietMs > getStepWaitMs(trial));
+    requireInput(trial);
+    outputCounts.push(trial.outputCount);
   }
-  requireOutput(trial);
-  const rejection = await runUserCheck(trial);
+  const earlierCount = trial.outputCount;
+  await trial.release(lastStep, isBatched ? 1 : lastStep);
+  await trial.waitForEvidence(() => trial.quietMs > getFinalWaitMs(trial, first, earlierCount));
+  requireInput(trial);
+  const problem = findUnreadTopic(trial) ?? findMissingOutput(trial, first);
+  if (problem !== undefined) throw new MessageError(problem);
+  const rejection = context.repeatsInput ? null : await runUserCheck(trial);
   if (rejection !== null)
     throw new MessageError(verifyMessage('verify.error.checkRejectsClean', { line: rejection }));
   await requireKillable(trial);
-  const patienceMs = Math.max(
-    PATIENCE_MS,
-    trial.longestPauseMs > PATIENCE_MS ? FLUSH_WAIT_MS : 0,
-    1.5 * trial.longestPauseMs,
-  );
   return {
-    output: topics.output,
+    ...trial.observation,
+    records: topics.records.filter(({ isCommitted }) => isCommitted),
     points: traffic.points,
+    partitions: [...traffic.positions.keys()],
     outputCounts,
-    patienceMs,
-    commitsOffsets: trial.isConsumed,
-    hasCrashed: trial.instances.some(({ exitStatus }) => Boolean(exitStatus)),
+    patienceMs: Math.max(
+      PATIENCE_MS,
+      trial.longestPauseMs > PATIENCE_MS ? FLUSH_WAIT_MS : 0,
+      1.5 * trial.longestPauseMs,
+    ),
+    confirmsInput: trial.isConfirmed,
+    hasGroup: instances.some((each) => traffic.getActivity(each).sessionTimeoutMs > 0),
+    hasCrashed: instances.some(({ exitStatus }) => Boolean(exitStatus)),
   };
 }
 
-/** Returns the time without progress that ends a step. It is short only if there is evidence that the step is complete. */
-function getSettleMs(trial: Trial, step: number): number {
-  const ids = new Set(trial.topics.output.flatMap(findInputIds));
-  const hasAllIds = trial.assignedInputs.every(({ id }) => ids.has(id));
-  const isConsumed = trial.isConsumed && trial.openTransactions.length === 0;
-  if (!hasAllIds && isConsumed) return SETTLE_MS.incomplete;
-  if (step < LAST_STEP) return hasAllIds ? SETTLE_MS.step : PATIENCE_MS;
-  if (isConsumed) return SETTLE_MS.last;
-  return hasAllIds ? PATIENCE_MS : FLUSH_WAIT_MS;
+/** Returns the input IDs in the output and the dead letters. */
+export function listHandledIds({ output, deadLetters }: Observation): Set<string> {
+  return new Set([...output, ...deadLetters].flatMap(findInputIds));
 }
 
-function requireReading({ traffic, activity, current, context }: Trial): void {
-  if (traffic.positions.size > 0) return;
+function hasAllIds(trial: Trial): boolean {
+  const ids = listHandledIds(trial.observation);
+  return trial.input.isDelivered && trial.input.assigned.every(({ id }) => ids.has(id));
+}
+
+/** Returns the time without progress that ends a step. Ending one early only moves the faults. */
+function getStepWaitMs(trial: Trial): number {
+  if (hasAllIds(trial)) return SETTLE_MS.step;
+  const isUnmatched = trial.outputCount > 0 && listHandledIds(trial.observation).size === 0;
+  return isUnmatched && trial.isConfirmed ? SETTLE_MS.unmatched : PATIENCE_MS;
+}
+
+/** Returns the time without progress that ends the run. It is below `--settle` only if there is evidence that the output is complete. */
+function getFinalWaitMs(trial: Trial, first: CleanRun | undefined, earlierCount: number): number {
+  const idCount = listHandledIds(trial.observation).size;
+  const isConfirmed = trial.isConfirmed && trial.openTransactions.length === 0;
+  const isLikeFirst = first !== undefined && idCount > 0 && idCount >= listHandledIds(first).size;
+  if (hasAllIds(trial) || (isLikeFirst && trial.input.isDelivered))
+    return isConfirmed ? SETTLE_MS.last : PATIENCE_MS;
+  if (idCount === 0 && trial.outputCount > earlierCount)
+    return isConfirmed ? Math.max(SETTLE_MS.unmatched, 1.5 * trial.longestPauseMs) : FLUSH_WAIT_MS;
+  return trial.context.settleMs;
+}
+
+/** @throws {MessageError} If the application has taken no input. */
+function requireInput({ traffic, activity, current, context, input }: Trial): void {
+  const seconds = START_TIMEOUT_MS / 1000;
+  if (input instanceof CommandInput && input.assigned.length === 0 && input.failure !== undefined)
+    throw new MessageError(
+      verifyMessage('verify.error.neverAccepts', { reason: input.failure, port: '{port}' }),
+    );
+  if (input instanceof CommandInput || traffic.positions.size > 0) return;
   if (activity.hasConnected)
-    throw new MessageError(verifyMessage('verify.error.noRead', { topic: context.workload.input.name }));
+    throw new MessageError(
+      verifyMessage('verify.error.noRead', {
+        topic: context.workload.inputs.map(({ name }) => name).join(', '),
+      }),
+    );
   throw new MessageError(
     current.exitStatus === undefined
-      ? verifyMessage('verify.error.noConnection', { seconds: START_TIMEOUT_MS / 1000 })
+      ? verifyMessage('verify.error.noConnection', { seconds })
       : verifyMessage('verify.error.exited', { status: current.exitStatus }),
   );
 }
 
-function requireOutput({ topics, context }: Trial): void {
-  const empty = context.workload.outputs.find(
-    ({ name }) => !topics.output.some(({ topic }) => topic === name),
-  );
+function findUnreadTopic({ traffic, context, input }: Trial): Message | undefined {
+  if (input instanceof CommandInput && !input.isDelivered)
+    return input.failure && verifyMessage('verify.error.stopsAccepting', { reason: input.failure });
+  const read = [...traffic.positions.keys()].map((name) => parsePartitionName(name)?.topic);
+  const unread = context.workload.inputs.find(({ name }) => !read.includes(name));
+  return unread && verifyMessage('verify.error.noRead', { topic: unread.name });
+}
+
+/** Returns what was seen instead, if an output is empty. */
+function findMissingOutput(trial: Trial, first: CleanRun | undefined): Message | undefined {
+  const { topics, context, rows, instances, input } = trial;
+  const { workload, commands, settleMs } = context;
   // The user's check may need a topic that is written only after a failure.
-  if (empty === undefined || (context.checkCommand !== undefined && topics.output.length > 0)) return;
-  throw new MessageError(verifyMessage('verify.error.noOutput', { topic: empty.name }));
+  if (commands.check !== undefined && trial.outputCount > 0) return undefined;
+  if (rows?.output.length && !rows.output.some((row) => findInputIds(row).length > 0))
+    return verifyMessage('verify.error.noIdInRows', {
+      line: rows.output[0]?.value.slice(0, 100) ?? '',
+      id: '{id}',
+    });
+  const empty = workload.outputs.find(({ name }) => !topics.output.some(({ topic }) => topic === name))?.name;
+  if (empty === undefined && rows?.output.length !== 0) return undefined;
+  const output = empty ?? '--read';
+  if (first !== undefined) return verifyMessage('verify.error.remembers', { output, tmp: '{tmp}' });
+  const exits = instances.flatMap(({ exitStatus }) => exitStatus || []);
+  const [status] = exits;
+  if (status !== undefined)
+    return verifyMessage('verify.error.keepsExiting', { count: exits.length, status });
+  if (topics.records.some(({ topic }) => topic === empty))
+    return verifyMessage(`verify.error.${trial.openTransactions.length > 0 ? 'leftOpen' : 'aborts'}`, {
+      output,
+    });
+  if (trial.observation.output.length > 0) return verifyMessage('verify.error.oneEmpty', { output });
+  const others = [...new Set(topics.records.map(({ topic }) => topic))].join(', ');
+  if (others !== '' && empty !== undefined)
+    return verifyMessage('verify.error.elsewhere', { output, others });
+  const seen = { output, count: input.assigned.length, seconds: settleMs / 1000 };
+  if (empty === undefined) return verifyMessage('verify.error.noRows', seen);
+  if (!trial.activity.hasConnected) return verifyMessage('verify.error.noConnection', seen);
+  return verifyMessage(`verify.error.${trial.isConfirmed ? 'noOutput' : 'noProgress'}`, seen);
 }
 
 /** A process that outlives its command, as in a container or a build daemon, would make every kill a false one. */

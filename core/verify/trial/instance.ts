@@ -1,9 +1,9 @@
 import type { Lab } from '#core/lab/lab.ts';
 import { createExternalProcessId } from '#core/lab-api/process-id.ts';
 import type { ApplicationLine } from '#core/lab-api/views/verify-views.ts';
-import type { ApplicationProcess, VerifyHost } from '../verify-host.ts';
+import type { ApplicationProcess, Placeholders, VerifyHost } from '../verify-host.ts';
 
-/** Limits the lines on the timeline, so that they cannot evict the requests. */
+/** Limits the lines on the timeline before a fault and after it, so that they cannot evict the requests. */
 const RECORDED_LINES_MAX = 400;
 const LAST_LINES_MAX = 40;
 
@@ -15,6 +15,7 @@ export class Instance {
   readonly clientId: string;
   /** Monotonic time. */
   readonly startedMs: number;
+  readonly placeholders: Placeholders;
   readonly lastLines: ApplicationLine[] = [];
   state: 'running' | 'paused' | 'dead' = 'running';
   /** The exit code or signal, if it ended by itself. */
@@ -25,8 +26,9 @@ export class Instance {
   #isStopping = false;
   #lineCount = 0;
 
-  constructor(lab: Lab, number: number) {
+  constructor(lab: Lab, number: number, placeholders: Placeholders) {
     this.#lab = lab;
+    this.placeholders = placeholders;
     this.number = number;
     this.clientId = `instance-${number}`;
     this.#processId = createExternalProcessId(this.clientId);
@@ -35,11 +37,11 @@ export class Instance {
 
   /** @throws {MessageError} If the command cannot be started. */
   async launch(host: VerifyHost, directory: string): Promise<void> {
-    const { bus, cluster, platform } = this.#lab;
-    const { clientId } = this;
+    const { bus, platform } = this.#lab;
+    const { clientId, placeholders } = this;
     platform.disk.makeDirectory(directory);
     this.#process = await host.launch({
-      bootstrap: cluster.bootstrap,
+      placeholders,
       directory,
       onLine: (text) => this.#print(text),
     });
@@ -59,6 +61,11 @@ export class Instance {
       // `kill` throws this error.
       () => undefined,
     );
+  }
+
+  /** Records further lines even if earlier ones reached the limit, because those after a fault matter most. */
+  renewLineLimit(): void {
+    this.#lineCount = 0;
   }
 
   /** Sends SIGTERM, without waiting for the exit. */

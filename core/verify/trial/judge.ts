@@ -1,43 +1,62 @@
 import { type Message, MessageError } from '#core/base/message.ts';
 import type { DeliveryFinding } from '#core/checks/check-delivery.ts';
-import type { StoredRecord } from '#core/checks/stored-records.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import { ANOMALIES, type Guarantee } from '#core/lab-api/views/verify-views.ts';
-import { findInputIds, LAST_STEP } from '../workload.ts';
-import type { Baseline } from './clean-run.ts';
+import type { Baseline } from '../baseline.ts';
+import type { OutputRecord } from '../observation.ts';
+import { findInputIds } from '../workload.ts';
 import type { Trial } from './trial.ts';
 import { runUserCheck } from './user-check.ts';
 
 const SETTLE_MS = 300;
-/** The time without progress, beyond the application's normal pauses, after which it is restarted. */
+/** The least time without progress, beyond the application's normal pauses, after which it counts as stalled. */
 const STALL_MS = 8_000;
 /** A fenced instance that has tried this often is looping, not backing off. */
 const LOOP_RETRIES = 20;
 /** The time that a fenced instance that only keeps fetching gets to recover. It exceeds the default of `max.block.ms`. */
 const FENCED_WAIT_MS = 65_000;
 
-/** The result of a trial that could be judged. */
-export interface Judgement {
-  readonly finding: DeliveryFinding | undefined;
+/** An anomaly in a trial. */
+export interface Finding extends DeliveryFinding {
+  /** The IDs of all inputs with this anomaly. */
+  readonly ids: readonly string[];
+  /** The time for which the application had made no progress. */
+  readonly quietMs: number;
   /** The first line of the user's check, if that rejected the output. */
   readonly rejection?: string;
-  readonly note?: Message;
+}
+
+/** The result of a trial that could be judged. */
+export interface Judgement {
+  readonly finding: Finding | undefined;
+  /** Set if the application was alive but stalled, and had to be restarted. */
+  readonly restart?: Message;
+}
+
+/** The search's part in confirming a loss. */
+export interface LossReporter {
+  /** Shows a loss before it is confirmed, and returns a function that tells whether another trial has confirmed the same one. */
+  suspect(finding: Finding): Promise<() => boolean>;
+  withdraw(): void;
 }
 
 /**
- * Decides a trial after its last input. Surplus output is a fact at any time. Missing output counts only with evidence that it will
- * never come, because lag and silence are also what a slow machine produces.
+ * Decides a trial after its last input. Surplus output is a fact at any time. Missing output counts only if its input will never be
+ * read again and it stays missing for `--settle`, because lag and silence are also what a slow machine or a timer produces.
  */
 export class Judge {
   readonly #trial: Trial;
   readonly #baseline: Baseline;
+  readonly #reporter: LossReporter;
   readonly #stuckRetriesMin: number;
+  #hasRestarted = false;
 
-  constructor(trial: Trial, baseline: Baseline, faultCount: number) {
+  constructor(trial: Trial, baseline: Baseline, reporter: LossReporter, faultCount: number) {
     // After several faults, a client that fetches in the background may hang because of another one than its fencing.
     this.#stuckRetriesMin = faultCount > 1 ? LOOP_RETRIES : 1;
     this.#trial = trial;
     this.#baseline = baseline;
+    this.#reporter = reporter;
   }
 
   /** @throws {MessageError} If the trial is inconclusive. */
@@ -46,77 +65,121 @@ export class Judge {
     const first = await this.#waitForResult();
     if (first !== undefined) return first;
     if (this.#isFencedAndFetching)
-      return { finding: { anomaly: 'stuck', id: null, outputs: [], isMissing: true } };
-    const seconds = Math.round(trial.quietMs / 1000);
-    await (trial.current.exitStatus === 0 ? trial.startInstance() : trial.current.kill());
-    trial.resetQuiet();
-    const note = verifyMessage('verify.note.restarted', { seconds });
+      return { finding: this.#toFinding({ anomaly: 'stuck', id: null, outputs: [], isMissing: true }) };
+    this.#rejectDiverted();
+    const restart = verifyMessage('verify.note.restarted', { seconds: Math.round(trial.quietMs / 1000) });
+    // A supervisor would start an application that has exited, but would leave a live one alone.
+    const isAlive = trial.current.state !== 'dead';
+    await Promise.all(trial.instances.map((instance) => instance.kill()));
+    await trial.startInstance();
+    this.#hasRestarted = true;
     const second = await this.#waitForResult();
-    if (second !== undefined) return { ...second, note };
-    const findings = this.#check();
-    const finding = findings?.find((each) => this.#isSkipped(each, true));
-    if (finding !== undefined) return { finding, note };
-    const topic = findings?.map((each) => this.#findOtherTopic(each)).find(Boolean);
-    if (topic !== undefined) throw new MessageError(verifyMessage('verify.error.diverted', { topic }));
+    if (second !== undefined) return isAlive ? { ...second, restart } : second;
+    this.#rejectDiverted();
     throw new MessageError(
-      verifyMessage(findings === null ? 'verify.error.differs' : 'verify.error.unfinished'),
+      verifyMessage(this.#check() === null ? 'verify.error.differs' : 'verify.error.unfinished'),
     );
   }
 
   /** Returns undefined if the application stalls without a proven anomaly. */
   async #waitForResult(): Promise<Judgement | undefined> {
     const trial = this.#trial;
-    const findSurplus = () => this.#check()?.find(({ isMissing }) => !isMissing);
-    let isFinished = false;
-    let loss: DeliveryFinding | undefined;
-    await trial.waitUntil(() => {
-      if (trial.quietMs < SETTLE_MS) return false;
-      isFinished = this.#isFinished;
-      loss =
-        trial.quietMs > this.#baseline.patienceMs && this.#hasLastOutput
-          ? this.#check()?.find((each) => this.#isSkipped(each, false))
-          : undefined;
-      return isFinished || loss !== undefined || trial.quietMs > this.#stallMs;
-    });
-    const finding = loss ?? findSurplus();
-    if (finding !== undefined) return { finding };
-    return isFinished ? this.#askUser() : undefined;
+    const suspectMs = Math.min(this.#baseline.patienceMs, trial.context.settleMs);
+    for (;;) {
+      await trial.waitForEvidence(
+        () =>
+          (trial.quietMs > SETTLE_MS && this.#isFinished) ||
+          (trial.quietMs > suspectMs && (this.#findLoss() ?? this.#findSurplus()) !== undefined) ||
+          trial.quietMs > this.#stallMs,
+      );
+      if (this.#findLoss() === undefined) break;
+      const loss = await this.#confirm(() => this.#findLoss());
+      if (loss !== undefined) return { finding: loss };
+    }
+    const surplus = this.#findSurplus();
+    if (surplus !== undefined) return { finding: surplus };
+    return this.#isFinished ? { finding: await this.#askUser() } : undefined;
   }
 
-  async #askUser(): Promise<Judgement> {
+  /** Waits for late output. Returns the finding if it lasts for `--settle`, or until another trial has confirmed the same. */
+  async #confirm(find: () => Finding | undefined): Promise<Finding | undefined> {
     const trial = this.#trial;
-    if ((await runUserCheck(trial)) === null) return { finding: undefined };
-    // Offsets can be committed before the output is written.
-    await trial.waitUntil(() => trial.quietMs > this.#baseline.patienceMs);
-    const rejection = await runUserCheck(trial);
-    if (rejection === null) return { finding: undefined };
-    const anomaly = ANOMALIES.find((name) => rejection.startsWith(name)) ?? 'check-failed';
-    return { finding: { anomaly, id: null, outputs: [], isMissing: false }, rejection };
+    const suspected = find();
+    if (suspected === undefined) return undefined;
+    const isKnown = await this.#reporter.suspect(suspected);
+    await trial.waitForEvidence(
+      () => find() === undefined || isKnown() || trial.quietMs > trial.context.settleMs,
+    );
+    const confirmed = find();
+    if (confirmed === undefined) this.#reporter.withdraw();
+    return confirmed;
+  }
+
+  /** Offsets can be committed before the output is written, so a rejection is confirmed like a loss. */
+  async #askUser(): Promise<Finding | undefined> {
+    const trial = this.#trial;
+    for (;;) {
+      const rejection = await runUserCheck(trial);
+      if (rejection === null) return undefined;
+      const anomaly = ANOMALIES.find((name) => rejection.startsWith(name)) ?? 'check-failed';
+      const { outputCount } = trial;
+      const finding = await this.#confirm(() =>
+        trial.outputCount === outputCount
+          ? { ...this.#toFinding({ anomaly, id: null, outputs: [], isMissing: false }), rejection }
+          : undefined,
+      );
+      if (finding !== undefined) return finding;
+    }
   }
 
   #check(guarantee: Guarantee = this.#trial.context.workload.guarantee): DeliveryFinding[] | null {
-    const { inputs, output } = this.#trial.topics;
     const { expectation } = this.#baseline;
-    return expectation === undefined ? [] : expectation.check(inputs, output, guarantee);
+    return expectation === undefined ? [] : expectation.check(this.#trial.observation, guarantee);
+  }
+
+  #findSurplus(): Finding | undefined {
+    return this.#toFirstFinding(this.#check()?.filter(({ isMissing }) => !isMissing));
+  }
+
+  #findLoss(): Finding | undefined {
+    // Without the last output, the application may be hung instead of having skipped a record.
+    const isPast = this.#hasLastOutput || this.#hasRestarted || this.#baseline.expectation?.matching !== 'id';
+    return isPast ? this.#toFirstFinding(this.#check()?.filter((each) => this.#isSkipped(each))) : undefined;
+  }
+
+  #toFirstFinding([first, ...others]: readonly DeliveryFinding[] = []): Finding | undefined {
+    return first && this.#toFinding(first, others);
+  }
+
+  #toFinding(finding: DeliveryFinding, others: readonly DeliveryFinding[] = []): Finding {
+    const ids = [finding, ...others].flatMap(({ anomaly, id }) =>
+      anomaly === finding.anomaly ? (id ?? []) : [],
+    );
+    return { ...finding, ids, quietMs: this.#trial.quietMs };
   }
 
   get #isFinished(): boolean {
-    const { assignedInputs, traffic, openTransactions, isConsumed, quietMs } = this.#trial;
-    const isDelivered = assignedInputs.every(
-      ({ partition, offset }) => (traffic.positions.get(partition) ?? 0) > offset,
-    );
-    if (!isDelivered || openTransactions.length > 0 || !this.#check()?.every(({ isMissing }) => !isMissing))
+    const { input, openTransactions, isConfirmed, quietMs } = this.#trial;
+    if (
+      !input.isDelivered ||
+      openTransactions.length > 0 ||
+      !this.#check()?.every(({ isMissing }) => !isMissing)
+    )
       return false;
-    return this.#hasLastOutput || (this.#baseline.commitsOffsets ? isConsumed : quietMs > this.#stallMs);
+    return (
+      this.#hasLastOutput ||
+      (this.#baseline.confirmsInput ? isConfirmed : quietMs > this.#baseline.patienceMs + STALL_MS)
+    );
   }
 
-  /** True if the last record of each input partition has its output. */
+  /** True if the last input, of each partition, has its output. */
   get #hasLastOutput(): boolean {
-    if (this.#baseline.expectation?.matching !== 'id') return false;
+    const { last } = this.#trial.input;
+    if (last === undefined || this.#baseline.expectation?.matching !== 'id') return false;
     const missing = new Set(
       this.#check('at-least-once')?.flatMap(({ id, isMissing }) => (isMissing ? id : [])),
     );
-    return this.#trial.topics.inputs.every(({ id, step }) => step < LAST_STEP || !missing.has(id));
+    return last.every(({ id }) => !missing.has(id));
   }
 
   get #isFencedAndFetching(): boolean {
@@ -131,35 +194,55 @@ export class Judge {
   }
 
   get #stallMs(): number {
-    const mayRecover =
-      this.#isFencedAndFetching && (this.#trial.activity.fenced?.retries ?? 0) < LOOP_RETRIES;
-    return Math.max(this.#baseline.patienceMs + STALL_MS, mayRecover ? FENCED_WAIT_MS : 0);
+    const { current, activity, context } = this.#trial;
+    const leastMs = this.#baseline.patienceMs + STALL_MS;
+    const isFenced = this.#isFencedAndFetching;
+    if (current.state === 'dead' || (isFenced && (activity.fenced?.retries ?? 0) >= LOOP_RETRIES))
+      return leastMs;
+    return Math.max(leastMs, context.settleMs, isFenced ? FENCED_WAIT_MS : 0);
   }
 
-  /** Returns whether output is missing for input that no instance will read again. */
-  #isSkipped(finding: DeliveryFinding, hasRestarted: boolean): boolean {
-    const { topics, openTransactions, isConsumed, activity } = this.#trial;
+  /** Returns whether output is missing for input that no instance will get again. */
+  #isSkipped(finding: DeliveryFinding): boolean {
+    const { input, openTransactions, isConfirmed, current } = this.#trial;
     if (
       !finding.isMissing ||
       openTransactions.length > 0 ||
-      activity.readyMs === undefined ||
+      !input.isReady(current) ||
       this.#findOtherTopic(finding)
     )
       return false;
-    const input = topics.inputs.find(({ id }) => id === finding.id);
-    if (input === undefined) return isConsumed;
-    return (
-      topics.isConsumed(input) ||
-      (hasRestarted && topics.findCommittedOffset(input) === undefined && this.#hasLastOutput)
-    );
+    const missing = input.submitted.find(({ id }) => id === finding.id);
+    if (missing === undefined) return isConfirmed;
+    return input.isConfirmed(missing) || input.isPassedOver(missing, current);
   }
 
-  /** Returns a retry, dead-letter or repartition topic that has the record. It can be an output topic for other records. */
+  /** @throws {MessageError} If a missing record is in a topic whose purpose is unknown. */
+  #rejectDiverted(): void {
+    const topic = this.#check()
+      ?.map((each) => this.#findOtherTopic(each))
+      .find(Boolean);
+    if (topic !== undefined) throw new MessageError(verifyMessage('verify.error.diverted', { topic }));
+  }
+
+  /**
+   * Returns a topic in which a record may have been parked: it is there now, but was not without faults. If the dead-letter topics are
+   * known, any other is a retry topic, and a record that the application has consumed from it is no longer parked.
+   */
   #findOtherTopic({ id }: DeliveryFinding): string | undefined {
-    const hasId = (record: StoredRecord) => findInputIds(record).includes(id ?? '');
-    const expected = new Set(this.#baseline.output.filter(hasId).map(({ topic }) => topic));
-    return this.#trial.topics.records.find(
-      (record) => record.isCommitted && !expected.has(record.topic) && hasId(record),
+    const { topics, context, input } = this.#trial;
+    const hasId = (record: OutputRecord) => findInputIds(record).includes(id ?? '');
+    const isCommand = input.submitted.some(({ record }) => record === undefined);
+    const usual = new Set(
+      this.#baseline.records.filter((each) => isCommand || hasId(each)).map(({ topic }) => topic),
+    );
+    const knowsDeadLetters = context.workload.deadLetters.length > 0;
+    return topics.records.find(
+      (record) =>
+        record.isCommitted &&
+        !usual.has(record.topic) &&
+        hasId(record) &&
+        !(knowsDeadLetters && topics.isConsumed(record)),
     )?.topic;
   }
 }

@@ -1,4 +1,5 @@
-import { parsePartitionName } from '#core/base/topic-partition.ts';
+import { sleep } from '#core/base/clock.ts';
+import { parsePartitionName, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import { findErrorCode } from '#core/history/request.ts';
 import { SEED_CLIENT_ID } from '#core/lab/clients/lab-clients.ts';
@@ -8,15 +9,20 @@ import type { FaultPoint } from '#core/lab-api/views/verify-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { type ErrorName, errorCode, errorName } from '#core/protocol/errors.ts';
 import { type CompletedExchange, type Exchange, PASS } from '#core/protocol/interceptor.ts';
-import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import type { Produce } from '#core/protocol/messages/00-produce.ts';
+import type { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { LATEST_TIMESTAMP, type ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
 import { findTopicName } from '#core/protocol/request-resources.ts';
 import type { RequestData, ResponseData } from '#core/protocol/schema/api.ts';
 import { POINT_APIS } from '../plan.ts';
+import { getLastStep, type Workload } from '../workload.ts';
+import type { ConnectionOwners } from './connection-owners.ts';
 import type { Instance } from './instance.ts';
+import { WRITE_LIMITS } from './trial-topics.ts';
 
 /** The errors after which a producer cannot continue its transaction. */
-const FENCING_ERRORS: readonly ErrorName[] = [
+export const FENCING_ERRORS: readonly ErrorName[] = [
   'PRODUCER_FENCED',
   'INVALID_PRODUCER_EPOCH',
   'INVALID_PRODUCER_ID_MAPPING',
@@ -25,13 +31,21 @@ const FENCING_ERRORS: readonly ErrorName[] = [
 /** The default of `group.consumer.session.timeout.ms`. */
 const CONSUMER_SESSION_TIMEOUT_MS = 45_000;
 /** Slows down an instance that retries in a busy loop, whose requests would evict the fault from the history. */
-const LOOP_THROTTLE = { afterRetries: 10, delayMs: 250 };
+const LOOP_THROTTLE = { afterFailures: 12, gapMs: 1_000, delayMs: 100 };
 
-/** The requests of one instance, as far as they steer its trial. */
+/** The requests of one instance, as far as they steer or explain its trial. Maps and sets are by partition name. */
 export class Activity {
   hasConnected = false;
-  /** The monotonic time of its first Fetch request for the input. */
-  readyMs: number | undefined;
+  /** The name of its client library, if it has sent one (KIP-511). */
+  software: string | undefined;
+  /** The offset of its latest Fetch request for each input partition. */
+  readonly requested = new Map<string, number>();
+  /** The lowest offset that it has requested. */
+  readonly lowestOffsets = new Map<string, number>();
+  /** The offset up to which it has requested or received records. */
+  readonly positions = new Map<string, number>();
+  /** The partitions whose latest offset it has looked up. */
+  readonly latestLookups = new Set<string>();
   /** True if an open transaction has made it wait for its offsets. */
   isBlocked = false;
   /** 0 outside a group. */
@@ -39,35 +53,47 @@ export class Activity {
   /** True if it has sent offsets to a transaction without a group generation (before KIP-447). */
   omitsGeneration = false;
   /** Set from a fencing error until its producer works again. `retries` counts further errors and deliveries of input. */
-  fenced:
-    | { readonly seq: number; readonly error: ErrorName; retries: number; lastFetchMs: number }
-    | undefined;
+  fenced: { retries: number; lastFetchMs: number } | undefined;
+  /** Its latest run of failures that followed each other closely. */
+  failures = { count: 0, lastMs: 0 };
 }
 
-/**
- * Attributes requests to instances and follows them live. Only one instance runs at a time, so a connection or a transaction belongs
- * to the one that was running when it began. That needs no proxy and works with a fixed port.
- */
+/** An offset of an input partition that an instance requested or received at a position of the history. */
+export interface ReadPosition extends TopicPartition {
+  readonly seq: number;
+  readonly clientId: string;
+  readonly offset: number;
+}
+
+/** Attributes requests to instances and follows them live. */
 export class Traffic {
   /** The step of the input that is being processed. */
   step = 1;
-  /** The first two requests of each kind in each step. */
+  /** The first requests of each kind in each step. */
   readonly points: FaultPoint[] = [];
-  /** The input partitions that the application has requested, and the offset up to which it has received each. */
-  readonly positions = new Map<number, number>();
-  readonly transactionOwners = new Map<string, Instance | undefined>();
+  /** The input partitions that the application has requested, by name, and the offset up to which it has received each. */
+  readonly positions = new Map<string, number>();
+  /** The offsets at which an instance began to read a partition, or skipped ahead in it. */
+  readonly starts: ReadPosition[] = [];
+  /** The input that Fetch responses delivered, from the requested offset. `toOffset` is exclusive. */
+  readonly deliveries: (ReadPosition & { readonly toOffset: number })[] = [];
+  /** The record batches of Produce requests, by frame, up to the limit on a trial's writes. The logs lack those that failed. */
+  readonly sentBatches = new Map<number, readonly Buffer[]>();
+  /** The client ID of the instance that began each transactional ID's latest transaction. */
+  readonly transactionOwners = new Map<string, string | undefined>();
   /** The application's open connections. */
   readonly connections = new Set<number>();
   readonly #owners = new Map<number, Instance | undefined>();
   readonly #activities = new Map<string | null, Activity>();
+  /** The client ID of the latest request with each transactional ID. */
+  readonly #lastSenders = new Map<unknown, string>();
   readonly #lab: Lab;
-  readonly #inputTopic: string;
-  readonly #getCurrent: () => Instance | undefined;
+  readonly #workload: Workload;
+  #sentBytes = 0;
 
-  constructor(lab: Lab, inputTopic: string, getCurrent: () => Instance | undefined) {
+  constructor(lab: Lab, workload: Workload, owners: ConnectionOwners) {
     this.#lab = lab;
-    this.#inputTopic = inputTopic;
-    this.#getCurrent = getCurrent;
+    this.#workload = workload;
     const events = requireCapability(lab.cluster, 'brokerEvents');
     events.setClientAlias((connection, clientId) => {
       const owner = this.#owners.get(connection);
@@ -79,31 +105,61 @@ export class Traffic {
     events.observeArrival((exchange) => this.#onArrival(exchange));
     events.observe((exchange) => this.#onCompleted(exchange));
     requireCapability(lab.cluster, 'faults').onRequest(undefined, ({ clientId }) => {
-      const retries = this.#activities.get(clientId)?.fenced?.retries ?? 0;
-      return retries > LOOP_THROTTLE.afterRetries ? { kind: 'delay', delayMs: LOOP_THROTTLE.delayMs } : PASS;
+      const { count = 0, lastMs = 0 } = this.#activities.get(clientId)?.failures ?? {};
+      const isLooping =
+        count > LOOP_THROTTLE.afterFailures && lab.clock.monotonicMs() - lastMs < LOOP_THROTTLE.gapMs;
+      return isLooping ? sleep(lab.clock, LOOP_THROTTLE.delayMs).then(() => PASS) : PASS;
     });
-    lab.scope.add(lab.bus.subscribe((event) => this.#onEvent(event)));
+    lab.scope.add(lab.bus.subscribe((event) => this.#onEvent(event, owners)));
   }
 
-  getActivity({ clientId }: Instance): Activity {
+  getActivity({ clientId }: Pick<Instance, 'clientId'>): Activity {
     const activity = this.#activities.get(clientId) ?? new Activity();
     this.#activities.set(clientId, activity);
     return activity;
   }
 
-  #onArrival({ api, clientId, request }: Exchange): void {
+  #onArrival({ api, clientId, request, frame }: Exchange): void {
     const activity = this.#activities.get(clientId);
-    if (activity === undefined) return;
+    if (activity === undefined || clientId === null) return;
+    if (request['transactionalId']) this.#lastSenders.set(request['transactionalId'], clientId);
     if (api.name === 'JoinGroup') activity.sessionTimeoutMs = Number(request['sessionTimeoutMs']);
     if (api.name === 'ConsumerGroupHeartbeat') activity.sessionTimeoutMs = CONSUMER_SESSION_TIMEOUT_MS;
     if (api.name === 'TxnOffsetCommit' && request['generationId'] === -1) activity.omitsGeneration = true;
-    if (api !== Fetch) return;
-    const nowMs = this.#lab.clock.monotonicMs();
-    if (activity.fenced) activity.fenced.lastFetchMs = nowMs;
-    for (const topic of (request as RequestData<typeof Fetch>).topics) {
-      if (findTopicName(topic, createTopicResolver(this.#lab.cluster)) !== this.#inputTopic) continue;
-      activity.readyMs ??= nowMs;
-      for (const { partition, fetchOffset } of topic.partitions) this.#advance(partition, fetchOffset);
+    if (api.name === 'Produce') this.#keepBatches(frame, request as RequestData<typeof Produce>);
+    if (api.name === 'Fetch') this.#onFetch(clientId, activity, request as RequestData<typeof Fetch>);
+    if (api.name !== 'ListOffsets') return;
+    for (const { name: topic, partitions } of (request as RequestData<typeof ListOffsets>).topics)
+      for (const { partitionIndex: partition, timestamp } of partitions)
+        if (timestamp === LATEST_TIMESTAMP) activity.latestLookups.add(partitionName({ topic, partition }));
+  }
+
+  #keepBatches(frame: number, { topicData }: RequestData<typeof Produce>): void {
+    const batches = topicData.flatMap(({ partitionData }) =>
+      partitionData.flatMap(({ records }) => records ?? []),
+    );
+    this.#sentBytes += batches.reduce((sum, { length }) => sum + length, 0);
+    if (this.#sentBytes <= WRITE_LIMITS.mebibytes * 2 ** 20)
+      this.sentBatches.set(
+        frame,
+        batches.map((bytes) => Buffer.from(bytes)),
+      );
+  }
+
+  #onFetch(clientId: string, activity: Activity, { topics }: RequestData<typeof Fetch>): void {
+    const { clock, bus, cluster } = this.#lab;
+    if (activity.fenced) activity.fenced.lastFetchMs = clock.monotonicMs();
+    for (const each of topics) {
+      const topic = findTopicName(each, createTopicResolver(cluster));
+      if (topic === undefined || !this.#isInput(topic)) continue;
+      for (const { partition, fetchOffset: offset } of each.partitions) {
+        const name = partitionName({ topic, partition });
+        if (offset > (activity.positions.get(name) ?? -1))
+          this.starts.push({ seq: bus.seq, clientId, topic, partition, offset });
+        activity.requested.set(name, offset);
+        activity.lowestOffsets.set(name, Math.min(offset, activity.lowestOffsets.get(name) ?? offset));
+        this.#advance(activity, name, offset);
+      }
     }
   }
 
@@ -117,9 +173,9 @@ export class Traffic {
     );
   }
 
-  #onEvent(event: AnyEvent): void {
+  #onEvent(event: AnyEvent, owners: ConnectionOwners): void {
     const { type, data } = event;
-    if (type === 'connection.opened') this.#owners.set(data.connection, this.#getCurrent());
+    if (type === 'connection.opened') this.#owners.set(data.connection, owners.find(data.remoteAddress));
     else if (type === 'connection.closed') this.connections.delete(data.connection);
     else if (type === 'frame.exchanged') this.#onExchanged(event);
     else if (
@@ -128,36 +184,58 @@ export class Traffic {
       data.from !== 'Ongoing' &&
       data.cause !== 'loaded'
     )
-      this.transactionOwners.set(data.transactionalId, this.#getCurrent());
+      this.transactionOwners.set(data.transactionalId, this.#lastSenders.get(data.transactionalId));
   }
 
   #onExchanged({ seq, data }: LabEvent<'frame.exchanged'>): void {
-    const activity = this.#activities.get(data.clientId);
-    if (activity === undefined) return;
-    const { api } = data;
+    const { api, clientId } = data;
+    const activity = this.#activities.get(clientId);
+    if (activity === undefined || clientId === null) return;
+    activity.software ??= data.software;
     const error = errorName(findErrorCode(data));
-    const delivered = data.fetched?.ranges.filter(({ topic }) => topic === this.#inputTopic) ?? [];
-    for (const { partition, toOffset } of delivered) this.#advance(partition, toOffset);
+    const delivered = data.fetched?.ranges.filter(({ topic }) => this.#isInput(topic)) ?? [];
+    for (const { fromOffset, ...range } of delivered) {
+      // A response begins with the whole batch that contains the requested offset.
+      const offset = Math.max(fromOffset, activity.requested.get(partitionName(range)) ?? 0);
+      this.deliveries.push({ seq, clientId, offset, ...range });
+      this.#advance(activity, partitionName(range), range.toOffset);
+    }
     const isFencing = FENCING_ERRORS.includes(error);
     if (activity.fenced && (isFencing || delivered.length > 0)) activity.fenced.retries++;
-    if (isFencing) activity.fenced ??= { seq, error, retries: 0, lastFetchMs: 0 };
+    if (error !== 'NONE' || (activity.fenced && delivered.length > 0)) this.#countFailure(activity);
+    if (isFencing) activity.fenced ??= { retries: 0, lastFetchMs: 0 };
     if (error !== 'NONE') return;
     if (['Produce', 'InitProducerId', 'EndTxn'].includes(api)) activity.fenced = undefined;
     if (api === 'Produce') {
       for (const topic of new Set(data.partitions.map((name) => parsePartitionName(name)?.topic)))
-        if (topic !== this.#inputTopic) this.#addPoint(api, topic);
+        if (topic !== undefined && !this.#isInput(topic)) this.#addPoint(api, topic);
     } else if (api === 'Fetch' ? delivered.length > 0 : POINT_APIS.includes(api)) this.#addPoint(api);
   }
 
-  #advance(partition: number, offset: number): void {
-    this.positions.set(partition, Math.max(offset, this.positions.get(partition) ?? 0));
+  #countFailure(activity: Activity): void {
+    const nowMs = this.#lab.clock.monotonicMs();
+    const { count, lastMs } = activity.failures;
+    activity.failures = { count: nowMs - lastMs < LOOP_THROTTLE.gapMs ? count + 1 : 1, lastMs: nowMs };
+  }
+
+  #isInput(topic: string): boolean {
+    return this.#workload.inputs.some(({ name }) => name === topic);
+  }
+
+  #advance(activity: Activity, name: string, offset: number): void {
+    for (const { positions } of [this, activity])
+      positions.set(name, Math.max(offset, positions.get(name) ?? 0));
   }
 
   #addPoint(api: string, topic?: string): void {
-    // A periodic request, such as an automatic commit, may first appear in the last step. A trial waits for it in step 2.
-    const step = Math.min(this.step, 2);
+    const { inputs } = this.#workload;
+    const isLast = this.step === getLastStep(this.#workload);
+    // A periodic request, such as an automatic commit, may first appear in the last step. A trial waits for it in the step before.
+    const step = isLast ? this.step - 1 : this.step;
+    const input = inputs.length > 1 ? inputs[step - 2]?.name : undefined;
     const nth =
       1 + this.points.filter((each) => each.step === step && each.api === api && each.topic === topic).length;
-    if (nth <= (this.step === 2 ? 2 : 1)) this.points.push({ api, ...(topic && { topic }), step, nth });
+    if (nth <= (step === 1 || isLast ? 1 : 2))
+      this.points.push({ api, ...(topic && { topic }), step, ...(input && { input }), nth });
   }
 }

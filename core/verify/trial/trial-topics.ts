@@ -1,35 +1,29 @@
 import { MessageError } from '#core/base/message.ts';
 import { isSamePartition } from '#core/base/topic-partition.ts';
 import { readStoredRecords, type StoredRecord } from '#core/checks/stored-records.ts';
-import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { SEED_CLIENT_ID } from '#core/lab/clients/lab-clients.ts';
 import { assignReplicas } from '#core/lab/runs/temporary-lab.ts';
 import { type Cluster, type ClusterPartition, requireCapability } from '#core/lab/sources/cluster.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { GroupPartitionView } from '#core/lab-api/views/group-views.ts';
 import type { RecordLocation } from '#core/lab-api/views/verify-views.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
-import { findInputIds, type InputRecord, type Workload } from '../workload.ts';
+import type { Workload } from '../workload.ts';
+import type { TrialOutput } from './ends.ts';
 
-/** The transactional ID that writes aborted input. */
-export const UPSTREAM_ID = 'fencepost-upstream';
-const WRITE_LIMITS = { records: 20_000, mebibytes: 32 };
+/** The most that an application may write in one trial. */
+export const WRITE_LIMITS = { records: 20_000, mebibytes: 32 };
 
-/** An input record that has been written. */
-export type WrittenInput = InputRecord & RecordLocation;
-
-/** Writes the input of a trial, and reads what the application has committed from the leaders' logs. */
-export class TrialTopics {
-  readonly inputs: WrittenInput[] = [];
-  /** The records of the application's topics, except the input, at the last `refresh`. */
+/** Creates a trial's topics, and reads the application's records and offsets from the leaders' logs. */
+export class TrialTopics implements TrialOutput {
+  /** The records of the application's topics, except the input. */
   records: readonly StoredRecord[] = [];
   /** Those that are committed and in an output topic. */
   output: readonly StoredRecord[] = [];
-  /** The size of `output`. If any record names an input, the others do not count, because they may never stop. */
-  outputCount = 0;
+  /** Those that are committed and in a dead-letter topic. */
+  deadLetters: readonly StoredRecord[] = [];
+  observedMs = Number.NEGATIVE_INFINITY;
   readonly #cluster: Cluster;
   readonly #workload: Workload;
-  readonly #producers: KafkaProducer[] = [];
   #groupOffsets: readonly GroupPartitionView[] = [];
   #logEnds = '';
 
@@ -39,27 +33,11 @@ export class TrialTopics {
   }
 
   async create(): Promise<void> {
-    const { input, outputs, brokerCount } = this.#workload;
-    for (const { name, partitions } of [input, ...outputs]) {
+    const { inputs, outputs, deadLetters, brokerCount } = this.#workload;
+    for (const { name, partitions } of [...inputs, ...outputs, ...deadLetters]) {
       const replicas = assignReplicas(partitions, brokerCount, brokerCount);
       await this.#cluster.admin.createTopic({ name, partitions, replicas, overrides: {} });
     }
-  }
-
-  write(records: readonly InputRecord[]): Promise<void> {
-    return this.#send(this.#createProducer({}), records);
-  }
-
-  /** Writes records in a transaction, and returns the function that aborts it. */
-  async writeUncommitted(records: readonly InputRecord[]): Promise<() => Promise<void>> {
-    const producer = this.#createProducer({
-      'transactional.id': UPSTREAM_ID,
-      'transaction.timeout.ms': '600000',
-    });
-    await producer.initTransactions();
-    producer.beginTransaction();
-    await this.#send(producer, records);
-    return () => producer.abortTransaction();
   }
 
   /** Returns the lowest offset that a group has committed for a record's partition, if any has. */
@@ -77,30 +55,27 @@ export class TrialTopics {
 
   /** @throws {MessageError} If the application has written too much. */
   async refresh(): Promise<void> {
-    const { metadata } = this.#cluster;
-    const { input, outputs } = this.#workload;
+    const { metadata, clientPlatform } = this.#cluster;
+    const { inputs, outputs, deadLetters } = this.#workload;
+    const startedMs = clientPlatform.clock.monotonicMs();
     this.#groupOffsets = metadata.groups().flatMap(({ partitions }) => partitions);
     const logs = metadata
       .topics()
       .filter(({ isInternal }) => !isInternal)
       .flatMap(({ name }) => metadata.partitions(name));
+    if (logs.some(({ leader }) => leader < 0)) return;
     const logEnds = logs.map(({ highWatermark, leaderEpoch }) => [highWatermark, leaderEpoch]).join();
-    if (logEnds === this.#logEnds || logs.some(({ leader }) => leader < 0)) return;
-    const sum = (field: 'logEndOffset' | 'sizeBytes') => logs.reduce((total, log) => total + log[field], 0);
-    if (sum('logEndOffset') > WRITE_LIMITS.records || sum('sizeBytes') > WRITE_LIMITS.mebibytes * 2 ** 20)
-      throw new MessageError(verifyMessage('verify.error.flood', WRITE_LIMITS));
-    const written = logs.filter(({ topicPartition }) => topicPartition.topic !== input.name);
-    this.records = (await Promise.all(written.map((log) => this.#read(log)))).flat();
-    this.output = this.records.filter(
-      ({ topic, isCommitted }) => isCommitted && outputs.some(({ name }) => name === topic),
-    );
-    this.outputCount =
-      this.output.filter((record) => findInputIds(record).length > 0).length || this.output.length;
-    this.#logEnds = logEnds;
-  }
-
-  async close(): Promise<void> {
-    await Promise.all(this.#producers.map((producer) => producer.close(0)));
+    if (logEnds !== this.#logEnds) {
+      const sum = (field: 'logEndOffset' | 'sizeBytes') => logs.reduce((total, log) => total + log[field], 0);
+      if (sum('logEndOffset') > WRITE_LIMITS.records || sum('sizeBytes') > WRITE_LIMITS.mebibytes * 2 ** 20)
+        throw new MessageError(verifyMessage('verify.error.flood', WRITE_LIMITS));
+      const written = logs.filter(({ topicPartition }) => !isIn(inputs, topicPartition));
+      this.records = (await Promise.all(written.map((log) => this.#read(log)))).flat();
+      this.output = this.records.filter((record) => record.isCommitted && isIn(outputs, record));
+      this.deadLetters = this.records.filter((record) => record.isCommitted && isIn(deadLetters, record));
+      this.#logEnds = logEnds;
+    }
+    this.observedMs = startedMs;
   }
 
   async #read({ topicPartition, highWatermark, logStartOffset }: ClusterPartition): Promise<StoredRecord[]> {
@@ -112,30 +87,8 @@ export class TrialTopics {
     );
     return readStoredRecords(topicPartition, batches, (batch) => decoded.get(batch) ?? []);
   }
+}
 
-  #createProducer(config: { readonly [key: string]: string }): KafkaProducer {
-    const { clientPlatform: platform, bootstrap } = this.#cluster;
-    const producer = new KafkaProducer({
-      platform,
-      config: {
-        'bootstrap.servers': bootstrap,
-        'client.id': SEED_CLIENT_ID,
-        // A restarted broker recognises only the retry of a producer's last batch.
-        'max.in.flight.requests.per.connection': '1',
-        ...config,
-      },
-    });
-    this.#producers.push(producer);
-    return producer;
-  }
-
-  async #send(producer: KafkaProducer, records: readonly InputRecord[]): Promise<void> {
-    const topic = this.#workload.input.name;
-    const sends = records.map(async (record) => ({
-      ...record,
-      topic,
-      offset: (await producer.send({ topic, ...record })).offset,
-    }));
-    this.inputs.push(...(await Promise.all(sends)));
-  }
+function isIn(topics: Workload['inputs'], { topic }: { readonly topic: string }): boolean {
+  return topics.some(({ name }) => name === topic);
 }

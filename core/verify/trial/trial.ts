@@ -1,5 +1,5 @@
 import { requireNonNull } from '#core/base/assert.ts';
-import { type Cancel, sleep } from '#core/base/clock.ts';
+import { type Cancel, repeat, sleep } from '#core/base/clock.ts';
 import { MessageError } from '#core/base/message.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import type { Lab } from '#core/lab/lab.ts';
@@ -8,24 +8,37 @@ import { type BrokerControl, requireCapability } from '#core/lab/sources/cluster
 import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import type { Observation } from '../observation.ts';
 import type { Semaphore } from '../semaphore.ts';
-import type { VerifyHost } from '../verify-host.ts';
-import { createInput, type InputRecord, type Workload } from '../workload.ts';
+import type { Placeholders, VerifyHost } from '../verify-host.ts';
+import { findInputIds, type Workload } from '../workload.ts';
+import { CommandInput } from './command-input.ts';
+import { CommandOutput } from './command-output.ts';
+import { ConnectionOwners } from './connection-owners.ts';
+import type { TrialInput, TrialOutput } from './ends.ts';
 import { Instance } from './instance.ts';
+import { TopicInput, UPSTREAM_ID } from './topic-input.ts';
 import { type Activity, Traffic } from './traffic.ts';
-import { TrialTopics, UPSTREAM_ID, type WrittenInput } from './trial-topics.ts';
+import { TrialTopics } from './trial-topics.ts';
+import { CommandRunner, type UserCommands } from './user-commands.ts';
 
-const POLL_MS = 30;
-/** The time that an instance may take to request its input. */
+const POLL_MS = 50;
+/** A cancelled trial kills its commands, because nothing supervises it while it waits for `--reset` or `--check`. */
+const CANCEL_POLL_MS = 500;
+/** The time that an instance may take to request or accept its input. */
 export const START_TIMEOUT_MS = 60_000;
-/** The time after which an instance that has not connected is taken to be waiting, not computing. */
-const START_PERMIT_MS = 5_000;
-const TRIAL_TIMEOUT_MS = 240_000;
+/** An instance that has not connected after this time, on a machine that is not busy, is taken to be waiting, not computing. */
+const START_PERMIT = { afterMs: 5_000, machineLoadMax: 0.9 };
+/** A trial may take this long, plus the waits that depend on `--settle`. */
+const TRIAL_TIMEOUT = { baseMs: 240_000, settles: 4 };
+const COMMAND_TIMEOUT_MS_MIN = 10_000;
+/** The interval between runs of `--read`, which grows while nothing happens. */
+const READ_INTERVAL_MS = { min: 400, max: 3_000 };
 const INSTANCES_MAX = 10;
 /** The time that a successor gets to fence a dead instance's transaction before it times out. */
 const FENCING_WAIT_MS = 1_000;
-/** The time that a consumer gets to find its position in the remaining partitions. */
-const ASSIGNMENT_WAIT_MS = 1_500;
+/** The time that the application gets to find its position in a further partition. */
+const ASSIGNMENT_WAIT_MS = { unknown: 3_000, expected: 20_000 };
 const OPEN_STATES: readonly string[] = ['Ongoing', 'PrepareCommit', 'PrepareAbort', 'PrepareEpochFence'];
 
 const BROKER_CONFIG = {
@@ -36,10 +49,13 @@ const BROKER_CONFIG = {
   'group.consumer.heartbeat.interval.ms': '500',
 };
 
-/** The services and settings that the trials of a search share. */
+/** The services and settings of a trial. */
 export interface TrialContext {
   readonly host: VerifyHost;
   readonly workload: Workload;
+  readonly commands: UserCommands;
+  /** The longest time for which the application may delay an output. */
+  readonly settleMs: number;
   /**
    * Limits the instances that start at once. Starting takes most of a trial's CPU time and the rest is mostly waiting, so there can be
    * more trials than cores without making healthy applications time out.
@@ -47,9 +63,10 @@ export interface TrialContext {
   readonly gate: Semaphore;
   /** 0 picks a free port. */
   readonly port: number;
-  /** The user's own check, which replaces the built-in one. */
-  readonly checkCommand?: string | undefined;
-  readonly signal: AbortSignal | undefined;
+  readonly id: number;
+  /** True for a control run, which writes one input record twice. */
+  readonly repeatsInput: boolean;
+  readonly isCancelled: () => boolean;
 }
 
 /** Runs `use` on a new cluster, then kills the application and deletes the cluster's data. */
@@ -58,15 +75,13 @@ export async function withTrial<T>(context: TrialContext, use: (trial: Trial) =>
   const { brokerCount, transactionVersion } = workload;
   const home = host.createDirectory();
   let trial: Trial | undefined;
+  const owners = new ConnectionOwners(host, () => trial?.findCurrent());
   try {
-    const lab = await host.startLab({
-      directory: `${home.path}/data`,
-      port,
-      brokerCount,
-      transactionVersion,
-      brokerConfig: BROKER_CONFIG,
-    });
-    trial = new Trial(context, lab, home.path);
+    const lab = await host.startLab(
+      { directory: `${home.path}/data`, port, brokerCount, transactionVersion, brokerConfig: BROKER_CONFIG },
+      owners.network,
+    );
+    trial = new Trial(context, lab, home.path, owners);
     await trial.topics.create();
     return await use(trial);
   } finally {
@@ -82,31 +97,52 @@ export async function withTrial<T>(context: TrialContext, use: (trial: Trial) =>
 export class Trial {
   readonly context: TrialContext;
   readonly lab: Lab;
+  readonly directory: string;
   readonly control: BrokerControl;
+  readonly owners: ConnectionOwners;
   readonly topics: TrialTopics;
   readonly traffic: Traffic;
-  readonly input: readonly InputRecord[];
+  readonly commands: CommandRunner;
+  readonly input: TrialInput;
+  /** Undefined without `--read`. */
+  readonly rows: CommandOutput | undefined;
   readonly instances: Instance[] = [];
   /** The longest time for which the application made no progress and then continued. */
   longestPauseMs = 0;
   /** The position of the history before the final kill, which is not a fault. */
   endSeq: number | undefined;
-  readonly #directory: string;
+  readonly #outputs: readonly TrialOutput[];
   readonly #startedMs: number;
   #progress = '';
   #progressMs: number;
+  /** An observation of the output that began before this time is not good enough. */
+  #staleMs = 0;
   #hasNewInput = false;
   #releasePermit: Cancel | undefined;
   #poll: Promise<void> | undefined;
 
-  constructor(context: TrialContext, lab: Lab, directory: string) {
+  constructor(context: TrialContext, lab: Lab, directory: string, owners: ConnectionOwners) {
+    const { host, workload, commands, settleMs, repeatsInput } = context;
+    const commandTimeoutMs = Math.max(settleMs, COMMAND_TIMEOUT_MS_MIN);
     this.context = context;
     this.lab = lab;
+    this.directory = directory;
+    this.owners = owners;
     this.control = requireCapability(lab.cluster, 'control');
-    this.topics = new TrialTopics(lab.cluster, context.workload);
-    this.traffic = new Traffic(lab, context.workload.input.name, () => this.#findCurrent());
-    this.input = createInput(context.workload);
-    this.#directory = directory;
+    this.topics = new TrialTopics(lab.cluster, workload);
+    this.traffic = new Traffic(lab, workload, owners);
+    this.commands = new CommandRunner(host, commands, commandTimeoutMs);
+    this.input =
+      commands.send === undefined
+        ? new TopicInput(
+            { cluster: lab.cluster, topics: this.topics, traffic: this.traffic },
+            workload,
+            repeatsInput,
+          )
+        : new CommandInput(lab, this.commands, workload);
+    this.rows = commands.read === undefined ? undefined : new CommandOutput(this, commandTimeoutMs);
+    lab.scope.add(repeat(lab.clock, CANCEL_POLL_MS, () => context.isCancelled() && this.commands.close()));
+    this.#outputs = this.rows ? [this.topics, this.rows] : [this.topics];
     this.#startedMs = this.nowMs;
     this.#progressMs = this.nowMs;
   }
@@ -116,9 +152,9 @@ export class Trial {
     return this.lab.clock.monotonicMs();
   }
 
-  /** The running instance, or else the latest. */
+  /** The latest running instance, or else a paused one, or else the latest. */
   get current(): Instance {
-    return requireNonNull(this.#findCurrent(), 'instance');
+    return requireNonNull(this.findCurrent(), 'instance');
   }
 
   get activity(): Activity {
@@ -130,16 +166,26 @@ export class Trial {
     return this.#isStarting ? 0 : this.nowMs - this.#progressMs;
   }
 
-  /** The committed input in the partitions that the application reads. */
-  get assignedInputs(): readonly WrittenInput[] {
-    return this.topics.inputs.filter(
-      ({ partition, isAborted }) => !isAborted && this.traffic.positions.has(partition),
-    );
+  /** The input and the output so far. */
+  get observation(): Observation {
+    return {
+      inputs: [...this.input.submitted],
+      output: this.#outputs.flatMap(({ output }) => output),
+      deadLetters: this.topics.deadLetters,
+    };
   }
 
-  /** True if the committed offsets are past all input. */
-  get isConsumed(): boolean {
-    return this.assignedInputs.every((record) => this.topics.isConsumed(record));
+  /** The number of outputs and dead letters. If any names an input, the others do not count, because they may never stop. */
+  get outputCount(): number {
+    const { output, deadLetters } = this.observation;
+    const all = [...output, ...deadLetters];
+    return all.filter((record) => findInputIds(record).length > 0).length || all.length;
+  }
+
+  /** True if the application has confirmed all input that was released. */
+  get isConfirmed(): boolean {
+    const { input } = this;
+    return input.isDelivered && input.assigned.every((each) => input.isConfirmed(each));
   }
 
   /** The transactional IDs of the application whose transactions have not completed. */
@@ -149,54 +195,77 @@ export class Trial {
       .filter(({ transactionalId, state }) => transactionalId !== UPSTREAM_ID && OPEN_STATES.includes(state));
   }
 
+  /** An instance beside a running one may never get a partition, so it does not count as starting. */
   get #isStarting(): boolean {
-    const { state, startedMs } = this.current;
+    const { current } = this;
     return (
-      state === 'running' && this.activity.readyMs === undefined && this.nowMs - startedMs < START_TIMEOUT_MS
+      current.state === 'running' &&
+      !this.instances.some((each) => each.state === 'running' && this.input.isReady(each)) &&
+      this.nowMs - current.startedMs < START_TIMEOUT_MS
     );
   }
 
-  /** Starts an instance. One that runs beside a paused instance gets its own directory, as on another machine. */
+  /** Like `current`, but undefined before the first instance. */
+  findCurrent(): Instance | undefined {
+    const find = (state: Instance['state']) => this.instances.findLast((each) => each.state === state);
+    return find('running') ?? find('paused') ?? this.instances.at(-1);
+  }
+
+  /**
+   * Runs `--reset` and starts the first instance.
+   * @throws {MessageError} If either fails.
+   */
+  async start(): Promise<void> {
+    this.lab.platform.disk.makeDirectory(this.#getTemporaryDirectory(1));
+    if (this.context.commands.reset !== undefined) {
+      const { failure } = await this.commands.run('reset', await this.#createPlaceholders());
+      if (failure) throw new MessageError(verifyMessage('verify.error.reset', { reason: failure }));
+    }
+    await this.startInstance();
+  }
+
+  /**
+   * Starts an instance. One that runs beside another gets its own directory for temporary files, as on another machine, unless the
+   * application's database may be there.
+   */
   async startInstance(): Promise<Instance> {
+    const { host, gate, commands } = this.context;
     this.#releasePermit?.();
-    const release = await this.context.gate.acquire();
-    const cancel = this.lab.clock.schedule(START_PERMIT_MS, release);
-    this.#releasePermit = () => {
-      cancel();
-      release();
-    };
+    this.#releasePermit = await gate.acquire();
+    const instance = new Instance(this.lab, this.instances.length + 1, await this.#createPlaceholders());
     this.#throwIfEnded();
-    const instance = new Instance(this.lab, this.instances.length + 1);
-    const machine = this.instances.some(({ state }) => state === 'paused') ? instance.number : 1;
+    const isBeside = this.instances.some(({ state }) => state !== 'dead');
+    const machine =
+      isBeside && commands.read === undefined && commands.send === undefined ? instance.number : 1;
     this.instances.push(instance);
     this.#hasNewInput = false;
-    await instance.launch(this.context.host, `${this.#directory}/tmp-${machine}`);
+    await instance.launch(host, this.#getTemporaryDirectory(machine));
     this.resetQuiet();
     return instance;
   }
 
-  /** Waits until the application requests its input, so that one that starts at the latest offset misses nothing. */
-  async waitUntilReady(): Promise<void> {
-    await this.waitUntil(() => {
-      const { readyMs } = this.activity;
-      if (readyMs === undefined)
-        return (
-          this.instances.some(({ exitStatus }) => exitStatus !== undefined) || this.quietMs > FENCING_WAIT_MS
-        );
-      return (
-        this.traffic.positions.size === this.context.workload.input.partitions ||
-        this.nowMs - readyMs > ASSIGNMENT_WAIT_MS
-      );
-    });
+  /**
+   * Waits until the application requests its input topics, so that one that starts at the latest offset misses nothing.
+   * @param partitionCount The number of partitions that it is known to read.
+   */
+  async waitUntilReading(partitionCount?: number): Promise<void> {
+    const { positions } = this.traffic;
+    const total = this.context.workload.inputs.reduce((sum, { partitions }) => sum + partitions, 0);
+    const hasEnded = () => this.instances.some(({ exitStatus }) => exitStatus !== undefined);
+    const waitMs = ASSIGNMENT_WAIT_MS[partitionCount === undefined ? 'unknown' : 'expected'];
+    if (total === 0) return;
+    await this.waitUntil(() => positions.size > 0 || hasEnded() || this.quietMs > FENCING_WAIT_MS);
+    for (let size = 0; size < positions.size && positions.size < (partitionCount ?? total); ) {
+      size = positions.size;
+      await this.waitUntil(() => positions.size > size, waitMs);
+    }
   }
 
-  /** Writes the committed input of the steps from `firstStep` to `step`. */
+  /** Releases the input of the steps from `firstStep` to `step`. */
   async release(step: number, firstStep = step): Promise<void> {
     this.traffic.step = step;
     this.resetQuiet();
-    await this.topics.write(
-      this.input.filter((record) => !record.isAborted && firstStep <= record.step && record.step <= step),
-    );
+    await this.input.release(firstStep, step);
     this.#hasNewInput = true;
     this.resetQuiet();
   }
@@ -222,6 +291,15 @@ export class Trial {
     return false;
   }
 
+  /** Waits until a condition holds, and still does once the output has been observed again. A verdict must not rest on an old read. */
+  async waitForEvidence(condition: () => boolean): Promise<void> {
+    do {
+      await this.waitUntil(condition);
+      this.#staleMs = this.nowMs;
+      await this.waitUntil(() => this.#outputs.every(({ observedMs }) => observedMs > this.#staleMs));
+    } while (!condition());
+  }
+
   /** Supervises the application for a fixed time. */
   async wait(durationMs: number): Promise<void> {
     await this.waitUntil(() => false, durationMs);
@@ -241,21 +319,23 @@ export class Trial {
   }
 
   /** Times out the open transactions of an instance whose timeout is at most `elapsedMs`. Returns false if it has none. */
-  expireTransactions(instance: Instance, elapsedMs = Number.POSITIVE_INFINITY): boolean {
+  expireTransactions({ clientId }: Instance, elapsedMs = Number.POSITIVE_INFINITY): boolean {
     const due = this.openTransactions.filter(
       ({ transactionalId, state, timeoutMs }) =>
         state === 'Ongoing' &&
         timeoutMs <= elapsedMs &&
-        this.traffic.transactionOwners.get(transactionalId) === instance,
+        this.traffic.transactionOwners.get(transactionalId) === clientId,
     );
     for (const { transactionalId } of due) this.control.skipToTimeout(transactionalId);
     return due.length > 0;
   }
 
-  /** Kills the application for good. The cluster stays readable. */
+  /** Kills the application and the user's commands for good. The cluster stays readable. */
   async stopApplication(): Promise<void> {
     this.endSeq ??= this.lab.history.last;
     await Promise.allSettled([this.#poll]);
+    await this.input.close();
+    this.commands.close();
     await Promise.all(this.instances.map((instance) => instance.kill())).finally(this.#releasePermit);
   }
 
@@ -263,36 +343,40 @@ export class Trial {
     try {
       await this.stopApplication();
     } finally {
-      await this.topics.close();
       await this.lab.cluster.close('crash');
       await this.lab.stop();
     }
   }
 
-  #findCurrent(): Instance | undefined {
-    return this.instances.find(({ state }) => state === 'running') ?? this.instances.at(-1);
+  #getTemporaryDirectory(machine: number): string {
+    return `${this.directory}/tmp-${machine}`;
+  }
+
+  async #createPlaceholders(): Promise<Placeholders> {
+    return {
+      bootstrap: this.lab.cluster.bootstrap,
+      tmp: this.#getTemporaryDirectory(1),
+      trial: String(this.context.id),
+      port: String(await this.context.host.findFreePort()),
+    };
   }
 
   #throwIfEnded(): void {
-    if (this.endSeq !== undefined || this.context.signal?.aborted) throw new TaskCancelledError();
-    if (this.nowMs - this.#startedMs > TRIAL_TIMEOUT_MS)
-      throw new MessageError(verifyMessage('verify.error.endless', { seconds: TRIAL_TIMEOUT_MS / 1000 }));
+    const { isCancelled, settleMs } = this.context;
+    if (this.endSeq !== undefined || isCancelled()) throw new TaskCancelledError();
+    const timeoutMs = TRIAL_TIMEOUT.baseMs + TRIAL_TIMEOUT.settles * settleMs;
+    if (this.nowMs - this.#startedMs > timeoutMs)
+      throw new MessageError(verifyMessage('verify.error.endless', { seconds: timeoutMs / 1000 }));
   }
 
   async #supervise(): Promise<void> {
     await sleep(this.lab.clock, POLL_MS);
     this.#throwIfEnded();
-    if (this.activity.hasConnected || !this.#isStarting) this.#releasePermit?.();
+    if (!this.#isComputing) this.#releasePermit?.();
     if (this.instances.every(({ state }) => state === 'dead')) await this.#restart();
+    this.input.poll(this.current);
     if (this.control.state() !== 'running') return;
-    await this.topics.refresh();
-    const progress = [
-      this.topics.outputCount,
-      this.topics.inputs.filter((record) => this.topics.isConsumed(record)).length,
-    ].join();
-    if (progress !== this.#progress) this.longestPauseMs = Math.max(this.longestPauseMs, this.quietMs);
-    if (progress !== this.#progress || this.#isStarting) this.resetQuiet();
-    this.#progress = progress;
+    await this.#observe();
     try {
       for (const instance of this.instances)
         if (instance.state === 'dead' || (instance.state === 'paused' && this.current.state === 'running'))
@@ -303,19 +387,41 @@ export class Trial {
     }
   }
 
+  /** True while the current instance probably spends its time on starting. */
+  get #isComputing(): boolean {
+    const { current, activity, input } = this;
+    if (current.state !== 'running' || activity.hasConnected || input.isReady(current)) return false;
+    const ageMs = this.nowMs - current.startedMs;
+    const isBusy = this.context.host.measureLoad().machine > START_PERMIT.machineLoadMax;
+    return ageMs < (isBusy ? START_TIMEOUT_MS : START_PERMIT.afterMs);
+  }
+
+  async #observe(): Promise<void> {
+    const { input } = this;
+    const intervalMs = Math.min(Math.max(this.quietMs / 2, READ_INTERVAL_MS.min), READ_INTERVAL_MS.max);
+    for (const output of this.#outputs)
+      await output.refresh(Math.max(this.#staleMs, this.nowMs - intervalMs));
+    const progress = [
+      this.outputCount,
+      input.submitted.filter((each) => input.isConfirmed(each)).length,
+    ].join();
+    if (progress !== this.#progress) this.longestPauseMs = Math.max(this.longestPauseMs, this.quietMs);
+    if (progress !== this.#progress || this.#isStarting) this.resetQuiet();
+    this.#progress = progress;
+  }
+
   async #restart(): Promise<void> {
     const { exitStatus = 'SIGKILL' } = this.current;
     // An application that ends with its input has nothing to do until there is more.
     if (exitStatus === 0 && !this.#hasNewInput) return;
-    if (
-      this.instances.length >= INSTANCES_MAX ||
-      (this.instances.length > 1 &&
-        !this.instances.some((each) => this.traffic.getActivity(each).hasConnected))
-    )
+    const hasWorked = this.instances.some(
+      (each) => this.traffic.getActivity(each).hasConnected || this.input.isReady(each),
+    );
+    if (this.instances.length > 1 && !hasWorked)
+      throw new MessageError(verifyMessage('verify.error.exited', { status: exitStatus }));
+    if (this.instances.length >= INSTANCES_MAX)
       throw new MessageError(
-        verifyMessage(this.activity.hasConnected ? 'verify.error.keepsExiting' : 'verify.error.exited', {
-          status: exitStatus,
-        }),
+        verifyMessage('verify.error.keepsExiting', { count: INSTANCES_MAX, status: exitStatus }),
       );
     await this.startInstance();
   }

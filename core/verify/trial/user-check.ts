@@ -1,20 +1,33 @@
+import { MessageError } from '#core/base/message.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
+import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { RecordLocation } from '#core/lab-api/views/verify-views.ts';
 import type { Trial } from './trial.ts';
 
 /**
- * Gives the committed input and output to the user's check as JSON lines. Returns the check's first line if it rejects them, and
- * null if it accepts them or there is no check.
+ * Gives the accepted input and the committed output to the user's check as JSON lines. Returns the check's first line if it rejects
+ * them, and null if it accepts them or there is no check.
+ * @throws {MessageError} If it does neither.
  */
-export async function runUserCheck({ context, topics }: Trial): Promise<string | null> {
-  if (context.checkCommand === undefined) return null;
-  return context.host.runCheck(context.checkCommand, {
-    input: topics.inputs
-      .filter(({ isAborted }) => !isAborted)
-      .map(formatLine)
-      .join(''),
-    output: topics.output.map(formatLine).join(''),
-  });
+export async function runUserCheck(trial: Trial): Promise<string | null> {
+  const { context, directory, commands, current } = trial;
+  if (context.commands.check === undefined) return null;
+  const { inputs, output, deadLetters } = trial.observation;
+  const files = {
+    [`${directory}/input.jsonl`]: inputs
+      .filter(({ outcome }) => outcome === 'accepted')
+      .map(({ id, record }) => formatLine(record ?? { key: null, value: id })),
+    [`${directory}/output.jsonl`]: [...output, ...deadLetters].map(formatLine),
+  };
+  for (const [path, lines] of Object.entries(files)) context.host.platform.disk.replace(path, lines.join(''));
+  const { exitCode, stdout, stderr, failure } = await commands.run(
+    'check',
+    current.placeholders,
+    Object.keys(files),
+  );
+  if (failure === undefined) return null;
+  if (exitCode === 1) return stdout[0] ?? stderr[0] ?? '';
+  throw new MessageError(verifyMessage('verify.error.check', { reason: failure }));
 }
 
 type Data = Buffer | string | null;
@@ -25,7 +38,7 @@ function formatLine({
   offset,
   key,
   value,
-}: RecordLocation & { readonly key: Data; readonly value: Data }): string {
+}: Partial<RecordLocation> & { readonly key: Data; readonly value: Data }): string {
   return `${JSON.stringify({ topic, partition, offset, key: encode(key), value: encode(value) })}\n`;
 }
 

@@ -3,9 +3,11 @@
   import Check from '@lucide/svelte/icons/check';
   import CircleDashed from '@lucide/svelte/icons/circle-dashed';
   import CircleQuestionMark from '@lucide/svelte/icons/circle-question-mark';
+  import CircleSlash from '@lucide/svelte/icons/circle-slash';
   import Dot from '@lucide/svelte/icons/dot';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import Minus from '@lucide/svelte/icons/minus';
+  import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import X from '@lucide/svelte/icons/x';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
@@ -23,7 +25,9 @@
     inconclusive: CircleQuestionMark,
     pending: Dot,
     passed: Check,
-    notReached: Minus,
+    restarted: RotateCcw,
+    notReached: CircleSlash,
+    notApplicable: Minus,
     notTried: CircleDashed,
   };
 
@@ -146,6 +150,8 @@
     color: var(--status-committed);
   }
   .running,
+  .restarted,
+  .notReached,
   .inconclusive {
     background: var(--status-open-tint);
     color: var(--text-1);

@@ -2,11 +2,13 @@
 const STATUSES = [
   'failed',
   'running',
+  'restarted',
   'inconclusive',
+  'notReached',
   'pending',
   'notTried',
   'passed',
-  'notReached',
+  'notApplicable',
 ] as const;
 
 /** One run with injected faults. Trials with the same row and column share a cell. */

@@ -1,5 +1,5 @@
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
-import type { FaultKind, TrialView } from '#core/lab-api/views/verify-views.ts';
+import type { SearchFault, TrialView } from '#core/lab-api/views/verify-views.ts';
 import type { Translate, Translator } from '../../i18n/use-text.svelte.ts';
 import type { GridTrial } from './trial-grid.ts';
 
@@ -7,15 +7,16 @@ import type { GridTrial } from './trial-grid.ts';
 const COLUMNS = {
   'hold-then-kill': 'kill',
   restart: 'kill',
-  'kill-before': 'kill',
-  'kill-after': 'kill',
+  kill: 'kill',
   'kill-then-timeout': 'kill',
-  pause: 'pause',
+  zombie: 'pause',
+  rebalance: 'pause',
   'hold-response': 'network',
   'lose-response': 'network',
   'lose-request': 'network',
   'delay-request': 'network',
   'fatal-error': 'error',
+  'lasting-error': 'error',
   'repeated-error': 'error',
   'error-after-write': 'error',
   'retriable-error': 'error',
@@ -25,7 +26,7 @@ const COLUMNS = {
   'crash-broker': 'broker',
   'aborted-input': 'input',
   'open-input': 'input',
-} as const satisfies Record<FaultKind, string>;
+} as const satisfies Record<SearchFault, string>;
 
 /** The order of the rows, which is that of a consume-transform-produce loop. Other rows follow. */
 const APIS = [

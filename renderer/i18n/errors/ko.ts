@@ -1,6 +1,7 @@
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
 import { abortMessagesKo } from '#core/lab/transactions/abort-messages.ts';
 import { verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
+import { violationMessagesKo } from '#core/lab-api/violation-messages.ts';
 import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
 import { connectionMessagesKo } from './connection-ko.ts';
 import { corruptionMessagesKo } from './corruption-ko.ts';
@@ -27,4 +28,5 @@ export const errorsKo: { readonly [key: string]: string } = {
   ...diagnosisMessagesKo,
   ...zipMessagesKo,
   ...verifyMessagesKo,
+  ...violationMessagesKo,
 };

@@ -4,15 +4,16 @@ import path from 'node:path';
 import type { TestContext } from 'vitest';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { ApplicationHost } from '#core/host/application-host.ts';
-import type { FaultKind } from '#core/lab-api/views/verify-views.ts';
-import { verifyApplication } from '#core/verify/verify-application.ts';
+import type { Phase, SearchFault } from '#core/lab-api/views/verify-views.ts';
+import { type VerifyOptions, verifyApplication } from '#core/verify/verify-application.ts';
 import type { Workload } from '#core/verify/workload.ts';
 
 /** The command of the test application, without its mode. */
 export const APPLICATION = [process.execPath, path.join(import.meta.dirname, 'application.cjs')];
 
 export const WORKLOAD: Workload = {
-  input: { name: 'orders', partitions: 1 },
+  inputs: [{ name: 'orders', partitions: 1 }],
+  deadLetters: [],
   outputs: [{ name: 'invoices', partitions: 1 }],
   guarantee: 'exactly-once',
   templates: [{ key: '{id}', value: '{n}', headers: {} }],
@@ -28,22 +29,27 @@ export function createDirectory({ onTestFinished }: TestContext): string {
   return directory;
 }
 
-/** Runs the test application without faults and then with one, such as `kill-before EndTxn`. */
+/** Runs the test application without faults and then with one, such as `kill before EndTxn`. */
 export async function runSchedule(
   context: TestContext,
   mode: string,
-  fault: FaultKind | `${FaultKind} ${string}`,
-  { checkCommand, ...workload }: Partial<Workload> & { readonly checkCommand?: string } = {},
+  fault: SearchFault | `${SearchFault} ${Phase} ${string}`,
+  {
+    commands = {},
+    settleMs = 3_000,
+    ...workload
+  }: Partial<Workload & Pick<VerifyOptions, 'commands' | 'settleMs'>> = {},
 ) {
-  const [kind, api] = fault.split(' ') as [FaultKind, string?];
+  const [kind, phase, api] = fault.split(' ') as [SearchFault, Phase?, string?];
   const outDirectory = createDirectory(context);
-  const host = new ApplicationHost([...APPLICATION, mode], context.signal);
+  const host = new ApplicationHost([...APPLICATION, mode]);
   const report = await verifyApplication(host, {
     workload: { ...WORKLOAD, ...workload },
-    replay: [{ kind, api, step: 2, nth: 1 }],
-    checkCommand,
+    replay: [{ kind, phase, api, step: 2, nth: 1 }],
+    commands,
+    settleMs,
+    allowsRestart: false,
     outDirectory,
-    budgetMs: 1,
     jobs: 2,
     port: 0,
     seed: 1,

@@ -14,9 +14,13 @@ afterEach(() => {
 });
 
 async function launchIdleApplication({ signal, onTestFinished }: TestContext) {
-  const host = new ApplicationHost([process.execPath, '-e', 'process.stdin.resume()'], signal);
+  const host = new ApplicationHost([process.execPath, '-e', 'process.stdin.resume()']);
   onTestFinished(() => host.close());
-  return host.launch({ bootstrap: '', directory: host.createDirectory().path, onLine: () => undefined });
+  return host.launch({
+    placeholders: { bootstrap: '', tmp: '', trial: '1', port: '0' },
+    directory: host.createDirectory().path,
+    onLine: () => undefined,
+  });
 }
 
 /** Starts a search whose process never exits. */

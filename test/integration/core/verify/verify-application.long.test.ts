@@ -8,37 +8,41 @@ const outputs = ['invoices', 'audit'].map((name) => ({ name, partitions: 1 }));
 
 describe.concurrent('one fault', () => {
   test.for([
-    ['swallows-errors', 'pause Produce', 'stuck', 'swallowedFencing'],
-    ['random-id', 'pause Produce', 'duplicate', 'unfencedZombie'],
-    ['offset-behind', 'kill-after EndTxn', 'duplicate', 'offsetBehind'],
-    ['at-most-once', 'kill-before Produce', 'lost', 'earlyCommit'],
-    ['at-least-once', 'lose-response Produce', 'duplicate', 'noIdempotence'],
-    ['two-transactions', 'kill-after EndTxn', 'partial', 'separateOutputs'],
+    ['swallows-errors', 'zombie before Produce', 'stuck', 'swallowedFencing'],
+    ['random-id', 'zombie before Produce', 'duplicate', 'unfencedZombie'],
+    ['offset-behind', 'kill after EndTxn', 'duplicate', 'offsetBehind'],
+    ['at-most-once', 'kill before Produce', 'lost', 'commitBeforeAck'],
+    ['at-least-once', 'lose-response after Produce', 'duplicate', 'noIdempotence'],
+    ['two-transactions', 'kill after EndTxn', 'partial', 'separateOutputs'],
   ] as const)('%s under %s: %s because of %s', async ([mode, fault, anomaly, cause], context) => {
-    context.skip(process.platform === 'win32' && fault.startsWith('pause'));
+    context.skip(process.platform === 'win32' && fault.startsWith('zombie'));
     const { violations } = await runSchedule(context, mode, fault, anomaly === 'partial' ? { outputs } : {});
     expect(violations).toMatchObject([{ anomaly, cause: { key: `verify.cause.${cause}` } }]);
   });
 
   test('reports a hang without a fencing error, but not as a violation', async (context) => {
-    const { result, trialDetails } = await runSchedule(context, 'hangs-on-error', 'fatal-error Produce');
-    expect([result, trialDetails.at(-1)?.note?.key]).toEqual(['passed', 'verify.note.restarted']);
+    const { result, trialDetails } = await runSchedule(
+      context,
+      'hangs-on-error',
+      'fatal-error before Produce',
+    );
+    expect([result, trialDetails.at(-1)?.note?.key]).toEqual(['inconclusive', 'verify.note.restarted']);
   });
 
   test.for([
-    ['at-least-once', 'kill-before OffsetCommit'],
-    ['at-most-once', 'kill-before Produce'],
+    ['at-least-once', 'kill before OffsetCommit'],
+    ['at-most-once', 'kill before Produce'],
   ] as const)('an application keeps %s under %s', async ([guarantee, fault], context) => {
     expect((await runSchedule(context, guarantee, fault, { guarantee })).result).toBe('passed');
   });
 
   test.for([
-    ['at-least-once', 'summary.noFault'],
-    ['random-output', 'error.nondeterministic'],
+    ['at-least-once', 'summary.notReplayed'],
+    ['random-output', 'error.disagree'],
     ['no-output', 'error.noOutput'],
     ['flood', 'error.flood'],
   ] as const)('%s is inconclusive at EndTxn: %s', async ([mode, key], context) => {
-    expect(await runSchedule(context, mode, 'kill-before EndTxn')).toMatchObject({
+    expect(await runSchedule(context, mode, 'kill before EndTxn')).toMatchObject({
       result: 'inconclusive',
       summary: { key: `verify.${key}` },
     });
@@ -48,7 +52,7 @@ describe.concurrent('one fault', () => {
     const { result, trialDetails } = await runSchedule(
       context,
       'at-least-once-dead-letter',
-      'fatal-error Produce',
+      'fatal-error before Produce',
       { outputs, guarantee: 'at-least-once' },
     );
     expect([result, trialDetails.at(-1)?.note?.key]).toEqual(['inconclusive', 'verify.error.diverted']);
@@ -62,14 +66,14 @@ describe.concurrent('one fault', () => {
       process.exit(input.length === output.length ? 0 : 1);`,
     );
     const checkCommand = formatCommandLine([process.execPath, script]);
-    const { violations } = await runSchedule(context, 'at-least-once', 'kill-before OffsetCommit', {
-      checkCommand,
+    const { violations } = await runSchedule(context, 'at-least-once', 'kill before OffsetCommit', {
+      commands: { check: checkCommand },
     });
     expect(violations).toMatchObject([{ anomaly: 'check-failed', cause: null }]);
   });
 
   test('a saved failure fails again, and passes once the mistake is fixed', async (context) => {
-    const { outDirectory: out } = await runSchedule(context, 'at-least-once', 'kill-before OffsetCommit');
+    const { outDirectory: out } = await runSchedule(context, 'at-least-once', 'kill before OffsetCommit');
     const replay = (mode: string) =>
       runCli(
         'verify',
@@ -88,7 +92,7 @@ describe.concurrent('one fault', () => {
     expect(faulty).toMatchObject({ status: 1, out: expect.stringMatching(/DUPLICATE.+Cause.+--replay/s) });
     expect(fixed).toMatchObject({
       status: 0,
-      out: expect.stringMatching(/Not tried.+No violation in 3 trials/s),
+      out: expect.stringMatching(/Not tried.+No violation in 4 trials/s),
     });
     expect(fs.readdirSync(`${out}/transactional`)).toEqual(['report.html']);
     expect(fs.readFileSync(`${out}/at-least-once.xml`, 'utf8')).toContain('<failure message="duplicate">');

@@ -14,7 +14,7 @@ test('tells the story of a duplicated record', async (context) => {
   const { violations, outDirectory } = await runSchedule(
     context,
     'at-least-once',
-    'kill-before OffsetCommit',
+    'kill before OffsetCommit',
   );
   expect(violations[0]?.story.map(({ text }) => text.text)).toEqual(
     expect.arrayContaining([

@@ -1,0 +1,145 @@
+/** Finds the mistake behind a violation. A rule names a cause only if the recorded requests and command results prove it. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import { getFate } from '#core/history/batch.ts';
+import type { Attempt, Request } from '#core/history/entities.ts';
+import { PRESENT } from '#core/history/timeline.ts';
+import type { Cause } from '#core/lab-api/violation-messages.ts';
+import { WRITE_APIS } from '../plan.ts';
+import { FENCING_ERRORS } from '../trial/traffic.ts';
+import { type Commit, findError, type RecordTrail } from './record-trail.ts';
+
+/** An application that failed this often at one record was retrying it. */
+const RETRIED_ATTEMPTS_MIN = 3;
+
+/** Returns the cause of a trail's finding, if there is evidence for one. */
+export function findCause(trail: RecordTrail): Cause | undefined {
+  const { trial, finding, requests, writes, rows, input } = trail;
+  if (finding.rejection !== undefined) return undefined;
+  if (finding.anomaly === 'stuck') return 'swallowedFencing';
+  // Several causes rest on the absence of a request.
+  if (!trial.lab.history.isComplete) return undefined;
+  switch (finding.anomaly) {
+    case 'duplicate':
+      return findDuplicateCause(trail);
+    case 'lost':
+      return findClientLoss(trail) ?? (input?.record ? findSkipCause(trail) : findUnsentCause(trail));
+    case 'aborted-read':
+      return requests.some(({ completed }) => completed?.data.fetched?.isReadCommitted === false)
+        ? 'readUncommitted'
+        : undefined;
+    case 'reordered':
+      return writes.every(({ copy }) => copy.append.producerId < 0) ? 'noIdempotence' : undefined;
+    case 'partial':
+      return rows.expected > 0 ? 'dualWrite' : 'separateOutputs';
+    default:
+      return undefined;
+  }
+}
+
+function findDuplicateCause(trail: RecordTrail): Cause | undefined {
+  const { trial, requests, writes, reads, rows } = trail;
+  if (rows.count > rows.expected) return reads.length > 1 ? 'noUniqueKey' : undefined;
+  const committed = writes.filter(({ isCommitted }) => isCommitted).map(({ copy }) => copy);
+  const [first, last] = [committed[0], committed.at(-1)];
+  if (first === undefined || last === undefined) return undefined;
+  const writers = trial.instances.filter(({ clientId }) =>
+    committed.some(({ attempt }) => attempt?.request.clientId === clientId),
+  );
+  const isRetry = first !== last && writers.length === 1 && first.attempt?.batch === last.attempt?.batch;
+  if (isRetry && last.append.producerId < 0) return 'noIdempotence';
+  if (trial.context.commands.send !== undefined) return first === last ? undefined : 'resent';
+  if (!first.append.isTransactional) return 'noTransaction';
+  if (!requests.some(({ api }) => api === 'TxnOffsetCommit')) return 'offsetsOutside';
+  const record = trail.input?.record;
+  const own = trail.commits.findLast(({ request }) =>
+    first.transaction?.copies.some(({ frame }) => frame === request?.frame),
+  );
+  if (record === undefined || own === undefined) return undefined;
+  if (own.offset <= record.offset) return 'offsetBehind';
+  if (writers.length === 1) return first.transaction === last.transaction ? undefined : 'repeatedCommit';
+  const hasTwoIds = first.transaction?.transactionalId !== last.transaction?.transactionalId;
+  return hasTwoIds && writers.some((writer) => trial.traffic.getActivity(writer).omitsGeneration)
+    ? 'unfencedZombie'
+    : 'stalePosition';
+}
+
+/** Returns the cause if the producer regarded the record as stored. */
+function findClientLoss({ sends }: RecordTrail): Cause | undefined {
+  const isLostWithWeakAcks = ({ arrival, attempts }: Request) =>
+    arrival?.acks !== -1 && attempts.some(({ batch }) => getFate(batch, PRESENT).outcome === 'lost');
+  if (sends.some(isLostWithWeakAcks)) return 'weakAcks';
+  const isWronglyDeduplicated = ({ batch, original }: Attempt) =>
+    original?.attempt !== undefined && original.attempt.batch !== batch;
+  return sends.some(({ attempts }) => attempts.some(isWronglyDeduplicated)) ? 'reusedSequence' : undefined;
+}
+
+/** Returns the reason why a consumer moved past a record that has no output. */
+function findSkipCause(trail: RecordTrail): Cause | undefined {
+  const { trial, input, starts, commits } = trail;
+  const record = input?.record;
+  if (record === undefined) return undefined;
+  const resetsToLatest = starts.some(
+    (start) =>
+      start.offset > record.offset &&
+      trial.traffic.getActivity(start).latestLookups.has(partitionName(record)) &&
+      !commits.some(({ seq }) => seq < start.seq),
+  );
+  if (resetsToLatest) return 'startsAtLatest';
+  const commit = commits.find(({ offset }) => offset > record.offset);
+  return commit && findCommitCause(trail, commit);
+}
+
+/** Returns the reason why an offset commit passed a record that has no output. */
+function findCommitCause(trail: RecordTrail, commit: Commit): Cause | undefined {
+  const { finding, rows } = trail;
+  const clientId = commit.request?.clientId;
+  const commitSeq = commit.request?.seq ?? commit.seq;
+  const reads = trail.reads.filter((read) => read.clientId === clientId && read.seq < commit.seq);
+  const [firstRead, lastRead] = [reads[0], reads.at(-1)];
+  if (firstRead === undefined || lastRead === undefined) return undefined;
+  const listBetween = (requests: readonly Request[], fromSeq: number) =>
+    requests.filter((each) => each.clientId === clientId && fromSeq < each.seq && each.seq < commitSeq);
+  const failed = listBetween(trail.requests, firstRead.seq).filter(
+    (each) => WRITE_APIS.includes(each.api) && findError(each),
+  );
+  const sends = listBetween(trail.sends, firstRead.seq);
+  const attempts = Math.max(reads.length, finding.id === null ? 0 : sends.filter(findError).length);
+  const hasRetried = Math.min(attempts, failed.length) >= RETRIED_ATTEMPTS_MIN;
+
+  const sinceRead = listBetween(trail.requests, lastRead.seq);
+  const isAbortedByBroker =
+    sinceRead.some((each) => FENCING_ERRORS.some((error) => error === findError(each))) ||
+    trail.aborts.some(
+      ({ decision: { seq, cause } }) => cause === 'timeout' && lastRead.seq < seq && seq < commitSeq,
+    );
+  if (isAbortedByBroker && !hasRetried) return 'noRewindAfterBrokerAbort';
+  if (hasRetried) return 'skippedAfterRetries';
+  if (sinceRead.some(({ arrival }) => arrival?.isCommit === false)) return 'noRewind';
+  // Without IDs, nothing shows which request carried the record, or that this record is the missing one.
+  if (finding.id === null) return undefined;
+
+  const send = trail.sends.findLast((each) => each.clientId === clientId);
+  if (send === undefined) return rows.count < rows.expected ? 'commitBeforeStore' : 'earlyCommit';
+  const isAnswered = send.completed !== undefined && send.completed.seq < commitSeq;
+  if (isAnswered && findError(send)) return 'commitAfterFailedSend';
+  if (!isAnswered || send.completed?.data.responseSize === -1) return 'commitBeforeAck';
+  return rows.count < rows.expected ? 'commitBeforeStore' : 'earlyCommit';
+}
+
+/** Returns the reason why a service did not publish an input that it took from a command. */
+function findUnsentCause({ input, sends, observations, rows, writes }: RecordTrail): Cause | undefined {
+  if (input === undefined || writes.some(({ isCommitted }) => isCommitted)) return undefined;
+  const accepted = observations.find(({ observation }) => observation.kind === 'accepted');
+  if (rows.count > 0) return 'dualWrite';
+  if (accepted === undefined) return undefined;
+  const send = sends.at(-1);
+  const isAnswered =
+    send?.completed !== undefined &&
+    send.completed.seq < accepted.seq &&
+    send.completed.data.responseSize >= 0;
+  if (send === undefined || !isAnswered) return 'acceptedBeforeAck';
+  if (findError(send)) return 'acceptedAfterFailedSend';
+  return send.attempts.some(({ copy }) => copy?.transaction?.decision?.isCommit === false)
+    ? 'acceptedBeforeAck'
+    : undefined;
+}

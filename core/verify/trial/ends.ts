@@ -1,0 +1,41 @@
+/** The two ends of an application. Each is in Kafka, or is reached through a command of the user. */
+import type { OutputRecord, SubmittedInput } from '../observation.ts';
+import type { Instance } from './instance.ts';
+
+/** Feeds the application, and knows how far it has taken its input. */
+export interface TrialInput {
+  /** Everything that was submitted so far, in order. */
+  readonly submitted: readonly SubmittedInput[];
+  /** The accepted inputs that the application asks for. Those in a partition that it never reads are left out. */
+  readonly assigned: readonly SubmittedInput[];
+  /** The inputs whose output shows that the application is past all earlier ones. Undefined before they are submitted. */
+  readonly last: readonly SubmittedInput[] | undefined;
+  /** True if the application has received everything that was released. */
+  readonly isDelivered: boolean;
+  /** Releases the input of the steps from `firstStep` to `step`. */
+  release(firstStep: number, step: number): Promise<void>;
+  /** Returns whether the application can have received an ID in this trial. */
+  isReleased(id: string): boolean;
+  /** Continues to submit released input. @throws {MessageError} If that cannot work. */
+  poll(current: Instance): void;
+  /** Returns whether an instance has begun to take input. */
+  isReady(instance: Instance): boolean;
+  /** Returns whether the application has confirmed an input, by committing its offset or accepting it, so that it never gets it again. */
+  isConfirmed(input: SubmittedInput): boolean;
+  /** Returns whether an instance began to read after an input that nothing makes it return to. */
+  isPassedOver(input: SubmittedInput, instance: Instance): boolean;
+  close(): Promise<void>;
+}
+
+/** Observes the effects of the application. */
+export interface TrialOutput {
+  /** The effects that were visible at `observedMs`. */
+  readonly output: readonly OutputRecord[];
+  /** The monotonic time at which the last successful observation began. */
+  readonly observedMs: number;
+  /**
+   * Updates `output`, or begins to, unless it was observed after `staleMs`.
+   * @throws {MessageError} If the output cannot be judged.
+   */
+  refresh(staleMs: number): Promise<void> | void;
+}
