@@ -1,0 +1,80 @@
+package example;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Properties;
+import java.util.UUID;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+// Writes exactly one invoice for each order.
+public class Billing {
+  // An exception ends the process. Run it under a supervisor that starts it again.
+  public static void main(String[] args) throws InterruptedException {
+    var servers = System.getenv().getOrDefault("KAFKA_BOOTSTRAP_SERVERS", "localhost:9092");
+    try (var producer = createProducer(servers); var consumer = createConsumer(servers)) {
+      producer.initTransactions();
+      consumer.subscribe(List.of("orders"));
+      while (true) processBatch(consumer, producer);
+    }
+  }
+
+  static Producer<String, String> createProducer(String servers) {
+    // Each running instance needs its own ID. Set INSTANCE_NAME to keep it across restarts.
+    var instance = System.getenv().getOrDefault("INSTANCE_NAME", UUID.randomUUID().toString());
+    var props = new Properties();
+    props.put("bootstrap.servers", servers);
+    props.put("transactional.id", "billing-" + instance);
+    // Longer than the slowest batch. After a crash, consumers can wait this long.
+    props.put("transaction.timeout.ms", 10000);
+    return new KafkaProducer<>(props, new StringSerializer(), new StringSerializer());
+  }
+
+  static Consumer<String, String> createConsumer(String servers) {
+    var props = new Properties();
+    props.put("bootstrap.servers", servers);
+    props.put("group.id", "billing"); // the same for all instances
+    props.put("enable.auto.commit", false); // only the transaction commits offsets
+    props.put("isolation.level", "read_committed"); // skip aborted orders
+    props.put("auto.offset.reset", "earliest"); // without a committed offset, skip nothing
+    props.put("max.poll.records", 100); // keeps each transaction short
+    return new KafkaConsumer<>(props, new StringDeserializer(), new StringDeserializer());
+  }
+
+  static void processBatch(Consumer<String, String> consumer, Producer<String, String> producer)
+      throws InterruptedException {
+    var orders = consumer.poll(Duration.ofSeconds(1));
+    if (orders.isEmpty()) return;
+    producer.beginTransaction();
+    try {
+      for (var order : orders) {
+        producer.send(new ProducerRecord<>("invoices", order.key(), "invoice for " + order.value()));
+      }
+      // The group metadata lets the broker reject an instance that has lost its partitions.
+      producer.sendOffsetsToTransaction(orders.nextOffsets(), consumer.groupMetadata());
+      producer.commitTransaction(); // throws if any send failed
+    } catch (KafkaException error) {
+      error.printStackTrace();
+      // Throws if the producer is fenced or the commit's outcome is unknown. Let that end the process.
+      producer.abortTransaction();
+      rewind(consumer);
+      Thread.sleep(500);
+    }
+  }
+
+  // An abort does not move the consumer back. Without this, the aborted orders would be skipped.
+  static void rewind(Consumer<String, String> consumer) {
+    var committed = consumer.committed(consumer.assignment());
+    for (var partition : consumer.assignment()) {
+      var offset = committed.get(partition); // null before the first commit
+      if (offset == null) consumer.seekToBeginning(List.of(partition));
+      else consumer.seek(partition, offset);
+    }
+  }
+}
