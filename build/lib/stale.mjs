@@ -6,7 +6,16 @@ import { ROOT } from './install.mjs';
 
 /** The source of dist/sample: a log directory written by Apache Kafka, with committed, aborted and open transactions. */
 export const SAMPLE_SOURCE = 'test/fixtures/log-dirs/txn-basic/data';
-const SOURCES = ['core', 'electron', 'renderer', 'build', SAMPLE_SOURCE, 'package-lock.json', 'package.json'];
+const SOURCES = [
+  'core',
+  'electron',
+  'renderer',
+  'build',
+  'docs/examples',
+  SAMPLE_SOURCE,
+  'package-lock.json',
+  'package.json',
+];
 const STAMP_FILE = path.join(ROOT, 'dist', '.built-from');
 
 function* walkFiles(entry) {

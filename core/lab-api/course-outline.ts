@@ -50,3 +50,6 @@ export const CHALLENGE_IDS = [
 
 /** One of `CHALLENGE_IDS`. */
 export type ChallengeId = (typeof CHALLENGE_IDS)[number];
+
+/** The Maven projects in `docs/examples`. */
+export type ExampleProject = 'java-processor' | 'spring-processor' | 'spring-outbox';

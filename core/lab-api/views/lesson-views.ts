@@ -1,6 +1,6 @@
 /** View types for lessons. A lesson runs to its end at once, and the window then pages through the recording. */
 
-import type { LessonId } from '../course-outline.ts';
+import type { ExampleProject, LessonId } from '../course-outline.ts';
 import type { TransactionVersion } from './lab-views.ts';
 import type { ClaimId } from './scenario-views.ts';
 import type { Bilingual, FigureSpec, NarrationValues } from './story-views.ts';
@@ -24,9 +24,12 @@ export type LessonText = {
   readonly outcome: string;
   /** The advice that accompanies the lesson's code. */
   readonly takeaway: readonly [headline: string, body: string];
-  /** The Java code or the command that applies the lesson. */
-  readonly code: string;
 };
+
+/** Code from `docs/examples`: the body of a method of `Snippets.java`, or a project's file, whole or only some of its methods. */
+export type Excerpt =
+  | { readonly snippet: string }
+  | { readonly project: ExampleProject; readonly file: string; readonly methods?: readonly string[] };
 
 /** The description of a lesson. */
 export type LessonView = {
@@ -43,6 +46,8 @@ export type LessonView = {
   /** The step that reveals the answer, and the index of the correct option. */
   readonly prediction: { readonly step: string; readonly answer: number };
   readonly text: Bilingual<LessonText>;
+  /** The code that applies the lesson. */
+  readonly code: readonly Excerpt[];
 };
 
 /** A position that a lesson's script recorded, with the figure to draw there. The first has the ID `intro`. */

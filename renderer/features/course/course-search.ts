@@ -1,4 +1,5 @@
 import type { LessonView } from '#core/lab-api/views/lesson-views.ts';
+import { readExcerpt } from './code/excerpts.ts';
 
 /** Words of a question that do not identify its subject. */
 const STOP_WORD = /^(why|how|what|when|do|does|is|are|an?|the|왜|어떻게|언제)$/i;
@@ -19,18 +20,19 @@ export function searchLessons(lessons: readonly LessonView[], query: string): re
 }
 
 /** Returns 3 for a phrase in a lesson's names, 2 for a phrase in its text, 1 for separate words, and 0 for no match. */
-function rateMatch({ id, claims, text }: LessonView, query: string): number {
+function rateMatch({ id, claims, text, code }: LessonView, query: string): number {
   const languages = Object.values(text);
   const primary = [id, ...claims, ...languages.flatMap(({ title, control }) => [title, control])].join('\n');
-  const prose = languages.flatMap(({ question, intro, steps, experiment, takeaway, code }) => [
+  const prose = languages.flatMap(({ question, intro, steps, experiment, takeaway }) => [
     question,
     intro,
     ...Object.values(steps),
     experiment,
     takeaway,
-    code,
   ]);
-  const all = [primary, ...prose.flat()].join('\n');
+  const all = [primary, ...prose.flat(), ...code.flatMap((each) => Object.values(readExcerpt(each)))].join(
+    '\n',
+  );
   if (contains(primary, query)) return 3;
   if (contains(all, query)) return 2;
   const words = query.split(/[ ?]/).filter((word) => word !== '' && !STOP_WORD.test(word));

@@ -67,6 +67,7 @@ export const courseEn = {
   'lesson.noRecording':
     'The recording of this run could not be read. A lesson in another window may have replaced it.',
   'lesson.code': 'In your own project',
+  'lesson.excerpt': '{file}, from the example {project}',
   'lesson.copy': 'Copy',
   'lesson.keys': 'Try your own keys',
   'lesson.deeper': 'Go deeper',

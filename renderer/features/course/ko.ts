@@ -69,6 +69,7 @@ export const courseKo: typeof courseEn = {
   'lesson.noRecording':
     '이 실행의 기록을 읽지 못했습니다. 다른 창에서 레슨을 열어 기록이 지워졌을 수 있습니다.',
   'lesson.code': '내 프로젝트에 적용하기',
+  'lesson.excerpt': '{project} 예제의 {file}',
   'lesson.copy': '복사',
   'lesson.keys': '내 키로 파티션 계산해 보기',
   'lesson.deeper': '더 알아보기',

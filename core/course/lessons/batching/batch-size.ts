@@ -36,9 +36,6 @@ const en = {
     'batch.size limits a batch, not a record',
     'Raise it to send more records per request. The limits on a record are max.request.size in the producer and message.max.bytes in the broker, both about 1 MB by default.',
   ],
-  code: `var props = new Properties();           // settings for new KafkaProducer<>(props)
-props.put("batch.size", 65536);         // bytes per batch; default 16384
-props.put("max.request.size", 1048576); // larger records are rejected`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -74,9 +71,6 @@ const ko: typeof en = {
     'batch.size는 레코드 크기의 한도가 아닙니다',
     '값을 키우면 요청 하나에 더 많은 레코드를 보낼 수 있습니다. 레코드 크기를 제한하는 설정은 프로듀서의 max.request.size와 브로커의 message.max.bytes이며, 기본값은 둘 다 약 1MB입니다.',
   ],
-  code: `var props = new Properties();           // new KafkaProducer<>(props)에 넘길 설정
-props.put("batch.size", 65536);         // 배치당 바이트 수, 기본값 16384
-props.put("max.request.size", 1048576); // 이보다 큰 레코드는 거부`,
 };
 
 /** Overflows a batch, and then sends a record that is larger than a batch. */
@@ -88,6 +82,7 @@ export const batchSize: Lesson = {
   prediction: { step: 'large', answer: 1 },
   expected: { sizes: '3 + 1 + 1' },
   text: { en, ko },
+  code: [{ snippet: 'batchSize' }],
   async run(context, choice) {
     const example = await BatchingExample.start(context, { 'batch.size': choice });
     await context.show('intro');

@@ -46,8 +46,6 @@ const en = {
     'Choose lz4 or snappy for speed, zstd or gzip for size',
     'The gain depends on your data, so measure it with real records. Consumers need no setting, because each batch names its codec.',
   ],
-  code: `props.put("compression.type", "lz4"); // default: none
-props.put("linger.ms", 20);           // fuller batches compress better`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -79,8 +77,6 @@ const ko: typeof en = {
     '속도는 lz4나 snappy, 압축률은 zstd나 gzip이 유리합니다',
     '효과는 데이터에 따라 다르니 실제 레코드로 측정해 보세요. 배치에 코덱이 적혀 있으므로 컨슈머에는 따로 설정할 것이 없습니다.',
   ],
-  code: `props.put("compression.type", "lz4"); // 기본값 none
-props.put("linger.ms", 20);           // 배치가 찰수록 압축이 잘 됨`,
 };
 
 /** Sends the same batch with each codec. */
@@ -92,6 +88,7 @@ export const compression: Lesson = {
   prediction: { step: 'sent', answer: 0 },
   expected: { addedBytes: 0 },
   text: { en, ko },
+  code: [{ snippet: 'compression' }],
   async run(context, choice) {
     const example = await BatchingExample.start(context, { 'compression.type': choice });
     await context.show('intro');

@@ -34,11 +34,6 @@ const en = {
     'send() can block, so decide how long it may',
     'A larger buffer gets you through a short stall, but only postpones the problem if the broker stays slow. Always check the result of send(), for example in a callback.',
   ],
-  code: `props.put("buffer.memory", 33554432); // the default, 32 MiB
-props.put("max.block.ms", 5000);      // default 60000
-producer.send(record, (metadata, error) -> {
-    if (error != null) log.error("Send failed", error);
-});`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -72,11 +67,6 @@ const ko: typeof en = {
     'send()가 얼마나 기다려도 되는지 정해 두세요',
     '버퍼가 크면 잠깐의 정체는 넘길 수 있지만, 브로커가 계속 느리면 문제를 미룰 뿐입니다. send()의 결과는 콜백 등으로 반드시 확인하세요.',
   ],
-  code: `props.put("buffer.memory", 33554432); // 기본값, 32MiB
-props.put("max.block.ms", 5000);      // 기본값 60000
-producer.send(record, (metadata, error) -> {
-    if (error != null) log.error("Send failed", error);
-});`,
 };
 
 /** Sends four batches to a broker that does not respond. */
@@ -88,6 +78,7 @@ export const fullBuffer: Lesson = {
   prediction: { step: 'fourth', answer: 2 },
   expected: { accepted: 3 },
   text: { en, ko },
+  code: [{ snippet: 'fullBuffer' }],
   async run(context, choice) {
     const example = await BatchingExample.start(context, { 'buffer.memory': choice, 'linger.ms': '0' });
     holdProduceRequests(context, example.process.clientId);

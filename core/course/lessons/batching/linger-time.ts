@@ -36,7 +36,6 @@ const en = {
     'linger.ms trades a short delay for fewer requests',
     'Raise it for throughput (records per second), and lower it for latency (the delay of each record). The default is 5 ms since Kafka 4.0, and was 0 before.',
   ],
-  code: `props.put("linger.ms", 20); // wait up to 20 ms for more records`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -68,7 +67,6 @@ const ko: typeof en = {
     'linger.ms는 조금 기다리는 대신 요청 수를 줄입니다',
     '처리량(초당 레코드 수)이 중요하면 늘리고, 지연 시간(레코드 하나가 전달되는 시간)이 중요하면 줄이세요. 기본값은 Kafka 4.0부터 5ms이고 그 전에는 0이었습니다.',
   ],
-  code: `props.put("linger.ms", 20); // 다음 레코드를 최대 20ms 기다림`,
 };
 
 /** Sends three records that do not fill a batch. */
@@ -80,6 +78,7 @@ export const lingerTime: Lesson = {
   prediction: { step: 'sent', answer: 1 },
   expected: { reason: 'linger' },
   text: { en, ko },
+  code: [{ snippet: 'lingerTime' }],
   async run(context, choice) {
     const example = await BatchingExample.start(context, { 'linger.ms': choice });
     await context.show('intro');

@@ -35,9 +35,6 @@ const en = {
     'Retries prevent loss, but can create duplicates',
     'A consumer of this log would charge the customer twice. Keep retries on, and let the broker recognise them, as the next lesson shows.',
   ],
-  code: `// Both are defaults: retry until two minutes have passed.
-props.put("retries", Integer.MAX_VALUE);
-props.put("delivery.timeout.ms", 120000);`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -70,9 +67,6 @@ const ko: typeof en = {
     '재전송은 유실을 막지만 중복을 만들 수 있습니다',
     '이 로그를 읽는 컨슈머는 결제를 두 번 하게 됩니다. 재전송은 켜 두고 브로커가 중복을 걸러 내게 해야 합니다. 다음 레슨에서 알아봅니다.',
   ],
-  code: `// 둘 다 기본값입니다. 2분이 지날 때까지 재전송합니다.
-props.put("retries", Integer.MAX_VALUE);
-props.put("delivery.timeout.ms", 120000);`,
 };
 
 /** Retries after a lost ACK or a lost request, without idempotence. */
@@ -84,6 +78,7 @@ export const duplicates: Lesson = {
   prediction: { step: 'retry', answer: 1 },
   expected: { copies: 2 },
   text: { en, ko },
+  code: [{ snippet: 'duplicates' }],
   async run(context, choice) {
     const producer = await startOnNewTopic(context, 'orders', { 'enable.idempotence': 'false' });
     await context.show('intro');

@@ -36,8 +36,6 @@ const en = {
     'Set enable.idempotence=true, although it is the default',
     'A conflicting setting then stops the producer at start-up with a ConfigException, instead of causing duplicates months later.',
   ],
-  code: `props.put("enable.idempotence", true); // a conflict now fails at start-up
-props.put("acks", "all");`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -71,8 +69,6 @@ const ko: typeof en = {
     '기본값이더라도 enable.idempotence=true를 명시하세요',
     '그러면 충돌하는 설정이 있을 때 시작 단계에서 ConfigException이 발생합니다. 몇 달 뒤에 중복을 발견하는 것보다 훨씬 낫습니다.',
   ],
-  code: `props.put("enable.idempotence", true); // 충돌하는 설정이 있으면 시작할 때 실패
-props.put("acks", "all");`,
 };
 
 /** Starts a producer whose acks setting may conflict with idempotence, and loses an ACK. */
@@ -84,6 +80,7 @@ export const idempotenceSettings: Lesson = {
   prediction: { step: 'lost', answer: 2 },
   expected: { copies: 2, error: 'NONE' },
   text: { en, ko },
+  code: [{ snippet: 'idempotenceSettings' }],
   async run(context, choice) {
     const topic = await context.createTopic('orders');
     const config = {

@@ -31,7 +31,6 @@ const en = {
     "Idempotence makes the producer's own retries safe",
     'It is the default in current Java producers, but not in every client library. If your code calls send() again, that is a new record with a new sequence number, and it is stored again.',
   ],
-  code: `props.put("enable.idempotence", true);`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -60,7 +59,6 @@ const ko: typeof en = {
     '멱등성을 켜면 프로듀서의 자동 재전송이 안전해집니다',
     '최신 Java 프로듀서에서는 기본값이지만 그렇지 않은 라이브러리도 있습니다. 코드에서 send()를 다시 호출하면 새 시퀀스 번호가 붙으므로 한 번 더 저장됩니다.',
   ],
-  code: en.code,
 };
 
 /** Retries after a lost ACK, with or without idempotence. */
@@ -72,6 +70,7 @@ export const idempotence: Lesson = {
   prediction: { step: 'retry', answer: 2 },
   expected: { copies: 1, offset: 0 },
   text: { en, ko },
+  code: [{ snippet: 'idempotence' }],
   async run(context, choice) {
     const producer = await startOnNewTopic(context, 'orders', { 'enable.idempotence': choice });
     await context.show('intro');

@@ -38,8 +38,6 @@ const en = {
     'Without retries or ACKs, records can be lost',
     'That may be acceptable for frequent sensor readings, but not for orders. By default, the Java producer waits for ACKs and retries for up to two minutes.',
   ],
-  code: `// At most once: only for data that you can afford to lose.
-props.put("retries", 0);`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -76,8 +74,6 @@ const ko: typeof en = {
     '재전송이나 ACK를 끄면 레코드를 잃을 수 있습니다',
     '수시로 보내는 센서 값이라면 몰라도 주문에는 쓸 수 없습니다. Java 프로듀서는 기본적으로 ACK를 기다리고, 최대 2분 동안 재전송합니다.',
   ],
-  code: `// 최대 한 번 전송: 잃어도 되는 데이터에만 쓰세요.
-props.put("retries", 0);`,
 };
 
 /** Loses the request of the second of three records. */
@@ -89,6 +85,7 @@ export const lostRecords: Lesson = {
   prediction: { step: 'last', answer: 1 },
   expected: { stored: 'm1, m3', result: 'NETWORK_EXCEPTION' },
   text: { en, ko },
+  code: [{ snippet: 'lostRecords' }],
   async run(context, choice) {
     const config = { 'enable.idempotence': 'false', ...Object.fromEntries([choice.split('=')]) };
     const producer = await startOnNewTopic(context, 'orders', config);

@@ -36,8 +36,6 @@ const en = {
     "Idempotence also keeps a partition's records in order",
     'It does so with up to five requests in flight. Without it, a producer that retries keeps the order only if it sends one request at a time, which is slower.',
   ],
-  code: `props.put("enable.idempotence", true);
-props.put("max.in.flight.requests.per.connection", 5); // the default`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -73,8 +71,6 @@ const ko: typeof en = {
     '멱등성은 파티션 안의 순서도 지켜 줍니다',
     '응답을 기다리는 요청이 5개까지 있어도 순서가 유지됩니다. 멱등성 없이 재전송하면서 순서를 지키려면 요청을 하나씩 보내야 해서 느려집니다.',
   ],
-  code: `props.put("enable.idempotence", true);
-props.put("max.in.flight.requests.per.connection", 5); // 기본값`,
 };
 
 /** Fails the second of three batches in flight. */
@@ -86,6 +82,7 @@ export const ordering: Lesson = {
   prediction: { step: 'gap', answer: 1 },
   expected: { order: 'B0, B1, B2', third: 'OUT_OF_ORDER_SEQUENCE_NUMBER' },
   text: { en, ko },
+  code: [{ snippet: 'ordering' }],
   async run(context, choice) {
     const producer = await startOnNewTopic(context, 'orders', {
       ...THREE_BATCHES_CONFIG,

@@ -35,11 +35,6 @@ const en = {
     'Idempotence lasts only as long as one producer runs',
     'To be safe across restarts, give each order an ID by which consumers can skip repeats. If the input also comes from Kafka, transactions solve the problem; they are the next chapter.',
   ],
-  code: `// Producer: the ID stays the same when the order is sent again.
-record.headers().add("order-id", orderId.getBytes(UTF_8));
-
-// Consumer: save the ID together with the result, and skip known IDs.
-if (!payments.existsFor(orderId)) payments.create(orderId, amount);`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -70,11 +65,6 @@ const ko: typeof en = {
     '멱등성은 프로듀서가 실행되는 동안에만 유효합니다',
     '재시작에도 대비하려면 주문마다 ID를 붙여 컨슈머가 중복을 건너뛰게 하세요. 입력도 Kafka에서 읽는다면 다음 장의 트랜잭션으로 해결할 수 있습니다.',
   ],
-  code: `// 프로듀서: 주문을 다시 보내도 ID는 같습니다.
-record.headers().add("order-id", orderId.getBytes(UTF_8));
-
-// 컨슈머: 처리 결과와 함께 ID를 저장하고, 이미 있는 ID는 건너뜁니다.
-if (!payments.existsFor(orderId)) payments.create(orderId, amount);`,
 };
 
 /** Kills an idempotent producer, or only its connection, before an ACK. */
@@ -86,6 +76,7 @@ export const producerRestart: Lesson = {
   prediction: { step: 'again', answer: 1 },
   expected: { copies: 2 },
   text: { en, ko },
+  code: [{ snippet: 'producerRestart' }],
   async run(context, choice) {
     const producer = await startOnNewTopic(context, 'orders', {});
     const isCrash = choice === 'process';

@@ -38,9 +38,6 @@ const en = {
     'Keep the same transactional.id across restarts',
     'The coordinator can then clean up at once. With a new ID, consumers wait until the old transaction times out.',
   ],
-  code: `// Stable across restarts, and different for each running instance.
-props.put("transactional.id", "shop-" + instanceNumber);
-props.put("transaction.timeout.ms", 60000); // the default`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -77,9 +74,6 @@ const ko: typeof en = {
     '재시작해도 같은 transactional.id를 쓰세요',
     '그래야 코디네이터가 남은 트랜잭션을 바로 정리합니다. ID가 바뀌면 이전 트랜잭션이 타임아웃될 때까지 컨슈머가 기다려야 합니다.',
   ],
-  code: `// 재시작해도 같고, 동시에 실행되는 인스턴스끼리는 달라야 합니다.
-props.put("transactional.id", "shop-" + instanceNumber);
-props.put("transaction.timeout.ms", 60000); // 기본값`,
 };
 
 /** Replaces a producer that was killed in a transaction. */
@@ -92,6 +86,7 @@ export const crashedProducer: Lesson = {
   prediction: { step: 'takeover', answer: 1 },
   expected: { keys: 'o-2', aborts: 1 },
   text: { en, ko },
+  code: [{ project: 'java-processor', file: 'Billing.java', methods: ['createProducer'] }],
   async run(context, choice) {
     const topic = await context.createTopic('orders');
     const first = await context.startReadyProducer({ name: 'producer', topic, transactionalId: 'shop' });

@@ -41,15 +41,6 @@ const en = {
     'A fenced producer must stop',
     'Close it, and do not simply create another with the same transactional.id. That would fence the replacement, and the two would keep shutting each other out.',
   ],
-  code: `try {
-    producer.beginTransaction();
-    producer.send(record);
-    producer.commitTransaction();
-} catch (ProducerFencedException e) {
-    producer.close(); // another instance has taken over
-} catch (KafkaException e) {
-    producer.abortTransaction(); // can itself throw ProducerFencedException
-}`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -87,15 +78,6 @@ const ko: typeof en = {
     '펜싱된 프로듀서는 종료해야 합니다',
     '닫은 뒤 같은 transactional.id로 무작정 다시 만들면 안 됩니다. 그러면 새 프로듀서가 펜싱되어, 둘이 번갈아 서로를 차단하게 됩니다.',
   ],
-  code: `try {
-    producer.beginTransaction();
-    producer.send(record);
-    producer.commitTransaction();
-} catch (ProducerFencedException e) {
-    producer.close(); // 다른 인스턴스가 작업을 넘겨받음
-} catch (KafkaException e) {
-    producer.abortTransaction(); // 여기서도 ProducerFencedException이 날 수 있음
-}`,
 };
 
 /** Resumes a paused producer, which another may have replaced. */
@@ -108,6 +90,7 @@ export const zombieProducer: Lesson = {
   prediction: { step: 'resume', answer: 2 },
   expected: { result: 'PRODUCER_FENCED', keys: 'o-1', epoch: 2 },
   text: { en, ko },
+  code: [{ project: 'java-processor', file: 'Billing.java', methods: ['main', 'processBatch', 'rewind'] }],
   async run(context, choice) {
     const topic = await context.createTopic('orders');
     const first = await context.startReadyProducer({ name: 'producer', topic, transactionalId: 'shop' });

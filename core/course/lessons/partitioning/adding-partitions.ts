@@ -39,7 +39,6 @@ const en = {
     'Create a keyed topic with room to grow',
     'Partitions can be added but not removed. If you must add some and order matters, first stop the producers and let the consumers finish the stored records.',
   ],
-  code: `kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders --partitions 12`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -76,7 +75,6 @@ const ko: typeof en = {
     '키를 쓰는 토픽은 처음부터 파티션을 넉넉히 만드세요',
     '파티션은 늘릴 수는 있어도 줄일 수는 없습니다. 순서가 중요한 토픽을 꼭 늘려야 한다면, 먼저 프로듀서를 멈추고 컨슈머가 남은 레코드를 다 읽을 때까지 기다리세요.',
   ],
-  code: en.code,
 };
 
 /** Follows one key while its topic grows. */
@@ -88,6 +86,7 @@ export const addingPartitions: Lesson = {
   prediction: { step: 'after', answer: 2 },
   expected: { used: 2 },
   text: { en, ko },
+  code: [{ snippet: 'addingPartitions' }],
   async run(context, choice) {
     const count = Number(choice);
     const topic = await context.createTopic('orders', { partitions: 3 });

@@ -32,8 +32,6 @@ const en = {
     'Keep the default partitioner, which is sticky',
     "Many courses say that keyless records go round robin. That was the Java producer's default only before Kafka 2.4. If a short test puts all your records in one partition, nothing is wrong.",
   ],
-  code: `// No key and no partitioner.class: the sticky partitioner chooses.
-producer.send(new ProducerRecord<>("orders", value));`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -66,8 +64,6 @@ const ko: typeof en = {
     '기본값인 스티키 파티셔너를 그대로 쓰세요',
     '키가 없으면 라운드 로빈이라고 설명하는 강의가 많지만, 이는 Kafka 2.4 이전 Java 프로듀서의 기본 동작입니다. 짧은 테스트에서 레코드가 한 파티션에 몰려도 정상입니다.',
   ],
-  code: `// 키와 partitioner.class가 없으면 스티키 파티셔너가 쓰입니다.
-producer.send(new ProducerRecord<>("orders", value));`,
 };
 
 /** Sends five keyless records with the round-robin or the sticky partitioner. */
@@ -79,6 +75,7 @@ export const keylessRecords: Lesson = {
   prediction: { step: 'five', answer: 1 },
   expected: { sizes: '2 + 2 + 1' },
   text: { en, ko },
+  code: [{ snippet: 'keylessRecords' }],
   async run(context, choice) {
     const settings = choice === 'sticky' ? {} : { 'partitioner.class': 'RoundRobinPartitioner' };
     const example = await BatchingExample.start(context, settings, 3);

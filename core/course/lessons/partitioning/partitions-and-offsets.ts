@@ -36,9 +36,6 @@ const en = {
     'A topic, a partition and an offset identify a record',
     'In Java, the producer’s send() method writes a record, and its result contains all three. Records whose order matters must share a partition, and the next lesson shows how to arrange that.',
   ],
-  code: `var record = new ProducerRecord<>("orders", key, value);
-RecordMetadata stored = producer.send(record).get();
-System.out.println(stored.partition() + ", " + stored.offset());`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -74,7 +71,6 @@ const ko: typeof en = {
     '토픽, 파티션, 오프셋이 레코드의 주소입니다',
     'Java에서는 프로듀서의 send()로 레코드를 보내며, 그 결과에 세 가지가 모두 들어 있습니다. 순서가 중요한 레코드는 같은 파티션에 넣어야 합니다. 그 방법은 다음 레슨에서 알아봅니다.',
   ],
-  code: en.code,
 };
 
 /** Writes five records to the partitions in turn. */
@@ -86,6 +82,7 @@ export const partitionsAndOffsets: Lesson = {
   prediction: { step: 'fifth', answer: 1 },
   expected: { partition: 1, offset: 1 },
   text: { en, ko },
+  code: [{ snippet: 'partitionsAndOffsets' }],
   async run(context, choice) {
     const partitions = Number(choice);
     const topic = await context.createTopic('orders', { partitions });

@@ -35,8 +35,6 @@ const en = {
     'Give the same key to records that must stay in order',
     'Client libraries do not all use the same hash. If programs in different languages write to one topic, check that they choose the same partitions.',
   ],
-  code: `// The second argument is the key.
-producer.send(new ProducerRecord<>("orders", customerId, order));`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -70,8 +68,6 @@ const ko: typeof en = {
     '순서를 지켜야 하는 레코드에는 같은 키를 쓰세요',
     '해시 함수는 클라이언트 라이브러리마다 다를 수 있습니다. 여러 언어로 만든 프로그램이 한 토픽에 쓴다면 같은 파티션을 고르는지 확인하세요.',
   ],
-  code: `// 두 번째 인자가 키입니다.
-producer.send(new ProducerRecord<>("orders", customerId, order));`,
 };
 
 /** Sends three customers' orders, keyed by customer or by order. */
@@ -83,6 +79,7 @@ export const recordKeys: Lesson = {
   prediction: { step: 'again', answer: 0 },
   expected: { used: 1 },
   text: { en, ko },
+  code: [{ snippet: 'recordKeys' }],
   async run(context, choice) {
     const topic = await context.createTopic('orders', { partitions: 3 });
     const producer = await context.startReadyProducer({ name: 'producer', topic });

@@ -48,7 +48,6 @@ const en = {
     'Use acks=all for records that you must not lose',
     'Each ACK takes a little longer, but every in-sync replica then has the record. The next lesson closes the remaining gap.',
   ],
-  code: `props.put("acks", "all"); // the default since Kafka 3.0`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -89,7 +88,6 @@ const ko: typeof en = {
     '잃으면 안 되는 레코드에는 acks=all을 쓰세요',
     'ACK가 조금 늦어지는 대신 ISR의 모든 레플리카에 레코드가 남습니다. 아직 빈틈이 하나 있는데, 다음 레슨에서 다룹니다.',
   ],
-  code: `props.put("acks", "all"); // Kafka 3.0부터 기본값`,
 };
 
 /** Kills the leader while it has the only copy of a record. */
@@ -102,6 +100,7 @@ export const leaderFailure: Lesson = {
   prediction: { step: 'failover', answer: 2 },
   expected: { stored: 'A, C', result: 'NONE' },
   text: { en, ko },
+  code: [{ snippet: 'leaderFailure' }],
   async run(context, choice) {
     const topic = await createReplicatedTopic(context, 'orders');
     const producer = await context.startReadyProducer({ name: 'producer', topic, config: { acks: choice } });

@@ -33,7 +33,6 @@ const en = {
     'Combine three replicas, a minimum of two, and acks=all',
     'One broker can then fail without stopping writes or losing an acknowledged record. The default minimum is 1, so you must set it yourself.',
   ],
-  code: `kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders --replication-factor 3 --config min.insync.replicas=2`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -66,7 +65,6 @@ const ko: typeof en = {
     '레플리카 3개, 최소 ISR 2, acks=all을 함께 쓰세요',
     '그러면 브로커 한 대가 죽어도 쓰기를 계속할 수 있고, ACK를 받은 레코드도 잃지 않습니다. min.insync.replicas의 기본값은 1이므로 직접 설정해야 합니다.',
   ],
-  code: en.code,
 };
 
 /** Writes with acks=all while the followers fail one by one. */
@@ -79,6 +77,7 @@ export const minInsyncReplicas: Lesson = {
   prediction: { step: 'one', answer: 1 },
   expected: { stored: 'A, B', result: 'NOT_ENOUGH_REPLICAS' },
   text: { en, ko },
+  code: [{ snippet: 'minInsyncReplicas' }],
   async run(context, choice) {
     const topic = await createReplicatedTopic(context, 'orders', { minIsr: choice });
     // Without retries, send() reports a rejection at once instead of after delivery.timeout.ms.

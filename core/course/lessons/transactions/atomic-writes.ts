@@ -35,15 +35,6 @@ const en = {
     'Put writes that belong together in one transaction',
     'They can span partitions and topics. The guarantee holds only for read_committed consumers; the others receive aborted records too.',
   ],
-  code: `props.put("transactional.id", "shop"); // explained in the next lesson
-var producer = new KafkaProducer<String, String>(props);
-producer.initTransactions();
-
-producer.beginTransaction();
-producer.send(debit);
-producer.send(credit);
-if (isApproved) producer.commitTransaction();
-else producer.abortTransaction();`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -74,15 +65,6 @@ const ko: typeof en = {
     '함께 반영되어야 하는 쓰기는 한 트랜잭션으로 묶으세요',
     '여러 파티션과 토픽에 걸쳐 묶을 수 있습니다. 단, read_committed 컨슈머에게만 보장됩니다. 그 밖의 컨슈머는 중단된 레코드도 받습니다.',
   ],
-  code: `props.put("transactional.id", "shop"); // 다음 레슨에서 설명
-var producer = new KafkaProducer<String, String>(props);
-producer.initTransactions();
-
-producer.beginTransaction();
-producer.send(debit);
-producer.send(credit);
-if (isApproved) producer.commitTransaction();
-else producer.abortTransaction();`,
 };
 
 /** Writes to two partitions in one transaction. */
@@ -96,6 +78,7 @@ export const atomicWrites: Lesson = {
   prediction: { step: 'end', answer: 1 },
   expected: { stored: 2, received: 0 },
   text: { en, ko },
+  code: [{ snippet: 'atomicWrites' }],
   async run(context, choice) {
     const topic = await context.createTopic('accounts', { partitions: 2 });
     const producer = await context.startReadyProducer({ name: 'producer', topic, transactionalId: 'shop' });

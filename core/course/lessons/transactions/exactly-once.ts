@@ -37,12 +37,6 @@ const en = {
     'Commit the input offsets in the same transaction as the output',
     'The guarantee covers only what is written to Kafka. Your code can still run twice, so an email or a database update needs its own protection against repeats.',
   ],
-  code: `// Consumer (4.0 or newer): enable.auto.commit=false, isolation.level=read_committed
-var records = consumer.poll(Duration.ofSeconds(1));
-producer.beginTransaction();
-for (var order : records) producer.send(toInvoice(order));
-producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
-producer.commitTransaction();`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -79,12 +73,6 @@ const ko: typeof en = {
     '입력 오프셋을 출력과 같은 트랜잭션에서 커밋하세요',
     '보장 범위는 Kafka에 쓰는 데이터까지입니다. 코드 자체는 두 번 실행될 수 있으므로 이메일 발송이나 DB 갱신에는 별도의 중복 방지가 필요합니다.',
   ],
-  code: `// 컨슈머(4.0 이상) 설정: enable.auto.commit=false, isolation.level=read_committed
-var records = consumer.poll(Duration.ofSeconds(1));
-producer.beginTransaction();
-for (var order : records) producer.send(toInvoice(order));
-producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
-producer.commitTransaction();`,
 };
 
 /** Kills a processor between writing its output and committing its input offset. */
@@ -97,6 +85,13 @@ export const exactlyOnce: Lesson = {
   prediction: { step: 'again', answer: 0 },
   expected: { keys: 'o-1, o-2', stored: 'o-1 o-2 o-2' },
   text: { en, ko },
+  code: [
+    {
+      project: 'java-processor',
+      file: 'Billing.java',
+      methods: ['createConsumer', 'processBatch', 'rewind'],
+    },
+  ],
   async run(context, choice) {
     const input = await context.createTopic('orders');
     const topic = await context.createTopic('invoices');

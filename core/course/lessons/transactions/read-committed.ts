@@ -42,7 +42,6 @@ const en = {
     'Ask for read_committed, and keep transactions short',
     "The Java consumer's default is read_uncommitted. One open transaction holds up every read_committed consumer of the partitions that it has written to.",
   ],
-  code: `consumerProps.put("isolation.level", "read_committed");`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -79,7 +78,6 @@ const ko: typeof en = {
     'read_committed를 설정하고 트랜잭션은 짧게 유지하세요',
     'Java 컨슈머의 기본값은 read_uncommitted입니다. 트랜잭션 하나만 열려 있어도 그 파티션의 read_committed 컨슈머가 모두 기다리게 됩니다.',
   ],
-  code: en.code,
 };
 
 /** Commits one transaction behind another that is still open. */
@@ -92,6 +90,7 @@ export const readCommitted: Lesson = {
   prediction: { step: 'blocked', answer: 2 },
   expected: { early: 0, keys: 'a-1, b-1' },
   text: { en, ko },
+  code: [{ snippet: 'readCommitted' }],
   async run(context, choice) {
     const topic = await context.createTopic('orders');
     const start = (transactionalId: string) =>

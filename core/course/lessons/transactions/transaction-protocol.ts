@@ -53,10 +53,6 @@ const en = {
     'Four calls drive the whole protocol',
     'The code is the same for both versions. A Java producer from 4.0 on uses TV2 if the brokers have transaction.version=2.',
   ],
-  code: `producer.initTransactions();  // FindCoordinator, InitProducerId
-producer.beginTransaction();  // no request
-producer.send(record);        // AddPartitionsToTxn (TV1 only), Produce
-producer.commitTransaction(); // EndTxn`,
 } satisfies LessonText;
 
 const ko: typeof en = {
@@ -109,10 +105,6 @@ const ko: typeof en = {
     '메서드 네 개가 이 모든 과정을 처리합니다',
     '어느 버전이든 코드는 같습니다. 4.0 이상의 Java 프로듀서는 브로커가 transaction.version=2이면 TV2를 씁니다.',
   ],
-  code: `producer.initTransactions();  // FindCoordinator, InitProducerId
-producer.beginTransaction();  // 요청 없음
-producer.send(record);        // AddPartitionsToTxn(TV1만), Produce
-producer.commitTransaction(); // EndTxn`,
 };
 
 /** Walks through one transaction, from FindCoordinator to CompleteCommit. */
@@ -125,6 +117,7 @@ export const transactionProtocol: Lesson = {
   prediction: { step: 'prepare', answer: 1 },
   expected: { states: 'Empty Ongoing PrepareCommit CompleteCommit' },
   text: { en, ko },
+  code: [{ snippet: 'transactionProtocol' }],
   async run(context) {
     const topic = await context.createTopic('orders');
     const start = context.mark();

@@ -33,12 +33,13 @@ export class LessonRunner {
   }
 
   list(): readonly LessonView[] {
-    return this.#lessons.map(({ id, claims, control, prediction, text }) => ({
+    return this.#lessons.map(({ id, claims, control, prediction, text, code }) => ({
       id,
       claims,
       control,
       prediction,
       text,
+      code,
     }));
   }
 

@@ -3,28 +3,18 @@
 
   import type { LessonView } from '#core/lab-api/views/lesson-views.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import Button from '../../../ui/controls/Button.svelte';
-  import { Copier } from '../../../ui/copier.svelte.ts';
-  import Panel from '../../../ui/Panel.svelte';
   import ClaimItem from '../claims/ClaimItem.svelte';
+  import CodePanel from '../code/CodePanel.svelte';
   import KeyTester from '../keys/KeyTester.svelte';
 
   const { lesson }: { readonly lesson: LessonView } = $props();
-  const text = useText();
-  const { t } = text;
-  const { code } = $derived(lesson.text[text.language]);
-  const copier = new Copier();
+  const { t } = useText();
 </script>
 
 <div class="takeaway">
-  <Panel title={t('lesson.code')} isPadded>
-    {#snippet tools()}
-      <Button size="small" onclick={() => copier.copy(code, 'code')}
-        >{t(copier.isCopied('code') ? 'ui.copied' : 'lesson.copy')}</Button
-      >
-    {/snippet}
-    <pre>{code}</pre>
-  </Panel>
+  {#each lesson.code as excerpt (excerpt)}
+    <CodePanel {excerpt} />
+  {/each}
   {#if lesson.id === 'record-keys' || lesson.id === 'adding-partitions'}
     <details>
       <summary>{t('lesson.keys')}</summary>
@@ -43,11 +33,6 @@
   .takeaway {
     display: grid;
     gap: var(--gutter);
-  }
-  pre {
-    margin: 0;
-    font: var(--fs-lead) / 1.6 var(--font-mono);
-    white-space: pre-wrap;
   }
   summary {
     padding: 6px 4px;
