@@ -8,6 +8,8 @@ import type { Instance } from './instance.ts';
 import type { CommandRunner } from './user-commands.ts';
 
 const RETRY_MS = 500;
+/** A slow command is followed by a pause of a few times its duration, so that reading does not take the application's CPU time. */
+const PAUSE = { factor: 3, msMax: 2_000 };
 
 /** The part of a trial on which its `--read` command depends. */
 interface Reader {
@@ -61,6 +63,7 @@ export class CommandOutput implements TrialOutput {
       if (endedMs - this.failure.sinceMs < this.#failureMsMax) return;
       throw new MessageError(verifyMessage('verify.error.readFails', { reason }));
     }
+    this.#nextMs = endedMs + Math.min(PAUSE.factor * (endedMs - startedMs), PAUSE.msMax);
     const rows = stdout.map((line, offset) => ({
       topic: ROWS,
       partition: 0,

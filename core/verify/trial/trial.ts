@@ -398,7 +398,8 @@ export class Trial {
 
   async #observe(): Promise<void> {
     const { input } = this;
-    const intervalMs = Math.min(Math.max(this.quietMs / 2, READ_INTERVAL_MS.min), READ_INTERVAL_MS.max);
+    const { min, max } = READ_INTERVAL_MS;
+    const intervalMs = this.#isStarting ? max : Math.min(Math.max(this.quietMs / 2, min), max);
     for (const output of this.#outputs)
       await output.refresh(Math.max(this.#staleMs, this.nowMs - intervalMs));
     const progress = [
