@@ -58,6 +58,8 @@ type ClientMessage = Arrow & {
   readonly delivery: MessageDelivery;
 };
 type PartitionNote = { readonly topic: string; readonly partition: number };
+/** The number of inputs that an item stands for, and the IDs of the first few. */
+type InputIds = { readonly ids: readonly string[]; readonly count: number };
 type LeaderNote = PartitionNote & {
   readonly frame: number;
   /**
@@ -134,6 +136,13 @@ type ItemFields = {
     readonly isTimeout: boolean;
   };
   sendFailed: { readonly client: number; readonly error: string };
+  /** What a fault search's `--send` command did with an instance, outside Kafka. */
+  submitted: InputIds & { readonly client: number; readonly outcome: 'sent' | 'accepted' | 'failed' };
+  /** Rows that its `--read` command printed for the first time. It is unknown which instance stored them, and exactly when. */
+  rowsRead: InputIds & {
+    /** Whether these inputs already had a row. */
+    readonly isRepeated: boolean;
+  };
   broker: {
     readonly change: 'stopped' | 'crashed' | 'started' | 'paused' | 'resumed';
     /** Set if there are several brokers. */

@@ -30,6 +30,7 @@
   class:client={'client' in item}
   class:leader={'producers' in item}
   class:band={isBand(item)}
+  class:outside={item.kind === 'rowsRead'}
   style:--tone={label.glyph && `var(--${GLYPH_COLOURS[label.isFailure ? 'fails' : label.glyph]})`}
 >
   <b class="title">
@@ -112,6 +113,9 @@
     border: 1px solid var(--tone, var(--line-strong));
     border-radius: var(--r-1);
     background: var(--bg-well);
+  }
+  .outside {
+    border-style: dashed;
   }
   .title {
     display: flex;

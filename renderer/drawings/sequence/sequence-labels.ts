@@ -146,9 +146,22 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
         detail: partitionName(item),
         glyph: item.isPending ? 'open' : 'committed',
       };
+    case 'submitted':
+    case 'rowsRead':
+      return describeOutside(item, t);
     default:
       return describeNotice(item, t);
   }
+}
+
+function describeOutside(item: SequenceItem<'submitted' | 'rowsRead'>, t: Translate): SequenceLabel {
+  const { count } = item;
+  const ids = join(...item.ids, count > item.ids.length && '…');
+  const title =
+    item.kind === 'submitted'
+      ? t(`sequence.submitted.${item.outcome}`, { ids, count })
+      : t(item.isRepeated ? 'sequence.rowsReadAgain' : 'sequence.rowsRead', { ids, count });
+  return { title, remark: t('sequence.outside'), glyph: 'observed' };
 }
 
 function describeFailedCheck(

@@ -38,7 +38,7 @@ export function getSpacerName(item: SequenceItem): string | undefined {
 
 /** Returns true for an item that spans all lifelines. */
 export function isBand({ kind }: SequenceItem): boolean {
-  return kind === 'fold' || kind === 'gap' || kind === 'broker' || kind === 'leaderChanged';
+  return ['fold', 'gap', 'broker', 'leaderChanged', 'rowsRead'].includes(kind);
 }
 
 function isOtherExchange(a: SequenceItem, b: SequenceItem): boolean {

@@ -52,6 +52,8 @@ function isNotable(item: SequenceItem): boolean {
         'markerRejected',
         'noResponse',
         'sendFailed',
+        'submitted',
+        'rowsRead',
         'broker',
         'leaderChanged',
         'gap',

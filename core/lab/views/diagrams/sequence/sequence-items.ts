@@ -8,6 +8,7 @@ import { toGapView } from '../../timeline-items.ts';
 import { findClient } from '../participants.ts';
 import { listStatePartitions } from '../role-brokers.ts';
 import { type SequenceScope, toMessageItem } from './message-items.ts';
+import { OutsideItems } from './outside-items.ts';
 
 const COORDINATOR = 'transactionCoordinator';
 
@@ -15,6 +16,7 @@ const COORDINATOR = 'transactionCoordinator';
 export class SequenceItems {
   /** Oldest first. */
   readonly all: SequenceItem[] = [];
+  readonly #outside = new OutsideItems(this.all);
   readonly #history: History;
   readonly #scope: SequenceScope;
 
@@ -37,6 +39,8 @@ export class SequenceItems {
     else if (entry.kind === 'processChanged') this.#addProcessChange(entry);
     else if (entry.kind === 'brokerChanged') this.#addBrokerChange(entry);
     else if (entry.kind === 'leadershipChanged') this.#addLeaderChange(entry);
+    else if (entry.kind === 'commandObserved')
+      this.#outside.add(entry, findClient(this.#scope.participants, entry.observation.clientId));
   }
 
   #addState({ seq, atMs, change }: Entry<'transactionChanged'>): void {

@@ -55,6 +55,28 @@ describe('sequence view', () => {
     expect(items.filter((item) => item.kind === 'noResponse')).toMatchObject([{ api: 'EndTxn', isTimeout }]);
   });
 
+  it('draws what commands observed outside Kafka, with one row for the failures of a starting instance', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({});
+    const observe = (id: string, ...kinds: readonly ('sent' | 'accepted' | 'failed' | 'stored')[]) => {
+      for (const kind of kinds)
+        lab.sim.lab.bus.publish('command.observed', { kind, id, clientId: producer.clientId });
+    };
+    for (const id of ['a', 'b', 'c']) observe(id, 'sent', 'failed');
+    observe('d', 'sent');
+    await lab.send(producer, 'd');
+    observe('d', 'failed', 'stored');
+    observe('e', 'stored', 'stored');
+    const { items } = await lab.view(producer);
+    expect(items.filter((item) => 'ids' in item)).toMatchObject([
+      { outcome: 'failed', count: 3 },
+      { outcome: 'sent', ids: ['d'] },
+      { outcome: 'failed', ids: ['d'] },
+      { kind: 'rowsRead', ids: ['d', 'e'], isRepeated: false },
+      { kind: 'rowsRead', ids: ['e'], isRepeated: true },
+    ]);
+  });
+
   it('draws a timeout before the retries if the broker does not read the close', async () => {
     const lab = await SequenceLab.start();
     const producer = await lab.startProducer({});
