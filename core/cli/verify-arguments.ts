@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Guarantee } from '#core/lab-api/views/verify-views.ts';
 import { tryParseJson } from '#core/snapshot/archive/text-entry.ts';
+import type { ReportLanguage } from '#core/verify/format-report.ts';
 import type { UserCommands } from '#core/verify/trial/user-commands.ts';
 import type { VerifyOptions } from '#core/verify/verify-application.ts';
 import {
@@ -35,13 +36,16 @@ export interface VerifyArguments
     Readonly<Partial<Record<'count' | 'records' | 'budget' | 'jobs' | 'replay' | 'out' | 'junit', string>>>,
     Readonly<Partial<Record<'input' | 'output' | 'deadLetter', readonly string[]>>> {
   readonly guarantee: Guarantee;
+  readonly language: ReportLanguage;
   readonly allowRestart: boolean;
   readonly keepTrials: boolean;
   readonly json: boolean;
 }
 
 /** @throws {UsageError} */
-export function parseSearchOptions(args: VerifyArguments): Omit<VerifyOptions, 'workload' | 'outDirectory'> {
+export function parseSearchOptions(
+  args: VerifyArguments,
+): Omit<VerifyOptions, 'workload' | 'outDirectory'> & Pick<VerifyArguments, 'language'> {
   const { send, read, reset, check, budget } = args;
   const [, index = 0, count = 0] = /^(\d{1,4})\/(\d{1,4})$/.exec(args.shard)?.map(Number) ?? [];
   if (index < 1 || index > count)
@@ -63,6 +67,7 @@ export function parseSearchOptions(args: VerifyArguments): Omit<VerifyOptions, '
     port: parsePortOption('--port', args.port),
     allowsRestart: args.allowRestart,
     keepsTrials: args.keepTrials,
+    language: args.language,
   };
 }
 

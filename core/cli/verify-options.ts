@@ -115,6 +115,11 @@ function addSearchOptions(verify: Command): void {
       '--out <dir>',
       'directory for report.html and the .fence files (default: fencepost-verify, or fencepost-verify/replay)',
     )
+    .addOption(
+      new Option('--language <code>', 'language of report.html and of the titles in the .fence files')
+        .choices(['en', 'ko'])
+        .default('en'),
+    )
     .option('--keep-trials', 'save a .fence file for every trial', false)
     .option('--junit <file>', 'write the trials as JUnit XML')
     .option('--json', 'print one JSON object instead of text', false);

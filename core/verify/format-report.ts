@@ -1,11 +1,131 @@
 /** The text forms of a report: for the terminal, the replay page and JUnit XML. */
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { groupBy } from '#core/base/group-by.ts';
+import { type Message, translateMessage } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
-import { describeSchedule } from '#core/lab-api/verify-messages.ts';
-import type { TrialView, VerifyReport, ViolationView } from '#core/lab-api/views/verify-views.ts';
+import { describeSchedule, verifyMessage, verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
+import type { ReplayReport, ReportSection } from '#core/lab-api/views/replay-views.ts';
+import {
+  DEFAULT_SETTLE_SECONDS,
+  type TrialView,
+  type VerifyReport,
+  type ViolationView,
+} from '#core/lab-api/views/verify-views.ts';
+import { violationMessagesKo } from '#core/lab-api/violation-messages.ts';
 import { isJudged } from './report.ts';
+import { COMMAND_OPTIONS, type UserCommands } from './trial/user-commands.ts';
+
+const TEMPLATES = { en: {}, ko: { ...verifyMessagesKo, ...violationMessagesKo } };
+
+/** A language of the report page. */
+export type ReportLanguage = ReplayReport['language'];
+
+/** The settings of a search that its report page depends on. */
+export interface PageOptions {
+  /** The page only names the options that have a command, because a command can contain a password. */
+  readonly commands: UserCommands;
+  readonly port: number;
+  readonly settleMs: number;
+  /** Defaults to English. */
+  readonly language?: ReportLanguage | undefined;
+}
+
+/** Returns the text of a search's message in a language. */
+export function translate(message: Message, language: ReportLanguage): string {
+  return translateMessage(message, TEMPLATES[language]);
+}
+
+/** Returns the top of the report page: the first violation's cause, fix and replay command, then the others and the limits. */
+export function describePage(report: VerifyReport, options: PageOptions): ReplayReport {
+  const [violation] = report.violations;
+  const toText = (language: ReportLanguage) => ({
+    title: translate(
+      violation?.headline ??
+        verifyMessage(`verify.page.${report.result === 'passed' ? 'passed' : 'inconclusive'}`),
+      language,
+    ),
+    sections: listSections(report, options, language).filter(({ lines }) => lines.length > 0),
+  });
+  return { language: options.language ?? 'en', en: toText('en'), ko: toText('ko') };
+}
+
+function listSections(report: VerifyReport, options: PageOptions, language: ReportLanguage): ReportSection[] {
+  const [violation, ...others] = report.violations;
+  const section = (
+    name:
+      | 'result'
+      | 'fault'
+      | 'cause'
+      | 'fix'
+      | 'replay'
+      | 'around'
+      | 'lastLines'
+      | 'others'
+      | 'notTried'
+      | 'notes',
+    kind: ReportSection['kind'],
+    lines: readonly (Message | string | null)[],
+  ): ReportSection => ({
+    heading: translate(verifyMessage(`verify.page.${name}`), language),
+    kind,
+    lines: lines
+      .filter((line) => line !== null)
+      .map((line) => (typeof line === 'string' ? line : translate(line, language))),
+  });
+  const output = (violation ?? report).applicationOutput.map(
+    ({ instance, text }) => `instance-${instance}: ${escapeUnprintable(text)}`,
+  );
+  const findings =
+    violation === undefined
+      ? [section('result', 'text', [report.summary]), section('lastLines', 'log', output)]
+      : [
+          section('fault', 'text', [describeOccurrence(violation)]),
+          section('cause', 'text', [violation.cause ?? verifyMessage('verify.page.noCause')]),
+          section('fix', 'text', [violation.fix]),
+          section('replay', 'command', [formatReplayTemplate(violation, options)]),
+          section('around', 'log', output),
+          section('others', 'text', others.map(describeOther)),
+        ];
+  return [
+    ...findings,
+    section('notTried', 'details', report.notTried),
+    section('notes', 'details', report.notes),
+  ];
+}
+
+function describeOccurrence({ schedule, trialIds, reproduced }: ViolationView): Message {
+  const values = { schedule: describeSchedule(schedule), trials: trialIds.length, ...reproduced };
+  return verifyMessage(reproduced.of === 0 ? 'verify.page.seen' : 'verify.page.reproduced', values);
+}
+
+function describeOther(violation: ViolationView): Message {
+  const { snapshot, headline, cause, fix } = violation;
+  const first = verifyMessage('verify.page.other', {
+    snapshot,
+    headline,
+    occurrence: describeOccurrence(violation),
+  });
+  return [cause, fix].reduce<Message>(
+    (text, second) => (second ? verifyMessage('verify.sentences', { first: text, second }) : text),
+    first,
+  );
+}
+
+function formatReplayTemplate(
+  { snapshot }: ViolationView,
+  { commands, port, settleMs }: PageOptions,
+): string {
+  return [
+    `fencepost verify --replay ${snapshot}`,
+    ...(port === 0 ? [] : [`--port ${port}`]),
+    ...(settleMs === DEFAULT_SETTLE_SECONDS * 1000 ? [] : [`--settle ${settleMs / 1000}`]),
+    ...COMMAND_OPTIONS.flatMap((option) =>
+      commands[option] === undefined ? [] : `--${option} "<${option} command>"`,
+    ),
+    '-- <application command>',
+  ].join(' ');
+}
 
 /** Returns a violation's schedule, the story of one record, and the cause. */
 export function formatViolation(violation: ViolationView): string {
@@ -45,7 +165,7 @@ export function formatCoverage({ trialDetails, notTried, notes }: VerifyReport):
 }
 
 /** Returns one line for each violation or, if there is none, the coverage. */
-export function formatOverview(report: VerifyReport): string {
+function formatOverview(report: VerifyReport): string {
   const lines = report.violations.map(
     (violation) =>
       `${violation.snapshot} (${violation.anomaly}): ${describeSchedule(violation.schedule).text}. Seen ${formatFrequency(violation)}. ${violation.cause?.text ?? ''}`,

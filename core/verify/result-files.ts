@@ -1,6 +1,7 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { TrialView, VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import type { TrialResult } from './fault-search.ts';
+import { describePage, type PageOptions } from './format-report.ts';
 import type { Trial } from './trial/trial.ts';
 import { saveTrial, writeReportPage } from './trial-snapshot.ts';
 import type { VerifyHost } from './verify-host.ts';
@@ -8,7 +9,7 @@ import type { VerifyHost } from './verify-host.ts';
 /** The name of the replay page in the output directory. */
 export const REPORT_PAGE = 'report.html';
 
-interface ResultOptions {
+interface ResultOptions extends PageOptions {
   readonly outDirectory: string;
   readonly keepsTrials: boolean;
 }
@@ -33,7 +34,7 @@ export class ResultFiles {
   ): Promise<string | null> {
     const isKept = this.#options.keepsTrials || status === 'restarted';
     if (isKept || status === 'failed' || id === 1)
-      await saveTrial(trial, this.#getPath(id), schedule, explanation);
+      await saveTrial(trial, this.#getPath(id), { schedule, explanation, language: this.#options.language });
     return isKept ? getSnapshotName(id) : null;
   }
 
@@ -50,7 +51,10 @@ export class ResultFiles {
     if (!keepsTrials) for (const { id } of restarted) copy(id, getSnapshotName(id));
     const snapshot = this.#getPath(report.violations[0]?.trialIds[0] ?? restarted[0]?.id ?? 1);
     if (!disk.exists(snapshot)) return;
-    await writeReportPage(this.#host, report, { snapshot, path: `${outDirectory}/${REPORT_PAGE}` });
+    await writeReportPage(this.#host, describePage(report, this.#options), {
+      snapshot,
+      path: `${outDirectory}/${REPORT_PAGE}`,
+    });
   }
 
   /** Removes files that would look like this search's. An inconclusive search, as after a mistyped command, keeps the failures. */

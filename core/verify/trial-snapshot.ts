@@ -1,34 +1,42 @@
 /** Saves a trial as a log snapshot that narrates it and holds what `--replay` needs. A snapshot never holds a command. */
-import { type Message, MessageError, translateMessage } from '#core/base/message.ts';
+import { type Message, MessageError } from '#core/base/message.ts';
 import type { Json } from '#core/events/events.ts';
 import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
 import type { SnapshotService } from '#core/lab/export/snapshot-service.ts';
-import { describeSchedule, verifyMessage, verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
-import { STORY_LIMITS, type StoryStep } from '#core/lab-api/views/story-views.ts';
-import type { Explanation, Schedule, VerifyReport } from '#core/lab-api/views/verify-views.ts';
-import { violationMessagesKo } from '#core/lab-api/violation-messages.ts';
-import { formatOverview } from './format-report.ts';
+import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
+import type { ReplayReport } from '#core/lab-api/views/replay-views.ts';
+import type { StoryStep } from '#core/lab-api/views/story-views.ts';
+import type { Explanation, Schedule } from '#core/lab-api/views/verify-views.ts';
+import { type ReportLanguage, translate } from './format-report.ts';
 import { parseStoredTrial, type StoredTrial } from './stored-trial.ts';
 import type { Trial } from './trial/trial.ts';
 import { COMMAND_OPTIONS } from './trial/user-commands.ts';
 import type { VerifyHost } from './verify-host.ts';
+import { findInputIds } from './workload.ts';
 
 const SCENARIO_ID = 'verify';
+const OTHER_TOPICS_MAX = 6;
 const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+
+interface TrialAccount {
+  readonly schedule: Schedule;
+  readonly explanation: Explanation | undefined;
+  /** The language of the title and the description. The steps have both. */
+  readonly language: ReportLanguage | undefined;
+}
 
 /** Writes a trial's log snapshot. Its story ends at the violation, if there is one. */
 export async function saveTrial(
   trial: Trial,
   path: string,
-  schedule: Schedule,
-  explanation: Explanation | undefined,
+  { schedule, explanation, language = 'en' }: TrialAccount,
 ): Promise<void> {
   const { lab, instances, context } = trial;
   const { workload, commands } = context;
   const options = COMMAND_OPTIONS.filter((option) => commands[option] !== undefined);
   const panel = {
     clientIds: instances.map(({ clientId }) => clientId),
-    topics: [...workload.inputs, ...workload.outputs, ...workload.deadLetters].map(({ name }) => name),
+    topics: listFigureTopics(trial, explanation?.input?.id),
   };
   const faults = describeSchedule(schedule);
   const lines = explanation?.story ?? [{ seq: trial.endSeq ?? lab.history.last, text: faults }];
@@ -43,8 +51,8 @@ export async function saveTrial(
   await requireSnapshots(lab).export(EVERYTHING, {
     path,
     story: {
-      title: explanation?.headline.text ?? '',
-      description: faults.text,
+      title: explanation ? translate(explanation.headline, language) : '',
+      description: translate(faults, language),
       notes: [],
       steps,
       isPartial: false,
@@ -55,6 +63,25 @@ export async function saveTrial(
       verdicts: [],
     },
   });
+}
+
+/**
+ * Returns the topics to draw, with the outputs first because they show the anomaly. They include any other topic, such as a retry
+ * topic, that the affected input passed through or, if that is unknown, that any input did.
+ */
+function listFigureTopics({ topics, context }: Trial, inputId: string | undefined): string[] {
+  const { inputs, outputs, deadLetters } = context.workload;
+  const passed = topics.records
+    .filter((record) => findInputIds(record).some((id) => inputId === undefined || id === inputId))
+    .map(({ topic }) => topic);
+  const toNames = (list: typeof inputs) => list.map(({ name }) => name);
+  const others = [...new Set(passed)].filter((name) => !toNames([...outputs, ...deadLetters]).includes(name));
+  return [
+    ...toNames(outputs),
+    ...toNames(deadLetters),
+    ...others.slice(0, OTHER_TOPICS_MAX),
+    ...toNames(inputs),
+  ];
 }
 
 /**
@@ -70,25 +97,15 @@ export function readTrial(host: VerifyHost, path: string): Promise<StoredTrial> 
   });
 }
 
-/** Draws a trial's log snapshot as a replay page under a report's summary. The application's last lines are a note on the violation. */
+/** Draws a trial's log snapshot as a replay page that opens on a report. */
 export function writeReportPage(
   host: VerifyHost,
-  report: VerifyReport,
+  report: ReplayReport,
   { snapshot, path }: { readonly snapshot: string; readonly path: string },
 ): Promise<void> {
-  const [violation] = report.violations;
-  const seq = violation?.story.at(-1)?.seq;
-  const output = violation?.applicationOutput
-    .map(({ instance, text }) => `instance-${instance}: ${text}`)
-    .join('\n');
-  const story = {
-    title: report.summary.text.slice(0, STORY_LIMITS.title),
-    description: formatOverview(report).slice(0, STORY_LIMITS.text),
-    notes: seq !== undefined && output ? [{ seq, text: output.slice(-STORY_LIMITS.text) }] : [],
-  };
   return withSnapshots(host, async (snapshots) => {
     const { archiveId: source } = await snapshots.open({ path: snapshot, upload: null });
-    await snapshots.export(EVERYTHING, { path, source, format: 'html', story, scenario: null });
+    await snapshots.export(EVERYTHING, { path, source, format: 'html', report, scenario: null });
   });
 }
 
@@ -107,9 +124,9 @@ async function withSnapshots<T>(
 }
 
 function toNarration(headline: Message, body: readonly Message[]): StoryStep['narration'] {
-  const translate = (templates: { readonly [key: string]: string }) => ({
-    headline: translateMessage(headline, templates),
-    body: body.map((message) => translateMessage(message, templates)).join(' '),
+  const narrate = (language: ReportLanguage) => ({
+    headline: translate(headline, language),
+    body: body.map((message) => translate(message, language)).join(' '),
   });
-  return { kind: 'text', en: translate({}), ko: translate({ ...verifyMessagesKo, ...violationMessagesKo }) };
+  return { kind: 'text', en: narrate('en'), ko: narrate('ko') };
 }

@@ -10,6 +10,7 @@
   import { formatOffsets } from '../i18n/format-units.ts';
   import { setText, type Translate } from '../i18n/use-text.svelte.ts';
   import Button from '../ui/controls/Button.svelte';
+  import ReportSections from './ReportSections.svelte';
   import StepView from './StepView.svelte';
   import { getLaneEnd } from './step-contents.ts';
 
@@ -19,7 +20,7 @@
   }
 
   const { replay, messages }: Props = $props();
-  let language: 'en' | 'ko' = $state(/^ko\b/.test(navigator.language) ? 'ko' : 'en');
+  let language = $derived(replay.report?.language ?? (/^ko\b/.test(navigator.language) ? 'ko' : 'en'));
   let isDark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
   let index = $state(0);
   const otherLanguage = $derived(language === 'en' ? 'ko' : 'en');
@@ -42,7 +43,8 @@
     );
     return hasZombie ? 'fencing' : 'recovery';
   });
-  const title = $derived(replay.title || t(`page.title.${subject}`));
+  const report = $derived(replay.report?.[language]);
+  const title = $derived(report?.title || replay.title || t(`page.title.${subject}`));
   const description = $derived(
     replay.description || (step?.narration?.kind === 'demo' ? t('page.description.demo') : ''),
   );
@@ -99,7 +101,12 @@
       >
       <Button isPressed={isDark} onclick={() => (isDark = !isDark)}>{t('page.darkTheme')}</Button>
     </div>
-    {#if description}
+    {#if report}
+      <details open={index === 0}>
+        <summary>{t('page.report')}</summary>
+        <ReportSections sections={report.sections} />
+      </details>
+    {:else if description}
       <p>{description}</p>
     {/if}
     {#if replay.program}

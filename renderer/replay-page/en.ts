@@ -9,6 +9,7 @@ export const replayPageEn = {
   'page.otherLanguage': '한국어',
   'page.darkTheme': 'Dark theme',
   'page.program': 'Program',
+  'page.report': 'Report',
   'page.steps': 'Steps',
   'page.back': 'Back',
   'page.next': 'Next',

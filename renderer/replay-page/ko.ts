@@ -11,6 +11,7 @@ export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string }
   'page.otherLanguage': 'English',
   'page.darkTheme': '어두운 테마',
   'page.program': '프로그램',
+  'page.report': '보고서',
   'page.steps': '단계',
   'page.back': '이전',
   'page.next': '다음',

@@ -1,5 +1,5 @@
 /** The data of a replay page: one HTML file that shows a story without Fencepost. */
-import type { Narration, Scene, StoryText } from './story-views.ts';
+import type { Bilingual, Narration, Scene, StoryText } from './story-views.ts';
 
 /** A step of a story with everything that its figure draws. */
 export type ReplayStep = {
@@ -9,12 +9,29 @@ export type ReplayStep = {
   readonly scene: Scene;
 };
 
+/** A part of a report: paragraphs, a shell command, lines that a process printed, or a list that is shown on request. */
+export type ReportSection = {
+  readonly heading: string;
+  readonly kind: 'text' | 'command' | 'log' | 'details';
+  readonly lines: readonly string[];
+};
+
+/** The result of a fault search, and the language in which its page opens. */
+export type ReplayReport = Bilingual<{
+  readonly title: string;
+  readonly sections: readonly ReportSection[];
+}> & {
+  readonly language: 'en' | 'ko';
+};
+
 /** The JSON in a replay page. The page treats all of it as text, never as markup. */
 export type Replay = StoryText & {
   /** At least one. */
   readonly steps: readonly ReplayStep[];
   /** The settings and code that ran, if the replay is of a challenge. */
   readonly program?: string;
+  /** Replaces the title and the description, if the replay is of a fault search. */
+  readonly report?: ReplayReport | undefined;
   readonly writtenBy: string;
   /** Epoch ms. */
   readonly createdAtMs: number;

@@ -8,6 +8,7 @@ import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName, NotALogError } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { ReplayReport } from '#core/lab-api/views/replay-views.ts';
 import type {
   ExportedFileView,
   ExportedRun,
@@ -78,6 +79,8 @@ interface ExportOptions extends ExportedSource {
   readonly format?: ExportFormat | undefined;
   readonly redact?: boolean | undefined;
   readonly story?: AuthoredStory | undefined;
+  /** Shown at the top of a replay page. It is not redacted. */
+  readonly report?: ReplayReport | undefined;
   readonly scenario: SnapshotScenario | null;
 }
 
@@ -208,7 +211,7 @@ export class SnapshotService {
     const write = (getSource: ReplayContents['getSource'], story: Story | null) =>
       writeReplay(
         { disk: platform.disk, path, task },
-        { ...origin, page, getSource, story, selected, noteCount },
+        { ...origin, report: options.report, page, getSource, story, selected, noteCount },
       );
     if (prepared.story.steps.length === 0 && !options.redact)
       return write(() => this.#lab.getSource({ source: options.source }), prepared.story);

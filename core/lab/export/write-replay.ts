@@ -22,7 +22,7 @@ export const LANES_MAX = 32;
 const DATA_START_TAG = '<script type="application/json" id="replay">';
 
 /** The contents of a replay page. */
-export interface ReplayContents extends Pick<Replay, 'writtenBy' | 'createdAtMs' | 'isRedacted'> {
+export interface ReplayContents extends Pick<Replay, 'writtenBy' | 'createdAtMs' | 'isRedacted' | 'report'> {
   /** The viewer, from `Installation.readReplayPage`. */
   readonly page: string;
   /** Returns the source at a position, or by default in the present. */

@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import type { VerifyReport, ViolationView } from '#core/lab-api/views/verify-views.ts';
+import { violationMessage } from '#core/lab-api/violation-messages.ts';
+import { describePage } from '#core/verify/format-report.ts';
+
+const VIOLATION: ViolationView = {
+  anomaly: 'duplicate',
+  headline: violationMessage('verify.headline.duplicate'),
+  input: null,
+  outputs: [],
+  story: [],
+  cause: violationMessage('verify.cause.noUniqueKey'),
+  fix: violationMessage('verify.fix.noUniqueKey'),
+  lesson: 'duplicates',
+  applicationOutput: [{ instance: 2, text: 'stored rec002x' }],
+  schedule: [{ kind: 'restart', step: 2, nth: 1 }],
+  reproduced: { times: 3, of: 3 },
+  trialIds: [4],
+  snapshot: 'failure-1.fence',
+};
+const REPORT: VerifyReport = {
+  result: 'failed',
+  summary: VIOLATION.headline,
+  trials: 9,
+  trialDetails: [],
+  violations: [VIOLATION, { ...VIOLATION, snapshot: 'failure-2.fence' }],
+  notTried: [verifyMessage('verify.notTried.replay')],
+  notes: [],
+  applicationOutput: [],
+  seed: 1,
+  elapsedMs: 0,
+  remainingMs: null,
+};
+const OPTIONS = { commands: { read: 'psql postgres://user:secret@db' }, port: 0, settleMs: 5000 };
+
+test('gives the cause, the fix and the replay command without the commands of the user', () => {
+  const page = describePage(REPORT, OPTIONS);
+  expect(page.en.sections.map(({ lines }) => lines.join())).toEqual([
+    expect.stringContaining('Restart with SIGTERM'),
+    VIOLATION.cause?.text,
+    VIOLATION.fix?.text,
+    'fencepost verify --replay failure-1.fence --settle 5 --read "<read command>" -- <application command>',
+    'instance-2: stored rec002x',
+    expect.stringMatching(/^failure-2\.fence: .*unique key/),
+    REPORT.notTried[0]?.text,
+  ]);
+  expect(JSON.stringify(page)).not.toContain('secret');
+});
+
+test('opens in the requested language', () => {
+  const { language, ko } = describePage(REPORT, { ...OPTIONS, language: 'ko' });
+  expect([language, ko.title]).toEqual(['ko', '애플리케이션이 레코드를 중복으로 기록합니다.']);
+});
