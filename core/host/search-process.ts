@@ -1,4 +1,5 @@
 /** Runs `fencepost verify` as a child process, so that the brokers of its trials never block the lab. */
+
 import { fork } from 'node:child_process';
 import { type Message, MessageError, verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
@@ -10,6 +11,7 @@ import {
   createTemporaryDirectory,
   removeTemporaryDirectory,
 } from '#core/platform/node/temporary-directory.ts';
+import { formatCommandLine } from './command-line.ts';
 import { resolveChildProgram } from './entries.ts';
 
 /** The time in which a stopped search must write its report and exit. */
@@ -24,6 +26,7 @@ export function createSearchHost(): SearchHost {
   const example = resolveChildProgram('example');
   return {
     exampleCommand: [process.execPath, ...example.execArgv, example.path],
+    formatCommandLine,
     createDirectory() {
       const path = createTemporaryDirectory('pack');
       return { path: normalizeSeparators(`${path}/results`), remove: () => removeTemporaryDirectory(path) };

@@ -20,16 +20,31 @@ import { GUARANTEES, type VerifyReport } from './views/verify-views.ts';
 /** The bundled applications. */
 export const EXAMPLES = ['faulty', 'correct'] as const;
 
+/** What an application does: it consumes and produces, consumes and stores, or takes requests and produces. */
+export const SHAPES = ['processor', 'sink', 'service'] as const;
+
+/** The settings that apply to each shape, apart from those that all have. The others are kept, but not used. */
+export const SHAPE_FIELDS = {
+  processor: ['inputs', 'outputs', 'value', 'key', 'deadLetters'],
+  sink: ['inputs', 'value', 'read', 'reset', 'key', 'deadLetters'],
+  service: ['send', 'outputs'],
+} as const;
+
 const field = pipe(string(), maxLength(32_767));
 const application = object({
+  shape: picklist(SHAPES),
   /** A program and its arguments, with quotes around any that contain spaces. */
   command: field,
   /** The working directory. */
   directory: field,
-  /** `TOPIC[:PARTITIONS]`. */
-  input: field,
-  /** Like `input`, separated by commas or spaces. */
+  /** Lists of `TOPIC[:PARTITIONS]`, separated by commas or spaces. */
+  inputs: field,
   outputs: field,
+  deadLetters: field,
+  /** Shell commands, as for the options of the same names. */
+  send: field,
+  read: field,
+  reset: field,
   guarantee: picklist(GUARANTEES),
   key: field,
   value: field,
@@ -37,11 +52,19 @@ const application = object({
   options: field,
 });
 const target = union([picklist(EXAMPLES), application]);
+const reset = object({ command: field, directory: field });
+
+/** Validates the form that the lab remembers, both as call input and when it is read from disk. */
+export const SAVED_FORM = object({ application, allowedReset: nullable(reset) });
 
 /** The user's application, as typed into the form. */
 export type ApplicationSettings = InferOutput<typeof application>;
 /** The application to search: a bundled one or the user's. */
 export type SearchTarget = InferOutput<typeof target>;
+/** A `--reset` command and the folder in which it runs. It deletes data, so the user must allow it first. */
+export type ResetCommand = InferOutput<typeof reset>;
+/** The form's values, and the latest reset command that the user allowed. */
+export type SavedForm = InferOutput<typeof SAVED_FORM>;
 
 /** Returns the `TOPIC[:PARTITIONS]` entries of a list such as `ApplicationSettings.outputs`. */
 export function splitTopicList(list: string): readonly string[] {
@@ -50,10 +73,15 @@ export function splitTopicList(list: string): readonly string[] {
 
 /** The form's initial values. */
 export const DEFAULT_APPLICATION: Readonly<ApplicationSettings> = {
+  shape: 'processor',
   command: '',
   directory: '',
-  input: 'orders:3',
+  inputs: 'orders:3',
   outputs: 'invoices:3',
+  deadLetters: '',
+  send: '',
+  read: '',
+  reset: '',
   guarantee: 'exactly-once',
   key: '{id}',
   value: '{"id":"{id}","amount":{n}}',
@@ -63,7 +91,7 @@ export const DEFAULT_APPLICATION: Readonly<ApplicationSettings> = {
 /** The settings of the examples. A few short records keep their diagrams small. */
 export const EXAMPLE_APPLICATION: Readonly<ApplicationSettings> = {
   ...DEFAULT_APPLICATION,
-  input: 'orders:1',
+  inputs: 'orders:1',
   outputs: 'invoices:1',
   value: '{n}',
   options: '--count 3',
@@ -72,6 +100,8 @@ export const EXAMPLE_APPLICATION: Readonly<ApplicationSettings> = {
 /** The latest fault search. */
 export type SearchView = {
   readonly target: SearchTarget;
+  /** The arguments that follow `--replay FILE`, quoted for the lab's platform. */
+  readonly replayArguments: string;
   readonly state: 'running' | 'stopping' | 'ended';
   /** Null until the search has reported progress. */
   readonly report: VerifyReport | null;
@@ -85,8 +115,22 @@ export type SearchView = {
 export const verifyContract = {
   /** Returns null before the first search. A search publishes no events, so poll while it runs. */
   'verify.describe': query(null_()).returns<SearchView | null>(),
-  /** Runs the target's command. Fails while a search runs, and with UNSAVED_RESULTS unless those may be discarded. */
-  'verify.start': command(object({ target, discardsResults: boolean() })).returns<null>(),
+  /** Returns null until a form has been saved. */
+  'verify.readForm': query(null_()).returns<SavedForm | null>(),
+  /** Stores the form in the data directory. */
+  'verify.saveForm': command(SAVED_FORM).returns<null>(),
+  /** Returns the equivalent command line, quoted for the lab's platform, and its reset command. Fails with BAD_INPUT for bad quoting. */
+  'verify.preview': query(application).returns<{
+    readonly commandLine: string;
+    readonly reset: ResetCommand | null;
+  }>(),
+  /**
+   * Runs the target's command, and writes the report page in `language`. Fails while a search runs, and with UNSAVED_RESULTS unless
+   * those may be discarded.
+   */
+  'verify.start': command(
+    object({ target, language: picklist(['en', 'ko']), discardsResults: boolean() }),
+  ).returns<null>(),
   /** Ends the search early and keeps its results. */
   'verify.stop': command(null_()).returns<null>(),
   /** Opens a log snapshot that the report names, and returns its source ID. */

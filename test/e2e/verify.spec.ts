@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import { expect } from '@playwright/test';
+import { formatCommandLine } from '#core/host/command-line.ts';
 import { getBuiltPath } from '#core/host/entries.ts';
 import { sendExternally } from '../support/lab/external-client.ts';
 import { expectNoViolations } from './accessibility.ts';
@@ -97,4 +98,41 @@ test('reports a missing folder and a missing command, and keeps the form', async
   await expect(verify.main).toContainText(/not found/);
   await verify.press('Change application');
   await expect(command).toHaveValue('no-such-program');
+});
+
+test('remembers the form of a consumer with a database, and asks before each new reset command', async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  const verify = new VerifyPage(page);
+  const field = (name: string) => page.getByRole('textbox', { name, exact: true });
+  const dialog = page.getByRole('dialog');
+  await ui.open(lab.url);
+  await ui.goTo('Verify');
+  await page.getByRole('radio', { name: 'Consumes and stores' }).click();
+  await expect(field('Output topics')).toBeHidden();
+  await field('Command').fill('no-such-program');
+  await field('Working folder').fill(lab.dataDirectory);
+  await field('Read command').fill('echo rows');
+  await field('Reset command').fill('echo first');
+  await expect(page.getByRole('region', { name: 'Equivalent command line' })).toContainText(
+    formatCommandLine(['--read', 'echo rows', '--reset', 'echo first']),
+  );
+  await expectNoViolations(page, 'the form');
+  await verify.press('Start search');
+  await expect(dialog).toContainText('echo first');
+  await verify.press('Allow and start');
+  await expect(verify.main).toContainText(/not found/);
+
+  await page.reload();
+  await verify.press('Change application');
+  await expect(field('Reset command')).toHaveValue('echo first');
+  await verify.press('Start search');
+  await verify.press('Change application');
+  await field('Reset command').clear();
+  await page.getByText('More options').click();
+  await field('Other options').fill('--reset="echo second"');
+  await verify.press('Start search');
+  await expect(dialog).toContainText('echo second');
 });

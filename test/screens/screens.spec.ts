@@ -182,6 +182,8 @@ async function searchForFaults({ page, guide, draw }: Part): Promise<void> {
   await expect(page.getByRole('figure')).toBeVisible();
   await draw('verify');
   await guide.press('Change application');
+  for (const label of ['Consumes and stores', 'Takes requests and produces'])
+    await expect(guide.find('radio', label)).toBeVisible();
 }
 
 async function investigate({ page, guide, draw }: Part): Promise<void> {

@@ -1,7 +1,7 @@
 import { assert } from '#core/base/assert.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { SearchView } from '#core/lab-api/verify-contract.ts';
+import { SAVED_FORM, type SearchView } from '#core/lab-api/verify-contract.ts';
 import type { Lab } from '../lab.ts';
 import type { SearchService } from '../runs/verify/search-service.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -9,6 +9,7 @@ import { requireSnapshots } from './snapshot-calls.ts';
 import type { SourceQueries } from './source-queries.ts';
 
 const OUTPUT_LINES_MAX = 500;
+const FORM_KEY = 'verifyForm';
 
 /** The query that returns the application's output in a trial. */
 export const VERIFY_QUERIES: SourceQueries<'verify'> = {
@@ -29,9 +30,12 @@ export function createVerifyCalls(lab: Lab): NamespaceHandlers<'verify'> {
       const view = lab.searches?.view();
       return view ? { ...view, opened: listOpened(lab) } : null;
     },
-    'verify.start': ({ target, discardsResults }) => {
+    'verify.readForm': () => lab.state.read(FORM_KEY, SAVED_FORM) ?? null,
+    'verify.saveForm': (form) => lab.state.write(FORM_KEY, form),
+    'verify.preview': (settings) => getService(lab).preview(settings),
+    'verify.start': (input) => {
       const previous = listOpened(lab);
-      getService(lab).start(target, discardsResults);
+      getService(lab).start(input);
       for (const { source } of previous) lab.opened.close(source);
     },
     'verify.stop': () => getService(lab).stop(),

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The cause of the selected violation, and the limits of the search. */
   import { LESSON_IDS } from '#core/lab-api/course-outline.ts';
-  import type { SearchTarget } from '#core/lab-api/verify-contract.ts';
+  import type { SearchView } from '#core/lab-api/verify-contract.ts';
   import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -13,14 +13,12 @@
 
   interface Props {
     readonly report: VerifyReport;
-    readonly target: SearchTarget;
+    readonly search: SearchView;
   }
 
-  /** The options that a replay needs again, because a log snapshot does not supply them. */
-  const UNSTORED_OPTIONS = /--(?:port|check)[= ]+(?:"[^"]*"|'[^']*'|\S)+/g;
   const LIMITS = ['notTried', 'notes'] as const;
 
-  const { report, target }: Props = $props();
+  const { report, search }: Props = $props();
   const labWindow = useLabWindow();
   const verify = useVerify();
   const text = useText();
@@ -53,11 +51,10 @@
       {#if lesson}
         <p><Button size="small" onclick={() => labWindow.openLesson(lesson)}>{t('verify.lesson')}</Button></p>
       {/if}
-      {#if typeof target === 'object'}
-        {@const rest = [...(target.options.match(UNSTORED_OPTIONS) ?? []), '--', target.command].join(' ')}
+      {#if typeof search.target === 'object'}
         <p>{t('verify.replay')}</p>
         <CommandBlock
-          command="fencepost verify --replay {violation.snapshot} {rest}"
+          command="fencepost verify --replay {violation.snapshot} {search.replayArguments}"
           changeable={violation.snapshot}
         />
       {/if}

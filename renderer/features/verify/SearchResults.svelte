@@ -24,30 +24,47 @@
   const { target, report, failure } = $derived(search);
   const grid = $derived(toGridTrials(verify.trials, t));
   const subject = $derived.by(() => {
-    const { command, input, outputs, guarantee } =
+    const { shape, command, inputs, outputs, guarantee } =
       typeof target === 'string'
         ? { ...EXAMPLE_APPLICATION, command: t(`verify.example.${target}`) }
         : target;
-    return `${command} · ${input} → ${outputs} · ${t(`verify.guarantee.${guarantee}`)}`;
+    const flow = t('verify.flow', { shape, inputs, outputs });
+    return `${command} · ${flow} · ${t(`verify.guarantee.${guarantee}`)}`;
   });
+  /** Whether the first sign of a violation is waiting for confirmation. The report's summary then describes it. */
+  const isConfirming = $derived(
+    report?.result === 'running' &&
+      report.violations.length === 0 &&
+      verify.trials.some(({ status, anomaly }) => status === 'running' && anomaly !== null),
+  );
   const headline = $derived.by(() => {
     if (failure) return t('verify.headline.error');
     const violation = verify.violation ?? verify.violations[0];
-    return violation ? text.format(violation.headline) : t(`verify.headline.${report?.result ?? 'running'}`);
+    if (violation) return text.format(violation.headline);
+    return t(`verify.headline.${isConfirming ? 'confirming' : (report?.result ?? 'running')}`);
   });
   const detail = $derived.by(() => {
     if (failure) return text.format(failure);
     if (report?.result === 'failed')
-      return t('verify.failed', { failed: count('failed'), total: report.trials });
-    if (report && report.result !== 'running') return text.format(report.summary);
+      return t('verify.failed', {
+        failed: count('failed'),
+        restarted: count('restarted'),
+        total: report.trials,
+      });
+    if (report && (report.result !== 'running' || isConfirming)) return text.format(report.summary);
     if (grid.length === 0) return t('verify.cleanRuns');
     const total = verify.trials.length;
-    return t('verify.progress', {
-      done: total - count('pending', 'running'),
-      total,
-      failed: count('failed'),
-    });
+    const done = total - count('pending', 'running');
+    const progress = t('verify.progress', { done, total, failed: count('failed') });
+    return report?.remainingMs ? `${progress} ${formatRemaining(report.remainingMs)}` : progress;
   });
+
+  /** Rounds up, so that the estimate does not flicker. */
+  function formatRemaining(ms: number): string {
+    return ms > 90_000
+      ? t('verify.remaining.minutes', { minutes: Math.ceil(ms / 60_000) })
+      : t('verify.remaining.seconds', { seconds: Math.ceil(ms / 10_000) * 10 });
+  }
 
   function count(...statuses: TrialStatus[]): number {
     return verify.trials.filter(({ status }) => statuses.includes(status)).length;
@@ -58,10 +75,23 @@
   }
 </script>
 
+{#snippet lastLines()}
+  <Panel title={t('verify.lastLines')} isFilled>
+    <ApplicationOutput
+      lines={(report?.applicationOutput ?? []).map(({ instance, text }) => ({
+        process: `instance-${instance}`,
+        text,
+      }))}
+    />
+  </Panel>
+{/snippet}
+
 <VerifyHeader {subject} {headline} {detail}>
   {#if verify.isRunning}
     <Spinner />
-    <Button icon={Square} isBusy={search.state === 'stopping'} onclick={stop}>{t('verify.stop')}</Button>
+    <Button icon={Square} title={t('verify.stop.hint')} isBusy={search.state === 'stopping'} onclick={stop}
+      >{t('verify.stop')}</Button
+    >
   {:else}
     <Button onclick={() => (verify.isEditing = true)}>{t('verify.edit')}</Button>
     <Button disabled={!report?.trials} isBusy={verify.saving.isRunning} onclick={onSave}
@@ -70,7 +100,7 @@
     <Button kind="primary" onclick={() => verify.start(target)}>{t('verify.again')}</Button>
   {/if}
 </VerifyHeader>
-{#if report && (grid.length > 0 || verify.trial)}
+{#if report && (grid.length > 0 || verify.violations.length > 0)}
   <div class="columns">
     <div class="summary">
       {#if grid.length > 0}
@@ -82,19 +112,15 @@
           />
         </Panel>
       {/if}
-      <Findings {report} {target} />
+      {#if report.applicationOutput.length > 0}
+        <div class="output">{@render lastLines()}</div>
+      {/if}
+      <Findings {report} {search} />
     </div>
     <TrialPanel {grid} />
   </div>
 {:else if report && report.applicationOutput.length > 0}
-  <Panel title={t('verify.tab.output')} isFilled>
-    <ApplicationOutput
-      lines={report.applicationOutput.map(({ instance, text }) => ({
-        process: `instance-${instance}`,
-        text,
-      }))}
-    />
-  </Panel>
+  {@render lastLines()}
 {/if}
 
 <style>
@@ -111,5 +137,10 @@
     grid-auto-rows: max-content;
     gap: var(--gutter);
     overflow-y: auto;
+  }
+  .output {
+    display: flex;
+    flex-direction: column;
+    height: 14rem;
   }
 </style>

@@ -6,9 +6,11 @@
   import CircleSlash from '@lucide/svelte/icons/circle-slash';
   import Dot from '@lucide/svelte/icons/dot';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
+  import Hourglass from '@lucide/svelte/icons/hourglass';
   import Minus from '@lucide/svelte/icons/minus';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import X from '@lucide/svelte/icons/x';
+  import { PHASES } from '#core/lab-api/views/verify-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import { type GridTrial, listCellTrials } from './trial-grid.ts';
@@ -34,22 +36,50 @@
   const { trials, selectedId, onSelect }: Props = $props();
   const { t } = useText();
   const columns = $derived([...new Set(trials.map(({ column }) => column))]);
-  const rows = $derived(
-    [...new Set(trials.map(({ row }) => row))].map((row) => ({
-      row,
-      cells: columns.map((column) => listCellTrials(trials, { row, column })),
-    })),
-  );
+  const rows = $derived([...new Set(trials.map(({ row }) => row))]);
+  /** Divided cells have room only for an icon, so the legend names their anomalies. */
+  const hasPhases = $derived(trials.some(({ phase }) => phase !== undefined));
   const legend = $derived(
-    new Set(
-      rows.flatMap(({ cells }) => cells.flatMap(([first]) => (first && !first.anomaly ? first.status : []))),
+    new Map(
+      rows
+        .flatMap((row) => columns.flatMap((column) => listCells(row, column)))
+        .flatMap(([first]) => (first && (hasPhases || !first.anomaly) ? [[formatResult(first), first]] : [])),
     ),
   );
+
+  /** Returns the trials of the cell or, if it is divided, of each half. */
+  function listCells(row: string, column: string): readonly (readonly GridTrial[])[] {
+    const halves = PHASES.map((phase) => listCellTrials(trials, { row, column, phase }));
+    return halves.some(({ length }) => length > 0) ? halves : [listCellTrials(trials, { row, column })];
+  }
+
+  function formatResult({ status, anomaly }: GridTrial): string {
+    return anomaly ?? t(`trials.status.${status}`);
+  }
 </script>
 
-{#snippet icon(status: GridTrial['status'])}
-  {@const StatusIcon = ICONS[status]}
+{#snippet icon({ status, anomaly }: GridTrial)}
+  {@const StatusIcon = status === 'running' && anomaly ? Hourglass : ICONS[status]}
   <StatusIcon size={14} aria-hidden="true" />
+{/snippet}
+
+{#snippet button(first: GridTrial, cell: readonly GridTrial[])}
+  {@const { id, row, column, phase, status, anomaly } = first}
+  {@const label = `${row}, ${column}${phase ? `, ${t(`trials.phase.${phase}`)}` : ''}: ${formatResult(first)}`}
+  <button
+    type="button"
+    class={status}
+    title={label}
+    aria-label={label}
+    aria-current={cell.some((trial) => trial.id === selectedId)}
+    onclick={() => onSelect(id)}
+  >
+    {#if anomaly && !hasPhases}
+      {anomaly}
+    {:else}
+      {@render icon(first)}
+    {/if}
+  </button>
 {/snippet}
 
 <table aria-label={t('trials.title')} {@attach attachRovingTabindex}>
@@ -62,29 +92,20 @@
     </tr>
   </thead>
   <tbody>
-    {#each rows as { row, cells } (row)}
+    {#each rows as row (row)}
       <tr>
         <th scope="row">{row}</th>
-        {#each cells as cell, i (columns[i])}
+        {#each columns as column (column)}
           <td>
-            {#if cell[0]}
-              {@const { id, column, status, anomaly } = cell[0]}
-              {@const label = `${row}, ${column}: ${anomaly ?? t(`trials.status.${status}`)}`}
-              <button
-                type="button"
-                class={status}
-                title={label}
-                aria-label={label}
-                aria-current={cell.some((trial) => trial.id === selectedId)}
-                onclick={() => onSelect(id)}
-              >
-                {#if anomaly}
-                  {anomaly}
+            <div class="cells">
+              {#each listCells(row, column) as cell, i (i)}
+                {#if cell[0]}
+                  {@render button(cell[0], cell)}
                 {:else}
-                  {@render icon(status)}
+                  <span></span>
                 {/if}
-              </button>
-            {/if}
+              {/each}
+            </div>
           </td>
         {/each}
       </tr>
@@ -92,9 +113,12 @@
   </tbody>
 </table>
 <p>
-  {#each legend as status (status)}
-    <span>{@render icon(status)} {t(`trials.status.${status}`)}</span>
+  {#each legend as [label, trial] (label)}
+    <span>{@render icon(trial)} {label}</span>
   {/each}
+  {#if hasPhases}
+    <span>{t('trials.phases')}</span>
+  {/if}
 </p>
 
 <style>
@@ -123,6 +147,12 @@
     font-weight: var(--fw-normal);
     text-align: left;
   }
+  .cells {
+    display: grid;
+    grid-auto-columns: minmax(24px, 1fr);
+    grid-auto-flow: column;
+    gap: 1px;
+  }
   button,
   span {
     display: flex;
@@ -131,8 +161,7 @@
     gap: 4px;
   }
   button {
-    width: 100%;
-    min-width: 28px;
+    min-width: max-content;
     height: 24px;
     padding: 0 3px;
     border-radius: var(--r-1);
@@ -141,6 +170,7 @@
     white-space: nowrap;
   }
   button[aria-current="true"] {
+    position: relative;
     box-shadow:
       0 0 0 1px var(--bg-2),
       0 0 0 3px var(--accent);

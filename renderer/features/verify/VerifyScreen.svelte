@@ -1,9 +1,10 @@
 <script lang="ts">
-  /** The form or the results of a fault search, and the confirmation before results are discarded. */
+  /** The form or the results of a fault search, and the confirmations before it resets a database or discards results. */
   import type { SearchTarget } from '#core/lab-api/verify-contract.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import CommandBlock from '../../ui/CommandBlock.svelte';
   import Button from '../../ui/controls/Button.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import KnownContent from '../../ui/KnownContent.svelte';
@@ -36,6 +37,7 @@
 
   function cancel(): void {
     verify.targetToConfirm = null;
+    verify.resetToConfirm = null;
   }
 </script>
 
@@ -53,6 +55,19 @@
     <SearchResults search={verify.search.value} onSave={save} />
   {/if}
 </KnownContent>
+{#if verify.resetToConfirm !== null}
+  {@const { command, directory } = verify.resetToConfirm.reset}
+  <Dialog isOpen title={t('verify.reset.title')} onClose={cancel}>
+    <div class="reset">
+      <CommandBlock {command} />
+      <p>{t('verify.reset.body', { directory })}</p>
+    </div>
+    {#snippet actions()}
+      <Button onclick={cancel}>{t('action.cancel')}</Button>
+      <Button kind="danger" onclick={() => verify.allowReset()}>{t('verify.reset.allow')}</Button>
+    {/snippet}
+  </Dialog>
+{/if}
 {#if verify.targetToConfirm !== null}
   {@const target = verify.targetToConfirm}
   <Dialog isOpen title={t('verify.discard.title')} onClose={cancel}>
@@ -68,3 +83,11 @@
     {/snippet}
   </Dialog>
 {/if}
+
+<style>
+  .reset {
+    display: grid;
+    gap: 10px;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -43,8 +43,12 @@ export function toGridTrials(trials: readonly TrialView[], t: Translate): readon
       id,
       row: second ? t('trials.row.pair') : (fault.api ?? t('trials.row.noRequest')),
       column: t(`trials.column.${COLUMNS[fault.kind]}`),
+      phase: second ? undefined : fault.phase,
       status,
-      anomaly: status === 'failed' && anomaly !== null ? t(`trials.anomaly.${anomaly}`) : undefined,
+      anomaly:
+        anomaly !== null && (status === 'failed' || status === 'running')
+          ? t('trials.result', { status, anomaly: t(`trials.anomaly.${anomaly}`) })
+          : undefined,
     };
   });
   return placed.sort((a, b) => rank(a) - rank(b));

@@ -1,23 +1,24 @@
 import { createContext, untrack } from 'svelte';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { OutputOf } from '#core/lab-api/contract.ts';
-import {
-  type ApplicationSettings,
-  DEFAULT_APPLICATION,
-  EXAMPLE_APPLICATION,
-  type SearchTarget,
-  type SearchView,
-  splitTopicList,
+import type {
+  ApplicationSettings,
+  ResetCommand,
+  SearchTarget,
+  SearchView,
 } from '#core/lab-api/verify-contract.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type { Scene } from '#core/lab-api/views/story-views.ts';
+import type { TrialStatus } from '#core/lab-api/views/verify-views.ts';
 import type { Area } from '../../app/areas.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import { FormStore } from './form-store.svelte.ts';
 
 const POLL_INTERVAL_MS = 400;
+const OBSTACLES: readonly TrialStatus[] = ['inconclusive', 'notReached', 'restarted'];
 const LAB_AREAS: readonly Area[] = ['course', 'demo', 'sandbox'];
 
 /** The parts of a trial that its story does not draw. */
@@ -31,13 +32,15 @@ export class VerifyStore {
   readonly search: LiveView<SearchView | null>;
   readonly details: SourceView<TrialDetails | null>;
   readonly saving = new BackgroundJob();
-  form: ApplicationSettings = $state({ ...DEFAULT_APPLICATION });
+  readonly form: FormStore;
   /** Whether the form is shown although there is a search. */
   isEditing = $state(false);
   isOpeningTrial = $state(false);
   startFailure: LabFailure | null = $state.raw(null);
   /** The search that starts if the user agrees to discard the results. */
   targetToConfirm: SearchTarget | null = $state.raw(null);
+  /** The search that starts if the user allows its reset command. */
+  resetToConfirm: { readonly target: SearchTarget; readonly reset: ResetCommand } | null = $state.raw(null);
   #chosenId: number | undefined = $state();
   /** Tail of the queue that opens one trial at a time. */
   #opening: Promise<unknown> = Promise.resolve();
@@ -46,6 +49,7 @@ export class VerifyStore {
   constructor(labWindow: LabWindow) {
     const { session, source } = labWindow;
     this.#labWindow = labWindow;
+    this.form = new FormStore(session);
     this.search = new LiveView<SearchView | null>(null, () => session.call('verify.describe', null));
     this.details = new SourceView(source, null, (ref) => this.#readDetails(ref));
     $effect(() => {
@@ -68,9 +72,11 @@ export class VerifyStore {
   readonly trials = $derived.by(() => this.search.value?.report?.trialDetails ?? []);
   readonly violations = $derived.by(() => this.search.value?.report?.violations ?? []);
 
-  /** The trial that the user chose, or else the one that explains the first violation. */
+  /** The trial that the user chose, or else the one that explains the first violation or an inconclusive result. */
   readonly trial = $derived.by(() => {
-    const wanted = this.#chosenId ?? this.violations[0]?.trialIds[0];
+    const isInconclusive = this.search.value?.report?.result === 'inconclusive';
+    const obstacle = this.trials.find(({ status }) => isInconclusive && OBSTACLES.includes(status));
+    const wanted = this.#chosenId ?? this.violations[0]?.trialIds[0] ?? obstacle?.id;
     return this.trials.find(({ id }) => id === wanted);
   });
 
@@ -89,21 +95,34 @@ export class VerifyStore {
 
   /** Restores the form and the selected trial after the page has reloaded. */
   restore(): void {
-    const target = this.search.value?.target;
-    if (typeof target === 'object') this.form = { ...target };
+    void this.#labWindow.attempt(() => this.form.restore());
     this.#chosenId = this.trials.find(({ snapshot }) => snapshot === this.#sourceSnapshot)?.id;
   }
 
-  /** Starts a search. If it does not start, sets `targetToConfirm` or `startFailure`. */
+  /** Opens the Verify area with its form filled in. Other fields get their initial values. Nothing runs until the user starts it. */
+  openForm(settings: Partial<ApplicationSettings>): void {
+    this.form.fill(settings);
+    this.isEditing = true;
+    this.#labWindow.goTo('verify');
+  }
+
+  /** Starts a search. If it does not start, sets `resetToConfirm`, `targetToConfirm` or `startFailure`. */
   async start(target: SearchTarget, discardsResults = false): Promise<void> {
-    const { session, source } = this.#labWindow;
+    const { session, source, settings } = this.#labWindow;
     this.startFailure = null;
     this.targetToConfirm = null;
-    // The lab closes the trials of the search that it replaces.
-    const isReplaced = discardsResults || !this.search.value?.hasUnsavedResults;
-    if (isReplaced && this.#sourceSnapshot !== undefined) source.select(undefined);
+    this.resetToConfirm = null;
     try {
-      await session.call('verify.start', { target, discardsResults });
+      const reset = typeof target === 'object' ? (await session.call('verify.preview', target)).reset : null;
+      if (reset !== null && !this.form.isAllowed(reset)) {
+        this.resetToConfirm = { target, reset };
+        return;
+      }
+      // The lab closes the trials of the search that it replaces.
+      const isReplaced = discardsResults || !this.search.value?.hasUnsavedResults;
+      if (isReplaced && this.#sourceSnapshot !== undefined) source.select(undefined);
+      await this.form.save();
+      await session.call('verify.start', { target, language: settings.language, discardsResults });
       await this.search.reload();
       this.#chosenId = undefined;
       this.isEditing = false;
@@ -114,6 +133,14 @@ export class VerifyStore {
       // Another window may have started a search.
       this.search.invalidate();
     }
+  }
+
+  /** Allows the reset command that awaits confirmation, and starts its search. */
+  async allowReset(): Promise<void> {
+    if (this.resetToConfirm === null) return;
+    const { target, reset } = this.resetToConfirm;
+    this.form.allow(reset);
+    await this.start(target);
   }
 
   selectTrial(id: number): void {
@@ -147,20 +174,15 @@ export class VerifyStore {
     return this.search.value?.opened.find(({ source }) => source === this.#labWindow.source.id)?.snapshot;
   }
 
-  /** The search's topics. The outputs come first, because they show the anomaly. */
-  get #topics(): string[] {
-    const target = this.search.value?.target;
-    const { input, outputs } = typeof target === 'object' ? target : EXAMPLE_APPLICATION;
-    return splitTopicList(`${outputs} ${input}`).map((entry) => entry.replace(/:\d+/, ''));
-  }
-
   async #readDetails(ref: SourceRef): Promise<TrialDetails | null> {
     if (this.#sourceSnapshot === undefined) return null;
     const { session } = this.#labWindow;
+    const story = await session.call('story.read', { source: ref.source });
+    const topics = story?.steps[0]?.figure.panels[0]?.topics ?? [];
     const [partitions, output] = await Promise.all([
       session.call('story.scene', {
         ...ref,
-        figure: { diagram: 'lanes', panels: [{ clientIds: [], topics: this.#topics }] },
+        figure: { diagram: 'lanes', panels: [{ clientIds: [], topics: [...topics] }] },
       }),
       session.call('verify.output', ref),
     ]);

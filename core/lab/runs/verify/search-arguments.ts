@@ -1,10 +1,13 @@
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { type ApplicationSettings, splitTopicList } from '#core/lab-api/verify-contract.ts';
+import { type ApplicationSettings, SHAPE_FIELDS, splitTopicList } from '#core/lab-api/verify-contract.ts';
 
 const QUOTED = /"[^"]*"|'[^']*'/g;
 const ARGUMENT = /(?:"[^"]*"|'[^']*'|\S)+/g;
 const SHELL_OPERATOR = /^(&&?|\|\|?|;|<|\d?>.*)$/;
+const TOPIC_OPTIONS = { inputs: '--input', outputs: '--output', deadLetters: '--dead-letter' };
+/** The options that a replay needs again, because a log snapshot does not supply them. */
+const UNSTORED_OPTIONS = ['--port', '--settle', '--send', '--read', '--reset', '--check'];
 
 /**
  * Splits a command line at unquoted spaces. A backslash is an ordinary character, because Windows paths contain it.
@@ -21,20 +24,26 @@ export function splitArguments(line: string): readonly string[] {
 }
 
 /** Returns the options of `fencepost verify` for the form's values. The command validates them. */
-export function toSearchOptions({
-  input,
-  outputs,
-  guarantee,
-  key,
-  value,
-  options,
-}: ApplicationSettings): readonly string[] {
-  return [
-    `--input=${input.trim()}`,
-    ...splitTopicList(outputs).map((output) => `--output=${output}`),
-    `--guarantee=${guarantee}`,
-    ...(key === '' ? [] : [`--key=${key}`]),
-    ...(value === '' ? [] : [`--value=${value}`]),
-    ...splitArguments(options),
-  ];
+export function toSearchOptions(settings: ApplicationSettings): readonly string[] {
+  const fields = SHAPE_FIELDS[settings.shape].flatMap((name) => {
+    const value = settings[name];
+    if (name === 'inputs' || name === 'outputs' || name === 'deadLetters')
+      return splitTopicList(value).flatMap((topic) => [TOPIC_OPTIONS[name], topic]);
+    return value.trim() === '' ? [] : [`--${name}`, value];
+  });
+  return [...fields, '--guarantee', settings.guarantee, ...splitArguments(settings.options)];
+}
+
+/** Returns the last value of an option, whether it is written as `--name value` or as `--name=value`. */
+export function findOption(options: readonly string[], name: string): string | undefined {
+  const index = options.findLastIndex((word) => word === name || word.startsWith(`${name}=`));
+  return options[index] === name ? options[index + 1] : options[index]?.slice(name.length + 1);
+}
+
+/** Returns those of a search's options that `--replay` needs again. */
+export function toReplayOptions(options: readonly string[]): readonly string[] {
+  return UNSTORED_OPTIONS.flatMap((name) => {
+    const value = findOption(options, name);
+    return value === undefined ? [] : [name, value];
+  });
 }

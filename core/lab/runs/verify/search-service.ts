@@ -1,11 +1,17 @@
 import type { Disk } from '#core/base/disk.ts';
 import { describeError, type Message } from '#core/base/message.ts';
+import type { InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { EXAMPLE_APPLICATION, type SearchTarget, type SearchView } from '#core/lab-api/verify-contract.ts';
+import {
+  type ApplicationSettings,
+  EXAMPLE_APPLICATION,
+  type SearchTarget,
+  type SearchView,
+} from '#core/lab-api/verify-contract.ts';
 import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import type { TemporaryDirectory } from '../temporary-lab.ts';
-import { splitArguments, toSearchOptions } from './search-arguments.ts';
+import { findOption, splitArguments, toReplayOptions, toSearchOptions } from './search-arguments.ts';
 
 /** One run of `fencepost verify`. */
 export interface SearchRun {
@@ -21,6 +27,8 @@ export interface SearchRun {
 export interface SearchHost {
   /** The program and arguments that start a bundled example, except for its name. */
   readonly exampleCommand: readonly string[];
+  /** Joins the words of a command for the platform's shell. */
+  formatCommandLine(words: readonly string[]): string;
   createDirectory(): TemporaryDirectory;
   /** Settles when the command has exited. Rejects if it sent no final report. */
   run(run: SearchRun): Promise<void>;
@@ -28,6 +36,7 @@ export interface SearchHost {
 
 interface Search {
   readonly target: SearchTarget;
+  readonly replayArguments: string;
   readonly results: TemporaryDirectory;
   readonly abort: AbortController;
   state: SearchView['state'];
@@ -51,15 +60,30 @@ export class SearchService {
   /** Returns the latest search, or null before the first. */
   view(): Omit<SearchView, 'opened'> | null {
     if (this.#search === undefined) return null;
-    const { target, state, report, failure, isSaved } = this.#search;
-    return { target, state, report, failure, hasUnsavedResults: !isSaved && (report?.trials ?? 0) > 0 };
+    const { target, replayArguments, state, report, failure, isSaved } = this.#search;
+    const hasUnsavedResults = !isSaved && (report?.trials ?? 0) > 0;
+    return { target, replayArguments, state, report, failure, hasUnsavedResults };
+  }
+
+  /**
+   * Returns the command line that runs the same search, and the reset command that it would run.
+   * @throws {LabError} If the command or the options cannot be split into arguments.
+   */
+  preview(settings: ApplicationSettings): OutputOf<'verify.preview'> {
+    const options = toSearchOptions(settings);
+    const words = ['fencepost', 'verify', ...options, '--', ...splitArguments(settings.command)];
+    const command = findOption(options, '--reset');
+    return {
+      commandLine: this.#host.formatCommandLine(words),
+      reset: command === undefined ? null : { command, directory: settings.directory },
+    };
   }
 
   /**
    * Starts a search and deletes the results of the previous one.
    * @throws {LabError} If a search is running, the settings are invalid, or unsaved results may not be discarded.
    */
-  start(target: SearchTarget, discardsResults: boolean): void {
+  start({ target, language, discardsResults }: InputOf<'verify.start'>): void {
     this.#requireIdle();
     const { options, command, directory } = this.#resolve(target);
     if (this.view()?.hasUnsavedResults && !discardsResults)
@@ -68,6 +92,7 @@ export class SearchService {
     const abort = new AbortController();
     const search: Search = {
       target,
+      replayArguments: this.#host.formatCommandLine([...toReplayOptions(options), '--', ...command]),
       results,
       abort,
       state: 'running',
@@ -79,7 +104,7 @@ export class SearchService {
     this.#search = search;
     this.#ended = this.#run(
       search,
-      [...options, '--keep-trials', `--out=${results.path}`, '--', ...command],
+      [`--language=${language}`, ...options, '--keep-trials', `--out=${results.path}`, '--', ...command],
       directory,
     );
   }

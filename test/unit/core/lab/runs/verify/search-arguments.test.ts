@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { splitArguments, toSearchOptions } from '#core/lab/runs/verify/search-arguments.ts';
+import {
+  findOption,
+  splitArguments,
+  toReplayOptions,
+  toSearchOptions,
+} from '#core/lab/runs/verify/search-arguments.ts';
 import { DEFAULT_APPLICATION } from '#core/lab-api/verify-contract.ts';
 
 test.each([
@@ -21,9 +26,38 @@ test.each([
   expect(() => splitArguments(line)).toThrow(reason);
 });
 
-test('repeats --output, omits an empty template and keeps a value that looks like an option', () => {
-  const settings = { ...DEFAULT_APPLICATION, outputs: 'a:2, b', key: '', value: '-{n}', options: '--seed 7' };
-  expect(toSearchOptions(settings).join(' ')).toBe(
-    '--input=orders:3 --output=a:2 --output=b --guarantee=exactly-once --value=-{n} --seed 7',
+const FILLED = {
+  ...DEFAULT_APPLICATION,
+  inputs: 'a:2, b',
+  outputs: 'c',
+  deadLetters: 'd',
+  send: 'post {id}',
+  read: 'list',
+  reset: 'clear',
+  key: '',
+  value: '-{n}',
+  options: '--seed 7',
+};
+
+test.each([
+  ['processor', '--input|a:2|--input|b|--output|c|--value|-{n}|--dead-letter|d'],
+  ['sink', '--input|a:2|--input|b|--value|-{n}|--read|list|--reset|clear|--dead-letter|d'],
+  ['service', '--send|post {id}|--output|c'],
+] as const)('passes only the non-empty fields of a %s', (shape, expected) => {
+  expect(toSearchOptions({ ...FILLED, shape }).join('|')).toBe(
+    `${expected}|--guarantee|exactly-once|--seed|7`,
   );
+});
+
+test.each([
+  ['--reset "rm -r db"', 'rm -r db'],
+  [`--seed 1 --re'set'="rm -r db"`, 'rm -r db'],
+  ['--seed 1', undefined],
+])('finds the reset command in the options %s', (options, expected) => {
+  expect(findOption(toSearchOptions({ ...FILLED, options }), '--reset')).toBe(expected);
+});
+
+test('repeats the commands and the wait for a replay, but not the workload', () => {
+  const options = toSearchOptions({ ...FILLED, shape: 'sink', options: '--settle=5 --budget 9' });
+  expect(toReplayOptions(options)).toEqual(['--settle', '5', '--read', 'list', '--reset', 'clear']);
 });
