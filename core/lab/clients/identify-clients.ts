@@ -5,8 +5,11 @@ import type { LabContext } from '../runs/lab-context.ts';
 const LOOKUP_DELAY_MS = 500;
 const LOOPBACK_PORT = /^(?:(?:::ffff:)?127\.[\d.]+|::1):(\d+)$/;
 
-/** Resolves with the OS process IDs of local clients, by their port. It omits unknown ones and never rejects. */
-export type SocketOwnerLookup = (ports: readonly number[]) => Promise<ReadonlyMap<number, number>>;
+/** Resolves with the OS process IDs of local clients, by their port. It omits unknown ones, may omit any but the candidates, and never rejects. */
+export type SocketOwnerLookup = (
+  ports: readonly number[],
+  candidates?: readonly number[],
+) => Promise<ReadonlyMap<number, number>>;
 
 /**
  * Publishes `connection.identified` for external clients on this machine. The Kafka protocol does not reveal which consumer and

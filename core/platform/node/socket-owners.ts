@@ -17,9 +17,13 @@ interface OwnedSocket {
 /**
  * Returns the OS process IDs of the clients that are connected to this process, by their port. A port is omitted if the system does
  * not reveal its owner, as for another user's process. Never rejects.
+ * @param candidates If given, any other owner may be omitted, which makes the lookup much faster on Linux.
  */
-export async function findSocketOwners(ports: readonly number[]): Promise<ReadonlyMap<number, number>> {
-  const sockets = await listOwnedSockets(ports).catch(() => []);
+export async function findSocketOwners(
+  ports: readonly number[],
+  candidates?: readonly number[],
+): Promise<ReadonlyMap<number, number>> {
+  const sockets = await listOwnedSockets(ports, candidates).catch(() => []);
   const accepted = sockets.filter(
     ({ osPid, remotePort }) => osPid === process.pid && ports.includes(remotePort),
   );
@@ -32,8 +36,11 @@ export async function findSocketOwners(ports: readonly number[]): Promise<Readon
   return new Map(clients.map(({ localPort, osPid }) => [localPort, osPid]));
 }
 
-async function listOwnedSockets(ports: readonly number[]): Promise<readonly OwnedSocket[]> {
-  if (process.platform === 'linux') return readProcSockets(ports);
+async function listOwnedSockets(
+  ports: readonly number[],
+  candidates?: readonly number[],
+): Promise<readonly OwnedSocket[]> {
+  if (process.platform === 'linux') return readProcSockets(ports, candidates);
   const run = async (tool: string, ...args: string[]) =>
     (await promisify(execFile)(tool, args, TOOL_OPTIONS)).stdout;
   if (process.platform !== 'win32') return parseLsof(await run('/usr/sbin/lsof', '-nPw', '-iTCP', '-Fpn'));
@@ -42,21 +49,27 @@ async function listOwnedSockets(ports: readonly number[]): Promise<readonly Owne
   );
 }
 
-async function readProcSockets(ports: readonly number[]): Promise<readonly OwnedSocket[]> {
+async function readProcSockets(
+  ports: readonly number[],
+  candidates?: readonly number[],
+): Promise<readonly OwnedSocket[]> {
   const byLink = new Map(
     listTcpSockets()
       .filter(({ localPort, remotePort }) => ports.includes(localPort) || ports.includes(remotePort))
       .map((socket) => [`socket:[${socket.inode}]`, socket]),
   );
-  const owned: OwnedSocket[] = [];
-  for (const osPid of (await readdir('/proc')).map(Number).filter(Number.isInteger)) {
+  const osPids = candidates
+    ? [process.pid, ...candidates]
+    : (await readdir('/proc')).map(Number).filter(Number.isInteger);
+  // One process after another would take seconds while the event loop is busy.
+  const owned = osPids.map(async (osPid) => {
     const descriptors = await readdir(`/proc/${osPid}/fd`).catch(() => []);
     const links = await Promise.all(
       descriptors.map((fd) => readlink(`/proc/${osPid}/fd/${fd}`).catch(() => '')),
     );
-    for (const socket of links.flatMap((link) => byLink.get(link) ?? [])) owned.push({ ...socket, osPid });
-  }
-  return owned;
+    return links.flatMap((link) => byLink.get(link) ?? []).map((socket) => ({ ...socket, osPid }));
+  });
+  return (await Promise.all(owned)).flat();
 }
 
 /** Parses `lsof -Fpn`, in which a line `pPID` precedes a line `nLOCAL->REMOTE` for each of that process's connections. */

@@ -52,7 +52,7 @@ export class ConnectionOwners {
     if (older?.instance.state !== 'running' || older.instance === current) assign(current);
     else
       void this.#host
-        .findSocketOwners([port])
+        .findSocketOwners([port], [...older.osPids])
         .then((found) => assign(older.osPids.has(found.get(port) ?? -1) ? older.instance : current));
   }
 }
