@@ -161,7 +161,9 @@ function describeOutside(item: SequenceItem<'submitted' | 'rowsRead'>, t: Transl
     item.kind === 'submitted'
       ? t(`sequence.submitted.${item.outcome}`, { ids, count })
       : t(item.isRepeated ? 'sequence.rowsReadAgain' : 'sequence.rowsRead', { ids, count });
-  return { title, remark: t('sequence.outside'), glyph: 'observed' };
+  // A failed command may still have taken effect.
+  const isIndeterminate = item.kind === 'submitted' && item.outcome === 'failed';
+  return { title, remark: t('sequence.outside'), glyph: isIndeterminate ? 'inconclusive' : 'plain' };
 }
 
 function describeFailedCheck(

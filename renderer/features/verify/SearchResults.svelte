@@ -54,9 +54,10 @@
     if (report && (report.result !== 'running' || isConfirming)) return text.format(report.summary);
     if (grid.length === 0) return t('verify.cleanRuns');
     const total = verify.trials.length;
-    const done = total - count('pending', 'running');
+    const done = total - count('pending', 'running', 'notTried');
     const progress = t('verify.progress', { done, total, failed: count('failed') });
-    return report?.remainingMs ? `${progress} ${formatRemaining(report.remainingMs)}` : progress;
+    const remainingMs = count('pending', 'running') > 0 ? report?.remainingMs : null;
+    return remainingMs ? `${progress} ${formatRemaining(remainingMs)}` : progress;
   });
 
   /** Rounds up, so that the estimate does not flicker. */
@@ -127,7 +128,7 @@
   .columns {
     display: grid;
     flex: 1;
-    grid-template: minmax(0, 1fr) / minmax(0, 2fr) minmax(0, 3fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 9fr) minmax(0, 11fr);
     gap: var(--gutter);
     min-height: 0;
   }

@@ -82,36 +82,38 @@
   </button>
 {/snippet}
 
-<table aria-label={t('trials.title')} {@attach attachRovingTabindex}>
-  <thead>
-    <tr>
-      <td></td>
-      {#each columns as column (column)}
-        <th scope="col">{column}</th>
-      {/each}
-    </tr>
-  </thead>
-  <tbody>
-    {#each rows as row (row)}
+<div class="scroller">
+  <table aria-label={t('trials.title')} class:divided={hasPhases} {@attach attachRovingTabindex}>
+    <thead>
       <tr>
-        <th scope="row">{row}</th>
+        <td></td>
         {#each columns as column (column)}
-          <td>
-            <div class="cells">
-              {#each listCells(row, column) as cell, i (i)}
-                {#if cell[0]}
-                  {@render button(cell[0], cell)}
-                {:else}
-                  <span></span>
-                {/if}
-              {/each}
-            </div>
-          </td>
+          <th scope="col">{column}</th>
         {/each}
       </tr>
-    {/each}
-  </tbody>
-</table>
+    </thead>
+    <tbody>
+      {#each rows as row (row)}
+        <tr>
+          <th scope="row">{row}</th>
+          {#each columns as column (column)}
+            <td>
+              <div class="cells">
+                {#each listCells(row, column) as cell, i (i)}
+                  {#if cell[0]}
+                    {@render button(cell[0], cell)}
+                  {:else}
+                    <span></span>
+                  {/if}
+                {/each}
+              </div>
+            </td>
+          {/each}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</div>
 <p>
   {#each legend as [label, trial] (label)}
     <span>{@render icon(trial)} {label}</span>
@@ -122,6 +124,11 @@
 </p>
 
 <style>
+  .scroller {
+    margin: -2px;
+    padding: 2px;
+    overflow-x: auto;
+  }
   table {
     width: 100%;
     border-collapse: collapse;
@@ -142,6 +149,10 @@
   }
   tbody tr {
     border-top: 1px solid var(--line);
+  }
+  .divided tbody td {
+    padding-inline: 3px;
+    border-left: 1px solid var(--line);
   }
   tbody th {
     font-weight: var(--fw-normal);

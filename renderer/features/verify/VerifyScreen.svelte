@@ -4,7 +4,6 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import CommandBlock from '../../ui/CommandBlock.svelte';
   import Button from '../../ui/controls/Button.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import KnownContent from '../../ui/KnownContent.svelte';
@@ -59,7 +58,7 @@
   {@const { command, directory } = verify.resetToConfirm.reset}
   <Dialog isOpen title={t('verify.reset.title')} onClose={cancel}>
     <div class="reset">
-      <CommandBlock {command} />
+      <pre class="mono">{command}</pre>
       <p>{t('verify.reset.body', { directory })}</p>
     </div>
     {#snippet actions()}
@@ -89,5 +88,12 @@
     display: grid;
     gap: 10px;
     overflow-wrap: anywhere;
+  }
+  pre {
+    margin: 0;
+    padding: 8px;
+    border-radius: var(--r-2);
+    background: var(--bg-well);
+    white-space: pre-wrap;
   }
 </style>

@@ -106,8 +106,8 @@ export const verifyEn = {
   'verify.headline.inconclusive': 'The search is inconclusive.',
   'verify.headline.error': 'The search could not run to its end.',
   'verify.headline.confirming': 'Confirming a possible violation…',
-  'verify.remaining.seconds': 'About {seconds} s left.',
-  'verify.remaining.minutes': 'About {minutes} min left.',
+  'verify.remaining.seconds': 'The rest need about {seconds} s.',
+  'verify.remaining.minutes': 'The rest need about {minutes} min.',
   'verify.lastLines': 'The application’s last lines',
   'verify.cleanRuns':
     'The application first runs without faults, which shows its requests and its expected output.',
