@@ -5,6 +5,7 @@ import { ANOMALIES, type Guarantee } from '#core/lab-api/views/verify-views.ts';
 import type { Baseline } from '../baseline.ts';
 import type { OutputRecord } from '../observation.ts';
 import { findInputIds } from '../workload.ts';
+import { listHandledIds } from './clean-run.ts';
 import type { Trial } from './trial.ts';
 import { runUserCheck } from './user-check.ts';
 
@@ -172,14 +173,20 @@ export class Judge {
     );
   }
 
-  /** True if the last input, of each partition, has its output. */
+  /** True if the last input, of each partition, has its output. One that the application filters out must be confirmed instead. */
   get #hasLastOutput(): boolean {
-    const { last } = this.#trial.input;
+    const { input, observation } = this.#trial;
+    const { last, assigned } = input;
     if (last === undefined || this.#baseline.expectation?.matching !== 'id') return false;
     const missing = new Set(
       this.#check('at-least-once')?.flatMap(({ id, isMissing }) => (isMissing ? id : [])),
     );
-    return last.every(({ id }) => !missing.has(id));
+    const handled = listHandledIds(observation);
+    return last.every(
+      (each) =>
+        !missing.has(each.id) &&
+        (handled.has(each.id) || input.isConfirmed(each) || !assigned.includes(each)),
+    );
   }
 
   get #isFencedAndFetching(): boolean {
