@@ -4,6 +4,7 @@ import { getFate } from '#core/history/batch.ts';
 import type { Attempt, Request } from '#core/history/entities.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { Cause } from '#core/lab-api/violation-messages.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
 import { WRITE_APIS } from '../plan.ts';
 import { FENCING_ERRORS } from '../trial/traffic.ts';
 import { type Commit, findError, type RecordTrail } from './record-trail.ts';
@@ -13,7 +14,7 @@ const RETRIED_ATTEMPTS_MIN = 3;
 
 /** Returns the cause of a trail's finding, if there is evidence for one. */
 export function findCause(trail: RecordTrail): Cause | undefined {
-  const { trial, finding, requests, writes, rows, input } = trail;
+  const { trial, finding, requests, rows, input } = trail;
   if (finding.rejection !== undefined) return undefined;
   if (finding.anomaly === 'stuck') return 'swallowedFencing';
   // Several causes rest on the absence of a request.
@@ -28,12 +29,25 @@ export function findCause(trail: RecordTrail): Cause | undefined {
         ? 'readUncommitted'
         : undefined;
     case 'reordered':
-      return writes.every(({ copy }) => copy.append.producerId < 0) ? 'noIdempotence' : undefined;
+      return isOvertakenRetry(trail) ? 'noIdempotence' : undefined;
     case 'partial':
       return rows.expected > 0 ? 'dualWrite' : 'separateOutputs';
     default:
       return undefined;
   }
+}
+
+/** Returns whether the late record is a client's own retry without a producer ID. After any other error, the application resent it. */
+function isOvertakenRetry({ writes }: RecordTrail): boolean {
+  const late = writes.at(-1)?.copy;
+  const attempts = late?.attempt?.batch.attempts ?? [];
+  const errors = attempts.flatMap(({ request }) => findError(request) ?? []);
+  return (
+    late !== undefined &&
+    late.append.producerId < 0 &&
+    attempts.length > 1 &&
+    errors.every((error) => ERRORS[error].retriable)
+  );
 }
 
 function findDuplicateCause(trail: RecordTrail): Cause | undefined {
@@ -91,7 +105,7 @@ function findSkipCause(trail: RecordTrail): Cause | undefined {
 
 /** Returns the reason why an offset commit passed a record that has no output. */
 function findCommitCause(trail: RecordTrail, commit: Commit): Cause | undefined {
-  const { finding, rows } = trail;
+  const { finding, rows, observations } = trail;
   const clientId = commit.request?.clientId;
   const commitSeq = commit.request?.seq ?? commit.seq;
   const reads = trail.reads.filter((read) => read.clientId === clientId && read.seq < commit.seq);
@@ -117,9 +131,12 @@ function findCommitCause(trail: RecordTrail, commit: Commit): Cause | undefined 
   if (sinceRead.some(({ arrival }) => arrival?.isCommit === false)) return 'noRewind';
   // Without IDs, nothing shows which request carried the record, or that this record is the missing one.
   if (finding.id === null) return undefined;
+  // A row that was stored and has disappeared since is not the consumer's mistake.
+  if (observations.length > rows.count) return undefined;
 
   const send = trail.sends.findLast((each) => each.clientId === clientId);
-  if (send === undefined) return rows.count < rows.expected ? 'commitBeforeStore' : 'earlyCommit';
+  if (send === undefined || send.seq > commitSeq)
+    return rows.count < rows.expected ? 'commitBeforeStore' : 'earlyCommit';
   const isAnswered = send.completed !== undefined && send.completed.seq < commitSeq;
   if (isAnswered && findError(send)) return 'commitAfterFailedSend';
   if (!isAnswered || send.completed?.data.responseSize === -1) return 'commitBeforeAck';
