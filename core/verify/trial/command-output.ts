@@ -17,6 +17,7 @@ interface Reader {
   readonly commands: CommandRunner;
   readonly current: Instance;
   readonly input: TrialInput;
+  readonly isStarting: boolean;
 }
 
 /** Observes stored rows with the user's `--read` command, which runs beside the trial. A failed read observes nothing. */
@@ -32,7 +33,7 @@ export class CommandOutput implements TrialOutput {
   #nextMs = 0;
   #error: Error | undefined;
 
-  /** @param failureMsMax The time for which the command may keep failing, as it does until the application has created its table. */
+  /** @param failureMsMax The time for which the command may keep failing. It may always fail while the application starts. */
   constructor(reader: Reader, failureMsMax: number) {
     this.#reader = reader;
     this.#failureMsMax = failureMsMax;
@@ -53,12 +54,12 @@ export class CommandOutput implements TrialOutput {
   }
 
   async #read(): Promise<void> {
-    const { lab, commands, current } = this.#reader;
+    const { lab, commands, current, isStarting } = this.#reader;
     const startedMs = lab.clock.monotonicMs();
     const { stdout, failure: reason } = await commands.run('read', current.placeholders);
     const endedMs = lab.clock.monotonicMs();
     if (reason !== undefined) {
-      this.failure = { sinceMs: this.failure?.sinceMs ?? startedMs, reason };
+      this.failure = { sinceMs: isStarting ? endedMs : (this.failure?.sinceMs ?? startedMs), reason };
       this.#nextMs = endedMs + RETRY_MS;
       if (endedMs - this.failure.sinceMs < this.#failureMsMax) return;
       throw new MessageError(verifyMessage('verify.error.readFails', { reason }));

@@ -163,7 +163,7 @@ export class Trial {
 
   /** The time since the last input, fault, committed output or committed offset. It stays 0 while an instance starts. */
   get quietMs(): number {
-    return this.#isStarting ? 0 : this.nowMs - this.#progressMs;
+    return this.isStarting ? 0 : this.nowMs - this.#progressMs;
   }
 
   /** The input and the output so far. */
@@ -195,8 +195,8 @@ export class Trial {
       .filter(({ transactionalId, state }) => transactionalId !== UPSTREAM_ID && OPEN_STATES.includes(state));
   }
 
-  /** An instance beside a running one may never get a partition, so it does not count as starting. */
-  get #isStarting(): boolean {
+  /** True until an instance takes input. One beside a running instance may never get a partition, so it does not count. */
+  get isStarting(): boolean {
     const { current } = this;
     return (
       current.state === 'running' &&
@@ -233,6 +233,8 @@ export class Trial {
     this.#releasePermit?.();
     this.#releasePermit = await gate.acquire();
     const instance = new Instance(this.lab, this.instances.length + 1, await this.#createPlaceholders());
+    // `stopApplication` has released only the previous permit, and other trials would wait for this one for ever.
+    if (this.endSeq !== undefined) this.#releasePermit();
     this.#throwIfEnded();
     const isBeside = this.instances.some(({ state }) => state !== 'dead');
     const machine =
@@ -399,7 +401,7 @@ export class Trial {
   async #observe(): Promise<void> {
     const { input } = this;
     const { min, max } = READ_INTERVAL_MS;
-    const intervalMs = this.#isStarting ? max : Math.min(Math.max(this.quietMs / 2, min), max);
+    const intervalMs = this.isStarting ? max : Math.min(Math.max(this.quietMs / 2, min), max);
     for (const output of this.#outputs)
       await output.refresh(Math.max(this.#staleMs, this.nowMs - intervalMs));
     const progress = [
@@ -407,7 +409,7 @@ export class Trial {
       input.submitted.filter((each) => input.isConfirmed(each)).length,
     ].join();
     if (progress !== this.#progress) this.longestPauseMs = Math.max(this.longestPauseMs, this.quietMs);
-    if (progress !== this.#progress || this.#isStarting) this.resetQuiet();
+    if (progress !== this.#progress || this.isStarting) this.resetQuiet();
     this.#progress = progress;
   }
 
