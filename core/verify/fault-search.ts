@@ -93,7 +93,8 @@ export class FaultSearch {
   /** Runs one trial when there is capacity, and records its result. */
   async run(trial: Mutable<TrialView>, runTrial = this.#options.runTrial): Promise<Failure | undefined> {
     const { clock, waitForCapacity, onChange } = this.#options;
-    const release = await this.#admission.acquire();
+    // Otherwise a budget could end while a violation's replays wait behind the other faults.
+    const release = await this.#admission.acquire(trial.purpose === 'shrink' || trial.purpose === 'replay');
     await waitForCapacity(trial, () => this.trials.filter(({ status }) => status === 'running').length);
     const startedMs = clock.monotonicMs();
     const previous = trial.status === 'pending' ? 'notTried' : trial.status;

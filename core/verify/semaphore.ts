@@ -15,16 +15,17 @@ export class Semaphore {
     return this.#holders.size >= this.#limit;
   }
 
-  /** Waits for a permit, in order of arrival, and returns the function that releases it. */
-  async acquire(): Promise<Cancel> {
+  /** Waits for a permit, in order of arrival unless it is urgent, and returns the function that releases it. */
+  async acquire(isUrgent = false): Promise<Cancel> {
     const holder = {};
     await new Promise<void>((resolve) => {
       const admit = (): void => {
         this.#holders.add(holder);
         resolve();
       };
-      if (this.isFull) this.#waiting.push(admit);
-      else admit();
+      if (!this.isFull) admit();
+      else if (isUrgent) this.#waiting.unshift(admit);
+      else this.#waiting.push(admit);
     });
     return () => {
       if (this.#holders.delete(holder)) this.#waiting.shift()?.();
