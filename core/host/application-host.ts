@@ -25,7 +25,7 @@ import {
   SetupError,
   type VerifyHost,
 } from '#core/verify/verify-host.ts';
-import { formatCommandLine } from './command-line.ts';
+import { formatCommandLine, isBatchFile } from './command-line.ts';
 import { describeInstallation } from './installation.ts';
 import { splitLines } from './line-splitter.ts';
 import { createLoadMeter } from './load-meter.ts';
@@ -126,7 +126,7 @@ export class ApplicationHost implements VerifyHost {
       JAVA_TOOL_OPTIONS: `-XX:TieredStopAtLevel=1 ${JAVA_TOOL_OPTIONS} -Djava.io.tmpdir="${directory}"`,
     };
     return this.#spawn(program, args, { env }, onLine).catch((error: unknown) => {
-      if (process.platform !== 'win32') throw error;
+      if (process.platform !== 'win32' || !isBatchFile(program)) throw error;
       // Commands such as npm and mvn are batch files, which only a shell can find and run.
       return this.#spawn(formatCommandLine([program, ...args]), [], { env, shell: true }, onLine);
     });
