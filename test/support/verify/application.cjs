@@ -1,47 +1,150 @@
-/** A KafkaJS application that copies `orders` to `invoices`. Its argument selects one of `HANDLERS`. */
+/** A KafkaJS consumer of `orders` and `refunds`. Its arguments are one of `HANDLERS` and the trial's folder. */
+const fs = require('node:fs');
+const { setTimeout: sleep } = require('node:timers/promises');
 const { Kafka, logLevel } = require('kafkajs');
 
+const [mode, directory] = process.argv.slice(2);
 const kafka = new Kafka({
   brokers: process.env.KAFKA_BOOTSTRAP_SERVERS.split(','),
   logLevel: logLevel.NOTHING,
 });
-const mode = process.argv[2];
-const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 200 });
-const plain = kafka.producer();
+const consumer = kafka.consumer({
+  groupId: 'billing',
+  maxWaitTimeInMs: 300,
+  heartbeatInterval: 300,
+  readUncommitted: mode === 'read-uncommitted',
+});
+// NaN turns retries off, because KafkaJS rejects 0 for an idempotent producer.
+const plain = kafka.producer(
+  mode === 'reuses-sequence' ? { idempotent: true, retry: { retries: Number.NaN } } : {},
+);
 const transactionalId = mode === 'random-id' ? `billing-${process.pid}` : 'billing';
-const transactional = kafka.producer({ transactionalId });
+const isRestarted = fs.existsSync(`${directory}/started`);
+let transactional;
+let total = Number(readLines('total').at(-1) ?? 0);
 
-const send = (messages) => plain.send({ topic: 'invoices', messages });
-const commit = (next) => consumer.commitOffsets([{ topic: 'orders', ...next }]);
+const send = (messages, topic = 'invoices') => plain.send({ topic, messages });
+const commit = (next) => consumer.commitOffsets([next]);
+const append = async (file, line) => fs.appendFileSync(`${directory}/${file}`, `${line}\n`);
+const ignore = () => undefined;
 
-async function transact(messages, next, topic = 'invoices') {
+function readLines(file) {
+  const path = `${directory}/${file}`;
+  return fs.existsSync(path) ? fs.readFileSync(path, 'utf8').trim().split('\n') : [];
+}
+
+async function transact(messages, next, { topic = 'invoices', abortsOnError = false } = {}) {
+  if (transactional === undefined) {
+    transactional = kafka.producer({ transactionalId });
+    await transactional.connect();
+  }
   const transaction = await transactional.transaction();
-  await transaction.send({ topic, messages });
+  try {
+    await transaction.send({ topic, messages });
+  } catch (error) {
+    if (abortsOnError) return transaction.abort();
+    throw error;
+  }
   if (next)
     await transaction.sendOffsets({
       consumerGroupId: 'billing',
-      topics: [{ topic: 'orders', partitions: [next] }],
+      topics: [{ topic: next.topic, partitions: [next] }],
     });
   await transaction.commit();
 }
 
+function discardProducer() {
+  transactional = undefined;
+}
+
+async function atLeastOnce(messages, next) {
+  await send(messages);
+  await commit(next);
+}
+
+async function atMostOnce(messages, next) {
+  await commit(next);
+  await send(messages);
+}
+
+async function divertTo(topic, messages, next) {
+  await send(messages).catch(() => send(messages, topic));
+  await commit(next);
+}
+
+/** Sends the outbox's remaining keys once the test has created the file `sweep`. */
+async function sweepOutbox() {
+  while (!fs.existsSync(`${directory}/sweep`)) await sleep(100);
+  for (const key of readLines('outbox'))
+    if (!readLines('sent').includes(key)) await send([{ key, value: '' }]);
+}
+
+const toPrevious = (next) => ({ ...next, offset: String(next.offset - 1) });
+
 const HANDLERS = {
   transactional: transact,
   'random-id': transact,
-  'at-least-once': (messages, next) => send(messages).then(() => commit(next)),
-  'at-least-once-dead-letter': (messages, next) =>
-    (next.offset === '1' ? Promise.reject(new Error('Invalid order')) : send(messages))
-      .catch(() => plain.send({ topic: 'audit', messages }))
+  'read-uncommitted': transact,
+  'ignores-offsets': transact,
+  'offsets-outside': (messages, next) => transact(messages).then(() => commit(next)),
+  'offset-behind': (messages, next) => transact(messages, toPrevious(next)),
+  'two-transactions': (messages, next) =>
+    transact(messages).then(() => transact(messages, next, { topic: 'audit' })),
+  'aborts-and-continues': (messages, next) => transact(messages, next, { abortsOnError: true }),
+  'replaces-producer': (messages, next) => transact(messages, next).catch(discardProducer),
+  'repeats-transaction': (messages, next) =>
+    transact(messages, next).catch(() => {
+      discardProducer();
+      return transact(messages, next);
+    }),
+  'hangs-on-error': (messages, next) => transact(messages, next).catch(() => new Promise(ignore)),
+  'swallows-fencing': (messages, next) =>
+    transact(messages, next).catch(() => consumer.seek(toPrevious(next))),
+
+  'at-least-once': atLeastOnce,
+  'single-instance': atLeastOnce,
+  'at-most-once': atMostOnce,
+  'loses-refunds': (messages, next) => (next.topic === 'refunds' ? atMostOnce : atLeastOnce)(messages, next),
+  'starts-at-latest': (messages) => send(messages),
+  'ignores-failure': (messages, next) =>
+    send(messages)
+      .catch(ignore)
       .then(() => commit(next)),
-  'at-most-once': (messages, next) => commit(next).then(() => send(messages)),
-  'offset-behind': (messages, next) => transact(messages, { ...next, offset: String(next.offset - 1) }),
-  'two-transactions': (messages, next) => transact(messages).then(() => transact(messages, next, 'audit')),
-  'hangs-on-error': (messages, next) => transact(messages, next).catch(() => new Promise(() => undefined)),
-  'swallows-errors': (messages, next) =>
-    transact(messages, next).catch(() =>
-      consumer.seek({ topic: 'orders', ...next, offset: String(next.offset - 1) }),
-    ),
-  'random-output': (_, next) => transact([{ value: String(Math.random()) }], next),
+  'reuses-sequence': (messages, next) => HANDLERS['ignores-failure'](messages, next),
+  'does-not-wait': (messages, next) => Promise.race([send(messages), sleep(3_000)]).then(() => commit(next)),
+  'acks-1': (messages, next) => plain.send({ topic: 'invoices', messages, acks: 1 }).then(() => commit(next)),
+  'tries-three-times': (messages, next) =>
+    send(messages)
+      .catch(() => send(messages))
+      .catch(() => send(messages))
+      .catch(ignore)
+      .then(() => commit(next)),
+  'dead-letter': (messages, next) => divertTo('rejected', messages, next),
+  'retry-topic': (messages, next) => divertTo('retry', messages, next),
+  async outbox(messages, next) {
+    await append('outbox', messages[0].key);
+    await atMostOnce(messages, next);
+    await append('sent', messages[0].key);
+  },
+
+  sink: ([{ key }], next) => append('rows', key).then(() => commit(next)),
+  'sink-commits-first': ([{ key }], next) => commit(next).then(() => append('rows', key)),
+  'sink-with-unique-key': ([{ key }], next) =>
+    readLines('rows').includes(String(key)) ? commit(next) : HANDLERS.sink([{ key }], next),
+  'sink-forgets': (messages, next) => HANDLERS['sink-with-unique-key'](messages, next),
+
+  encodes: ([{ key }], next) => atLeastOnce([{ value: key.toString('hex') }], next),
+  async 'ignores-repeats'(messages, next) {
+    const key = String(messages[0].key);
+    await (readLines('seen').includes(key) ? commit(next) : HANDLERS.encodes(messages, next));
+    await append('seen', key);
+  },
+  async sums([{ value }], next) {
+    total += Number(value);
+    await append('total', total);
+    await atLeastOnce([{ key: 'sum', value: String(total) }], next);
+  },
+  'random-output': (_, next) => atLeastOnce([{ value: String(Math.random()) }], next),
   'no-output': (_, next) => commit(next),
   flood: (messages) => send(Array(30_000).fill({ value: messages[0].key })),
 };
@@ -51,15 +154,23 @@ function fail(error) {
 }
 
 async function main() {
-  await Promise.all([plain.connect(), consumer.connect(), mode.startsWith('at-') || transactional.connect()]);
-  await consumer.subscribe({ topic: 'orders', fromBeginning: true });
+  if (mode === 'single-instance' && isRestarted) throw new Error('Another instance holds the lock');
+  if (mode === 'sink-forgets') fs.writeFileSync(`${directory}/rows`, '');
+  await append('started', process.pid);
+  await Promise.all([plain.connect(), consumer.connect()]);
+  const topics = [/^(orders|refunds)$/, ...(mode === 'retry-topic' ? ['retry'] : [])];
+  await consumer.subscribe({ topics, fromBeginning: mode !== 'starts-at-latest' });
   await consumer.run({
     autoCommit: false,
-    eachMessage: ({ partition, message: { key, value, offset } }) => {
+    eachMessage: ({ topic, partition, message: { key, value, offset } }) => {
       process.stdout.write(`processing ${key}\n`);
-      return HANDLERS[mode]([{ key, value }], { partition, offset: String(Number(offset) + 1) }).catch(fail);
+      const next = { topic, partition, offset: String(Number(offset) + 1) };
+      return HANDLERS[mode]([{ key, value }], next).catch(fail);
     },
   });
+  if (mode === 'ignores-offsets' && isRestarted)
+    consumer.seek({ topic: 'orders', partition: 0, offset: '0' });
+  if (mode === 'outbox' && isRestarted) await sweepOutbox();
 }
 
 consumer.on(consumer.events.CRASH, ({ payload }) => fail(payload.error));

@@ -5,16 +5,18 @@ import { expect, test } from 'vitest';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
 import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
-import { createDirectory, runSchedule } from '../../../support/verify/run-schedule.ts';
+import { findConsumer } from '../../../support/verify/applications.ts';
+import { createDirectory, runSearch } from '../../../support/verify/run-search.ts';
+import { toFault } from '../../../support/verify/workload.ts';
 
 const VERIFY = ['verify', '--input', 'orders', '--output', 'invoices', '--json', '--jobs', '1'];
 const posixTest = test.skipIf(process.platform === 'win32');
 
 test('tells the story of a duplicated record', async (context) => {
-  const { violations, outDirectory } = await runSchedule(
+  const { violations, outDirectory } = await runSearch(
     context,
-    'at-least-once',
-    'kill before OffsetCommit',
+    await findConsumer(context, 'KafkaJS', 'at-least-once'),
+    { replay: [toFault('kill before OffsetCommit')] },
   );
   expect(violations[0]?.story.map(({ text }) => text.text)).toEqual(
     expect.arrayContaining([
@@ -30,7 +32,7 @@ test('tells the story of a duplicated record', async (context) => {
   );
 });
 
-posixTest('rejects an unknown command, and keeps the earlier results', async (context) => {
+test('rejects an unknown command, and keeps the earlier results', async (context) => {
   const out = createDirectory(context);
   for (const name of ['failure-1.fence', 'report.html']) fs.writeFileSync(`${out}/${name}`, '');
   const result = await runCli(...VERIFY, '--out', out, '--', 'no-such-program');

@@ -1,0 +1,192 @@
+import fs from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { TaskCancelledError } from '#core/base/task.ts';
+import type { Anomaly } from '#core/lab-api/views/verify-views.ts';
+import type { Cause } from '#core/lab-api/violation-messages.ts';
+import { Semaphore } from '#core/verify/semaphore.ts';
+import {
+  type Client,
+  findConsumer,
+  findService,
+  READ_ROWS,
+  SEND,
+} from '../../../support/verify/applications.ts';
+import { runTrial, type Shape, withApplication } from '../../../support/verify/run-trial.ts';
+import { type FaultName, toTopics } from '../../../support/verify/workload.ts';
+
+const RELAY: Shape = {};
+const TRANSACTIONAL: Shape = {};
+const TWO_OUTPUTS: Shape = { workload: { outputs: toTopics('invoices', 'audit') } };
+const REPLICATED: Shape = { workload: { brokerCount: 3 } };
+const SINK: Shape = { workload: { outputs: [] }, commands: { read: READ_ROWS } };
+const SERVICE: Shape = { workload: { inputs: [] }, commands: { send: SEND } };
+const STORING_SERVICE: Shape = {
+  workload: { inputs: [], guarantee: 'at-least-once' },
+  commands: { send: SEND, read: READ_ROWS },
+};
+const AT_LEAST_ONCE = { guarantee: 'at-least-once' } as const;
+/** Only for an application that really loses a record, where a short wait cannot change the result. */
+const SHORT_SETTLE = { settleMs: 1_000 };
+
+type Mistake = readonly [anomaly: Anomaly, mode: string, fault: FaultName, shape: Shape];
+
+/** The slowest come first. The type makes a new cause need a test. */
+const MISTAKES: Record<Cause, Mistake> = {
+  swallowedFencing: ['stuck', 'swallows-fencing', 'zombie before Produce', TRANSACTIONAL],
+  skippedAfterRetries: ['lost', 'tries-three-times', 'lasting-error before Produce', RELAY],
+  weakAcks: ['lost', 'acks-1', 'lose-leader after Produce', REPLICATED],
+  separateOutputs: ['partial', 'two-transactions', 'kill after EndTxn', TWO_OUTPUTS],
+  noUniqueKey: ['duplicate', 'sink', 'kill before OffsetCommit', SINK],
+  commitBeforeStore: ['lost', 'sink-commits-first', 'kill after OffsetCommit', SINK],
+  readUncommitted: ['aborted-read', 'read-uncommitted', 'aborted-input', TRANSACTIONAL],
+  offsetsOutside: ['duplicate', 'offsets-outside', 'kill before OffsetCommit', TRANSACTIONAL],
+  offsetBehind: ['duplicate', 'offset-behind', 'kill after EndTxn', TRANSACTIONAL],
+  unfencedZombie: ['duplicate', 'random-id', 'zombie before Produce', TRANSACTIONAL],
+  stalePosition: ['duplicate', 'ignores-offsets', 'kill after EndTxn', TRANSACTIONAL],
+  repeatedCommit: ['duplicate', 'repeats-transaction', 'lose-response after EndTxn', TRANSACTIONAL],
+  noRewind: ['lost', 'aborts-and-continues', 'fatal-error before Produce', TRANSACTIONAL],
+  // This request begins the transaction, so there is none to expire before it is handled.
+  noRewindAfterBrokerAbort: [
+    'lost',
+    'replaces-producer',
+    'transaction-timeout before AddPartitionsToTxn',
+    TRANSACTIONAL,
+  ],
+  noIdempotence: ['duplicate', 'at-least-once', 'lose-response after Produce', RELAY],
+  noTransaction: ['duplicate', 'at-least-once', 'kill before OffsetCommit', RELAY],
+  startsAtLatest: ['lost', 'starts-at-latest', 'kill before Produce', RELAY],
+  commitAfterFailedSend: ['lost', 'ignores-failure', 'fatal-error before Produce', RELAY],
+  commitBeforeAck: ['lost', 'does-not-wait', 'hold-then-kill before Produce', RELAY],
+  earlyCommit: ['lost', 'at-most-once', 'kill before Produce', RELAY],
+  reusedSequence: ['lost', 'reuses-sequence', 'error-after-write after Produce', RELAY],
+  acceptedBeforeAck: ['lost', 'does-not-wait', 'hold-then-kill before Produce', SERVICE],
+  acceptedAfterFailedSend: ['lost', 'ignores-failure', 'fatal-error before Produce', SERVICE],
+  resent: ['duplicate', 'outbox', 'kill after Produce', SERVICE],
+  dualWrite: ['lost', 'stores-then-sends', 'kill before Produce', STORING_SERVICE],
+};
+
+const CASES = [
+  ...(Object.keys(MISTAKES) as Cause[]).map((cause) => [cause, 'KafkaJS', false] as const),
+  ['offsetsOutside', 'librdkafka', true],
+  ['commitAfterFailedSend', 'librdkafka', true],
+  ['earlyCommit', 'librdkafka', true],
+  ['commitBeforeStore', 'librdkafka', true],
+  ['noRewind', 'librdkafka', false],
+  ['noUniqueKey', 'librdkafka', false],
+  ['startsAtLatest', 'librdkafka', false],
+] satisfies (readonly [Cause, Client, hasAdvice: boolean])[];
+
+describe.concurrent('a trial', () => {
+  test.for(CASES)('finds the cause %s with %s', async ([cause, client, hasAdvice], context) => {
+    const [anomaly, mode, fault, shape] = MISTAKES[cause];
+    const command = shape.commands?.send ? findService(mode) : await findConsumer(context, client, mode);
+    const { explanation } = await runTrial(context, command, shape, fault, SHORT_SETTLE);
+    expect(explanation).toMatchObject({
+      anomaly,
+      cause: { key: `verify.cause.${cause}` },
+      fix: { key: hasAdvice ? 'verify.client.librdkafka' : `verify.fix.${cause}` },
+    });
+  });
+
+  test.for([
+    ['KafkaJS', 'at-most-once', 'kill before Produce', RELAY, { guarantee: 'at-most-once' }],
+    ['KafkaJS', 'sink-with-unique-key', 'kill before OffsetCommit', SINK, {}],
+    ['KafkaJS', 'dead-letter', 'fatal-error before Produce', RELAY, { deadLetters: toTopics('rejected') }],
+    ['KafkaJS', 'retry-topic', 'fatal-error before Produce', RELAY, { deadLetters: toTopics('rejected') }],
+    ['librdkafka', 'transactional', 'zombie before EndTxn', TRANSACTIONAL, {}],
+    ['librdkafka', 'transactional', 'transaction-timeout before AddPartitionsToTxn', TRANSACTIONAL, {}],
+  ] as const)('passes %s in mode %s under %s', async ([client, mode, fault, shape, workload], context) => {
+    const command = await findConsumer(context, client, mode);
+    expect((await runTrial(context, command, shape, fault, { workload })).status).toBe('passed');
+  });
+
+  test('takes a failed --send as indeterminate', async (context) => {
+    const { status, trial } = await runTrial(context, findService('waits'), SERVICE, 'kill before Produce');
+    expect(status).toBe('passed');
+    expect(trial.input.submitted).toContainEqual(
+      expect.objectContaining({ step: 2, outcome: 'indeterminate' }),
+    );
+  });
+
+  test('does not take late output within --settle for a loss', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'outbox');
+    const { status } = await runTrial(context, command, RELAY, 'kill before Produce', {
+      onSuspect: ({ current }) => fs.writeFileSync(`${current.placeholders.tmp}/sweep`, ''),
+    });
+    expect(status).toBe('passed');
+  });
+
+  test('waits for a duplicate although the last input has no output to wait for', async (context) => {
+    const command = await findConsumer(context, 'librdkafka', 'slow-filter');
+    const filter = { workload: { count: 3 }, settleMs: 3_000 };
+    const { explanation } = await runTrial(context, command, filter, 'kill before OffsetCommit');
+    expect(explanation?.anomaly).toBe('duplicate');
+  });
+
+  test('does not claim that a row which has disappeared was never stored', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'sink-forgets');
+    const { explanation } = await runTrial(context, command, SINK, 'kill before OffsetCommit', SHORT_SETTLE);
+    expect(explanation).toMatchObject({ anomaly: 'lost', input: { id: 'rec001x' }, cause: null });
+  });
+
+  test('does not blame the producer for the order in which the application sends', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'retry-topic');
+    const shape = { workload: { templates: [{ key: 'account', value: '{id}', headers: {} }] } };
+    const { explanation } = await runTrial(context, command, shape, 'fatal-error before Produce');
+    expect(explanation).toMatchObject({ anomaly: 'reordered', cause: null });
+  });
+
+  test('returns a permit that it gets after it has ended', async () => {
+    const gate = new Semaphore(1);
+    const release = await gate.acquire();
+    await withApplication([], { gate }, async (trial) => {
+      const starting = trial.startInstance();
+      await trial.stopApplication();
+      release();
+      await expect(starting).rejects.toThrow(TaskCancelledError);
+      expect(gate.isFull).toBe(false);
+    });
+  });
+
+  test('has no verdict on a record in a topic that is not named with --dead-letter', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'dead-letter');
+    await expect(
+      runTrial(context, command, RELAY, 'fatal-error before Produce', SHORT_SETTLE),
+    ).rejects.toThrow('is stored in rejected');
+  });
+
+  test('has no verdict if a second instance cannot start', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'single-instance');
+    await expect(runTrial(context, command, RELAY, 'zombie before Produce')).rejects.toThrow(
+      'A second instance exited with status 1',
+    );
+  });
+
+  test('injects faults for each input topic', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'loses-refunds');
+    const shape = { workload: { inputs: toTopics('orders', 'refunds'), ...AT_LEAST_ONCE } };
+    const { baseline, explanation } = await runTrial(context, command, shape, 'kill before Produce', {
+      ...SHORT_SETTLE,
+      step: 3,
+    });
+    expect(baseline.points).toContainEqual({
+      api: 'Produce',
+      topic: 'invoices',
+      step: 3,
+      input: 'refunds',
+      nth: 1,
+    });
+    expect(explanation).toMatchObject({ anomaly: 'lost', input: { topic: 'refunds' } });
+  });
+
+  test('moves the partition between two live instances', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'at-least-once');
+    const { status, trial } = await runTrial(context, command, RELAY, 'rebalance before Produce', {
+      workload: AT_LEAST_ONCE,
+    });
+    context.skip(status === 'notApplicable' && process.platform !== 'linux', 'needs the owners of sockets');
+    expect(status).toBe('passed');
+    const readers = new Set(trial.traffic.deliveries.map(({ clientId }) => clientId));
+    expect([...readers]).toEqual(['instance-1', 'instance-2']);
+  });
+});

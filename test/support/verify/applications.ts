@@ -1,0 +1,51 @@
+/** The commands of the applications that the tests of `verify` run. */
+import { execFile } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import type { TestContext } from 'vitest';
+import { formatCommandLine } from '#core/host/command-line.ts';
+
+const CONFLUENT_KAFKA = 'confluent-kafka==2.16.2';
+const PYTHON = process.env['PYTHON'] ?? 'python3';
+const CACHE = path.join(import.meta.dirname, '../../../node_modules/.cache');
+
+/** The client libraries of the test consumers. */
+export type Client = 'KafkaJS' | 'librdkafka';
+
+/** Prints the rows of a test application. It fails until the first one is stored. */
+export const READ_ROWS = process.platform === 'win32' ? 'type "{tmp}\\rows"' : 'cat "{tmp}/rows"';
+
+/** Submits one ID to the test service. */
+export const SEND = `${formatCommandLine([process.execPath, locate('send.cjs')])} {port} {id}`;
+
+let installation: Promise<string> | undefined;
+
+/** Returns the command of a consumer. Skips the test if it needs Python, and that cannot install confluent-kafka. */
+export async function findConsumer({ skip }: TestContext, client: Client, mode: string): Promise<string[]> {
+  if (client === 'KafkaJS') return [process.execPath, locate('application.cjs'), mode, '{tmp}'];
+  installation ??= installConfluentKafka();
+  const packages = await installation.catch(() => skip(`${PYTHON} cannot install ${CONFLUENT_KAFKA}`));
+  return [PYTHON, locate('application.py'), packages, mode, '{tmp}'];
+}
+
+/** Returns the command of the service. */
+export function findService(mode: string): string[] {
+  return [process.execPath, locate('service.cjs'), mode, '{tmp}', '{port}'];
+}
+
+function locate(name: string): string {
+  return path.join(import.meta.dirname, name);
+}
+
+/** Returns the folder with the package. Several test processes may install it at once, so it gets its name when it is complete. */
+async function installConfluentKafka(): Promise<string> {
+  const run = (...args: string[]) => promisify(execFile)(PYTHON, args, { timeout: 90_000 });
+  const { stdout: version } = await run('--version');
+  const directory = path.join(CACHE, `${version} ${CONFLUENT_KAFKA}`.replaceAll(/[\s=]+/g, '-'));
+  if (fs.existsSync(directory)) return directory;
+  const partial = `${directory}.${process.pid}`;
+  await run('-m', 'pip', 'install', '--only-binary=:all:', '--no-deps', '--target', partial, CONFLUENT_KAFKA);
+  await fs.promises.rename(partial, directory).catch(() => fs.promises.rm(partial, { recursive: true }));
+  return directory;
+}

@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest';
+import { PHASES, type ScheduledFault, SEARCH_FAULTS } from '#core/lab-api/views/verify-views.ts';
+import { adaptSchedule, isInShard, type PlanSettings, POINT_APIS, planFaults } from '#core/verify/plan.ts';
+import { toFault, toTopics, WORKLOAD } from '../../../support/verify/workload.ts';
+
+const toPoints = (apis: readonly string[], step = 2) => apis.map((api) => ({ api, step, nth: 1 }));
+const SETTINGS: PlanSettings = {
+  ...WORKLOAD,
+  points: toPoints(POINT_APIS),
+  hasGroup: true,
+  hasSignals: true,
+};
+
+/** The faults whose two phases have different names. */
+const COUNTERPARTS: Record<string, string> = {
+  'lose-response': 'lose-request',
+  'hold-response': 'delay-request',
+  'error-after-write': 'retriable-error',
+};
+const WITHOUT_REQUEST = ['restart', 'aborted-input', 'open-input'];
+
+const format = ({ kind, phase, api }: ScheduledFault) => [kind, phase, api].join(' ').trim();
+const listFaults = (settings: Partial<PlanSettings>) =>
+  planFaults({ ...SETTINGS, ...settings }).faults.map(format);
+
+test.each<Partial<PlanSettings>>([
+  {},
+  { brokerCount: 3 },
+  { hasSignals: false, hasGroup: false, guarantee: 'at-least-once' },
+  { inputs: [], points: toPoints(['Produce']) },
+])('plans each fault in both phases of each request, or gives a reason, with %j', (overrides) => {
+  const settings = { ...SETTINGS, ...overrides };
+  const { faults, omitted } = planFaults(settings);
+  const cells = [...faults, ...omitted.map(({ fault }) => fault)].map((fault) =>
+    format({ ...fault, kind: (COUNTERPARTS[fault.kind] ?? fault.kind) as ScheduledFault['kind'] }),
+  );
+  const expected = SEARCH_FAULTS.filter((kind) => !(kind in COUNTERPARTS)).flatMap((kind) =>
+    WITHOUT_REQUEST.includes(kind)
+      ? kind
+      : settings.points.flatMap(({ api }) => PHASES.map((phase) => `${kind} ${phase} ${api}`)),
+  );
+  expect(cells.sort()).toEqual(expected.sort());
+});
+
+test.each(['Produce', 'OffsetCommit', 'TxnOffsetCommit', 'EndTxn'])('omits no basic fault at %s', (api) => {
+  const both = ['kill', 'zombie', 'rebalance', 'session-timeout', 'crash-broker'];
+  expect(listFaults({})).toEqual(
+    expect.arrayContaining([
+      ...both.flatMap((kind) => PHASES.map((phase) => `${kind} ${phase} ${api}`)),
+      ...['fatal-error', 'lasting-error', 'lose-request'].map((kind) => `${kind} before ${api}`),
+      ...['lose-response', 'hold-response', 'error-after-write'].map((kind) => `${kind} after ${api}`),
+    ]),
+  );
+});
+
+test('expires the transaction before each of its requests', () => {
+  const apis = ['AddPartitionsToTxn', 'Produce', 'AddOffsetsToTxn', 'TxnOffsetCommit', 'EndTxn'];
+  expect(listFaults({})).toEqual(
+    expect.arrayContaining(apis.map((api) => `transaction-timeout before ${api}`)),
+  );
+});
+
+test.each([
+  ['zombie', 'signals', { hasSignals: false }],
+  ['aborted-input', 'inputTransactions', { guarantee: 'at-least-once' }],
+  ['rebalance', 'noGroup', { hasGroup: false }],
+  ['transaction-timeout', 'noTransaction', { points: toPoints(['Produce', 'OffsetCommit']) }],
+] as const)('omits %s for the reason %s', (kind, reason, settings) => {
+  const { faults, omitted } = planFaults({ ...SETTINGS, ...settings });
+  expect(planFaults(SETTINGS).faults.map((fault) => fault.kind)).toContain(kind);
+  expect(faults.map((fault) => fault.kind)).not.toContain(kind);
+  expect(omitted).toContainEqual({ fault: expect.objectContaining({ kind }), reason });
+});
+
+test('plans the same faults for each input topic, and one restart', () => {
+  const points = [...toPoints(['Produce'], 2), ...toPoints(['Produce'], 3)];
+  const { faults } = planFaults({ ...SETTINGS, inputs: toTopics('orders', 'refunds'), points });
+  const [first, second = []] = [2, 3].map((n) =>
+    faults
+      .filter(({ step }) => step === n)
+      .map(format)
+      .sort(),
+  );
+  expect(first).toEqual([...second, 'restart'].sort());
+});
+
+test('gives each fault to exactly one shard', () => {
+  const { faults } = planFaults(SETTINGS);
+  const shards = [1, 2, 3].map((index) => faults.filter((fault) => isInShard([fault], { index, count: 3 })));
+  expect(shards.flat()).toHaveLength(faults.length);
+  expect(new Set(shards.flat())).toEqual(new Set(faults));
+  expect(shards).not.toContainEqual([]);
+});
+
+test('moves a replayed fault to TxnOffsetCommit only if OffsetCommit is gone', () => {
+  const schedule = [toFault('kill before OffsetCommit')];
+  expect(adaptSchedule(schedule, toPoints(['TxnOffsetCommit']))).toMatchObject([{ api: 'TxnOffsetCommit' }]);
+  expect(adaptSchedule(schedule, SETTINGS.points)).toEqual(schedule);
+});

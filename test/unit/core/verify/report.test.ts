@@ -1,0 +1,114 @@
+import { expect, test } from 'vitest';
+import { verbatim } from '#core/base/message.ts';
+import type { TrialPurpose, TrialStatus } from '#core/lab-api/views/verify-views.ts';
+import type { Baseline } from '#core/verify/baseline.ts';
+import { createReport, type SearchState } from '#core/verify/report.ts';
+import { toFault } from '../../../support/verify/workload.ts';
+
+const BASELINE: Baseline = {
+  inputs: [0, 1].map((partition) => ({
+    id: `rec00${partition + 1}x`,
+    step: 1,
+    outcome: 'accepted',
+    record: { topic: 'orders', partition, offset: 0, key: null, value: null },
+  })),
+  output: [],
+  deadLetters: [],
+  records: [],
+  points: [],
+  partitions: ['orders-0', 'orders-1'],
+  outputCounts: [],
+  patienceMs: 0,
+  confirmsInput: true,
+  hasGroup: true,
+  hasCrashed: false,
+  expectation: undefined,
+  regularPoints: new Set(),
+  canRunConcurrently: true,
+};
+
+/** Returns the report after 30 s, of which the single faults took 20 s. A trial is a status, or a purpose and a status. */
+function report(trials: string, state: Partial<SearchState> = {}) {
+  const trialDetails = trials.split(' ').map((text, index) => {
+    const [status, purpose = 'single'] = text.split(':').reverse() as [TrialStatus, TrialPurpose?];
+    return {
+      id: index + 1,
+      purpose,
+      status,
+      schedule: [toFault('kill before Produce')],
+      anomaly: null,
+      note: verbatim('Reason.'),
+      durationMs: status === 'notTried' ? null : 1_000,
+      snapshot: status === 'restarted' ? `trial-${index + 1}.fence` : null,
+    };
+  });
+  return createReport({
+    trialDetails,
+    violations: [],
+    seed: 1,
+    elapsedMs: 30_000,
+    isRunning: false,
+    obstacle: undefined,
+    baseline: BASELINE,
+    plan: { faults: [], omitted: [] },
+    pace: { elapsedMs: 20_000, jobs: 2 },
+    lastLines: new Map([[2, [{ instance: 1, text: 'out of memory' }]]]),
+    commands: {},
+    shard: { index: 1, count: 1 },
+    settleMs: 60_000,
+    allowsRestart: false,
+    ...state,
+  });
+}
+
+test.each<[string, Partial<SearchState>, string, RegExp]>([
+  ['passed passed', {}, 'passed', /^No violation in 2 trials\.$/],
+  ['passed notApplicable', {}, 'passed', /in 1 trials/],
+  ['passed pair:notTried pair:inconclusive', {}, 'passed', /^No violation/],
+  [
+    'passed notTried notTried',
+    {},
+    'inconclusive',
+    /before 2 of 3 single faults\. A full search needs about 70 s/,
+  ],
+  [
+    'passed inconclusive',
+    {},
+    'inconclusive',
+    /^1 of 2 faults had no result\. The first: Kill before.+Reason/,
+  ],
+  ['passed notReached', {}, 'inconclusive', /^1 of 2 faults had no result/],
+  ['passed restarted', {}, 'inconclusive', /--allow-restart.+forced restart: 1\.$/],
+  ['passed pair:restarted', {}, 'inconclusive', /forced restart: 1\.$/],
+  ['passed restarted', { allowsRestart: true }, 'passed', /^No violation.+forced restart: 1\.$/],
+  ['restarted notReached', { allowsRestart: true }, 'inconclusive', /had no result/],
+  ['passed', { obstacle: verbatim('Stopped.') }, 'inconclusive', /^Stopped\.$/],
+  ['clean:passed replay:passed', { plan: undefined }, 'passed', /^No violation/],
+  [
+    'clean:passed replay:notApplicable',
+    { plan: undefined },
+    'inconclusive',
+    /did not reach the replayed fault/,
+  ],
+])('the trials "%s" with %j are %s', (trials, state, result, summary) => {
+  expect(report(trials, state)).toMatchObject({ result, summary: { text: expect.stringMatching(summary) } });
+});
+
+test('names unread partitions in the summary of a pass', () => {
+  const { result, summary } = report('passed', { baseline: { ...BASELINE, partitions: ['orders-0'] } });
+  expect([result, summary.text]).toEqual(['passed', expect.stringContaining('never reads orders-1')]);
+});
+
+test('lists the faults that did not apply or were omitted, and the log snapshot of a forced restart', () => {
+  const omitted = [{ fault: toFault('lose-leader after Produce'), reason: 'leaders' }] as const;
+  const { notTried, notes } = report('notApplicable restarted', { plan: { faults: [], omitted } });
+  expect(notTried.slice(0, 2).map(({ text }) => text)).toEqual([
+    'Kill before Produce is handled: Reason.',
+    'Leader changes need --brokers 3. Left out: 1 (lose-leader).',
+  ]);
+  expect(notes.at(-1)?.text).toContain('See trial-2.fence.');
+});
+
+test("shows the application's output from the trial that prevents a verdict", () => {
+  expect(report('passed inconclusive').applicationOutput).toMatchObject([{ text: 'out of memory' }]);
+});
