@@ -130,7 +130,7 @@ function createProgressPrinter(line: ProgressLine): (report: VerifyReport) => vo
     };
     line.clear();
     for (const { anomaly, schedule, snapshot } of violations)
-      announce(snapshot, `Found: ${anomaly}. ${describeSchedule(schedule).text}`);
+      announce(snapshot, `Found: ${anomaly}. Fault: ${describeSchedule(schedule).text}`);
     if (
       violations.length === 0 &&
       trialDetails.some(({ status, anomaly }) => status === 'running' && anomaly)

@@ -147,6 +147,8 @@ export const verifyMessage = defineMessages({
     'The application did not connect within {seconds} s. Make it read KAFKA_BOOTSTRAP_SERVERS, or give its fixed port with --port.',
   'verify.error.noRead':
     'The application connected but did not read {topic}. Check the name of the input topic.',
+  'verify.error.readsElsewhere':
+    'The application read {others}, but not {topic}. Check the name of the input topic.',
   'verify.error.neverAccepts':
     'The application accepted no input. {reason} Check that it listens on the port that the command uses; {port} gives both a free one.',
   'verify.error.stopsAccepting':
@@ -174,7 +176,7 @@ export const verifyMessage = defineMessages({
   'verify.error.aborts':
     'The application wrote to {output}, but every transaction was aborted. Check its output.',
   'verify.error.oneEmpty':
-    'The application wrote other output, but nothing to {output}. A topic that gets records only after a failure belongs in --dead-letter.',
+    'The application wrote other output, but nothing to {output}. If only some inputs go there, include one with --value or --records. A topic that gets records only after a failure belongs in --dead-letter.',
   'verify.error.elsewhere':
     'The application wrote to {others}, but nothing to {output}. Check the name of the output topic. If its records went to a dead-letter topic, check the format of the input.',
   'verify.error.remembers':
@@ -352,6 +354,8 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
     '애플리케이션이 {seconds}초 안에 연결하지 않았습니다. KAFKA_BOOTSTRAP_SERVERS를 읽게 하거나 고정 포트를 --port로 지정하세요.',
   'verify.error.noRead':
     '애플리케이션이 연결했지만 {topic} 토픽을 읽지 않았습니다. 입력 토픽 이름을 확인하세요.',
+  'verify.error.readsElsewhere':
+    '애플리케이션이 {topic} 토픽이 아니라 {others} 토픽을 읽었습니다. 입력 토픽 이름을 확인하세요.',
   'verify.error.neverAccepts':
     '애플리케이션이 입력을 하나도 받지 않았습니다. {reason} 명령이 쓰는 포트에서 애플리케이션이 대기하는지 확인하세요. 양쪽에 {port} 자리표시자를 쓰면 빈 포트가 배정됩니다.',
   'verify.error.stopsAccepting':
@@ -379,7 +383,7 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.error.aborts':
     '애플리케이션이 {output} 토픽에 기록했지만 트랜잭션이 모두 중단되었습니다. 출력을 살펴보세요.',
   'verify.error.oneEmpty':
-    '애플리케이션이 다른 출력은 기록했지만 {output}에는 아무것도 기록하지 않았습니다. 실패했을 때만 쓰는 토픽은 --dead-letter로 지정하세요.',
+    '애플리케이션이 다른 출력은 기록했지만 {output}에는 아무것도 기록하지 않았습니다. 일부 입력만 그 토픽으로 간다면 --value나 --records로 그런 입력을 넣으세요. 실패했을 때만 쓰는 토픽은 --dead-letter로 지정하세요.',
   'verify.error.elsewhere':
     '애플리케이션이 {others} 토픽에는 기록했지만 {output} 토픽에는 기록하지 않았습니다. 출력 토픽 이름을 확인하세요. 데드 레터 토픽으로 갔다면 입력 형식을 확인하세요.',
   'verify.error.remembers':

@@ -99,9 +99,9 @@ export const violationMessage = defineMessages({
   'verify.fix.repeatedCommit':
     'A commit that failed or timed out may have succeeded. Retry only the commit, or continue from the committed offsets.',
   'verify.cause.noRewind':
-    'The application aborted a transaction, did not fetch the record again, and then committed a later offset.',
+    'A transaction failed or was aborted. The application did not fetch the record again, and then committed a later offset.',
   'verify.fix.noRewind':
-    'After an abort, seek the consumer back to the committed offsets, or to the beginning where there is none.',
+    'After a failed or aborted transaction, exit or seek the consumer back to the committed offsets, or to the beginning where there is none.',
   'verify.cause.noRewindAfterBrokerAbort':
     'The broker ended the transaction, after a timeout or fencing. The application carried on without fetching the record again, and committed a later offset.',
   'verify.fix.noRewindAfterBrokerAbort':
@@ -270,9 +270,9 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.fix.repeatedCommit':
     '실패하거나 타임아웃된 커밋도 실제로는 성공했을 수 있습니다. 커밋만 재시도하거나 커밋된 오프셋부터 이어서 처리하세요.',
   'verify.cause.noRewind':
-    '애플리케이션이 트랜잭션을 중단한 뒤 레코드를 다시 가져오지 않고 그 뒤의 오프셋을 커밋했습니다.',
+    '트랜잭션이 실패하거나 중단되었는데 애플리케이션이 레코드를 다시 가져오지 않고 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.noRewind':
-    '트랜잭션을 중단한 뒤에는 컨슈머를 커밋된 오프셋으로 되감으세요. 커밋된 오프셋이 없는 파티션은 처음으로 되감으세요.',
+    '트랜잭션이 실패하거나 중단되면 종료하거나 컨슈머를 커밋된 오프셋으로 되감으세요. 커밋된 오프셋이 없는 파티션은 처음으로 되감으세요.',
   'verify.cause.noRewindAfterBrokerAbort':
     '타임아웃이나 펜싱으로 브로커가 트랜잭션을 끝냈습니다. 애플리케이션은 레코드를 다시 가져오지 않고 처리를 계속해 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.noRewindAfterBrokerAbort':

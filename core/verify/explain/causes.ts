@@ -11,6 +11,7 @@ import { type Commit, findError, type RecordTrail } from './record-trail.ts';
 
 /** An application that failed this often at one record was retrying it. */
 const RETRIED_ATTEMPTS_MIN = 3;
+const TRANSACTION_APIS = ['AddPartitionsToTxn', 'AddOffsetsToTxn', 'TxnOffsetCommit', 'EndTxn'];
 
 /** Returns the cause of a trail's finding, if there is evidence for one. */
 export function findCause(trail: RecordTrail): Cause | undefined {
@@ -128,7 +129,7 @@ function findCommitCause(trail: RecordTrail, commit: Commit): Cause | undefined 
     );
   if (isAbortedByBroker && !hasRetried) return 'noRewindAfterBrokerAbort';
   if (hasRetried) return 'skippedAfterRetries';
-  if (sinceRead.some(({ arrival }) => arrival?.isCommit === false)) return 'noRewind';
+  if (sinceRead.some(abandonsTransaction)) return 'noRewind';
   // Without IDs, nothing shows which request carried the record, or that this record is the missing one.
   if (finding.id === null) return undefined;
   // A row that was stored and has disappeared since is not the consumer's mistake.
@@ -141,6 +142,15 @@ function findCommitCause(trail: RecordTrail, commit: Commit): Cause | undefined 
   if (isAnswered && findError(send)) return 'commitAfterFailedSend';
   if (!isAnswered || send.completed?.data.responseSize === -1) return 'commitBeforeAck';
   return rows.count < rows.expected ? 'commitBeforeStore' : 'earlyCommit';
+}
+
+/** Returns whether a request aborts its transaction, or fails so that the transaction cannot commit. */
+function abandonsTransaction(request: Request): boolean {
+  const error = findError(request);
+  return (
+    request.arrival?.isCommit === false ||
+    (TRANSACTION_APIS.includes(request.api) && error !== undefined && !ERRORS[error].retriable)
+  );
 }
 
 /** Returns the reason why a service did not publish an input that it took from a command. */

@@ -7,6 +7,7 @@ import type { FaultPoint } from '#core/lab-api/views/verify-views.ts';
 import type { Observation, OutputRecord } from '../observation.ts';
 import { findInputIds, getLastStep } from '../workload.ts';
 import { CommandInput } from './command-input.ts';
+import type { Traffic } from './traffic.ts';
 import { START_TIMEOUT_MS, type Trial } from './trial.ts';
 import { runUserCheck } from './user-check.ts';
 
@@ -124,9 +125,7 @@ function requireInput({ traffic, activity, current, context, input }: Trial): vo
   if (input instanceof CommandInput || traffic.positions.size > 0) return;
   if (activity.hasConnected)
     throw new MessageError(
-      verifyMessage('verify.error.noRead', {
-        topic: context.workload.inputs.map(({ name }) => name).join(', '),
-      }),
+      describeUnread(traffic, context.workload.inputs.map(({ name }) => name).join(', ')),
     );
   throw new MessageError(
     current.exitStatus === undefined
@@ -140,7 +139,13 @@ function findUnreadTopic({ traffic, context, input }: Trial): Message | undefine
     return input.failure && verifyMessage('verify.error.stopsAccepting', { reason: input.failure });
   const read = [...traffic.positions.keys()].map((name) => parsePartitionName(name)?.topic);
   const unread = context.workload.inputs.find(({ name }) => !read.includes(name));
-  return unread && verifyMessage('verify.error.noRead', { topic: unread.name });
+  return unread && describeUnread(traffic, unread.name);
+}
+
+function describeUnread({ otherTopics }: Traffic, topic: string): Message {
+  return otherTopics.size === 0
+    ? verifyMessage('verify.error.noRead', { topic })
+    : verifyMessage('verify.error.readsElsewhere', { topic, others: [...otherTopics].join(', ') });
 }
 
 /** Returns what was seen instead, if an output is empty. */

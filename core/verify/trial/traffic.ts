@@ -73,6 +73,8 @@ export class Traffic {
   readonly points: FaultPoint[] = [];
   /** The input partitions that the application has requested, by name, and the offset up to which it has received each. */
   readonly positions = new Map<string, number>();
+  /** The other topics that it has requested. */
+  readonly otherTopics = new Set<string>();
   /** The offsets at which an instance began to read a partition, or skipped ahead in it. */
   readonly starts: ReadPosition[] = [];
   /** The input that Fetch responses delivered, from the requested offset. `toOffset` is exclusive. */
@@ -151,7 +153,11 @@ export class Traffic {
     if (activity.fenced) activity.fenced.lastFetchMs = clock.monotonicMs();
     for (const each of topics) {
       const topic = findTopicName(each, createTopicResolver(cluster));
-      if (topic === undefined || !this.#isInput(topic)) continue;
+      if (topic === undefined) continue;
+      if (!this.#isInput(topic)) {
+        this.otherTopics.add(topic);
+        continue;
+      }
       for (const { partition, fetchOffset: offset } of each.partitions) {
         const name = partitionName({ topic, partition });
         if (offset > (activity.positions.get(name) ?? -1))

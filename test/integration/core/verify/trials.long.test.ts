@@ -123,6 +123,29 @@ describe.concurrent('a trial', () => {
     expect(explanation?.anomaly).toBe('duplicate');
   });
 
+  test.for(['EndTxn', 'AddPartitionsToTxn'] as const)(
+    'blames the missing rewind after %s failed without an abort',
+    async (api, context) => {
+      const command = await findConsumer(context, 'KafkaJS', 'replaces-producer');
+      const { explanation } = await runTrial(
+        context,
+        command,
+        TRANSACTIONAL,
+        `fatal-error before ${api}`,
+        SHORT_SETTLE,
+      );
+      expect(explanation?.cause?.key).toBe('verify.cause.noRewind');
+    },
+  );
+
+  test('names the topic that the application reads instead of its input', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'at-least-once');
+    const shape = { workload: { inputs: toTopics('orders', 'returns'), deadLetters: toTopics('refunds') } };
+    await expect(runTrial(context, command, shape, 'kill before Produce')).rejects.toThrow(
+      'read refunds, but not returns',
+    );
+  });
+
   test('does not claim that a row which has disappeared was never stored', async (context) => {
     const command = await findConsumer(context, 'KafkaJS', 'sink-forgets');
     const { explanation } = await runTrial(context, command, SINK, 'kill before OffsetCommit', SHORT_SETTLE);
