@@ -97,7 +97,11 @@ function findSkipCause(trail: RecordTrail): Cause | undefined {
     (start) =>
       start.offset > record.offset &&
       trial.traffic.getActivity(start).latestLookups.has(partitionName(record)) &&
-      !commits.some(({ seq }) => seq < start.seq),
+      // An instance may commit the position that it has looked up before it fetches from there.
+      commits.every(
+        ({ seq, offset, request }) =>
+          seq > start.seq || (offset === start.offset && request?.clientId === start.clientId),
+      ),
   );
   if (resetsToLatest) return 'startsAtLatest';
   const commit = commits.find(({ offset }) => offset > record.offset);

@@ -17,6 +17,9 @@ const LOOP_RETRIES = 20;
 /** The time that a fenced instance that only keeps fetching gets to recover. It exceeds the default of `max.block.ms`. */
 const FENCED_WAIT_MS = 65_000;
 
+/** A live application can abandon a transaction. The coordinator looks for expired ones every 10 s. */
+const EXPIRY_WAIT_MS = { margin: 20_000, max: 150_000 };
+
 /** An anomaly in a trial. */
 export interface Finding extends DeliveryFinding {
   /** The IDs of all inputs with this anomaly. */
@@ -51,6 +54,8 @@ export class Judge {
   readonly #reporter: LossReporter;
   readonly #stuckRetriesMin: number;
   #hasRestarted = false;
+  /** The time without progress by which every transaction that was seen open has timed out and the application has noticed. */
+  #expiryMs = 0;
 
   constructor(trial: Trial, baseline: Baseline, reporter: LossReporter, faultCount: number) {
     // After several faults, a client that fetches in the background may hang because of another one than its fencing.
@@ -91,7 +96,7 @@ export class Judge {
         () =>
           (trial.quietMs > SETTLE_MS && this.#isFinished) ||
           (trial.quietMs > suspectMs && (this.#findLoss() ?? this.#findSurplus()) !== undefined) ||
-          trial.quietMs > this.#stallMs,
+          this.#isStalled(),
       );
       if (this.#findLoss() === undefined) break;
       const loss = await this.#confirm(() => this.#findLoss());
@@ -200,13 +205,24 @@ export class Judge {
     );
   }
 
+  #isStalled(): boolean {
+    const { quietMs, openTransactions } = this.#trial;
+    if (quietMs > this.#baseline.patienceMs)
+      for (const { timeoutMs } of openTransactions)
+        this.#expiryMs = Math.min(
+          Math.max(this.#expiryMs, timeoutMs + EXPIRY_WAIT_MS.margin),
+          EXPIRY_WAIT_MS.max,
+        );
+    return quietMs > this.#stallMs;
+  }
+
   get #stallMs(): number {
     const { current, activity, context } = this.#trial;
     const leastMs = this.#baseline.patienceMs + STALL_MS;
     const isFenced = this.#isFencedAndFetching;
     if (current.state === 'dead' || (isFenced && (activity.fenced?.retries ?? 0) >= LOOP_RETRIES))
       return leastMs;
-    return Math.max(leastMs, context.settleMs, isFenced ? FENCED_WAIT_MS : 0);
+    return Math.max(leastMs, context.settleMs, this.#expiryMs, isFenced ? FENCED_WAIT_MS : 0);
   }
 
   /** Returns whether output is missing for input that no instance will get again. */

@@ -253,10 +253,11 @@ export class Trial {
   async waitUntilReading(partitionCount?: number): Promise<void> {
     const { positions } = this.traffic;
     const total = this.context.workload.inputs.reduce((sum, { partitions }) => sum + partitions, 0);
-    const hasEnded = () => this.instances.some(({ exitStatus }) => exitStatus !== undefined);
+    const hasEnded = () => this.current.exitStatus === 0;
+    const hasTimedOut = () => this.current.state === 'running' && this.quietMs > FENCING_WAIT_MS;
     const waitMs = ASSIGNMENT_WAIT_MS[partitionCount === undefined ? 'unknown' : 'expected'];
     if (total === 0) return;
-    await this.waitUntil(() => positions.size > 0 || hasEnded() || this.quietMs > FENCING_WAIT_MS);
+    await this.waitUntil(() => positions.size > 0 || hasEnded() || hasTimedOut());
     for (let size = 0; size < positions.size && positions.size < (partitionCount ?? total); ) {
       size = positions.size;
       await this.waitUntil(() => positions.size > size, waitMs);

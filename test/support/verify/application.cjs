@@ -18,7 +18,8 @@ const consumer = kafka.consumer({
 const plain = kafka.producer(
   mode === 'reuses-sequence' ? { idempotent: true, retry: { retries: Number.NaN } } : {},
 );
-const transactionalId = mode === 'random-id' ? `billing-${process.pid}` : 'billing';
+let transactionalId = mode === 'random-id' ? `billing-${process.pid}` : 'billing';
+const transactionTimeout = mode === 'abandons-transaction' ? 20_000 : 60_000;
 const isRestarted = fs.existsSync(`${directory}/started`);
 let transactional;
 let total = Number(readLines('total').at(-1) ?? 0);
@@ -35,7 +36,7 @@ function readLines(file) {
 
 async function transact(messages, next, { topic = 'invoices', abortsOnError = false } = {}) {
   if (transactional === undefined) {
-    transactional = kafka.producer({ transactionalId });
+    transactional = kafka.producer({ transactionalId, transactionTimeout });
     await transactional.connect();
   }
   const transaction = await transactional.transaction();
@@ -95,6 +96,12 @@ const HANDLERS = {
   'repeats-transaction': (messages, next) =>
     transact(messages, next).catch(() => {
       discardProducer();
+      return transact(messages, next);
+    }),
+  'abandons-transaction': (messages, next) =>
+    transact(messages, next).catch(() => {
+      discardProducer();
+      transactionalId = 'billing-2';
       return transact(messages, next);
     }),
   'hangs-on-error': (messages, next) => transact(messages, next).catch(() => new Promise(ignore)),

@@ -100,6 +100,27 @@ describe.concurrent('a trial', () => {
     expect((await runTrial(context, command, shape, fault, { workload })).status).toBe('passed');
   });
 
+  test('waits for the timeout of a transaction that a live application has abandoned', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'abandons-transaction');
+    const { status } = await runTrial(
+      context,
+      command,
+      TRANSACTIONAL,
+      'fatal-error before EndTxn',
+      SHORT_SETTLE,
+    );
+    expect(status).toBe('passed');
+  });
+
+  test('releases no input before an instance has ever had a position', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'starts-at-latest');
+    const { trial } = await runTrial(context, command, RELAY, 'zombie before SyncGroup', {
+      ...SHORT_SETTLE,
+      step: 1,
+    });
+    expect(trial.traffic.starts[0]?.offset).toBe(0);
+  });
+
   test('takes a failed --send as indeterminate', async (context) => {
     const { status, trial } = await runTrial(context, findService('waits'), SERVICE, 'kill before Produce');
     expect(status).toBe('passed');
