@@ -6,7 +6,9 @@ import { OFFSETS_OUTSIDE_TRANSACTION } from './catalogue/offsets-outside-transac
 import { REORDERED_RETRY } from './catalogue/reordered-retry.ts';
 import { UNFENCED_ZOMBIE } from './catalogue/unfenced-zombie.ts';
 import { UNREPLICATED_ACK } from './catalogue/unreplicated-ack.ts';
+import { WHOLE_PROGRAM } from './catalogue/whole-program.ts';
 import type { Challenge } from './challenge.ts';
+import { addFixedSettings } from './fixed-settings.ts';
 
 /** The challenges in course order. */
 export const CHALLENGES: readonly Challenge[] = [
@@ -18,4 +20,5 @@ export const CHALLENGES: readonly Challenge[] = [
   UNFENCED_ZOMBIE,
   LATE_END_TXN,
   UNREPLICATED_ACK,
-];
+  WHOLE_PROGRAM,
+].map(addFixedSettings);

@@ -34,7 +34,7 @@ export function toChallengeView(challenge: Challenge): ChallengeView {
     isProcessor,
     faults,
     fewestFaults,
-    statements: statements.map(({ code, isInCatch }) => ({ code, isInCatch })),
+    statements: statements.map(({ code, block }) => ({ code, block })),
     program: {
       settings: Object.fromEntries(settings.map(({ name, choices }) => [name, choices[0]])),
       steps: statements.map(({ isCommentedOut }, statement) => ({ statement, isEnabled: !isCommentedOut })),
@@ -42,25 +42,15 @@ export function toChallengeView(challenge: Challenge): ChallengeView {
   };
 }
 
-/** Returns true if a program has exactly a challenge's statements and settings, with values that it offers. */
-export function isValidProgram({ settings, statements }: Challenge, program: Program): boolean {
-  return (
-    Object.keys(program.settings).length === settings.length &&
-    settings.every(({ name, choices }) => choices.includes(program.settings[name] ?? '')) &&
-    program.steps.length === statements.length &&
-    statements.every((_, index) => program.steps.some(({ statement }) => statement === index))
-  );
-}
-
-/** Returns a program's settings of one scope. */
+/** Returns a program's settings of the given scopes. */
 export function selectSettings(
   challenge: Challenge,
   program: Program,
-  scope: ChallengeSetting['scope'],
+  ...scopes: readonly ChallengeSetting['scope'][]
 ): Program['settings'] {
   return Object.fromEntries(
     challenge.settings
-      .filter((setting) => setting.scope === scope)
+      .filter(({ scope }) => scopes.includes(scope))
       .map(({ name, choices }) => [name, program.settings[name] ?? choices[0]]),
   );
 }

@@ -68,11 +68,24 @@ export class GameCluster {
     return this.brokers.nodes.map(({ port }) => `127.0.0.1:${port}`).join(',');
   }
 
+  get hasOpenTransaction(): boolean {
+    return this.brokers.nodes.some(
+      ({ state, broker }) =>
+        state === 'running' &&
+        [...broker.logs.partitions()].some((log) => log.lastStableOffset < log.highWatermark),
+    );
+  }
+
+  /** Returns a group's committed offset in a processor's input, or 0 if it has none. Pending offsets do not count. */
+  readCommittedOffset(groupId: string): number {
+    return this.brokers.node(1).broker.groups.describeOffsets(groupId)?.committed[0]?.entry.offset ?? 0;
+  }
+
   /** Starts the brokers, creates the topics and writes a processor's input. */
   async start(challenge: Challenge, program: Program): Promise<void> {
     const { platform, bus } = this;
     const { brokerCount = 1, output, expected } = challenge;
-    const transactionVersion = program.settings['transaction.version'] === '1' ? 1 : 2;
+    const { 'transaction.version': version, ...config } = selectSettings(challenge, program, 'cluster');
     // Compiling WebAssembly takes real time, during which the simulated clock must stand still.
     await loadXxh3();
     this.#brokers = await this.settle(
@@ -80,8 +93,8 @@ export class GameCluster {
         platform,
         bus,
         brokerCount,
-        transactionVersion,
-        config: BROKER_CONFIG,
+        transactionVersion: version === '1' ? 1 : 2,
+        config: { ...BROKER_CONFIG, ...config },
         directory: '/data',
         port: 9092,
       }),
@@ -89,8 +102,10 @@ export class GameCluster {
     this.#createTopic(output, selectSettings(challenge, program, 'topic'));
     if (!challenge.isProcessor) return;
     this.#createTopic(INPUT.topic, {});
-    const config = { 'bootstrap.servers': this.bootstrap, 'enable.idempotence': 'false' };
-    const producer = new KafkaProducer({ platform, config });
+    const producer = new KafkaProducer({
+      platform,
+      config: { 'bootstrap.servers': this.bootstrap, 'enable.idempotence': 'false' },
+    });
     await this.settle(Promise.all(expected.map((value) => producer.send({ ...INPUT, value }))));
     await this.settle(producer.close());
   }

@@ -1,4 +1,5 @@
 import { assert, requireNonNull } from '#core/base/assert.ts';
+import { sleep } from '#core/base/clock.ts';
 import type { Task } from '#core/base/task.ts';
 import type { BrokerNode } from '#core/broker/broker-node.ts';
 import type { Seq } from '#core/history/timeline.ts';
@@ -17,10 +18,18 @@ import { GameCluster, TICK_MS } from './game-cluster.ts';
 import { Instance } from './instance.ts';
 import { RequestGate } from './request-gate.ts';
 
-/** The labels of the first process and of the one that replaces it during a pause. */
+/** The labels of the first process and of the one that joins or replaces it. */
 export const PROCESSES = ['A', 'B'] as const;
-/** The faults that a game allows once, so that `release` and `resume` need no target and two brokers stay alive. */
-const SINGLE_USE: readonly FaultMove[] = ['delay-request', 'zombie', 'lose-leader'];
+/** A game allows one fault of each group, so that `release` and `resume` need no target, B starts once and two brokers stay alive. */
+const SINGLE_USE: readonly (readonly FaultMove[])[] = [
+  ['delay-request'],
+  ['zombie', 'rebalance'],
+  ['lose-leader', 'network-partition'],
+];
+/** Long enough for a new instance to finish `initTransactions()`, and shorter than the request timeout. */
+const STARTUP_MS = 500;
+/** Over 1.5 times a challenge's `replica.lag.time.max.ms`, so that the ISR shrinks, and shorter than the request timeout. */
+const ISOLATION_MS = 1_600;
 
 /** A move that was made. */
 export interface PlayedMove {
@@ -31,9 +40,9 @@ export interface PlayedMove {
   readonly seq: Seq;
 }
 
-/** Returns true if a fault can be injected into a request to an API. */
-export function isApplicable(fault: FaultMove, api: string): boolean {
-  return fault !== 'retriable-error' || api === 'Produce';
+/** Returns true if a fault can be injected into a request. Errors are limited to those from which a program can recover. */
+export function isApplicable(fault: FaultMove, { api, isAbort }: WaitingRequestView): boolean {
+  return fault !== 'retriable-error' || api === 'Produce' || (api === 'EndTxn' && !isAbort);
 }
 
 /** A program that runs on the real engine, one move at a time. The same program and moves always give the same history. */
@@ -75,6 +84,16 @@ export class Game {
     return [...this.#instances.values()].map(({ view }) => view);
   }
 
+  /** True if the transaction of a running instance has timed out. */
+  get hasStalled(): boolean {
+    return [...this.#instances.values()].some(({ hasStalled }) => hasStalled);
+  }
+
+  /** True if an instance that was never paused has exited with an exception. */
+  get hasCrashed(): boolean {
+    return [...this.#instances.values()].some(({ hasCrashed }) => hasCrashed);
+  }
+
   /** The moves that can be made now, beginning with one that injects no fault. Empty once the game is over. */
   get legalMoves(): readonly Move[] {
     if (this.played.length >= GAME_LIMITS.moves) return [];
@@ -102,12 +121,11 @@ export class Game {
     await this.#runToNextMove();
   }
 
-  #listFaults({ api }: WaitingRequestView): readonly FaultMove[] {
+  #listFaults(request: WaitingRequestView): readonly FaultMove[] {
     const used = this.played.map(({ move }) => move).filter(isFaultMove);
     if (used.length >= GAME_LIMITS.faults) return [];
-    return this.challenge.faults.filter(
-      (fault) => isApplicable(fault, api) && !(SINGLE_USE.includes(fault) && used.includes(fault)),
-    );
+    const spent = SINGLE_USE.filter((group) => group.some((fault) => used.includes(fault))).flat();
+    return this.challenge.faults.filter((fault) => isApplicable(fault, request) && !spent.includes(fault));
   }
 
   async #inject(fault: FaultMove, process: string): Promise<void> {
@@ -132,6 +150,14 @@ export class Game {
         gate.admit({ kind: 'hold' });
         await this.cluster.clock.advance(TICK_MS);
         this.#launch(PROCESSES[1]);
+        break;
+      case 'rebalance':
+        this.#launch(PROCESSES[1]);
+        await this.cluster.clock.advance(STARTUP_MS);
+        gate.admit();
+        break;
+      case 'network-partition':
+        await this.#loseIsolatedLeader();
         break;
       case 'lose-leader':
         await this.#failBeforeReplication((leader) => leader.kill());
@@ -164,13 +190,27 @@ export class Game {
     return leader;
   }
 
+  /** Kills a leader once its lagging followers have left the ISR. It never returns, so a partition without an eligible replica needs an unclean election. */
+  async #loseIsolatedLeader(): Promise<void> {
+    const { cluster } = this;
+    const output = { topic: this.challenge.output, partition: 0 };
+    const { nodeId } = await this.#failBeforeReplication(async (leader) => {
+      await sleep(cluster.clock, ISOLATION_MS);
+      await leader.kill();
+    });
+    await this.#awaitFencing(nodeId);
+    cluster.brokers.controller.electLeaders('unclean', [output]);
+  }
+
   /** Resumes a paused leader once its session has expired and the controller has fenced it. */
   async #resumeAsFollower(node: BrokerNode): Promise<void> {
+    await this.#awaitFencing(node.nodeId);
+    await this.cluster.settle(node.resume());
+  }
+
+  #awaitFencing(nodeId: number): Promise<void> {
     const { cluster } = this;
-    await cluster.runUntil(
-      () => cluster.brokers.controller.image.brokers.get(node.nodeId)?.isFenced === true,
-    );
-    await cluster.settle(node.resume());
+    return cluster.runUntil(() => cluster.brokers.controller.image.brokers.get(nodeId)?.isFenced === true);
   }
 
   #launch(process: string): void {
@@ -183,5 +223,8 @@ export class Game {
     );
     // The program continues to the statement at which it blocks, and the brokers finish replicating and writing markers.
     await this.cluster.clock.advance(TICK_MS);
+    // Until it times out, a failed instance's transaction hides the records that the other one has committed.
+    if (this.legalMoves.length === 0 && this.instances.some(({ state }) => state === 'failed'))
+      await this.cluster.runUntil(() => !this.cluster.hasOpenTransaction);
   }
 }

@@ -12,17 +12,6 @@ import { runProgram } from './run-program.ts';
 /** Stands for the process label in a `transactional.id`. */
 export const INSTANCE_PLACEHOLDER = '<instance>';
 
-/** Timeouts are shorter than Kafka's defaults, so that a fault needs little simulated time. */
-const CLIENT_CONFIG = { 'request.timeout.ms': '2000' };
-const PRODUCER_CONFIG = { 'linger.ms': '0', 'transaction.timeout.ms': '10000' };
-const CONSUMER_CONFIG = {
-  'group.id': 'billing',
-  'enable.auto.commit': 'false',
-  'auto.offset.reset': 'earliest',
-  'isolation.level': 'read_committed',
-  'max.poll.records': '1',
-};
-
 /** The parts of a game that its instances share. */
 interface InstanceContext {
   readonly challenge: Challenge;
@@ -38,6 +27,8 @@ export class Instance {
   #statement: number | null = null;
   #error: string | null = null;
   #hasFatalError = false;
+  #wasPaused = false;
+  #hasStalled = false;
 
   /** Starts the program in a process with a label such as `A`. */
   constructor(process: string, context: InstanceContext) {
@@ -59,7 +50,18 @@ export class Instance {
     };
   }
 
+  /** True if it exited with an exception that no pause explains. A zombie is expected to be fenced. */
+  get hasCrashed(): boolean {
+    return this.#error !== null && !this.#wasPaused;
+  }
+
+  /** True if its transaction timed out while it was running, and no pause explains that. */
+  get hasStalled(): boolean {
+    return this.#hasStalled;
+  }
+
   pause(): void {
+    this.#wasPaused = true;
     this.#state = 'paused';
     this.#publishState('paused');
     this.#process.pause();
@@ -82,16 +84,16 @@ export class Instance {
     const clock = this.#process;
     const { name: process } = clock;
     const clientId = toClientId(process);
-    const settings = selectSettings(challenge, program, 'producer');
+    const settings = selectSettings(challenge, program, 'client', 'producer');
     const transactionalId = settings['transactional.id']?.replace(INSTANCE_PLACEHOLDER, process) ?? null;
     cluster.bus.publish('process.started', { process, clientId, osPid: -1, name: process, transactionalId });
+    this.#watchTimeouts(transactionalId);
     const platform = { ...cluster.platform, clock, network: attachNetwork(cluster.platform.network, clock) };
-    const common = { ...CLIENT_CONFIG, 'bootstrap.servers': cluster.bootstrap, 'client.id': clientId };
+    const common = { 'bootstrap.servers': cluster.bootstrap, 'client.id': clientId };
     const producer = new KafkaProducer({
       platform,
       config: {
         ...common,
-        ...PRODUCER_CONFIG,
         ...settings,
         ...(transactionalId && { 'transactional.id': transactionalId }),
       },
@@ -100,12 +102,23 @@ export class Instance {
     await runProgram(challenge, program, {
       clock,
       producer,
-      consumer: new KafkaConsumer({ platform, config: { ...common, ...CONSUMER_CONFIG } }),
+      consumer: new KafkaConsumer({
+        platform,
+        config: { ...common, ...selectSettings(challenge, program, 'client', 'consumer') },
+      }),
       send: (value) => producer.send({ topic: challenge.output, value }),
       onStatement: (statement) => {
         this.#statement = statement;
       },
     });
+  }
+
+  #watchTimeouts(transactionalId: string | null): void {
+    const unsubscribe = this.#context.cluster.bus.subscribe(({ type, data }) => {
+      if (type === 'txn.stateChanged' && data.cause === 'timeout' && data.transactionalId === transactionalId)
+        this.#hasStalled ||= !this.#wasPaused;
+    });
+    this.#process.resources.add(unsubscribe);
   }
 
   /** Reports request timeouts and fatal errors, which a broker cannot observe. */

@@ -35,7 +35,8 @@ export class RequestGate {
       this.#counts.set(api, nth);
       return new Promise((resolve) => {
         const proceed = () => resolve(interceptor.interceptRequest(exchange));
-        this.#queue.push({ view: { frame: exchange.frame, api, nth, process }, exchange, proceed });
+        const isAbort = exchange.request['committed'] === false;
+        this.#queue.push({ view: { frame: exchange.frame, api, nth, process, isAbort }, exchange, proceed });
       });
     });
   }

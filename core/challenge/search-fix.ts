@@ -1,11 +1,5 @@
 import type { Task } from '#core/base/task.ts';
-import {
-  type ChallengeTrial,
-  type FixSearchView,
-  isFaultMove,
-  type Move,
-  type Program,
-} from '#core/lab-api/views/challenge-views.ts';
+import type { ChallengeTrial, FixSearchView, Move, Program } from '#core/lab-api/views/challenge-views.ts';
 import { Game, isApplicable } from './game.ts';
 import { judgeGame } from './judge-game.ts';
 
@@ -18,7 +12,7 @@ interface PlannedMove {
 
 /**
  * Tests an edited program: without faults, under the learner's attack, and with each fault at each request.
- * @param attack The game of part 1.
+ * @param attack The game of part 1. It is not replayed if it has no moves.
  * @param onProgress Called before each trial after the first.
  * @throws {TaskCancelledError}
  */
@@ -34,13 +28,14 @@ export async function searchFix(
   const baseline = await run([]);
   let view: FixSearchView = { status: 'running', baseline: toTrial(baseline), attack: null, cells: [] };
   if (view.baseline?.result !== 'passed') return { ...view, status: 'failed' };
-  const cells = toPlan(baseline).flatMap(({ api, nth }) =>
+  const requests = baseline.played.flatMap(({ request }) => request ?? []);
+  const cells = requests.flatMap((request) =>
     challenge.faults
-      .filter((fault) => isApplicable(fault, api))
-      .map((fault) => ({ api, nth, fault, trial: null })),
+      .filter((fault) => isApplicable(fault, request))
+      .map((fault) => ({ api: request.api, nth: request.nth, fault, trial: null })),
   );
   onProgress({ ...view, cells });
-  view = { ...view, cells, attack: toTrial(await run(toPlan(attack))) };
+  view = { ...view, cells, attack: attack.played.length > 0 ? toTrial(await run(toPlan(attack))) : null };
   for (const [index, { api, nth, fault }] of cells.entries()) {
     onProgress(view);
     // A held request does most harm once its retry has succeeded and the next one is on its way.
@@ -50,8 +45,8 @@ export async function searchFix(
     ]);
     view = { ...view, cells: view.cells.with(index, { api, nth, fault, trial: toTrial(game) }) };
   }
-  const trials = [view.attack, ...view.cells.map(({ trial }) => trial)];
-  return { ...view, status: trials.every((trial) => trial?.result === 'passed') ? 'passed' : 'failed' };
+  const trials = [view.attack, ...view.cells.map(({ trial }) => trial)].flatMap((trial) => trial ?? []);
+  return { ...view, status: trials.every(({ result }) => result === 'passed') ? 'passed' : 'failed' };
 }
 
 /** Makes the planned moves and delivers everything else. A hold or a pause ends at the latest when no request waits. */
@@ -73,12 +68,6 @@ function toPlan({ played }: Game): readonly PlannedMove[] {
 }
 
 function toTrial(game: Game): ChallengeTrial {
-  const { anomalies, isIncomplete } = judgeGame(game);
-  const moves = game.played.map(({ move }) => move);
-  // A missing record is not lost if the program is still retrying, or has failed without a fault.
-  const isStuck = game.instances.some(
-    ({ state }) => state === 'running' || (state === 'failed' && !moves.some(isFaultMove)),
-  );
-  const anomaly = anomalies.find(({ kind }) => !(kind === 'lost' && isStuck && isIncomplete));
-  return { moves, result: anomaly?.kind ?? (isIncomplete ? 'incomplete' : 'passed') };
+  const { anomalies, defect } = judgeGame(game);
+  return { moves: game.played.map(({ move }) => move), result: anomalies[0]?.kind ?? defect ?? 'passed' };
 }

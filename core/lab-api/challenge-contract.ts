@@ -9,14 +9,15 @@ import {
   MOVES,
 } from './views/challenge-views.ts';
 
-const game = {
-  challenge: v.string(),
-  program: v.object({
-    settings: v.record(v.string(), v.string()),
-    steps: v.pipe(v.array(v.object({ statement: v.number(), isEnabled: v.boolean() })), v.readonly()),
-  }),
-  moves: v.pipe(v.array(v.picklist(MOVES)), v.maxLength(GAME_LIMITS.moves), v.readonly()),
-};
+const program = v.object({
+  settings: v.record(v.string(), v.string()),
+  steps: v.pipe(v.array(v.object({ statement: v.number(), isEnabled: v.boolean() })), v.readonly()),
+});
+const moves = v.pipe(v.array(v.picklist(MOVES)), v.maxLength(GAME_LIMITS.moves), v.readonly());
+const game = { challenge: v.string(), program, moves };
+
+/** The schema of a `Solution`, which is saved with the learner's progress. */
+export const solutionSchema = v.object({ attack: moves, program });
 
 /** The calls of the `challenges` namespace. */
 export const challengeContract = {

@@ -9,7 +9,9 @@ const en = {
   'challenge.move.delay-request': 'Hold the request',
   'challenge.move.kill': 'Kill the process',
   'challenge.move.zombie': 'Pause the process',
+  'challenge.move.rebalance': 'Start instance B',
   'challenge.move.lose-leader': 'Kill the leader',
+  'challenge.move.network-partition': 'Isolate, then kill',
   'challenge.move.pause-broker': 'Pause the leader',
   'challenge.move.release': 'Release',
   'challenge.move.resume': 'Resume A',
@@ -22,6 +24,10 @@ const en = {
     'The request stays in the network until it is released. Meanwhile the client times out.',
   'challenge.effect.kill': 'The process dies before the request leaves its machine, and then restarts.',
   'challenge.effect.zombie': 'A stops before the request leaves its machine. Instance B starts in its place.',
+  'challenge.effect.rebalance':
+    'Instance B starts beside A, which is healthy. Then the request is delivered.',
+  'challenge.effect.network-partition':
+    'The followers cannot copy the record and leave the ISR. The leader responds and dies for good. A follower replaces it, by an unclean election if necessary.',
   'challenge.effect.lose-leader':
     'The leader handles the request, and dies before a follower has copied the record.',
   'challenge.effect.pause-broker':
@@ -42,7 +48,9 @@ const ko: Record<keyof typeof en, string> = {
   'challenge.move.delay-request': '요청 보류',
   'challenge.move.kill': '프로세스 강제 종료',
   'challenge.move.zombie': '프로세스 일시 정지',
+  'challenge.move.rebalance': '인스턴스 B 추가',
   'challenge.move.lose-leader': '리더 강제 종료',
+  'challenge.move.network-partition': '리더 고립 후 종료',
   'challenge.move.pause-broker': '리더 일시 정지',
   'challenge.move.release': '보류 해제',
   'challenge.move.resume': 'A 재개',
@@ -54,6 +62,10 @@ const ko: Record<keyof typeof en, string> = {
     '보류를 해제할 때까지 요청이 네트워크에 머뭅니다. 그동안 클라이언트에서는 타임아웃이 납니다.',
   'challenge.effect.kill': '요청이 나가기 직전에 프로세스가 죽고 다시 시작합니다.',
   'challenge.effect.zombie': '요청이 나가기 직전에 A가 멈춥니다. 인스턴스 B가 대신 시작합니다.',
+  'challenge.effect.rebalance':
+    'A가 정상 실행 중일 때 인스턴스 B를 추가로 시작합니다. 그다음 요청이 전달됩니다.',
+  'challenge.effect.network-partition':
+    '팔로워가 레코드를 복제하지 못해 ISR에서 빠집니다. 리더는 응답한 뒤 영영 죽고, 필요하면 언클린 선출로 팔로워가 리더가 됩니다.',
   'challenge.effect.lose-leader': '리더가 요청을 처리한 뒤, 팔로워가 레코드를 복제하기 전에 죽습니다.',
   'challenge.effect.pause-broker':
     '리더가 요청을 처리한 뒤 복제되기 전에 멈췄다가, 새 리더가 선출되면 다시 실행됩니다.',

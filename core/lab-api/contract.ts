@@ -36,7 +36,7 @@ import type {
 import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { type Call, command, query } from './call.ts';
-import { challengeContract } from './challenge-contract.ts';
+import { challengeContract, solutionSchema } from './challenge-contract.ts';
 import { commitMode, consumerFields, producerSettings, rate, recordTemplate } from './client-schemas.ts';
 import {
   integerBetween,
@@ -260,6 +260,7 @@ export const labContract = {
       lesson: picklist([...LESSON_IDS, ...CHALLENGE_IDS]),
       isFinished: optional(boolean()),
       isMissed: optional(boolean()),
+      solution: optional(solutionSchema),
     }),
   ).returns<null>(),
 

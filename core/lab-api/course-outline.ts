@@ -46,6 +46,7 @@ export const CHALLENGE_IDS = [
   'unfenced-zombie',
   'late-end-txn',
   'unreplicated-ack',
+  'whole-program',
 ] as const;
 
 /** One of `CHALLENGE_IDS`. */

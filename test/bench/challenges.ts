@@ -40,7 +40,6 @@ await withBenchLab(
       await game.button('challenge.toFix').click();
       await game.edit(fix);
       timesMs.search.push(await measureClick(game.button('challenge.test')));
-      await game.button('challenge.toChapter').click();
     }
     for (const [name, times] of Object.entries(timesMs))
       print(

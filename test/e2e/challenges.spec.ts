@@ -1,5 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
+import { CHALLENGES } from '#core/challenge/catalogue.ts';
+import { courseEn } from '../../renderer/features/course/en.ts';
 import { SOLUTIONS } from '../support/challenge-solutions.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
@@ -25,7 +27,7 @@ for (const [index, { id, attack, fix, wrongFix }] of SOLUTIONS.entries()) {
     await expect(main).toContainText(/Not fixed yet: \d+ of \d+ trials failed/);
     await main.getByRole('table').getByRole('button').filter({ hasText: /\w/ }).first().click();
     await expect(game.result).toContainText(
-      /duplicated|missing|overtaken|must not be visible|did not finish/,
+      /duplicated|missing|overtaken|must not be visible|did not finish|stalled|healthy instance/,
     );
 
     const sends = challenge.statements.flatMap(({ code }, line) => (code.includes('.send(') ? line : []));
@@ -34,19 +36,27 @@ for (const [index, { id, attack, fix, wrongFix }] of SOLUTIONS.entries()) {
 
     await game.test(fix);
     await expect(main).toContainText('Solved: the guarantee held');
-    await game.button('challenge.toChapter').click();
-    await expect(main).toContainText('1 of 8 challenges solved');
-    await main.getByRole('button', { name: new RegExp(`${challenge.text.en.title}.*finished`) }).click();
+    await main.getByRole('button', { name: courseEn[`chapter.${challenge.chapter}`], exact: true }).click();
+    await expect(main).toContainText(`1 of ${SOLUTIONS.length} challenges solved`);
+
+    await page.reload();
+    await game.open();
     await expect(main).toContainText('Solved: the guarantee held');
+    await expect(main).toContainText('Your attack');
+    const next = CHALLENGES.find(({ chapter, id: other }) => chapter === challenge.chapter && other !== id);
+    await main.getByRole('button', { name: next ? 'Next challenge' : 'Finish chapter' }).click();
+    if (next) await expect(main.getByRole('heading', { level: 1 })).toHaveText(next.text.en.title);
   });
 }
 
 test(
-  'plays by keyboard, undoes a move, and exports the attack with its program',
+  'plays by keyboard at 200% zoom, undoes a move, and exports the attack with its program',
   { tag: '@long' },
   async ({ page }, testInfo) => {
     const game = new ChallengePage(page, 'lost-ack');
     await game.open();
+    await page.setViewportSize({ width: 683, height: 384 });
+    expect((await game.main.getByRole('figure').boundingBox())?.height, 'at 200% zoom').toBeGreaterThan(250);
     await page.reload();
     await expect(game.button('challenge.move.deliver')).toBeFocused();
     await game.play(['lose-response']);
@@ -66,6 +76,7 @@ test(
     await game.test({});
     await expectNoViolations(page, 'part 2');
 
+    await page.setViewportSize({ width: 1366, height: 768 });
     const download = page.waitForEvent('download');
     await game.button('challenge.export').click();
     const file = testInfo.outputPath('replay.html');

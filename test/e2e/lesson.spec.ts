@@ -109,7 +109,8 @@ test('a chapter can be taken with the keyboard alone', { tag: '@long' }, async (
   await expect(lesson.headline).toHaveText('Let a zombie commit');
   await expect(page.getByRole('button', { name: 'Deliver' })).toBeFocused();
   await activate(page.getByRole('button', { name: 'Zombie fencing' }), 'Shift+Tab');
-  await expect(page.getByRole('button', { name: /^Zombie fencing.*finished/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^A crashed producer.*finished/ })).toBeVisible();
+  await expect(ui.button('Continue: Let a zombie commit')).toBeVisible();
 });
 
 test('every kind of page passes axe in both themes', { tag: '@long' }, async ({ page, lab }) => {

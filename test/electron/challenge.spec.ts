@@ -9,7 +9,7 @@ test('solves a challenge and saves its replay', { tag: '@long' }, async ({ deskt
   await game.open();
   await game.play(['lose-leader']);
   await game.button('challenge.toFix').click();
-  await game.test({ settings: { acks: 'all' } });
+  await game.test({ settings: { acks: 'all', 'min.insync.replicas': '2' } });
   await expect(game.main).toContainText('Solved');
 
   const path = desktop.path('replay.html');

@@ -31,20 +31,20 @@ export const SOLUTIONS: readonly Solution[] = [
   {
     id: 'early-commit',
     attack: ['deliver', 'kill', ...deliver(2)],
-    fix: { moveUp: 1 },
+    fix: { moveUp: 2 },
     wrongFix: IDEMPOTENCE,
   },
   {
     id: 'offsets-outside-transaction',
     attack: [...deliver(2), 'kill', ...deliver(2)],
-    fix: { toggle: [2, 4] },
-    wrongFix: { moveUp: 4 },
+    fix: { toggle: [3, 5] },
+    wrongFix: { moveUp: 5 },
   },
   {
     id: 'abort-without-rewind',
     attack: ['retriable-error', ...deliver(4)],
-    fix: { toggle: [6] },
-    wrongFix: { toggle: [5] },
+    fix: { toggle: [7] },
+    wrongFix: { toggle: [6] },
   },
   {
     id: 'unfenced-zombie',
@@ -61,8 +61,14 @@ export const SOLUTIONS: readonly Solution[] = [
   {
     id: 'unreplicated-ack',
     attack: ['lose-leader'],
-    fix: set('acks', 'all'),
-    wrongFix: set('min.insync.replicas', '2'),
+    fix: { settings: { acks: 'all', 'min.insync.replicas': '2' } },
+    wrongFix: set('acks', 'all'),
+  },
+  {
+    id: 'whole-program',
+    attack: [...deliver(3), 'retriable-error', ...deliver(4)],
+    fix: { ...set('transactional.id', 'billing-<instance>'), toggle: [3, 4, 6, 7], moveUp: 8 },
+    wrongFix: { toggle: [6, 7] },
   },
 ];
 

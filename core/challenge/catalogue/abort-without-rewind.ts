@@ -7,13 +7,14 @@ export const ABORT_WITHOUT_REWIND: Challenge = {
   chapter: 'transactions',
   settings: [{ name: 'transactional.id', scope: 'producer', choices: ['billing'] }],
   statements: [
+    STATEMENTS.assign,
     STATEMENTS.begin,
     STATEMENTS.sendInvoice,
     STATEMENTS.sendOffsets,
     STATEMENTS.commit,
-    { ...STATEMENTS.abort, isInCatch: true },
-    { ...STATEMENTS.seekToBeginning, isInCatch: true, isCommentedOut: true },
-    { ...STATEMENTS.seekToCommitted, isInCatch: true, isCommentedOut: true },
+    { ...STATEMENTS.abort, block: 'catch' },
+    { ...STATEMENTS.seekToBeginning, block: 'catch', isCommentedOut: true },
+    { ...STATEMENTS.seekToCommitted, block: 'catch', isCommentedOut: true },
   ],
   isProcessor: true,
   output: 'invoices',
@@ -26,7 +27,7 @@ export const ABORT_WITHOUT_REWIND: Challenge = {
       title: 'Lose an order in an abort',
       intro:
         'The application invoices two orders, each in a transaction with its offset. After an error, it aborts and continues.',
-      breakGoal: 'Let the program finish with an invoice missing.',
+      breakGoal: 'Make the program skip an order for good.',
       fixGoal: 'Invoice every order exactly once.',
       breakHints: [
         'A restart is safe here. Make the catch block run instead: which order does the consumer read next?',
@@ -34,27 +35,27 @@ export const ABORT_WITHOUT_REWIND: Challenge = {
       ],
       fixHints: [
         'After an abort, the consumer must read the failed order again, but not the orders that are already committed.',
-        'Tick seekToCommitted() in the catch block.',
+        'In the catch block, tick the loop that seeks to the committed offsets. Keep it below the abort.',
       ],
       explanation:
-        'abortTransaction() discards the output and the pending offsets, but the consumer’s position in memory has already moved on. The next commit then skips the failed order. After every abort, seek to the committed offsets.',
+        'abortTransaction() discards the output and the pending offsets, but the consumer’s position in memory has already moved on. The next commit then skips the failed order. After every abort, seek to the committed offsets, or to the beginning if there are none yet. Abort first, because committed() waits for pending offsets, even the program’s own.',
     },
     ko: {
       title: '트랜잭션 중단으로 주문 잃기',
       intro:
         '애플리케이션이 주문 두 건을 오프셋과 함께 각각 트랜잭션으로 처리합니다. 오류가 나면 트랜잭션을 중단하고 계속 진행합니다.',
-      breakGoal: '청구서가 빠진 채로 프로그램이 끝나게 하세요.',
-      fixGoal: '모든 주문을 정확히 한 번 청구하세요.',
+      breakGoal: '프로그램이 주문 하나를 영영 건너뛰게 하세요.',
+      fixGoal: '주문마다 청구서를 정확히 한 번 발행하세요.',
       breakHints: [
         '이 프로그램은 재시작에는 안전합니다. 대신 catch 블록이 실행되게 해 보세요. 컨슈머는 다음에 어떤 주문을 읽을까요?',
         '첫 Produce 요청에서 ‘오류 응답’을 고르고, 나머지는 모두 ‘전달’하세요.',
       ],
       fixHints: [
         '중단한 뒤에는 실패한 주문을 다시 읽어야 합니다. 이미 커밋한 주문까지 다시 읽으면 안 됩니다.',
-        'catch 블록의 seekToCommitted() 줄을 체크하세요.',
+        'catch 블록에서 커밋된 오프셋으로 되감는 for 문을 체크하세요. 위치는 abortTransaction() 아래여야 합니다.',
       ],
       explanation:
-        'abortTransaction()은 출력과 대기 중인 오프셋을 취소하지만, 메모리에 있는 컨슈머의 읽기 위치는 되돌리지 않습니다. 그래서 다음 커밋이 실패한 주문을 건너뜁니다. 중단한 뒤에는 항상 커밋된 오프셋으로 되감아야 합니다.',
+        'abortTransaction()은 출력과 대기 중인 오프셋을 취소하지만, 메모리에 있는 컨슈머의 읽기 위치는 되돌리지 않습니다. 그래서 다음 커밋이 실패한 주문을 건너뜁니다. 중단한 뒤에는 항상 커밋된 오프셋으로, 아직 없다면 처음으로 되감아야 합니다. committed()는 자신이 보낸 것이라도 대기 중인 오프셋이 있으면 기다리므로 중단이 먼저입니다.',
     },
   },
 };

@@ -6,7 +6,7 @@ export const EARLY_COMMIT: Challenge = {
   id: 'early-commit',
   chapter: 'transactions',
   settings: [{ name: 'enable.idempotence', scope: 'producer', choices: ['false', 'true'] }],
-  statements: [STATEMENTS.commitSync, STATEMENTS.sendInvoice],
+  statements: [STATEMENTS.assign, STATEMENTS.commitSync, STATEMENTS.sendInvoice],
   isProcessor: true,
   output: 'invoices',
   expected: ['order-1', 'order-2'],
@@ -37,7 +37,7 @@ export const EARLY_COMMIT: Challenge = {
       intro:
         '애플리케이션이 주문 두 건을 읽어 각각 청구서를 씁니다. 강제 종료되면 커밋된 오프셋부터 다시 시작합니다.',
       breakGoal: '청구서가 빠진 채로 프로그램이 끝나게 하세요.',
-      fixGoal: '모든 주문을 적어도 한 번 청구하세요.',
+      fixGoal: '주문마다 청구서를 적어도 한 번 발행하세요.',
       breakHints: [
         'commitSync()는 주문 처리가 끝났다고 기록합니다. 기록은 됐지만 실제로는 끝나지 않은 순간이 있을까요?',
         'OffsetCommit을 ‘전달’하고, Produce 요청에서 ‘프로세스 강제 종료’를 고르세요. 나머지는 모두 ‘전달’하세요.',

@@ -7,6 +7,7 @@ export const OFFSETS_OUTSIDE_TRANSACTION: Challenge = {
   chapter: 'transactions',
   settings: [{ name: 'transactional.id', scope: 'producer', choices: ['billing'] }],
   statements: [
+    STATEMENTS.assign,
     STATEMENTS.begin,
     STATEMENTS.sendInvoice,
     { ...STATEMENTS.sendOffsets, isCommentedOut: true },
@@ -42,7 +43,7 @@ export const OFFSETS_OUTSIDE_TRANSACTION: Challenge = {
       intro:
         '애플리케이션이 트랜잭션 안에서 청구서를 씁니다. 강제 종료되면 커밋된 오프셋부터 다시 시작합니다.',
       breakGoal: 'order-1의 청구서가 두 번 커밋되게 하세요.',
-      fixGoal: '주문을 정확히 한 번 청구하세요.',
+      fixGoal: '청구서를 정확히 한 번 발행하세요.',
       breakHints: [
         '청구서와 오프셋은 서로 다른 요청으로 커밋됩니다. 앞의 요청만 도착하면 어떻게 될까요?',
         'Produce와 EndTxn을 ‘전달’하고, OffsetCommit에서 ‘프로세스 강제 종료’를 고르세요. 나머지는 모두 ‘전달’하세요.',

@@ -8,6 +8,7 @@ export const UNREPLICATED_ACK: Challenge = {
   settings: [
     { name: 'acks', scope: 'producer', choices: ['1', '0', 'all'] },
     { name: 'min.insync.replicas', scope: 'topic', choices: ['1', '2', '3'] },
+    { name: 'replica.lag.time.max.ms', scope: 'cluster', choices: ['1000'] },
   ],
   statements: [sendAndWait('deposit-1')],
   isProcessor: false,
@@ -16,7 +17,7 @@ export const UNREPLICATED_ACK: Challenge = {
   expected: ['deposit-1'],
   allowsDuplicates: true,
   goal: 'lost',
-  faults: ['lose-request', 'lose-response', 'lose-leader', 'pause-broker'],
+  faults: ['lose-request', 'lose-response', 'lose-leader', 'network-partition', 'pause-broker'],
   fewestFaults: 1,
   text: {
     en: {
@@ -30,11 +31,11 @@ export const UNREPLICATED_ACK: Challenge = {
         'Kill the leader at the Produce request. It sends the ACK, but dies before a follower copies the record.',
       ],
       fixHints: [
-        'min.insync.replicas does not delay the ACK of an acks=1 write. Which setting makes the leader wait for its followers?',
-        'Set acks to all. Keep min.insync.replicas below 3, so that two brokers can still accept the retry.',
+        'Which setting makes the leader wait for its followers? And what if the followers have left the ISR?',
+        'Set acks to all and min.insync.replicas to 2. With 3, the two remaining brokers could not accept the retry.',
       ],
       explanation:
-        'With acks=all, the leader responds only after every in-sync replica has the record. If it fails earlier, the producer retries on the new leader. In production, also set min.insync.replicas=2, so that a leader without in-sync followers rejects writes.',
+        'With acks=all, the leader responds only after every in-sync replica has the record. If it fails earlier, the producer retries on the new leader. But the ISR can shrink to the leader alone. With min.insync.replicas=2, that leader returns an error instead of acknowledging the only copy.',
     },
     ko: {
       title: 'ACK까지 받은 입금 잃기',
@@ -47,11 +48,11 @@ export const UNREPLICATED_ACK: Challenge = {
         'Produce 요청에서 ‘리더 강제 종료’를 고르세요. 리더가 ACK를 보낸 뒤, 팔로워가 복제하기 전에 죽습니다.',
       ],
       fixHints: [
-        'acks=1이면 min.insync.replicas를 올려도 ACK는 바로 나갑니다. 리더가 팔로워를 기다리게 하는 설정은 무엇일까요?',
-        'acks를 all로 바꾸세요. 남은 브로커 두 대가 재전송을 받을 수 있도록 min.insync.replicas는 3보다 작게 두세요.',
+        '리더가 팔로워를 기다리게 하는 설정은 무엇일까요? 팔로워가 ISR에서 빠졌다면 어떻게 될까요?',
+        'acks를 all로, min.insync.replicas를 2로 바꾸세요. 3이면 남은 브로커 두 대가 재전송을 받을 수 없습니다.',
       ],
       explanation:
-        'acks=all이면 리더는 ISR의 모든 레플리카가 레코드를 복제한 뒤에 응답합니다. 그 전에 리더가 죽으면 프로듀서가 새 리더에게 재전송합니다. 운영 환경에서는 ISR에 리더만 남았을 때 쓰기를 거부하도록 min.insync.replicas=2도 함께 설정하세요.',
+        'acks=all이면 리더는 ISR의 모든 레플리카가 레코드를 복제한 뒤에 응답합니다. 그 전에 리더가 죽으면 프로듀서가 새 리더에게 재전송합니다. 다만 ISR에 리더만 남을 수도 있습니다. min.insync.replicas=2이면 이때 리더가 ACK 대신 오류로 응답합니다.',
     },
   },
 };

@@ -13,7 +13,9 @@ export const FAULT_MOVES = [
   'delay-request',
   'kill',
   'zombie',
+  'rebalance',
   'lose-leader',
+  'network-partition',
   'pause-broker',
 ] as const satisfies readonly FaultKind[];
 export type FaultMove = (typeof FAULT_MOVES)[number];
@@ -33,6 +35,14 @@ export function isFaultMove(move: Move): move is FaultMove {
 /** A way in which the output breaks a guarantee. `aborted-read`: a record is visible although the program aborted it. */
 export type AnomalyKind = Extract<Anomaly, 'duplicate' | 'lost' | 'reordered' | 'aborted-read'>;
 
+/**
+ * A way in which a program fails although its output may be correct.
+ * - `incomplete`: it has not run to its end, sent every record, ended its transactions and committed its offsets.
+ * - `stalled`: a running instance's transaction timed out.
+ * - `crashed`: one instance finished the work, but another that was never paused exited with an exception.
+ */
+export type Defect = 'incomplete' | 'stalled' | 'crashed';
+
 /** A broken guarantee, with the record's value and the offsets that show it. */
 export type AnomalyView = {
   readonly kind: AnomalyKind;
@@ -47,18 +57,22 @@ export type Program = {
   readonly steps: readonly { readonly statement: number; readonly isEnabled: boolean }[];
 };
 
+/** The attack and the fix with which a learner solved a challenge. */
+export type Solution = { readonly attack: readonly Move[]; readonly program: Program };
+
 /** A Kafka config with the values that the learner can choose. The first is its initial value. */
 export type ChallengeSetting = {
   readonly name: string;
-  readonly scope: 'producer' | 'topic' | 'cluster';
+  /** `client`: both the producer and the consumer. */
+  readonly scope: 'client' | 'producer' | 'consumer' | 'topic' | 'cluster';
   readonly choices: readonly [string, ...string[]];
 };
 
-/** A line of Java that the learner can move within its block or comment out. */
+/** One or more lines of Java that the learner can move within its block or comment out. */
 export type StatementView = {
   readonly code: string;
-  /** True if it is in the `catch` block. */
-  readonly isInCatch?: boolean | undefined;
+  /** `setup` runs once before a processor's loop, and `catch` after an exception. Undefined for the main block. */
+  readonly block?: 'setup' | 'catch' | undefined;
 };
 
 /** The text of a challenge in one language. */
@@ -98,6 +112,8 @@ export type WaitingRequestView = {
   readonly nth: number;
   /** The label of the process that sent it. */
   readonly process: string;
+  /** True for an EndTxn request that aborts. */
+  readonly isAbort: boolean;
 };
 
 /** The state of one instance of the program. */
@@ -125,15 +141,15 @@ export type GameView = {
   readonly anomalies: readonly AnomalyView[];
   /** True if an anomaly is the one that part 1 asks for. */
   readonly isGoalReached: boolean;
-  /** True if the game is over, but the program has not run to its end, sent every record, ended its transactions and committed its offsets. */
-  readonly isIncomplete: boolean;
+  /** Once the game is over, the input that has no output, but that the next start would read again. */
+  readonly unprocessedValues: readonly string[];
+  readonly defect: Defect | null;
 };
 
 /** A game that was played automatically. Its moves replay it. */
 export type ChallengeTrial = {
   readonly moves: readonly Move[];
-  /** `incomplete`: see `GameView.isIncomplete`. */
-  readonly result: 'passed' | 'incomplete' | AnomalyKind;
+  readonly result: 'passed' | Defect | AnomalyKind;
 };
 
 /** The test of a fix. A trial is null until it has run, and none follows a failed baseline. */
@@ -141,7 +157,7 @@ export type FixSearchView = {
   readonly status: 'running' | 'passed' | 'failed';
   /** The game without faults. */
   readonly baseline: ChallengeTrial | null;
-  /** The learner's moves from part 1. */
+  /** The learner's moves from part 1, if there are any. */
   readonly attack: ChallengeTrial | null;
   /** Each fault at each request of the baseline. */
   readonly cells: readonly {

@@ -1,6 +1,7 @@
 /** View types for lessons. A lesson runs to its end at once, and the window then pages through the recording. */
 
 import type { ExampleProject, LessonId } from '../course-outline.ts';
+import type { Solution } from './challenge-views.ts';
 import type { TransactionVersion } from './lab-views.ts';
 import type { ClaimId } from './scenario-views.ts';
 import type { Bilingual, FigureSpec, NarrationValues } from './story-views.ts';
@@ -66,11 +67,13 @@ export type LessonRunView = {
   readonly values: NarrationValues;
 };
 
-/** The learner's progress in one lesson. */
+/** The learner's progress in one lesson or challenge. */
 export type LessonProgress = {
   readonly isFinished?: boolean | undefined;
   /** True if the latest prediction was wrong. */
   readonly isMissed?: boolean | undefined;
+  /** The latest solution of a challenge. Version 0.2.0 saved none. */
+  readonly solution?: Solution | undefined;
 };
 
 /** The learner's progress, by lesson ID. The entry that changed most recently is last. */

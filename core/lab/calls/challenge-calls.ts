@@ -1,8 +1,9 @@
 import { Task, type TaskControl } from '#core/base/task.ts';
 import { CHALLENGES } from '#core/challenge/catalogue.ts';
-import { type Challenge, isValidProgram, toChallengeView } from '#core/challenge/challenge.ts';
+import { type Challenge, toChallengeView } from '#core/challenge/challenge.ts';
 import { Game } from '#core/challenge/game.ts';
 import { searchFix } from '#core/challenge/search-fix.ts';
+import { isValidProgram } from '#core/lab-api/challenge-program.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';

@@ -1,8 +1,8 @@
 /** Describes a challenge's game as the contents of a replay page. */
 import type { Game } from '#core/challenge/game.ts';
+import { listProgram } from '#core/lab-api/challenge-program.ts';
 import { CHALLENGE_TEXT, toAnomalyMessage } from '#core/lab-api/challenge-text.ts';
 import { formatMessage } from '#core/lab-api/format-message.ts';
-import { listProgram } from '#core/lab-api/program-listing.ts';
 import type { Replay, ReplayStep } from '#core/lab-api/views/replay-views.ts';
 import { toGameView } from '../views/game-view.ts';
 
@@ -40,7 +40,9 @@ export function toGameReplay(
 ): Replay {
   const { title, breakGoal } = challenge.text[language];
   const settings = Object.entries(program.settings).map(([name, value]) => `// ${name}=${value}`);
-  const lines = listProgram(challenge, program).map(({ code, depth }) => '  '.repeat(depth) + code);
+  const lines = listProgram(challenge, program).map(({ code, depth }) =>
+    code.replace(/^/gm, '  '.repeat(depth)),
+  );
   return {
     ...contents,
     title,

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A challenge: its two parts, hints and program beside the game or the test of the fix. */
   import { untrack } from 'svelte';
-  import type { Move } from '#core/lab-api/views/challenge-views.ts';
+  import { isFaultMove, type Move } from '#core/lab-api/views/challenge-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -23,11 +23,11 @@
   const { challenge, game, part, replay, hintCounts } = $derived(store);
   const messages = $derived(challenge.text[text.language]);
   const hints = $derived(messages[`${part}Hints`]);
-  const isDone = $derived({ break: store.attack !== undefined, fix: store.search?.status === 'passed' });
+  const isDone = $derived({ break: store.isSolved || store.attack !== undefined, fix: store.isSolved });
   const show = (moves: readonly Move[]) => labWindow.attempt(() => game.show(moves));
 
   $effect.pre(() => {
-    if (game.view === undefined) untrack(() => void show([]));
+    if (game.view === undefined) untrack(() => void labWindow.attempt(() => store.start()));
   });
 </script>
 
@@ -41,7 +41,7 @@
   <h1>{messages.title}</h1>
   <p class="intro"><TermText text={messages.intro} /></p>
   <div class="button-row">
-    {#if isDone.break}
+    {#if store.attack}
       <Button onclick={() => labWindow.attempt(() => store.exportAttack(text.language))}
         >{t('challenge.export')}</Button
       >
@@ -98,13 +98,19 @@
       onEdit={part === 'fix' ? (program) => store.edit(program) : undefined}
     />
   </div>
-  <div class="card">
+  <div class="card board">
     {#if part === 'fix' && replay?.view}
       <GameBoard game={replay} view={replay.view}>
         <div class="return">
           <Button onclick={() => (store.replay = undefined)} {@attach (button) => button.focus()}
             >{t('challenge.toResults')}</Button
           >
+          <p>
+            {replay.moves
+              .filter(isFaultMove)
+              .map((fault) => t(`challenge.effect.${fault}`))
+              .join(' ')}
+          </p>
         </div>
       </GameBoard>
     {:else if part === 'fix'}
@@ -153,9 +159,9 @@
   .columns {
     display: grid;
     flex: 1;
-    grid-template: minmax(0, 1fr) / min(26rem, 40%) minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / min(29rem, 40%) minmax(0, 1fr);
     gap: var(--gutter);
-    min-height: 0;
+    min-height: 32rem;
   }
   .side,
   .card {
@@ -202,5 +208,36 @@
   .return {
     padding: 8px var(--pad-panel);
     border-top: 1px solid var(--line-strong);
+  }
+  .return {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    align-items: center;
+    gap: 12px;
+  }
+  .return p {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  /* At a high zoom, everything has its natural height and the page scrolls. */
+  @media (max-width: 799px) {
+    header,
+    .columns {
+      display: flex;
+      flex: none;
+      flex-direction: column;
+      align-items: stretch;
+      gap: var(--gutter);
+    }
+    .parts {
+      max-height: none;
+    }
+    .side > :global(section) {
+      flex: none;
+    }
+    .board :global(figure) {
+      flex: none;
+      height: 19rem;
+    }
   }
 </style>

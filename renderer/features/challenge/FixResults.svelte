@@ -79,11 +79,14 @@
   {#if trials.length > 0}
     <div><TrialGrid {trials} selectedId={null} onSelect={(id) => open(cells[id]?.trial)} /></div>
   {/if}
-  {#if status === 'passed'}
+  {#if status === 'passed' || (status === 'idle' && store.isSolved)}
     <div class="explanation">
+      {#if status === 'idle'}
+        <b>{t('challenge.solvedBefore')}</b>
+      {/if}
       <p><TermText text={store.challenge.text[text.language].explanation} /></p>
-      <Button kind="primary" onclick={() => labWindow.course.showChapter()}
-        >{t('challenge.toChapter')}</Button
+      <Button kind="primary" onclick={() => labWindow.course.continueChapter()}
+        >{t(labWindow.course.nextChallenge ? 'challenge.nextChallenge' : 'lesson.finish')}</Button
       >
     </div>
   {/if}

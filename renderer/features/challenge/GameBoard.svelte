@@ -35,8 +35,10 @@
   {#each view.anomalies as anomaly}
     <b>{t(...toAnomalyMessage(anomaly))}</b>
   {:else}
-    {#if view.isIncomplete}
-      <b>{t('challenge.incomplete')}</b>
+    {#if view.defect === 'incomplete' && view.unprocessedValues.length > 0}
+      <b>{t('challenge.unprocessed', { values: view.unprocessedValues.join(', ') })}</b>
+    {:else if view.defect}
+      <b>{t(`challenge.defect.${view.defect}`)}</b>
     {:else}
       <span>{t('challenge.holds')}</span>
     {/if}

@@ -31,11 +31,11 @@
   let pointedMove: Move | undefined = $state();
   let bar: HTMLElement | undefined = $state();
 
-  // A new view can remove or disable the control that requested it.
+  // A new view can remove or disable the control that requested it. Before the first move, the goal stays in view.
   $effect(() => {
     void view;
     if (document.activeElement?.matches('body, :disabled'))
-      bar?.querySelector<HTMLElement>('button:enabled')?.focus();
+      bar?.querySelector<HTMLElement>('button:enabled')?.focus({ preventScroll: game.moves.length === 0 });
   });
 </script>
 

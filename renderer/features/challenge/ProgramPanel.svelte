@@ -3,7 +3,7 @@
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import { tick } from 'svelte';
-  import { listProgram } from '#core/lab-api/program-listing.ts';
+  import { listProgram } from '#core/lab-api/challenge-program.ts';
   import type { ChallengeView, InstanceView, Program } from '#core/lab-api/views/challenge-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import IconButton from '../../ui/controls/IconButton.svelte';
@@ -28,6 +28,15 @@
   const { t } = useText();
   const lines = $derived(listProgram(challenge, program));
 
+  const editable = $derived(challenge.settings.filter(({ choices }) => choices.length > 1));
+  const fixed = $derived(challenge.settings.filter(({ choices }) => choices.length === 1));
+
+  /** Scrolls the panel to a line, but not a page in which the panel has its full height. */
+  function reveal(line: HTMLElement): void {
+    const body = line.closest('ol')?.parentElement;
+    if (body && body.scrollHeight > body.clientHeight) line.scrollIntoView({ block: 'nearest' });
+  }
+
   function toggle(step: Step): void {
     const steps = program.steps.with(program.steps.indexOf(step), { ...step, isEnabled: !step.isEnabled });
     onEdit?.({ ...program, steps });
@@ -47,27 +56,30 @@
   subtitle={t(onEdit ? 'challenge.editable' : 'challenge.readOnly')}
   isFilled
 >
-  <dl class="mono">
-    {#each challenge.settings as { name, scope, choices } (name)}
-      {@const value = program.settings[name] ?? choices[0]}
-      <div>
-        <dt>{name} {scope === 'producer' ? '' : t(`challenge.scope.${scope}`)}</dt>
-        <dd>
-          {#if onEdit && choices.length > 1}
-            <SegmentedControl
-              label={name}
-              options={choices.map((choice) => ({ value: choice, label: choice }))}
+  {#if editable.length > 0}
+    <dl class="mono">
+      {#each editable as { name, scope, choices } (name)}
+        {@const value = program.settings[name] ?? choices[0]}
+        <div>
+          <dt>{name} {scope === 'topic' || scope === 'cluster' ? t(`challenge.scope.${scope}`) : ''}</dt>
+          <dd>
+            {#if onEdit}
+              <SegmentedControl
+                label={name}
+                options={choices.map((choice) => ({ value: choice, label: choice }))}
+                {value}
+                isMono
+                onChange={(choice) =>
+                  onEdit({ ...program, settings: { ...program.settings, [name]: choice } })}
+              />
+            {:else}
               {value}
-              isMono
-              onChange={(choice) => onEdit({ ...program, settings: { ...program.settings, [name]: choice } })}
-            />
-          {:else}
-            {value}
-          {/if}
-        </dd>
-      </div>
-    {/each}
-  </dl>
+            {/if}
+          </dd>
+        </div>
+      {/each}
+    </dl>
+  {/if}
   <ol class="mono">
     {#each lines as { code, depth, step }, index (step?.statement ?? `fixed ${index}`)}
       {@const here = instances.filter(({ statement }) => statement === step?.statement)}
@@ -75,9 +87,13 @@
         aria-current={here.length > 0 ? 'step' : undefined}
         class:muted={!step?.isEnabled}
         style:--depth={depth}
+        {@attach here.length > 0 && reveal}
       >
         {#if onEdit && step}
-          <label><input type="checkbox" checked={step.isEnabled} onchange={() => toggle(step)}>{code}</label>
+          <label
+            ><input type="checkbox" checked={step.isEnabled} onchange={() => toggle(step)}>
+            <span>{code}</span></label
+          >
           {#each program.steps.length > 1 ? DIRECTIONS : [] as { by, icon, label } (by)}
             {@const other = lines[index + by]?.step}
             <IconButton
@@ -97,6 +113,12 @@
       </li>
     {/each}
   </ol>
+  <p>
+    {t('challenge.fixedSettings')}
+    {#each fixed as { name, choices } (name)}
+      <code class="mono">{name}={choices[0]}</code>
+    {/each}
+  </p>
 </Panel>
 
 <style>
@@ -116,6 +138,9 @@
   label {
     display: flex;
     align-items: center;
+  }
+  dl div,
+  label {
     min-height: 24px;
   }
   dl div {
@@ -138,7 +163,21 @@
   span {
     flex: 1;
     gap: 6px;
+  }
+  span {
+    padding: 1px 0;
+    line-height: 1.3;
     overflow-wrap: anywhere;
+    white-space: pre-wrap;
+  }
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 2ch;
+    padding: 6px var(--pad-panel);
+    border-top: 1px solid var(--line-strong);
+    color: var(--text-2);
+    font-size: var(--fs-dense);
   }
   input {
     flex: none;

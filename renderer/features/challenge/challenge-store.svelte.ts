@@ -1,10 +1,13 @@
+import { isValidProgram } from '#core/lab-api/challenge-program.ts';
 import type {
   ChallengeTrial,
   ChallengeView,
   FixSearchView,
   Move,
   Program,
+  Solution,
 } from '#core/lab-api/views/challenge-views.ts';
+import type { LessonProgress } from '#core/lab-api/views/lesson-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { saveAs } from '../../ui/save-as.ts';
 import { GameStore } from './game-store.svelte.ts';
@@ -15,7 +18,9 @@ const PROGRESS_INTERVAL_MS = 150;
 export class ChallengeStore {
   readonly challenge: ChallengeView;
   readonly game: GameStore;
-  part: 'break' | 'fix' = $state('break');
+  part: 'break' | 'fix';
+  /** True once a fix has passed, in this session or an earlier one. */
+  isSolved: boolean;
   readonly hintCounts = $state({ break: 0, fix: 0 });
   /** The latest moves that reached the goal. They unlock part 2. */
   attack: readonly Move[] | undefined = $state.raw();
@@ -25,23 +30,38 @@ export class ChallengeStore {
   /** The trial that is open as a replay. */
   replay: GameStore | undefined = $state.raw();
   readonly #session: LabSession;
-  readonly #onSolved: () => void;
+  readonly #onSolved: (solution: Solution) => void;
+  #saved: Solution | undefined;
   #searching: AbortController | undefined;
 
-  constructor(session: LabSession, challenge: ChallengeView, onSolved: () => void) {
+  /** @param progress The saved progress. A solved challenge opens at its fix. */
+  constructor(
+    session: LabSession,
+    challenge: ChallengeView,
+    { isFinished = false, solution }: LessonProgress,
+    onSolved: (solution: Solution) => void,
+  ) {
     this.#onSolved = onSolved;
     this.#session = session;
     this.challenge = challenge;
-    this.program = $state.raw(challenge.program);
+    // Another version may have saved a solution for other statements or settings.
+    this.#saved = solution && isValidProgram(challenge, solution.program) ? solution : undefined;
+    this.isSolved = $state(isFinished);
+    this.part = $state(isFinished ? 'fix' : 'break');
+    this.program = $state.raw(this.#saved?.program ?? challenge.program);
     this.game = new GameStore(session, challenge.id, challenge.program);
+  }
+
+  /** Starts the game. Replays a saved solution's attack and tests its fix again, because results are not saved. */
+  async start(): Promise<void> {
+    const saved = this.#saved;
+    await this.#show(saved?.attack ?? []);
+    if (this.program === saved?.program && this.search === undefined) await this.testFix();
   }
 
   /** Makes a move, unless the result of the previous one is not shown yet. */
   async play(move: Move): Promise<void> {
-    const { game } = this;
-    if (game.isBusy) return;
-    await game.show([...game.moves, move]);
-    if (game.view?.isGoalReached) this.attack = game.moves;
+    if (!this.game.isBusy) await this.#show([...this.game.moves, move]);
   }
 
   edit(program: Program): void {
@@ -74,7 +94,7 @@ export class ChallengeStore {
       const search = await this.#session.call('challenges.search', input, { signal });
       if (signal.aborted) return;
       this.search = search;
-      if (search.status === 'passed') this.#onSolved();
+      if (search.status === 'passed') this.#save({ attack: input.moves, program: input.program });
     } catch (error) {
       if (signal.aborted) return;
       this.discardSearch();
@@ -96,6 +116,20 @@ export class ChallengeStore {
     const input = { challenge: id, program, moves: this.attack ?? [], language };
     const { html } = await this.#session.call('challenges.export', input);
     saveAs(new Blob([html], { type: 'text/html' }), `challenge-${id}.html`);
+  }
+
+  async #show(moves: readonly Move[]): Promise<void> {
+    const { game } = this;
+    await game.show(moves);
+    if (game.view?.isGoalReached) this.attack = game.moves;
+  }
+
+  /** Saves a new solution. Reviewing the saved one must not change where the course continues. */
+  #save(solution: Solution): void {
+    if (JSON.stringify(solution) === JSON.stringify(this.#saved)) return;
+    this.#saved = solution;
+    this.isSolved = true;
+    this.#onSolved(solution);
   }
 
   async #loadProgress(searchId: string, signal: AbortSignal): Promise<void> {

@@ -23,6 +23,7 @@ export const challengeEn = {
   'challenge.editable': 'only ticked lines run',
   'challenge.scope.topic': '(topic setting)',
   'challenge.scope.cluster': '(cluster setting)',
+  'challenge.fixedSettings': 'Fixed settings:',
   'challenge.moveUp': 'Move up: {code}',
   'challenge.moveDown': 'Move down: {code}',
   'challenge.yourMove': 'Your move',
@@ -34,8 +35,13 @@ export const challengeEn = {
   'challenge.visible': 'A consumer receives:',
   'challenge.visibleCommitted': 'A read_committed consumer receives:',
   'challenge.holds': 'No violation so far.',
-  'challenge.incomplete':
+  'challenge.defect.incomplete':
     'The program did not finish. It must send every record, end its transactions, commit any offsets that it read, and exit normally.',
+  'challenge.defect.stalled':
+    'The program stalled: it was running, but waited until its own transaction timed out.',
+  'challenge.defect.crashed': 'The output is correct, but a healthy instance was stopped.',
+  'challenge.unprocessed':
+    'Not processed yet: {values}. It is not lost: its offset is uncommitted, so the next start reads it again.',
   'challenge.exception': 'Instance {process} exited with an exception:',
   'challenge.broken':
     'You broke it with {count, plural, one {# fault} other {# faults}}. The best is {best}.',
@@ -52,7 +58,7 @@ export const challengeEn = {
   'challenge.stop': 'Stop',
   'challenge.search.idle': 'Edit the program, then test it.',
   'challenge.search.idle.detail':
-    'Change a setting, or tick and reorder lines. Fencepost replays your attack, then tries each fault at each request. Any program that keeps the guarantee passes.',
+    'Change a setting, or tick and reorder lines. Fencepost replays your attack, then tries each fault at each request. Any program that keeps the guarantee without stalling passes.',
   'challenge.search.running': 'Testing your program…',
   'challenge.search.running.detail': 'Finished trials: {count}',
   'challenge.search.passed': 'Solved: the guarantee held in all {count} trials.',
@@ -65,10 +71,13 @@ export const challengeEn = {
   'challenge.trial.attack': 'Your attack',
   'challenge.result.passed': 'Passed',
   'challenge.result.incomplete': 'Unfinished',
+  'challenge.result.stalled': 'Stalled',
+  'challenge.result.crashed': 'Crashed',
   'challenge.result.duplicate': 'Duplicate',
   'challenge.result.lost': 'Lost',
   'challenge.result.reordered': 'Out of order',
   'challenge.result.aborted-read': 'Wrong commit',
   'challenge.toResults': 'Back to the results',
-  'challenge.toChapter': 'Back to the chapter',
+  'challenge.solvedBefore': 'You have already solved this challenge.',
+  'challenge.nextChallenge': 'Next challenge',
 } as const;

@@ -24,6 +24,7 @@ export const challengeKo: Record<keyof typeof challengeEn, string> = {
   'challenge.editable': '체크한 줄만 실행됩니다',
   'challenge.scope.topic': '(토픽 설정)',
   'challenge.scope.cluster': '(클러스터 설정)',
+  'challenge.fixedSettings': '고정 설정:',
   'challenge.moveUp': '위로 이동: {code}',
   'challenge.moveDown': '아래로 이동: {code}',
   'challenge.yourMove': '내 차례',
@@ -35,8 +36,13 @@ export const challengeKo: Record<keyof typeof challengeEn, string> = {
   'challenge.visible': '컨슈머가 받는 레코드:',
   'challenge.visibleCommitted': 'read_committed 컨슈머가 받는 레코드:',
   'challenge.holds': '지금까지 위반은 없습니다.',
-  'challenge.incomplete':
+  'challenge.defect.incomplete':
     '프로그램이 할 일을 끝내지 못했습니다. 레코드를 모두 보내고, 시작한 트랜잭션은 끝내고, 읽은 오프셋은 커밋한 뒤 정상 종료해야 합니다.',
+  'challenge.defect.stalled':
+    '처리가 멈췄습니다. 실행 중인 프로그램이 자기 트랜잭션이 타임아웃될 때까지 기다렸습니다.',
+  'challenge.defect.crashed': '출력은 올바르지만 정상이던 인스턴스가 종료됐습니다.',
+  'challenge.unprocessed':
+    '아직 처리되지 않은 주문: {values}. 오프셋이 커밋되지 않아 다음 실행 때 다시 읽으므로 유실은 아닙니다.',
   'challenge.exception': '{process}가 예외로 종료됐습니다:',
   'challenge.broken': '장애 {count}회로 보장을 깨뜨렸습니다. 최소 횟수는 {best}회입니다.',
   'challenge.notBroken': '프로그램이 끝났지만 목표를 달성하지 못했습니다.',
@@ -52,7 +58,7 @@ export const challengeKo: Record<keyof typeof challengeEn, string> = {
   'challenge.stop': '중지',
   'challenge.search.idle': '프로그램을 고친 뒤 검증하세요.',
   'challenge.search.idle.detail':
-    '설정을 바꾸거나 줄을 체크하고 순서를 옮겨 보세요. Fencepost가 여러분의 공격을 재현한 뒤 요청마다 장애를 하나씩 넣어 봅니다. 보장을 지키기만 하면 어떤 방법이든 통과합니다.',
+    '설정을 바꾸거나 줄을 체크하고 순서를 옮겨 보세요. Fencepost가 여러분의 공격을 재현한 뒤 요청마다 장애를 하나씩 넣어 봅니다. 멈추지 않고 보장을 지키기만 하면 어떤 방법이든 통과합니다.',
   'challenge.search.running': '프로그램을 검증하는 중…',
   'challenge.search.running.detail': '끝난 시도: {count}번',
   'challenge.search.passed': '해결했습니다. {count}번의 시도에서 모두 보장을 지켰습니다.',
@@ -65,10 +71,13 @@ export const challengeKo: Record<keyof typeof challengeEn, string> = {
   'challenge.trial.attack': '내 공격',
   'challenge.result.passed': '통과',
   'challenge.result.incomplete': '미완료',
+  'challenge.result.stalled': '멈춤',
+  'challenge.result.crashed': '예외 종료',
   'challenge.result.duplicate': '중복',
   'challenge.result.lost': '유실',
   'challenge.result.reordered': '순서 바뀜',
   'challenge.result.aborted-read': '잘못된 커밋',
   'challenge.toResults': '결과로 돌아가기',
-  'challenge.toChapter': '목차로 돌아가기',
+  'challenge.solvedBefore': '이미 해결한 도전 과제입니다.',
+  'challenge.nextChallenge': '다음 도전 과제',
 };

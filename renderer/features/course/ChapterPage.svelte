@@ -30,7 +30,7 @@
       title={lesson.text[text.language].title}
       summary={lesson.text[text.language].question}
       isDone={course.isFinished(lesson.id)}
-      isCurrent={lesson === course.nextLesson}
+      isCurrent={lesson === course.nextItem}
       onOpen={() => labWindow.openLesson(lesson.id)}
     />
   {/each}
@@ -40,6 +40,7 @@
       title="{t('challenge.name')}: {challenge.text[text.language].title}"
       summary={challenge.text[text.language].breakGoal}
       isDone={course.isFinished(challenge.id)}
+      isCurrent={challenge === course.nextItem}
       onOpen={() => course.openChallenge(challenge.id)}
     />
   {/each}

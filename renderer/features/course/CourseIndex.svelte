@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The chapters with the learner's progress, beside the selected chapter. */
 
-  import { CHALLENGE_IDS, CHAPTER_IDS, CHAPTER_LESSONS, LESSON_IDS } from '#core/lab-api/course-outline.ts';
+  import { CHALLENGE_IDS, CHAPTER_IDS, LESSON_IDS } from '#core/lab-api/course-outline.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -13,9 +13,9 @@
   const { course } = labWindow;
   const text = useText();
   const { t } = text;
-  const { nextLesson } = $derived(course);
+  const { nextItem } = $derived(course);
   const done = $derived(LESSON_IDS.filter((id) => course.isFinished(id)).length);
-  const isNew = $derived(done === 0 && nextLesson === course.lessons.value[0]);
+  const isNew = $derived(done === 0 && nextItem === course.lessons.value[0]);
   const progress = $derived(t('course.progress', { done, count: LESSON_IDS.length }));
   const solved = $derived(CHALLENGE_IDS.filter((id) => course.isFinished(id)).length);
   const missed = $derived(course.lessons.value.filter(({ id }) => course.progress.value[id]?.isMissed));
@@ -31,9 +31,14 @@
     <h1>{t('course.title')}</h1>
     <p>{t('course.subtitle')}</p>
   </div>
-  {#if nextLesson}
-    <Button kind="primary" onclick={() => labWindow.openLesson(nextLesson.id)} {@attach adoptFocus}>
-      {t(isNew ? 'course.start' : 'course.continue', { title: nextLesson.text[text.language].title })}
+  {#if nextItem}
+    <Button
+      kind="primary"
+      onclick={() =>
+        'chapter' in nextItem ? labWindow.openChallenge(nextItem.id) : labWindow.openLesson(nextItem.id)}
+      {@attach adoptFocus}
+    >
+      {t(isNew ? 'course.start' : 'course.continue', { title: nextItem.text[text.language].title })}
     </Button>
   {/if}
 </header>
@@ -45,14 +50,14 @@
           marker={index + 1}
           title={t(`chapter.${chapter}`)}
           summary={t(`chapter.${chapter}.question`)}
-          isDone={CHAPTER_LESSONS[chapter].every((id) => course.isFinished(id))}
+          isDone={course.isChapterFinished(chapter)}
           isCurrent={chapter === course.chapter}
           onOpen={() => course.showChapter(chapter)}
         />
       {/each}
     </ul>
     {#if missed.length > 0}
-      <div class="block">
+      <div class="block review">
         <h2>{t('course.review')}</h2>
         {#each missed as lesson (lesson.id)}
           <button type="button" class="link" onclick={() => labWindow.openLesson(lesson.id)}>
@@ -114,6 +119,12 @@
   }
   .link {
     text-align: left;
+  }
+  /* A long list scrolls, so that the progress stays in view. */
+  .review {
+    align-content: start;
+    min-height: 6rem;
+    overflow: auto;
   }
   .progress {
     margin-top: auto;

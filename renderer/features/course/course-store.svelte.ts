@@ -20,6 +20,9 @@ interface CourseDependencies {
   attempt(action: () => Promise<unknown>): Promise<boolean>;
 }
 
+/** A lesson or a challenge. */
+type CourseItem = LessonView | ChallengeView;
+
 /** The lessons, the learner's progress, and the page of the course that is on screen. */
 export class CourseStore {
   readonly lessons: LiveView<readonly LessonView[]>;
@@ -51,15 +54,16 @@ export class CourseStore {
     );
   }
 
-  /** The selected chapter, by default that of `nextLesson`. */
+  /** The selected chapter, by default that of `nextItem`. */
   get chapter(): ChapterId {
-    return this.#chapter ?? findChapter(this.nextLesson?.id);
+    const next = this.nextItem;
+    return this.#chapter ?? (next && 'chapter' in next ? next.chapter : findChapter(next?.id));
   }
 
-  /** The first unfinished lesson from the one last worked on, or else the first that was skipped. Undefined once all are finished. */
-  get nextLesson(): LessonView | undefined {
-    const all = this.lessons.value;
-    const latest = Object.keys(this.progress.value).findLast((id) => this.findLesson(id));
+  /** The first unfinished item from the one last worked on, or else the first that was skipped. Undefined once all are finished. */
+  get nextItem(): CourseItem | undefined {
+    const all = CHAPTER_IDS.flatMap((chapter) => this.#listItems(chapter));
+    const latest = Object.keys(this.progress.value).findLast((key) => all.some(({ id }) => id === key));
     const start = all.findIndex(({ id }) => id === latest);
     return (
       all.find(({ id }, index) => index >= start && !this.isFinished(id)) ??
@@ -76,13 +80,20 @@ export class CourseStore {
     return this.challenges.value.filter(({ chapter }) => chapter === this.chapter);
   }
 
-  /** The first unsolved challenge of the selected chapter. */
+  /** The first unsolved challenge of the selected chapter, other than the open one. */
   get nextChallenge(): ChallengeView | undefined {
-    return this.chapterChallenges.find(({ id }) => !this.isFinished(id));
+    return this.chapterChallenges.find(
+      ({ id }) => id !== this.challenge?.challenge.id && !this.isFinished(id),
+    );
   }
 
   isFinished(id: LessonId | ChallengeId): boolean {
     return this.progress.value[id]?.isFinished === true;
+  }
+
+  isChapterFinished(chapter: ChapterId): boolean {
+    const items = this.#listItems(chapter);
+    return items.length > 0 && items.every(({ id }) => this.isFinished(id));
   }
 
   /** Leaves any other page for a chapter's, and cancels a lesson that is still running. */
@@ -112,8 +123,8 @@ export class CourseStore {
     this.showChapter(view.chapter);
     this.challenge =
       this.#attempts.get(view.id) ??
-      new ChallengeStore(this.#labWindow.session, view, () =>
-        this.#saveProgress(view.id, { isFinished: true }),
+      new ChallengeStore(this.#labWindow.session, view, this.progress.value[view.id] ?? {}, (solution) =>
+        this.#saveProgress(view.id, { isFinished: true, solution }),
       );
     this.#attempts.set(view.id, this.challenge);
   }
@@ -136,9 +147,21 @@ export class CourseStore {
     if (lesson === null) return;
     const next = LESSON_IDS[LESSON_IDS.indexOf(lesson.view.id) + 1];
     if (lesson.page?.kind !== 'takeaway') lesson.goTo(lesson.index + 1);
-    else if (this.isChapterEnd && this.nextChallenge) this.openChallenge(this.nextChallenge.id);
-    else if (next === undefined || this.isChapterEnd) this.showChapter(findChapter(next ?? lesson.view.id));
+    else if (next === undefined || this.isChapterEnd) this.continueChapter();
     else void this.open(next);
+  }
+
+  /** Opens the chapter's next unsolved challenge or, if there is none, the next chapter. */
+  continueChapter(): void {
+    if (this.nextChallenge) this.openChallenge(this.nextChallenge.id);
+    else this.showChapter(CHAPTER_IDS[CHAPTER_IDS.indexOf(this.chapter) + 1]);
+  }
+
+  #listItems(chapter: ChapterId): readonly CourseItem[] {
+    return [
+      ...CHAPTER_LESSONS[chapter].flatMap((id) => this.findLesson(id) ?? []),
+      ...this.challenges.value.filter((challenge) => challenge.chapter === chapter),
+    ];
   }
 
   #saveProgress(lesson: LessonId | ChallengeId, change: LessonProgress): void {

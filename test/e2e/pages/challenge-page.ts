@@ -42,7 +42,7 @@ export class ChallengePage {
     await this.#page.keyboard.press('ControlOrMeta+k');
     await this.#page.getByRole('dialog').getByRole('combobox').fill(title);
     await this.#page.getByRole('option', { name: `: ${title}` }).click();
-    await this.result.waitFor();
+    await this.result.or(this.button('challenge.test')).waitFor();
   }
 
   /** Presses a button that changes the moves, and waits for the result. */

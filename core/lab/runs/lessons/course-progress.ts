@@ -1,6 +1,7 @@
-/** Stores which lessons and challenges the learner has finished, and which predictions were wrong. */
+/** Stores which lessons and challenges the learner has finished, the solutions, and which predictions were wrong. */
 
 import * as v from 'valibot';
+import { solutionSchema } from '#core/lab-api/challenge-contract.ts';
 import type { ChallengeId, LessonId } from '#core/lab-api/course-outline.ts';
 import type { CourseProgress, LessonProgress } from '#core/lab-api/views/lesson-views.ts';
 import type { StateStore } from '../../state-store.ts';
@@ -8,7 +9,12 @@ import type { StateStore } from '../../state-store.ts';
 const KEY = 'course.progress';
 const PROGRESS = v.record(
   v.string(),
-  v.object({ isFinished: v.optional(v.boolean()), isMissed: v.optional(v.boolean()) }),
+  v.object({
+    isFinished: v.optional(v.boolean()),
+    isMissed: v.optional(v.boolean()),
+    // A solution with a move that no longer exists must not invalidate all progress.
+    solution: v.fallback(v.optional(solutionSchema), undefined),
+  }),
 );
 
 /** Earlier versions stored the outcomes of each run here, under keys such as `linger 4.x 2`. */

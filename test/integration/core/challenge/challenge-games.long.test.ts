@@ -55,11 +55,19 @@ function expectResultOfLog(game: Game): void {
   const values = readVisibleValues(game);
   const known = values.filter((value) => expected.includes(value));
   const distinct = [...new Set(known)];
-  const { visibleValues, anomalies } = toGameView(game);
+  const { visibleValues, anomalies, unprocessedValues, defect } = toGameView(game);
   const has = (kind: string) => anomalies.some((anomaly) => anomaly.kind === kind);
   expect(visibleValues).toEqual(values);
   expect(has('duplicate')).toBe(!allowsDuplicates && known.length > distinct.length);
-  expect(has('lost')).toBe(game.legalMoves.length === 0 && distinct.length < expected.length);
+  const missing = game.legalMoves.length === 0 ? expected.filter((value) => !known.includes(value)) : [];
+  const lost = anomalies.flatMap(({ kind, value }) => (kind === 'lost' ? value : []));
+  if (game.challenge.isProcessor) {
+    const committed = game.cluster.readCommittedOffset('billing');
+    expect(lost).toEqual(missing.filter((value) => expected.indexOf(value) < committed));
+    expect([...lost, ...unprocessedValues]).toEqual(missing);
+  } else if (game.instances.some(({ state }) => state === 'finished') || lost.length > 0)
+    expect(lost).toEqual(missing);
+  else if (missing.length > 0) expect(defect).not.toBeNull();
   expect(has('aborted-read')).toBe(values.length > known.length);
   expect(has('reordered')).toBe(distinct.join() !== expected.filter((value) => known.includes(value)).join());
 }

@@ -33,6 +33,12 @@ function createInput(challenge: string, edit: Edit = {}) {
 const search = async (challenge: string, edit?: Edit) =>
   calls['challenges.search'](createInput(challenge, edit));
 
+/** Returns the distinct pairs of a fault and the result of a trial that failed with it. */
+async function listFailures(challenge: string, edit: Edit): Promise<string[]> {
+  const failed = (await search(challenge, edit)).cells.filter(({ trial }) => trial?.result !== 'passed');
+  return [...new Set(failed.map(({ fault, trial }) => `${fault}: ${trial?.result}`))].sort();
+}
+
 async function listItems(challenge: string, moves: readonly Move[], edit?: Edit) {
   return (await calls['challenges.play']({ ...createInput(challenge, edit), moves })).sequence.items;
 }
@@ -61,6 +67,38 @@ it('accepts another fix that keeps the guarantee', async () => {
   expect((await search('reordered-retry', { settings })).status).toBe('passed');
 });
 
+it('accepts subscribe() as a fix for a zombie with its own transactional.id', async () => {
+  expect((await search('unfenced-zombie', { toggle: [0, 1] })).status).toBe('passed');
+});
+
+it('rejects a rewind that waits for its own pending offsets', async () => {
+  const input = createInput('abort-without-rewind', { toggle: [7], moveUp: 7 });
+  const program = applyEdit(input.program, { moveUp: 6 });
+  const { cells } = await calls['challenges.search']({ ...input, program });
+  expect(cells.filter(({ trial }) => trial?.result !== 'passed')).toMatchObject([
+    { api: 'EndTxn', nth: 1, trial: { result: 'stalled' } },
+    { api: 'EndTxn', nth: 2, trial: { result: 'stalled' } },
+  ]);
+});
+
+it('does not report an order as lost while its offset is uncommitted', async () => {
+  const moves = ['deliver', 'deliver', 'deliver', 'retriable-error', 'deliver'] as const;
+  expect(await calls['challenges.play']({ ...createInput('abort-without-rewind'), moves })).toMatchObject({
+    legalMoves: [],
+    anomalies: [],
+    unprocessedValues: ['order-2'],
+    defect: 'incomplete',
+  });
+});
+
+it('reveals the next mistake of the whole program after each fix', async () => {
+  const { settings = {} } = getSolution('whole-program').fix;
+  const list = (edit: Edit) => listFailures('whole-program', edit);
+  expect(await list({})).toEqual(['rebalance: crashed', 'retriable-error: duplicate']);
+  expect(await list({ toggle: [6, 7] })).toEqual(['rebalance: crashed', 'retriable-error: stalled']);
+  expect(await list({ toggle: [6, 7], moveUp: 8, settings })).toEqual(['zombie: duplicate']);
+});
+
 it('rejects a fix that omits the aborted transaction', async () => {
   expect((await search('late-end-txn', { toggle: [3, 4, 5] })).baseline?.result).toBe('incomplete');
 });
@@ -71,17 +109,17 @@ it('rejects a fix that leaves its transaction open', async () => {
 });
 
 it('rejects a zombie that sends its offsets first, because it can be paused before that', async () => {
-  expect((await search('unfenced-zombie', { moveUp: 2 })).status).toBe('failed');
+  expect((await search('unfenced-zombie', { moveUp: 4 })).status).toBe('failed');
 });
 
 it('stops a program that rewinds forever', async () => {
-  const input = createInput('abort-without-rewind', { toggle: [4, 6] });
+  const input = createInput('abort-without-rewind', { toggle: [5, 7] });
   const { instances } = await calls['challenges.play']({ ...input, moves: ['retriable-error'] });
   expect(instances[0]?.error).toContain('stopped the loop');
 });
 
 it('rejects a processor that never commits its offsets', async () => {
-  expect((await search('offsets-outside-transaction', { toggle: [4] })).baseline?.result).toBe('incomplete');
+  expect((await search('offsets-outside-transaction', { toggle: [5] })).baseline?.result).toBe('incomplete');
 });
 
 it('rejects a fix that cannot write after a broker failure', async () => {
@@ -108,7 +146,7 @@ it.each([
       ...createInput('unreplicated-ack', { settings: { acks } }),
       moves,
     });
-    expect(view).toMatchObject({ ...expected, legalMoves: [], isIncomplete: false });
+    expect(view).toMatchObject({ ...expected, legalMoves: [], defect: null });
     expect(
       view.sequence.items.filter(({ kind }) => kind === 'broker' || kind === 'leaderChanged'),
     ).toMatchObject([
@@ -118,6 +156,12 @@ it.each([
     ]);
   },
 );
+
+it('keeps a replicated record if the leader is isolated during its retry', async () => {
+  const input = createInput('unreplicated-ack', { settings: { acks: 'all' } });
+  const view = await calls['challenges.play']({ ...input, moves: ['lose-response', 'network-partition'] });
+  expect(view).toMatchObject({ visibleValues: ['deposit-1'], defect: null });
+});
 
 it('draws no producer state for a batch that the new leader does not have', async () => {
   const settings = { acks: 'all', 'min.insync.replicas': '3' };
