@@ -38,7 +38,7 @@ import {
   time,
 } from './event-fields.ts';
 import { PROCESS_STATE } from './process-state.ts';
-import { PRODUCE_CHECK } from './produce-checks.ts';
+import { PRODUCE_CHECK, PRODUCE_CHECKS_MAX } from './produce-checks.ts';
 import { SENT_BATCH } from './sent-batch.ts';
 
 export type Json =
@@ -244,7 +244,7 @@ const DIRECT_EVENTS = {
        * dropped it.
        */
       returnedErrorCode: nullable(integer),
-      checks: list(PRODUCE_CHECK),
+      checks: list(PRODUCE_CHECK, PRODUCE_CHECKS_MAX),
     },
     'The batch for one partition of a Produce request was rejected and not appended. Precedes its `frame.exchanged`, unless the request was only counted.',
     'high',

@@ -31,6 +31,9 @@ const CHECK_NAME = oneOf(
   'faultInjection',
 );
 
+/** More checks than one write can run. */
+export const PRODUCE_CHECKS_MAX = 100;
+
 /** One check that ran, with the values it compared. */
 export type ProduceCheck = InferOutput<typeof PRODUCE_CHECK>;
 export const PRODUCE_CHECK = struct({

@@ -11,7 +11,7 @@ import type { BatchView, RecordSlice } from './views/log-views.ts';
 import type { RecordView } from './views/record-views.ts';
 
 /** Batches with more records are returned in slices. */
-const UNSLICED_RECORDS_MAX = 500;
+export const UNSLICED_RECORDS_MAX = 500;
 /** Limits on the header count and header key length shown in a record list. */
 const HEADERS_MAX = 16;
 const HEADER_KEY_LENGTH_MAX = 256;

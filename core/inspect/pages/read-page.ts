@@ -5,6 +5,7 @@ import {
   readLegacyRecordViews,
   readRecordViews,
   type ShownRecords,
+  UNSLICED_RECORDS_MAX,
 } from '../record-views.ts';
 import type { BatchView } from '../views/log-views.ts';
 import { BatchViewBuilder, type TrackedBatch } from './batch-view-builder.ts';
@@ -68,7 +69,9 @@ export function readBatchRange(
   offsets: Pick<ScanRange, 'fromOffset' | 'untilOffset'>,
   task: YieldingTask,
 ): Promise<readonly BatchView[]> {
-  const limits = { sizeMax: Infinity, bytesMax: Infinity, takesFromEnd: false, unit: 'records' } as const;
+  // A corrupt log can repeat an offset any number of times. A small first batch also has records below the range.
+  const sizeMax = Math.max(0, offsets.untilOffset - offsets.fromOffset + 1) + UNSLICED_RECORDS_MAX;
+  const limits = { sizeMax, bytesMax: Infinity, takesFromEnd: false, unit: 'records' } as const;
   return readRange(reader, { ...limits, ...offsets }, task);
 }
 

@@ -110,12 +110,20 @@ export function formatTimelineLine(
   return `${JSON.stringify({ seq, atMs, nodeId, ...EVENT_BODY.toExported(event, scope), ...links })}\n`;
 }
 
-/** Validates a parsed line and drops its unknown fields. Returns undefined if it is invalid or of an unknown type. */
+/** Validates a parsed line and drops its unknown fields. Returns undefined if it is invalid, contradictory or of an unknown type. */
 export function toTimelineLine(value: unknown): TimelineLine | undefined {
   const envelope = v.safeParse(ENVELOPE, value, { abortEarly: true });
   const body = v.safeParse(EVENT_BODY, value, { abortEarly: true });
   if (!envelope.success || !body.success) return undefined;
-  return { ...envelope.output, ...body.output } as TimelineLine;
+  const line = { ...envelope.output, ...body.output } as TimelineLine;
+  return isContradictory(line) ? undefined : line;
+}
+
+/** Returns true for an append that is not inside the log whose end it reports. Views would draw it in place of the stored batches. */
+function isContradictory({ type, data }: TimelineLine): boolean {
+  return (
+    type === 'log.appended' && (data.baseOffset > data.lastOffset || data.lastOffset >= data.logEndOffset)
+  );
 }
 
 /** Returns how many of the oldest lines must be omitted for a timeline to stay within the limits of `readTimeline`. */

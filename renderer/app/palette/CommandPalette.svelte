@@ -3,6 +3,7 @@
   import Search from '@lucide/svelte/icons/search';
   import { Command, Dialog } from 'bits-ui';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
   import { getAreaKey, isInspectTab } from '../areas.ts';
   import { type Feature, listAreas } from '../feature.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
@@ -71,7 +72,7 @@
                   <Command.Group value={group.title}>
                     <Command.GroupHeading class="palette-heading">{group.title}</Command.GroupHeading>
                     <Command.GroupItems>
-                      {#each group.entries as entry (entry.id ?? entry.title)}
+                      {#each keyBy(group.entries, (entry) => entry.id ?? entry.title) as [key, entry] (key)}
                         <Command.Item
                           value={toValue(group.title, entry)}
                           class="palette-item"

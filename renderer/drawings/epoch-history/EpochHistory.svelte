@@ -46,7 +46,7 @@
 </script>
 
 {#snippet holderList(holders: readonly EpochHolder[])}
-  {#each holders as holder (holder.process)}
+  {#each holders as holder}
     <span class={['holder', { stale: holder.isStale }]}>{toProcessLabel(holder.process)}</span>
   {/each}
 {/snippet}

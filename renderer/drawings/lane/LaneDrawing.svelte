@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Renders the visible part of a lane as SVG, or on a viewport-sized canvas above 400 marks. */
 
+  import { keyBy } from '../../ui/key-by.ts';
   import { useLayers } from '../figure-layers.ts';
   import Hatches from '../marks/Hatches.svelte';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
@@ -41,10 +42,10 @@
   >
     <Hatches {hatchId} />
     <Marks marks={scene.background} {hatchId} />
-    {#each visiblePart.spans as group (group.key)}
+    {#each keyBy(visiblePart.spans, (group) => group.key) as [key, group] (key)}
       <g><Marks marks={group.marks} {hatchId} /></g>
     {/each}
-    {#each visiblePart.blocks as block (block.key)}
+    {#each keyBy(visiblePart.blocks, (block) => block.key) as [key, block] (key)}
       <g
         {@attach animator.getAttachment(
           block.kind === 'marker' ? 'marker' : 'append',
@@ -54,7 +55,7 @@
         <Marks marks={block.marks} {hatchId} />
       </g>
     {/each}
-    {#each visiblePart.rows as group (group.key)}
+    {#each keyBy(visiblePart.rows, (group) => group.key) as [key, group] (key)}
       <g><Marks marks={group.marks} {hatchId} /></g>
     {/each}
     {#each scene.flags.filter(

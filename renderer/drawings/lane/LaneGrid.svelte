@@ -5,6 +5,7 @@
    */
   import { tick } from 'svelte';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
+  import { keyBy } from '../../ui/key-by.ts';
   import { getShortcutKey } from '../../ui/shortcuts.ts';
   import { findCellForKey } from './lane-cells.ts';
   import type { LaneCell, LaneTarget } from './lane-scene.ts';
@@ -82,7 +83,7 @@
 >
   <!-- biome-ignore lint/a11y/useSemanticElements: part of the ARIA grid above -->
   <div role="row" aria-rowindex={1} tabindex="-1" hidden={cells.length === 0}>
-    {#each cells as cell, index (cell.key)}
+    {#each keyBy(cells, (cell) => cell.key) as [key, cell], index (key)}
       {#if (cell.x + cell.width > view.from && cell.x < view.to) || index === focusIndex}
         {@const isCellSelected = cell.target !== null && isSelected(cell.target)}
         <!-- biome-ignore lint/a11y/useSemanticElements: part of the ARIA grid above -->

@@ -2,6 +2,7 @@
   /** A stack of partition lanes. */
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+  import { keyBy } from '../../ui/key-by.ts';
   import type { RecordTarget } from '../record-target.ts';
   import type { LaneSize } from './lane-geometry.ts';
   import type { IncomingBatch, LaneTarget } from './lane-scene.ts';
@@ -33,7 +34,7 @@
 </script>
 
 <div class="lanes {size}">
-  {#each lanes as lane, i (`${lane.topic}-${lane.partition}`)}
+  {#each keyBy(lanes, (lane) => `${lane.topic}-${lane.partition}`) as [key, lane], i (key)}
     <PartitionLane
       {lane}
       {size}

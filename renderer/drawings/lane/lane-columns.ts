@@ -57,8 +57,11 @@ export class LaneColumns {
       x += cellWidth;
     };
     const pushGaps = (until: number, batch: BatchView | null) => {
-      if (until - next > EXPANDED_GAP_MAX) push({ first: next, last: until - 1, batch, record: null });
-      while (next < until) push({ first: next, last: next, batch, record: null });
+      // The columns are counted, because the offsets in a file can be too large to increment.
+      const [first, count] = [next, until - next];
+      if (count > EXPANDED_GAP_MAX) return push({ first, last: until - 1, batch, record: null });
+      for (let index = 0; index < count; index++)
+        push({ first: first + index, last: first + index, batch, record: null });
     };
     for (const batch of batches) {
       const { from, to } = batch.slice ?? { from: batch.baseOffset, to: batch.lastOffset };
@@ -80,12 +83,10 @@ export class LaneColumns {
     this.endX = x;
   }
 
-  /** Returns the left edge of an offset. Clamps below the first column and extrapolates after the last. */
+  /** Returns the left edge of an offset, clamped to the track, so that no mark is wider than the columns. */
   getX(offset: number): number {
     const first = this.columns[0];
-    if (first === undefined || offset >= this.endOffset) {
-      return this.endX + (offset - this.endOffset) * this.cellWidth;
-    }
+    if (first === undefined || offset >= this.endOffset) return this.endX;
     if (offset < first.first) return first.x;
     return this.columns[this.indexOf(offset)]?.x ?? this.endX;
   }

@@ -35,6 +35,8 @@ import {
 import type { IncomingBatch, LaneContext, LaneScene } from './lane-scene.ts';
 import { drawTransactionSpans, groupTransactions } from './lane-transactions.ts';
 
+/** More ticks after the log end than the widest screen can show. */
+const FUTURE_TICKS_MAX = 200;
 const CAPTION_STYLE = { size: 10.5, fill: 'text-3', font: 'ui' } as const;
 const STAGE_LABEL_STYLE = { size: STAGE_TEXT_SIZE, fill: 'text-2' } as const;
 
@@ -248,12 +250,16 @@ function drawBackground(context: LaneContext): Mark[] {
     drawLine([start, end + 0.5], [right, end + 0.5], { stroke: 'line-strong', width: 1 }),
   ];
   const rejectionEndX = context.lane.rejectedWrites.length > 0 ? getRejectionEndX(context) : 0;
-  for (let offset = lane.logEndOffset; columns.getX(offset + 1) < right - 2; offset++) {
-    const x = columns.getX(offset);
+  const tickCount = Math.min(FUTURE_TICKS_MAX, Math.ceil((right - 2 - columns.endX) / cellWidth) - 1);
+  for (let index = 0; index < tickCount; index++) {
+    const x = columns.endX + index * cellWidth;
     if (x < rejectionEndX || cellWidth < 44 || context.isStage) continue;
     marks.push(
       drawLine([x, end - 3], [x, end], { stroke: 'line-strong' }),
-      drawText(String(offset), [x + 5, geometry.offsetY], { size: 10.5, fill: 'text-off' }),
+      drawText(String(columns.endOffset + index), [x + 5, geometry.offsetY], {
+        size: 10.5,
+        fill: 'text-off',
+      }),
     );
   }
   if (lane.lastStableOffset < lane.highWatermark) {

@@ -10,6 +10,7 @@ const SANS_ADVANCES = [
   351, 568, 492, 768, 507, 499, 464, 343, 314, 343, 600,
 ];
 const FIRST_CODE_POINT = 0x20;
+const ADVANCE_MIN = Math.min(...SANS_ADVANCES);
 const DEFAULT_ADVANCE = 560;
 const WIDE_ADVANCE = 1000;
 
@@ -44,13 +45,18 @@ export function measureText(text: string, style: TextStyle): number {
   return (thousandths * scale * style.size) / 1000;
 }
 
+/** Returns a number of characters that cannot fit a width. It bounds the work for a text of any length. */
+function countFittingMax(width: number, { size }: TextStyle): number {
+  return Math.max(0, Math.ceil((width * 1000) / (ADVANCE_MIN * size)) + 1);
+}
+
 /**
  * Truncates text with an ellipsis to fit a width. Returns an empty string if nothing fits. For labels use
  * `findFittingLabel`.
  */
 export function fitText(text: string, width: number, style: TextStyle): string {
   if (measureText(text, style) <= width) return text;
-  const characters = [...text];
+  const characters = [...text].slice(0, countFittingMax(width, style));
   while (characters.length > 0) {
     characters.pop();
     const shorter = `${characters.join('')}…`;
@@ -63,7 +69,7 @@ export function fitText(text: string, width: number, style: TextStyle): string {
 export function fitMiddle(text: string, width: number, style: TextStyle): string {
   if (measureText(text, style) <= width) return text;
   const characters = [...text];
-  for (let kept = characters.length - 1; kept > 2; kept--) {
+  for (let kept = Math.min(characters.length - 1, countFittingMax(width, style)); kept > 2; kept--) {
     const tail = Math.floor(kept * 0.4);
     const shorter = `${characters.slice(0, kept - tail).join('')}…${characters.slice(-tail).join('')}`;
     if (measureText(shorter, style) <= width) return shorter;

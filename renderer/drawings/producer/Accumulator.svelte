@@ -4,6 +4,7 @@
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
   import { useLayers } from '../figure-layers.ts';
   import BufferGauge from './BufferGauge.svelte';
   import { formatBatchResult, formatFill, formatRecordName, getTone } from './batch-labels.ts';
@@ -66,7 +67,7 @@
             onfocus={() => (focusedPartition = partition)}
             onblur={() => (focusedPartition = undefined)}
           >
-            {#each blocks as block (block.record?.record ?? 0)}
+            {#each keyBy(blocks, (block) => block.record?.record ?? 0) as [key, block] (key)}
               <span class="block" class:header={!block.record} style:height="{block.height}px"
                 ><span>{block.record ? formatRecordName(block.record) : text.t('batches.header')}</span></span
               >

@@ -40,7 +40,7 @@
     {/if}
   </div>
   <div class="records" bind:clientWidth={width}>
-    {#each view.records as { record, batch } (record.record)}
+    {#each view.records as { record, batch }}
       <div class="record">
         <span title={text.t('batches.timeHint')}
           >{text.t('batches.ms', { ms: Math.round(record.monotonicMs - firstMs) })}</span
@@ -73,7 +73,7 @@
   {/if}
   <div class="arrows" bind:clientHeight={arrowHeight}>
     <svg aria-hidden="true">
-      {#each layout.arrows as { record, fromX, toX, isSent } (record)}
+      {#each layout.arrows as { fromX, toX, isSent }}
         <g class:sent={isSent}>
           <path
             d="M{fromX} 0C{fromX} {arrowHeight * 0.7} {toX} {arrowHeight * 0.2} {toX} {arrowHeight}"

@@ -42,7 +42,7 @@
           {/if}
         </span>
         <span class="batches">
-          {#each batches.toSorted((a, b) => a.partition - b.partition) as batch (batch.batch)}
+          {#each batches.toSorted((a, b) => a.partition - b.partition) as batch}
             {@const Icon = ICONS[getTone(batch)]}
             <span class="batch" data-tone={getTone(batch)}>
               <strong class="reason">
@@ -52,7 +52,7 @@
               {#if isLarge &&
                 batch.records.length === batch.recordCount &&
                 batch.recordCount <= NAMED_RECORDS_MAX}
-                {#each batch.records as record (record.record)}
+                {#each batch.records as record}
                   <code>{formatRecordName(record)}</code>
                 {/each}
               {:else}

@@ -7,6 +7,7 @@
   import type { ReplicaDiagramView, ReplicaView, StoredCell } from '#core/lab-api/views/replica-views.ts';
   import { formatOffsets } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
   import { findColumn, formatCell, formatStatus, listFlags, type SelectMark } from './replica-labels.ts';
@@ -37,7 +38,7 @@
 </script>
 
 <div class="lane" {@attach attachRovingTabindex}>
-  {#each epochStarts as { offset, leaderEpoch }, index (offset)}
+  {#each epochStarts as { offset, leaderEpoch }, index}
     {@const next = epochStarts[index + 1]}
     <span
       class="epoch"
@@ -45,12 +46,15 @@
       ><span>{t('replica.epochStart', { leaderEpoch })}</span></span
     >
   {/each}
-  {#each view.columns as { offset, isGap }, index (offset)}
+  {#each view.columns as { offset, isGap }, index}
     {#if isGap && offset < (broker.logEndOffset ?? 0)}
       <span class="gap" style:grid-column={index + 1} title={t('replica.gap')}>…</span>
     {/if}
   {/each}
-  {#each broker.cells as cell (`${cell.leaderEpoch} ${cell.offset} ${cell.replication === 'truncated'}`)}
+  {#each keyBy(
+    broker.cells,
+    (cell) => `${cell.leaderEpoch} ${cell.offset} ${cell.replication === 'truncated'}`,
+  ) as [key, cell] (key)}
     {@const tone = cell.isLost ? 'fails' : cell.status}
     {@const offsets = formatOffsets(cell.offset, cell.lastOffset)}
     {@const description = `${formatCell(cell, t)}, ${t('sequence.offset', { count: cell.lastOffset - cell.offset + 1, offsets })}: ${formatStatus(cell, t)}`}
@@ -72,7 +76,7 @@
       >
     </button>
   {/each}
-  {#each listFlags(view, broker) as { offset, label } (offset)}
+  {#each listFlags(view, broker) as { offset, label }}
     <div class="flag" style:grid-column={findColumn(view, offset)}></div>
     <b class="flag-label mono" style:grid-column={findColumn(view, offset)}>{label}</b>
   {/each}

@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import { formatErrorLabel } from '../error-labels.ts';
   import Glyph from '../glyphs/Glyph.svelte';
@@ -66,7 +67,7 @@
         <p>{t('replica.acknowledged', { count: view.acknowledgedCount })}</p>
       </div>
       <div class="marks" {@attach attachRovingTabindex}>
-        {#each view.acks as ack (`${ack.frame} ${ack.offset}`)}
+        {#each keyBy(view.acks, (ack) => `${ack.frame} ${ack.offset}`) as [key, ack] (key)}
           {@const isLost = ack.isLost && ACK_GLYPHS[ack.status] === 'holds'}
           <button
             type="button"
@@ -110,7 +111,7 @@
           <span>{t('replica.fetched', { count: view.fetchedCount })}</span>
         </div>
         <div class="marks" {@attach attachRovingTabindex}>
-          {#each view.fetched as cell (`${cell.leaderEpoch} ${cell.offset}`)}
+          {#each keyBy(view.fetched, (cell) => `${cell.leaderEpoch} ${cell.offset}`) as [key, cell] (key)}
             <button
               type="button"
               class="mono"

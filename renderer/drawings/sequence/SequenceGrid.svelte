@@ -5,6 +5,7 @@
   import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
   import { formatRunTime, formatSeconds } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import { useLayers } from '../figure-layers.ts';
   import { findCurrentScrollTop, scrollToCurrent } from './align-sequences.ts';
@@ -164,7 +165,7 @@
         style:grid-row="{span.row} / {span.endRow ?? -1}"
       ></div>
     {/each}
-    {#each items as placed, index (placed.key)}
+    {#each keyBy(items, (placed) => placed.key) as [key, placed], index (key)}
       {@const previous = items[index - 1]}
       {@const { item, shape, from, to, row } = placed}
       {@const label = describeItem(item, view, text.t)}

@@ -9,6 +9,7 @@
   } from '#core/lab-api/views/sequence-views.ts';
   import { formatOffsets } from '../../i18n/format-units.ts';
   import { type MessageParams, useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import Glyph from '../glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
@@ -51,14 +52,14 @@
 </script>
 
 <div class="logs" class:compact={view.logs.length > 1}>
-  {#each view.logs as log (partitionName(log))}
+  {#each view.logs as log}
     <div class="name" title={partitionName(log)}>
       <b>{text.t('sequence.log')}</b>
       <span class="partition mono faint"><span class="truncate">{log.topic}</span>-{log.partition}</span>
     </div>
     <div class="strip" class:wide={log.outcome === null}>
       <div class="cells" {@attach attachRovingTabindex}>
-        {#each log.cells as cell (cell.offset)}
+        {#each keyBy(log.cells, (cell) => cell.offset) as [key, cell] (key)}
           {@const tone = cell.duplicate ? 'fails' : cell.status}
           <button
             type="button"

@@ -53,7 +53,7 @@
       <span class="heading" title={text.t('term.pid')}>PID</span>
       <span class="heading" title={text.t('term.epoch')}>{text.t('sequence.epoch')}</span>
       <span class="heading">{text.t('sequence.lastSequence')}</span>
-      {#each item.producers as row (row.producerId)}
+      {#each item.producers as row}
         <b class="mono">{row.producerId}</b>
         <b class="mono">{row.producerEpoch}</b>
         {#if isMatch(row)}

@@ -62,7 +62,7 @@
   {/if}
 {/snippet}
 {#snippet pendingCell(row: PartitionLagView)}
-  {#each row.pendingOffsets as { offset, producerId } (producerId)}
+  {#each row.pendingOffsets as { offset, producerId }}
     {@const id = labWindow.transactions.list.value.find(
       (each) => each.producerId === producerId,
     )?.transactionalId}

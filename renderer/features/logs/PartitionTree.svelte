@@ -7,6 +7,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Folder from '@lucide/svelte/icons/folder';
   import { SvelteSet } from 'svelte/reactivity';
+  import { groupBy } from '#core/base/group-by.ts';
   import { isSamePartition } from '#core/base/topic-partition.ts';
   import { isRebuildable } from '#core/format/corruption-messages.ts';
   import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
@@ -19,6 +20,9 @@
   import { useDiagnosis } from '../doctor/state/diagnosis-store.svelte.ts';
   import FindingBadge from '../doctor/state/FindingBadge.svelte';
   import { formatPartitionLabel, shortenFileName } from './partition-labels.ts';
+
+  /** The number of partitions that are listed at once. The filter reaches the others. */
+  const LISTED_MAX = 2_000;
 
   const labWindow = useLabWindow();
   const { logs, source, selection } = labWindow;
@@ -71,6 +75,7 @@
   <Panel title={text.t('logs.partitions')} isFilled known={logs.partitions.known}>
     <NameFilter names={[...topics, ...files.map(({ name }) => name)]}>
       {#snippet children(matches)}
+        {@const matching = visiblePartitions.filter(({ topic }) => matches.has(topic))}
         {@const matchingFiles = files.filter(({ name }) => matches.has(name))}
         <div
           class="topics"
@@ -79,8 +84,7 @@
           aria-label={text.t('logs.partitions')}
           {@attach attachRovingTabindex}
         >
-          {#each topics.filter((topic) => matches.has(topic)) as topic (topic)}
-            {@const partitions = visiblePartitions.filter((view) => view.topic === topic)}
+          {#each groupBy(matching.slice(0, LISTED_MAX), ({ topic }) => topic) as [topic, partitions] (topic)}
             {#if partitions[0]?.isInternal}
               {@const Chevron = expandedTopics.has(topic) ? ChevronDown : ChevronRight}
               <h3>
@@ -127,6 +131,9 @@
               </button>
             {/each}
           {/each}
+          {#if matching.length > LISTED_MAX}
+            <p class="faint">{text.t('logs.morePartitions', { count: matching.length - LISTED_MAX })}</p>
+          {/if}
           {#if matchingFiles.length > 0}
             <h3><Folder size={13} strokeWidth={1.5} aria-hidden="true" />{text.t('opened.otherFiles')}</h3>
           {/if}

@@ -1,5 +1,7 @@
 /** English text for the log viewer. */
 export const logsEn = {
+  'logs.morePartitions':
+    '{count, plural, one {# more partition is} other {# more partitions are}} not listed. Filter by topic name.',
   'logs.partitions': 'Partitions',
   'logs.segments': 'Segments',
   'logs.segmentsSub': 'each block is one batch, scaled by size',

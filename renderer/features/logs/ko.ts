@@ -2,6 +2,7 @@ import type { logsEn } from './en.ts';
 
 /** Korean text for the log viewer. */
 export const logsKo: Record<keyof typeof logsEn, string> = {
+  'logs.morePartitions': '파티션 {count}개는 표시하지 않았습니다. 토픽 이름으로 검색하세요.',
   'logs.partitions': '파티션',
   'logs.segments': '세그먼트',
   'logs.segmentsSub': '블록 하나가 배치 하나, 너비는 크기에 비례',

@@ -2,6 +2,7 @@
   /** The decoded fields of a message. Structs and arrays can be collapsed. */
   import type { FieldNode } from '#core/lab-api/views/request-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
 
   const { fields }: { readonly fields: readonly FieldNode[] } = $props();
   const { t } = useText();
@@ -9,7 +10,7 @@
 
 {#snippet list(nodes: readonly FieldNode[], omitted: number)}
   <ul class="mono">
-    {#each nodes as node (node.name)}
+    {#each keyBy(nodes, (node) => node.name) as [key, node] (key)}
       <li>
         {#if node.children}
           <details open>

@@ -16,7 +16,7 @@
 
 {#if gaps.length > 0}
   <div class="gaps" role="note">
-    {#each gaps.slice(0, SHOWN_GAPS_MAX) as { id, clientId, requestCount, fromMs, toMs } (id)}
+    {#each gaps.slice(0, SHOWN_GAPS_MAX) as { clientId, requestCount, fromMs, toMs }}
       <div class="truncate">
         <Glyph name="inconclusive" />
         <b>{t('requests.gap', { count: requestCount, client: clientId ?? '–' })}</b>

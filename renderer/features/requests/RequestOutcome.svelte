@@ -11,6 +11,6 @@
 </script>
 
 <Chip {...describeOutcome(request, t)} isFlat />
-{#each request.faults as fault (fault)}
+{#each request.faults as fault}
   <Chip label={t('requests.fault', fault)} />
 {/each}

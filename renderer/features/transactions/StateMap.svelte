@@ -3,6 +3,7 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { getStateStyle } from '../../drawings/glyphs/state-style.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
   import Panel from '../../ui/Panel.svelte';
   /** A diagram of the coordinator's state machine, with each transactional ID in its current state. */
   import ImageMenu from '../images/ImageMenu.svelte';
@@ -53,7 +54,10 @@
         <h3 style:color={getColour(box.state, box.ids.length)}>
           <span>{box.state}</span><span class="count mono">{box.ids.length}</span>
         </h3>
-        {#each box.ids.slice(0, IDS_SHOWN_MAX) as transaction (transaction.transactionalId)}
+        {#each keyBy(
+          box.ids.slice(0, IDS_SHOWN_MAX),
+          (transaction) => transaction.transactionalId,
+        ) as [key, transaction] (key)}
           <div class="row">
             <button
               type="button"

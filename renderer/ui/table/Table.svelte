@@ -5,6 +5,7 @@
    */
   import { type Snippet, tick, untrack } from 'svelte';
   import FollowButton from '../controls/FollowButton.svelte';
+  import { keyBy } from '../key-by.ts';
   import { ListTail, type TailSide } from './list-tail.svelte.ts';
   import PlaceholderRows from './PlaceholderRows.svelte';
   import TableHead from './TableHead.svelte';
@@ -176,7 +177,7 @@
           {#if spaceBeforePx > 0}
             <tr aria-hidden="true" style:height="{spaceBeforePx}px"></tr>
           {/if}
-          {#each shown as { row, index } (keyOf(row))}
+          {#each keyBy(shown, ({ row }) => keyOf(row)) as [key, { row, index }] (key)}
             <TableRow
               {row}
               {columns}

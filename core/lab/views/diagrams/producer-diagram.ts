@@ -110,7 +110,7 @@ function listRequests(
       nodeId,
       frame,
       isRetry: isRetry || attempt > 1,
-      batches: [...batches, view],
+      batches: [...batches, view].slice(0, BATCHES_MAX),
     });
   }
   return [...requests.values()];

@@ -6,6 +6,7 @@
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import Drawing from '../../../drawings/marks/Drawing.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../../ui/key-by.ts';
   import { layoutSegments, SEGMENT_BLOCK_BOX, SEGMENT_MAP_HEIGHT } from './segment-map-layout.ts';
 
   interface Props {
@@ -88,7 +89,7 @@
 >
   {#if width > 0}
     <Drawing {marks} {width} height={SEGMENT_MAP_HEIGHT} />
-    {#each blocks as block, index (block.batch.baseOffset)}
+    {#each keyBy(blocks, (block) => block.batch.baseOffset) as [key, block], index (key)}
       <button
         type="button"
         class={['block', { selected: isSelected(block.batch), linked: isLinked(block.batch) }]}
@@ -104,9 +105,7 @@
         onkeydown={(event) => void onKeyDown(event)}
       ></button>
     {/each}
-    {#each drawings.flatMap(
-      (drawing) => drawing.corruptions,
-    ) as block (`${block.corruption.segment} ${block.corruption.position}`)}
+    {#each drawings.flatMap((drawing) => drawing.corruptions) as block}
       <button
         type="button"
         class="block"
@@ -118,7 +117,7 @@
         onclick={() => onCorruption(block.corruption)}
       ></button>
     {/each}
-    {#each drawings.flatMap((drawing) => drawing.files) as file (`${file.segment.baseOffset} ${file.name}`)}
+    {#each drawings.flatMap((drawing) => drawing.files) as file}
       {#if file.isMissing}
         <span class="file corrupt" style:left="{file.x}px" title={file.name}>
           <Glyph name="fails" size={10} />{file.label}

@@ -77,7 +77,9 @@ export function layoutSegments(
 ): SegmentDrawing[] {
   const widths = computeSegmentWidths(segments, options.width);
   let x = 0;
-  return segments.map((segment, index) => {
+  // Any further segments would begin beyond the right edge.
+  const drawn = segments.slice(0, Math.floor(options.width / SEGMENT_GAP_PX) + 1);
+  return drawn.map((segment, index) => {
     const width = widths[index] ?? 0;
     const segmentBatches = batches.filter((batch) => batch.segment === segment.baseOffset);
     const corrupt = (options.corruptions ?? []).filter(

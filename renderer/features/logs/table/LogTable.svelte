@@ -6,6 +6,7 @@
   import { type Snippet, tick, untrack } from 'svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import FollowButton from '../../../ui/controls/FollowButton.svelte';
+  import { keyBy } from '../../../ui/key-by.ts';
   import PlaceholderRows from '../../../ui/table/PlaceholderRows.svelte';
   import TableHead from '../../../ui/table/TableHead.svelte';
   import TableRow from '../../../ui/table/TableRow.svelte';
@@ -220,7 +221,7 @@
             <TableHead {columns} getWidth={(column) => widths.getWidth(column)} />
             <tbody style:transform="translateY({rendered.topPx}px)">
               <PlaceholderRows count={rendered.blanksBefore} columnCount={columns.length} />
-              {#each renderedRows as row, at (row.key)}
+              {#each keyBy(renderedRows, (row) => row.key) as [key, row], at (key)}
                 {#if row.kind === 'lso'}
                   <tr class="line">
                     <td colspan={columns.length}>

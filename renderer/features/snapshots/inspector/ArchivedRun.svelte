@@ -23,7 +23,7 @@
 </script>
 
 <InspectorSection title={variant === null ? title : `${title} (${formatVariant(variant)})`}>
-  {#each outcomes as { checks, ...outcome } (outcome.claim)}
+  {#each outcomes as { checks, ...outcome }}
     <p class="prose">
       <span class="mono">{outcome.claim}</span> {courseText?.claims[outcome.claim]?.statement ?? ''}
     </p>

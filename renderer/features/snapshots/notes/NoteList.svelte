@@ -9,6 +9,7 @@
   import IconButton from '../../../ui/controls/IconButton.svelte';
   import TextArea from '../../../ui/controls/TextArea.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import { keyBy } from '../../../ui/key-by.ts';
   import { createPinFormatter } from './format-pin.ts';
   import { getPinKey } from './note-pin.ts';
 
@@ -39,7 +40,7 @@
 
 <section aria-label={t('notes.list')}>
   <h3>{t('notes.list')}</h3>
-  {#each draft.text.notes as note (getPinKey(note))}
+  {#each keyBy(draft.text.notes, (note) => getPinKey(note)) as [key, note] (key)}
     <div class="note">
       <TextArea
         label={formatPin(note)}

@@ -25,21 +25,20 @@
   const lanes = $derived(isStage ? scene.lanes.slice(0, 1).map(simplifyLane) : scene.lanes);
   const cellCount = $derived(
     Math.max(
-      RUN_CELLS + countLeadingOffsets(lanes[0]),
+      RUN_CELLS + countLeadingCells(lanes[0]),
       ...lanes.map((lane) => countLaneCells(lane, incoming !== null)),
     ),
   );
 
-  /** Returns the number of drawn offsets before the first transaction. */
-  function countLeadingOffsets(lane: LaneView | undefined): number {
-    if (lane === undefined) return 0;
-    const start = lane.batches.find(({ isTransactional }) => isTransactional)?.baseOffset;
-    return (start ?? lane.logEndOffset) - lane.fromOffset;
+  /** Returns the number of columns before the first transaction. */
+  function countLeadingCells(lane: LaneView | undefined): number {
+    return lane === undefined ? 0 : countLaneCells(lane) - countLaneCells(simplifyLane(lane));
   }
 
   /** Keeps the records from the first transaction on, and the read_committed consumer. */
   function simplifyLane(lane: LaneView): LaneView {
-    const fromOffset = lane.fromOffset + countLeadingOffsets(lane);
+    const fromOffset =
+      lane.batches.find(({ isTransactional }) => isTransactional)?.baseOffset ?? lane.logEndOffset;
     return {
       ...lane,
       fromOffset,

@@ -8,6 +8,8 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import { formatTimelineItem } from '../timeline-labels.ts';
 
+  const CHANGES_MAX = 200;
+
   const { id }: { readonly id: string } = $props();
   const labWindow = useLabWindow();
   const { t } = useText();
@@ -21,7 +23,7 @@
 
 <InspectorHeader glyph="plain" title={t('inspector.process', { process: toProcessLabel(id) })} />
 <InspectorSection title={t('timeline.name')}>
-  {#each changes as item (item.seq)}
+  {#each changes.slice(-CHANGES_MAX) as item}
     <p>
       <time class="mono faint">{formatRelativeTime(item.atMs, labWindow.runStartMs)}</time>
       {formatTimelineItem(item, t)}

@@ -16,7 +16,7 @@
 </script>
 
 <ol class="mono">
-  {#each frames as frame (frame.frame)}
+  {#each frames as frame}
     <li>
       <button type="button" onclick={() => selection.select({ kind: 'frame', frame })}>
         <span class="faint">{toProcessLabel(frame.process) ?? '–'}</span>

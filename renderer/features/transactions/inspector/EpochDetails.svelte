@@ -48,7 +48,7 @@
         })}
       />
     </p>
-    {#each holders as process (process.id)}
+    {#each holders as process}
       <ProcessStatus {process} transactions={transactions.list.value} />
     {/each}
   </InspectorSection>

@@ -203,9 +203,19 @@ describe('offset columns', () => {
     expect(many.getX(1000)).toBe(112);
   });
 
-  it('are extrapolated past the log end offset', () => {
+  it('end at the log end offset', () => {
     const columns = new LaneColumns([batch(0)], { fromOffset: 0, logEndOffset: 1 }, 50);
-    expect(columns.getX(3)).toBe(columns.endX + 100);
+    expect(columns.getX(2 ** 31)).toBe(columns.endX);
+  });
+
+  it('are few for offsets that are too large to increment', () => {
+    const { columns } = new LaneColumns([], { fromOffset: 2 ** 53, logEndOffset: 2 ** 53 + 4 }, 50);
+    expect(columns).toHaveLength(4);
+  });
+
+  it('have a bounded number of ticks after them, however wide the track is', () => {
+    const { background } = layoutLane(demoLane(), { ...OPTIONS, cellCount: 2 ** 31 });
+    expect(background.length).toBeLessThan(500);
   });
 });
 

@@ -37,6 +37,8 @@ describe('text measurement', () => {
     expect(fitText('order-17', 36, style)).toBe('order…');
     expect(fitText('order-17', 5, style)).toBe('');
     expect(fitMiddle('order-service-1', 60, style)).toBe('order-…e-1');
+    expect(fitText('x'.repeat(1_000_000), 36, style)).toBe('xxxxx…');
+    expect(fitMiddle('x'.repeat(1_000_000), 36, style)).toBe('xxx…xx');
   });
 
   it('chooses the first label that fits', () => {

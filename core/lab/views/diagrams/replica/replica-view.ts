@@ -12,6 +12,8 @@ import { findTopicParticipants } from '../participants.ts';
 import { findRoleBrokers } from '../role-brokers.ts';
 import { type ClientFilter, ReplicaCells } from './replica-cells.ts';
 
+/** The lab has three brokers. Only a crafted file has more. */
+const BROKERS_MAX = 8;
 const COORDINATOR_ROLES = ['transactionCoordinator', 'groupCoordinator'] as const;
 
 /**
@@ -36,6 +38,7 @@ export function buildReplicaView(
     partition.getOffsets(at).highWatermark ?? live?.metadata.partition(topicPartition)?.highWatermark ?? null;
   const brokers = history.brokers.states
     .entries(at)
+    .slice(0, BROKERS_MAX)
     .flatMap(([nodeId, state]) => {
       if (nodeId === undefined) return [];
       const replica = partition.getReplica(nodeId);
