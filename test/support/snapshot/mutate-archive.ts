@@ -3,8 +3,23 @@ import type { Random } from '#core/base/random.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
 import { type Entries, getLines, setLines } from './edit-archive.ts';
 
-const NUMBERS = [0, -1, 1, -2, 0.5, 32_767, 2 ** 31, -(2 ** 31), 2 ** 53 - 1, 8.64e15, -8.64e15, 1e308];
-const STRINGS = [
+/** Numbers at the limits of Kafka's types, of `Date` and of exact arithmetic. */
+export const NUMBERS = [
+  0,
+  -1,
+  1,
+  -2,
+  0.5,
+  32_767,
+  2 ** 31,
+  -(2 ** 31),
+  2 ** 53 - 1,
+  8.64e15,
+  -8.64e15,
+  1e308,
+];
+/** Strings that are empty, long, malformed or special to JavaScript, paths or markup. */
+export const STRINGS = [
   '',
   '__proto__',
   'constructor',
@@ -25,7 +40,8 @@ const OTHER_TYPES = [
   [[]],
   JSON.parse('['.repeat(40) + ']'.repeat(40)),
 ];
-const INT32S = [0, -1, 1, 0x7fff_ffff, -0x8000_0000, 0x00ff_ffff];
+/** Values at the limits of a 32-bit field. */
+export const INT32S = [0, -1, 1, 0x7fff_ffff, -0x8000_0000, 0x00ff_ffff];
 const TIMELINE = 'timeline.ndjson';
 /** Positions in a record batch. */
 const BATCH = { length: 8, body: 12, crc: 17, attributes: 21 };
@@ -34,12 +50,13 @@ const PCAP = { fileHeader: 24, recordHeader: 16, length: 8, packetHeaders: 54 };
 
 type Container = { [key: string]: unknown };
 
-function pick<T>(random: Random, items: readonly T[]): T {
+/** Returns a random item. */
+export function pick<T>(random: Random, items: readonly T[]): T {
   return items[random.nextInt(items.length)] as T;
 }
 
 /** Returns the container and key of every value below `value`. */
-function listSlots(value: unknown): (readonly [Container, string])[] {
+export function listSlots(value: unknown): (readonly [Container, string])[] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, child]) => [
     [value as Container, key] as const,
@@ -92,7 +109,7 @@ function mutateBytes(random: Random, bytes: Buffer): void {
 }
 
 /** Changes the Kafka frames inside the packets of the capture. */
-function mutateFrames(random: Random, entries: Entries): void {
+export function mutateFrames(random: Random, entries: Entries): void {
   const bytes = Buffer.from(entries.get('frames.pcap') ?? []);
   for (let at = PCAP.fileHeader; at + PCAP.recordHeader <= bytes.length; ) {
     const start = at + PCAP.recordHeader;
@@ -102,22 +119,30 @@ function mutateFrames(random: Random, entries: Entries): void {
   entries.set('frames.pcap', bytes);
 }
 
-/** Changes the batches of a segment and recomputes their CRCs. */
+/** Returns copies of a segment's batches after `edit`, with recomputed CRCs. */
+export function editBatches(segment: Buffer, edit: (batch: Buffer) => void): Buffer[] {
+  const batches: Buffer[] = [];
+  for (let at = 0; at < segment.length; ) {
+    const batch = Buffer.from(
+      segment.subarray(at, at + BATCH.body + segment.readUInt32BE(at + BATCH.length)),
+    );
+    edit(batch);
+    batch.writeUInt32BE(crc32c(batch.subarray(BATCH.attributes)) >>> 0, BATCH.crc);
+    batches.push(batch);
+    at += batch.length;
+  }
+  return batches;
+}
+
 function mutateBatches(random: Random, entries: Entries): void {
   const name = pick(
     random,
     [...entries.keys()].filter((key) => key.endsWith('.log')),
   );
-  const bytes = Buffer.from(entries.get(name) ?? []);
-  for (let at = 0; at + BATCH.attributes < bytes.length; ) {
-    const batch = bytes.subarray(at, at + BATCH.body + bytes.readUInt32BE(at + BATCH.length));
-    if (batch.length <= BATCH.attributes) break;
-    const checked = batch.subarray(BATCH.attributes);
-    if (random.nextInt(2) === 0) mutateBytes(random, checked);
-    batch.writeUInt32BE(crc32c(checked) >>> 0, BATCH.crc);
-    at += batch.length;
-  }
-  entries.set(name, bytes);
+  const batches = editBatches(entries.get(name) ?? Buffer.alloc(0), (batch) => {
+    if (random.nextInt(2) === 0) mutateBytes(random, batch.subarray(BATCH.attributes));
+  });
+  entries.set(name, Buffer.concat(batches));
 }
 
 /** Corrupts, truncates or removes an entry, or replaces it with a directory. */

@@ -1,4 +1,3 @@
-/** `SNAPSHOT_SEEDS=7` replays one seed of the fuzz test, and `SNAPSHOT_SEEDS=1-1000` runs a range. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,10 +5,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
-import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../support/lab/exercise-source.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
-import { fixturePath } from '../../../../support/log-harness.ts';
 import {
   type Entries,
   getLines,
@@ -17,14 +14,11 @@ import {
   setLines,
   writeEntries,
 } from '../../../../support/snapshot/edit-archive.ts';
+import { exaggerateArchive } from '../../../../support/snapshot/exaggerate-archive.ts';
+import { createFuzzedEntries, listSeeds, ORIGINALS } from '../../../../support/snapshot/fuzzed-snapshots.ts';
 import { mutateArchive } from '../../../../support/snapshot/mutate-archive.ts';
 
-/** Three lesson runs that a release without entry schemas exported, and a demo with a story and a baseline. */
-const ORIGINALS = ['zombie-is-fenced', 'consume-process-produce', 'failover-retry', 'fencing-replay'].map(
-  (name) => fixturePath(`snapshots/${name}.fence`),
-);
-const [firstSeed = 1, lastSeed = firstSeed] = (process.env['SNAPSHOT_SEEDS'] ?? '1-6').split('-').map(Number);
-const SEEDS = Array.from({ length: lastSeed - firstSeed + 1 }, (_, index) => firstSeed + index);
+const SEEDS = listSeeds('1-6');
 const TIMELINE = 'timeline.ndjson';
 const MIB = 1024 * 1024;
 const DEEP_JSON = '['.repeat(50_000) + ']'.repeat(50_000);
@@ -32,11 +26,11 @@ const DEEP_JSON = '['.repeat(50_000) + ']'.repeat(50_000);
 const folder = mkdtempSync(join(tmpdir(), 'fencepost-untrusted-'));
 let running: RunningLab;
 let client: LabClient;
-let originals: readonly Entries[];
+let original: Entries;
 
 beforeAll(async () => {
   ({ running, client } = await startLabWithClient());
-  originals = await Promise.all(ORIGINALS.map(readEntries));
+  original = await readEntries(ORIGINALS[0] ?? '');
 });
 afterAll(async () => {
   await running.stop();
@@ -50,7 +44,7 @@ function exerciseEntries(entries: Entries): Promise<ExerciseResult> {
 }
 
 function exerciseEdited(edit: (entries: Entries) => void): Promise<ExerciseResult> {
-  const entries = new Map(originals[0]);
+  const entries = new Map(original);
   edit(entries);
   return exerciseEntries(entries);
 }
@@ -71,7 +65,7 @@ it.each(ORIGINALS)('reads everything in the older snapshot %s', async (path) => 
   const result = await exerciseSource(client, path);
   expect(listSkipped(result)).toEqual([]);
   expect(result.responses.map(({ call }) => call)).toEqual(
-    expect.arrayContaining(['requests.read', 'transactions.records', 'snapshots.export']),
+    expect.arrayContaining(['requests.read', 'logs.record', 'snapshots.export']),
   );
 });
 
@@ -112,6 +106,17 @@ describe('a snapshot with invalid contents', () => {
       setLines(entries, TIMELINE, [...lines, empty, 'null', DEEP_JSON, 'x'.repeat(2 * MIB), lines[0] ?? '']);
     });
     expect(listSkipped(result)).toEqual([{ file: TIMELINE, count: 5 }]);
+  });
+
+  it('skips and reports an append that ends after its log', async () => {
+    const result = await exerciseEdited((entries) => {
+      const timeline = String(entries.get(TIMELINE)).replace(
+        /"lastOffset":\d+/,
+        `"lastOffset":${2 ** 31 - 1}`,
+      );
+      entries.set(TIMELINE, Buffer.from(timeline));
+    });
+    expect(listSkipped(result)).toEqual([{ file: TIMELINE, count: 1 }]);
   });
 
   it('skips and reports the events beyond the limit on values', async () => {
@@ -165,10 +170,11 @@ describe('a snapshot with invalid contents', () => {
 });
 
 it.each(SEEDS)('handles every call on the mutated snapshot of seed %i', async (seed) => {
-  // Spreads the seed, because the first outputs of xorshift are similar for small seeds.
-  const random = new SeededRandom(Math.imul(seed, 0x9e3779b1));
-  const { openFailure } = await exerciseEntries(
-    mutateArchive(random, new Map(originals[seed % originals.length])),
-  );
+  const { openFailure } = await exerciseEntries(await createFuzzedEntries(seed, mutateArchive));
   expect(openFailure?.message ?? '').not.toContain('checksum');
+});
+
+it.each(SEEDS)('handles every call on the exaggerated snapshot of seed %i', async (seed) => {
+  const { openFailure } = await exerciseEntries(await createFuzzedEntries(seed, exaggerateArchive));
+  expect(openFailure).toBeNull();
 });
