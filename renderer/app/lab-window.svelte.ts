@@ -238,6 +238,11 @@ export class LabWindow {
     return this.isLessonShown && this.course.lesson?.isAwaitingPrediction === true;
   }
 
+  /** Whether B opens the hex view. In a lesson's question it selects an answer, and in the demo it chooses the other path. */
+  get isHexKeyFree(): boolean {
+    return !this.isQuestionShown && !this.isDemoShown;
+  }
+
   /** Leaves any opened files and shows the demo or the sandbox. */
   openLab(area: 'demo' | 'sandbox'): void {
     this.source.select(undefined);

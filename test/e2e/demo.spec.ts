@@ -147,7 +147,8 @@ test('a remote runs both paths, one step per press, despite held keys and stray 
     .lane('demo-orders-0')
     .getByRole('gridcell', { name: /offset 5/ })
     .click();
-  await expect(ui.inspector).toBeVisible();
+  // B chooses the demo's other path, so the inspector must not offer it.
+  await expect(ui.inspector.getByRole('button', { name: 'Open in hex view' })).toHaveText('Open in hex view');
   await hold('Escape', 'Restart A');
   await expect(main).toBeVisible();
   await hold('ArrowRight', 'Let A write and commit');

@@ -73,8 +73,7 @@ export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
       {
         description: 'keys.bytes',
         keys: { B: () => labWindow.openSelection() },
-        // Disable the shortcut during a lesson's question, where B selects an answer.
-        when: () => !labWindow.isQuestionShown,
+        when: () => labWindow.isHexKeyFree,
       },
       { description: 'keys.lane', keys: { L: openLane }, when: () => source.isLive },
       {

@@ -107,7 +107,7 @@
       <Button
         size="small"
         icon={Binary}
-        keyHint="B"
+        keyHint={labWindow.isHexKeyFree ? 'B' : undefined}
         onclick={() => void labWindow.openBytes(selected, selected.baseOffset)}
       >
         {text.t('inspector.openBytes')}
