@@ -49,7 +49,7 @@ export const drawingsEn = {
   'lane.notAppended': 'not appended',
   'lane.injectedFault': 'injected fault',
   'lane.epoch': 'epoch {epoch}',
-  'lane.earlier': '← earlier',
+  'lane.earlier': '‹ earlier',
   'lane.writerEpoch': '{writer}, epoch {epoch}',
   'lane.writerEpochShort': '{writer}, e{epoch}',
   'lane.rejectedEpoch': '{writer}, epoch {epoch} < {current}',

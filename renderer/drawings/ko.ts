@@ -51,7 +51,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'lane.notAppended': '기록되지 않음',
   'lane.injectedFault': '주입된 장애',
   'lane.epoch': '에포크 {epoch}',
-  'lane.earlier': '← 앞부분',
+  'lane.earlier': '‹ 앞부분',
   'lane.writerEpoch': '{writer}, 에포크 {epoch}',
   'lane.writerEpochShort': '{writer}, e{epoch}',
   'lane.rejectedEpoch': '{writer}, 에포크 {epoch} < {current}',
