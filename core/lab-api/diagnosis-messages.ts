@@ -84,6 +84,8 @@ export const diagnosisMessage = defineMessages({
     '{transactionalId} expired because it was idle for longer than the broker’s transactional.id.expiration.ms.',
   'diagnosis.expired.idle':
     '{transactionalId} expired after {age} without a transaction, because of the broker’s transactional.id.expiration.ms.',
+  'diagnosis.expired.orRemoved':
+    '{transactionalId} was removed. A broker does this after transactional.id.expiration.ms, but the lab also removes the IDs of its earlier runs.',
   'diagnosis.expired.advice':
     'A producer that still uses it fails with INVALID_PRODUCER_ID_MAPPING, and the application must create a new producer; to prevent this, run transactions more often or raise the setting.',
   'diagnosis.rejected': 'The {api} request of {client} was rejected with {error}.',

@@ -13,7 +13,7 @@ import {
   listRestarts,
 } from '../epoch-endings.ts';
 import { findConfirmedCause } from '../errors/explain-error.ts';
-import type { Evidence, Rejection } from '../evidence.ts';
+import type { Evidence, Expiry, Rejection } from '../evidence.ts';
 import { findFencingBurst } from './coordinator-rules.ts';
 import { RECENT_MS, type Rule } from './rule.ts';
 
@@ -22,6 +22,10 @@ type Finding = ReturnType<Rule>[number];
 const FENCING_CAUSES = ['new-instance', 'timeout'];
 /** The `transactional.id.expiration.ms` of the lab's broker. An earlier tombstone is the lab's cleanup after a run. */
 const LAB_EXPIRATION_MS = 7 * 86_400_000;
+
+function isBeforeLabExpiration({ atMs, records }: Expiry): boolean {
+  return atMs - (records.at(-1)?.lastUpdateMs ?? atMs) < LAB_EXPIRATION_MS;
+}
 
 function rateByAge({ observedAtMs }: Evidence, atMs: number): Finding['severity'] {
   return observedAtMs - atMs < RECENT_MS ? 'warning' : 'info';
@@ -129,12 +133,16 @@ export const findFencedProducers: Rule = (evidence) =>
 /** Reports expired IDs, newest first. An expiry is a warning only if a producer then failed. */
 export const findExpiredIds: Rule = (evidence) => {
   const expiries = [...evidence.expiries].filter(
-    ([, { atMs, records }]) =>
-      !evidence.requests?.hasAllClients || atMs - (records.at(-1)?.lastUpdateMs ?? atMs) >= LAB_EXPIRATION_MS,
+    ([, expiry]) => !evidence.requests?.hasAllClients || !isBeforeLabExpiration(expiry),
   );
   const recorded = expiries.map(
     ([transactionalId, expiry]): Finding => ({
       ...describeExpiry(transactionalId, expiry),
+      // Files do not record who wrote a tombstone.
+      ...(evidence.origin !== 'cluster' &&
+        isBeforeLabExpiration(expiry) && {
+          observation: diagnosisMessage('diagnosis.expired.orRemoved', { transactionalId }),
+        }),
       severity: 'info',
       cause: 'expired',
       advice: diagnosisMessage('diagnosis.expired.advice'),

@@ -85,6 +85,8 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '{transactionalId} ID가 브로커의 transactional.id.expiration.ms보다 오래 쓰이지 않아 만료되었습니다.',
   'diagnosis.expired.idle':
     '{transactionalId} ID가 {age} 동안 트랜잭션이 없어 브로커의 transactional.id.expiration.ms에 따라 만료되었습니다.',
+  'diagnosis.expired.orRemoved':
+    '{transactionalId} ID가 삭제되었습니다. 브로커는 transactional.id.expiration.ms가 지난 ID를 삭제하지만, 실습 환경이 이전 실행의 ID를 정리한 것일 수도 있습니다.',
   'diagnosis.expired.advice':
     '이 ID를 계속 쓰던 프로듀서는 INVALID_PRODUCER_ID_MAPPING으로 실패하므로 애플리케이션이 프로듀서를 새로 만들어야 합니다. 예방하려면 트랜잭션을 더 자주 실행하거나 설정값을 늘리세요.',
   'diagnosis.rejected': '{client}의 {api} 요청이 {error} 오류로 거부되었습니다.',

@@ -21,6 +21,8 @@ interface Cause {
   readonly key?: unknown;
   /** True for a write or a commit that went as usual. These are the first to be left out. */
   readonly isRoutine?: boolean;
+  /** The number of records that routine writes stored. */
+  readonly storedCount?: number;
 }
 
 /** A change that a user would recognise, with its immediate consequences. */
@@ -36,8 +38,7 @@ export function listMoments(history: History): readonly Moment[] {
     const cause = findCause(history, entry);
     const last = moments.at(-1);
     if (cause !== undefined && last !== undefined && cause.key !== undefined && cause.key === last.cause.key)
-      // A failed send() only repeats the rejection before it.
-      moments[moments.length - 1] = { cause: entry.kind === 'sendFailed' ? last.cause : cause };
+      moments[moments.length - 1] = { cause: mergeCauses(last.cause, cause) };
     else if (cause !== undefined || isOpening(entry)) {
       if (last !== undefined) last.seq ??= Math.max(last.cause.entry.seq, entry.seq - 1);
       if (cause !== undefined) moments.push({ cause });
@@ -51,6 +52,14 @@ export function findClientId(history: History, process: string): string | undefi
   return isExternalProcess(process)
     ? toProcessLabel(process)
     : history.clients.findInstance(process)?.clientId;
+}
+
+/** Combines consecutive causes that have the same key. */
+function mergeCauses(earlier: Cause, later: Cause): Cause {
+  // A failed send() only repeats the rejection before it.
+  if (later.entry.kind === 'sendFailed') return earlier;
+  if (later.storedCount === undefined) return later;
+  return { ...later, storedCount: (earlier.storedCount ?? 0) + later.storedCount };
 }
 
 function isOpening(entry: Entry): boolean {
@@ -84,9 +93,10 @@ function findCause(history: History, entry: Entry): Cause | undefined {
           }
         );
       const isRoutine = attempt?.evidence === null && attempt.request.faults.length === 0;
+      const key = `stored ${attempt?.request.process}`;
       return ofRequest(
         attempt?.request,
-        isRoutine ? { isRoutine, key: `stored ${attempt.request.process}` } : {},
+        isRoutine ? { isRoutine, key, storedCount: append.recordCount } : {},
       );
     }
     case 'deduplicated':

@@ -137,6 +137,9 @@ function narrate(history: History, moment: Moment): MomentNarration | undefined 
   const by =
     outcome.name === 'rejected' && isEpochError(outcome.errorCode) ? findFencer(history, moment) : null;
   const { name, ...values } = outcome;
+  // The outcome counts only the latest request, whereas a step shows all of a client's consecutive writes.
+  if (name === 'stored' && moment.storedCount !== undefined)
+    return create(name, { ...values, count: moment.storedCount });
   return by === null ? create(name, values) : create('fenced', { ...values, by: toProcessLabel(by) });
 }
 

@@ -50,6 +50,18 @@ describe('a reopened log snapshot', () => {
       expect(await readViews(driver, { ...reopened, at })).toEqual(await readViews(driver, { at }));
   });
 
+  test('does not blame the broker’s expiration for an ID that the lab removed', async () => {
+    const driver = await ReplayLab.playDemo('kill', 2);
+    await driver.sim.settle(Promise.resolve(driver.calls['demo.reset'](null)));
+    const source = await driver.open(await driver.export({ parts: ['logs'] }));
+    const { findings } = await driver.sim.settle(
+      Promise.resolve(driver.calls['doctor.diagnose']({ ...source, verifiesFiles: false })),
+    );
+    expect(findings.map(({ observation }) => observation.text)).toEqual([
+      expect.stringContaining('the lab also removes the IDs of its earlier runs'),
+    ]);
+  });
+
   test('replays a lesson in both languages', async () => {
     const { steps, subject } = await (await ReplayLab.runLesson('duplicates')).expectSameWhenReopened();
     expect(subject).toBe('lesson');
@@ -373,6 +385,9 @@ describe("the sandbox's story", () => {
     ] as const)
       await sim.settle(producer.send({ topic, partition, key: null, value: 'v' }));
     expect(listLastLanes(await driver.read())).toEqual(['wide-2', 'wide-6', 'payments-0']);
+    expect(listHeadlines(await driver.read())).toEqual([
+      expect.stringMatching(/^The broker stored 3 records/),
+    ]);
     const narrowed = await driver.open(await driver.export({ topics: ['payments'] }));
     expect(listLastLanes(await driver.read(narrowed))).toEqual(['payments-0']);
     await sim.settle(producer.commitTransaction().finally(() => producer.close()));
