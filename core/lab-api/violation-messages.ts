@@ -23,6 +23,8 @@ export const violationMessage = defineMessages({
   'verify.story.paused': '{instance} is paused.',
   'verify.story.resumed': '{instance} resumes.',
   'verify.story.killed': '{instance} is killed.',
+  'verify.story.stalled':
+    '{instance} makes no progress, so Fencepost restarts it to see whether the output follows.',
   'verify.story.exited': '{instance} exits.',
   'verify.story.error': '{instance} receives {error} for {api}.',
   'verify.story.errors': '{instance} receives {error} for {api}, {count} times in all.',
@@ -196,6 +198,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.story.paused': '{instance}: 일시 정지됩니다.',
   'verify.story.resumed': '{instance}: 실행을 재개합니다.',
   'verify.story.killed': '{instance}: 강제 종료됩니다.',
+  'verify.story.stalled': '{instance}: 진행이 없어서, 출력이 뒤따르는지 보려고 Fencepost가 재시작합니다.',
   'verify.story.exited': '{instance}: 종료합니다.',
   'verify.story.error': '{instance}: {api} 요청에서 {error} 오류를 받습니다.',
   'verify.story.errors': '{instance}: {api} 요청에서 {error} 오류를 받습니다(모두 {count}번).',

@@ -40,12 +40,13 @@ export function tellStory(trail: RecordTrail, faults: readonly InjectedFault[]):
   return [...lines.filter((line) => line.seq <= seq), { seq, text: describeResult(trail) }];
 }
 
-function* listProcessLines({ entries }: RecordTrail): Iterable<StoryLine> {
+function* listProcessLines({ entries, trial }: RecordTrail): Iterable<StoryLine> {
   for (const entry of entries) {
     if (entry.kind !== 'processChanged') continue;
     const { seq, change, instance } = entry;
     if (change === undefined || change === 'restarted' || change === 'failed') continue;
-    yield { seq, text: violationMessage(`verify.story.${change}`, { instance: instance.clientId }) };
+    const kind = change === 'killed' && seq > (trial.restartSeq ?? seq) ? 'stalled' : change;
+    yield { seq, text: violationMessage(`verify.story.${kind}`, { instance: instance.clientId }) };
   }
 }
 

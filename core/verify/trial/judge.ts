@@ -53,7 +53,6 @@ export class Judge {
   readonly #baseline: Baseline;
   readonly #reporter: LossReporter;
   readonly #stuckRetriesMin: number;
-  #hasRestarted = false;
   /** The time without progress by which every transaction that was seen open has timed out and the application has noticed. */
   #expiryMs = 0;
 
@@ -76,9 +75,9 @@ export class Judge {
     const restart = verifyMessage('verify.note.restarted', { seconds: Math.round(trial.quietMs / 1000) });
     // A supervisor would start an application that has exited, but would leave a live one alone.
     const isAlive = trial.current.state !== 'dead';
+    trial.restartSeq = trial.lab.history.last;
     await Promise.all(trial.instances.map((instance) => instance.kill()));
     await trial.startInstance();
-    this.#hasRestarted = true;
     const second = await this.#waitForResult();
     if (second !== undefined) return isAlive ? { ...second, restart } : second;
     this.#rejectDiverted();
@@ -149,7 +148,8 @@ export class Judge {
 
   #findLoss(): Finding | undefined {
     // Without the last output, the application may be hung instead of having skipped a record.
-    const isPast = this.#hasLastOutput || this.#hasRestarted || this.#baseline.expectation?.matching !== 'id';
+    const hasRestarted = this.#trial.restartSeq !== undefined;
+    const isPast = this.#hasLastOutput || hasRestarted || this.#baseline.expectation?.matching !== 'id';
     return isPast ? this.#toFirstFinding(this.#check()?.filter((each) => this.#isSkipped(each))) : undefined;
   }
 

@@ -109,6 +109,8 @@ export class Trial {
   readonly instances: Instance[] = [];
   /** The longest time for which the application made no progress and then continued. */
   longestPauseMs = 0;
+  /** The position of the history before the restart of a stalled application, which is not a fault. */
+  restartSeq: number | undefined;
   /** The position of the history before the final kill, which is not a fault. */
   endSeq: number | undefined;
   readonly #outputs: readonly TrialOutput[];

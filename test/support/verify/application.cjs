@@ -22,6 +22,7 @@ let transactionalId = mode === 'random-id' ? `billing-${process.pid}` : 'billing
 const transactionTimeout = mode === 'abandons-transaction' ? 20_000 : 60_000;
 const isRestarted = fs.existsSync(`${directory}/started`);
 let transactional;
+let sending = Promise.resolve();
 let total = Number(readLines('total').at(-1) ?? 0);
 
 const send = (messages, topic = 'invoices') => plain.send({ topic, messages });
@@ -117,6 +118,10 @@ const HANDLERS = {
     send(messages)
       .catch(ignore)
       .then(() => commit(next)),
+  'stops-sending'(messages, next) {
+    sending = sending.then(() => send(messages));
+    return sending.catch(ignore).then(() => commit(next));
+  },
   'reuses-sequence': (messages, next) => HANDLERS['ignores-failure'](messages, next),
   'does-not-wait': (messages, next) => Promise.race([send(messages), sleep(3_000)]).then(() => commit(next)),
   'acks-1': (messages, next) => plain.send({ topic: 'invoices', messages, acks: 1 }).then(() => commit(next)),

@@ -167,6 +167,20 @@ describe.concurrent('a trial', () => {
     );
   });
 
+  test('tells its own restart from a fault', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'stops-sending');
+    const { explanation } = await runTrial(
+      context,
+      command,
+      RELAY,
+      'fatal-error before Produce',
+      SHORT_SETTLE,
+    );
+    const keys = explanation?.story.map(({ text }) => text.key);
+    expect(keys).toContain('verify.story.stalled');
+    expect(keys).not.toContain('verify.story.killed');
+  });
+
   test('does not claim that a row which has disappeared was never stored', async (context) => {
     const command = await findConsumer(context, 'KafkaJS', 'sink-forgets');
     const { explanation } = await runTrial(context, command, SINK, 'kill before OffsetCommit', SHORT_SETTLE);
