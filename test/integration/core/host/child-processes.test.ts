@@ -13,7 +13,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-async function launchIdleApplication({ signal, onTestFinished }: TestContext) {
+async function launchIdleApplication({ onTestFinished }: TestContext) {
   const host = new ApplicationHost([process.execPath, '-e', 'process.stdin.resume()']);
   onTestFinished(() => host.close());
   return host.launch({
