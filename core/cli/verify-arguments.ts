@@ -43,9 +43,7 @@ export interface VerifyArguments
 }
 
 /** @throws {UsageError} */
-export function parseSearchOptions(
-  args: VerifyArguments,
-): Omit<VerifyOptions, 'workload' | 'outDirectory'> & Pick<VerifyArguments, 'language'> {
+export function parseSearchOptions(args: VerifyArguments): Omit<VerifyOptions, 'workload' | 'outDirectory'> {
   const { send, read, reset, check, budget } = args;
   const [, index = 0, count = 0] = /^(\d{1,4})\/(\d{1,4})$/.exec(args.shard)?.map(Number) ?? [];
   if (index < 1 || index > count)

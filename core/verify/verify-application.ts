@@ -12,6 +12,7 @@ import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { type Baseline, type CleanRunner, learnBaseline } from './baseline.ts';
 import { explain } from './explain/explain.ts';
 import { FaultSearch, type TrialResult } from './fault-search.ts';
+import type { ReportLanguage } from './format-report.ts';
 import { adaptSchedule, isInShard, type Plan, planFaults, planPairs, type Shard } from './plan.ts';
 import { createReport, isUnjudged } from './report.ts';
 import { ResultFiles } from './result-files.ts';
@@ -47,6 +48,8 @@ export interface VerifyOptions extends Pick<TrialContext, 'workload' | 'commands
   readonly allowsRestart: boolean;
   /** An existing directory for the report page and the log snapshots. */
   readonly outDirectory: string;
+  /** The language of the report page and of the titles of the log snapshots. Defaults to English. */
+  readonly language?: ReportLanguage | undefined;
   /** Saves every trial's log snapshot, not only those of violations and forced restarts. */
   readonly keepsTrials: boolean;
   /** Stops the search, which then resolves with what it has found. */
