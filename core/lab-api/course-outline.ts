@@ -8,6 +8,7 @@ export const CHAPTER_IDS = [
   'transactions',
   'fencing',
   'replication',
+  'applications',
 ] as const;
 
 /** One of `CHAPTER_IDS`. */
@@ -25,9 +26,16 @@ export const CHAPTER_LESSONS = {
     'idempotence-settings',
     'producer-restart',
   ],
-  transactions: ['atomic-writes', 'transaction-protocol', 'read-committed', 'exactly-once'],
-  fencing: ['crashed-producer', 'zombie-producer'],
+  transactions: [
+    'atomic-writes',
+    'transaction-protocol',
+    'read-committed',
+    'consumer-groups',
+    'exactly-once',
+  ],
+  fencing: ['crashed-producer', 'zombie-producer', 'transaction-timeout'],
   replication: ['leader-failure', 'min-insync-replicas'],
+  applications: ['kafka-and-database', 'complete-program'],
 } as const satisfies { readonly [C in ChapterId]: readonly string[] };
 
 /** One of `LESSON_IDS`. */

@@ -8,7 +8,7 @@ import { STATEMENTS } from '../statements.ts';
  */
 export const WHOLE_PROGRAM: Challenge = {
   id: 'whole-program',
-  chapter: 'replication',
+  chapter: 'applications',
   settings: [
     { name: 'transactional.id', scope: 'producer', choices: ['billing', `billing-${INSTANCE_PLACEHOLDER}`] },
     { name: 'session.timeout.ms', scope: 'consumer', choices: ['6000'] },

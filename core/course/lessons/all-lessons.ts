@@ -1,4 +1,6 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
+import { completeProgram } from './applications/complete-program.ts';
+import { kafkaAndDatabase } from './applications/kafka-and-database.ts';
 import { batchSize } from './batching/batch-size.ts';
 import { compression } from './batching/compression.ts';
 import { fullBuffer } from './batching/full-buffer.ts';
@@ -10,6 +12,7 @@ import { lostRecords } from './delivery/lost-records.ts';
 import { ordering } from './delivery/ordering.ts';
 import { producerRestart } from './delivery/producer-restart.ts';
 import { crashedProducer } from './fencing/crashed-producer.ts';
+import { transactionTimeout } from './fencing/transaction-timeout.ts';
 import { zombieProducer } from './fencing/zombie-producer.ts';
 import { addingPartitions } from './partitioning/adding-partitions.ts';
 import { keylessRecords } from './partitioning/keyless-records.ts';
@@ -18,6 +21,7 @@ import { recordKeys } from './partitioning/record-keys.ts';
 import { leaderFailure } from './replication/leader-failure.ts';
 import { minInsyncReplicas } from './replication/min-insync-replicas.ts';
 import { atomicWrites } from './transactions/atomic-writes.ts';
+import { consumerGroups } from './transactions/consumer-groups.ts';
 import { exactlyOnce } from './transactions/exactly-once.ts';
 import { readCommitted } from './transactions/read-committed.ts';
 import { transactionProtocol } from './transactions/transaction-protocol.ts';
@@ -41,9 +45,13 @@ export const LESSONS: readonly Lesson[] = [
   atomicWrites,
   transactionProtocol,
   readCommitted,
+  consumerGroups,
   exactlyOnce,
   crashedProducer,
   zombieProducer,
+  transactionTimeout,
   leaderFailure,
   minInsyncReplicas,
+  kafkaAndDatabase,
+  completeProgram,
 ];

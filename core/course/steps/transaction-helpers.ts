@@ -11,6 +11,7 @@ import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.
 import type { JournalFrame, ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 import { type ErrorName, errorCode, errorName } from '#core/protocol/errors.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { openRecords } from '#core/protocol/records/batch-reader.ts';
 import {
   consumeKeys,
@@ -83,6 +84,17 @@ export async function writeOrdersInTransaction(
 /** Creates one order record per key for a partition. */
 export function createOrders(partition: number, ...keys: readonly string[]): readonly PlannedRecord[] {
   return keys.map((key) => ({ partition, key, value: key }));
+}
+
+/** Returns `NONE`, or the Java name of the Kafka exception that is the root cause of the action's failure. */
+export async function catchException(action: () => Promise<unknown>): Promise<string> {
+  try {
+    await action();
+    return 'NONE';
+  } catch (error) {
+    if (!(error instanceof KafkaError)) throw error;
+    return (error.cause instanceof KafkaError ? error.cause : error).exception;
+  }
 }
 
 /** Formats an error code with its name, such as `47 INVALID_PRODUCER_EPOCH`. */

@@ -25,6 +25,8 @@ export type LessonText = {
   readonly outcome: string;
   /** The advice that accompanies the lesson's code. */
   readonly takeaway: readonly [headline: string, body: string];
+  /** A summary to show with the advice. The first row and the first column are headings. */
+  readonly table?: readonly (readonly string[])[];
 };
 
 /** Code from `docs/examples`: the body of a method of `Snippets.java`, or a project's file, whole or only some of its methods. */

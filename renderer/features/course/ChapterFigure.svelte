@@ -18,6 +18,7 @@
       transactions: { from: [producer], to: partitions.slice(0, 2), marks: ['', '?'] },
       fencing: { from: [t('sketch.old'), t('sketch.new')], to: [broker], marks: ['?'] },
       replication: { from: [`${broker} 1`], to: [`${broker} 2`, `${broker} 3`], marks: ['?', '?'] },
+      applications: { from: [t('sketch.application')], to: [t('sketch.database'), broker], marks: ['', '?'] },
     }[chapter];
   });
   const getY = (index: number, { length }: readonly string[]) => 66 + (index - (length - 1) / 2) * 46;

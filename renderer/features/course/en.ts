@@ -1,7 +1,7 @@
 /** English text of the Course area. The lessons' own text is in `core/course/lessons`. */
 export const courseEn = {
   'course.title': 'How Kafka delivers a record',
-  'course.subtitle': 'Six chapters of short lessons. Each lesson runs on a real broker on this computer.',
+  'course.subtitle': 'Seven chapters of short lessons. Each lesson runs on a real broker on this computer.',
   'course.start': 'Start: {title}',
   'course.continue': 'Continue: {title}',
   'course.chapters': 'Chapters',
@@ -44,6 +44,14 @@ export const courseEn = {
     'Brokers fail too, so Kafka copies each partition to several of them. Copying takes time, and a broker can fail before it is done.',
   'chapter.replication.plan':
     'This chapter crashes brokers at the worst moment, to show what an ACK promises under each setting.',
+  'chapter.applications': 'Complete programs',
+  'chapter.applications.question': 'How does it all fit together?',
+  'chapter.applications.problem':
+    'A real application reads from Kafka, writes to Kafka and often to a database as well. One missing line can lose an order, and only when a fault occurs.',
+  'chapter.applications.plan':
+    'This chapter goes through programs that you can build, and shows which fault each part of them handles.',
+  'sketch.application': 'Application',
+  'sketch.database': 'Database',
   'sketch.producer': 'Producer',
   'sketch.broker': 'Broker',
   'sketch.partition': 'Partition {n}',

@@ -4,7 +4,7 @@ import type { courseEn } from './en.ts';
 export const courseKo: typeof courseEn = {
   'course.title': 'Kafka는 레코드를 어떻게 전달할까요?',
   'course.subtitle':
-    '짧은 레슨으로 이루어진 6개의 장입니다. 모든 레슨은 이 컴퓨터의 실제 브로커에서 실행됩니다.',
+    '짧은 레슨으로 이루어진 7개의 장입니다. 모든 레슨은 이 컴퓨터의 실제 브로커에서 실행됩니다.',
   'course.start': '시작하기: {title}',
   'course.continue': '이어서 학습: {title}',
   'course.chapters': '목차',
@@ -46,6 +46,14 @@ export const courseKo: typeof courseEn = {
     '브로커도 죽을 수 있으므로 Kafka는 파티션을 여러 브로커에 복제합니다. 하지만 복제에는 시간이 걸리고, 장애는 그 사이에도 일어납니다.',
   'chapter.replication.plan':
     '이 장에서는 가장 곤란한 순간에 브로커를 종료해 보면서, 설정에 따라 ACK가 무엇을 보장하는지 알아봅니다.',
+  'chapter.applications': '완성된 프로그램',
+  'chapter.applications.question': '배운 것을 어떻게 하나로 엮을까요?',
+  'chapter.applications.problem':
+    '실제 애플리케이션은 Kafka에서 읽고 Kafka에 쓰며, DB에도 쓰는 경우가 많습니다. 코드 한 줄만 빠져도 주문이 유실되는데, 장애가 나기 전에는 드러나지 않습니다.',
+  'chapter.applications.plan':
+    '이 장에서는 직접 빌드할 수 있는 프로그램을 보면서 각 부분이 어떤 장애를 막는지 확인합니다.',
+  'sketch.application': '애플리케이션',
+  'sketch.database': '데이터베이스',
   'sketch.producer': '프로듀서',
   'sketch.broker': '브로커',
   'sketch.partition': '파티션 {n}',

@@ -47,4 +47,29 @@ export const COMMENTS_KO: { readonly [comment: string]: string } = {
   'An abort does not move the consumer back. Without this, the aborted orders would be skipped.':
     '트랜잭션을 중단해도 컨슈머의 위치는 그대로입니다. 되감지 않으면 중단된 주문을 건너뜁니다.',
   'null before the first commit': '첫 커밋 전에는 null',
+  'Writes exactly one invoice for each order.': '주문마다 청구서를 정확히 하나 발행합니다.',
+  "Spring begins a transaction, calls this method, adds the order's offset and commits.":
+    'Spring이 트랜잭션을 시작하고 이 메서드를 호출한 뒤, 주문의 오프셋을 넣어 커밋합니다.',
+  'By default, Spring skips an order after ten failed attempts.':
+    '기본 설정에서는 열 번 실패한 주문을 건너뜁니다.',
+  'A commit that timed out may have succeeded, so a retry could write a second invoice.':
+    '타임아웃된 커밋은 성공했을 수도 있으므로, 재시도하면 청구서가 중복될 수 있습니다.',
+  'By default, Spring continues without rewinding, even if only the transaction timed out.':
+    '기본 설정에서는 펜싱되어도 되감지 않고 계속 읽습니다. 트랜잭션 타임아웃일 때도 마찬가지입니다.',
+  'A supervisor starts the process again, and it resumes at the committed offsets.':
+    '프로세스가 재시작되면 커밋된 오프셋부터 다시 읽습니다.',
+  'System.exit() would wait for this listener thread': 'System.exit()은 이 리스너 스레드가 끝나기를 기다림',
+  'Turns transactions on. Each running instance needs its own prefix.':
+    '트랜잭션을 켭니다. 실행 중인 인스턴스마다 접두사가 달라야 합니다.',
+  'One database transaction stores both rows or neither. Kafka is not involved yet.':
+    '두 행을 DB 트랜잭션 하나로 저장합니다. 아직 Kafka는 쓰지 않습니다.',
+  'At least once: after a crash between the send and the DELETE, the row is sent again.':
+    '적어도 한 번 전송: 전송과 DELETE 사이에 죽으면 같은 행을 다시 보냅니다.',
+  'wait for the ACK': 'ACK를 기다림',
+  'the producer may be unusable': '프로듀서를 더 쓸 수 없는 상태일 수 있음',
+  'the next run starts at this row': '다음 실행은 이 행부터 시작',
+  'Spring commits the offset after this returns, so an order can arrive again.':
+    'Spring은 이 메서드가 끝난 뒤에 오프셋을 커밋하므로 같은 주문이 다시 올 수 있습니다.',
+  'The column order_id is UNIQUE, which makes the second INSERT do nothing.':
+    'order_id 컬럼이 UNIQUE이므로 두 번째 INSERT는 아무 일도 하지 않습니다.',
 };

@@ -6,12 +6,18 @@
   import ClaimItem from '../claims/ClaimItem.svelte';
   import CodePanel from '../code/CodePanel.svelte';
   import KeyTester from '../keys/KeyTester.svelte';
+  import SummaryTable from './SummaryTable.svelte';
 
   const { lesson }: { readonly lesson: LessonView } = $props();
-  const { t } = useText();
+  const text = useText();
+  const { t } = text;
+  const { table } = $derived(lesson.text[text.language]);
 </script>
 
 <div class="takeaway">
+  {#if table}
+    <SummaryTable rows={table} />
+  {/if}
   {#each lesson.code as excerpt (excerpt)}
     <CodePanel {excerpt} />
   {/each}

@@ -88,6 +88,26 @@ const OUTCOMES: Record<LessonId, Record<string, string | RegExp>> = {
     replaced: 'A failed with PRODUCER_FENCED. The read_committed consumer received o-1.',
     alone: 'A committed its transaction. The read_committed consumer received o-1, o-2.',
   },
+  'consumer-groups': {
+    long: "Both A and B received o-3, and A's commit was rejected with UNKNOWN_MEMBER_ID.",
+    short: "Only A received o-3, and A's commit was accepted.",
+  },
+  'transaction-timeout': {
+    offsets: 'The call failed with ProducerFencedException. The abort failed too',
+    commit: 'The call failed with InvalidTxnStateException. The abort failed too',
+    send: 'The call failed with InvalidProducerEpochException. The abort succeeded',
+  },
+  'kafka-and-database': {
+    none: 'The topic holds 2 records, and the saved order has one invoice.',
+    outbox: 'The topic holds no record, and the saved order has no invoice.',
+    unique: 'The topic holds 2 records, and the saved order has 2 invoices.',
+  },
+  'complete-program': {
+    none: 'are for o-1, o-2, o-3, o-4, o-5.',
+    isolation: 'are for o-0, o-1, o-2, o-3, o-4, o-5.',
+    rewind: 'are for o-1, o-3, o-4, o-5.',
+    metadata: 'are for o-1, o-2, o-3, o-4, o-5, o-5.',
+  },
   'leader-failure': {
     '1': 'For B, send() reported success. The log holds A, C.',
     all: 'For B, send() reported success. The log holds A, B, C.',

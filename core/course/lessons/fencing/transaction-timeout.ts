@@ -1,0 +1,161 @@
+import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
+import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
+import { expireTransaction } from '../../steps/timeouts.ts';
+import { catchException, listStateRecords } from '../../steps/transaction-helpers.ts';
+
+const en = {
+  title: 'The transaction timeout',
+  question: 'What happens to a producer that is only slow?',
+  intro:
+    'The only instance of billing has written an invoice in a transaction, and is now waiting for a slow service. A transaction may stay open for transaction.timeout.ms, counted from its first write. Further writes do not extend that time. This lesson uses TV2, the default since Kafka 4.0.',
+  steps: {
+    timeout: [
+      'The coordinator aborts the transaction and raises the epoch to {epoch}',
+      'It cannot tell a slow producer from a dead one, so it does what it would do for a replacement. The producer is not notified and still holds epoch 0. The lesson skips the wait.',
+    ],
+    next: [
+      'The call throws {exception}, although no other instance exists',
+      'The broker rejects the old epoch as it would a zombie’s, and the client reports that as fencing. This exception is fatal: abortTransaction() throws it too, and the producer can only be closed.',
+    ],
+  },
+  prediction: {
+    prompt: 'The program continues with sendOffsetsToTransaction(). What happens?',
+    options: [
+      'It succeeds in a new transaction',
+      'It throws TimeoutException',
+      'It throws ProducerFencedException',
+    ],
+  },
+  experiment: [
+    'Is every call fatal after a timeout?',
+    'Choose another call. If it fails, the program tries abortTransaction(). With TV1, all three end the producer.',
+  ],
+  control: 'Next call',
+  options: { offsets: 'sendOffsetsToTransaction()', commit: 'commitTransaction()', send: 'send()' },
+  outcome:
+    'The call failed with {exception}. {abort, select, NONE {The abort succeeded, so the producer can continue} other {The abort failed too, so the producer must be closed}}.',
+  takeaway: [
+    'Try to abort, and exit if that fails',
+    'The exception does not tell you whether another instance exists. Either way, a restart resumes at the committed offsets. Never catch ProducerFencedException and keep polling: that skips the aborted orders. The table sums up the three values behind fencing.',
+  ],
+  table: [
+    ['', 'transactional.id', 'PID', 'Epoch'],
+    ['Set by', 'You', 'The broker', 'The transaction coordinator'],
+    [
+      'Identifies',
+      'A producer across restarts',
+      'The producer of each batch',
+      'The current holder of the PID',
+    ],
+    [
+      'After a restart',
+      'The same, if you keep it',
+      'The same with the same transactional.id, otherwise new',
+      'Higher with the same transactional.id',
+    ],
+    [
+      'Also changes',
+      'Never',
+      'When the epoch runs out, or the unused ID expires',
+      'At a timeout, and with TV2 at every commit or abort',
+    ],
+    [
+      'Used to',
+      'Find and abort an unfinished transaction',
+      'Detect a retry, with the sequence number',
+      'Reject a zombie',
+    ],
+  ],
+} satisfies LessonText;
+
+const ko: typeof en = {
+  title: '트랜잭션 타임아웃',
+  question: '죽은 게 아니라 느릴 뿐인 프로듀서는 어떻게 될까요?',
+  intro:
+    '하나뿐인 billing 인스턴스가 트랜잭션 안에서 청구서를 쓴 뒤, 느린 외부 서비스를 기다리고 있습니다. 트랜잭션은 첫 쓰기부터 transaction.timeout.ms 동안만 열어 둘 수 있고, 계속 쓴다고 이 시간이 늘어나지는 않습니다. 이 레슨은 Kafka 4.0부터 기본값인 TV2를 씁니다.',
+  steps: {
+    timeout: [
+      '코디네이터가 트랜잭션을 중단하고 에포크를 {epoch}까지 올립니다',
+      '느린 프로듀서와 죽은 프로듀서를 구분할 수 없으므로 교체될 때와 똑같이 처리합니다. 프로듀서는 통보를 받지 못해 여전히 에포크 0을 갖고 있습니다. 레슨에서는 대기 시간을 건너뜁니다.',
+    ],
+    next: [
+      '다른 인스턴스가 없는데도 {exception}이 발생합니다',
+      '브로커는 좀비에게 하듯 낮은 에포크를 거부하고, 클라이언트는 이를 펜싱으로 보고합니다. 이 예외는 복구할 수 없습니다. abortTransaction()도 같은 예외를 던지므로 프로듀서를 닫아야 합니다.',
+    ],
+  },
+  prediction: {
+    prompt: '프로그램이 이어서 sendOffsetsToTransaction()을 호출하면 어떻게 될까요?',
+    options: [
+      '새 트랜잭션에서 성공한다',
+      'TimeoutException이 발생한다',
+      'ProducerFencedException이 발생한다',
+    ],
+  },
+  experiment: [
+    '타임아웃 뒤에는 어떤 호출이든 복구할 수 없을까요?',
+    '다른 호출을 골라 보세요. 실패하면 프로그램은 abortTransaction()을 시도합니다. TV1에서는 셋 다 복구할 수 없습니다.',
+  ],
+  control: '다음 호출',
+  options: en.options,
+  outcome:
+    '호출은 {exception}으로 실패했습니다. {abort, select, NONE {중단에는 성공했으므로 프로듀서를 계속 쓸 수 있습니다} other {중단도 실패했으므로 프로듀서를 닫아야 합니다}}.',
+  takeaway: [
+    '중단을 시도하고, 그것도 실패하면 종료하세요',
+    '예외만 보고는 다른 인스턴스가 있는지 알 수 없습니다. 어느 쪽이든 재시작하면 커밋된 오프셋부터 다시 읽습니다. ProducerFencedException을 잡고 계속 poll()하면 중단된 주문을 건너뛰게 됩니다. 아래 표에 펜싱에 쓰이는 세 값을 정리했습니다.',
+  ],
+  table: [
+    ['', 'transactional.id', 'PID', '에포크'],
+    ['정하는 쪽', '개발자', '브로커', '트랜잭션 코디네이터'],
+    ['가리키는 것', '재시작 전후의 같은 프로듀서', '각 배치를 쓴 프로듀서', '지금 그 PID를 쓰는 인스턴스'],
+    [
+      '재시작하면',
+      '설정을 유지하면 그대로',
+      'transactional.id가 같으면 그대로, 아니면 새로 발급',
+      'transactional.id가 같으면 증가',
+    ],
+    [
+      '그 밖에 바뀔 때',
+      '없음',
+      '에포크를 다 썼거나 오래 안 쓴 ID가 만료될 때',
+      '타임아웃될 때, TV2에서는 커밋하거나 중단할 때마다',
+    ],
+    ['용도', '끝나지 않은 트랜잭션을 찾아 중단', '시퀀스 번호와 함께 재전송 감지', '좀비 차단'],
+  ],
+};
+
+/** Lets the transaction of a live producer time out, and then makes one more call. */
+export const transactionTimeout: Lesson = {
+  id: 'transaction-timeout',
+  claims: ['C34'],
+  figure: { diagram: 'sequence' },
+  control: { options: ['offsets', 'commit', 'send'], initial: 'offsets' },
+  prediction: { step: 'next', answer: 2 },
+  expected: { exception: 'ProducerFencedException', abort: 'ProducerFencedException' },
+  text: { en, ko },
+  code: [{ project: 'java-processor', file: 'Billing.java', methods: ['processBatch', 'rewind'] }],
+  async run(context, choice) {
+    const input = await context.createTopic('orders');
+    const topic = await context.createTopic('invoices');
+    const producer = context.createProducer({ 'client.id': 'billing', 'transactional.id': 'billing' });
+    const group = context.createConsumer({ 'group.id': 'billing', 'enable.auto.commit': 'false' });
+    const panels = [{ clientIds: ['billing'], topics: [topic] }];
+    await producer.initTransactions();
+    producer.beginTransaction();
+    await producer.send({ topic, key: 'o-1', value: 'o-1' });
+    await context.show('intro', panels);
+    await expireTransaction(context, 'billing');
+    const epoch = listStateRecords(context, 'billing').at(-1)?.value?.producerEpoch ?? -1;
+    await context.show('timeout', panels);
+    const exception = await catchException(() => {
+      if (choice === 'send') return producer.send({ topic, key: 'o-2', value: 'o-2' });
+      if (choice === 'commit') return producer.commitTransaction();
+      return producer.sendOffsetsToTransaction(
+        [{ topic: input, partition: 0, offset: 1 }],
+        group.groupMetadata(),
+      );
+    });
+    const abort = await catchException(() => producer.abortTransaction());
+    await context.show('next', panels);
+    return { epoch, exception, abort };
+  },
+};
