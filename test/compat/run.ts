@@ -28,6 +28,13 @@ const CHECKS = new Map<string, () => Promise<Result>>([
     'tshark',
     () => (isInstalled('tshark', '--version') ? runScript('frames-in-tshark') : skip('install tshark')),
   ],
+  [
+    'examples',
+    () =>
+      process.platform !== 'win32' && isInstalled('sqlite3', '--version')
+        ? runScript('examples-on-kafka')
+        : skip('install sqlite3 on Linux or macOS'),
+  ],
   ['snapshots', () => runScript('snapshots-on-kafka')],
   ['security', () => runScript('security-on-kafka')],
 ]);
