@@ -48,7 +48,9 @@ export class LessonPage {
   /** Chooses an option other than the initial one, and returns the panel of its run. */
   async tryOption(name: string): Promise<Locator> {
     await this.#page.getByRole('radio', { name, exact: true }).click();
-    const panel = this.#page.getByRole('region', { name: new RegExp(`: ${name}$`) });
+    const panel = this.#page.getByRole('region', {
+      name: new RegExp(`: ${name.replaceAll(/[()]/g, '\\$&')}$`),
+    });
     await expect(panel).toBeVisible({ timeout: RUN_TIMEOUT_MS });
     await this.waitForFigures(2);
     return panel;
