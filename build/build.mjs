@@ -22,8 +22,12 @@ if (!process.argv.includes('--if-stale') || isBuildStale()) {
     bundled.push(...(await buildWithLicenses(config)));
   writeNotices(bundled);
   fs.chmodSync(path.join(ROOT, 'dist', 'cli.cjs'), 0o755);
-  const sample = path.join(ROOT, 'dist', 'sample');
-  await fs.promises.rm(sample, { recursive: true, force: true });
-  await fs.promises.cp(path.join(ROOT, SAMPLE_SOURCE), sample, { recursive: true });
+  for (const [name, source] of Object.entries({ sample: SAMPLE_SOURCE, examples: 'docs/examples' })) {
+    const copy = path.join(ROOT, 'dist', name);
+    await fs.promises.rm(copy, { recursive: true, force: true });
+    // Maven writes to target/ if an example is built in place.
+    const filter = (file) => path.basename(file) !== 'target';
+    await fs.promises.cp(path.join(ROOT, source), copy, { recursive: true, filter });
+  }
   markBuilt();
 }

@@ -56,7 +56,7 @@ export function createPackageConfig(electron) {
     directories: { output: 'release', buildResources: 'build/resources' },
     files: ['dist/**/*', '!dist/**/*.map', '!dist/.built-from', 'LICENSE'],
     // The operating system and other programs cannot read inside the asar archive. Electron's child processes can.
-    asarUnpack: ['**/*.node', 'dist/sample/**', 'dist/THIRD-PARTY-NOTICES.txt'],
+    asarUnpack: ['**/*.node', 'dist/sample/**', 'dist/examples/**', 'dist/THIRD-PARTY-NOTICES.txt'],
     npmRebuild: false,
     electronLanguages: ['en-US', 'ko'],
     electronFuses: getFuses(electron.electronVersion),

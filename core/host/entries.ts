@@ -42,7 +42,7 @@ export function getRendererDirectory(): string {
   return getBuiltPath('renderer');
 }
 
-/** Returns the sample log directory. In a packaged application it is outside the asar archive, where Kafka's tools can read it too. */
-export function getSampleDirectory(): string {
-  return getBuiltPath('sample').replace(/\.asar(?=[/\\])/, '.asar.unpacked');
+/** Returns a directory of dist/ that a packaged application keeps outside the asar archive, so that it can be copied or read by other tools. */
+export function getUnpackedPath(name: 'sample' | 'examples'): string {
+  return getBuiltPath(name).replace(/\.asar(?=[/\\])/, '.asar.unpacked');
 }

@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
-import { arch, platform, release } from 'node:os';
+import { arch, homedir, platform, release } from 'node:os';
 import type { Installation } from '#core/lab/installation.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { getBuiltPath, getSampleDirectory } from './entries.ts';
+import { getBuiltPath, getUnpackedPath } from './entries.ts';
+import { hasJava, saveExample } from './example-projects.ts';
 
 /** Returns the versions and bundled files of the running application. */
 export function describeInstallation(): Installation {
@@ -14,8 +15,10 @@ export function describeInstallation(): Installation {
       runtimes: [...(electron ? [`Electron ${electron}`, `Chromium ${chrome}`] : []), `Node ${node}`],
       system: `${platform()} ${release()} ${arch()}`,
     },
-    sampleDirectory: getSampleDirectory(),
+    sampleDirectory: getUnpackedPath('sample'),
     readNotices: () => readFile(getBuiltPath('THIRD-PARTY-NOTICES.txt'), 'utf8').catch(() => null),
     readReplayPage: () => readFile(getBuiltPath('replay.html'), 'utf8'),
+    describeComputer: async () => ({ hasJava: await hasJava(), homeDirectory: homedir() }),
+    saveExample: (project, parent) => saveExample(getUnpackedPath('examples'), project, parent),
   };
 }

@@ -48,7 +48,7 @@ import {
   topic,
   transactionalId,
 } from './common-schemas.ts';
-import { CHALLENGE_IDS, LESSON_IDS } from './course-outline.ts';
+import { CHALLENGE_IDS, EXAMPLE_PROJECTS, LESSON_IDS } from './course-outline.ts';
 import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
@@ -254,6 +254,15 @@ export const labContract = {
   'lessons.run': command(
     object({ lesson: picklist(LESSON_IDS), choice: pipe(string(), maxLength(100)) }),
   ).returns<LessonRunView>(),
+  /** Returns whether Java 17 or newer is on the lab's PATH, and the user's home directory. */
+  'lessons.describeComputer': query(noInput).returns<{
+    readonly hasJava: boolean;
+    readonly homeDirectory: string;
+  }>(),
+  /** Copies an example project into a new folder in `parent`, and returns that folder. Fails if it exists. */
+  'lessons.saveExample': command(
+    object({ project: picklist(EXAMPLE_PROJECTS), parent: pipe(string(), maxLength(32_767)) }),
+  ).returns<string>(),
   'lessons.progress': query(noInput).returns<CourseProgress>(),
   'lessons.updateProgress': command(
     object({

@@ -61,4 +61,7 @@ export const CHALLENGE_IDS = [
 export type ChallengeId = (typeof CHALLENGE_IDS)[number];
 
 /** The Maven projects in `docs/examples`. */
-export type ExampleProject = 'java-processor' | 'spring-processor' | 'spring-outbox';
+export const EXAMPLE_PROJECTS = ['java-processor', 'spring-processor', 'spring-outbox'] as const;
+
+/** One of `EXAMPLE_PROJECTS`. */
+export type ExampleProject = (typeof EXAMPLE_PROJECTS)[number];

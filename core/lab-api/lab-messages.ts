@@ -99,6 +99,7 @@ export const labMessage = defineMessages({
   'lab.noTopic': 'Topic {topic} does not exist.',
   'lab.noTransactionalId': 'The transactional.id {transactionalId} was not found.',
   'lab.internalError': 'Internal error: {reason}',
+  'lab.exampleExists': '{path} already exists. Choose another folder.',
   'lab.exportFailed': 'Cannot write {name}: {reason}',
   'lab.openFailed': 'Cannot open {name}: {reason}',
   'lab.commandFailed': '{process}: {reason}',

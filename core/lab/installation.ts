@@ -1,3 +1,5 @@
+import type { OutputOf } from '#core/lab-api/contract.ts';
+import type { ExampleProject } from '#core/lab-api/course-outline.ts';
 import type { AboutView } from '#core/lab-api/views/lab-views.ts';
 
 /** The versions of the running application and the files that are bundled with it. */
@@ -9,4 +11,8 @@ export interface Installation {
   readNotices(): Promise<string | null>;
   /** Resolves with the HTML page into which an export inserts a replay. */
   readReplayPage(): Promise<string>;
+  /** Resolves with what the course needs to know before it offers the example projects. */
+  describeComputer(): Promise<OutputOf<'lessons.describeComputer'>>;
+  /** Copies an example project into a new folder in `parent`, and resolves with that folder. */
+  saveExample(project: ExampleProject, parent: string): Promise<string>;
 }

@@ -1,6 +1,9 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, type Locator } from '@playwright/test';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
+import { CHAPTER_LESSONS } from '#core/lab-api/course-outline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { ExportDialog } from './pages/export-dialog.ts';
@@ -50,6 +53,29 @@ test('a lesson answers a prediction, compares an edited run and saves the progre
   await expect(ui.button('Continue: Record keys')).toBeFocused();
 });
 
+test('the last page saves an example once, and fills in the Verify form for it', async ({
+  page,
+  lab,
+}, testInfo) => {
+  const ui = new LabPage(page);
+  const directory = testInfo.outputPath('java-processor');
+  await ui.open(lab.url);
+  await ui.goTo('Course');
+  await page.getByRole('button', { name: /Complete programs/ }).click();
+  await page.getByRole('button', { name: /Test a real program/ }).click();
+  await expect(page.getByLabel('Save in')).not.toHaveValue('');
+  await page.getByLabel('Save in').fill(testInfo.outputPath());
+  await ui.button('Save project').click();
+  await expect(page.getByText(`Saved in ${directory}`)).toBeVisible();
+  expect(existsSync(join(directory, 'src/main/java/example/Billing.java'))).toBe(true);
+  await expectNoViolations(page, 'last page');
+  await ui.button('Save project').click();
+  await expect(page.getByText(`${directory} already exists`).first()).toBeVisible();
+  await ui.button('Open in Verify').click();
+  await expect(page.getByLabel('Working folder')).toHaveValue(directory);
+  await expect(page.getByLabel('Command', { exact: true })).toHaveValue('java -jar target/app.jar');
+});
+
 test('stays on the page that the learner opened while an edited run was in progress', async ({
   page,
   lab,
@@ -86,10 +112,11 @@ test('continues after the latest lesson, although a later one is finished', { ta
 test('a chapter can be taken with the keyboard alone', { tag: '@long' }, async ({ page, lab }) => {
   const [ui, lesson, { keyboard }] = [new LabPage(page), new LessonPage(page), page];
   await ui.open(lab.url);
+  const lessons = LESSONS.filter(({ id }) => CHAPTER_LESSONS.fencing.some((each) => each === id));
   await keyboard.press('1');
   await activate(page.getByRole('button', { name: /^Zombie fencing/ }));
   await activate(page.getByRole('button', { name: /^A crashed producer/ }));
-  for (const { text, prediction } of LESSONS.filter(({ id }) => id.endsWith('-producer'))) {
+  for (const { text, prediction } of lessons) {
     await expect(lesson.headline).toHaveText(text.en.question);
     await lesson.waitForFigures();
     for (const step of Object.keys(text.en.steps)) {

@@ -11,6 +11,7 @@ export function createRunCalls({
   state,
   bus,
   cluster,
+  installation,
 }: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'lessons'> {
   const requireLocalLab = (): void => void requireCapability(cluster, 'control');
   return {
@@ -42,6 +43,8 @@ export function createRunCalls({
       requireLocalLab();
       return lessons.run(lesson, choice, control?.signal);
     },
+    'lessons.describeComputer': () => installation.describeComputer(),
+    'lessons.saveExample': ({ project, parent }) => installation.saveExample(project, parent),
     'lessons.progress': () => readProgress(state),
     'lessons.updateProgress': ({ lesson, ...change }) => updateProgress(state, lesson, change),
   };

@@ -44,6 +44,15 @@
       onOpen={() => course.openChallenge(challenge.id)}
     />
   {/each}
+  {#if chapter === CHAPTER_IDS.at(-1)}
+    <CourseRow
+      marker={lessons.length + course.chapterChallenges.length + 1}
+      title={t('ending.link')}
+      summary={t('ending.about')}
+      isDone={false}
+      onOpen={() => course.showEnding()}
+    />
+  {/if}
 </ul>
 
 <style>

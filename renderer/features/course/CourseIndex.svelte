@@ -40,6 +40,10 @@
     >
       {t(isNew ? 'course.start' : 'course.continue', { title: nextItem.text[text.language].title })}
     </Button>
+  {:else if done > 0}
+    <Button kind="primary" onclick={() => course.showEnding()} {@attach adoptFocus}
+      >{t('ending.link')}</Button
+    >
   {/if}
 </header>
 <div class="columns">
@@ -70,7 +74,7 @@
       <Progress label={progress} value={done / LESSON_IDS.length} />
       <p>{progress}</p>
       <p>{t('challenge.progress', { solved, count: CHALLENGE_IDS.length })}</p>
-      <button type="button" class="link" onclick={() => (course.isClaimsPageShown = true)}>
+      <button type="button" class="link" onclick={() => (course.page = 'claims')}>
         {t('claims.title')}
       </button>
     </div>

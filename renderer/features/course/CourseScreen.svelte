@@ -1,10 +1,11 @@
 <script lang="ts">
-  /** The Course area: a lesson, a challenge, the table of claims, or the chapters. */
+  /** The Course area: a lesson, a challenge, the table of claims, the last page, or the chapters. */
 
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import ChallengeScreen from '../challenge/ChallengeScreen.svelte';
   import CourseIndex from './CourseIndex.svelte';
   import ClaimsPage from './claims/ClaimsPage.svelte';
+  import EndingPage from './EndingPage.svelte';
   import LessonScreen from './lesson/LessonScreen.svelte';
 
   const { course } = useLabWindow();
@@ -18,8 +19,10 @@
   {#key course.challenge}
     <ChallengeScreen store={course.challenge} />
   {/key}
-{:else if course.isClaimsPageShown}
+{:else if course.page === 'claims'}
   <ClaimsPage />
+{:else if course.page === 'ending'}
+  <EndingPage />
 {:else}
   <CourseIndex />
 {/if}

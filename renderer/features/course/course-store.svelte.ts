@@ -1,8 +1,10 @@
+import { SvelteMap } from 'svelte/reactivity';
 import {
   CHAPTER_IDS,
   CHAPTER_LESSONS,
   type ChallengeId,
   type ChapterId,
+  type ExampleProject,
   LESSON_IDS,
   type LessonId,
 } from '#core/lab-api/course-outline.ts';
@@ -35,7 +37,10 @@ export class CourseStore {
   lesson: LessonStore | null = $state.raw(null);
   /** The open challenge. Null while a lesson is open. */
   challenge: ChallengeStore | null = $state.raw(null);
-  isClaimsPageShown = $state(false);
+  /** The page that is shown when no lesson or challenge is open. */
+  page: 'chapters' | 'claims' | 'ending' = $state('chapters');
+  /** The folder of each example project that was saved from this window. */
+  readonly savedExamples = new SvelteMap<ExampleProject, string>();
   #chapter: ChapterId | undefined = $state();
   /** Keeps the work on each challenge while the learner rereads a lesson. */
   readonly #attempts = new Map<ChallengeId, ChallengeStore>();
@@ -101,7 +106,7 @@ export class CourseStore {
     this.lesson?.cancel();
     this.lesson = null;
     this.challenge = null;
-    this.isClaimsPageShown = false;
+    this.page = 'chapters';
     this.#chapter = chapter;
   }
 
@@ -151,10 +156,26 @@ export class CourseStore {
     else void this.open(next);
   }
 
-  /** Opens the chapter's next unsolved challenge or, if there is none, the next chapter. */
+  /** Opens the chapter's next unsolved challenge or, if there is none, the next chapter or the last page. */
   continueChapter(): void {
+    const next = CHAPTER_IDS[CHAPTER_IDS.indexOf(this.chapter) + 1];
     if (this.nextChallenge) this.openChallenge(this.nextChallenge.id);
-    else this.showChapter(CHAPTER_IDS[CHAPTER_IDS.indexOf(this.chapter) + 1]);
+    else if (next) this.showChapter(next);
+    else this.showEnding();
+  }
+
+  /** Leaves any other page for the last one. */
+  showEnding(): void {
+    this.showChapter();
+    this.page = 'ending';
+  }
+
+  /** Saves an example project in a new folder in `parent`. */
+  async saveExample(project: ExampleProject, parent: string): Promise<void> {
+    this.savedExamples.set(
+      project,
+      await this.#labWindow.session.call('lessons.saveExample', { project, parent }),
+    );
   }
 
   #listItems(chapter: ChapterId): readonly CourseItem[] {

@@ -79,6 +79,34 @@ export const courseEn = {
   'lesson.copy': 'Copy',
   'lesson.keys': 'Try your own keys',
   'lesson.deeper': 'Go deeper',
+  'ending.title': 'Now test a real program',
+  'ending.link': 'Test a real program',
+  'ending.about':
+    'The programs of the last chapter are complete Maven projects. Save one, build it, and let Verify search for a fault that breaks it.',
+  'ending.noJava': 'Java 17 or newer was not found',
+  'ending.install':
+    'Install a JDK from adoptium.net and Maven from maven.apache.org, and start Fencepost again. Until then, you can verify a bundled application that has a bug. It needs neither.',
+  'ending.bundled': 'Verify the bundled example',
+  'ending.save.title': '1. Save a project',
+  'ending.project': 'Project',
+  'ending.project.java-processor': 'Java',
+  'ending.project.java-processor.about': 'Writes exactly one invoice for each order, with the Java client.',
+  'ending.project.spring-processor': 'Spring Boot',
+  'ending.project.spring-processor.about':
+    'Writes exactly one invoice for each order, with a Spring listener.',
+  'ending.project.spring-outbox': 'Spring Boot with a database',
+  'ending.project.spring-outbox.about':
+    'An outbox and an idempotent consumer. The form checks the outbox, with curl. The README has the command that checks both.',
+  'ending.folder': 'Save in',
+  'ending.save': 'Save project',
+  'ending.saved': 'Saved in {directory}',
+  'ending.build.title': '2. Build it',
+  'ending.build':
+    'Run this in the saved folder. It needs JDK 17 or newer and Maven, and the first build downloads libraries.',
+  'ending.verify.title': '3. Search for a fault',
+  'ending.verify':
+    'A search takes several minutes. Then remove a line that the last chapter pointed out, build again, and see what breaks.',
+  'ending.openVerify': 'Open in Verify',
   'claims.title': 'Where Kafka differs from what courses say',
   'claims.about': 'Each statement can be checked on the built-in broker. Older Java clients are emulated.',
   'claims.back': 'Back to the course',

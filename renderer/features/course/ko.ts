@@ -81,6 +81,33 @@ export const courseKo: typeof courseEn = {
   'lesson.copy': '복사',
   'lesson.keys': '내 키로 파티션 계산해 보기',
   'lesson.deeper': '더 알아보기',
+  'ending.title': '이제 실제 프로그램을 검증해 보세요',
+  'ending.link': '실제 프로그램 검증하기',
+  'ending.about':
+    '마지막 장의 프로그램은 그대로 빌드되는 Maven 프로젝트입니다. 하나를 저장해 빌드한 뒤, 어떤 장애에서 깨지는지 검증해 보세요.',
+  'ending.noJava': 'Java 17 이상을 찾지 못했습니다',
+  'ending.install':
+    'adoptium.net에서 JDK를, maven.apache.org에서 Maven을 설치하고 Fencepost를 다시 시작하세요. 설치하지 않아도 버그가 있는 내장 예제는 바로 검증해 볼 수 있습니다.',
+  'ending.bundled': '내장 예제 검증하기',
+  'ending.save.title': '1. 프로젝트 저장',
+  'ending.project': '프로젝트',
+  'ending.project.java-processor': 'Java',
+  'ending.project.java-processor.about': 'Java 클라이언트로 주문마다 청구서를 정확히 하나 발행합니다.',
+  'ending.project.spring-processor': 'Spring Boot',
+  'ending.project.spring-processor.about': 'Spring 리스너로 주문마다 청구서를 정확히 하나 발행합니다.',
+  'ending.project.spring-outbox': 'Spring Boot와 DB',
+  'ending.project.spring-outbox.about':
+    '아웃박스와 멱등 컨슈머입니다. 검증 화면에서는 curl로 아웃박스를 검사합니다. 둘을 함께 검사하는 명령은 README에 있습니다.',
+  'ending.folder': '저장할 위치',
+  'ending.save': '프로젝트 저장',
+  'ending.saved': '저장한 폴더: {directory}',
+  'ending.build.title': '2. 빌드',
+  'ending.build':
+    '저장한 폴더에서 아래 명령을 실행하세요. JDK 17 이상과 Maven이 필요하며, 처음 빌드할 때는 라이브러리를 내려받습니다.',
+  'ending.verify.title': '3. 장애 탐색',
+  'ending.verify':
+    '탐색에는 몇 분이 걸립니다. 끝나면 마지막 장에서 짚은 코드를 한 줄 빼고 다시 빌드해서 무엇이 깨지는지 확인해 보세요.',
+  'ending.openVerify': '검증 화면에서 열기',
   'claims.title': '강의 내용과 실제 Kafka가 다른 점',
   'claims.about':
     '각 내용은 내장 브로커에서 직접 확인할 수 있습니다. 이전 버전의 Java 클라이언트는 에뮬레이션합니다.',

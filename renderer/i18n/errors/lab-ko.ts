@@ -100,6 +100,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.noTopic': '{topic} 토픽이 없습니다.',
   'lab.noTransactionalId': 'transactional.id({transactionalId})를 찾을 수 없습니다.',
   'lab.internalError': '내부 오류: {reason}',
+  'lab.exampleExists': '{path} 폴더가 이미 있습니다. 다른 폴더를 선택하세요.',
   'lab.exportFailed': '{name} 파일을 저장하지 못했습니다: {reason}',
   'lab.openFailed': '{name} 파일을 열지 못했습니다: {reason}',
   'lab.commandFailed': '{process}: {reason}',

@@ -1,0 +1,52 @@
+/** Gives the learner a copy of a project from docs/examples, which the build puts in dist/examples. */
+import { execFile } from 'node:child_process';
+import { cp, mkdir } from 'node:fs/promises';
+import { isAbsolute, join } from 'node:path';
+import { describeDiskError } from '#core/base/disk-error.ts';
+import type { ExampleProject } from '#core/lab-api/course-outline.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+
+const JAVA_VERSION_MIN = 17;
+const JAVA_TIMEOUT_MS = 20_000;
+
+/**
+ * Copies a project into a new folder of its name, and returns that folder. Nothing is overwritten.
+ * @throws {LabError} If `parent` is relative, the folder exists, or it cannot be written.
+ */
+export async function saveExample(
+  examples: string,
+  project: ExampleProject,
+  parent: string,
+): Promise<string> {
+  if (!isAbsolute(parent))
+    throw labError('BAD_INPUT', labMessage('lab.relativePath', { path: parent }), 'hint.fullPath');
+  const path = join(parent, project);
+  try {
+    await mkdir(parent, { recursive: true });
+    await mkdir(path);
+    await cp(join(examples, project), path, { recursive: true });
+    await cp(join(examples, 'README.md'), join(path, 'README.md'));
+    return path;
+  } catch (error) {
+    const failure = error as NodeJS.ErrnoException;
+    if (failure.code === 'EEXIST' && failure.path === path)
+      throw labError('FAILED', labMessage('lab.exampleExists', { path }));
+    throw labError(
+      'FAILED',
+      labMessage('lab.exportFailed', { name: path, reason: describeDiskError(failure) }),
+    );
+  }
+}
+
+/** Returns whether the `java` on the PATH is recent enough for the examples. */
+export function hasJava(): Promise<boolean> {
+  return new Promise((resolve) => {
+    execFile(
+      'java',
+      ['-version'],
+      { timeout: JAVA_TIMEOUT_MS, windowsHide: true },
+      (_error, _stdout, stderr) => resolve(Number(/version "(\d+)/.exec(stderr)?.[1]) >= JAVA_VERSION_MIN),
+    );
+  });
+}

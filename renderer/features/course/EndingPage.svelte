@@ -1,0 +1,142 @@
+<script lang="ts">
+  /** The last page of the course: saves an example project, and opens Verify for it. */
+
+  import FolderOpen from '@lucide/svelte/icons/folder-open';
+  import type { OutputOf } from '#core/lab-api/contract.ts';
+  import { EXAMPLE_PROJECTS, type ExampleProject } from '#core/lab-api/course-outline.ts';
+  import type { ApplicationSettings } from '#core/lab-api/verify-contract.ts';
+  import { desktop } from '../../app/connection/desktop.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import CommandBlock from '../../ui/CommandBlock.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
+  import TextField from '../../ui/controls/TextField.svelte';
+  import Panel from '../../ui/Panel.svelte';
+  import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  import { unquotePath } from '../sources/unquote-path.ts';
+  import { useVerify } from '../verify/verify-store.svelte.ts';
+
+  const COMMAND = 'java -jar target/app.jar';
+  const PROCESSOR = { command: COMMAND, inputs: 'orders:3', outputs: 'invoices:3' };
+  const FORMS: Record<ExampleProject, Partial<ApplicationSettings>> = {
+    'java-processor': PROCESSOR,
+    'spring-processor': PROCESSOR,
+    'spring-outbox': {
+      shape: 'service',
+      command: `${COMMAND} --server.port={port} --database={tmp}/shop.db`,
+      send: 'curl -sf -X PUT localhost:{port}/orders/{id}',
+      outputs: 'orders:3',
+      guarantee: 'at-least-once',
+    },
+  };
+
+  const labWindow = useLabWindow();
+  const { course, session } = labWindow;
+  const verify = useVerify();
+  const { t } = useText();
+  let project: ExampleProject = $state('java-processor');
+  let parent = $state('');
+  let computer: OutputOf<'lessons.describeComputer'> | undefined = $state.raw();
+  const directory = $derived(course.savedExamples.get(project));
+
+  void labWindow.attempt(async () => {
+    computer = await session.call('lessons.describeComputer', null);
+    parent ||= computer.homeDirectory;
+  });
+
+  function save(event: SubmitEvent): void {
+    event.preventDefault();
+    void labWindow.attempt(() => course.saveExample(project, unquotePath(parent)));
+  }
+
+  async function chooseParent(): Promise<void> {
+    parent = (await desktop?.choosePath('workingFolder')) ?? parent;
+  }
+
+  function runBundledExample(): void {
+    labWindow.goTo('verify');
+    void verify.start('faulty');
+  }
+</script>
+
+<ScreenHeader title={t('ending.title')}>
+  <Button onclick={() => course.showChapter()} {@attach (button) => button.focus()}
+    >{t('claims.back')}</Button
+  >
+</ScreenHeader>
+<div class="page">
+  <p>{t('ending.about')}</p>
+  {#if computer?.hasJava === false}
+    <Panel title={t('ending.noJava')} isPadded>
+      <div class="stack">
+        <p>{t('ending.install')}</p>
+        <Button kind="primary" onclick={runBundledExample}>{t('ending.bundled')}</Button>
+      </div>
+    </Panel>
+  {/if}
+  <Panel title={t('ending.save.title')} isPadded>
+    <form class="stack" onsubmit={save}>
+      <SegmentedControl
+        label={t('ending.project')}
+        options={EXAMPLE_PROJECTS.map((value) => ({ value, label: t(`ending.project.${value}`) }))}
+        value={project}
+        onChange={(value) => (project = value)}
+      />
+      <p>{t(`ending.project.${project}.about`)}</p>
+      <div class="row">
+        <TextField label={t('ending.folder')} isMono bind:value={parent} />
+        {#if desktop}
+          <Button icon={FolderOpen} onclick={chooseParent}>{t('verify.browse')}</Button>
+        {/if}
+        <Button type="submit">{t('ending.save')}</Button>
+      </div>
+      <p role="status">{directory === undefined ? '' : t('ending.saved', { directory })}</p>
+    </form>
+  </Panel>
+  <Panel title={t('ending.build.title')} isPadded>
+    <div class="stack">
+      <p>{t('ending.build')}</p>
+      <CommandBlock command="mvn package" />
+    </div>
+  </Panel>
+  <Panel title={t('ending.verify.title')} isPadded>
+    <div class="stack">
+      <p>{t('ending.verify')}</p>
+      <Button
+        kind="primary"
+        disabled={directory === undefined}
+        onclick={() => verify.openForm({ ...FORMS[project], directory: directory ?? '' })}
+        >{t('ending.openVerify')}</Button
+      >
+    </div>
+  </Panel>
+</div>
+
+<style>
+  .page {
+    display: grid;
+    grid-auto-rows: max-content;
+    gap: var(--gutter);
+    max-width: 900px;
+    overflow-y: auto;
+  }
+  .stack {
+    display: grid;
+    justify-items: start;
+    gap: 10px;
+  }
+  .row {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    align-items: end;
+    gap: 10px;
+    width: 100%;
+  }
+  p {
+    font-size: var(--fs-read);
+    line-height: var(--lh-read);
+    overflow-wrap: anywhere;
+  }
+</style>
