@@ -187,10 +187,11 @@ function* listNotTried(
 }
 
 function* listNotes({ trialDetails, settleMs }: SearchState, baseline: Baseline): Iterable<Message> {
-  const { expectation, inputs, output } = baseline;
+  const { expectation, inputs, output, partitions } = baseline;
   const accepted = inputs.filter(({ outcome }) => outcome === 'accepted');
   const handled = listHandledIds(baseline);
-  const dropped = accepted.filter(({ id }) => !handled.has(id)).length;
+  const read = accepted.filter(({ record }) => !record || partitions.includes(partitionName(record)));
+  const dropped = read.filter(({ id }) => !handled.has(id)).length;
   yield verifyMessage(`verify.matching.${expectation?.matching ?? 'check'}`);
   yield verifyMessage('verify.note.baseline', { inputs: accepted.length, outputs: output.length });
   if (expectation?.matching === 'id' && dropped > 0)

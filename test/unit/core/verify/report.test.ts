@@ -99,6 +99,12 @@ test('names unread partitions in the summary of a pass', () => {
   expect([result, summary.text]).toEqual(['passed', expect.stringContaining('never reads orders-1')]);
 });
 
+test('does not describe the input of an unread partition as filtered out', () => {
+  const expectation = { matching: 'id', check: () => [] } as const;
+  const { notes } = report('passed', { baseline: { ...BASELINE, expectation, partitions: ['orders-0'] } });
+  expect(notes.map(({ text }) => text)).toContainEqual(expect.stringContaining('even without faults: 1.'));
+});
+
 test('lists the faults that did not apply or were omitted, and the log snapshot of a forced restart', () => {
   const omitted = [{ fault: toFault('lose-leader after Produce'), reason: 'leaders' }] as const;
   const { notTried, notes } = report('notApplicable restarted', { plan: { faults: [], omitted } });
