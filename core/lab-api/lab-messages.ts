@@ -66,6 +66,8 @@ export const labMessage = defineMessages({
   'lab.tooManyDownloads': '{count} downloads are already pending.',
   'lab.unclosedQuote': 'The quotation mark in "{word}" is not closed. Add the closing one.',
   'lab.shellOperator': '"{word}" needs a shell. Put the commands in a script and run that.',
+  'lab.notSearchOption':
+    '"{word}" is not a search option. In "Other options", enter only options such as --settle 10.',
   'lab.noWorkingDirectory':
     '"{directory}" is not a folder. Enter the full path of the folder in which the command runs.',
   'lab.searchRunning': 'A search is running. Stop it or wait for its end.',

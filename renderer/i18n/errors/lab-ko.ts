@@ -67,6 +67,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.unclosedQuote': '"{word}"의 따옴표가 닫히지 않았습니다. 닫는 따옴표를 추가하세요.',
   'lab.shellOperator':
     '"{word}" 연산자에는 셸이 필요합니다. 명령을 스크립트에 넣고 그 스크립트를 실행하세요.',
+  'lab.notSearchOption':
+    '탐색 옵션이 아닙니다: "{word}". "그 밖의 옵션"에는 --settle 10과 같은 옵션만 입력하세요.',
   'lab.noWorkingDirectory': '"{directory}" 폴더가 없습니다. 명령을 실행할 폴더의 전체 경로를 입력하세요.',
   'lab.searchRunning': '탐색이 진행 중입니다. 중지하거나 끝날 때까지 기다리세요.',
   'lab.searchExited': '탐색 프로세스가 결과 없이 종료되었습니다({status}). 다시 실행하세요.',

@@ -6,6 +6,7 @@ const QUOTED = /"[^"]*"|'[^']*'/g;
 const ARGUMENT = /(?:"[^"]*"|'[^']*'|\S)+/g;
 const SHELL_OPERATOR = /^(&&?|\|\|?|;|<|\d?>.*)$/;
 const TOPIC_OPTIONS = { inputs: '--input', outputs: '--output', deadLetters: '--dead-letter' };
+const NOT_SEARCH_OPTIONS = ['--', '--help', '-h'];
 /** The options that a replay needs again, because a log snapshot does not supply them. */
 const UNSTORED_OPTIONS = ['--port', '--settle', '--send', '--read', '--reset', '--check'];
 
@@ -31,7 +32,21 @@ export function toSearchOptions(settings: ApplicationSettings): readonly string[
       return splitTopicList(value).flatMap((topic) => [TOPIC_OPTIONS[name], topic]);
     return value.trim() === '' ? [] : [`--${name}`, value];
   });
-  return [...fields, '--guarantee', settings.guarantee, ...splitArguments(settings.options)];
+  return [...fields, '--guarantee', settings.guarantee, ...splitOptions(settings.options)];
+}
+
+/**
+ * Splits the options that the user typed.
+ * @throws {LabError} BAD_INPUT for a word that would replace the application's command, or end the process without a search.
+ */
+function splitOptions(line: string): readonly string[] {
+  const words = splitArguments(line);
+  const isValue = (index: number) => /^--[^=]+$/.test(words[index - 1] ?? '');
+  const word = words.find(
+    (each, index) => NOT_SEARCH_OPTIONS.includes(each) || !(each.startsWith('-') || isValue(index)),
+  );
+  if (word !== undefined) throw labError('BAD_INPUT', labMessage('lab.notSearchOption', { word }));
+  return words;
 }
 
 /** Returns the last value of an option, whether it is written as `--name value` or as `--name=value`. */

@@ -57,6 +57,16 @@ test.each([
   expect(findOption(toSearchOptions({ ...FILLED, options }), '--reset')).toBe(expected);
 });
 
+test.each([
+  ['--settle 5 -- node other.js', '--'],
+  ['settle 5', 'settle'],
+  ['--settle 5 10', '10'],
+  ['--settle=5 10', '10'],
+  ['--help', '--help'],
+])('rejects the options %s, which would not search the command in the form', (options, word) => {
+  expect(() => toSearchOptions({ ...FILLED, options })).toThrow(`"${word}" is not a search option`);
+});
+
 test('repeats the commands and the wait for a replay, but not the workload', () => {
   const options = toSearchOptions({ ...FILLED, shape: 'sink', options: '--settle=5 --budget 9' });
   expect(toReplayOptions(options)).toEqual(['--settle', '5', '--read', 'list', '--reset', 'clear']);
