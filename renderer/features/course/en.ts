@@ -153,7 +153,7 @@ export const courseEn = {
   'keyTester.sameAsJava': 'keys that get the same partition as in the Java client',
   'keyTester.client': 'client',
   'keyTester.share':
-    'Going from {partitions} to {after} partitions maps {percent} % of all keys to a different partition.',
+    'Going from {partitions} to {after} partitions maps {percent}% of all keys to a different partition.',
   'keyTester.random': 'random',
   'keyTester.none': 'Type a record key to see its partition.',
 };

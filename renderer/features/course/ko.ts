@@ -154,7 +154,7 @@ export const courseKo: typeof courseEn = {
   'keyTester.sameAsJava': 'Java 클라이언트와 같은 파티션으로 가는 키 수',
   'keyTester.client': '클라이언트',
   'keyTester.share':
-    '파티션을 {partitions}개에서 {after}개로 바꾸면 전체 키의 {percent} %가 다른 파티션으로 갑니다.',
+    '파티션을 {partitions}개에서 {after}개로 바꾸면 전체 키의 {percent}%가 다른 파티션으로 갑니다.',
   'keyTester.random': '무작위',
   'keyTester.none': '키를 입력하면 어느 파티션으로 가는지 보여 줍니다.',
 };

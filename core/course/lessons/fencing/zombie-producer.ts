@@ -68,7 +68,7 @@ const ko: typeof en = {
   },
   experiment: [
     'A는 멈췄기 때문에 차단된 걸까요?',
-    'A를 똑같이 잠깐 멈추되, 새 프로듀서는 띄우지 말아 보세요.',
+    '이번에는 새 프로듀서 없이 A만 잠깐 멈춰 보세요.',
   ],
   control: 'A가 멈춘 동안',
   options: { replaced: 'B로 교체', alone: '교체하지 않음' },
@@ -76,7 +76,7 @@ const ko: typeof en = {
     'A는 {result, select, NONE {트랜잭션을 커밋했습니다} other {{result} 오류로 실패했습니다}}. read_committed 컨슈머가 받은 레코드는 {keys}입니다.',
   takeaway: [
     '펜싱된 프로듀서는 종료해야 합니다',
-    '닫은 뒤 같은 transactional.id로 무작정 다시 만들면 안 됩니다. 그러면 새 프로듀서가 펜싱되어, 둘이 번갈아 서로를 차단하게 됩니다.',
+    '닫은 뒤 같은 transactional.id로 무작정 다시 만들면 안 됩니다. 그러면 작업을 넘겨받은 B가 펜싱되어, 둘이 번갈아 서로를 차단하게 됩니다.',
   ],
 };
 

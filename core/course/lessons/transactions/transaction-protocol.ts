@@ -79,7 +79,7 @@ const ko: typeof en = {
     ],
     prepare: [
       'EndTxn: 코디네이터는 결정부터 기록합니다',
-      '__transaction_state에 PrepareCommit이 기록되면 커밋은 확정되고 commitTransaction()도 반환할 수 있습니다. 지금 코디네이터가 죽더라도 다음 코디네이터가 이 기록을 읽고 마무리합니다.',
+      '__transaction_state에 PrepareCommit이 기록되면 커밋은 확정되고 commitTransaction()도 반환됩니다. 지금 코디네이터가 죽더라도 다음 코디네이터가 이 기록을 읽고 마무리합니다.',
     ],
     marker: [
       'WriteTxnMarkers: 파티션마다 COMMIT 마커를 씁니다',

@@ -4,7 +4,7 @@ const en = {
   claims: {
     C03: {
       statement: 'Adding partitions changes the mapping from keys to partitions, so avoid it.',
-      note: 'Existing records do not move. Going from 3 to 5 partitions remaps about 80 % of keys, and those keys lose their ordering.',
+      note: 'Existing records do not move. Going from 3 to 5 partitions remaps about 80% of keys, and those keys lose their ordering.',
     },
   },
   title: 'Adding partitions to a topic',
@@ -20,7 +20,7 @@ const ko: typeof en = {
   claims: {
     C03: {
       statement: '파티션을 늘리면 키와 파티션의 매핑이 바뀌므로 피하는 것이 좋습니다.',
-      note: '기존 레코드는 옮겨지지 않습니다. 3개에서 5개로 늘리면 키의 약 80 %가 다른 파티션으로 가며, 그 키들의 순서는 보장되지 않습니다.',
+      note: '기존 레코드는 옮겨지지 않습니다. 3개에서 5개로 늘리면 키의 약 80%가 다른 파티션으로 가며, 그 키들의 순서는 보장되지 않습니다.',
     },
   },
   title: '토픽의 파티션 늘리기',

@@ -16,7 +16,7 @@ const en = {
       bars: { P0: 'P0 (slow)' },
     },
     share: {
-      title: "Slow broker's share of the records (even: 33 %)",
+      title: "Slow broker's share of the records (even: 33%)",
       unit: '%',
       bars: PARTITIONER_LABELS.en,
     },
@@ -40,7 +40,7 @@ const ko: typeof en = {
   title: '브로커 하나가 느릴 때의 파티셔닝',
   charts: {
     records: { title: '스티키 2.4(에뮬레이션)의 파티션별 레코드 수', unit: '개', bars: { P0: 'P0(느림)' } },
-    share: { title: '느린 브로커가 받은 비율(균등하면 33 %)', unit: '%', bars: PARTITIONER_LABELS.ko },
+    share: { title: '느린 브로커가 받은 비율(균등하면 33%)', unit: '%', bars: PARTITIONER_LABELS.ko },
   },
   checks: {
     runs: '오류 없이 끝난 설정 수 × 반복 횟수',
