@@ -9,7 +9,7 @@ const INTRODUCTION = `# Course claims
 
 <!-- Generated from core/course by \`npm run docs\`. Do not edit. -->
 
-A claim is a statement from a Kafka course; C08 and C24 go beyond the course. Some claims are outdated or wrong, as the notes explain.
+A claim is a statement from a Kafka course; C08 and C24 go beyond the course. A row without an ID is a wrong version of the claim above it.
 ${CATALOGUE.length} scenarios test ${CLAIM_IDS.length} claims on Fencepost's own brokers and client, which also emulates older Java clients.
 Run one under "Go deeper" at the end of its lesson, or with \`fencepost scenario run C17\`.
 `;
@@ -20,16 +20,16 @@ export function renderClaims(): string {
     const claims = CATALOGUE.flatMap((scenario) => (scenario.chapter === chapter ? scenario.claims : []));
     return [
       `## ${chapter.charAt(0).toUpperCase()}${chapter.slice(1)}\n`,
-      '| ID | Claim | Notes | Lesson | Scenarios |',
-      '| --- | --- | --- | --- | --- |',
-      ...CLAIM_IDS.filter((claim) => claims.includes(claim)).map(renderRow),
+      '| ID | Claim | Status | Notes | Lesson | Scenarios |',
+      '| --- | --- | --- | --- | --- | --- |',
+      ...CLAIM_IDS.filter((claim) => claims.includes(claim)).flatMap(renderRows),
       '',
     ].join('\n');
   });
   return [INTRODUCTION, ...sections].join('\n');
 }
 
-function renderRow(claim: ClaimId): string {
+function renderRows(claim: ClaimId): string[] {
   const text = COURSE_TEXT.en.claims[claim];
   const links = CATALOGUE.filter(({ claims }) => claims.includes(claim)).map(
     ({ id, chapter }) => `[${id}](../core/course/scenarios/${chapter}/${id}/scenario.ts)`,
@@ -37,5 +37,15 @@ function renderRow(claim: ClaimId): string {
   const lessons = LESSONS.filter(({ claims }) => claims.includes(claim)).map(
     (lesson) => lesson.text.en.title,
   );
-  return `| ${[claim, text?.statement, text?.note, lessons.join('; '), links.join(', ')].join(' | ')} |`;
+  return [
+    [claim, text?.statement, text?.status ?? 'true', text?.note, lessons.join('; '), links.join(', ')],
+    ...(text?.misconceptions ?? []).map(({ statement, status, note }) => [
+      '',
+      statement,
+      status,
+      note,
+      '',
+      '',
+    ]),
+  ].map((cells) => `| ${cells.join(' | ')} |`);
 }

@@ -78,7 +78,9 @@ export function formatClaim(
   const { variant, scenario, checks, language } = run;
   const { claims, scenarios } = COURSE_TEXT[language];
   const versions =
-    variant === null ? [] : [variant.release ?? variant.profile, `TV${variant.transactionVersion}`];
+    variant === null
+      ? []
+      : [`built-in broker as ${variant.release ?? variant.profile}`, `TV${variant.transactionVersion}`];
   const labels = [...versions, ...sources];
   const labelSuffix = labels.length === 0 ? '' : ` (${labels.join(', ')})`;
   const heading = `${result.toUpperCase()} ${claim} ${formatConclusion(outcome)}`.trimEnd();

@@ -4,11 +4,22 @@ import type { ClaimId } from './scenario-views.ts';
 /** A language in which the course is available. */
 export type ScenarioLanguage = 'en' | 'ko';
 
-/** A claim from the course notes. */
-export type ClaimText = {
+/** Whether a statement holds in current Kafka. `depends` is for a figure that varies with the load and the machine. */
+export type ClaimStatus = 'true' | 'outdated' | 'false' | 'depends';
+
+/** Something that courses say about Kafka. */
+export type Statement = {
+  /** Defaults to `true`. */
+  readonly status?: ClaimStatus;
   readonly statement: string;
   /** Corrections and version differences. */
   readonly note?: string;
+};
+
+/** A claim from the course notes. Scenarios check its own statement. */
+export type ClaimText = Statement & {
+  /** Wrong versions of the claim that are often taught. */
+  readonly misconceptions?: readonly Statement[];
 };
 
 /** The text of one scenario in one language. */

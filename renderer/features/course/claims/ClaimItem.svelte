@@ -3,16 +3,18 @@
 
   import type { Snippet } from 'svelte';
   import type { InputOf } from '#core/lab-api/contract.ts';
-  import type { ClaimId, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+  import type { Statement } from '#core/lab-api/views/scenario-text.ts';
+  import type { ClaimId, ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailureDetails } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Progress from '../../../ui/Progress.svelte';
   import BarChart from './BarChart.svelte';
   import ClaimResult from './ClaimResult.svelte';
-  import { formatVariant } from './claim-results.ts';
+  import { formatVariant, STATUS_GLYPHS } from './claim-results.ts';
 
   const { claim, children }: { readonly claim: ClaimId; readonly children?: Snippet } = $props();
   const labWindow = useLabWindow();
@@ -34,11 +36,23 @@
   }
 </script>
 
-{#snippet result(run: ScenarioRunView)}
+{#snippet quote({ status = 'true', statement, note }: Statement)}
+  <p>
+    <small><Chip glyph={STATUS_GLYPHS[status]} label={t(`claims.status.${status}`)} /></small>
+    {status === 'true' ? statement : `“${statement}”`}
+  </p>
+  <p>
+    {#if note}
+      <small>{t(status === 'true' ? 'claims.details' : 'claims.actual')}</small> {note}
+    {/if}
+  </p>
+{/snippet}
+
+{#snippet result(run: ScenarioRunView, variants: readonly ScenarioVariant[])}
   {@const messages = courseText?.scenarios[run.scenario]}
   {@const outcome = run.outcomes.find((each) => each.claim === claim)}
   <div class="result">
-    <b class="mono">{formatVariant(run)}</b>
+    <b>{t('claims.result', { variant: formatVariant(run, variants) })}</b>
     {#if run.error}
       <ErrorBlock isBar title={t('lesson.error')} {...formatFailureDetails(run.error, text)} />
     {:else if outcome?.result === 'inconclusive'}
@@ -64,12 +78,9 @@
 {/snippet}
 
 <article aria-label={claim}>
-  <p><small>{t('claims.says', { claim })}</small> {claimText?.statement}</p>
-  <p>
-    {#if claimText?.note}
-      <small>{t('claims.actual')}</small> {claimText.note}
-    {/if}
-  </p>
+  {#each claimText ? [...(claimText.misconceptions ?? []), claimText] : [] as each (each.statement)}
+    {@render quote(each)}
+  {/each}
   {#each scenarios as { id, variants } (id)}
     <div class="row">
       {#if view?.current?.scenario === id}
@@ -86,7 +97,7 @@
             onclick={() => replaceRun({ scenario: id, variant: { profile, transactionVersion } })}
           >
             {variants.length > 1
-              ? t('claims.checkVariant', { variant: formatVariant(variant) })
+              ? t('claims.checkVariant', { variant: formatVariant(variant, variants) })
               : t('claims.check')}
           </Button>
         {/each}
@@ -96,7 +107,7 @@
       {/if}
     </div>
     {#each view?.lastRuns.filter(({ scenario }) => scenario === id) ?? [] as run (run.runId)}
-      {@render result(run)}
+      {@render result(run, variants)}
     {/each}
   {/each}
   {#if children}
@@ -120,7 +131,9 @@
     line-height: var(--lh-read);
   }
   small {
-    display: block;
+    display: flex;
+    align-items: center;
+    min-height: 1.5rem;
     color: var(--text-2);
     font-size: var(--fs-dense);
   }

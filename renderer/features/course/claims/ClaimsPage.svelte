@@ -1,6 +1,7 @@
 <script lang="ts">
-  /** Every claim with links to its lessons. Those that are wrong or depend on the Kafka version come first. */
+  /** Every claim with links to its lessons. Those that are often taught wrongly come first. */
 
+  import type { ClaimStatus } from '#core/lab-api/views/scenario-text.ts';
   import { CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -8,20 +9,21 @@
   import ScreenHeader from '../../../ui/ScreenHeader.svelte';
   import ClaimItem from './ClaimItem.svelte';
 
-  /** The claims that a Kafka release changed. Those without a release were never true as stated. */
-  const DIFFERENCES: readonly { readonly release?: string; readonly claims: readonly ClaimId[] }[] = [
-    { release: '4.0', claims: ['C14', 'C33', 'C40'] },
-    { release: '3.3', claims: ['C06', 'C08'] },
-    { release: '3.0', claims: ['C27'] },
-    { release: '2.4', claims: ['C04'] },
-    { claims: ['C28', 'C41'] },
-  ];
-  const OTHERS = CLAIM_IDS.filter((claim) => !DIFFERENCES.some(({ claims }) => claims.includes(claim)));
-
   const labWindow = useLabWindow();
   const { course } = labWindow;
   const text = useText();
   const { t } = text;
+  const falseClaims = $derived(listClaims('false'));
+  const outdated = $derived(listClaims('outdated'));
+  const others = $derived(CLAIM_IDS.filter((id) => !falseClaims.includes(id) && !outdated.includes(id)));
+
+  /** Returns the claims that have a status, or a misconception with that status. */
+  function listClaims(wanted: ClaimStatus): readonly ClaimId[] {
+    return CLAIM_IDS.filter((id) => {
+      const claim = course.claimText.value?.en.claims[id];
+      return [claim, ...(claim?.misconceptions ?? [])].some((each) => each?.status === wanted);
+    });
+  }
 </script>
 
 {#snippet list(claims: readonly ClaimId[])}
@@ -43,13 +45,13 @@
 </ScreenHeader>
 <div>
   <p>{t('claims.about')}</p>
-  {#each DIFFERENCES as { release, claims } (claims)}
-    <h2>{release ? t('claims.changed', { release }) : t('claims.inexact')}</h2>
-    {@render list(claims)}
-  {/each}
+  <h2>{t('claims.outdated')}</h2>
+  {@render list(outdated)}
+  <h2>{t('claims.false')}</h2>
+  {@render list(falseClaims)}
   <details>
-    <summary>{t('claims.others', { count: OTHERS.length })}</summary>
-    {@render list(OTHERS)}
+    <summary>{t('claims.others', { count: others.length })}</summary>
+    {@render list(others)}
   </details>
 </div>
 

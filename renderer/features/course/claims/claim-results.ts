@@ -1,3 +1,4 @@
+import type { ClaimStatus } from '#core/lab-api/views/scenario-text.ts';
 import type { ClaimOutcome, ScenarioResult, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { GlyphName } from '../../../drawings/glyphs/glyph-name.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
@@ -9,9 +10,16 @@ export function getOutcomeGlyph({ result, verdict }: Pick<ClaimOutcome, 'result'
   return verdict.kind === 'doesNotHold' ? 'contradicted' : 'holds';
 }
 
-/** Formats a variant as client release and transaction version: `4.3.1 TV2`. The transaction version is omitted for clients before 4.0. */
-export function formatVariant({ profile, release = profile, transactionVersion }: ScenarioVariant): string {
-  return profile === '4.x' ? `${release} TV${transactionVersion}` : release;
+/**
+ * Formats a variant as client release and transaction version: `4.3.1 TV2`. The transaction version is omitted for clients before 4.0,
+ * and if it is the same in all of the scenario's `variants`.
+ */
+export function formatVariant(
+  { profile, release = profile, transactionVersion }: ScenarioVariant,
+  variants?: readonly ScenarioVariant[],
+): string {
+  const isFixed = variants?.every((other) => other.transactionVersion === transactionVersion);
+  return profile === '4.x' && !isFixed ? `${release} TV${transactionVersion}` : release;
 }
 
 /** Returns a short label for a claim's result. */
@@ -34,6 +42,14 @@ export function formatClaimResult(
       return verdict.value;
   }
 }
+
+/** The glyph of each status of a statement. */
+export const STATUS_GLYPHS: { readonly [S in ClaimStatus]: GlyphName } = {
+  true: 'holds',
+  outdated: 'depends',
+  false: 'fails',
+  depends: 'observed',
+};
 
 /** The glyph of each check result. */
 export const RESULT_GLYPHS: { readonly [R in ScenarioResult]: GlyphName } = {

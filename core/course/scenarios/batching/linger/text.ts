@@ -7,6 +7,7 @@ const en = {
       note: 'Full batches, flush() and transaction commits do not wait for linger.ms.',
     },
     C14: {
+      status: 'outdated',
       statement: 'linger.ms is 0 by default, so records are sent immediately.',
       note: 'True before 4.0, which changed the default to 5 ms (KIP-1030). Even with 0, records that arrive while the sender is busy are batched.',
     },
@@ -29,6 +30,7 @@ const ko: typeof en = {
       note: '가득 찬 배치, flush(), 트랜잭션 커밋은 linger.ms를 기다리지 않습니다.',
     },
     C14: {
+      status: 'outdated',
       statement: 'linger.ms의 기본값은 0이므로 레코드가 즉시 전송됩니다.',
       note: '4.0 미만의 기본값입니다. 4.0부터는 5 ms입니다(KIP-1030). 0이어도 앞선 요청을 기다리는 동안 들어온 레코드는 배치로 묶입니다.',
     },

@@ -3,6 +3,7 @@ import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 const en = {
   claims: {
     C25: {
+      status: 'depends',
       statement: 'Idempotence reduces throughput by up to 20%.',
       note: 'The figure is an upper bound from early Kafka releases. The result here is the median and range measured on this machine.',
     },
@@ -24,6 +25,7 @@ const en = {
 const ko: typeof en = {
   claims: {
     C25: {
+      status: 'depends',
       statement: '멱등성을 켜면 처리량이 최대 20% 줄어듭니다.',
       note: '초기 Kafka에서 나온 상한값입니다. 여기서는 이 컴퓨터에서 측정한 중앙값과 범위를 보여 줍니다.',
     },

@@ -5,6 +5,13 @@ const en = {
     C27: {
       statement: 'Idempotence is the default since 3.0, and a conflicting setting silently disables it.',
       note: 'The default took effect in 3.0.1, 3.1.1 and 3.2.0. The client only logs an INFO line. More than five requests in flight disables idempotence with a warning before 4.0, and is a ConfigException since 4.0.',
+      misconceptions: [
+        {
+          status: 'outdated',
+          statement: 'The defaults are enable.idempotence=false and acks=1.',
+          note: 'True before 3.0, which changed them to true and all (KIP-679).',
+        },
+      ],
     },
   },
   title: 'When enable.idempotence is not set',
@@ -23,6 +30,13 @@ const ko: typeof en = {
       statement:
         '3.0부터 멱등성이 기본값이며, 명시하지 않은 멱등성은 설정이 충돌하면 오류 없이 자동으로 꺼집니다.',
       note: '실제로는 3.0.1, 3.1.1, 3.2.0부터 적용됩니다. 클라이언트는 INFO 로그만 남깁니다. 동시 요청이 6개 이상이면 4.0 미만에서는 경고와 함께 꺼지고, 4.0부터는 ConfigException이 발생합니다.',
+      misconceptions: [
+        {
+          status: 'outdated',
+          statement: '기본값은 enable.idempotence=false, acks=1입니다.',
+          note: '3.0 미만의 기본값입니다. 3.0부터는 각각 true와 all입니다(KIP-679).',
+        },
+      ],
     },
   },
   title: 'enable.idempotence를 설정하지 않았을 때',

@@ -6,6 +6,13 @@ const en = {
       statement:
         'Idempotence preserves ordering: if batch B1 fails, the broker rejects B2 too, and the producer resends both in order.',
       note: 'Since 1.0 this holds for up to five requests in flight, so max.in.flight.requests.per.connection=1 is unnecessary.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: 'A producer waits for each ACK before it sends the next batch.',
+          note: 'By default, it has up to five requests in flight to each broker.',
+        },
+      ],
     },
   },
   title: 'One of three batches fails, with idempotence',
@@ -23,6 +30,13 @@ const ko: typeof en = {
       statement:
         '멱등성은 순서를 보장합니다. 배치 B1이 실패하면 B2도 거부되고, 프로듀서가 둘을 순서대로 재전송합니다.',
       note: '1.0부터 동시 요청 5개까지 보장되므로 max.in.flight.requests.per.connection=1은 필요 없습니다.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: '프로듀서는 ACK를 받은 뒤에야 다음 배치를 보냅니다.',
+          note: '기본 설정에서는 응답을 기다리지 않고 브로커마다 요청을 5개까지 보냅니다.',
+        },
+      ],
     },
   },
   title: '배치 3개 중 하나가 실패할 때: 멱등성 사용',

@@ -3,8 +3,16 @@ import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 const en = {
   claims: {
     C28: {
-      statement: 'A producer receives a new producer ID (PID) each time it starts.',
-      note: 'True without a transactional.id. With one, the producer ID stays the same and the epoch increases.',
+      statement:
+        'A producer without a transactional.id receives a new producer ID (PID) each time it starts.',
+      note: 'The broker therefore cannot recognise a record that the previous process sent.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: 'Every producer receives a new PID each time it starts.',
+          note: 'With a transactional.id, the PID stays the same and the epoch increases.',
+        },
+      ],
     },
   },
   title: 'The producer ID after a restart',
@@ -19,8 +27,15 @@ const en = {
 const ko: typeof en = {
   claims: {
     C28: {
-      statement: '프로듀서는 시작할 때마다 새 프로듀서 ID(PID)를 받습니다.',
-      note: 'transactional.id가 없을 때의 동작입니다. 있으면 프로듀서 ID는 유지되고 에포크가 올라갑니다.',
+      statement: 'transactional.id가 없는 프로듀서는 시작할 때마다 새 프로듀서 ID(PID)를 받습니다.',
+      note: '그래서 브로커는 이전 프로세스가 보낸 레코드를 알아보지 못합니다.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: '모든 프로듀서는 시작할 때마다 새 PID를 받습니다.',
+          note: 'transactional.id가 있으면 PID는 유지되고 에포크가 올라갑니다.',
+        },
+      ],
     },
   },
   title: '재시작 후의 프로듀서 ID',

@@ -5,6 +5,13 @@ const en = {
     C02: {
       statement: 'Records with the same key go to the same partition.',
       note: 'This requires the same partition count and hash function. Java, kafkajs and franz-go use murmur2; librdkafka uses CRC32 unless partitioner=murmur2_random.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: 'The producer keeps a hash table that maps each key to its partition.',
+          note: 'Nothing is stored. The partition is computed for every record, as the key’s hash modulo the partition count.',
+        },
+      ],
     },
   },
   title: 'Partitioning by key in different clients',
@@ -28,6 +35,13 @@ const ko: typeof en = {
     C02: {
       statement: '키가 같은 레코드는 같은 파티션으로 갑니다.',
       note: '파티션 수와 해시 함수가 같아야 합니다. Java, kafkajs, franz-go는 murmur2를, librdkafka는 partitioner=murmur2_random이 아니면 CRC32를 씁니다.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: '프로듀서는 키와 파티션의 대응을 해시 테이블에 보관합니다.',
+          note: '보관하는 것은 없습니다. 레코드마다 키의 해시를 파티션 수로 나눈 나머지를 계산합니다.',
+        },
+      ],
     },
   },
   title: '클라이언트별 키 파티셔닝',

@@ -4,6 +4,7 @@ import { PARTITIONER_LABELS } from '../partitioner-labels.ts';
 const en = {
   claims: {
     C07: {
+      status: 'depends',
       statement: "Sticky partitioning reduces latency by 30% or more and lowers the producer's CPU usage.",
       note: 'The sticky partitioner comes from KIP-480. The gain depends on the load and on the number of partitions and brokers, so it is measured on this machine.',
     },
@@ -32,6 +33,7 @@ const en = {
 const ko: typeof en = {
   claims: {
     C07: {
+      status: 'depends',
       statement: '스티키 파티셔닝은 지연 시간을 30% 이상 줄이고 프로듀서의 CPU 사용량도 낮춥니다.',
       note: '스티키 파티셔너는 KIP-480에서 도입되었습니다. 효과는 부하, 파티션 수, 브로커 수에 따라 달라지므로 이 컴퓨터에서 직접 측정합니다.',
     },

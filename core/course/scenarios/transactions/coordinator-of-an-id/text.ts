@@ -6,6 +6,13 @@ const en = {
       statement:
         "The hash of a transactional.id selects a partition of __transaction_state. The leader of that partition is the ID's transaction coordinator.",
       note: "The partition is the absolute value of Java's String.hashCode (0 for Integer.MIN_VALUE) modulo the partition count, 50 by default. The topic name starts with two underscores.",
+      misconceptions: [
+        {
+          status: 'false',
+          statement: 'If a transactional.id has no coordinator yet, a new coordinator is created.',
+          note: 'Every broker already runs a coordinator, and FindCoordinator only selects one. The cluster’s first such request creates the topic __transaction_state.',
+        },
+      ],
     },
   },
   title: 'Finding the transaction coordinator',
@@ -29,6 +36,13 @@ const ko: typeof en = {
       statement:
         'transactional.id의 해시로 __transaction_state의 파티션이 정해지고, 그 파티션의 리더가 트랜잭션 코디네이터가 됩니다.',
       note: 'Java String.hashCode의 절댓값(Integer.MIN_VALUE는 0)을 파티션 수(기본 50)로 나눈 나머지입니다. 토픽 이름은 밑줄 2개로 시작합니다.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: 'transactional.id의 코디네이터가 없으면 새 코디네이터가 만들어집니다.',
+          note: '코디네이터는 모든 브로커에서 이미 실행 중이고, FindCoordinator는 그중 하나를 찾을 뿐입니다. 클러스터의 첫 요청 때 만들어지는 것은 __transaction_state 토픽입니다.',
+        },
+      ],
     },
   },
   title: '트랜잭션 코디네이터 찾기',

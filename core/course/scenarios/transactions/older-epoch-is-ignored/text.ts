@@ -6,6 +6,13 @@ const en = {
       statement:
         'initTransactions() stores the transactional.id and its producer ID in the transaction log and increases the epoch. Writes with an older epoch are rejected.',
       note: 'The producer ID changes only after epoch 32766 or 7 days without use. Timeouts and fencing also increase the epoch, as does every transaction since KIP-890.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: 'Writes with an older epoch are ignored.',
+          note: 'They are rejected with INVALID_PRODUCER_EPOCH, so the old producer receives an exception.',
+        },
+      ],
     },
   },
   title: 'Writing with an old epoch',
@@ -27,6 +34,13 @@ const ko: typeof en = {
       statement:
         'initTransactions()는 transactional.id와 프로듀서 ID를 트랜잭션 로그에 기록하고 에포크를 올립니다. 이전 에포크의 쓰기는 거부됩니다.',
       note: '프로듀서 ID는 에포크가 32766을 넘거나 7일간 쓰지 않았을 때만 바뀝니다. 에포크는 타임아웃과 펜싱으로도 올라가며, KIP-890부터는 트랜잭션마다 올라갑니다.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: '이전 에포크의 쓰기는 무시됩니다.',
+          note: '조용히 무시되는 것이 아니라 INVALID_PRODUCER_EPOCH로 거부되며, 이전 프로듀서에는 예외가 발생합니다.',
+        },
+      ],
     },
   },
   title: '이전 에포크로 쓰기',

@@ -1,7 +1,9 @@
+import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
-import { awaitOutcome, runTransaction } from '#core/lab/runs/producer-actions.ts';
+import { runTransaction } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
 import {
   consumeKeys,
   formatMarkers,
@@ -10,9 +12,7 @@ import {
   toBatchRefs,
 } from '../../../steps/log-contents.ts';
 import {
-  checkResponse,
   createOrders,
-  findLastFrame,
   formatStates,
   listStateRecords,
   waitForCompletion,
@@ -20,8 +20,40 @@ import {
 import { text } from './text.ts';
 
 const TIMEOUT_MS = 2_000;
+const FENCED = 'ProducerFencedException';
 
-/** Claim C34: the coordinator aborts a transaction that exceeds its timeout. */
+/** The calls that an application can make first after the timeout. */
+const NEXT_CALLS = {
+  abort: (producer) => producer.abortTransaction(),
+  send: (producer, topic) => producer.send({ topic, value: 'late' }),
+  commit: (producer) => producer.commitTransaction(),
+  offsets: (producer, topic) =>
+    producer.sendOffsetsToTransaction([{ topic, partition: 0, offset: 1 }], {
+      groupId: topic,
+      generationId: -1,
+      memberId: '',
+      groupInstanceId: null,
+    }),
+} satisfies Record<string, (producer: KafkaProducer, topic: string) => Promise<unknown>>;
+type NextCall = keyof typeof NEXT_CALLS;
+
+/** The result of each call and of the attempt to continue, by transaction version, on Apache Kafka 4.3.1 with its Java client. */
+const RESULTS: Record<1 | 2, Record<NextCall, readonly [call: string, recovery: string]>> = {
+  1: {
+    abort: [FENCED, FENCED],
+    send: ['InvalidProducerEpochException', FENCED],
+    commit: [FENCED, FENCED],
+    offsets: [FENCED, FENCED],
+  },
+  2: {
+    abort: ['NONE', 'NONE'],
+    send: ['InvalidProducerEpochException', 'NONE'],
+    commit: ['InvalidTxnStateException', 'InvalidTxnStateException'],
+    offsets: [FENCED, FENCED],
+  },
+};
+
+/** Claim C34: the coordinator aborts a transaction that exceeds its timeout. Whether the producer survives depends on its next call. */
 export const transactionTimesOut: Scenario = {
   id: 'transaction-times-out',
   chapter: 'transactions',
@@ -46,7 +78,12 @@ async function run(context: ScenarioContext): Promise<void> {
     return started;
   });
   await context.step('wait', () => waitForTimeout(context, process, transactionalId));
-  await context.step('afterwards', () => continueAfterTimeout(context, process));
+  await context.step('afterwards', async () => {
+    const retries = await context.createTopic('retries');
+    const calls = Object.keys(NEXT_CALLS) as NextCall[];
+    const producers = await Promise.all(calls.map((call) => timeOut(context, call, retries)));
+    for (const { call, producer } of producers) await checkNextCall(context, producer, call, retries);
+  });
 }
 
 /** Waits for the coordinator's periodic timeout check, because forcing the abort would prove nothing. */
@@ -82,25 +119,48 @@ async function waitForTimeout(
   context.check('delivered', { expected: '[]', observed: keys });
 }
 
-/**
- * Aborts after the timeout. Before KIP-890 the producer is fenced; with KIP-890 it receives the new epoch and can
- * continue.
- */
-async function continueAfterTimeout(context: ScenarioContext, process: LabProcess): Promise<void> {
-  const mark = context.mark();
-  const isTv2 = context.variant.transactionVersion === 2;
-  const abortResult = await awaitOutcome(process.command({ kind: 'abort' }));
-  const frame = findLastFrame(context, mark, { process, api: 'EndTxn' });
-  checkResponse(context, 'endTxn', frame, isTv2 ? 'NONE' : 'PRODUCER_FENCED');
-  const next =
-    abortResult === 'NONE'
-      ? await awaitOutcome(runTransaction(process, createOrders(0, 'o-3'), 'commit'))
-      : abortResult;
-  if (next === 'NONE') await waitForCompletion(context, process);
-  context.check('next', {
-    expected: isTv2 ? 'NONE' : 'PRODUCER_FENCED',
-    observed: next,
-    ok: isTv2 ? next === 'NONE' : next === 'PRODUCER_FENCED' && process.state === 'fenced',
-    process,
+/** Starts a producer for one of the next calls, and lets its transaction time out. */
+async function timeOut(context: ScenarioContext, call: NextCall, topic: string) {
+  const transactionalId = context.addPrefix(call);
+  const producer = context.createProducer({
+    'transactional.id': transactionalId,
+    'transaction.timeout.ms': String(TIMEOUT_MS),
   });
+  await producer.initTransactions();
+  producer.beginTransaction();
+  await producer.send({ topic, value: 'early' });
+  await context.eventually(
+    () => formatStates(listStateRecords(context, transactionalId)).endsWith('CompleteAbort'),
+    'The coordinator did not end the transaction.',
+  );
+  return { call, producer };
+}
+
+/** Makes the call, aborts if it failed, and then tries to commit a new transaction. */
+async function checkNextCall(
+  context: ScenarioContext,
+  producer: KafkaProducer,
+  call: NextCall,
+  topic: string,
+): Promise<void> {
+  const result = await catchException(() => NEXT_CALLS[call](producer, topic));
+  const recovery = await catchException(async () => {
+    if (result !== 'NONE') await producer.abortTransaction();
+    producer.beginTransaction();
+    await producer.send({ topic, value: 'next' });
+    await producer.commitTransaction();
+  });
+  const expected = RESULTS[context.variant.transactionVersion === 2 ? 2 : 1][call];
+  context.check(call, { expected: expected.join(' → '), observed: `${result} → ${recovery}` });
+}
+
+/** Returns `NONE`, or the Java name of the Kafka exception that is the root cause of the action's failure. */
+async function catchException(action: () => Promise<unknown>): Promise<string> {
+  try {
+    await action();
+    return 'NONE';
+  } catch (error) {
+    if (!(error instanceof KafkaError)) throw error;
+    return (error.cause instanceof KafkaError ? error.cause : error).exception;
+  }
 }

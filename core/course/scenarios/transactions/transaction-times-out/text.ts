@@ -4,7 +4,19 @@ const en = {
   claims: {
     C34: {
       statement: 'The coordinator aborts a transaction that does not end within its timeout.',
-      note: 'By default, the timeout is 1 minute, may be up to 15 minutes and is checked every 10 seconds. Before KIP-890 the producer is fenced; with it, the producer can abort and continue.',
+      note: 'By default, the timeout is 1 minute, may be up to 15 minutes and is checked every 10 seconds. With TV2 (KIP-890), the producer survives only if its next call is abortTransaction(), or a send() that fails and is followed by an abort. commitTransaction() is fatal (InvalidTxnStateException), and so is sendOffsetsToTransaction() (ProducerFencedException). With TV1, every path ends in ProducerFencedException.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: 'A transaction times out after one minute without an update.',
+          note: 'The timeout runs from the moment that the first partition is added. Later writes do not restart it.',
+        },
+        {
+          status: 'false',
+          statement: 'ProducerFencedException means that another instance has taken over.',
+          note: 'A timeout also raises the epoch, so a producer can receive it although no other instance exists.',
+        },
+      ],
     },
   },
   title: 'A transaction times out',
@@ -13,8 +25,11 @@ const en = {
     epoch: "Marker's epoch (producer's epoch + 1)",
     states: 'States in __transaction_state',
     delivered: 'Records consumed with read_committed ([] is empty)',
-    endTxn: 'EndTxn error code',
-    next: 'Error when the producer continues',
+    abort: 'Next call is abortTransaction(): its result, then that of a new transaction',
+    send: 'Next call is send(): its result, then that of an abort and a new transaction',
+    commit: 'Next call is commitTransaction(): its result, then that of an abort and a new transaction',
+    offsets:
+      'Next call is sendOffsetsToTransaction(): its result, then that of an abort and a new transaction',
   },
 } satisfies ScenarioText;
 
@@ -22,7 +37,19 @@ const ko: typeof en = {
   claims: {
     C34: {
       statement: '타임아웃 안에 끝나지 않은 트랜잭션은 코디네이터가 중단합니다.',
-      note: '기본 설정에서 타임아웃은 1분, 상한은 15분이고 10초마다 검사합니다. KIP-890 이전에는 프로듀서가 펜싱되지만, 이후에는 트랜잭션을 중단하고 같은 프로듀서를 계속 쓸 수 있습니다.',
+      note: '기본 설정에서 타임아웃은 1분, 상한은 15분이고 10초마다 검사합니다. TV2(KIP-890)에서는 바로 abortTransaction()을 호출하거나, send()가 실패한 뒤 중단할 때만 프로듀서를 계속 쓸 수 있습니다. commitTransaction()은 InvalidTxnStateException, sendOffsetsToTransaction()은 ProducerFencedException으로 실패하며 둘 다 복구할 수 없습니다. TV1에서는 어느 경우든 ProducerFencedException으로 끝납니다.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: '트랜잭션은 1분 동안 상태 갱신이 없으면 타임아웃됩니다.',
+          note: '타임아웃은 첫 파티션이 추가된 순간부터 잽니다. 그 뒤에 레코드를 더 써도 다시 재지 않습니다.',
+        },
+        {
+          status: 'false',
+          statement: 'ProducerFencedException은 다른 인스턴스가 작업을 넘겨받았다는 뜻입니다.',
+          note: '타임아웃으로도 에포크가 올라가므로, 다른 인스턴스가 없어도 이 예외가 발생할 수 있습니다.',
+        },
+      ],
     },
   },
   title: '트랜잭션 타임아웃',
@@ -31,8 +58,10 @@ const ko: typeof en = {
     epoch: '마커의 에포크(프로듀서 에포크 + 1)',
     states: '__transaction_state에 기록된 상태',
     delivered: 'read_committed로 읽은 레코드([]는 없음)',
-    endTxn: 'EndTxn 오류 코드',
-    next: '프로듀서가 계속 진행할 때의 오류',
+    abort: '다음 호출이 abortTransaction()일 때: 그 결과, 새 트랜잭션의 결과',
+    send: '다음 호출이 send()일 때: 그 결과, 중단 후 새 트랜잭션의 결과',
+    commit: '다음 호출이 commitTransaction()일 때: 그 결과, 중단 후 새 트랜잭션의 결과',
+    offsets: '다음 호출이 sendOffsetsToTransaction()일 때: 그 결과, 중단 후 새 트랜잭션의 결과',
   },
 };
 

@@ -3,6 +3,7 @@ import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 const en = {
   claims: {
     C41: {
+      status: 'false',
       statement:
         'A Produce request contains the producer ID, epoch and sequence number, but not the transactional.id.',
       note: 'This is true only of the record batch. The request has had a transactionalId field since 0.11 (Produce v3). It is used for authorisation, for verifying the transaction (3.6) and for adding the partition (4.0).',
@@ -22,6 +23,7 @@ const en = {
 const ko: typeof en = {
   claims: {
     C41: {
+      status: 'false',
       statement: 'Produce 요청에는 프로듀서 ID, 에포크, 시퀀스 번호만 있고 transactional.id는 없습니다.',
       note: '레코드 배치에만 맞는 설명입니다. 요청에는 0.11(Produce v3)부터 transactionalId 필드가 있으며, 권한 확인, 트랜잭션 검증(3.6), 파티션 추가(4.0)에 쓰입니다.',
     },
