@@ -51,11 +51,9 @@
   );
   const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
   const TIMELINE_HEIGHT_PX = 32;
-  /** The demo has its step bar instead of the timeline. */
+  /** The demo has its step bar instead of the timeline, and a lesson has its pages. */
   const timelineHeight = $derived(
-    labWindow.area === 'start' ||
-      labWindow.isDemoShown ||
-      (labWindow.area === 'course' && labWindow.course.lesson === null)
+    labWindow.area === 'start' || labWindow.isDemoShown || labWindow.area === 'course'
       ? 0
       : TIMELINE_HEIGHT_PX,
   );

@@ -53,6 +53,7 @@ export const FIGURE: Field<FigureSpec> = struct({
   ),
   omits: optional(list(oneOf(...FIGURE_LAYERS), FIGURE_LAYERS.length)),
   transactionalId: optional(name),
+  showsProducers: optional(flag),
   incoming: optional(struct({ writer: name, epoch: integer, keys: list(preview, FIGURE_NAMES_MAX) })),
 });
 

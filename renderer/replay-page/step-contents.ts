@@ -20,6 +20,7 @@ const FIGURE_TERMS: { readonly [Diagram in Scene['diagram']]: readonly TermId[] 
   lanes: ['lso', 'hw', 'leo'],
   sequence: ['ack', 'sequence'],
   producer: ['partitioner', 'batchSize', 'lingerMs'],
+  buffer: [],
   replicas: ['isr', 'hw', 'leo'],
 };
 
@@ -33,6 +34,9 @@ const LAYER_TERMS: { readonly [Layer in FigureLayer]: readonly TermId[] } = {
   linger: ['lingerMs'],
   buffer: [],
   producerIds: ['sequence'],
+  lag: [],
+  outcome: [],
+  elr: [],
 };
 
 /** Returns the offset after the last one that a lane draws. */

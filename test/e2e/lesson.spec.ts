@@ -37,7 +37,7 @@ test('a lesson answers a prediction, compares an edited run and saves the progre
   await lesson.steps.nth(3).click();
   await expect(page.getByRole('gridcell', { name: /offset \d/ })).toHaveCount(4);
   await page.keyboard.press('c');
-  await expect(lesson.headline).toContainText('E gets offset 1');
+  await expect(lesson.headline).toContainText('m5 gets offset 1');
   await expect(main).toContainText(/Your answer: 4\s*Correct answer: 1/);
   await lesson.skipToExperiment();
   await expect(await lesson.tryOption('1')).toContainText('partition 0, at offset 4');
@@ -218,6 +218,10 @@ test('checks a claim, cancels a measurement and links to the lesson', { tag: '@l
   await ui.open(lab.url);
   await ui.goTo('Course');
   await ui.button('Where Kafka differs from what courses say').click();
+  await expect(claim('C27')).toContainText(
+    /Outdated\s*“The defaults are.*True\s*Idempotence is the default/s,
+  );
+  await page.getByText(/^The other \d+ claims/).click();
   await claim('C08')
     .getByRole('button', { name: /^Check/ })
     .click();
@@ -228,7 +232,7 @@ test('checks a claim, cancels a measurement and links to the lesson', { tag: '@l
     .getByRole('button', { name: /^Check/ })
     .first()
     .click();
-  await expect(claim('C41')).toContainText('course differs from Kafka');
+  await expect(claim('C41')).toContainText(/Result on the built-in broker.*course differs from Kafka/s);
   await claim('C41')
     .getByRole('button', { name: /^Lesson/ })
     .click();

@@ -3,7 +3,6 @@ import { expectNoViolations } from './accessibility.ts';
 import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
-import { LessonPage } from './pages/lesson-page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -84,20 +83,4 @@ test('changes no view until all have loaded, and skips positions that were passe
   await ui.button('Back to live').click();
   await expect(findCells(page, /offset 0, committed/)).toBeVisible();
   await expect(ui.slider).toBeFocused();
-});
-
-test('keeps a lesson and the slider at the same step, and hides the answer', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
-  const ui = new LabPage(page);
-  const lesson = new LessonPage(page);
-  await ui.open(lab.url);
-  await lesson.start('duplicates');
-  await expect(ui.slider).toBeDisabled();
-  await expect(ui.slider).toHaveAttribute('aria-valuetext', /after the prediction/);
-  await lesson.skipToExperiment();
-  await expect(ui.slider).toBeEnabled();
-  await ui.slider.press('Home');
-  await expect(lesson.steps.first()).toHaveAttribute('aria-current', 'step');
 });

@@ -65,7 +65,7 @@ for (const { id, control, text } of LESSONS.filter((lesson) => SELECTED.includes
       await lesson.start(id);
       for (const step of (await lesson.steps.all()).slice(0, -1)) {
         await step.dispatchEvent('click');
-        await lesson.waitForFigures();
+        await lesson.waitForPage();
         await save();
         // Answers the prediction, and does nothing on other pages.
         await page.keyboard.press('a');

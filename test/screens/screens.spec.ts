@@ -23,7 +23,7 @@ async function study({ page, guide, choose, draw }: Part): Promise<void> {
   const main = page.getByRole('main');
   for (const name of ['Delivery guarantees', 'At least once'])
     await main.getByText(guide.label(name), { exact: true }).click();
-  await lesson.waitForFigures();
+  await lesson.waitForPage();
   const next = guide.find('button', 'Next', main);
   await next.click();
   await next.click();

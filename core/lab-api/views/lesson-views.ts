@@ -62,6 +62,8 @@ export type LessonRunView = {
   /** The source ID of its stopped cluster, which exists until another lesson runs. */
   readonly source: string;
   readonly transactionVersion: TransactionVersion;
+  /** Whether the run had a transactional ID, so that its figures depend on the transaction version. */
+  readonly isTransactional: boolean;
   readonly startedAtMs: number;
   readonly endedAtMs: number;
   readonly steps: readonly LessonStep[];

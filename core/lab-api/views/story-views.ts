@@ -57,7 +57,7 @@ export type Narration =
   | ({ readonly kind: 'text' } & Bilingual<{ readonly headline: string; readonly body: string }>);
 
 /** The diagrams that a step can show. `fencing` is the demo's: the producers of one ID, their coordinator and the lanes. */
-export const FIGURE_DIAGRAMS = ['fencing', 'lanes', 'sequence', 'producer', 'replicas'] as const;
+export const FIGURE_DIAGRAMS = ['fencing', 'lanes', 'sequence', 'producer', 'buffer', 'replicas'] as const;
 
 /** The details that a figure can leave out, so that a lesson draws only what it has explained. */
 export const FIGURE_LAYERS = [
@@ -67,6 +67,9 @@ export const FIGURE_LAYERS = [
   'linger',
   'buffer',
   'producerIds',
+  'lag',
+  'outcome',
+  'elr',
 ] as const;
 export type FigureLayer = (typeof FIGURE_LAYERS)[number];
 
@@ -96,11 +99,14 @@ export type PendingBatch = {
 /** A description of a step's figure, from which `story.scene` builds a `Scene`. */
 export type FigureSpec = {
   readonly diagram: (typeof FIGURE_DIAGRAMS)[number];
+  /** Empty for a step that has only text. */
   readonly panels: readonly FigurePanel[];
   readonly omits?: readonly FigureLayer[] | undefined;
   /** For `fencing` and `lanes`: the ID whose producers and coordinator are drawn. */
   readonly transactionalId?: string | undefined;
   readonly incoming?: PendingBatch | undefined;
+  /** For `lanes`: also draws the state of each lab producer. */
+  readonly showsProducers?: boolean | undefined;
 };
 
 /** One narrated position of a history. */
@@ -164,11 +170,13 @@ export type Scene = {
       readonly lanes: readonly LaneView[];
       readonly incoming: PendingBatch | null;
     })
-  | ({ readonly diagram: 'lanes'; readonly epochs?: SceneEpochs | undefined } & ScenePanels<
-      readonly LaneView[]
-    >)
+  | ({
+      readonly diagram: 'lanes';
+      readonly epochs?: SceneEpochs | undefined;
+      readonly producers?: readonly Pick<ProcessView, 'id' | 'state'>[];
+    } & ScenePanels<readonly LaneView[]>)
   | ({ readonly diagram: 'sequence' } & ScenePanels<SequenceView>)
-  | ({ readonly diagram: 'producer' } & ScenePanels<ProducerDiagramView | null>)
+  | ({ readonly diagram: 'producer' | 'buffer' } & ScenePanels<ProducerDiagramView | null>)
   | ({ readonly diagram: 'replicas' } & ScenePanels<ReplicaDiagramView | null>)
 );
 

@@ -21,6 +21,8 @@
   const text = useText();
   const lab = $derived(session.lab);
   const isStart = $derived(labWindow.area === 'start');
+  /** A lesson's pages need neither the source nor the search. Their shortcuts still work. */
+  const isLesson = $derived(labWindow.area === 'course' && labWindow.isLessonShown);
   /** Lessons and trials run on clusters of their own, so their areas do not show the settings of the lab's cluster. */
   const hasClusterControls = $derived(!isStart && labWindow.area !== 'course' && labWindow.area !== 'verify');
 </script>
@@ -29,16 +31,18 @@
   <span class="wordmark"
     ><Glyph name="fenced" size={20} isInherited /><span>{text.t('app.wordmark')}</span></span
   >
-  {#if lab}
+  {#if lab && (!isLesson || panels.isSourceMenuOpen)}
     <SourceSelector />
     <SourceFacts {lab} {hasClusterControls} />
   {/if}
   <span class="space"></span>
-  <button type="button" class="search" onclick={() => panels.togglePalette()}>
-    <Search size={14} strokeWidth={1.5} aria-hidden="true" />
-    <span>{text.t('bar.search')}</span>
-    <kbd>{formatShortcut('Ctrl K')}</kbd>
-  </button>
+  {#if !isLesson}
+    <button type="button" class="search" onclick={() => panels.togglePalette()}>
+      <Search size={14} strokeWidth={1.5} aria-hidden="true" />
+      <span>{text.t('bar.search')}</span>
+      <kbd>{formatShortcut('Ctrl K')}</kbd>
+    </button>
+  {/if}
   {#if lab && source.capabilities.hasBrokerControl && hasClusterControls}
     <TransactionVersionControl />
   {/if}

@@ -2,7 +2,6 @@
   /** Renders the visible part of a lane as SVG, or on a viewport-sized canvas above 400 marks. */
 
   import { keyBy } from '../../ui/key-by.ts';
-  import { useLayers } from '../figure-layers.ts';
   import Hatches from '../marks/Hatches.svelte';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
   import MarkCanvas from '../marks/MarkCanvas.svelte';
@@ -25,7 +24,6 @@
   }
 
   const { visiblePart, hatchId, animator, isBurst, hasNewMarker, width, scrollLeft }: Props = $props();
-  const draws = useLayers();
   const scene = $derived(visiblePart.scene);
 </script>
 
@@ -58,9 +56,7 @@
     {#each keyBy(visiblePart.rows, (group) => group.key) as [key, group] (key)}
       <g><Marks marks={group.marks} {hatchId} /></g>
     {/each}
-    {#each scene.flags.filter(
-      ({ key }) => key === 'lso' || draws('logEnd'),
-    ) as flag (`${flag.key} ${scene.cellWidth}`)}
+    {#each scene.flags as flag (`${flag.key} ${scene.cellWidth}`)}
       <g class="flag" style:transform="translateX({flag.x}px)"><Marks marks={flag.marks} {hatchId} /></g>
     {/each}
     {#if scene.barrier.length > 0}

@@ -5,6 +5,7 @@
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import FollowButton from '../../ui/controls/FollowButton.svelte';
+  import { useLayers } from '../figure-layers.ts';
   /**
    * Draws one partition: batches by offset, a span from each transaction's first record to its marker, flags for the
    * LSO, high watermark and LEO, consumer rows, and rejected writes to the right of the log end.
@@ -41,6 +42,7 @@
   const { lane, size, cellCount, isSelected, isLinked, incoming, onSelect, onOpen, onTable }: Props =
     $props();
 
+  const draws = useLayers();
   const text = useText();
   const hatchId = $props.id();
   const animator = new LaneAnimator();
@@ -55,7 +57,7 @@
   let hasNewMarker = $state(false);
 
   const name = $derived(partitionName(lane));
-  const scene = $derived(layoutLane(lane, { size, width, t: text.t, cellCount, incoming }));
+  const scene = $derived(layoutLane(lane, { size, width, t: text.t, cellCount, incoming, draws }));
   const consumerNames = $derived(
     lane.consumers.map(({ isolation, deliveredCount, countedFrom, blockingLso }) =>
       text.t('lane.consumerName', {

@@ -41,7 +41,7 @@ export interface CellBox {
   readonly isFirst: boolean;
   readonly isLast: boolean;
   readonly text: string | null;
-  /** Drawn on a second line. */
+  /** Drawn on a second line, in a lane that shows values or on a stage. */
   readonly value?: string;
   /** Whether the record was appended twice. In contrast, status `duplicate` means the broker deduplicated it. */
   readonly isDuplicate?: boolean;
@@ -91,7 +91,7 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
   const start = cell.x + (isNarrow ? 5 : 7);
   const glyphX = cell.x + cell.width - glyphSize - 4;
   const availableWidth = glyphX - start - 2;
-  if (cell.value !== undefined) {
+  if (cell.value !== undefined && context.showsValues && !(context.isStage && cell.value === text)) {
     const valueSize = context.isStage ? STAGE_TEXT_SIZE : 10;
     const value = fitText(cell.value, cell.width - 9, { size: valueSize });
     return [
@@ -126,15 +126,22 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
   ];
 }
 
-/** Draws the key as large as the cell allows, above the glyph. */
+/** Draws the key as large as the cell allows, above its status or, for a record outside a transaction, its value. */
 function drawCentredContent({ geometry, cellWidth }: LaneContext, cell: CellBox, key: string): Mark[] {
   const { blockY, keySize, glyphSize } = geometry;
   const width = cellWidth - BATCH_GAP - 6;
   const size = [keySize, 12].find((each) => measureText(key, { size: each }) <= width) ?? STAGE_TEXT_SIZE;
   const text = fitText(key, width, { size });
   const centre = cell.x + cell.width / 2;
+  const drawLine = (line: string, y: number, size: number) =>
+    drawKey(cell, { x: centre - measureText(line, { size }) / 2, y: blockY + y, text: line, size });
+  if (cell.status === 'plain' && !cell.isDuplicate) {
+    if (cell.value === undefined || cell.value === key) return drawLine(text, 24, size);
+    const value = fitText(cell.value, width, { size: STAGE_TEXT_SIZE });
+    return [...drawLine(text, 16, size), ...drawLine(value, 31, STAGE_TEXT_SIZE)];
+  }
   return [
-    ...drawKey(cell, { x: centre - measureText(text, { size }) / 2, y: blockY + 16, text, size }),
+    ...drawLine(text, 16, size),
     ...drawGlyph(cell.isDuplicate ? 'duplicate' : cell.status, {
       x: centre - glyphSize / 2,
       y: blockY + 23,
@@ -237,11 +244,8 @@ function drawBatch(
       isLast,
       isDuplicate,
       text: column.record === null ? missingText : (column.record.key ?? column.record.value),
-      ...(context.showsValues &&
-        column.record !== null && {
-          text: column.record.key ?? 'null',
-          value: column.record.value ?? 'null',
-        }),
+      ...(column.record !== null && { value: column.record.value ?? 'null' }),
+      ...(context.showsValues && column.record !== null && { text: column.record.key ?? 'null' }),
     });
   });
   return from === 0 && (context.showsValues || isDuplicate)
@@ -333,7 +337,7 @@ function drawMarker(context: LaneContext, x: number, batch: LaneBlock['batch']):
   const labels = [context.t('lane.epoch', { epoch: batch.producerEpoch }), `e${batch.producerEpoch}`];
   const style = { size: context.isStage ? STAGE_TEXT_SIZE : Math.min(10, size ?? 10), fill: 'text-2' };
   const epoch = findFittingLabel(labels, availableWidth - 3, style);
-  if (epoch !== undefined) {
+  if (epoch !== undefined && context.draws('producerIds')) {
     const y = size === undefined ? middle + 4 : middle + 10;
     marks.push(drawText(epoch, [left + 18.5, y], style));
   }

@@ -53,7 +53,7 @@ export function measureFlagRoom(context: FlagContext): number {
 /** Positions the offset flags. A flag points left if its label does not fit on the right. */
 export function layoutFlags(context: LaneContext, bottom: number): LaneFlag[] {
   if (context.columns.columns.length === 0 && context.lane.logEndOffset === 0) return [];
-  const placed = placeFlags(context);
+  const placed = placeFlags(context).filter(({ plan }) => plan.isLso || context.draws('logEnd'));
   return placed.map(({ plan, x, w }, index) => {
     const next = placed[index + 1];
     const room = (next ? next.x : context.trackWidth) - x;

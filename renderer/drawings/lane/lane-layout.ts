@@ -48,6 +48,8 @@ export interface LaneLayoutOptions {
   /** Number of cells to fit. Defaults to the lane's own count. */
   readonly cellCount?: number | undefined;
   readonly incoming?: IncomingBatch | null;
+  /** Defaults to drawing every layer. */
+  readonly draws?: LaneContext['draws'];
 }
 
 /** Returns the number of cells a lane needs for its offsets, a rejected write and the log end flag. */
@@ -83,13 +85,12 @@ function findFold({ columns }: LaneColumns, lastStableOffset: number, count: num
  * the labels stay fixed while the track scrolls. Positions along the track come from `LaneColumns`.
  */
 export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScene {
-  const { size, width, t, incoming = null } = options;
+  const { size, width, t, incoming = null, draws = () => true } = options;
   const showsValues = lane.members !== undefined;
   const memberCount = lane.members?.length ?? 0;
   const geometry = LANE_GEOMETRY[showsValues && size === 'compact' ? 'normal' : size];
   const isStage = size === 'stage';
-  const hasShortLabels = isStage && memberCount === 0;
-  const left = hasShortLabels
+  const left = isStage
     ? measureStageLabels(lane)
     : getLabelWidth(width) + measureLongCounts(lane) + measureCountUnit(lane, t);
   const cells = options.cellCount ?? countLaneCells(lane, incoming !== null);
@@ -119,6 +120,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     incoming,
     showsValues,
     isStage,
+    draws,
     t,
   };
   const consumersBottom =
@@ -132,7 +134,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     labelWidth: left,
     trackWidth: context.trackWidth,
     cellWidth,
-    label: hasShortLabels ? drawStageLabels(context, left) : drawLabels(context, left),
+    label: isStage ? drawStageLabels(context, left) : drawLabels(context, left),
     background: [...drawBackground(context), ...gaps],
     spans: drawTransactionSpans(context, transactions),
     blocks,
@@ -226,14 +228,15 @@ function measureStageLabels({ consumers }: LaneView): number {
 }
 
 function drawStageLabels(context: LaneContext, left: number): Mark[] {
-  const { geometry, name, t } = context;
+  const { geometry, lane, name, t } = context;
   const middle = geometry.blockY + geometry.blockHeight / 2;
   const partition = fitMiddle(abbreviateNamePrefix(name), left - LABEL_GAP, STAGE_LABEL_STYLE);
   return [
     drawText(t('sequence.log'), [0, middle - 3], { size: 13, weight: 600, font: 'ui', fill: 'text-1' }),
     drawText(partition, [0, middle + 12], STAGE_LABEL_STYLE),
     drawText(t('lane.offset'), [0, geometry.offsetY], CAPTION_STYLE),
-    ...ISOLATION_LEVELS.flatMap((isolation, row) => {
+    ...drawMemberLabels(context, left - LABEL_GAP),
+    ...(lane.members?.length ? [] : ISOLATION_LEVELS).flatMap((isolation, row) => {
       const y = geometry.consumerY[row as 0 | 1] + geometry.consumerHeight / 2 + 3.7;
       return findConsumer(context, isolation) ? drawText(isolation, [0, y], STAGE_LABEL_STYLE) : [];
     }),

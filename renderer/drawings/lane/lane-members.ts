@@ -38,10 +38,12 @@ function formatProgress({ committedOffset, lag }: LaneMemberView, t: Translate):
 }
 
 /** Draws the members' names in a label column of `width` pixels. */
-export function drawMemberLabels({ lane, geometry, t }: LaneContext, width: number): Mark[] {
+export function drawMemberLabels({ lane, geometry, draws, t }: LaneContext, width: number): Mark[] {
   return (lane.members ?? []).flatMap((member, row) => {
     const y = getMemberY(geometry, row);
-    const [name, detail] = formatLabels(member, t);
+    const [name, detail] = draws('lag')
+      ? formatLabels(member, t)
+      : [t('lane.group', { groupId: member.groupId }), ''];
     return [
       drawText(fitMiddle(name, width, NAME_STYLE), [0, y + 12], { ...NAME_STYLE, fill: 'text-1' }),
       drawText(fitMiddle(detail, width, { size: 10.5 }), [0, y + 27], { size: 10.5, fill: 'text-2' }),
@@ -56,10 +58,28 @@ export function drawMemberRows(context: LaneContext): MarkGroup[] {
     const y = getMemberY(geometry, row);
     // The records that an external consumer received are unknown, so its row shows only the lag.
     const isExternal = member.role === null;
-    const marks = drawLag(context, member, y + (isExternal ? 0 : geometry.consumerHeight) + 11);
+    const draw = context.draws('lag') ? drawLag : drawCommittedOffset;
+    const marks = draw(context, member, y + (isExternal ? 0 : geometry.consumerHeight) + 11);
     const cells = isExternal ? [] : drawConsumerRow(context, member, y);
     return [...cells, { key: `lag${row}`, x: 0, width: trackWidth, marks }];
   });
+}
+
+/** Draws a pointer to the committed offset. */
+function drawCommittedOffset(
+  { columns, t }: LaneContext,
+  { committedOffset }: LaneMemberView,
+  y: number,
+): Mark[] {
+  if (committedOffset === null) return [];
+  const x = columns.getX(committedOffset) + 3;
+  return [
+    { kind: 'path', d: `M${x} ${y + 3}l6-11 6 11z`, fill: 'accent' },
+    drawText(t('lane.committed', { offset: committedOffset }), [x + 17, y + 2], {
+      ...NAME_STYLE,
+      fill: 'text-1',
+    }),
+  ];
 }
 
 /** Draws an arrow from the committed offset to the high watermark, and labels both. */

@@ -2,6 +2,7 @@
 
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import type { FigureLayer } from '#core/lab-api/views/story-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import type { Mark } from '../marks/mark.ts';
 import type { LaneColumns } from './lane-columns.ts';
@@ -28,6 +29,8 @@ export interface LaneContext {
   readonly showsValues: boolean;
   /** Whether the lane's size is `stage`. */
   readonly isStage: boolean;
+  /** Returns false for a layer that the enclosing figure omits. */
+  readonly draws: (layer: FigureLayer) => boolean;
   readonly t: Translate;
 }
 

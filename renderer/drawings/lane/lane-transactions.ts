@@ -2,7 +2,7 @@ import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { drawLine, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel } from '../marks/text-width.ts';
 import { getMarkerX } from './lane-blocks.ts';
-import { formatProducerLabels } from './lane-labels.ts';
+import { formatProducer, formatProducerLabels } from './lane-labels.ts';
 import type { LaneContext, MarkGroup } from './lane-scene.ts';
 
 /** A transaction as drawn in a lane: its batches, its marker and the level of its span. */
@@ -196,7 +196,10 @@ function drawLabel(
       ? context.columns.getX(context.lane.logEndOffset) - 3
       : Number.POSITIVE_INFINITY;
   const room = Math.min(poleX, nextX, markerEdge, lineX) - start;
-  const text = findFittingLabel(formatProducerLabels(first, context.t), room, LABEL_STYLE);
+  const labels = context.draws('producerIds')
+    ? formatProducerLabels(first, context.t)
+    : [formatProducer(first, context.t)];
+  const text = findFittingLabel(labels, room, LABEL_STYLE);
   if (text === undefined) return [];
   const colour = COLOURS[transaction.status];
   const y = context.geometry.labelY;

@@ -7,7 +7,7 @@
   import { keyBy } from '../../ui/key-by.ts';
   import { useLayers } from '../figure-layers.ts';
   import BufferGauge from './BufferGauge.svelte';
-  import { formatBatchResult, formatFill, formatRecordName, getTone } from './batch-labels.ts';
+  import { formatBatchResult, formatFill, formatRecordName, getTone, holdsMemory } from './batch-labels.ts';
   import LingerClock from './LingerClock.svelte';
   import { type ColumnLayout, getScaleBytes, stackRecords } from './producer-layout.ts';
 
@@ -22,10 +22,11 @@
   const draws = useLayers();
   const text = useText();
   const LABELLED_BAR_WIDTH_MIN_PX = 70;
-  const WAITING_LABEL_WIDTH_MIN_PX = 130;
+  const WIDE_BAR_WIDTH_MIN_PX = 130;
   const { batchSize, lingerMs } = $derived(view.accumulator);
   const scaleBytes = $derived(getScaleBytes(view));
   const isNarrow = $derived(layout.barWidth < LABELLED_BAR_WIDTH_MIN_PX);
+  const isWide = $derived(layout.barWidth >= WIDE_BAR_WIDTH_MIN_PX);
   const sent = $derived(new Set(view.requests.flatMap(({ batches }) => batches.map(({ batch }) => batch))));
   let height = $state(0);
   let focusedPartition = $state<number>();
@@ -47,9 +48,7 @@
           <strong>P{partition}</strong>
           {#if waitingCount > 0}
             {@const waiting = text.t('batches.waiting', { count: waitingCount })}
-            <span title={waiting}
-              >{layout.barWidth >= WAITING_LABEL_WIDTH_MIN_PX ? waiting : `+${waitingCount}`}</span
-            >
+            <span title={waiting}>{isWide ? waiting : `+${waitingCount}`}</span>
           {/if}
         </div>
         {#if batch}
@@ -59,7 +58,7 @@
           {@const blocks = isNarrow ? [] : stackRecords(batch, filledHeight)}
           <button
             type="button"
-            class="bar"
+            class={['bar', { freed: !holdsMemory(batch) }]}
             title="P{partition}, {count}, {text.t('batches.bytes', {
               bytes,
             })}, {formatBatchResult(text.t, batch)}"
@@ -78,7 +77,8 @@
               </span>
             {/each}
           </button>
-          <div class="fill">{formatFill(text.t, batch, batchSize, isNarrow)}</div>
+          {@const fill = formatFill(text.t, batch, batchSize, isNarrow)}
+          <div class="fill">{holdsMemory(batch) || !isWide ? fill : text.t('batches.freed', { fill })}</div>
         {:else}
           <div class="bar none">{isNarrow ? '' : text.t('batches.none')}</div>
         {/if}
@@ -207,6 +207,18 @@
     font-weight: var(--fw-medium);
     line-height: 1.2;
     transition: height var(--ms-2) var(--ease-out);
+  }
+  /* Only the outline of a completed batch remains, so that its size can still be compared with batch.size. */
+  .freed,
+  .freed .block {
+    border-color: var(--line-control);
+    border-style: none dashed dashed;
+    border-width: 1px;
+    background: none;
+    color: var(--text-3);
+  }
+  .freed .block {
+    border-style: dashed none none;
   }
   .header {
     border-style: dotted;

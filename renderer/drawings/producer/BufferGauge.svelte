@@ -3,6 +3,7 @@
   import type { ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { formatBytes } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { formatBlockedSend } from './batch-labels.ts';
   import { listBufferCells } from './producer-layout.ts';
 
   const { view, nowMs }: { readonly view: ProducerDiagramView; readonly nowMs: number } = $props();
@@ -12,8 +13,7 @@
 
 <div class="buffer" data-tone={blockedSend && (blockedSend.hasFailed ? 'failed' : 'early')}>
   {#if blockedSend}
-    {@const ms = Math.max(0, accumulator.maxBlockMs - Math.max(0, nowMs - blockedSend.sinceMs))}
-    <strong>{blockedSend.hasFailed ? text.t('batches.exhausted') : text.t('batches.blocked', { ms })}</strong>
+    <strong>{formatBlockedSend(text.t, view, nowMs)}</strong>
   {/if}
   <code class="gauge" title={text.t('batches.bufferHint')}>
     buffer.memory

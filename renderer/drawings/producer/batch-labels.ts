@@ -1,9 +1,13 @@
 /** The labels and colours of producer batches. */
-import type { AppendedRecordView, ProducerBatchView } from '#core/lab-api/views/producer-diagram-views.ts';
+import type {
+  AppendedRecordView,
+  ProducerBatchView,
+  ProducerDiagramView,
+} from '#core/lab-api/views/producer-diagram-views.ts';
 import { formatOffsets } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 
-/** Returns the colour class of a batch: not sent yet, sent when full, sent before it was full, or failed. */
+/** Returns the colour class of a batch: not sent or not answered yet, sent when full, sent before it was full, or failed. */
 export function getTone({
   state,
   closed,
@@ -11,8 +15,24 @@ export function getTone({
   error,
 }: ProducerBatchView): 'pending' | 'full' | 'early' | 'failed' {
   if (error !== null || state === 'lost' || state === 'abandoned' || state === 'split') return 'failed';
-  if (sentBytes === null) return 'pending';
+  if (sentBytes === null || state === 'inFlight') return 'pending';
   return closed?.reason === 'full' || closed?.reason === 'noRoom' ? 'full' : 'early';
+}
+
+/** Returns true until a batch completes and its memory is freed. */
+export function holdsMemory({ state }: ProducerBatchView): boolean {
+  return state === 'open' || state === 'closed' || state === 'inFlight' || state === 'retrying';
+}
+
+/** Describes a send() that waits for memory or has timed out. Returns undefined if there is none. */
+export function formatBlockedSend(
+  t: Translate,
+  { accumulator, blockedSend }: ProducerDiagramView,
+  nowMs: number,
+): string | undefined {
+  if (blockedSend === null) return undefined;
+  const ms = Math.max(0, accumulator.maxBlockMs - Math.max(0, nowMs - blockedSend.sinceMs));
+  return blockedSend.hasFailed ? t('batches.exhausted') : t('batches.blocked', { ms });
 }
 
 /** Returns a record's key, or its value if it has no key. */

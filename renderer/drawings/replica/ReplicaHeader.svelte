@@ -4,6 +4,7 @@
   import type { Leadership, ReplicaView } from '#core/lab-api/views/replica-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
+  import { useLayers } from '../figure-layers.ts';
   import { findMembership, findRole } from './replica-labels.ts';
 
   interface Props {
@@ -25,7 +26,8 @@
   const { t } = useText();
   const { nodeId, state } = $derived(broker);
   const role = $derived(findRole(nodeId, leadership));
-  const membership = $derived(findMembership(nodeId, leadership));
+  const draws = useLayers();
+  const membership = $derived(findMembership(nodeId, draws('elr') ? leadership : { ...leadership, elr: [] }));
 </script>
 
 <div>

@@ -5,6 +5,7 @@
   import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import TermText from '../../ui/terms/TermText.svelte';
+  import { useLayers } from '../figure-layers.ts';
 
   interface Props {
     readonly view: ReplicaDiagramView;
@@ -15,6 +16,7 @@
   }
 
   const { view, minIsr, chooser }: Props = $props();
+  const draws = useLayers();
   const { t } = useText();
   const { leader, leaderEpoch, replicas, isr, elr = [] } = $derived(view.leadership);
 
@@ -42,7 +44,7 @@
   >
   <span><TermText text={t('replica.leaderEpoch')} /> <b>{leaderEpoch}</b></span>
   <span><TermText text="ISR" /> <b>{formatBrokers(isr)}</b></span>
-  {#if elr.length > 0}
+  {#if elr.length > 0 && draws('elr')}
     <span><TermText text="ELR" /> <b>{formatBrokers(elr)}</b></span>
   {/if}
 </div>

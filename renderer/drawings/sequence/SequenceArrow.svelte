@@ -68,6 +68,8 @@
   .leftward:is(.lost, .held) {
     align-self: end;
   }
+  /* A step of a story can be about any request. */
+  :global(.current) .message:not(.rejected),
   .main {
     color: var(--text-1);
     font-size: var(--title-size);

@@ -11,6 +11,7 @@
   import { type MessageParams, useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
+  import { useLayers } from '../figure-layers.ts';
   import Glyph from '../glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
   import { formatRecord, formatRecords } from './sequence-labels.ts';
@@ -31,6 +32,7 @@
   } as const;
 
   const { view, onSelect }: Props = $props();
+  const draws = useLayers();
   const text = useText();
 
   function formatCell({ record, status, offset, lastOffset }: LogCell): string {
@@ -96,7 +98,7 @@
         {/if}
       </div>
     </div>
-    {#if log.outcome}
+    {#if log.outcome && draws('outcome')}
       {@const glyph = OUTCOME_GLYPHS[log.outcome.kind]}
       {@const params = toParams(log.outcome)}
       <div class="outcome">

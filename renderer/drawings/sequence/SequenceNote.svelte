@@ -48,7 +48,7 @@
   {#if item.kind === 'state'}
     <span class="detail">{label.detail}</span>
   {/if}
-  {#if draws('producerIds') && 'producers' in item && (item.producers.length > 0 || item.kind === 'appended')}
+  {#if draws('producerIds') && 'producers' in item && item.producers.length > 0}
     <span class="state">
       <span class="heading" title={text.t('term.pid')}>PID</span>
       <span class="heading" title={text.t('term.epoch')}>{text.t('sequence.epoch')}</span>
@@ -61,12 +61,6 @@
         {:else}
           <b class="mono">{row.lastSequence < 0 ? text.t('sequence.none') : row.lastSequence}</b>
         {/if}
-      {:else}
-        <span class="wide"
-          >{text.t(
-            'duplicate' in item && item.duplicate ? 'sequence.noComparison' : 'sequence.noState',
-          )}</span
-        >
       {/each}
       {#if item.omittedProducers > 0}
         <span class="wide">{text.t('sequence.morePids', { count: item.omittedProducers })}</span>

@@ -33,11 +33,8 @@
   });
   const description = $derived.by(() => {
     if (!slider.hasHistory) return t('slider.noHistory');
-    if (slider.isLocked) return t('slider.locked');
     if (slider.isPresentOnly) return t('slider.presentScreen');
     if (cursor.shown === null) return moments.length === 0 ? t('timeline.empty') : '';
-    // A moment's label uses terms that the lesson may not have explained yet.
-    if (labWindow.isLessonShown && cursor.shown === labWindow.course.lesson?.position) return '';
     const moment = slider.findMoment(cursor.shown);
     if (moment !== undefined) return formatMoment(moment.item, t);
     return t(slider.isTruncated ? 'slider.evicted' : 'slider.start');
@@ -110,7 +107,7 @@
   <p class="truncate" title={description}>
     <b>{heading}</b> {description}
   </p>
-  {#if cursor.shown !== null && !labWindow.isLessonShown}
+  {#if cursor.shown !== null}
     <Button
       size="small"
       kind="primary"

@@ -66,11 +66,6 @@ export class SliderStore {
     this.#window.isDemoShown ? (this.#window.demo.live.value?.steps[0]?.seq ?? 0) : 0,
   );
 
-  /** Whether a lesson's question is open. The slider is then disabled, because its moments would reveal the answer. */
-  readonly isLocked: boolean = $derived.by(
-    () => this.#window.isLessonShown && this.#window.course.lesson?.prediction === undefined,
-  );
-
   /** The end of a lesson's script, after which its processes and brokers shut down. Undefined for other sources. */
   readonly #lessonEnd = $derived.by(() =>
     this.#window.source.capabilities.isScripted
@@ -80,8 +75,8 @@ export class SliderStore {
 
   /** The timeline items of the current workspace. */
   readonly items: readonly TimelineItem[] = $derived.by(() => {
-    const { cursor, source, timeline, workspace } = this.#window;
-    const last = this.isLocked ? (cursor.target ?? 0) : this.#lessonEnd;
+    const { source, timeline, workspace } = this.#window;
+    const last = this.#lessonEnd;
     if (last !== undefined) return timeline.items.filter(({ seq }) => seq <= last);
     if (!source.isLive) return timeline.items;
     return scopeTimeline(timeline.items, this.#resources, workspace);
@@ -93,7 +88,7 @@ export class SliderStore {
   );
 
   readonly moments: readonly Moment[] = $derived(
-    this.isLocked ? [] : listMoments(this.items).filter(({ item }) => item.seq > this.#horizon),
+    listMoments(this.items).filter(({ item }) => item.seq > this.#horizon),
   );
 
   /** The slider's lowest position, which precedes the first moment. */
@@ -125,7 +120,8 @@ export class SliderStore {
   }
 
   get canMove(): boolean {
-    return this.hasHistory && !this.isPresentOnly && !this.#window.isDemoShown && this.moments.length > 0;
+    const hasOwnSteps = this.#window.isDemoShown || this.#window.area === 'course';
+    return this.hasHistory && !this.isPresentOnly && !hasOwnSteps && this.moments.length > 0;
   }
 
   /** Returns the latest moment that has begun at a position. */

@@ -3,6 +3,9 @@
   import Term from './Term.svelte';
   import { splitTerms } from './terms.ts';
 
+  /** A name such as `o-1`, which must not wrap at its hyphen. */
+  const RECORD_NAME = /\b([a-z]-\d+)/;
+
   const { text }: { readonly text: string } = $props();
 </script>
 
@@ -12,7 +15,15 @@
     {#if part.term}
       <Term id={part.term}>{part.text}</Term>
     {:else}
-      {part.text}
+      {#each part.text.split(RECORD_NAME) as piece, at (at)}
+        <span class:name={at % 2 === 1}>{piece}</span>
+      {/each}
     {/if}
   {/each}
 </span>
+
+<style>
+  .name {
+    white-space: nowrap;
+  }
+</style>

@@ -22,7 +22,7 @@ export class LessonPage {
     this.figures = page.getByRole('main').getByRole('figure');
   }
 
-  /** Starts a lesson from the palette, and waits for its first figure. */
+  /** Starts a lesson from the palette, and waits for its first page. */
   async start(id: LessonId): Promise<void> {
     const language = (await this.#page.locator('html').getAttribute('lang')) === 'ko' ? 'ko' : 'en';
     const question = LESSONS.find((lesson) => lesson.id === id)?.text[language].question ?? id;
@@ -30,13 +30,19 @@ export class LessonPage {
     await this.#page.getByRole('dialog').getByRole('combobox').fill(id);
     await this.#page.getByRole('option', { name: question }).click();
     await expect(this.headline).toHaveText(question);
-    await this.waitForFigures();
+    await this.waitForPage();
+  }
+
+  /** Waits until the lesson has run and the page's figures, if it has any, are up to date. */
+  async waitForPage(): Promise<void> {
+    await expect(this.steps.first()).toBeVisible({ timeout: RUN_TIMEOUT_MS });
+    await expect(this.#page.locator('main section[aria-busy="true"]')).toHaveCount(0);
   }
 
   /** Waits until the page shows a number of figures, all up to date. */
   async waitForFigures(count = 1): Promise<void> {
     await expect(this.figures).toHaveCount(count, { timeout: RUN_TIMEOUT_MS });
-    await expect(this.#page.locator('main section[aria-busy="true"]')).toHaveCount(0);
+    await this.waitForPage();
   }
 
   /** Opens the page with the control, skipping the prediction. */

@@ -91,7 +91,7 @@ export const compression: Lesson = {
   code: [{ snippet: 'compression' }],
   async run(context, choice) {
     const example = await BatchingExample.start(context, { 'compression.type': choice });
-    await context.show('intro');
+    await context.show('intro', []);
     const bodies = [0, 1, 2].map(createOrderJson);
     for (const body of bodies) await example.append({ size: LABEL_BYTES, body });
     await context.show('filled');

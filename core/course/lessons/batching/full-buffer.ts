@@ -11,11 +11,11 @@ const en = {
   steps: {
     three: [
       'A batch keeps its memory until the broker responds',
-      'Three batches are in flight: sent, but not yet answered. The producer keeps them in case it must send them again, so the buffer.memory gauge is full.',
+      'Each send() has returned, and its batch is in flight: sent, but not yet answered. The producer keeps all three in case it must send them again, so the buffer is full.',
     ],
     fourth: [
       'send() waits, and the application waits with it',
-      'The call is blocked until a response frees some memory. If that takes longer than max.block.ms, one minute by default, the record fails with a timeout error.',
+      'There is no room for a fourth batch, so the call is blocked until a response frees some memory. If that takes longer than max.block.ms, one minute by default, the record fails with a timeout error.',
     ],
   },
   prediction: {
@@ -44,11 +44,11 @@ const ko: typeof en = {
   steps: {
     three: [
       '배치는 브로커가 응답할 때까지 메모리를 차지합니다',
-      '배치 3개를 보냈지만 아직 응답이 없습니다. 다시 보내야 할 수도 있어 프로듀서가 배치를 계속 보관하므로 buffer.memory가 가득 찼습니다.',
+      'send()는 세 번 모두 반환되었고 배치도 보냈지만 아직 응답이 없습니다. 다시 보내야 할 수도 있어 프로듀서가 배치를 계속 보관하므로 버퍼가 가득 찼습니다.',
     ],
     fourth: [
       'send()가 멈추고 애플리케이션도 함께 기다립니다',
-      '응답이 와서 메모리가 빌 때까지 호출이 반환되지 않습니다. max.block.ms(기본값 1분)가 지나도 자리가 나지 않으면 이 레코드는 타임아웃 오류로 실패합니다.',
+      '네 번째 배치를 만들 자리가 없으므로, 응답이 와서 메모리가 빌 때까지 호출이 반환되지 않습니다. max.block.ms(기본값 1분)가 지나도 자리가 나지 않으면 이 레코드는 타임아웃 오류로 실패합니다.',
     ],
   },
   prediction: {
@@ -73,7 +73,7 @@ const ko: typeof en = {
 export const fullBuffer: Lesson = {
   id: 'full-buffer',
   claims: ['C09'],
-  figure: { diagram: 'producer', omits: ['partitioner', 'linger'] },
+  figure: { diagram: 'buffer' },
   control: { options: ['49152', '65536', '33554432'], initial: '49152' },
   prediction: { step: 'fourth', answer: 2 },
   expected: { accepted: 3 },

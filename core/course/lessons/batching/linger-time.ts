@@ -18,7 +18,7 @@ const en = {
     ],
     sent: [
       'The batch leaves {waitedMs, number} ms after its first record',
-      'Later records join the batch without restarting the timer. A batch is ready as soon as it is full or linger.ms has passed, whichever comes first. “ACKed” means that the broker has confirmed storing it.',
+      'Later records join the batch without restarting the timer. A batch is ready as soon as it is full or linger.ms has passed, whichever comes first. Once the broker confirms storing it, the producer frees its memory; the dashed outline shows where it was.',
     ],
   },
   prediction: {
@@ -50,7 +50,7 @@ const ko: typeof en = {
     ],
     sent: [
       '첫 레코드가 담긴 지 {waitedMs, number}ms 만에 배치를 보냅니다',
-      '레코드가 더 들어와도 시간을 처음부터 다시 재지 않습니다. 배치가 가득 차거나 linger.ms가 지나거나, 둘 중 하나만 만족하면 보낼 준비가 끝납니다. 그림의 ACK는 브로커가 배치를 저장했다는 응답입니다.',
+      '레코드가 더 들어와도 시간을 처음부터 다시 재지 않습니다. 배치가 가득 차거나 linger.ms가 지나거나, 둘 중 하나만 만족하면 보낼 준비가 끝납니다. 브로커가 저장했다고 응답하면 배치의 메모리를 반환합니다. 점선은 배치가 있던 자리입니다.',
     ],
   },
   prediction: {
@@ -81,7 +81,7 @@ export const lingerTime: Lesson = {
   code: [{ snippet: 'lingerTime' }],
   async run(context, choice) {
     const example = await BatchingExample.start(context, { 'linger.ms': choice });
-    await context.show('intro');
+    await context.show('intro', []);
     for (let i = 0; i < 3; i++) {
       await example.append();
       await sleep(context.lab.clock, RECORD_INTERVAL_MS);

@@ -81,7 +81,7 @@ export const duplicates: Lesson = {
   code: [{ snippet: 'duplicates' }],
   async run(context, choice) {
     const producer = await startOnNewTopic(context, 'orders', { 'enable.idempotence': 'false' });
-    await context.show('intro');
+    await context.show('intro', []);
     if (choice === 'ack') loseNextAck(context, producer.clientId);
     else loseNextRequest(context, producer.clientId);
     const { requests } = await sendRecord(context, producer, ORDER_RECORD);

@@ -88,7 +88,7 @@ export const idempotenceSettings: Lesson = {
       ...(choice === 'explicit' && { 'enable.idempotence': 'true' }),
     };
     const { process, ready } = await context.startProducer({ name: 'producer', topic, config });
-    await context.show('intro');
+    await context.show('intro', []);
     const failure = await catchFailure(ready);
     if (failure === undefined) {
       loseNextAck(context, process.clientId);

@@ -1,8 +1,12 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
+import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import { sendRecord, startOnNewTopic } from '../../steps/delivery-helpers.ts';
 import { loseNextAck } from '../../steps/faults.ts';
 import { ORDER_RECORD } from '../../steps/producer-helpers.ts';
+
+const EARLIER_PRODUCER_COUNT = 7;
+const EARLIER_RECORDS = ['x', 'y', 'z'].map((key) => ({ partition: 0, key, value: key }));
 
 const en = {
   title: 'Idempotent delivery',
@@ -12,7 +16,7 @@ const en = {
   steps: {
     lost: [
       'The broker stores the order and notes its sequence number',
-      "The table shows the last sequence number stored for this PID. (The epoch is the PID's version, which stays 0 here.) Then the ACK is lost, as in the previous lesson.",
+      "The order is the first record of PID {pid}, so its sequence number is 0. Its offset is {offset}, after other producers’ records. The table shows what the broker notes. (The epoch is the PID's version, which stays 0 here.) Then the ACK is lost, as in the previous lesson.",
     ],
     retry: [
       'The broker acknowledges the retry without storing it',
@@ -41,7 +45,7 @@ const ko: typeof en = {
   steps: {
     lost: [
       '브로커가 주문을 저장하고 시퀀스 번호를 기록합니다',
-      '그림의 표는 이 PID로 저장한 마지막 시퀀스 번호입니다. 에포크는 PID의 버전 번호인데 여기서는 계속 0입니다. 그리고 앞 레슨처럼 ACK가 유실됩니다.',
+      '이 주문은 PID {pid}의 첫 레코드라서 시퀀스 번호가 0이고, 다른 프로듀서의 레코드 뒤에 붙어 오프셋은 {offset}입니다. 그림의 표는 브로커가 기록한 내용입니다. 에포크는 PID의 버전 번호인데 여기서는 계속 0입니다. 그리고 앞 레슨처럼 ACK가 유실됩니다.',
     ],
     retry: [
       '브로커는 다시 저장하지 않고 ACK만 보냅니다',
@@ -68,16 +72,24 @@ export const idempotence: Lesson = {
   figure: { diagram: 'sequence' },
   control: { options: ['true', 'false'], initial: 'true' },
   prediction: { step: 'retry', answer: 2 },
-  expected: { copies: 1, offset: 0 },
+  expected: { copies: 1, offset: 3, pid: 7 },
   text: { en, ko },
   code: [{ snippet: 'idempotence' }],
   async run(context, choice) {
+    // Otherwise the PID, the epoch, the sequence number and the offset would all be 0.
+    for (let i = 0; i < EARLIER_PRODUCER_COUNT; i++)
+      await context.sendRequest(InitProducerId, 4, { transactionalId: null, transactionTimeoutMs: 0 });
     const producer = await startOnNewTopic(context, 'orders', { 'enable.idempotence': choice });
-    await context.show('intro');
+    await context.lab.writeSeedRecords('orders', EARLIER_RECORDS);
+    await context.show('intro', []);
     loseNextAck(context, producer.clientId);
     const { offset = -1 } = await sendRecord(context, producer, ORDER_RECORD);
     await context.showRequest('lost', 'Produce');
     await context.show('retry');
-    return { offset, copies: context.endOffset('orders') };
+    return {
+      offset,
+      pid: context.batches('orders', 0).at(-1)?.producerId ?? -1,
+      copies: context.endOffset('orders') - EARLIER_RECORDS.length,
+    };
   },
 };

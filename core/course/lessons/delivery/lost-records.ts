@@ -80,7 +80,7 @@ const ko: typeof en = {
 export const lostRecords: Lesson = {
   id: 'lost-records',
   claims: ['C18', 'C19'],
-  figure: { diagram: 'sequence', omits: ['producerIds'] },
+  figure: { diagram: 'sequence', omits: ['producerIds', 'outcome'] },
   control: { options: ['acks=0', 'retries=0', 'retries=3'], initial: 'retries=0' },
   prediction: { step: 'last', answer: 1 },
   expected: { stored: 'm1, m3', result: 'NETWORK_EXCEPTION' },

@@ -1,3 +1,4 @@
+import { requireNonNull } from '#core/base/assert.ts';
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
 import { startOnNewTopic } from '../../steps/delivery-helpers.ts';
@@ -11,7 +12,7 @@ const en = {
   steps: {
     failed: [
       'B0 is stored, but B1 fails',
-      'The lesson makes the broker reject B1 once, with a temporary error; which one does not matter here. The producer will retry B1, but B2 is already on its way.',
+      'The lesson makes the broker reject B1 once, with a temporary error. The producer will retry B1, but it sent B2 before that error came back. B2 has just reached the broker.',
     ],
     gap: [
       'The broker rejects B2, because it would leave a gap',
@@ -23,7 +24,7 @@ const en = {
     ],
   },
   prediction: {
-    prompt: 'B2 arrives before the retry of B1. What does the broker do?',
+    prompt: 'B2 has arrived before the retry of B1. What does the broker do?',
     options: ['It stores B2', 'It rejects B2', 'It holds B2 until B1 arrives'],
   },
   experiment: [
@@ -46,7 +47,7 @@ const ko: typeof en = {
   steps: {
     failed: [
       'B0은 저장되지만 B1은 실패합니다',
-      '브로커가 일시적인 오류로 B1을 한 번 거부하게 했습니다. 오류의 종류는 여기서 중요하지 않습니다. 프로듀서는 B1을 재전송하겠지만 B2는 이미 보낸 뒤입니다.',
+      '브로커가 일시적인 오류로 B1을 한 번 거부하게 했습니다. 프로듀서는 B1을 재전송하겠지만, 오류가 돌아오기 전에 B2를 이미 보냈습니다. B2는 방금 브로커에 도착했습니다.',
     ],
     gap: [
       '번호가 이어지지 않으므로 브로커가 B2를 거부합니다',
@@ -58,7 +59,7 @@ const ko: typeof en = {
     ],
   },
   prediction: {
-    prompt: 'B1을 재전송하기 전에 B2가 도착하면 브로커는 어떻게 할까요?',
+    prompt: 'B1의 재전송보다 B2가 먼저 도착했습니다. 브로커는 어떻게 할까요?',
     options: ['B2를 저장한다', 'B2를 거부한다', 'B1이 올 때까지 B2를 보관한다'],
   },
   experiment: [
@@ -88,9 +89,12 @@ export const ordering: Lesson = {
       ...THREE_BATCHES_CONFIG,
       'enable.idempotence': choice,
     });
-    await context.show('intro');
+    await context.show('intro', []);
     const requests = await sendThreeBatches(context, producer);
-    await context.showRequest('failed', 'Produce', 1);
+    const arrivals = context
+      .events(0)
+      .filter(({ type, data }) => type === 'frame.received' && data.api === 'Produce');
+    context.showAt('failed', requireNonNull(arrivals[2], 'the request of B2').seq);
     await context.showRequest('gap', 'Produce', 2);
     await context.show('retried');
     return {

@@ -80,7 +80,7 @@ export const producerRestart: Lesson = {
   async run(context, choice) {
     const producer = await startOnNewTopic(context, 'orders', {});
     const isCrash = choice === 'process';
-    await context.show('intro');
+    await context.show('intro', []);
     loseNextAck(context, producer.clientId, isCrash ? () => producer.kill() : undefined);
     await sendRecord(context, producer, ORDER_RECORD);
     await context.show('crash');

@@ -8,7 +8,7 @@ const en = {
   title: 'A crashed producer',
   question: 'Who ends the transaction of a producer that has died?',
   intro:
-    'Producer A, whose transactional.id is shop, has written o-1 in a transaction. Until that transaction ends, read_committed consumers cannot get past it. This chapter uses TV1, in which a commit does not change the epoch.',
+    'Producer A, whose transactional.id is shop, has written o-1 in a transaction. Until that transaction ends, read_committed consumers cannot get past it. This lesson uses TV1, in which a commit does not change the epoch.',
   steps: {
     crash: [
       'A is killed, and nothing changes in the log',
@@ -44,7 +44,7 @@ const ko: typeof en = {
   title: '죽은 프로듀서',
   question: '죽은 프로듀서의 트랜잭션은 누가 끝낼까요?',
   intro:
-    'transactional.id가 shop인 프로듀서 A가 트랜잭션 안에서 o-1을 썼습니다. 이 트랜잭션이 끝나기 전에는 read_committed 컨슈머가 더 읽지 못합니다. 이 장에서는 커밋해도 에포크가 바뀌지 않는 TV1을 씁니다.',
+    'transactional.id가 shop인 프로듀서 A가 트랜잭션 안에서 o-1을 썼습니다. 이 트랜잭션이 끝나기 전에는 read_committed 컨슈머가 더 읽지 못합니다. 이 레슨에서는 커밋해도 에포크가 바뀌지 않는 TV1을 씁니다.',
   steps: {
     crash: [
       'A를 강제 종료해도 로그는 그대로입니다',
@@ -80,7 +80,7 @@ const ko: typeof en = {
 export const crashedProducer: Lesson = {
   id: 'crashed-producer',
   claims: ['C34'],
-  figure: { diagram: 'lanes', omits: ['logEnd'] },
+  figure: { diagram: 'lanes', omits: ['logEnd'], showsProducers: true },
   control: { options: ['shop', 'shop-2'], initial: 'shop' },
   cluster: () => ({ transactionVersion: 1 }),
   prediction: { step: 'takeover', answer: 1 },

@@ -3,6 +3,7 @@ import { send } from '#core/lab/runs/producer-actions.ts';
 import { partitionKeys } from '#core/lab/views/keys/partition-keys.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
+import { describeKeyHash } from '../../steps/hash-caption.ts';
 import { createKeyedRecords, createKeys } from '../../steps/producer-helpers.ts';
 
 const en = {
@@ -37,7 +38,7 @@ const en = {
     'alice {used, plural, one {stays in partition {before}} other {moves from partition {before} to {after}}}. Of 1,000 sample keys, {moved} change partition.',
   takeaway: [
     'Create a keyed topic with room to grow',
-    'Partitions can be added but not removed. If you must add some and order matters, first stop the producers and let the consumers finish the stored records.',
+    'No new count is safe: even doubling, the best case, moves half of the keys. Partitions cannot be removed either. If you must add some and order matters, first stop the producers and let the consumers finish the stored records.',
   ],
 } satisfies LessonText;
 
@@ -73,7 +74,7 @@ const ko: typeof en = {
     'alice의 파티션은 {used, plural, one {그대로 {before}번입니다} other {{before}번에서 {after}번으로 바뀝니다}}. 예시 키 1,000개 중 {moved}개의 파티션이 바뀝니다.',
   takeaway: [
     '키를 쓰는 토픽은 처음부터 파티션을 넉넉히 만드세요',
-    '파티션은 늘릴 수는 있어도 줄일 수는 없습니다. 순서가 중요한 토픽을 꼭 늘려야 한다면, 먼저 프로듀서를 멈추고 컨슈머가 남은 레코드를 다 읽을 때까지 기다리세요.',
+    '안전한 개수는 없습니다. 가장 유리한 두 배로 늘려도 키의 절반은 파티션이 바뀌고, 한번 늘린 파티션은 줄일 수도 없습니다. 순서가 중요한 토픽을 꼭 늘려야 한다면, 먼저 프로듀서를 멈추고 컨슈머가 남은 레코드를 다 읽을 때까지 기다리세요.',
   ],
 };
 
@@ -92,10 +93,16 @@ export const addingPartitions: Lesson = {
     const topic = await context.createTopic('orders', { partitions: 3 });
     const start = () => context.startReadyProducer({ name: 'producer', topic });
     const early = await start();
-    await context.show('intro');
+    await context.show('intro', []);
     await send(early, createKeyedRecords(['alice'], 'order 1'));
     const [second] = await send(early, createKeyedRecords(['alice'], 'order 2'));
-    await context.show('before');
+    await context.show(
+      'before',
+      [0, 1, 2].map((partition) => ({
+        partition,
+        title: partition === second?.partition ? describeKeyHash('alice', 3) : undefined,
+      })),
+    );
     const topics = [{ name: topic, count, assignments: null }];
     await context.sendRequest(CreatePartitions, 3, { topics, timeoutMs: 10_000, validateOnly: false });
     // A running producer would see the new partitions only at its next metadata refresh.
@@ -104,7 +111,10 @@ export const addingPartitions: Lesson = {
     const used = [...new Set([before, after])];
     await context.show(
       'after',
-      used.map((partition) => ({ partition })),
+      used.map((partition) => ({
+        partition,
+        title: describeKeyHash('alice', partition === after ? count : 3),
+      })),
     );
     const { partitionChoices } = partitionKeys(
       createKeys(1000).map((key) => Buffer.from(key)),

@@ -11,19 +11,19 @@ const en = {
   steps: {
     first: [
       'A record is stored in exactly one partition',
-      "The producer sends A to partition 0. A partition is a log: a list that grows only at its end. A record's position in the log is its offset, and the first offset is 0.",
+      "The producer sends m1 to partition 0. A partition is a log: a list that grows only at its end. A record's position in the log is its offset, and the first offset is 0.",
     ],
     spread: [
       'Partitions share the records between them',
-      'B goes to partition 1, C to partition 2, and D to partition 0 again, after A. Partitions can be on different brokers, so a topic can take more data than one server could.',
+      'm2 goes to partition 1, m3 to partition 2, and m4 to partition 0 again, after m1. Partitions can be on different brokers, so a topic can take more data than one server could.',
     ],
     fifth: [
-      'E gets offset {offset}: each partition has its own offsets',
-      'Offsets show that E came after B. They cannot show whether E came after D, which is in another partition. Kafka keeps records in order only within a partition.',
+      'm5 gets offset {offset}: each partition has its own offsets',
+      'Offsets show that m5 came after m2. They cannot show whether m5 came after m4, which is in another partition. Kafka keeps records in order only within a partition.',
     ],
   },
   prediction: {
-    prompt: 'E, the fifth record, goes to partition 1. Which offset does it get?',
+    prompt: 'm5, the fifth record, goes to partition 1. Which offset does it get?',
     options: ['0', '1', '4'],
   },
   experiment: [
@@ -31,7 +31,7 @@ const en = {
     'Change the number of partitions. The same five records are sent again, to each partition in turn.',
   ],
   control: 'Partitions',
-  outcome: 'E is in partition {partition}, at offset {offset}.',
+  outcome: 'm5 is in partition {partition}, at offset {offset}.',
   takeaway: [
     'A topic, a partition and an offset identify a record',
     'In Java, the producer’s send() method writes a record, and its result contains all three. Records whose order matters must share a partition, and the next lesson shows how to arrange that.',
@@ -46,19 +46,19 @@ const ko: typeof en = {
   steps: {
     first: [
       '레코드는 파티션 하나에만 저장됩니다',
-      '프로듀서가 A를 파티션 0으로 보냅니다. 파티션은 끝에만 덧붙일 수 있는 목록, 즉 로그입니다. 로그에서 레코드의 위치를 오프셋이라고 하며 0부터 셉니다.',
+      '프로듀서가 m1을 파티션 0으로 보냅니다. 파티션은 끝에만 덧붙일 수 있는 목록, 즉 로그입니다. 로그에서 레코드의 위치를 오프셋이라고 하며 0부터 셉니다.',
     ],
     spread: [
       '여러 파티션이 레코드를 나눠 맡습니다',
-      'B는 파티션 1, C는 파티션 2, D는 다시 파티션 0의 A 뒤에 저장됩니다. 파티션을 서로 다른 브로커에 둘 수 있으므로, 서버 한 대로는 벅찬 양도 토픽 하나로 처리할 수 있습니다.',
+      'm2는 파티션 1, m3은 파티션 2, m4는 다시 파티션 0의 m1 뒤에 저장됩니다. 파티션을 서로 다른 브로커에 둘 수 있으므로, 서버 한 대로는 벅찬 양도 토픽 하나로 처리할 수 있습니다.',
     ],
     fifth: [
-      'E의 오프셋은 {offset}입니다. 오프셋은 파티션마다 따로 셉니다',
-      '오프셋을 보면 E가 B보다 나중이라는 것을 알 수 있습니다. 하지만 다른 파티션에 있는 D와는 순서를 비교할 수 없습니다. Kafka는 한 파티션 안에서만 순서를 보장합니다.',
+      'm5의 오프셋은 {offset}입니다. 오프셋은 파티션마다 따로 셉니다',
+      '오프셋을 보면 m5가 m2보다 나중이라는 것을 알 수 있습니다. 하지만 다른 파티션에 있는 m4와는 순서를 비교할 수 없습니다. Kafka는 한 파티션 안에서만 순서를 보장합니다.',
     ],
   },
   prediction: {
-    prompt: '다섯 번째 레코드 E를 파티션 1로 보내면 오프셋은 몇일까요?',
+    prompt: '다섯 번째 레코드 m5를 파티션 1로 보내면 오프셋은 몇일까요?',
     options: ['0', '1', '4'],
   },
   experiment: [
@@ -66,7 +66,7 @@ const ko: typeof en = {
     '파티션 수를 바꿔 보세요. 같은 레코드 5개를 각 파티션에 차례로 다시 보냅니다.',
   ],
   control: '파티션 수',
-  outcome: 'E는 파티션 {partition}의 오프셋 {offset}에 저장되었습니다.',
+  outcome: 'm5는 파티션 {partition}의 오프셋 {offset}에 저장되었습니다.',
   takeaway: [
     '토픽, 파티션, 오프셋이 레코드의 주소입니다',
     'Java에서는 프로듀서의 send()로 레코드를 보내며, 그 결과에 세 가지가 모두 들어 있습니다. 순서가 중요한 레코드는 같은 파티션에 넣어야 합니다. 그 방법은 다음 레슨에서 알아봅니다.',
@@ -87,13 +87,13 @@ export const partitionsAndOffsets: Lesson = {
     const partitions = Number(choice);
     const topic = await context.createTopic('orders', { partitions });
     const producer = await context.startReadyProducer({ name: 'producer', topic });
-    const write = (key: string) => send(producer, createOrders('ABCDE'.indexOf(key) % partitions, key));
+    const write = (n: number) => send(producer, createOrders((n - 1) % partitions, `m${n}`));
     await context.show('intro');
-    await write('A');
+    await write(1);
     await context.show('first');
-    for (const key of 'BCD') await write(key);
+    for (const n of [2, 3, 4]) await write(n);
     await context.show('spread');
-    const [stored] = await write('E');
+    const [stored] = await write(5);
     await context.show('fifth');
     return { ...stored };
   },

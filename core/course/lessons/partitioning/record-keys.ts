@@ -1,6 +1,7 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
+import { describeKeyHash } from '../../steps/hash-caption.ts';
 import { readStoredRecords } from '../../steps/log-contents.ts';
 import { createKeyedRecords } from '../../steps/producer-helpers.ts';
 
@@ -12,7 +13,7 @@ const en = {
   steps: {
     hash: [
       'The partitioner computes the partition from the key',
-      "It turns the key into a number, called a hash, and divides that by the number of partitions. The remainder is the partition. Each box shows a record's key; for alice, the remainder is {partition}.",
+      "It turns the key into a number, called a hash, and divides that by the number of partitions. The remainder is the partition. Each box shows a record's key above its value. For alice, the remainder is {partition}.",
     ],
     again: [
       'The same key goes to the same partition',
@@ -45,7 +46,7 @@ const ko: typeof en = {
   steps: {
     hash: [
       '파티셔너는 키로 파티션을 계산합니다',
-      '키를 해시라는 숫자로 바꾼 뒤 파티션 수로 나눕니다. 그 나머지가 파티션 번호입니다. 그림의 상자에 적힌 것이 레코드의 키이며, alice는 나머지가 {partition}입니다.',
+      '키를 해시라는 숫자로 바꾼 뒤 파티션 수로 나눕니다. 그 나머지가 파티션 번호입니다. 상자의 위쪽은 레코드의 키, 아래쪽은 값입니다. alice는 나머지가 {partition}입니다.',
     ],
     again: [
       '키가 같으면 파티션도 같습니다',
@@ -88,11 +89,19 @@ export const recordKeys: Lesson = {
         producer,
         createKeyedRecords([choice === 'customer' ? customer : `${customer}-${n}`], `order ${n}`),
       );
-    await context.show('intro');
+    const show = (step: string) => {
+      const stored = readStoredRecords(context, topic);
+      const panels = [0, 1, 2].map((partition) => {
+        const key = stored.findLast((record) => record.partition === partition)?.key;
+        return { partition, title: key ? describeKeyHash(key, 3) : undefined };
+      });
+      return context.show(step, panels);
+    };
+    await context.show('intro', []);
     for (const customer of ['alice', 'dave', 'carol']) await order(customer, 1);
-    await context.show('hash');
+    await show('hash');
     for (const n of [2, 3]) await order('alice', n);
-    await context.show('again');
+    await show('again');
     const orders = readStoredRecords(context, topic).filter(({ key }) => key?.startsWith('alice'));
     return {
       partition: orders[0]?.partition ?? -1,

@@ -94,7 +94,7 @@ const ko: typeof en = {
 export const leaderFailure: Lesson = {
   id: 'leader-failure',
   claims: ['C44'],
-  figure: { diagram: 'replicas' },
+  figure: { diagram: 'replicas', omits: ['elr'] },
   control: { options: ['1', 'all'], initial: '1' },
   cluster: () => ({ brokerCount: 3 }),
   prediction: { step: 'failover', answer: 2 },

@@ -15,7 +15,7 @@ const en = {
     ],
     one: [
       'The leader rejects C instead of keeping the only copy',
-      'The ISR is now smaller than the minimum, so the producer gets NOT_ENOUGH_REPLICAS and C is not stored. The figure marks broker 2 as an eligible leader replica (ELR): it is out of the ISR, but has missed no acknowledged record.',
+      'The ISR is now smaller than the minimum, so the producer gets NOT_ENOUGH_REPLICAS and C is not stored.',
     ],
   },
   prediction: {
@@ -47,7 +47,7 @@ const ko: typeof en = {
     ],
     one: [
       '혼자 남은 리더는 C를 거부합니다',
-      'ISR이 최소 크기보다 작으므로 C는 저장되지 않고 프로듀서는 NOT_ENOUGH_REPLICAS 오류를 받습니다. 브로커 2의 ELR(리더 후보 레플리카) 표시는 ISR에서는 빠졌지만 ACK된 레코드를 모두 복제했다는 뜻입니다.',
+      'ISR이 최소 크기보다 작으므로 C는 저장되지 않고 프로듀서는 NOT_ENOUGH_REPLICAS 오류를 받습니다.',
     ],
   },
   prediction: {
@@ -70,8 +70,8 @@ const ko: typeof en = {
 /** Writes with acks=all while the followers fail one by one. */
 export const minInsyncReplicas: Lesson = {
   id: 'min-insync-replicas',
-  claims: ['C44'],
-  figure: { diagram: 'replicas' },
+  claims: [],
+  figure: { diagram: 'replicas', omits: ['elr'] },
   control: { options: ['1', '2', '3'], initial: '2' },
   cluster: () => ({ brokerCount: 3 }),
   prediction: { step: 'one', answer: 1 },

@@ -7,23 +7,27 @@ const en = {
   title: 'Exactly once',
   question: 'How does each order get one invoice, even after a crash?',
   intro:
-    'A program reads the topic orders and writes an invoice for each to the topic invoices. It also saves the offset of the next order to read, so that it can resume there after a restart. Saving that position is called committing the offset.',
+    'A program, drawn as producer A, reads the topic orders and writes an invoice for each to the topic invoices. It also saves the offset of the next order to read, so that it can resume there after a restart. That position is its committed offset, which Kafka stores under a group name, here billing.',
   steps: {
     first: [
       'The invoice and the offset are committed together',
-      'Kafka keeps committed offsets in an internal topic, so they can be part of a transaction like any other write. The invoice for o-1 and the position after o-1 take effect as one. The row billing shows the program’s committed offset and its lag, the number of orders left.',
+      'Kafka keeps committed offsets in an internal topic, so they can be part of a transaction like any other write. One commit makes the invoice for o-1 count and moves the committed offset to o-2.',
     ],
     crash: [
       'The program crashes after writing the invoice for o-2',
       'The invoice is in the log, but its transaction is still open. The committed offset therefore still points to o-2.',
     ],
+    restart: [
+      'The restart aborts the unfinished transaction',
+      'The program starts again with the same transactional.id, and the coordinator aborts what it left open. It resumes at the committed offset, so the next order that it reads is o-2 again.',
+    ],
     again: [
       'o-2 is processed twice, but only one invoice counts',
-      'Restarting with the same transactional.id aborts the open transaction and raises the epoch. The program reads o-2 again and commits a new invoice, the only one that read_committed consumers receive. This is what Kafka means by exactly once.',
+      'The log holds two invoices for o-2, but read_committed consumers skip the aborted one. The committed offset moves past o-2 only now, with the second invoice. This is what Kafka means by exactly once.',
     ],
   },
   prediction: {
-    prompt: 'After a restart, how many invoices for o-2 does read_committed deliver?',
+    prompt: 'o-2 is processed again. How many of its invoices does read_committed deliver?',
     options: ['One', 'Two', 'None'],
   },
   experiment: [
@@ -43,23 +47,27 @@ const ko: typeof en = {
   title: '정확히 한 번 전송',
   question: '장애가 나도 주문마다 청구서를 하나만 만들려면?',
   intro:
-    'orders 토픽에서 주문을 읽어 invoices 토픽에 청구서를 쓰는 프로그램이 있습니다. 재시작해도 이어서 읽을 수 있도록 다음에 읽을 주문의 오프셋도 저장합니다. 이렇게 읽은 위치를 저장하는 것을 오프셋 커밋이라고 합니다.',
+    'orders 토픽에서 주문을 읽어 invoices 토픽에 청구서를 쓰는 프로그램(그림의 프로듀서 A)이 있습니다. 재시작해도 이어서 읽을 수 있도록 다음에 읽을 주문의 오프셋도 저장합니다. 이 위치를 커밋된 오프셋이라고 하며, Kafka가 그룹 이름(여기서는 billing)별로 보관합니다.',
   steps: {
     first: [
       '청구서와 오프셋을 함께 커밋합니다',
-      '커밋한 오프셋도 Kafka의 내부 토픽에 저장되므로 다른 쓰기처럼 트랜잭션에 넣을 수 있습니다. o-1의 청구서와 o-1까지 읽었다는 기록이 함께 확정됩니다. billing 줄은 이 프로그램이 커밋한 오프셋과 랙(남은 주문 수)입니다.',
+      '커밋한 오프셋도 Kafka의 내부 토픽에 저장되므로 다른 쓰기처럼 트랜잭션에 넣을 수 있습니다. 커밋 한 번으로 o-1의 청구서가 확정되고 커밋된 오프셋도 o-2로 옮겨집니다.',
     ],
     crash: [
       'o-2의 청구서를 쓴 직후 프로그램이 죽습니다',
       '청구서는 로그에 있지만 트랜잭션은 아직 열려 있습니다. 따라서 커밋된 오프셋은 여전히 o-2를 가리킵니다.',
     ],
+    restart: [
+      '재시작하면 끝나지 않은 트랜잭션이 중단됩니다',
+      '같은 transactional.id로 다시 시작하면 코디네이터가 열려 있던 트랜잭션을 중단합니다. 프로그램은 커밋된 오프셋부터 이어서 읽으므로 o-2를 다시 읽게 됩니다.',
+    ],
     again: [
       'o-2를 두 번 처리했지만 유효한 청구서는 하나입니다',
-      '같은 transactional.id로 재시작하면 열려 있던 트랜잭션이 중단되고 에포크가 올라갑니다. 프로그램은 o-2를 다시 읽어 새 청구서를 커밋하고, read_committed 컨슈머는 이것만 받습니다. 이를 정확히 한 번 전송이라고 합니다.',
+      '로그에는 o-2의 청구서가 두 개 있지만 read_committed 컨슈머는 중단된 쪽을 건너뜁니다. 커밋된 오프셋은 두 번째 청구서와 함께 비로소 o-2 다음으로 넘어갑니다. 이를 정확히 한 번 전송이라고 합니다.',
     ],
   },
   prediction: {
-    prompt: '재시작 후 read_committed 컨슈머는 o-2의 청구서를 몇 개 받을까요?',
+    prompt: 'o-2를 다시 처리하면 read_committed 컨슈머는 그 청구서를 몇 개 받을까요?',
     options: ['1개', '2개', '받지 못한다'],
   },
   experiment: [
@@ -79,9 +87,8 @@ const ko: typeof en = {
 export const exactlyOnce: Lesson = {
   id: 'exactly-once',
   claims: ['C42'],
-  figure: { diagram: 'lanes', omits: ['logEnd'] },
+  figure: { diagram: 'lanes', omits: ['logEnd', 'producerIds', 'lag'], showsProducers: true },
   control: { options: ['on', 'off'], initial: 'on' },
-  cluster: () => ({ transactionVersion: 1 }),
   prediction: { step: 'again', answer: 0 },
   expected: { keys: 'o-1, o-2', stored: 'o-1 o-2 o-2' },
   text: { en, ko },
@@ -109,6 +116,8 @@ export const exactlyOnce: Lesson = {
       if (shouldCommit && transactionalId) await waitForCompletion(context, processor);
     };
     const both = [{ topics: [input, topic] }];
+    const group = context.createConsumer({ 'group.id': 'billing', 'enable.auto.commit': 'false' });
+    await group.commitSync([{ topic: input, partition: 0, offset: 0 }]);
     await context.show('intro', both);
     await processOne(true);
     await context.show('first', both);
@@ -116,8 +125,9 @@ export const exactlyOnce: Lesson = {
     await processor.kill();
     await context.show('crash', both);
     await context.restartProducer(processor);
+    await context.show('restart', both);
     await processOne(true);
-    await context.show('again', [{ topics: [topic] }]);
+    await context.show('again', both);
     return {
       stored: formatStoredKeys(context, topic),
       keys: (await consumeKeys(context, topic, 'read_committed')).join(', '),

@@ -84,9 +84,8 @@ const ko: typeof en = {
 export const readCommitted: Lesson = {
   id: 'read-committed',
   claims: ['C38'],
-  figure: { diagram: 'lanes', omits: ['logEnd'] },
+  figure: { diagram: 'lanes', omits: ['logEnd', 'producerIds'] },
   control: { options: ['commit', 'abort', 'open'], initial: 'commit' },
-  cluster: () => ({ transactionVersion: 1 }),
   prediction: { step: 'blocked', answer: 2 },
   expected: { early: 0, keys: 'a-1, b-1' },
   text: { en, ko },

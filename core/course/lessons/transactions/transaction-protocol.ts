@@ -122,7 +122,7 @@ export const transactionProtocol: Lesson = {
     const topic = await context.createTopic('orders');
     const start = context.mark();
     const producer = await context.startReadyProducer({ name: 'producer', topic, transactionalId: 'shop' });
-    context.showAt('intro', start);
+    context.showAt('intro', start, []);
     await context.showRequest('find', 'FindCoordinator', -1);
     await context.show('init');
     await writeOrdersInTransaction(context, producer, ['o-1']);

@@ -88,6 +88,7 @@ export class LessonRunner {
         choice,
         source: `l${++this.#runCount}`,
         transactionVersion,
+        isTransactional: context.events(0).some(({ type }) => type === 'txn.stateChanged'),
         startedAtMs,
         endedAtMs: clock.nowMs(),
         steps: context.steps,

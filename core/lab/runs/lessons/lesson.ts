@@ -30,7 +30,7 @@ export class LessonContext extends ScriptContext {
     this.#figure = figure;
   }
 
-  /** Records a step in the present. By default, one panel draws every producer and topic. */
+  /** Records a step in the present. By default, one panel draws every producer and topic; with no panels, the page has only text. */
   async show(id: string, panels?: readonly Partial<FigurePanel>[]): Promise<void> {
     const { diagram, omits } = this.#figure;
     if ((diagram === 'lanes' || diagram === 'fencing') && !omits?.includes('consumers'))

@@ -43,19 +43,18 @@ export async function readScene(
       figure.panels.map(async (panel) => ({ title: panel.title, view: await draw(panel) })),
     ),
   });
-  const { diagram } = figure;
+  const { diagram, omits = [] } = figure;
   switch (diagram) {
     case 'fencing':
-      return { atMs, ...(await readFencing(source, history, figure)) };
+      return { atMs, omits, ...(await readFencing(source, history, figure)) };
     case 'lanes':
       return {
         diagram,
+        ...(figure.showsProducers && { producers: listProducers(source, history) }),
         ...(figure.transactionalId !== undefined && { epochs: readEpochs(source, history, figure) }),
         ...(await drawPanels(async (panel) => {
           const lanes = await listLanes(await getSource(panel.at), { ...panel, ...LANE_LIMITS });
-          return figure.omits?.includes('consumers')
-            ? lanes.map((lane) => ({ ...lane, consumers: [] }))
-            : lanes;
+          return omits.includes('consumers') ? lanes.map((lane) => ({ ...lane, consumers: [] })) : lanes;
         })),
       };
     case 'sequence':
@@ -64,6 +63,7 @@ export async function readScene(
         ...(await drawPanels((panel) => buildSequenceView(history, toScope(panel), { startedAtMs: atMs }))),
       };
     case 'producer':
+    case 'buffer':
       return { diagram, ...(await drawPanels((panel) => buildProducerDiagram(history, toScope(panel)))) };
     case 'replicas':
       return {
@@ -92,6 +92,14 @@ function readEpochs(
     producers: state === undefined ? [] : processes.map((process) => toProcessView(process, state)),
     transaction: transaction === undefined ? null : toTransactionView(transaction, history, at),
   };
+}
+
+function listProducers({ state, at }: Source, history: History) {
+  if (state === undefined) return [];
+  return history.processes
+    .list(at)
+    .map((process) => toProcessView(process, state))
+    .map(({ id, state }) => ({ id, state }));
 }
 
 async function readFencing(source: Source, history: History, figure: FigureSpec) {

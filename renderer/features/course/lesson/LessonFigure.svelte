@@ -11,6 +11,7 @@
   import { formatMermaid } from '../../../drawings/sequence/sequence-mermaid.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import EmptyState from '../../../ui/EmptyState.svelte';
+  import Term from '../../../ui/terms/Term.svelte';
   import ImageMenu from '../../images/ImageMenu.svelte';
   import SceneFigure from '../../story/figure/SceneFigure.svelte';
   import LessonControl from './LessonControl.svelte';
@@ -64,6 +65,13 @@
         <LessonControl {lesson} />
       {/if}
     </div>
+    {#if run.isTransactional}
+      <span class="version"
+        ><Term id="transactionVersion"
+          >{text.t('lesson.version', { version: run.transactionVersion })}</Term
+        ></span
+      >
+    {/if}
     <ImageMenu
       name={lesson.view.id}
       getTarget={() => section?.querySelector('figure') ?? undefined}
@@ -81,6 +89,7 @@
       <SceneFigure
         {scene}
         size={hasLanes ? 'stage' : 'normal'}
+        isHalfWidth={isCompared && lesson.edited !== null}
         highlightAfterSeq={isCompared ? null : previousSeq}
         selected={selected?.kind === 'batch' || selected?.kind === 'rejectedWrite' ? selected : null}
         onSelect={(target) => inspect(() => selection.select(target))}
@@ -118,6 +127,11 @@
     margin-left: 6px;
     color: var(--text-2);
     font-weight: normal;
+  }
+  .version {
+    margin: 3px 0 0 auto;
+    color: var(--text-2);
+    white-space: nowrap;
   }
   .padded {
     padding: 0 12px 8px;

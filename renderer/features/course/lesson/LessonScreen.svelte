@@ -12,6 +12,7 @@
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
+  import PositionNoteButton from '../../snapshots/notes/PositionNoteButton.svelte';
   import LessonControl from './LessonControl.svelte';
   import LessonFigure from './LessonFigure.svelte';
   import type { LessonStore } from './lesson-store.svelte.ts';
@@ -36,6 +37,7 @@
     if (page?.kind === 'takeaway') return course.isChapterEnd ? 'lesson.finish' : 'lesson.nextLesson';
     return lesson.isAwaitingPrediction ? 'lesson.skip' : 'lesson.next';
   });
+  const isTextOnly = $derived(page?.kind !== 'takeaway' && page?.figure.panels.length === 0);
   let controls: HTMLElement | undefined = $state();
   const focusNext = () => controls?.querySelector<HTMLElement>('[data-primary]')?.focus();
   const hasPages = $derived(page !== undefined);
@@ -45,7 +47,7 @@
     if (!labWindow.isPresenting && !document.querySelector('dialog[open], [role="dialog"]')) focusNext();
   });
 
-  // A page moves the cursor when it is opened or its run becomes the source. Any other move of the cursor selects the page.
+  // A page moves the cursor when it is opened or its run becomes the source. When the presenter view moves the cursor, the page follows.
   $effect.pre(() => {
     if (run === null || source.id !== run.source) return;
     const shown = lesson;
@@ -84,6 +86,7 @@
       </button>
     {/each}
   </nav>
+  <PositionNoteButton />
   <Button
     icon={ChevronLeft}
     isRepeatable
@@ -101,7 +104,7 @@
     >{t(nextLabel)}</Button
   >
 </div>
-<div class="narration" aria-live="polite">
+<div class={['narration', { alone: isTextOnly }]} aria-live="polite">
   <h1>{headline}</h1>
   {#if page?.kind === 'prediction'}
     <section aria-label={t('lesson.prediction')}>
@@ -142,13 +145,13 @@
 {/if}
 {#if page?.kind === 'takeaway'}
   <Takeaway lesson={view} />
-{:else if page}
+{:else if page && !isTextOnly}
   <div class="figures">
     {#each runs as each (each.source)}
       <LessonFigure {lesson} run={each} />
     {/each}
   </div>
-{:else if lesson.isRunning}
+{:else if page === undefined && lesson.isRunning}
   <EmptyState
     title={t('lesson.running')}
     action={{ label: t('action.cancel'), onSelect: () => course.showChapter() }}
@@ -198,6 +201,16 @@
     min-height: 5.75rem;
     padding: 0 4px;
     font-size: var(--fs-read);
+  }
+  .alone {
+    --fs-headline: 1.75rem;
+    --fs-lead: 1.125rem;
+    flex: 1;
+    align-content: center;
+    align-self: center;
+    gap: 14px;
+    width: min(100%, 48rem);
+    padding-bottom: 5rem;
   }
   h1 {
     font-size: var(--fs-headline);

@@ -21,18 +21,20 @@
   {#each lesson.code as excerpt (excerpt)}
     <CodePanel {excerpt} />
   {/each}
-  {#if lesson.id === 'record-keys' || lesson.id === 'adding-partitions'}
+  {#if lesson.id === 'record-keys'}
     <details>
       <summary>{t('lesson.keys')}</summary>
       <KeyTester />
     </details>
   {/if}
-  <details>
-    <summary>{t('lesson.deeper')}</summary>
-    {#each lesson.claims as claim (claim)}
-      <ClaimItem {claim} />
-    {/each}
-  </details>
+  {#if lesson.claims.length > 0}
+    <details>
+      <summary>{t('lesson.deeper')}</summary>
+      {#each lesson.claims as claim (claim)}
+        <ClaimItem {claim} />
+      {/each}
+    </details>
+  {/if}
 </div>
 
 <style>

@@ -1,8 +1,9 @@
 <script lang="ts">
-  /** The sequence, producer or replica diagram in one panel of a scene. */
+  /** The sequence, producer, buffer or replica diagram in one panel of a scene. */
   import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
   import type { Scene } from '#core/lab-api/views/story-views.ts';
+  import BufferPool from '../../../drawings/producer/BufferPool.svelte';
   import ProducerStages from '../../../drawings/producer/ProducerStages.svelte';
   import type { RecordTarget } from '../../../drawings/record-target.ts';
   import ReplicaRows from '../../../drawings/replica/ReplicaRows.svelte';
@@ -14,7 +15,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
 
   interface Props {
-    readonly scene: Extract<Scene, { diagram: 'sequence' | 'producer' | 'replicas' }>;
+    readonly scene: Extract<Scene, { diagram: 'sequence' | 'producer' | 'buffer' | 'replicas' }>;
     /** The index of the panel. */
     readonly index: number;
     readonly highlightAfterSeq: number | null;
@@ -25,7 +26,9 @@
   const { scene, index, highlightAfterSeq, onSelect, onSelectRequest }: Props = $props();
   const { t } = useText();
   const sequence = $derived(scene.diagram === 'sequence' ? scene.panels[index]?.view : undefined);
-  const producer = $derived(scene.diagram === 'producer' ? scene.panels[index]?.view : undefined);
+  const producer = $derived(
+    scene.diagram === 'producer' || scene.diagram === 'buffer' ? scene.panels[index]?.view : undefined,
+  );
   const replicas = $derived(scene.diagram === 'replicas' ? scene.panels[index]?.view : undefined);
 
   function selectBatch({ topic, partition }: TopicPartition, baseOffset: number, offset = baseOffset): void {
@@ -59,6 +62,8 @@
   {#if sequence.logs.length > 0}
     <SequenceLogs view={sequence} onSelect={(log, cell) => selectBatch(log, cell.baseOffset, cell.offset)} />
   {/if}
+{:else if producer && scene.diagram === 'buffer'}
+  <BufferPool view={producer} nowMs={producer.stoppedAtMs ?? scene.atMs} />
 {:else if producer}
   <ProducerStages
     view={producer}
@@ -81,7 +86,7 @@
     }}
   />
 {:else}
-  <p>{t(scene.diagram === 'producer' ? 'batches.empty' : 'replica.empty')}</p>
+  <p>{t(scene.diagram === 'replicas' ? 'replica.empty' : 'batches.empty')}</p>
 {/if}
 
 <style>

@@ -14,13 +14,16 @@
   import Scaled from '../../../ui/Scaled.svelte';
   import EpochCards from './EpochCards.svelte';
   import FencingFigure from './FencingFigure.svelte';
-  import { measurePanels, measureScene } from './figure-size.ts';
+  import { hasInsetTitles, measurePanels, measureScene } from './figure-size.ts';
   import PanelDiagram from './PanelDiagram.svelte';
+  import ProducerStates from './ProducerStates.svelte';
 
   interface Props {
     readonly scene: Scene;
     /** `stage` enlarges the figure to the available room and omits details that an audience cannot use. */
     readonly size?: 'normal' | 'stage';
+    /** Whether a figure of size `stage` shares its row with another. */
+    readonly isHalfWidth?: boolean;
     /** The items of a sequence diagram after this event are shaded, unless panels with their own positions are compared. */
     readonly highlightAfterSeq?: number | null;
     readonly selected?: RecordTarget | null;
@@ -36,12 +39,14 @@
     lanes: 'figure.lanes',
     sequence: 'sequence.name',
     producer: 'batches.diagram',
+    buffer: 'buffer.name',
     replicas: 'replica.name',
   } as const;
 
   const {
     scene,
     size = 'normal',
+    isHalfWidth = false,
     highlightAfterSeq = null,
     selected = null,
     onSelect = () => undefined,
@@ -85,12 +90,15 @@
       {#if scene.diagram === 'lanes' && scene.epochs}
         <EpochCards epochs={scene.epochs} {isStage} />
       {/if}
+      {#if scene.diagram === 'lanes' && scene.producers}
+        <ProducerStates producers={scene.producers} />
+      {/if}
       {#key isStacked}
         <div class="panels" {@attach !isStacked && alignSequences}>
           {#each panels as { title }, index (index)}
             <div class={['panel', { diagram: scene.diagram !== 'lanes' }]}>
               {#if title?.[text.language]}
-                <p class="title">{title[text.language]}</p>
+                <p class={['title', { inset: hasInsetTitles(scene) }]}>{title[text.language]}</p>
               {/if}
               {#if scene.diagram === 'lanes'}
                 {@const lanes = scene.panels[index]?.view ?? []}
@@ -117,7 +125,7 @@
 {/snippet}
 
 {#if isStage}
-  <Scaled {...measureScene(scene)}>{@render figure()}</Scaled>
+  <Scaled {...measureScene(scene, isHalfWidth)}>{@render figure()}</Scaled>
 {:else}
   {@render figure()}
 {/if}
@@ -167,6 +175,18 @@
   .stage .title {
     padding: 0;
     line-height: 18px;
+  }
+  .stage .inset {
+    z-index: 1;
+    margin-bottom: -18px;
+    color: var(--text-2);
+    font-weight: normal;
+    translate: 0 10px;
+  }
+  .panel:has(.inset) {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: center;
   }
   .stage .diagram .title {
     text-align: center;

@@ -11,21 +11,38 @@ const DIAGRAM_HEIGHT = 340;
 const FENCING_HEIGHT = 260;
 const EPOCHS_HEIGHT = 132;
 const TITLE_HEIGHT = 18;
+const PRODUCERS_HEIGHT = 24;
+/** Fits the labels and seven cells. */
+const HALF_LANES_WIDTH = 500;
 const PANEL_GAP = 2;
 /** The narrowest panels that do not scroll sideways. */
-const PANEL_WIDTHS = { producer: 530, replicas: 700 } as const;
+const PANEL_WIDTHS = { producer: 530, buffer: 530, replicas: 700 } as const;
 
-/** Returns the size at which a scene is drawn without scrolling, except through the earlier rows of a sequence diagram. */
-export function measureScene(scene: Scene): { readonly width: number; readonly height: number } {
+/**
+ * Returns the size at which a scene is drawn without scrolling, except through the earlier rows of a sequence diagram.
+ * @param isHalfWidth Whether the scene shares its row with another. Its lanes then leave less room after the log.
+ */
+export function measureScene(
+  scene: Scene,
+  isHalfWidth = false,
+): { readonly width: number; readonly height: number } {
   if (scene.diagram === 'fencing') return { width: LANES_WIDTH, height: FENCING_HEIGHT };
   if (scene.diagram === 'lanes') {
     const heights = scene.panels.flatMap(({ title, view }) => [
-      title ? TITLE_HEIGHT : 0,
+      title && !hasInsetTitles(scene) ? TITLE_HEIGHT : 0,
       ...view.map(measureStageLane),
     ]);
-    return { width: LANES_WIDTH, height: sum(heights) + (scene.epochs ? EPOCHS_HEIGHT : 0) };
+    return {
+      width: isHalfWidth ? HALF_LANES_WIDTH : LANES_WIDTH,
+      height: sum(heights) + (scene.epochs ? EPOCHS_HEIGHT : 0) + (scene.producers ? PRODUCERS_HEIGHT : 0),
+    };
   }
   return { width: Math.max(DIAGRAM_WIDTH, measurePanels(scene)), height: DIAGRAM_HEIGHT };
+}
+
+/** Returns true if a panel's title fits in its lane, which has no flags or transaction labels when consumers are omitted. */
+export function hasInsetTitles({ diagram, omits }: Scene): boolean {
+  return diagram === 'lanes' && omits?.includes('consumers') === true;
 }
 
 /** Returns the width that a scene's panels need side by side. Lanes are stacked and scroll, so they need none. */

@@ -6,20 +6,46 @@ import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 
-/** Runs a lesson and returns the sequence diagram of one step. */
-async function draw(id: LessonId, choice: string, step: string) {
+/** Runs a lesson and returns the position and the figure of one step. */
+async function runTo(id: LessonId, choice: string, step: string) {
   const sim = await SimLab.start();
   const { source, steps } = await sim.runLesson(id, choice);
   const { seq, figure } = requireNonNull(
     steps.find((each) => each.id === step),
     'the step',
   );
-  return createLabHandlers(sim.lab)['diagrams.sequence']({
-    ...requireNonNull(figure.panels[0], 'a panel'),
-    source,
-    at: seq,
-  });
+  return { calls: createLabHandlers(sim.lab), source, at: seq, figure };
 }
+
+/** Returns the sequence diagram of one step. */
+async function draw(id: LessonId, choice: string, step: string) {
+  const { calls, source, at, figure } = await runTo(id, choice, step);
+  return calls['diagrams.sequence']({ ...requireNonNull(figure.panels[0], 'a panel'), source, at });
+}
+
+test.each([
+  ['exactly-once', 'on', 'crash', { producers: [{ state: 'dead' }] }],
+  ['exactly-once', 'on', 'again', { panels: [{ view: [{ members: [{ committedOffset: 2 }] }, {}] }] }],
+  ['crashed-producer', 'shop', 'crash', { producers: [{ state: 'dead' }] }],
+  ['zombie-producer', 'replaced', 'intro', { omits: ['logEnd'] }],
+] as const)(
+  'the scene of %s with %s shows what the step %s describes',
+  async (id, choice, step, expected) => {
+    const { calls, ...query } = await runTo(id, choice, step);
+    expect(await calls['story.scene'](query)).toMatchObject(expected);
+  },
+);
+
+test('B2 is drawn before the error of B1, but its result is not', async () => {
+  const { items } = await draw('ordering', 'true', 'failed');
+  expect(items.slice(-5).map(({ kind }) => kind)).toEqual([
+    'request',
+    'rejected',
+    'request',
+    'response',
+    'response',
+  ]);
+});
 
 test.each([
   ['lost-records', 'retries=0', 'last', 'm1 m3: lost'],
@@ -28,8 +54,8 @@ test.each([
   ['duplicates', 'ack', 'retry', 'order-1 order-1: duplicated'],
   ['duplicates', 'request', 'lost', ': lost'],
   ['duplicates', 'request', 'retry', 'order-1: retried'],
-  ['idempotence', 'true', 'lost', 'order-1: none'],
-  ['idempotence', 'true', 'retry', 'order-1: deduplicated'],
+  ['idempotence', 'true', 'lost', 'x y z order-1: none'],
+  ['idempotence', 'true', 'retry', 'x y z order-1: deduplicated'],
   ['ordering', 'true', 'failed', 'B0: rejected'],
   ['ordering', 'true', 'retried', 'B0 B1 B2: retried'],
   ['ordering', 'false', 'retried', 'B0 B2 B1: reordered'],

@@ -9,9 +9,9 @@ import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const OUTCOMES: Record<LessonId, Record<string, string | RegExp>> = {
   'partitions-and-offsets': {
-    '1': 'E is in partition 0, at offset 4.',
-    '2': 'E is in partition 0, at offset 2.',
-    '3': 'E is in partition 1, at offset 1.',
+    '1': 'm5 is in partition 0, at offset 4.',
+    '2': 'm5 is in partition 0, at offset 2.',
+    '3': 'm5 is in partition 1, at offset 1.',
   },
   'record-keys': {
     customer: "alice's three orders are in one partition, so their order is kept.",
@@ -47,8 +47,8 @@ const OUTCOMES: Record<LessonId, Record<string, string | RegExp>> = {
     request: 'The producer sent 2 requests, and the order is stored once.',
   },
   idempotence: {
-    true: 'The order is stored once, and send() returned offset 0.',
-    false: 'The order is stored twice, and send() returned offset 1.',
+    true: 'The order is stored once, and send() returned offset 3.',
+    false: 'The order is stored twice, and send() returned offset 4.',
   },
   ordering: {
     true: 'The batches are stored in the order B0, B1, B2.',
