@@ -48,7 +48,7 @@ export default {
       name: 'nothing-unresolved',
       severity: 'error',
       from: {},
-      to: { couldNotResolve: true, pathNot: '^(svelte|electron)' },
+      to: { couldNotResolve: true, pathNot: '^(svelte|electron|vite/client$)' },
     },
     {
       name: 'electron-stays-in-electron',
