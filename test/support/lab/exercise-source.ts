@@ -14,11 +14,7 @@ type SourceCallName = Exclude<
   {
     [N in CallName]: N extends `opened.${string}` ? N : 'source' extends keyof InputOf<N> ? N : never;
   }[CallName],
-  | 'opened.open'
-  | 'opened.openUpload'
-  | 'opened.openSample'
-  | 'opened.close'
-  | 'snapshots.startCopy'
+  'opened.open' | 'opened.openUpload' | 'opened.openSample' | 'opened.close' | 'snapshots.startCopy'
 >;
 
 /** The outcome of `exerciseSource`. */

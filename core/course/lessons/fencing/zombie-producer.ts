@@ -66,10 +66,7 @@ const ko: typeof en = {
     prompt: 'A가 깨어나 o-2를 보내면 어떻게 될까요?',
     options: ['저장되고 전달된다', '저장되지만 중단 처리된다', '저장되지 않는다'],
   },
-  experiment: [
-    'A는 멈췄기 때문에 차단된 걸까요?',
-    '이번에는 새 프로듀서 없이 A만 잠깐 멈춰 보세요.',
-  ],
+  experiment: ['A는 멈췄기 때문에 차단된 걸까요?', '이번에는 새 프로듀서 없이 A만 잠깐 멈춰 보세요.'],
   control: 'A가 멈춘 동안',
   options: { replaced: 'B로 교체', alone: '교체하지 않음' },
   outcome:
