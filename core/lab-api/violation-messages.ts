@@ -135,7 +135,7 @@ export const violationMessage = defineMessages({
   'verify.spring.commitBeforeAck':
     'wait for the result with send(…).get() and let its exception leave the listener.',
   'verify.librdkafka.commitBeforeAck':
-    'set enable.auto.offset.store=false, and store each offset only when its record is done.',
+    'if offsets are committed automatically, set enable.auto.offset.store=false and store each offset only when its record is done.',
   'verify.cause.earlyCommit':
     'The application committed a later offset, although it had not committed any output for the record.',
   'verify.fix.earlyCommit':
@@ -143,14 +143,14 @@ export const violationMessage = defineMessages({
   'verify.spring.earlyCommit':
     'wait for the result with send(…).get() and let its exception leave the listener.',
   'verify.librdkafka.earlyCommit':
-    'set enable.auto.offset.store=false, and store each offset only when its record is done.',
+    'if offsets are committed automatically, set enable.auto.offset.store=false and store each offset only when its record is done.',
   'verify.cause.commitBeforeStore':
     'The application committed a later offset, although --read never showed a row for the record.',
   'verify.fix.commitBeforeStore':
     'Store the row and commit the database transaction first, and commit the offset after that. Give the ID a unique key, because the record can then arrive twice.',
   'verify.spring.commitBeforeStore': 'store the row before the listener returns or calls acknowledge().',
   'verify.librdkafka.commitBeforeStore':
-    'set enable.auto.offset.store=false, and store each offset only when its record is done.',
+    'if offsets are committed automatically, set enable.auto.offset.store=false and store each offset only when its record is done.',
   'verify.cause.acceptedBeforeAck':
     '--send reported success before the broker had acknowledged the record, and the record was never stored.',
   'verify.fix.acceptedBeforeAck':
@@ -306,7 +306,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.spring.commitBeforeAck':
     'send(…).get()으로 결과를 기다리고, 그 예외를 잡지 말고 리스너 밖으로 던지세요.',
   'verify.librdkafka.commitBeforeAck':
-    'enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
+    '자동 커밋을 쓴다면 enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
   'verify.cause.earlyCommit':
     '레코드의 출력을 커밋하지 않았는데 애플리케이션이 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.earlyCommit':
@@ -314,14 +314,14 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.spring.earlyCommit':
     'send(…).get()으로 결과를 기다리고, 그 예외를 잡지 말고 리스너 밖으로 던지세요.',
   'verify.librdkafka.earlyCommit':
-    'enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
+    '자동 커밋을 쓴다면 enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
   'verify.cause.commitBeforeStore':
     '--read 출력에 레코드의 행이 나타나지 않았는데 애플리케이션이 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.commitBeforeStore':
     '행을 저장하고 데이터베이스 트랜잭션을 커밋한 다음에 오프셋을 커밋하세요. 그러면 레코드가 두 번 올 수 있으므로 ID에 유니크 키를 거세요.',
   'verify.spring.commitBeforeStore': '리스너가 반환하거나 acknowledge()를 호출하기 전에 행을 저장하세요.',
   'verify.librdkafka.commitBeforeStore':
-    'enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
+    '자동 커밋을 쓴다면 enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
   'verify.cause.acceptedBeforeAck':
     '브로커가 레코드의 ACK를 보내기 전에 --send가 성공을 보고했고, 레코드는 끝내 저장되지 않았습니다.',
   'verify.fix.acceptedBeforeAck':
