@@ -27,8 +27,8 @@ export class ReceivedOffsets {
     );
   }
 
-  /** Returns the offsets from `fromOffset` on that had been received at a position, ascending. At most 10,000. */
-  list(partition: number, fromOffset: number, at: Seq): number[] {
+  /** Returns the offsets in a range that had been received at a position, ascending. At most 10,000. `toOffset` is exclusive. */
+  list(partition: number, fromOffset: number, at: Seq, toOffset = Number.POSITIVE_INFINITY): number[] {
     const count = countBy(this.#runs, at);
     const runs = this.#runs
       .filter((run, index) => index < count && run.partition === partition && run.toOffset > fromOffset)
@@ -36,7 +36,7 @@ export class ReceivedOffsets {
     const offsets: number[] = [];
     let next = fromOffset;
     for (const run of runs)
-      for (next = Math.max(next, run.fromOffset); next < run.toOffset; next++)
+      for (next = Math.max(next, run.fromOffset); next < Math.min(run.toOffset, toOffset); next++)
         if (offsets.push(next) === 2 * OFFSETS_MAX) return offsets;
     return offsets;
   }

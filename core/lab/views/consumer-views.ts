@@ -26,7 +26,7 @@ export function listLaneConsumers(
     return {
       isolation,
       position,
-      delivered: received.list(topicPartition.partition, fromOffset, at),
+      delivered: received.list(topicPartition.partition, fromOffset, at, log.logEndOffset),
       deliveredCount: status ?? deliveredCount,
       countedFrom,
       blockingLso: isBlocked ? lastStableOffset : null,
@@ -61,7 +61,7 @@ export function listLaneMembers(
     const { consumer } = process.settings;
     if (consumer?.topic !== topic) return [];
     const { role, groupId, isolation } = consumer;
-    const delivered = process.consumption.offsets.list(partition, fromOffset, at);
+    const delivered = process.consumption.offsets.list(partition, fromOffset, at, log.logEndOffset);
     return [
       {
         ...toProgress(process, log, groups),
