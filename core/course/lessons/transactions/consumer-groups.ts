@@ -1,4 +1,3 @@
-import { PRESENT } from '#core/history/timeline.ts';
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { Lesson, LessonContext } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
@@ -157,7 +156,7 @@ function startMember(
 }
 
 function findProcess({ lab }: LessonContext, { id }: LabProcess) {
-  return lab.history.processes.list(PRESENT).find((process) => process.id === id);
+  return lab.history.processes.list(lab.history.last).find((process) => process.id === id);
 }
 
 function hasReceived(context: LessonContext, process: LabProcess, ...keys: readonly string[]): boolean {
