@@ -16,6 +16,7 @@ import { SourceMenu } from './pages/source-menu.ts';
 const SEEDS = listSeeds('4-5');
 /** A window or a lab that does not respond for this long counts as hanging. */
 const STALL_MS_MAX = 5_000;
+const REJECTED_SHARE_MAX = 0.1;
 const SEED_TIMEOUT_MS = 90_000;
 /** The number of steps that draws every diagram of a generated story. */
 const STEP_COUNT = 5;
@@ -83,11 +84,20 @@ test('shows snapshots with extreme values in every view', { tag: '@long' }, asyn
   const sources = new SourceMenu(page);
   await new LabPage(page).open(lab.url);
 
+  /** An extreme header can make a batch unreadable. The log then contradicts the manifest, and no view is reached. */
+  let rejectedCount = 0;
+
   async function showSeed(seed: number): Promise<void> {
     const path = test.info().outputPath(`seed-${seed}.fence`);
     writeEntries(path, await createFuzzedEntries(seed, exaggerateArchive));
     await page.locator('input[type="file"]').setInputFiles(path);
-    await expect(sources.selected(basename(path))).toBeVisible();
+    const rejection = page.getByRole('dialog').getByText(/^Cannot open .+ the manifest declares/);
+    await expect(sources.selected(basename(path)).or(rejection)).toBeVisible();
+    if (await rejection.isVisible()) {
+      process.stdout.write(`seed ${seed}: rejected\n`);
+      rejectedCount++;
+      return probe.press('Escape');
+    }
     await probe.settle();
     await showReplay(probe);
     await showInspect(probe, seed);
@@ -105,4 +115,5 @@ test('shows snapshots with extreme values in every view', { tag: '@long' }, asyn
 
   for (const seed of SEEDS)
     await test.step(`seed ${seed}`, () => showSeed(seed), { timeout: SEED_TIMEOUT_MS });
+  expect(rejectedCount).toBeLessThanOrEqual(SEEDS.length * REJECTED_SHARE_MAX);
 });
