@@ -27,7 +27,7 @@ export const DIAGRAM_QUERIES: SourceQueries<'diagrams'> = {
 async function readDrawn(access: SourceAccess, { source, at }: SourceRef = {}) {
   const { cluster, readRecording } = await access.getSource({});
   const recording = await readRecording();
-  if (recording === null) throw labError('BAD_INPUT', labMessage('lab.noDiagram'));
+  if (recording === null) throw labError('NO_HISTORY', labMessage('lab.noDiagram'));
   const { history, startedAtMs } = recording;
   return { history, startedAtMs, live: source === undefined && at === undefined ? cluster : undefined };
 }

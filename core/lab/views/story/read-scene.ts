@@ -28,7 +28,7 @@ export async function readScene(
 ): Promise<Scene> {
   const source = await getSource();
   const history = (await source.readRecording())?.history;
-  if (history === undefined) throw labError('BAD_INPUT', labMessage('lab.noDiagram'));
+  if (history === undefined) throw labError('NO_HISTORY', labMessage('lab.noDiagram'));
   const atMs = history.timeAt(source.at) ?? 0;
   const toScope = ({ clientIds, topics, at = source.at }: FigurePanel): DiagramScope => ({
     source: RECORDED_SOURCE,
