@@ -92,9 +92,9 @@ export const courseKo: typeof courseEn = {
   'ending.bundled': '내장 예제 검증하기',
   'ending.save.title': '1. 프로젝트 저장',
   'ending.project': '프로젝트',
-  'ending.project.java-processor': 'Java',
+  'ending.project.java-processor': 'Java 프로세서',
   'ending.project.java-processor.about': 'Java 클라이언트로 주문마다 청구서를 정확히 하나 발행합니다.',
-  'ending.project.spring-processor': 'Spring Boot',
+  'ending.project.spring-processor': 'Spring Boot 프로세서',
   'ending.project.spring-processor.about': 'Spring 리스너로 주문마다 청구서를 정확히 하나 발행합니다.',
   'ending.project.spring-outbox': 'Spring Boot와 DB',
   'ending.project.spring-outbox.about':
