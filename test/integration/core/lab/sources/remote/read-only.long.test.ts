@@ -1,13 +1,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { LOST_ACK } from '#core/challenge/catalogue/lost-ack.ts';
+import { requireNonNull } from '#core/base/assert.ts';
+import { CHALLENGES } from '#core/challenge/catalogue.ts';
 import { toChallengeView } from '#core/challenge/challenge.ts';
 import { describeFailure } from '#core/lab/describe-failure.ts';
 import { requireCapability } from '#core/lab/sources/cluster.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import { type CallName, labContract } from '#core/lab-api/contract.ts';
 import { createErrorReport } from '#core/lab-api/diagnostics.ts';
+import { DEFAULT_APPLICATION } from '#core/lab-api/verify-contract.ts';
 import { type Exchange, PASS } from '#core/protocol/interceptor.ts';
 import { createProducerSettings, startLabWithClient } from '../../../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../../../support/lab/sandbox-lab.ts';
@@ -15,10 +17,12 @@ import { SandboxLab } from '../../../../../support/lab/sandbox-lab.ts';
 const SECRET = 'correct-horse-battery';
 /** Written independently of the client's own allow-list. */
 const READ_API = /^(ApiVersions|Sasl.*|Metadata|Fetch|OffsetFetch|List.*|.*Describe.*)$/;
+const CHALLENGE = requireNonNull(CHALLENGES[0], 'challenge');
 const SELECTION = { transactionalIds: [], fromMs: null, toMs: null, path: null };
 
 /** Returns an input with the fields of all queries. The server ignores those that a call does not declare. */
 function createInput(name: string, topic: string): unknown {
+  if (name === 'verify.preview') return { ...DEFAULT_APPLICATION, command: 'node billing.js' };
   const fill = (fields: string, value: unknown) =>
     Object.fromEntries(fields.split(' ').map((field) => [field, value]));
   return {
@@ -36,8 +40,8 @@ function createInput(name: string, topic: string): unknown {
     figure: { diagram: 'lanes', panels: [{ clientIds: [], topics: [topic] }] },
     step: name.startsWith('demo.') ? 0 : '',
     topics: [topic],
-    challenge: LOST_ACK.id,
-    program: toChallengeView(LOST_ACK).program,
+    challenge: CHALLENGE.id,
+    program: toChallengeView(CHALLENGE).program,
     language: 'en',
     direction: 'up',
     side: 'request',
