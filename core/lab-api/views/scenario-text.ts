@@ -7,7 +7,7 @@ export type ScenarioLanguage = 'en' | 'ko';
 /** Whether a statement holds in current Kafka. `depends` is for a figure that varies with the load and the machine. */
 export type ClaimStatus = 'true' | 'outdated' | 'false' | 'depends';
 
-/** Something that courses say about Kafka. */
+/** A statement about Kafka that courses teach. */
 export type Statement = {
   /** Defaults to `true`. */
   readonly status?: ClaimStatus;

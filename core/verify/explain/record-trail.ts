@@ -40,7 +40,7 @@ export interface RecordTrail {
   readonly writes: readonly (RecordLocation & { readonly copy: Copy; readonly isCommitted: boolean })[];
   /** The offset commits of its partition that took effect. */
   readonly commits: readonly Commit[];
-  /** What the user's commands observed of it. */
+  /** The results of the user's commands for this input. */
   readonly observations: readonly Entry<'commandObserved'>[];
   /** The number of its rows, and the number that it has without faults. */
   readonly rows: { readonly count: number; readonly expected: number };

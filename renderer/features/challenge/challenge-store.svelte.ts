@@ -19,7 +19,7 @@ export class ChallengeStore {
   readonly challenge: ChallengeView;
   readonly game: GameStore;
   part: 'break' | 'fix';
-  /** True once a fix has passed, in this session or an earlier one. */
+  /** True once a fix has passed, now or before a restart. */
   isSolved: boolean;
   readonly hintCounts = $state({ break: 0, fix: 0 });
   /** The latest moves that reached the goal. They unlock part 2. */
