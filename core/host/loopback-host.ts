@@ -158,7 +158,7 @@ function close(server: Server, sockets: WebSocketServer): Promise<void> {
 }
 
 /** Creates a transport that exchanges JSON messages over a WebSocket. Invalid JSON closes the connection. */
-function createSocketTransport(socket: WebSocket): LabTransport {
+export function createSocketTransport(socket: WebSocket): LabTransport {
   return {
     send: (message) => {
       if (socket.readyState === socket.OPEN) socket.send(JSON.stringify(message));

@@ -1,20 +1,20 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { test as base, expect } from '@playwright/test';
+import { WebSocket } from 'ws';
+import { requireNonNull } from '#core/base/assert.ts';
+import { createSocketTransport } from '#core/host/loopback-host.ts';
+import { LabClient } from '#core/lab-api/client.ts';
+import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { LabUser } from '../support/lab/lab-user.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const STARTUP_TIMEOUT_MS = 60_000;
-
-/** A running lab in browser mode. */
-export interface LabFixture {
-  /** The URL of the UI, including the access token. */
-  readonly url: string;
-  readonly process: ChildProcess;
-  readonly dataDirectory: string;
-}
 
 /** Resolves with the URL in the first `open http…` line that `child` prints. Rejects on timeout or exit. */
 export function waitForUrl(child: ChildProcess, timeoutMs: number): Promise<string> {
@@ -44,8 +44,72 @@ function waitForExit(child: ChildProcess): Promise<void> {
   });
 }
 
+/** A lab in browser mode, with its own data directory. */
+export class LabFixture {
+  readonly dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-e2e-'));
+  /** The URL of the UI, including the access token. Each launch has its own. */
+  url = '';
+  /** Acts on the lab without a page. */
+  readonly user = new LabUser({
+    platform: createNodePlatform(),
+    call: (name, input) => this.call(name, input),
+    waitFor: (assertion) => expect(assertion).toPass({ intervals: [20], timeout: STARTUP_TIMEOUT_MS }),
+    settle: (promise) => promise,
+    relaunch: () => this.quit().then(() => this.launch()),
+  });
+  readonly #arguments: readonly string[];
+  #process: ChildProcess | undefined;
+  #client: Promise<LabClient> | undefined;
+
+  constructor(args: readonly string[]) {
+    this.#arguments = args;
+  }
+
+  get process(): ChildProcess {
+    return requireNonNull(this.#process, 'a launched lab');
+  }
+
+  async launch(): Promise<void> {
+    const options = ['--no-open', '--port', '0', '--ui-port', '0', '--data', this.dataDirectory];
+    this.#client = undefined;
+    this.#process = spawn(
+      process.execPath,
+      [path.join(ROOT, 'dist/cli.cjs'), 'lab', ...options, ...this.#arguments],
+      {
+        stdio: ['ignore', 'pipe', 'pipe'],
+      },
+    );
+    this.url = await waitForUrl(this.#process, STARTUP_TIMEOUT_MS);
+  }
+
+  async quit(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
+    this.process.kill(signal);
+    await waitForExit(this.process);
+  }
+
+  /** Makes a call over a connection of its own. */
+  async call<N extends CallName>(name: N, input: InputOf<N>): Promise<OutputOf<N>> {
+    this.#client ??= this.#connect();
+    return (await this.#client).call(name, input);
+  }
+
+  async #connect(): Promise<LabClient> {
+    const { host, hash } = new URL(this.url);
+    const socket = new WebSocket(`ws://${host}/socket?token=${hash.slice(1)}`);
+    await once(socket, 'open');
+    return new LabClient(createSocketTransport(socket));
+  }
+}
+
 /** Playwright's `test` with a `lab` fixture that starts and stops a separate lab for each test. */
-export const test = base.extend<{ lab: LabFixture; paths: readonly string[]; brokerCount: number }>({
+export const test = base.extend<{
+  lab: LabFixture;
+  paths: readonly string[];
+  brokerCount: number;
+  isUsed: boolean;
+}>({
+  /** Whether the lab starts in the state that `LabUser.use` leaves. */
+  isUsed: [false, { option: true }],
   brokerCount: [1, { option: true }],
   /** Paths passed on the command line for the lab to open. */
   paths: [[], { option: true }],
@@ -55,31 +119,16 @@ export const test = base.extend<{ lab: LabFixture; paths: readonly string[]; bro
     await use(page);
     expect(errors, 'uncaught errors in the page').toEqual([]);
   },
-  lab: async ({ paths, brokerCount }, use) => {
-    const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-e2e-'));
-    const child = spawn(
-      process.execPath,
-      [
-        path.join(ROOT, 'dist/cli.cjs'),
-        'lab',
-        '--no-open',
-        '--port',
-        '0',
-        '--ui-port',
-        '0',
-        '--brokers',
-        String(brokerCount),
-        '--data',
-        dataDirectory,
-        ...paths,
-      ],
-      { stdio: ['ignore', 'pipe', 'pipe'] },
-    );
-    const url = await waitForUrl(child, STARTUP_TIMEOUT_MS);
-    await use({ url, process: child, dataDirectory });
-    child.kill('SIGTERM');
-    await waitForExit(child);
-    for (const suffix of ['', '-3-brokers'])
-      fs.rmSync(dataDirectory + suffix, { recursive: true, force: true });
+  lab: async ({ paths, brokerCount, isUsed }, use) => {
+    const lab = new LabFixture(['--brokers', String(brokerCount), ...paths]);
+    try {
+      await lab.launch();
+      if (isUsed) await lab.user.use();
+      await use(lab);
+    } finally {
+      await lab.quit();
+      for (const suffix of ['', '-3-brokers'])
+        fs.rmSync(lab.dataDirectory + suffix, { recursive: true, force: true });
+    }
   },
 });

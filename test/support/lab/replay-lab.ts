@@ -8,12 +8,13 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { InputOf, LabHandlers } from '#core/lab-api/contract.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
-import { chooseAction, type DemoPath } from '#core/lab-api/views/demo-views.ts';
+import type { DemoPath } from '#core/lab-api/views/demo-views.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Narration, StorySubject } from '#core/lab-api/views/story-views.ts';
 import { formatCaption } from '../../../renderer/features/story/format-caption.ts';
 import { createTranslator, type Language } from '../../../renderer/i18n/messages.svelte.ts';
 import { readReplayPage } from '../snapshot/replay-page.ts';
+import { LabUser } from './lab-user.ts';
 import { exploreSandbox } from './random-sandbox.ts';
 import { SimLab } from './sim-lab.ts';
 
@@ -33,7 +34,9 @@ function formatInBothLanguages(narration: Narration) {
 /** A lab with one recorded story. */
 export class ReplayLab {
   readonly sim: SimLab;
-  readonly calls: LabHandlers;
+  /** Replaced by `relaunch`. */
+  calls: LabHandlers;
+  readonly user: LabUser;
   readonly folder = mkdtempSync(join(tmpdir(), 'fencepost-replay-'));
   /** The source and subject of the story. */
   live: { readonly source?: string; readonly subject?: StorySubject } = {};
@@ -46,7 +49,7 @@ export class ReplayLab {
   static async playDemo(path: DemoPath, transactionVersion: TransactionVersion): Promise<ReplayLab> {
     const driver = await ReplayLab.start();
     driver.sim.lab.cluster.control?.setTransactionVersion(transactionVersion);
-    await driver.playDemo(path);
+    await driver.user.playDemo(path);
     return driver;
   }
 
@@ -68,14 +71,20 @@ export class ReplayLab {
   constructor(sim: SimLab) {
     this.sim = sim;
     this.calls = createLabHandlers(sim.lab);
+    this.user = new LabUser({
+      platform: sim.lab.platform,
+      call: (name, input) => sim.settle((async () => (await this.calls[name](input as never)) as never)()),
+      waitFor: (assertion) => sim.waitFor(assertion),
+      settle: (promise) => sim.settle(promise),
+      relaunch: () => this.relaunch(),
+    });
     onTestFinished(() => rmSync(this.folder, { recursive: true, force: true }));
   }
 
-  /** Starts a new run of the demo and follows a path to its end. */
-  async playDemo(path: DemoPath): Promise<void> {
-    const { sim } = this;
-    let action = chooseAction(await sim.settle(sim.lab.demo.reset()), path);
-    while (action !== undefined) action = chooseAction(await sim.settle(sim.lab.demo.act(action)), path);
+  /** Quits the lab and starts it again on the same data. */
+  async relaunch(): Promise<void> {
+    await this.sim.relaunch();
+    this.calls = createLabHandlers(this.sim.lab);
   }
 
   /** Exports the story's source while simulated time stands still, and returns the file's path. */

@@ -28,7 +28,9 @@ const EMPTY_REPLAY_PAGE = '<script type="application/json" id="replay"></script>
 
 /** Runs a complete lab (broker, consumers and producers) in one process with a simulated clock and network. */
 export class SimLab {
-  readonly lab: Lab;
+  /** Replaced by `relaunch`. */
+  lab: Lab;
+  readonly #launch: () => Promise<Lab>;
   readonly #clock: SimClock;
   readonly #clusterDirectories: readonly string[];
 
@@ -41,38 +43,56 @@ export class SimLab {
     const random = new SeededRandom(1);
     const platform = { clock, disk: new NodeDisk(), network: new SimNetwork(clock), random };
     const clusterDirectories: string[] = [];
-    const starting = Lab.start({
-      platform,
-      launcher: new WorkerLauncher(platform),
-      scenarios: CATALOGUE,
-      lessons: LESSONS,
-      createClusterDirectory() {
-        const temporary = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-cluster-'));
-        clusterDirectories.push(temporary);
-        return { path: temporary, remove: () => fs.rmSync(temporary, { recursive: true, force: true }) };
-      },
-      snapshotPlatform: {
-        codecs: new NodeArchiveCodecs(),
-        createTempDirectory: () => fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-snapshot-')),
-        writtenBy: 'a test',
-      },
-      installation: { ...describeInstallation(), readReplayPage: async () => EMPTY_REPLAY_PAGE },
-      directory,
-      port: 0,
-      brokerCount,
-    });
-    const lab = await advanceUntilSettled(clock, starting, STEP_MS);
+    const launch = () =>
+      Lab.start({
+        platform,
+        launcher: new WorkerLauncher(platform),
+        scenarios: CATALOGUE,
+        lessons: LESSONS,
+        createClusterDirectory() {
+          const temporary = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-cluster-'));
+          clusterDirectories.push(temporary);
+          return { path: temporary, remove: () => fs.rmSync(temporary, { recursive: true, force: true }) };
+        },
+        snapshotPlatform: {
+          codecs: new NodeArchiveCodecs(),
+          createTempDirectory: () => fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-snapshot-')),
+          writtenBy: 'a test',
+        },
+        installation: { ...describeInstallation(), readReplayPage: async () => EMPTY_REPLAY_PAGE },
+        directory,
+        port: 0,
+        brokerCount,
+      });
+    const sim = new SimLab(
+      await advanceUntilSettled(clock, launch(), STEP_MS),
+      launch,
+      clock,
+      clusterDirectories,
+    );
     onTestFinished(async () => {
-      await advanceUntilSettled(clock, lab.stop(), STEP_MS);
+      await sim.settle(sim.lab.stop());
       fs.rmSync(directory, { recursive: true, force: true });
     });
-    return new SimLab(lab, clock, clusterDirectories);
+    return sim;
   }
 
-  private constructor(lab: Lab, clock: SimClock, clusterDirectories: readonly string[]) {
+  private constructor(
+    lab: Lab,
+    launch: () => Promise<Lab>,
+    clock: SimClock,
+    clusterDirectories: readonly string[],
+  ) {
     this.#clusterDirectories = clusterDirectories;
     this.lab = lab;
+    this.#launch = launch;
     this.#clock = clock;
+  }
+
+  /** Stops the lab, unless it has stopped, and starts another on the same data directory. */
+  async relaunch(): Promise<void> {
+    await this.settle(this.lab.stop());
+    this.lab = await this.settle(this.#launch());
   }
 
   /** Advances simulated time until `assertion` no longer throws. Rethrows its error after two simulated minutes. */

@@ -267,11 +267,11 @@ describe('an export of one run', () => {
   /** Rehearses the demo before and after the sandbox's first record. */
   async function rehearse() {
     const { sandbox, driver } = await startSandbox();
-    await driver.playDemo('kill');
+    await driver.user.playDemo('kill');
     const rehearsedSeq = sandbox.sim.lab.bus.seq;
     const producer = await sandbox.startProducer({});
     await sandbox.send(producer, 'first');
-    await driver.playDemo('kill');
+    await driver.user.playDemo('kill');
     await sandbox.send(producer, 'second');
     return { driver, rehearsedSeq };
   }
