@@ -22,19 +22,18 @@ import type {
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
-import { type WrittenArchive, writeArchive } from '#core/snapshot/archive/write-archive.ts';
-import { writeRedactedArchive } from '#core/snapshot/redact/redact-archive.ts';
+import type { WrittenArchive } from '#core/snapshot/archive/write-archive.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
+import { writeSelection } from '#core/snapshot/scope/write-selection.ts';
 import { assertPartitionReadable } from '#core/snapshot/source/assert-readable.ts';
+import { isCoordinatorTopic, readPrefix, SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
 import {
-  isCoordinatorTopic,
-  type PartitionFilter,
-  readPrefix,
-  SnapshotChangedError,
-} from '#core/snapshot/source/log-snapshot.ts';
-import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
+  createTopicFilter,
+  type ResolvedSelection,
+  resolveSelection,
+} from '#core/snapshot/source/resolve-selection.ts';
 import { isMetadataTopic } from '#core/snapshot/source/snapshot-directory.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import {
@@ -221,19 +220,18 @@ async function exportWithLab(
 
 async function exportSnapshot(args: ExportArguments, context: ExportContext): Promise<number> {
   const { input, out, task, progress } = context;
-  const selected = await resolveSelection(toSelection(args), input);
+  const selected = await restrictToTimeRange(input, await resolveSelection(toSelection(args), input), args);
   const failedCheck = selected.checks.find(({ outcome }) => outcome === 'bad');
   if (failedCheck !== undefined) throw new NotALogError(verbatim(formatSnapshotCheck(failedCheck)));
-  const snapshot = await input.snapshot(
-    await restrictToTimeRange(input, selected.partitionFilter, args),
-    task,
-  );
+  const snapshot = await input.snapshot(selected.partitionFilter, task);
   const createTempDirectory = () => resolvePath(createTemporaryDirectory('pack'));
-  const written = await (args.redact ? writeRedactedArchive : writeArchive)(
+  const written = await writeSelection(
     { ...platform, codecs: new NodeArchiveCodecs(), createTempDirectory, path: out, task },
     {
       snapshot,
-      selection: selected.selection,
+      selected,
+      scanLog: input.scanLog,
+      redact: args.redact,
       history: null,
       scenario: null,
       checks: input.checks,
@@ -245,21 +243,24 @@ async function exportSnapshot(args: ExportArguments, context: ExportContext): Pr
   return EXIT_OK;
 }
 
-/** Narrows a selection to the internal topics and those with a record in the time range. */
+/** Narrows a selection to the topics with a record in the time range. */
 async function restrictToTimeRange(
   input: ExportInput,
-  partitionFilter: PartitionFilter,
+  selected: ResolvedSelection,
   { from, to }: Pick<ExportArguments, 'from' | 'to'>,
-): Promise<PartitionFilter> {
-  if (from === undefined && to === undefined) return partitionFilter;
-  const topics = new Set([...input.topics].filter(isCoordinatorTopic));
+): Promise<ResolvedSelection> {
+  if (from === undefined && to === undefined) return selected;
+  const { selection, partitionFilter } = selected;
+  const topics = new Set(selection.topics.filter(isCoordinatorTopic));
   for (const partition of input.partitions.filter(partitionFilter)) {
-    if (topics.has(partition.topic)) continue;
+    if (topics.has(partition.topic) || isCoordinatorTopic(partition.topic)) continue;
     const found = await input.findRecordFrom(partition, from ?? -1);
     if (found !== undefined && found.timestampMs <= (to ?? Number.POSITIVE_INFINITY))
       topics.add(partition.topic);
   }
-  return ({ topic }) => topics.has(topic);
+  const filter = { topics: [...topics], transactionalIds: selection.transactionalIds };
+  const isSelected = createTopicFilter(filter.topics);
+  return { ...selected, filter, partitionFilter: ({ topic }) => isSelected(topic) };
 }
 
 function printExportResult(

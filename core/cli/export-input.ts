@@ -8,6 +8,7 @@ import type { Task } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
 import { findSourcePartitions } from '#core/inspect/cluster-copies.ts';
+import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findOffsetByTimestamp, type TimestampLookupResult } from '#core/inspect/pages/index-lookup.ts';
 import { NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
@@ -22,7 +23,8 @@ import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { resolvePath } from './command.ts';
 
 /** An opened log directory or cluster to export from. */
-export interface ExportInput extends Pick<ExportSource, 'topics' | 'findTopics' | 'checks' | 'snapshot'> {
+export interface ExportInput
+  extends Pick<ExportSource, 'topics' | 'findTopics' | 'checks' | 'snapshot' | 'scanLog'> {
   /** The disk from which to read the files of `loadPartition`. */
   readonly disk: Disk;
   readonly partitions: readonly TopicPartition[];
@@ -63,6 +65,15 @@ export async function openDirectoryInput(
         nowMs: platform.clock.nowMs(),
         task,
       }),
+    scanLog({ logStartOffset, ...partition }) {
+      const reader = createFileReader({
+        disk,
+        files: getFiles(partition),
+        logStartOffset,
+        openTransactions: async () => [],
+      });
+      return reader.scan(logStartOffset, task).batches;
+    },
     findRecordFrom(partition, timestamp) {
       const files = getFiles(partition);
       assertPartitionReadable(disk, files);

@@ -45,7 +45,7 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   unfilteredRequests: ({ count, topic }) =>
     `${pluralize(count, 'request')} in the packet capture can contain records of unselected topics, such as ${topic}`,
   mixedRequestsOmitted: ({ count }) =>
-    `${pluralize(count, 'request is', 'requests are')} omitted from the packet capture for also covering unselected topics`,
+    `${pluralize(count, 'request is', 'requests are')} omitted from the packet capture for possibly containing unselected names or records`,
   sensitiveRequestsOmitted: ({ count }) =>
     `${pluralize(count, 'request is', 'requests are')} omitted from the packet capture for possibly containing a password`,
   itemsSkipped: ({ file, count }) => `${file}: ${pluralize(count, 'item')} skipped as invalid or unsupported`,
@@ -53,6 +53,10 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',
   notesOmitted: ({ count }) =>
     `${pluralize(count, 'note is', 'notes are')} omitted for a position or topic that is not included`,
+  internalTopicsRewritten: () =>
+    "the internal topics' segments are rewritten: only the selection's transactional IDs and groups remain, at their offsets",
+  notFilterable: ({ file, bytes }) =>
+    `${file}: ${pluralize(bytes, 'byte')} omitted, because corrupt or unreadable data cannot be filtered`,
   redacted: () =>
     "keys, values and header values are redacted, and requests, process output and lesson results are omitted. These remain: topics, client IDs, transactional IDs, groups, header keys, host addresses, settings, record sizes in the timeline, a lesson's text, and the title, description and notes",
   notRedactable: ({ file, bytes }) =>

@@ -34,6 +34,7 @@ import {
   EXPORT_FORMATS,
   EXPORTED_RUNS,
   type ExportedFileView,
+  type ExportedNamesView,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchiveView,
   type SnapshotPlanView,
@@ -74,6 +75,8 @@ export const snapshotContract = {
   'snapshots.deleteDraft': command(object({ key: DRAFT.entries.key })).returns<null>(),
   /** Returns the contents, sizes and checks of a planned snapshot without writing it. */
   'snapshots.plan': query(object(selection)).returns<SnapshotPlanView>(),
+  /** Returns the names in a planned snapshot, or null if that needs too large a download. Unlike the plan, it reads the logs. */
+  'snapshots.listNames': query(object(selection)).returns<ExportedNamesView | null>(),
   /** Writes and verifies a snapshot of a source, and responds when done. */
   'snapshots.export': command(
     object({

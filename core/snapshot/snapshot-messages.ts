@@ -35,6 +35,8 @@ export const snapshotMessage = defineMessages({
   'snapshot.otherFileExists': 'the file already exists, and only a .{kind} file can be overwritten',
   'snapshot.replacesSource': 'it would replace {source}, which is open read-only',
   'snapshot.insideLogDirectory': 'the path is inside the Kafka log directory {folder}',
+  'snapshot.tooManyNames':
+    'the selection has too many transactional IDs, groups and clients; select fewer topics',
   'snapshot.sourceDeleted': '{path} was deleted while it was being read; try again',
   'snapshot.sourceTruncated': '{path} was truncated during the export; export again',
   'snapshot.sourceChanged':

@@ -3,7 +3,7 @@
  * Fencepost's inspector reports. Kafka starts with and without log recovery. Exits with 1 if a check fails.
  *
  * Snapshots are taken while idle, while five producers write, with an open transaction, after compaction, after
- * SIGKILL, and with prepared transactions whose markers Kafka must write.
+ * SIGKILL, with a topic filter, and with prepared transactions whose markers Kafka must write.
  *
  *   npx tsx test/compat/snapshots-on-kafka.ts [--only NAME] [--port 22500] [--seed 1]
  *
@@ -106,6 +106,15 @@ const CASES: { readonly [name: string]: SnapshotCase } = {
       await produceWithRetry(plain, 'orders', ['behind the open one']);
       await exportLab(running, path);
     }, 'open'),
+  filtered: (path) =>
+    withLab(async ({ lab }) => {
+      const subject = attachToBroker(lab.cluster.port);
+      for (const topic of ['orders', 'other']) {
+        await writeSampleData(subject, topic);
+        await leaveTransactionOpen(subject, topic);
+      }
+      await lab.snapshots?.export({ ...SELECT_ALL, topics: ['orders'] }, { path, scenario: null });
+    }, 'filtered'),
   compacted: (path) =>
     withLab(async (running) => {
       const subject = attachToBroker(running.lab.cluster.port);

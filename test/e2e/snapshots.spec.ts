@@ -14,6 +14,7 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
   const file = path.join(folder, 'zombie.fence');
   const ui = new LabPage(page);
   const dialog = new ExportDialog(page);
+  await lab.user.runExternalApp();
   await ui.open(lab.url);
   await ui.step('Start producer A').click();
   await expect(ui.step('Pause A')).toBeEnabled();
@@ -22,10 +23,13 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
     await dialog.open();
     await expect(dialog.preview).toContainText(/transactions? (is|are) open at export time/);
     await expect(dialog.preview).toContainText(/demo-orders.*Narration\s*\d+ steps?/s);
+    await expect(dialog.preview).toContainText(/Names in the file.*Transactional IDs\s*order-service/s);
+    await expect(dialog.preview).not.toContainText('PRIVATE');
     await dialog.root.getByLabel('Title').fill('Who fenced A?');
     const download = await dialog.download();
     expect(download.suggestedFilename()).toBe('who-fenced-a.fence');
     await download.saveAs(file);
+    expect([...(await readEntries(file))].join()).not.toContain('PRIVATE');
     await expect(page.getByText(/Archive verified/)).toBeVisible();
   });
 

@@ -93,7 +93,7 @@ export type SnapshotCheckName =
   | 'framesForgotten'
   /** `count`, `topic`: Produce or Fetch requests in the capture also cover topics that are not selected, such as this one. Only in older snapshots. */
   | 'unfilteredRequests'
-  /** `count`: Produce or Fetch requests are omitted from the capture, because they also cover topics that are not selected. */
+  /** `count`: requests are omitted from the capture, because they can contain names or records that are not selected. */
   | 'mixedRequestsOmitted'
   /** `count`: requests are omitted from the capture, because they can contain a password. */
   | 'sensitiveRequestsOmitted'
@@ -105,6 +105,10 @@ export type SnapshotCheckName =
   | 'onlyLogs'
   /** `count`: notes are omitted, because their position or topic is not in the snapshot. */
   | 'notesOmitted'
+  /** The segments of the coordinators' topics were rewritten with only the records that belong to the selection. */
+  | 'internalTopicsRewritten'
+  /** `file`, `bytes`: data that cannot be decoded is omitted from such a segment. */
+  | 'notFilterable'
   /** Keys, values and header values are replaced with tokens. */
   | 'redacted'
   /** `file`, `bytes`: data that cannot be decoded is omitted from a redacted snapshot. */
@@ -162,13 +166,24 @@ export type SnapshotPlanView = {
   readonly selection: SnapshotSelection;
   readonly atMs: number;
   readonly partitions: readonly SnapshotPartitionView[];
-  /** Uncompressed size of the logs, or −1 if unknown. */
+  /** Uncompressed size of the logs before the internal topics are filtered, or −1 if unknown. */
   readonly logBytes: number;
   readonly timelineEvents: number;
   readonly frameCount: number;
   readonly frameBytes: number;
   readonly checks: readonly SnapshotCheck[];
 };
+
+/** The kinds of names that are listed before an export. */
+export const EXPORTED_NAME_KINDS = ['topic', 'transactionalId', 'group', 'clientId'] as const;
+export type ExportedNameKind = (typeof EXPORTED_NAME_KINDS)[number];
+
+/** The names in a planned snapshot, without the internal topics. `count` also includes those beyond the limit of `names`. */
+export type ExportedNamesView = readonly {
+  readonly kind: ExportedNameKind;
+  readonly names: readonly string[];
+  readonly count: number;
+}[];
 
 /** A scenario and its results, stored in the archive verbatim. */
 export type SnapshotScenario = {

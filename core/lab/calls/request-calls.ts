@@ -7,7 +7,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { RequestDetailsView } from '#core/lab-api/views/request-views.ts';
-import { decodeRequestFrame, decodeResponseFrame } from '../sources/frames/decode-frame.ts';
+import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { FieldTreeBuilder } from '../sources/frames/field-tree.ts';
 import { listGaps, listRequests, toRequestView } from '../sources/frames/list-requests.ts';
 import { toTimelineItem } from '../views/timeline-items.ts';

@@ -23,6 +23,8 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     'snapshots.saveDraft': (draft) => saveDraft(lab.state, draft),
     'snapshots.deleteDraft': ({ key }) => deleteDraft(lab.state, key),
     'snapshots.plan': ({ source, run, ...selection }) => getService().plan(selection, { source, run }),
+    'snapshots.listNames': ({ source, run, ...selection }, control) =>
+      getService().listNames(selection, { source, run }, control),
     'snapshots.export': (
       { path, scenario, story, source, run, format, redact, originMs, ...selection },
       control,

@@ -6,8 +6,10 @@ import type {
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import type { SnapshotHistory } from '#core/snapshot/archive/write-archive.ts';
+import type { ScannedLogs } from '#core/snapshot/scope/coordinator-records.ts';
 import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import type { KnownTopics } from '#core/snapshot/source/resolve-selection.ts';
+import type { LogSource } from '../sources/logs/log-source.ts';
 
 /** The host facilities that `SnapshotService` needs in addition to `Platform`. */
 export interface SnapshotPlatform {
@@ -18,7 +20,7 @@ export interface SnapshotPlatform {
 }
 
 /** The data that a log snapshot is exported from. */
-export interface ExportSource extends KnownTopics {
+export interface ExportSource extends KnownTopics, Pick<ScannedLogs, 'scanLog'> {
   /** Returns the recorded events and requests from the start of a resolved selection on, or null if there are only logs. */
   getHistory(selection: SnapshotSelection): SnapshotHistory | null;
   /** Checks that report missing events or requests. */
@@ -27,6 +29,16 @@ export interface ExportSource extends KnownTopics {
   estimate(
     partitionFilter: PartitionFilter,
   ): Promise<Pick<SnapshotPlanView, 'partitions' | 'logBytes' | 'checks'>>;
+  /** Returns false if these partitions are too large to scan for a preview. By default none are. */
+  canPreview?(partitions: ScannedLogs['partitions']): boolean;
   /** Returns the files to write. The caller must release them. */
   snapshot(partitionFilter: PartitionFilter, task: Task): Promise<LogSnapshot>;
+}
+
+/** Returns a function that scans whole partitions of a source. */
+export function createLogScanner(logs: Pick<LogSource, 'openPartition'>): ScannedLogs['scanLog'] {
+  return async function* (partition, task) {
+    const reader = await task.race(logs.openPartition(partition));
+    yield* reader.scan(reader.logStartOffset, task).batches;
+  };
 }

@@ -6,7 +6,7 @@ import { findTransactionTopics } from '#core/snapshot/source/resolve-selection.t
 import { isMetadataTopic, snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import type { DirectoryLogSource } from '../sources/files/directory-log-source.ts';
 import { captureHistory } from './capture-history.ts';
-import type { ExportSource } from './export-source.ts';
+import { createLogScanner, type ExportSource } from './export-source.ts';
 
 /**
  * The broker port written to a re-exported packet capture. It is Kafka's default, because a snapshot's timeline does not
@@ -42,9 +42,12 @@ export async function createOpenedExport(
         originMs: archive?.timeline.originMs,
       }),
     checks: [
-      ...(archive?.checks.filter(({ check }) => check === 'redacted') ?? []),
+      ...(archive?.checks.filter(
+        ({ check }) => check === 'redacted' || check === 'internalTopicsRewritten',
+      ) ?? []),
       ...(history?.journal.hasAllSince(0) ? [] : [note]),
     ],
+    scanLog: createLogScanner(source),
     async estimate(partitionFilter) {
       const partitions = (await source.listPartitions()).filter(
         (view) =>

@@ -5,7 +5,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import { randomUuid } from '#core/protocol/uuid.ts';
 import type { LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import { type FetchedSnapshot, snapshotFetchedLogs } from '#core/snapshot/fetch/snapshot-fetched-logs.ts';
@@ -23,6 +23,10 @@ import type { ExportSource } from './export-source.ts';
  * topic's size is unknown.
  */
 const INTERNAL_TOPIC_MAX = { bytes: 256 * 1024 * 1024, offsets: 2_000_000 };
+/** The same limit for a preview, which downloads the internal topics again for each selection. */
+const PREVIEW_MAX = { bytes: 32 * 1024 * 1024, offsets: 250_000 };
+/** The offsets on each side of a partition's LSO in which its transactional producers are looked up. */
+const PRODUCER_SEARCH_OFFSETS = 1_000;
 
 /** The dependencies of an export from a remote cluster. */
 export interface RemoteExportContext {
@@ -41,6 +45,23 @@ export function createRemoteExport(context: RemoteExportContext): ExportSource {
     ...listClusterTopics(cluster, clock),
     getHistory: () => null,
     checks: [],
+    canPreview: (partitions) =>
+      !isTooLarge(
+        partitions.filter(({ topic }) => isCoordinatorTopic(topic)),
+        PREVIEW_MAX,
+      ),
+    async *scanLog(partition, task) {
+      const { topic, lastStableOffset } = partition;
+      const distance = isCoordinatorTopic(topic) ? Infinity : PRODUCER_SEARCH_OFFSETS;
+      const reader = await task.race(cluster.logs.openPartition(partition));
+      for await (const batch of reader.scan(
+        Math.max(reader.logStartOffset, lastStableOffset - distance),
+        task,
+      ).batches) {
+        if (batch.head.baseOffset > lastStableOffset + distance) return;
+        yield batch;
+      }
+    },
     async estimate(partitionFilter) {
       const { views, checks } = await selectPartitions(context, partitionFilter, new Task({ clock }));
       return {
@@ -125,7 +146,7 @@ async function selectPartitions(
     const isReadable =
       views.every(({ isEndKnown, isOffline }) => isEndKnown && !isOffline) &&
       (await task.race(fetcher.isReadable(views[0] as PartitionView)));
-    if (isReadable && !isTooLarge(views)) continue;
+    if (isReadable && !isTooLarge(views, INTERNAL_TOPIC_MAX)) continue;
     omitted.add(topic);
     checks.push({
       check: isReadable ? 'topicTooLarge' : 'topicUnreadable',
@@ -144,16 +165,13 @@ function checkOffline(views: readonly SourcePartitionView[]): SnapshotCheck[] {
     : [{ check: 'partitionsOffline', outcome: 'bad', params: { count: offline.length, first } }];
 }
 
-function isTooLarge(views: readonly PartitionView[]): boolean {
+function isTooLarge(views: readonly SnapshotPartitionView[], max: typeof INTERNAL_TOPIC_MAX): boolean {
   const sizeBytes = sumSizesIfAllKnown(views);
-  if (sizeBytes >= 0) return sizeBytes > INTERNAL_TOPIC_MAX.bytes;
-  return (
-    views.reduce((sum, view) => sum + view.highWatermark - view.logStartOffset, 0) >
-    INTERNAL_TOPIC_MAX.offsets
-  );
+  if (sizeBytes >= 0) return sizeBytes > max.bytes;
+  return views.reduce((sum, view) => sum + view.highWatermark - view.logStartOffset, 0) > max.offsets;
 }
 
 /** Returns −1 if any size is unknown. */
-function sumSizesIfAllKnown(views: readonly PartitionView[]): number {
+function sumSizesIfAllKnown(views: readonly SnapshotPartitionView[]): number {
   return views.some(({ sizeBytes }) => sizeBytes < 0) ? -1 : sumSizeBytes(views);
 }

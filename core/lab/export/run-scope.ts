@@ -1,25 +1,28 @@
 /** Separates the current run of the demo from the sandbox, which share the lab's cluster and history. */
+
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
+import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { getEventTopics } from '#core/snapshot/archive/timeline.ts';
+import { listNames } from '#core/snapshot/scope/names.ts';
+import { listEventNames } from '#core/snapshot/scope/narrow-history.ts';
+import type { NameSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { Recording } from '../sources/recording.ts';
 import { listMoments } from '../views/story/list-moments.ts';
 
 /** The part of a lab that belongs to one run. */
-export interface RunScope {
+export interface RunScope extends NameSelection {
   /** The last position before the run at which something else happened, or 0. */
   readonly afterSeq: Seq;
-  includesTopic(topic: string): boolean;
-  includesEvent(event: AnyEvent): boolean;
 }
 
-/** The topic and the start time (epoch ms) of the demo's current run. */
+/** The names and the start time (epoch ms) of the demo's current run. */
 export interface DemoRunStart {
   readonly topic: string;
+  readonly transactionalId: string;
   readonly startedAtMs: number;
 }
 
@@ -30,60 +33,67 @@ export function findRunScope(
   demo: DemoRunStart | undefined,
 ): RunScope | undefined {
   lab.stateReporter.flush();
-  const { history } = lab;
-  const events = lab.listEvents();
-  if (run === 'demo') {
-    if (demo === undefined) return undefined;
-    const includesTopic = (topic: string) => isInternalTopic(topic) || topic === demo.topic;
-    const includesEvent = createEventFilter(lab, run, includesTopic);
-    const earlier = events.filter(({ atMs }) => atMs < demo.startedAtMs);
-    const hasOtherActivity = earlier.some(
-      (event) => event.type === 'process.started' || !includesEvent(event),
-    );
-    return { afterSeq: hasOtherActivity ? (earlier.at(-1)?.seq ?? 0) : 0, includesTopic, includesEvent };
-  }
-  const demoTopics = listDemoTopics(history, events);
-  const includesTopic = (topic: string) => !demoTopics.has(topic);
-  const includesEvent = createEventFilter(lab, run, includesTopic);
-  const startSeq = findSandboxStart(history, includesTopic);
-  const afterSeq = events.findLast((event) => event.seq < startSeq && !includesEvent(event))?.seq ?? 0;
-  return { afterSeq, includesTopic, includesEvent };
+  return run === 'demo' ? demo && findDemoScope(lab, demo) : findSandboxScope(lab);
 }
 
-/** Returns a test that decides by an event's user topics, or else by its lab process, or else by its transactional ID. */
-function createEventFilter(
-  recording: Recording,
-  run: ExportedRun,
-  includesTopic: (topic: string) => boolean,
-): (event: AnyEvent) => boolean {
-  const { history, frames } = recording;
-  return (event) => {
-    const data: { readonly [field: string]: unknown } = event.data;
-    const { process, clientId, transactionalId } = data;
-    const id = process ?? (typeof clientId === 'string' ? recording.findProcessId(clientId) : null);
-    const owner = history.processes.find(String(id), event.seq)?.workspace;
-    const frameTopics = event.type === 'frame.exchanged' ? (frames.get(event.data.frame)?.topics ?? []) : [];
-    const topics = [...getEventTopics(data), ...frameTopics].filter((topic) => !isInternalTopic(topic));
-    if (topics.length > 0) return topics.every(includesTopic);
-    if (owner !== undefined) return owner === run;
-    // An external client that joins the demo has an ID of the sandbox, so the demo keeps those.
-    return (
-      run === 'demo' ||
-      history.cluster.transactionalIds.get(String(transactionalId), event.seq)?.workspace !== 'demo'
-    );
+function findDemoScope(lab: LabContext, { topic, transactionalId, startedAtMs }: DemoRunStart): RunScope {
+  const earlier = lab.listEvents().filter(({ atMs }) => atMs < startedAtMs);
+  const hasOtherActivity = earlier.some(({ data }) =>
+    listNames(data).some(
+      ([kind, name]) => kind === 'process' || (kind === 'topic' && !isInternalTopic(name)),
+    ),
+  );
+  return {
+    afterSeq: hasOtherActivity ? (earlier.at(-1)?.seq ?? 0) : 0,
+    topics: [topic],
+    transactionalIds: [transactionalId],
+    sinceMs: startedAtMs,
+    // The demo's clients use only its topic and ID, which already relate them.
+    ownsEvent: () => false,
   };
 }
 
-/** Returns the topics whose last owner was the demo. One that an external client wrote to has moved to the sandbox. */
-function listDemoTopics(history: History, events: readonly AnyEvent[]): ReadonlySet<string> {
+/** The sandbox shows external clients with their topics, so it has everything that the demo does not own. */
+function findSandboxScope(lab: LabContext): RunScope {
+  const { history } = lab;
+  const { cluster } = history;
+  const events = lab.listEvents();
+  const owners = listTopicOwners(history, events);
+  const includesTopic = (topic: string) => owners.get(topic) !== 'demo';
+  const isOfDemo = (event: AnyEvent) =>
+    findWorkspace(lab, event) === 'demo' ||
+    listEventNames(event, { findFrame: (frame) => lab.frames.get(frame) }).some(([kind, name]) =>
+      kind === 'topic'
+        ? !includesTopic(name)
+        : kind === 'transactionalId' && cluster.transactionalIds.get(name, event.seq)?.workspace === 'demo',
+    );
+  const startSeq = findSandboxStart(history, includesTopic);
+  const topics = new Set([...owners.keys(), ...lab.cluster.metadata.topics().map(({ name }) => name)]);
+  return {
+    afterSeq: events.findLast((event) => event.seq < startSeq && isOfDemo(event))?.seq ?? 0,
+    topics: [...topics].filter((topic) => includesTopic(topic) && !isInternalTopic(topic)),
+    transactionalIds: cluster.transactionalIds
+      .values()
+      .flatMap(({ transactionalId, workspace }) => (workspace === 'demo' ? [] : transactionalId)),
+    groupIds: cluster.groups.values().map(({ groupId }) => groupId),
+    ownsEvent: (event) =>
+      (event.type === 'fault.added' || findWorkspace(lab, event) === 'sandbox') && !isOfDemo(event),
+  };
+}
+
+/** Returns the workspace of the client that an event is about. */
+function findWorkspace(recording: Recording, { data, seq }: AnyEvent): string | undefined {
+  const id = 'process' in data ? data.process : 'clientId' in data && recording.findProcessId(data.clientId);
+  if (!id) return undefined;
+  return isExternalProcess(id) ? 'sandbox' : recording.history.processes.find(id, seq)?.workspace;
+}
+
+/** Returns the last workspace of each recorded topic. A topic of the demo that an external client wrote to has moved to the sandbox. */
+function listTopicOwners(history: History, events: readonly AnyEvent[]): ReadonlyMap<string, string> {
+  const { cluster, first, last } = history;
   const described = events.flatMap(({ type, data }) => (type === 'topic.described' && data.state) || []);
-  const owners = new Map(
-    [...described, ...history.cluster.listTopics(history.last)].map(({ name, workspace }) => [
-      name,
-      workspace,
-    ]),
-  );
-  return new Set([...owners.keys()].filter((name) => owners.get(name) === 'demo'));
+  const topics = [...cluster.listTopics(first), ...described, ...cluster.listTopics(last)];
+  return new Map(topics.map(({ name, workspace }) => [name, workspace]));
 }
 
 /** Returns the position at which a client or a fault first acted outside the demo, or Infinity. */

@@ -2,8 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { type Message, verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
-import type { Task, TaskControl } from '#core/base/task.ts';
-import { TaskCancelledError } from '#core/base/task.ts';
+import { Task, TaskCancelledError, type TaskControl } from '#core/base/task.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName, NotALogError } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -11,6 +10,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ReplayReport } from '#core/lab-api/views/replay-views.ts';
 import type {
   ExportedFileView,
+  ExportedNamesView,
   ExportedRun,
   ExportFormat,
   SnapshotArchiveView,
@@ -27,11 +27,15 @@ import {
 } from '#core/lab-api/views/story-views.ts';
 import { extractLogs, nameArchiveIn } from '#core/snapshot/archive/extract-logs.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
-import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
+import { selectHistory } from '#core/snapshot/archive/write-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
-import { writeRedactedArchive } from '#core/snapshot/redact/redact-archive.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { writeZip } from '#core/snapshot/save/write-file.ts';
+import { findScope } from '#core/snapshot/scope/find-scope.ts';
+import { listExportedNames } from '#core/snapshot/scope/list-exported-names.ts';
+import { narrowHistory } from '#core/snapshot/scope/narrow-history.ts';
+import { REWRITTEN_CHECK } from '#core/snapshot/scope/narrow-logs.ts';
+import { writeSelection } from '#core/snapshot/scope/write-selection.ts';
 import { readPrefix, SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
 import { type ResolvedSelection, resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { Installation } from '../installation.ts';
@@ -131,8 +135,16 @@ export class SnapshotService {
     const source = await this.#getSource(exported);
     const selected = await resolveSelection(selection, source);
     const logs = await source.estimate(selected.partitionFilter);
+    const task = new Task({ clock: this.#lab.platform.clock });
+    const history = source.getHistory(selected.selection);
+    // The plan reads no logs, so that it is quick for a source of any size.
+    const scope = await findScope(selected, { logs: { ...source, partitions: [] }, history }, task);
+    const isRewritten =
+      scope !== null &&
+      logs.partitions.some(({ isInternal }) => isInternal) &&
+      source.checks.every(({ check }) => check !== REWRITTEN_CHECK.check);
     const { events, frames, checks } = selectHistory(
-      source.getHistory(selected.selection),
+      history && scope ? await narrowHistory(history, scope, task) : history,
       selected.selection,
     );
     const frameBytes = frames.reduce(
@@ -146,8 +158,41 @@ export class SnapshotService {
       timelineEvents: events.length,
       frameCount: frames.length,
       frameBytes,
-      checks: [...selected.checks, ...logs.checks, ...source.checks, ...checks],
+      checks: [
+        ...selected.checks,
+        ...logs.checks,
+        ...(isRewritten ? [REWRITTEN_CHECK] : []),
+        ...source.checks,
+        ...checks,
+      ],
     };
+  }
+
+  /** Returns the names that an export would contain, or null if the source is too large to preview. */
+  listNames(
+    selection: SnapshotSelection,
+    exported: ExportedSource,
+    control?: TaskControl,
+  ): Promise<ExportedNamesView | null> {
+    const task = new Task({ clock: this.#lab.platform.clock, signal: control?.signal });
+    return this.#listNames(selection, exported, task).catch((error: unknown) => {
+      throw toSnapshotError(error, (reason) => reason);
+    });
+  }
+
+  async #listNames(selection: SnapshotSelection, exported: ExportedSource, task: Task) {
+    const source = await this.#getSource(exported);
+    const selected = await resolveSelection(selection, source);
+    const { logs } = await this.#lab.getSource(exported);
+    if (logs.loadDirectory) await task.race(logs.loadDirectory());
+    const { partitions, checks } = await source.estimate(selected.partitionFilter);
+    if (
+      source.canPreview?.(partitions) === false ||
+      checks.some(({ check }) => check === 'partitionsOffline')
+    )
+      return null;
+    const history = source.getHistory(selected.selection);
+    return listExportedNames(selected, { logs: { ...source, partitions }, history, files: logs.files }, task);
   }
 
   /** Exports a source as a log snapshot or as a replay page. */
@@ -176,11 +221,13 @@ export class SnapshotService {
       const { disk, clock, random } = this.#lab.platform;
       const { codecs, writtenBy, createTempDirectory } = this.#host;
       const history = source.getHistory(selected.selection);
-      const written = await (options.redact ? writeRedactedArchive : writeArchive)(
+      const written = await writeSelection(
         { disk, clock, random, codecs, createTempDirectory, path, task },
         {
           snapshot,
-          selection: selected.selection,
+          selected,
+          scanLog: source.scanLog,
+          redact: options.redact === true,
           history: history && { ...history, originMs: options.originMs ?? history.originMs },
           story,
           scenario: options.scenario,

@@ -1,10 +1,9 @@
 import type { Seq } from '#core/history/timeline.ts';
 import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/lab-api/views/story-views.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
-import { isFiltered } from '#core/snapshot/source/resolve-selection.ts';
 import { captureHistory } from '../export/capture-history.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';
-import type { ExportSource } from '../export/export-source.ts';
+import { createLogScanner, type ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
 import { type DemoRunStart, findRunScope, type RunScope } from '../export/run-scope.ts';
 import type { LabContext } from '../runs/lab-context.ts';
@@ -85,11 +84,11 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
       captureHistory(lab, lab.listEvents(), {
         fromMs: selection.fromMs,
         afterSeq: scope?.afterSeq,
-        includesEvent: isFiltered(selection) ? undefined : scope?.includesEvent,
         brokerPort: cluster.port,
         originMs: lab.startedAtMs,
       }),
-    isDefaultTopic: scope?.includesTopic,
+    run: scope,
+    scanLog: createLogScanner(cluster.logs),
     checks: journal.hasAllSince(scope?.afterSeq ?? 0)
       ? []
       : [{ check: 'timelineForgotten', outcome: 'note', params: {} }],

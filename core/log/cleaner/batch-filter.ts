@@ -144,7 +144,7 @@ function buildEmptyBatch(batch: RecordBatch): Buffer {
 }
 
 /** Rebuilds a batch from its retained records, converting legacy formats to v2. */
-async function buildRetainedRecords(batch: RecordBatch, options: RewriteOptions): Promise<Buffer> {
+export async function buildRetainedRecords(batch: RecordBatch, options: RewriteOptions): Promise<Buffer> {
   const isLegacy = isLegacyFormat(batch);
   const baseOffset = isLegacy ? (options.records[0]?.offset ?? batch.baseOffset) : batch.baseOffset;
   const { deleteHorizonMs } = options;

@@ -46,7 +46,8 @@ async function readStoredRecords(batch: RecordBatch): Promise<Iterable<StoredRec
   return iterateRecords(batch, await openRecordsAsync(batch));
 }
 
-function* iterateRecords(batch: RecordBatch, cursor: RecordCursor): Generator<StoredRecord, void> {
+/** Yields the remaining records of a cursor over `batch`. */
+export function* iterateRecords(batch: RecordBatch, cursor: RecordCursor): Generator<StoredRecord, void> {
   const { baseOffset } = batch;
   while (cursor.next()) {
     yield {

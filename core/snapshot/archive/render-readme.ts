@@ -22,6 +22,9 @@ const CONSISTENCY_DESCRIPTIONS: { readonly [point in SnapshotManifest['point']]:
 const REDACTED_DESCRIPTION =
   'The logs are redacted. Each key, value and header value is replaced with a token such as `#3fa2c1d09b7e4a55`, and equal contents have equal tokens. Offsets, timestamps, PIDs, epochs, sequence numbers and markers are unchanged, and indexes are rebuilt. Corrupt data and unknown files are omitted; see `checks` in `pack.json`.';
 
+const REWRITTEN_DESCRIPTION =
+  'The internal topics are an exception: their segments were rewritten. They keep only the records of the transactional IDs and groups that belong to the selection, at their original offsets and without the names of other topics.';
+
 const REPLAY_ENTRIES = [
   [ARCHIVE_FILES.baseline, 'events that describe the state before the timeline'],
   [ARCHIVE_FILES.story, "the author's title and notes, and the narrated steps"],
@@ -43,6 +46,7 @@ export function renderReadme(
 ): string {
   const { frames, partitions, timeline, scenario, selection } = manifest;
   const isRedacted = manifest.checks.some(({ check }) => check === 'redacted');
+  const isRewritten = manifest.checks.some(({ check }) => check === 'internalTopicsRewritten');
   const hasLogs = hasPart(selection, 'logs');
   const [hasTimeline, hasFrames] = (['timeline', 'frames'] as const).map(
     (part) => hasHistory && hasPart(selection, part),
@@ -56,7 +60,7 @@ export function renderReadme(
 
 Written by ${manifest.writtenBy} at ${createdAt}. Cluster ${manifest.clusterId === '' ? 'unknown' : `\`${manifest.clusterId}\``}.
 
-${isRedacted ? REDACTED_DESCRIPTION : CONSISTENCY_DESCRIPTIONS[manifest.point]}
+${isRedacted ? REDACTED_DESCRIPTION : CONSISTENCY_DESCRIPTIONS[manifest.point]}${isRewritten ? `\n\n${REWRITTEN_DESCRIPTION}` : ''}
 
 | topic | partition | log start | last stable | high watermark | log end |
 |---|---|---|---|---|---|

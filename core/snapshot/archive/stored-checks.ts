@@ -40,6 +40,8 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   timelineForgotten: {},
   onlyLogs: {},
   notesOmitted: { count: number },
+  internalTopicsRewritten: {},
+  notFilterable: { file: text, bytes: number },
   redacted: {},
   notRedactable: { file: text, bytes: number },
   filesOmitted: { count: number },

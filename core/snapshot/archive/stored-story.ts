@@ -1,4 +1,5 @@
 /** Selects and reads `story.json`: the author's title, description and notes, and the narrated steps. */
+
 import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
@@ -12,7 +13,8 @@ import {
   type StoryStep,
   selectSteps,
 } from '#core/lab-api/views/story-views.ts';
-import { createTopicFilter, isFiltered } from '../source/resolve-selection.ts';
+import { listNames, type NameScope } from '../scope/names.ts';
+import { isCoordinatorTopic } from '../source/log-snapshot.ts';
 import { ARCHIVE_FILES } from './entries.ts';
 import { checkSkipped } from './stored-checks.ts';
 import { tryParseJson } from './text-entry.ts';
@@ -32,10 +34,14 @@ export interface PositionRange {
  */
 export function selectStory(
   story: Story,
-  selection: SnapshotSelection,
+  {
+    selection,
+    scope: names,
+  }: { readonly selection: SnapshotSelection; readonly scope?: NameScope | undefined },
   range: PositionRange | null,
 ): Story | null {
-  const isSelected = createTopicFilter(isFiltered(selection) ? selection.topics : null);
+  const isSelected = (topic: string) =>
+    names === undefined || names.isWhole(topic) || isCoordinatorTopic(topic);
   const notes = story.notes.filter((note) =>
     'seq' in note
       ? range !== null && range.first <= note.seq && note.seq <= range.last
@@ -44,7 +50,10 @@ export function selectStory(
   const { steps, ...rest } = selectSteps(
     { ...story, steps: story.steps.map((step) => narrowFigure(step, isSelected)) },
     (step) =>
-      range !== null && isStepWithin(step, range.first, range.last) && listTopics(step).every(isSelected),
+      range !== null &&
+      isStepWithin(step, range.first, range.last) &&
+      listTopics(step).every(isSelected) &&
+      (names === undefined || isStepInScope(step, names)),
   );
   if (steps.length + notes.length === 0 && story.title + story.description === '') return null;
   const scope = createExportScope(selection);
@@ -63,6 +72,12 @@ function narrowFigure(step: StoryStep, isSelected: (topic: string) => boolean): 
     return topics.length === 0 ? panel : { ...panel, topics, partitions };
   });
   return { ...step, figure: { ...step.figure, panels } };
+}
+
+function isStepInScope(step: StoryStep, { allows }: NameScope): boolean {
+  const { role, client }: NarrationValues = step.narration.kind === 'text' ? {} : step.narration.values;
+  // The label of an external client is its client ID.
+  return listNames([step, role === 'external' && { clientId: client }]).every(allows);
 }
 
 /** Returns the topics that a step draws or names. */

@@ -9,7 +9,6 @@
 import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
-import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import {
   type ExportScope,
@@ -23,7 +22,6 @@ import {
 import { EVENT_BODY } from '#core/events/events.ts';
 import type { SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import type { FramePackets } from '../capture/packet-capture.ts';
-import { isCoordinatorTopic } from '../source/log-snapshot.ts';
 import { createTopicFilter, hasPart, isFiltered } from '../source/resolve-selection.ts';
 import { ARCHIVE_FILES, ENTRY_BYTES_MAX, readExtracted } from './entries.ts';
 import { countJsonValues, readLines, tryParseJson } from './text-entry.ts';
@@ -51,35 +49,10 @@ export type TimelineLine = AnyEvent & {
   readonly packets?: FramePackets | null;
 };
 
-/**
- * Returns true if an event matches the selection, whose transactional IDs must already be resolved to topics.
- * @param frameTopics The topics of the event's request and response. An incremental fetch names its topics only in the response.
- */
-export function isEventSelected(
-  event: AnyEvent,
-  selection: SnapshotSelection,
-  frameTopics: readonly string[],
-): boolean {
-  const { fromMs, toMs, topics, transactionalIds } = selection;
+/** Returns true if an event is in the selected time range. */
+export function isInTimeRange(event: AnyEvent, { fromMs, toMs }: SnapshotSelection): boolean {
   const atMs = event.type === 'frame.exchanged' ? event.data.receivedAtMs : event.atMs;
-  if ((fromMs !== null && atMs < fromMs) || (toMs !== null && atMs > toMs)) return false;
-  if (!isFiltered(selection)) return true;
-  const data = event.data as { readonly [field: string]: unknown };
-  const transactionalId = data['transactionalId'];
-  if (typeof transactionalId === 'string' && transactionalIds.includes(transactionalId)) return true;
-  const eventTopics = [...getEventTopics(data), ...frameTopics];
-  return (
-    eventTopics.length === 0 ||
-    eventTopics.some((topic) => topics.includes(topic) || isCoordinatorTopic(topic))
-  );
-}
-
-/** Returns the topics that an event's data names. */
-export function getEventTopics(data: { readonly [field: string]: unknown }): readonly string[] {
-  if (typeof data['topic'] === 'string') return [data['topic']];
-  if (Array.isArray(data['topics'])) return data['topics'];
-  const partitions = (data['partitions'] ?? []) as readonly string[];
-  return Array.isArray(partitions) ? partitions.map((name) => parsePartitionName(name)?.topic ?? name) : [];
+  return (fromMs === null || atMs >= fromMs) && (toMs === null || atMs <= toMs);
 }
 
 /**

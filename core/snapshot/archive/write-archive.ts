@@ -6,13 +6,12 @@ import type {
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import type { Story } from '#core/lab-api/views/story-views.ts';
-import { findApiByKey } from '#core/protocol/api-registry.ts';
-import { Produce } from '#core/protocol/messages/00-produce.ts';
-import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import { type CapturedFrame, PacketCapture } from '../capture/packet-capture.ts';
 import { type ArchiveFile, trackProgress, writeAtomically } from '../save/write-file.ts';
+import type { NameScope } from '../scope/names.ts';
 import { type LogSnapshot, sumSizeBytes } from '../source/log-snapshot.ts';
-import { createTopicFilter, hasPart, isFiltered } from '../source/resolve-selection.ts';
+import { hasPart } from '../source/resolve-selection.ts';
 import type { StoredEntry } from '../zip/stored-entry.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
 import { ARCHIVE_FILES } from './entries.ts';
@@ -20,18 +19,23 @@ import { MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
 import { verifyArchive } from './read-archive.ts';
 import { renderReadme } from './render-readme.ts';
 import { type PositionRange, selectStory } from './stored-story.ts';
-import { countExcessLines, createExportScope, formatTimelineLine, isEventSelected } from './timeline.ts';
+import { countExcessLines, createExportScope, formatTimelineLine, isInTimeRange } from './timeline.ts';
 
 const CHUNK_SIZE_MIN = 64 * 1024;
 
-interface RecordedFrame extends CapturedFrame {
-  readonly apiKey: number;
+/** A captured request with what decides whether it is exported. */
+export interface RecordedFrame extends CapturedFrame {
+  readonly api: ApiDefinition;
+  readonly version: number;
+  readonly clientId: string | null;
   /** The topics in the request or its response. */
   readonly topics: readonly string[];
   /** True for a heartbeat or an empty fetch. */
   readonly isIdle: boolean;
   /** True if the request can contain a password. */
   readonly isSensitive: boolean;
+  /** True if the bytes can contain names or records that a filter excludes. */
+  readonly isOutOfScope?: boolean;
 }
 
 /** The events and request frames that the lab recorded. */
@@ -52,6 +56,8 @@ export interface ArchiveContents {
   readonly snapshot: LogSnapshot;
   /** The selection, with transactional IDs resolved to topics. */
   readonly selection: SnapshotSelection;
+  /** The scope of a filtered export. The caller has applied it to the logs and the history. */
+  readonly scope?: NameScope | undefined;
   /** Null for a snapshot of a directory, which has only logs. */
   readonly history: SnapshotHistory | null;
   readonly scenario: SnapshotScenario | null;
@@ -115,7 +121,7 @@ class ArchiveWriter {
   async write(contents: ArchiveContents): Promise<SnapshotManifest> {
     if (hasPart(contents.selection, 'logs')) await this.#writeLogs(contents.snapshot);
     const { checks: historyChecks, range, ...history } = await this.#writeHistory(contents);
-    const story = contents.story && selectStory(contents.story, contents.selection, range);
+    const story = contents.story && selectStory(contents.story, contents, range);
     if (story) await this.#addText(ARCHIVE_FILES.story, [JSON.stringify(story, null, 1), '\n']);
     const omittedNotes = (contents.story?.notes.length ?? 0) - (story?.notes.length ?? 0);
     const scenario = hasPart(contents.selection, 'scenario') ? contents.scenario : null;
@@ -215,7 +221,7 @@ class ArchiveWriter {
         count: frames.length,
         packets: capture.packetCount,
         brokerPort: history?.brokerPort ?? 0,
-        byApi: countBy(frames.map(({ apiKey }) => findApiByKey(apiKey)?.name ?? String(apiKey))),
+        byApi: countBy(frames.map(({ api }) => api.name)),
       },
     };
   }
@@ -237,17 +243,15 @@ class ArchiveWriter {
     return events.slice(excess);
   }
 
-  /** Writes the selected topics' part of the baseline, unless it exceeds the limits of a reader. */
+  /** Writes the baseline, unless it exceeds the limits of a reader. */
   async #writeBaseline(
     { baseline, findProcessId }: SnapshotHistory,
     selection: SnapshotSelection,
   ): Promise<void> {
     const scope = createExportScope(selection);
-    const lines = baseline
-      .filter((event) => isEventSelected(event, { ...selection, fromMs: null, toMs: null }, []))
-      .map((event) =>
-        Buffer.from(formatTimelineLine(event, scope, { findProcessId, findPackets: () => undefined })),
-      );
+    const lines = baseline.map((event) =>
+      Buffer.from(formatTimelineLine(event, scope, { findProcessId, findPackets: () => undefined })),
+    );
     if (lines.length > 0 && countExcessLines(lines, ARCHIVE_FILES.baseline) === 0)
       await this.#addChunks(ARCHIVE_FILES.baseline, this.#nowMs, coalesceChunks(lines));
   }
@@ -275,26 +279,22 @@ class ArchiveWriter {
 }
 
 /**
- * Returns the events that match a resolved selection, the frames of their requests, the number of frames that are no longer
+ * Returns the events in a selection's time range, the frames of their requests, the number of frames that are no longer
  * in memory, and a check if frames are omitted.
  */
 export function selectHistory(history: SnapshotHistory | null, selection: SnapshotSelection) {
   const findFrame = (event: AnyEvent) =>
     event.type === 'frame.exchanged' ? history?.findFrame(event.data.frame) : undefined;
-  const events =
-    history?.events.filter((event) => isEventSelected(event, selection, findFrame(event)?.topics ?? [])) ??
-    [];
+  const events = history?.events.filter((event) => isInTimeRange(event, selection)) ?? [];
   const exchanges = events.filter(({ type }) => type === 'frame.exchanged');
   const retained = [...new Set(exchanges.flatMap((event) => findFrame(event) ?? []))];
-  const isSelected = createTopicFilter(isFiltered(selection) ? selection.topics : null);
-  // A frame is exported whole or not at all, so one that can hold records of another topic is omitted.
-  const unmixed = retained.filter((frame) => !canHoldRecords(frame) || frame.topics.every(isSelected));
-  const frames = unmixed.filter(({ isSensitive }) => !isSensitive);
+  const harmless = retained.filter(({ isSensitive }) => !isSensitive);
+  const frames = harmless.filter(({ isOutOfScope }) => !isOutOfScope);
   const report = (check: SnapshotCheck['check'], count: number): SnapshotCheck[] =>
     count > 0 && hasPart(selection, 'frames') ? [{ check, outcome: 'note', params: { count } }] : [];
   const checks = [
-    ...report('mixedRequestsOmitted', retained.length - unmixed.length),
-    ...report('sensitiveRequestsOmitted', unmixed.length - frames.length),
+    ...report('mixedRequestsOmitted', harmless.length - frames.length),
+    ...report('sensitiveRequestsOmitted', retained.length - harmless.length),
   ];
   return { events, frames, evictedCount: exchanges.length - retained.length, checks };
 }
@@ -311,10 +311,6 @@ function findRange(
   if (oldest === undefined) return null;
   const firstLater = events.find(({ atMs }) => toMs !== null && atMs > toMs);
   return { first: isWhole ? (baseline[0]?.seq ?? 0) : oldest.seq, last: (firstLater?.seq ?? Infinity) - 1 };
-}
-
-function canHoldRecords({ apiKey, isIdle }: RecordedFrame): boolean {
-  return !isIdle && (apiKey === Produce.key || apiKey === Fetch.key);
 }
 
 /** Returns a lookup of client ports, built from the retained `connection.opened` events. */

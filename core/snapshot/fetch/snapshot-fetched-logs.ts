@@ -76,7 +76,7 @@ export async function snapshotFetchedLogs(options: FetchedSnapshotOptions): Prom
       clusterId: clusterId || DEFAULT_META_PROPERTIES.clusterId,
       directory,
     };
-    const { partitions, files } = collectCapturedFiles(disk, identity, logs, clock.nowMs());
+    const { partitions, files, openProducers } = collectCapturedFiles(disk, identity, logs, clock.nowMs());
     return {
       point: 'fetched',
       clusterId,
@@ -91,6 +91,7 @@ export async function snapshotFetchedLogs(options: FetchedSnapshotOptions): Prom
         ),
       ],
       decided,
+      openProducers,
       assertUnchanged: () => undefined,
       release,
     };

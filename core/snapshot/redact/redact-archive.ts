@@ -37,6 +37,8 @@ const KEPT_CHECKS: ReadonlySet<SnapshotCheckName> = new Set([
   'segmentsLeftOut',
   'timelineForgotten',
   'onlyLogs',
+  'internalTopicsRewritten',
+  'notFilterable',
 ]);
 
 /** The file to write, and the facilities that redaction needs. */
@@ -49,7 +51,7 @@ export interface RedactedArchiveTarget extends ArchiveTarget {
 /** Like `writeArchive`, but replaces record contents with tokens, and omits the packet capture and a lesson's results. */
 export async function writeRedactedArchive(
   target: RedactedArchiveTarget,
-  { snapshot, selection, history, story, checks, writtenBy }: ArchiveContents,
+  { snapshot, selection, scope, history, story, checks, writtenBy }: ArchiveContents,
 ): Promise<WrittenArchive> {
   const redactor = new Redactor(target.codecs, target.random);
   const directory = target.createTempDirectory();
@@ -62,6 +64,7 @@ export async function writeRedactedArchive(
         capturedAtMs: snapshot.capturedAtMs,
         clusterId: snapshot.clusterId,
         decided: snapshot.decided,
+        openProducers: snapshot.openProducers,
         partitions: logs.partitions,
         files: logs.files,
         checks: [...redactChecks(snapshot.checks), ...logs.checks],
@@ -71,6 +74,7 @@ export async function writeRedactedArchive(
       selection: { ...selection, parts: REDACTABLE_PARTS.filter((part) => hasPart(selection, part)) },
       history: history && (await redactHistory(history, redactor, target.task)),
       story: story && STORY.toExported(story, { allowsContents: () => true, redactor }),
+      scope,
       scenario: null,
       checks: [{ check: 'redacted', outcome: 'note', params: {} }, ...redactChecks(checks)],
       writtenBy,
@@ -107,7 +111,6 @@ async function redactHistory(
     }
     return events;
   };
-  // The frames are not written, but their topics decide which events a selection includes.
   return {
     ...history,
     events: await redact(history.events),

@@ -18,7 +18,7 @@ export interface KeyValue {
 const FREE_TEXT_FIELDS = new Set(['metadata', 'value']);
 
 /** The byte fields of a group's records that use the consumer protocol. */
-const CONSUMER_PROTOCOL_FIELDS = new Map<string, StoredDefinition>([
+export const CONSUMER_PROTOCOL_FIELDS = new Map<string, StoredDefinition>([
   ['subscription', ConsumerProtocolSubscription],
   ['metadata', ConsumerProtocolSubscription],
   ['assignment', ConsumerProtocolAssignment],

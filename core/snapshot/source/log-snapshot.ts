@@ -46,6 +46,8 @@ export interface LogSnapshot {
   readonly checks: readonly SnapshotCheck[];
   /** Transactions that were in PrepareCommit or PrepareAbort when the snapshot was taken. */
   readonly decided: readonly PreparedTransactionView[];
+  /** The PIDs with an open transaction, by partition name. */
+  readonly openProducers: ReadonlyMap<string, readonly number[]>;
   /**
    * Checks that the source is unchanged. Call it after reading all files.
    * @throws {SnapshotChangedError} If it changed.
@@ -64,7 +66,7 @@ export class SnapshotChangedError extends MessageError {
 }
 
 /**
- * Returns true for the topic of any Kafka coordinator. Its non-empty partitions are included in every
+ * Returns true for the topic of any Kafka coordinator. Its non-empty partitions are captured for every
  * snapshot. Unlike `isInternalTopic`, this includes the topic of the share coordinator, which Fencepost's
  * broker does not have.
  * @see Kafka's `Topic.isInternal`

@@ -1,6 +1,7 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { isTransactionStateLog, readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
 import type {
@@ -11,7 +12,20 @@ import type {
 import { assertPartitionReadable } from './assert-readable.ts';
 import { isCoordinatorTopic, type PartitionFilter } from './log-snapshot.ts';
 
+/** The names from which the scope of a filtered export is derived. */
+export interface NameSelection {
+  readonly topics: readonly string[];
+  readonly transactionalIds: readonly string[];
+  readonly groupIds?: readonly string[];
+  /** See `NameScope.sinceMs`. */
+  readonly sinceMs?: number;
+  /** Set for a run. Returns true for an event of one of its clients, all of whose names are selected. */
+  readonly ownsEvent?: (event: AnyEvent) => boolean;
+}
+
 export interface ResolvedSelection {
+  /** Null if the whole source is selected. */
+  readonly filter: NameSelection | null;
   /** The selection, extended with the topics that its transactional IDs wrote to. */
   readonly selection: SnapshotSelection;
   readonly partitionFilter: PartitionFilter;
@@ -22,7 +36,7 @@ export interface ResolvedSelection {
 export interface KnownTopics {
   readonly topics: ReadonlySet<string>;
   /** Limits a selection without topics or transactional IDs, which otherwise matches everything. */
-  readonly isDefaultTopic?: ((topic: string) => boolean) | undefined;
+  readonly run?: NameSelection | undefined;
   /** The selection with which the source was exported, if it is a log snapshot. */
   readonly exportedSelection?: SnapshotSelection | undefined;
   /** Returns the topics that a transactional ID wrote to, or undefined if the ID is unknown. */
@@ -53,16 +67,20 @@ export async function resolveSelection(
     if (found === undefined) {
       checks.push({ check: 'unknownTransactionalId', outcome: 'bad', params: { transactionalId } });
     }
-    for (const topic of found ?? []) topics.add(topic);
+    for (const topic of found ?? []) if (!isCoordinatorTopic(topic)) topics.add(topic);
   }
-  const filter = isFiltered(selection)
-    ? { ...selection, topics: [...topics].sort() }
-    : (known.exportedSelection ?? selection);
-  const resolved = { ...selection, topics: filter.topics, transactionalIds: filter.transactionalIds };
-  const isTopicSelected = isFiltered(resolved)
-    ? createTopicFilter(resolved.topics)
-    : (known.isDefaultTopic ?? (() => true));
-  return { selection: resolved, partitionFilter: ({ topic }) => isTopicSelected(topic), checks };
+  const chosen = isFiltered(selection)
+    ? { topics: [...topics].sort(), transactionalIds: selection.transactionalIds }
+    : undefined;
+  const stored = chosen ?? known.exportedSelection ?? selection;
+  const filter = chosen ?? known.run ?? null;
+  const isTopicSelected = createTopicFilter(filter?.topics ?? null);
+  return {
+    selection: { ...selection, topics: stored.topics, transactionalIds: stored.transactionalIds },
+    filter,
+    partitionFilter: ({ topic }) => isTopicSelected(topic),
+    checks,
+  };
 }
 
 /** Returns true if a selection names topics or transactional IDs, and therefore excludes the other topics. */

@@ -133,7 +133,9 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     const range = await (isClean ? planAfterCleanShutdown : planAfterCrash)(source, await scan(files));
     if (!isCoordinatorTopic(files.topic) || range.logEndOffset > 0) ranges.push(range);
   }
-  const decided = await readPreparedTransactions(disk, ranges.map(toValidPrefix), task);
+  const scanned = ranges.map(toValidPrefix);
+  const decided = await readPreparedTransactions(disk, scanned, task);
+  const openProducers = new Map(scanned.map((log) => [partitionName(log), log.openProducers]));
   const applyOrigin = createOriginOffsetCopier(origin);
   const exported = ranges.map((range) => ({ range, view: applyOrigin(toManifestPartition(range)) }));
   const partitions = exported.map(({ view }) => view);
@@ -145,10 +147,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
   const checks: SnapshotCheck[] = [
     ...(origin === undefined ? [shutdownCheck] : copyOriginChecks(origin, partitions)),
     ...checkTopicIds(disk, ranges),
-    ...checkIncompleteTransactions(
-      ranges.flatMap(({ summary }) => summary.openProducers),
-      decided,
-    ),
+    ...checkIncompleteTransactions([...openProducers.values()].flat(), decided),
     ...ranges.flatMap(({ truncations }) => truncations),
     ...new Set(ranges.flatMap(({ corruptions }) => corruptions)),
     ...(isClean ? [] : ranges.flatMap((range) => checkEpochCheckpoint(disk, range))),
@@ -170,6 +169,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     files,
     checks,
     decided,
+    openProducers,
     assertUnchanged: () => {
       for (const each of directories) assertNotLocked(disk, each);
       const isSame = isClean === isCleanNow();

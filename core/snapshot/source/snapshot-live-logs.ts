@@ -76,7 +76,7 @@ export async function snapshotLiveLogs(source: LiveSnapshotOptions): Promise<Log
     // The capture is complete. Write buffered index entries, so that the files contain at least the captured sizes.
     for (const { topicPartition } of logStates) logs.get(topicPartition)?.storeQuietly();
     logStates.sort((a, b) => comparePartitions(a.topicPartition, b.topicPartition));
-    const { partitions, files } = collectCapturedFiles(disk, logs, logStates, nowMs);
+    const { partitions, files, openProducers } = collectCapturedFiles(disk, logs, logStates, nowMs);
     return {
       point: 'turn',
       clusterId: logs.clusterId,
@@ -100,6 +100,7 @@ export async function snapshotLiveLogs(source: LiveSnapshotOptions): Promise<Log
         ),
       ],
       decided,
+      openProducers,
       assertUnchanged: () => undefined,
       release,
     };
@@ -115,7 +116,7 @@ export function collectCapturedFiles(
   logs: MetaProperties & { readonly directory: string },
   logStates: readonly LogCapture[],
   nowMs: number,
-): Pick<LogSnapshot, 'partitions' | 'files'> {
+): Pick<LogSnapshot, 'partitions' | 'files' | 'openProducers'> {
   const partitions = logStates.map(toManifestPartition);
   const checkpointed = logStates.map((logState) => ({
     ...toManifestPartition(logState),
@@ -126,7 +127,10 @@ export function collectCapturedFiles(
     ...createCheckpointFiles(disk, logs.directory, checkpointed, nowMs),
     ...logStates.flatMap((logState) => collectPartitionFiles(disk, logState, nowMs)),
   ];
-  return { partitions, files };
+  const openProducers = new Map(
+    logStates.map((log) => [partitionName(log.topicPartition), log.openProducers]),
+  );
+  return { partitions, files, openProducers };
 }
 
 function restrictToSelection(
@@ -140,7 +144,8 @@ function restrictToSelection(
   return { ...transaction, partitions: transaction.partitions.filter(isSelected) };
 }
 
-function toManifestPartition(logState: LogCapture): SnapshotPartitionView {
+/** Returns the manifest's entry for a captured log. */
+export function toManifestPartition(logState: LogCapture): SnapshotPartitionView {
   return {
     ...logState.topicPartition,
     isInternal: isCoordinatorTopic(logState.topicPartition.topic),
@@ -160,7 +165,12 @@ function createIdentityFiles(logs: MetaProperties, nowMs: number): readonly Snap
   ];
 }
 
-function collectPartitionFiles(disk: Disk, logState: LogCapture, nowMs: number): readonly SnapshotFile[] {
+/** Returns the files that a clean shutdown would leave in the directory of a captured log. */
+export function collectPartitionFiles(
+  disk: Disk,
+  logState: LogCapture,
+  nowMs: number,
+): readonly SnapshotFile[] {
   const folder = partitionName(logState.topicPartition);
   const epochs = logState.epochs.map(({ epoch, startOffset }) => `${epoch} ${startOffset}`);
   return [

@@ -31,7 +31,11 @@ export const snapshotsEn = {
   'snapshots.check.sensitiveRequestsOmitted':
     '{count, plural, one {# request is omitted because it} other {# requests are omitted because they}} can contain a password.',
   'snapshots.check.mixedRequestsOmitted':
-    '{count, plural, one {# request is omitted because it also covers} other {# requests are omitted because they also cover}} topics that are not selected.',
+    '{count, plural, one {# request is omitted because it} other {# requests are omitted because they}} can contain names or records that are not selected.',
+  'snapshots.check.internalTopicsRewritten':
+    'The internal topics are rewritten with only the transactional IDs and groups of this selection.',
+  'snapshots.check.notFilterable':
+    '{file}: {bytes, plural, one {# byte is} other {# bytes are}} omitted, because corrupt or unreadable data cannot be filtered.',
   'snapshots.check.itemsSkipped':
     '{file}: skipped {count, plural, one {# item} other {# items}} that this version cannot read. The snapshot may be from another version or may have been edited.',
   'snapshots.check.framesForgotten':
@@ -72,8 +76,6 @@ export const snapshotsEn = {
   'snapshots.topicsOfIds': 'topics of the selected transactional IDs',
   'snapshots.ids': 'Transactional IDs',
   'snapshots.anyId': 'all IDs',
-  'snapshots.unfiltered':
-    'The filter applies to records. The log directory includes __transaction_state and __consumer_offsets whole, and the names of other topics, groups and clients can appear in every part.',
   'snapshots.excluded': 'excluded',
   'snapshots.span.between': 'custom time range',
   'snapshots.span.from': 'start time',
@@ -87,6 +89,7 @@ export const snapshotsEn = {
   'snapshots.span.all': 'all events',
   'snapshots.span.minutes': '{minutes, plural, one {the last minute} other {the last # minutes}}',
   'snapshots.part.logs': 'Log directory',
+  'snapshots.part.logsDetailMax': 'up to {partitions, plural, one {# partition} other {# partitions}}',
   'snapshots.part.frames': 'Requests',
   'snapshots.part.timeline': 'Timeline',
   'snapshots.part.timelineDetail': '{count, plural, one {# event} other {# events}}',
@@ -157,6 +160,17 @@ export const snapshotsEn = {
   'export.notRedacted': 'The file will contain the records’ keys, values and headers.',
   'export.more': 'More options',
   'export.preview': 'Included',
+  'export.names.fence': 'Names in the file',
+  'export.names.html': 'Names that the page can contain',
+  'export.names.topic': 'Topics',
+  'export.names.transactionalId': 'Transactional IDs',
+  'export.names.group': 'Groups',
+  'export.names.clientId': 'Client IDs',
+  'export.names.list': '{names}{more, plural, =0 {} other { and # more}}',
+  'export.names.expand': 'Show more names',
+  'export.names.collapse': 'Show fewer names',
+  'export.names.unavailable':
+    'Not listed, because the internal topics are too large to preview or a partition is offline. A filter still applies.',
   'export.noTopics': 'none',
   'export.records': 'Records',
   'export.recordCount': '{count, plural, =0 {none} other {up to #, including markers}}',

@@ -14,6 +14,7 @@ export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => {
     overlays: [ExportDialog, NoteDialog],
     views: [
       { view: snapshots.plan, followsSource: true, invalidatedBy: ['topic', 'broker'] },
+      { view: snapshots.names, followsSource: true, invalidatedBy: ['topic', 'connection', 'group'] },
       { view: snapshots.story, followsSource: true },
       { view: draft.all },
       { view: draft.topics, invalidatedBy: ['topic'] },

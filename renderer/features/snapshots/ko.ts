@@ -31,7 +31,11 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.sensitiveRequestsOmitted':
     '비밀번호가 들어 있을 수 있는 요청 {count, number}개는 스냅샷에서 제외됩니다.',
   'snapshots.check.mixedRequestsOmitted':
-    '선택하지 않은 토픽이 함께 담긴 요청 {count, number}개는 스냅샷에서 제외됩니다.',
+    '선택하지 않은 이름이나 레코드가 담길 수 있는 요청 {count, number}개는 스냅샷에서 제외됩니다.',
+  'snapshots.check.internalTopicsRewritten':
+    '내부 토픽은 선택한 범위의 트랜잭션 ID와 그룹만 남도록 다시 기록됩니다.',
+  'snapshots.check.notFilterable':
+    '{file}: 손상되었거나 읽을 수 없는 데이터는 필터링할 수 없어 {bytes, number}바이트가 제외됩니다.',
   'snapshots.check.itemsSkipped':
     '{file}에서 읽을 수 없는 항목 {count, number}개를 건너뛰었습니다. 다른 버전에서 만들었거나 수정된 스냅샷일 수 있습니다.',
   'snapshots.check.framesForgotten':
@@ -66,8 +70,6 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.topicsOfIds': '선택한 트랜잭션 ID로 기록한 토픽',
   'snapshots.ids': 'transactional.id',
   'snapshots.anyId': '모든 ID',
-  'snapshots.unfiltered':
-    '필터는 레코드에만 적용됩니다. 로그 디렉터리에는 __transaction_state와 __consumer_offsets가 통째로 들어가며, 다른 토픽, 그룹, 클라이언트의 이름은 어느 항목에나 포함될 수 있습니다.',
   'snapshots.excluded': '제외',
   'snapshots.span.between': '시간 범위 직접 지정',
   'snapshots.span.from': '시작 시각',
@@ -81,6 +83,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.span.all': '전체 기간',
   'snapshots.span.minutes': '최근 {minutes}분',
   'snapshots.part.logs': '로그 디렉터리',
+  'snapshots.part.logsDetailMax': '최대 파티션 {partitions, number}개',
   'snapshots.part.frames': '요청',
   'snapshots.part.timeline': '타임라인',
   'snapshots.part.timelineDetail': '이벤트 {count, number}개',
@@ -152,6 +155,17 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.notRedacted': '레코드의 키, 값, 헤더가 파일에 그대로 들어갑니다.',
   'export.more': '옵션 더 보기',
   'export.preview': '포함되는 내용',
+  'export.names.fence': '파일에 담기는 이름',
+  'export.names.html': '페이지에 담길 수 있는 이름',
+  'export.names.topic': '토픽',
+  'export.names.transactionalId': '트랜잭션 ID',
+  'export.names.group': '그룹',
+  'export.names.clientId': '클라이언트 ID',
+  'export.names.list': '{names}{more, plural, =0 {} other { 외 #개}}',
+  'export.names.expand': '이름 더 보기',
+  'export.names.collapse': '이름 접기',
+  'export.names.unavailable':
+    '내부 토픽이 너무 크거나 오프라인 파티션이 있어 미리 볼 수 없습니다. 필터는 그대로 적용됩니다.',
   'export.noTopics': '없음',
   'export.records': '레코드',
   'export.recordCount': '{count, plural, =0 {없음} other {마커 포함 최대 #개}}',

@@ -1,6 +1,7 @@
 import type { TaskControl } from '#core/base/task.ts';
 import {
   type ExportedFileView,
+  type ExportedNamesView,
   type ExportedRun,
   type ExportScope,
   REDACTABLE_PARTS,
@@ -19,6 +20,8 @@ import { downloadFile } from './file-transfer.ts';
 import { type DraftDependencies, DraftStore } from './notes/draft-store.svelte.ts';
 
 const PLAN_INTERVAL_MS = 1000;
+/** The pause before the names are listed again, as a multiple of the time that their scan took. */
+const NAMES_IDLE_FACTOR = 10;
 
 /** A request to save a partition, a segment or records to a file. */
 export interface SaveLogDataRequest {
@@ -43,8 +46,9 @@ export interface TimeRangeInputs {
 
 /** The state of the Export dialog, and the saving of parts of a log. */
 export class SnapshotsStore {
-  /** Like `story`, it is null while the dialog is closed. */
+  /** Like `names` and `story`, it is null while the dialog is closed. */
   readonly plan: LiveView<SnapshotPlanView | null>;
+  readonly names: LiveView<ExportedNamesView | null>;
   readonly story: LiveView<Story | null>;
   readonly draft: DraftStore;
   /** The job that exports a log snapshot. */
@@ -73,6 +77,7 @@ export class SnapshotsStore {
   readonly #session: LabSession;
   readonly #source: SourceStore;
   readonly #dependencies: DraftDependencies;
+  #namesRead = new AbortController();
 
   constructor(dependencies: DraftDependencies) {
     const { session, source } = dependencies;
@@ -80,6 +85,7 @@ export class SnapshotsStore {
     this.#source = source;
     this.#dependencies = dependencies;
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
+    this.names = new LiveView<ExportedNamesView | null>(null, () => this.#readNames(), PLAN_INTERVAL_MS);
     this.story = new LiveView<Story | null>(null, async () =>
       this.#isPlanning ? session.call('story.read', { source: source.id, subject: this.run }) : null,
     );
@@ -118,6 +124,7 @@ export class SnapshotsStore {
     this.exportedFile = null;
     this.exportJob.clearResult();
     this.isDialogOpen = false;
+    this.clearNames();
     this.draft.editedPin = null;
   }
 
@@ -175,6 +182,15 @@ export class SnapshotsStore {
     this.exportedFile = null;
     this.exportJob.clearResult();
     void this.plan.reload();
+    this.clearNames();
+    void this.names.reload();
+  }
+
+  /** Discards the listed names, and cancels the scan for them. */
+  clearNames(): void {
+    this.names.clear();
+    this.#namesRead.abort();
+    this.#namesRead = new AbortController();
   }
 
   /**
@@ -270,6 +286,16 @@ export class SnapshotsStore {
 
   get #isPlanning(): boolean {
     return this.isDialogOpen && this.whyUnavailable === null;
+  }
+
+  async #readNames(): Promise<ExportedNamesView | null> {
+    if (!this.#isPlanning) return null;
+    const startMs = performance.now();
+    const names = await this.#session.call('snapshots.listNames', this.#buildSelection(), {
+      signal: this.#namesRead.signal,
+    });
+    this.names.intervalMs = Math.max(PLAN_INTERVAL_MS, (performance.now() - startMs) * NAMES_IDLE_FACTOR);
+    return names;
   }
 
   async #readPlan(): Promise<SnapshotPlanView | null> {

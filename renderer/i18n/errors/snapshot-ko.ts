@@ -32,6 +32,8 @@ export const snapshotMessagesKo: Translation<typeof snapshotMessage> = {
   'snapshot.otherFileExists': '같은 이름의 파일이 있습니다. .{kind} 파일만 덮어쓸 수 있습니다.',
   'snapshot.replacesSource': '읽기 전용으로 연 파일({source})은 덮어쓸 수 없습니다.',
   'snapshot.insideLogDirectory': 'Kafka 로그 디렉터리({folder}) 안에는 저장할 수 없습니다.',
+  'snapshot.tooManyNames':
+    '선택한 범위에 트랜잭션 ID, 그룹, 클라이언트가 너무 많습니다. 토픽을 더 적게 선택하세요.',
   'snapshot.sourceDeleted': '읽는 동안 {path} 파일이 삭제되었습니다. 다시 시도하세요.',
   'snapshot.sourceTruncated': '내보내는 동안 {path} 파일이 잘렸습니다. 다시 내보내세요.',
   'snapshot.sourceChanged':

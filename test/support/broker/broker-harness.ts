@@ -32,11 +32,13 @@ export type FrameOrClose = Buffer | 'closed';
 /** A broker connection that sends individual requests or raw bytes. */
 export class TestClient {
   readonly #socket: NetworkSocket;
+  readonly #clientId: string;
   readonly #arrived: FrameOrClose[] = [];
   readonly #waiting: ((arrival: FrameOrClose) => void)[] = [];
   #correlationId = 0;
 
-  constructor(socket: NetworkSocket) {
+  constructor(socket: NetworkSocket, clientId = 'test') {
+    this.#clientId = clientId;
     this.#socket = socket;
     const splitter = new FrameSplitter(FRAME_MAX);
     socket.onBytes((chunk) => splitter.push(chunk, (frame) => this.#deliver(frame)));
@@ -70,7 +72,7 @@ export class TestClient {
     api: A,
     version: number,
     body: EncodableRequest<A>,
-    clientId = 'test',
+    clientId = this.#clientId,
   ): number {
     const writer = new ByteWriter();
     const correlationId = ++this.#correlationId;

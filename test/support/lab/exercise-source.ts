@@ -221,6 +221,10 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
       .slice(0, 1)
       .map(({ transactionalId }) => ({ ...selectAll(found.source), transactionalIds: [transactionalId] })),
   ],
+  'snapshots.listNames': ({ source, partitions }) => [
+    selectAll(source),
+    { ...selectAll(source), topics: partitions.slice(0, 1).map(({ ref }) => ref.topic) },
+  ],
   'snapshots.export': ({ source, exercise }) => [
     { ...selectAll(source), scenario: null, path: exercise.createOutputPath('fence') },
   ],

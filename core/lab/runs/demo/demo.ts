@@ -38,7 +38,7 @@ export class Demo {
   }
 
   /** The run that is on screen, if there is one. */
-  get currentRun(): Pick<DemoRun, 'topic' | 'startedAtMs'> | undefined {
+  get currentRun(): Pick<DemoRun, 'topic' | 'transactionalId' | 'startedAtMs'> | undefined {
     return this.#demoRun;
   }
 

@@ -199,7 +199,8 @@ function toScenarioExport(
   );
   return {
     selection: {
-      topics: run.topics,
+      // The run has a cluster of its own, so no filter is needed and its logs stay unchanged.
+      topics: [],
       transactionalIds: [],
       fromMs: run.startedAtMs,
       toMs: run.endedAtMs,

@@ -2,9 +2,9 @@ import type { YieldingTask } from '#core/base/task.ts';
 import type { EventType } from '#core/events/events.ts';
 import { History } from '#core/history/history.ts';
 import { findApiByKey } from '#core/protocol/api-registry.ts';
+import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
-import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.ts';
 import { FrameStore } from '../frames/frame-store.ts';
 import type { Recording } from '../recording.ts';
 

@@ -53,7 +53,10 @@
   title={t('export.title', { source: source.name ?? t(`source.kind.${source.kind}`) })}
   width={880}
   initialFocus="input[type='text']"
-  onClose={() => draft.finishEditing()}
+  onClose={() => {
+    draft.finishEditing();
+    snapshots.clearNames();
+  }}
 >
   {#if whyUnavailable !== null}
     <EmptyState title={t(whyUnavailable)} />

@@ -9,6 +9,7 @@
   import KnownContent from '../../../ui/KnownContent.svelte';
   import { createMonoRow, type KeyValueRow } from '../../../ui/key-value-row.ts';
   import CheckList from '../CheckList.svelte';
+  import ExportedNames from './ExportedNames.svelte';
   import { isTimeRangeInvalid } from './time-range.ts';
 
   const LISTED_TOPICS_MAX = 6;
@@ -17,6 +18,7 @@
   const { t } = useText();
   const plan = $derived(snapshots.plan.value);
   const checks = $derived(snapshots.exportedFile?.checks ?? plan?.checks ?? []);
+  const isRewritten = $derived(plan?.checks.some(({ check }) => check === 'internalTopicsRewritten'));
 
   function toPartRow(part: SnapshotArchivePart, detail: string, bytes = -1): KeyValueRow {
     const label = t(`snapshots.part.${part}`);
@@ -40,7 +42,13 @@
         label: t('export.records'),
         value: t('export.recordCount', { count: records }),
       },
-      toPartRow('logs', t('snapshots.part.logsDetail', { partitions: partitions.length }), logBytes),
+      toPartRow(
+        'logs',
+        t(isRewritten ? 'snapshots.part.logsDetailMax' : 'snapshots.part.logsDetail', {
+          partitions: partitions.length,
+        }),
+        logBytes,
+      ),
       hasHistory && toPartRow('timeline', t('snapshots.part.timelineDetail', { count: timelineEvents })),
       hasHistory &&
         format === 'fence' &&
@@ -63,6 +71,8 @@
       <KeyValueList rows={listRows(plan)} />
     {/if}
   </KnownContent>
+  <h3>{t(`export.names.${snapshots.format}`)}</h3>
+  <ExportedNames />
   {#if checks.length > 0}
     <h3>{t(snapshots.exportedFile ? 'snapshots.verified' : 'snapshots.checks')}</h3>
     <CheckList {checks} />

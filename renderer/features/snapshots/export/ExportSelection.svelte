@@ -43,9 +43,6 @@
     selectedNames={snapshots.transactionalIds}
     onChoose={(names) => snapshots.chooseTransactionalIds(names)}
   />
-  {#if snapshots.topics.length + snapshots.transactionalIds.length > 0}
-    <p>{t('snapshots.unfiltered')}</p>
-  {/if}
   {#if snapshots.hasHistory}
     <TimeRangePicker />
   {/if}
@@ -69,11 +66,6 @@
     grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
     gap: 10px 12px;
     padding-top: 8px;
-  }
-  p {
-    grid-column: 1 / -1;
-    color: var(--text-2);
-    font-size: var(--fs-dense);
   }
   label {
     display: flex;

@@ -382,7 +382,7 @@ describe('the snapshot service', () => {
   });
 });
 
-it('omits and reports the requests that also carry records of a topic that is not selected', async () => {
+it('omits and reports the requests that also name a topic that is not selected', async () => {
   const { running, client } = await startLabWithClient();
   const producer = new KafkaProducer({
     platform: createNodePlatform(),
@@ -398,7 +398,8 @@ it('omits and reports the requests that also carry records of a topic that is no
   await Promise.all([...sent, producer.flush()]);
 
   const selection = { ...EVERYTHING, topics: ['orders'] };
-  const note = { check: 'mixedRequestsOmitted', outcome: 'note', params: { count: 1 } };
+  // The Produce request, and the Metadata request for both topics.
+  const note = { check: 'mixedRequestsOmitted', outcome: 'note', params: { count: 2 } };
   expect((await client.call('snapshots.plan', selection)).checks).toContainEqual(note);
   const exported = await client.call('snapshots.export', { ...selection, path: null, scenario: null });
   expect(exported.checks).toContainEqual(note);

@@ -238,7 +238,7 @@ describe('the scenario runner', () => {
 });
 
 describe('exporting a scenario run', () => {
-  test('includes its topics, time range and results', async () => {
+  test('includes its whole cluster, time range and results', async () => {
     const runner = createRunner([
       createScenario(async (context) => {
         await context.createTopic('kept');
@@ -248,7 +248,7 @@ describe('exporting a scenario run', () => {
     const view = await runner.start({ scenario: 'made-up' }).ended;
     const { selection, scenario: stored } = runner.getExport(view.runId);
     expect(selection).toEqual({
-      topics: ['c17-kept'],
+      topics: [],
       transactionalIds: [],
       fromMs: view.startedAtMs,
       toMs: view.endedAtMs,

@@ -1,8 +1,8 @@
-import { ByteReader } from '#core/protocol/byte-reader.ts';
-import { readHeaderTags, readRequestHeader, readResponseHeaderTags } from '#core/protocol/headers.ts';
-import type { ApiDefinition } from '#core/protocol/schema/api.ts';
-import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
-import type { Shape } from '#core/protocol/schema/field.ts';
+import { ByteReader } from './byte-reader.ts';
+import { readHeaderTags, readRequestHeader, readResponseHeaderTags } from './headers.ts';
+import type { ApiDefinition } from './schema/api.ts';
+import { isFlexible, requestCodec, responseCodec } from './schema/codec.ts';
+import type { Shape } from './schema/field.ts';
 
 /** Bounds the memory of a decoded frame, which may come from a log snapshot. */
 const ELEMENTS_MAX = 250_000;

@@ -1,0 +1,156 @@
+/** Reads and filters the records of `__transaction_state` and `__consumer_offsets` by the names in them. */
+import type { Task } from '#core/base/task.ts';
+import type { ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
+import { openBoundedRecords, readBoundedLegacyRecords } from '#core/inspect/read/bounded-records.ts';
+import { findRecordSchemas } from '#core/inspect/stored/decode-coordinator-record.ts';
+import type { SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
+import { iterateRecords, type StoredRecord } from '#core/log/cleaner/stored-records.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
+import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { StoredDefinition } from '#core/protocol/schema/api.ts';
+import { decodeStored, encodeStored } from '#core/protocol/schema/codec.ts';
+import { CONSUMER_PROTOCOL_FIELDS } from '../redact/redact-record.ts';
+import { listNames, type Name, type NameFilter, type NameScope, narrow } from './names.ts';
+
+/** The cooperative sticky assignor's user data is a generation. Longer data can list topics, as the sticky assignor's does. */
+const USER_DATA_BYTES_MAX = 4;
+
+/** The partitions of an export, and access to their batches. */
+export interface ScannedLogs {
+  readonly partitions: readonly SnapshotPartitionView[];
+  scanLog(partition: SnapshotPartitionView, task: Task): AsyncIterable<ScannedBatch>;
+}
+
+/** Yields the batches of the matching topics, up to the end offsets of the export. */
+export async function* scanBatches(logs: ScannedLogs, matches: (topic: string) => boolean, task: Task) {
+  for (const partition of logs.partitions.filter(({ topic }) => matches(topic))) {
+    for await (const batch of logs.scanLog(partition, task)) {
+      if (batch.head.baseOffset >= partition.logEndOffset) break;
+      yield batch;
+      await task.yieldIfDue();
+    }
+  }
+}
+
+/** Calls `visit` with each readable data record of a topic, and the PID of its batch. */
+export async function visitTopic(
+  logs: ScannedLogs,
+  topic: string,
+  task: Task,
+  visit: (record: StoredRecord, producerId: number) => void,
+): Promise<void> {
+  for await (const { head, marker, load } of scanBatches(logs, (each) => each === topic, task)) {
+    try {
+      const batch = marker === undefined ? await load() : undefined;
+      for (const record of batch ? await readRecords(batch) : []) {
+        visit(record, head.producerId);
+        await task.yieldIfDue();
+      }
+    } catch (error) {
+      if (!(error instanceof DecodeError)) throw error;
+    }
+  }
+}
+
+/** Returns the records of an untrusted batch. @throws {DecodeError} If they are malformed or too large. */
+export async function readRecords(batch: RecordBatch | LegacyMessage): Promise<Iterable<StoredRecord>> {
+  return batch instanceof LegacyMessage
+    ? readBoundedLegacyRecords(batch)
+    : iterateRecords(batch, await openBoundedRecords(batch));
+}
+
+/** Returns the names in a record, including the PID of a transaction state. */
+export function listRecordNames(topic: string, record: StoredRecord): Name[] {
+  const decoded = decodeKey(topic, record);
+  if (decoded === undefined) return [];
+  const value = record.value && tryDecode(decoded.definition, record.value)?.value;
+  const names = listNames(decoded.key);
+  narrowMessage(value, (name) => names.push(name) > 0);
+  return value && 'producerId' in value ? [...names, ['producerId', String(value['producerId'])]] : names;
+}
+
+/**
+ * Returns a record without the topics that are out of scope, which is the same object if it has none. Returns undefined if its key is out
+ * of scope or it cannot be decoded.
+ */
+export function narrowRecord(
+  topic: string,
+  record: StoredRecord,
+  scope: NameScope,
+): StoredRecord | undefined {
+  const decoded = decodeKey(topic, record);
+  if (decoded === undefined || narrow(decoded.key, scope.allows) === undefined) return undefined;
+  const { key, definition } = decoded;
+  const isEarlier = record.timestamp < scope.sinceMs && ('transactionalId' in key || 'topic' in key);
+  if (isEarlier || 'regularExpression' in key) return undefined;
+  if (record.value === null) return record;
+  // A group keeps all its members, without which its leader and assignments would be inconsistent.
+  const value = narrowStored(
+    definition,
+    record.value,
+    (name) => name[0] === 'clientId' || scope.allows(name),
+  );
+  if (value === record.value) return record;
+  // A topology refers to its topics by their index.
+  return value && definition.name !== 'StreamsGroupTopologyValue' ? { ...record, value } : undefined;
+}
+
+/** Like `narrow`, but also narrows the consumer protocol's bytes, and clears the fields in which names cannot be found. */
+export function narrowMessage<T>(message: T, allows: NameFilter): T | undefined {
+  const visit = (value: unknown, field: string): unknown => {
+    if (field === 'subscribedTopicRegex' || field === 'transactionalIdPattern') return value ? null : value;
+    if (typeof value !== 'object' || value === null) return value;
+    if (Buffer.isBuffer(value)) return narrowBytes(value, field, allows);
+    if (Array.isArray(value)) {
+      const items = field === 'sourceTopicRegex' ? [] : value.map((item) => visit(item, field));
+      return value.every((item, index) => item === items[index]) ? value : items;
+    }
+    let result = value;
+    for (const [key, item] of Object.entries(value)) {
+      const visited = visit(item, key);
+      if (visited !== item) result = { ...result, [key]: visited };
+    }
+    return result;
+  };
+  return narrow(visit(message, '') as T, allows);
+}
+
+function narrowBytes(bytes: Buffer, field: string, allows: NameFilter): Buffer {
+  if (field === 'records' || bytes.length <= USER_DATA_BYTES_MAX) return bytes;
+  const definition = CONSUMER_PROTOCOL_FIELDS.get(field);
+  return (definition && narrowStored(definition, bytes, allows)) ?? Buffer.alloc(0);
+}
+
+function narrowStored(definition: StoredDefinition, bytes: Buffer, allows: NameFilter): Buffer | undefined {
+  return tryCodec(() => {
+    const { version, value } = decodeStored(definition, bytes);
+    const narrowed = narrowMessage(value, allows);
+    // Encoding also drops unknown tagged fields and trailing bytes.
+    const encoded = narrowed && encodeStored(definition, version, narrowed);
+    return encoded?.equals(bytes) ? bytes : encoded;
+  });
+}
+
+/** Returns a record's key and the schema of its value. */
+function decodeKey(topic: string, record: StoredRecord) {
+  if (record.key === null || record.key.length < 2) return undefined;
+  const type = record.key.readInt16BE(0);
+  const schemas = findRecordSchemas(topic)?.find((candidate) => candidate.type === type);
+  const key = schemas && tryDecode(schemas.key, record.key)?.value;
+  return schemas && key && { key, definition: schemas.value };
+}
+
+function tryDecode(definition: StoredDefinition, bytes: Buffer) {
+  return tryCodec(() => decodeStored(definition, bytes));
+}
+
+/** Returns the result of decoding or encoding, or undefined if the data does not match its schema. */
+export function tryCodec<T>(run: () => T): T | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
