@@ -63,8 +63,6 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
     `${file}: ${pluralize(bytes, 'byte')} omitted, because corrupt or unreadable data cannot be redacted`,
   filesOmitted: ({ count }) => `${pluralize(count, 'file')} that Kafka would not load omitted`,
   noSteps: () => 'no history to replay: the page shows the partitions',
-  stepsOmitted: ({ count }) =>
-    `${pluralize(count, 'earlier step')} omitted to limit the size; select them with --to`,
   partitionsOmitted: ({ count }) =>
     `${pluralize(count, 'partition')} omitted; select fewer topics with --topic`,
   checksumsAgree: ({ files }) => `${pluralize(files, 'file checksum')} verified`,

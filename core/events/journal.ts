@@ -1,10 +1,13 @@
 import type { Cancel } from '#core/base/clock.ts';
+import { findFirstIndex } from '#core/base/find-first-index.ts';
 import type { AnyEvent, EventBus } from './event-bus.ts';
 
 /** Maximum number of retained events: several minutes of heavy activity, at about 300 bytes per event. */
 const EVENTS_MAX = 20_000;
 /** Clients control the size of some events, so the estimated memory is limited too. */
 const BYTES_MAX = 48 * 1024 * 1024;
+/** Events are evicted in batches, so that the cost per event stays constant, also for `onEvicted`. */
+const EVICTED_SHARE = 1 / 16;
 
 export interface JournalOptions {
   readonly eventsMax?: number;
@@ -12,15 +15,15 @@ export interface JournalOptions {
   readonly accepts?: (event: AnyEvent) => boolean;
 }
 
-/** A ring buffer of recent events, from which a new or lagging window catches up. */
+/** The recent events, from which a new or lagging window catches up. */
 export class Journal {
+  /** Receives the oldest events, in order, when they are evicted. */
+  onEvicted: ((events: readonly AnyEvent[]) => void) | undefined;
   #events: AnyEvent[] = [];
   #bytes = 0;
   readonly #eventsMax: number;
   readonly #accepts: (event: AnyEvent) => boolean;
   readonly #unsubscribe: Cancel;
-  /** Index of the oldest event. */
-  #oldest = 0;
   #lastEvictedSeq = 0;
 
   constructor(bus: EventBus, { eventsMax = EVENTS_MAX, accepts = () => true }: JournalOptions = {}) {
@@ -41,19 +44,13 @@ export class Journal {
 
   /** Returns the retained events after `seq`, oldest first. */
   since(seq: number): readonly AnyEvent[] {
-    const count = this.#events.length;
-    const skip = this.#countUpTo(seq);
-    if (skip === count) return [];
-    const start = (this.#oldest + skip) % count;
-    if (start < this.#oldest) return this.#events.slice(start, this.#oldest);
-    return [...this.#events.slice(start), ...this.#events.slice(0, this.#oldest)];
+    return this.#events.slice(findFirstIndex(this.#events, (event) => event.seq > seq));
   }
 
   /** Discards all events. `hasAllSince` does not count them as evicted. */
   clear(): void {
     this.#events = [];
     this.#bytes = 0;
-    this.#oldest = 0;
     this.#lastEvictedSeq = 0;
   }
 
@@ -61,46 +58,25 @@ export class Journal {
     this.#unsubscribe();
   }
 
-  /** Counts the retained events with a sequence number at or below `seq`. */
-  #countUpTo(seq: number): number {
-    let low = 0;
-    let high = this.#events.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const event = this.#events[(this.#oldest + middle) % this.#events.length];
-      if (event !== undefined && event.seq <= seq) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  }
-
   #append(event: AnyEvent): void {
     if (!this.#accepts(event)) return;
-    if (this.#bytes > BYTES_MAX) this.#evictOlderHalf();
+    const { length } = this.#events;
+    if (this.#bytes > BYTES_MAX) this.#evict(Math.ceil(length / 2));
+    else if (length >= this.#eventsMax) this.#evict(Math.ceil(length * EVICTED_SHARE));
     this.#bytes += estimateBytes(event.data);
-    if (this.#events.length < this.#eventsMax) {
-      this.#events.push(event);
-      return;
-    }
-    this.#evict(this.#events[this.#oldest]);
-    this.#events[this.#oldest] = event;
-    this.#oldest = (this.#oldest + 1) % this.#eventsMax;
+    this.#events.push(event);
   }
 
-  #evictOlderHalf(): void {
-    const events = [...this.since(0)];
-    for (const event of events.splice(0, Math.ceil(events.length / 2))) this.#evict(event);
-    this.#events = events;
-    this.#oldest = 0;
-  }
-
-  #evict(event: AnyEvent | undefined): void {
-    this.#lastEvictedSeq = event?.seq ?? 0;
-    this.#bytes -= estimateBytes(event?.data);
+  #evict(count: number): void {
+    const evicted = this.#events.splice(0, count);
+    this.#lastEvictedSeq = evicted.at(-1)?.seq ?? 0;
+    for (const { data } of evicted) this.#bytes -= estimateBytes(data);
+    this.onEvicted?.(evicted);
   }
 }
 
-function estimateBytes(value: unknown): number {
+/** Returns the approximate memory of a JSON value, in bytes. */
+export function estimateBytes(value: unknown): number {
   if (typeof value === 'string') return 8 + value.length;
   if (typeof value !== 'object' || value === null) return 8;
   let bytes = 32;

@@ -27,6 +27,8 @@ export type RejectedWrite = Stamp &
   EventPayload<'produce.rejected'> & {
     /** Position among the partition's rejected writes, from 1. */
     readonly ordinal: number;
+    /** The partition's last recorded log end offset at the time. */
+    readonly logEndOffset: number;
     readonly process: string | null;
     /** The newer epoch that the failed check compared it with. Null if the rejection had another cause. */
     readonly currentEpoch: number | null;
@@ -121,6 +123,8 @@ type EntryFields = {
     /** The signal that ended it, if any. */
     readonly signal: string | null;
   };
+  /** The lab is about to launch a process, or has removed it. Its earlier state ends here. */
+  processReplaced: { readonly process: string };
   /** A process called `beginTransaction()`, which sends no request. */
   transactionBegun: { readonly process: string };
   processPrinted: { readonly process: string; readonly text: string };

@@ -21,7 +21,6 @@ import { countBy, PRESENT, type Seq, type Stamp, sliceBy, trimList } from './tim
 
 /** Two for each of the latest 1,000 idle requests. */
 const IDLE_ENTRIES_MAX = 2_000;
-const TRIMMED_SHARE = 1 / 16;
 
 /** Builds the entities of one kind from events. */
 interface Handler {
@@ -144,11 +143,6 @@ export class History {
     for (const handler of this.#handlers) handler.handle(event);
     this.requests.release(event);
     if (this.#idleEntries.length >= 2 * IDLE_ENTRIES_MAX) this.#idleEntries.splice(0, IDLE_ENTRIES_MAX);
-  }
-
-  /** Moves the horizon up to a position once that frees enough, so that the cost per event stays constant. */
-  follow(horizon: Seq): void {
-    if (horizon - this.#first > (this.#last - this.#first) * TRIMMED_SHARE) this.trim(horizon);
   }
 
   /** Moves the horizon forward. Each entity keeps its state at the horizon. */

@@ -58,6 +58,7 @@ import {
 import { EmbeddedCluster } from './sources/embedded/embedded-cluster.ts';
 import { planCopy } from './sources/embedded/plan-copy.ts';
 import { writeCopy } from './sources/embedded/write-copy.ts';
+import { ExcerptKeeper } from './sources/excerpts.ts';
 import { LogSourceRegistry } from './sources/files/log-source-registry.ts';
 import { RecentPaths } from './sources/files/recent-paths.ts';
 import { FrameStore, IDLE_FRAMES_MAX } from './sources/frames/frame-store.ts';
@@ -151,6 +152,7 @@ export class Lab implements LabContext {
   readonly snapshots: SnapshotService | undefined;
   readonly searches: LabOptions['searches'];
   readonly history: History;
+  readonly #excerptKeeper = new ExcerptKeeper(this, () => this.demo.findStory('demo')?.steps ?? []);
   readonly processes: ProcessManager;
   readonly workspaces: Workspaces;
   readonly stateReporter: StateReporter;
@@ -346,6 +348,11 @@ export class Lab implements LabContext {
     cluster.brokerEvents?.observe((exchange) => frames.add(exchange, this.topicResolver));
     // The coordinators load their state, and may resume writing markers, while the brokers start.
     for (const event of journal.since(0)) history.add(event);
+    if (journal.lastEvictedSeq > 0) history.trim(journal.lastEvictedSeq);
+    journal.onEvicted = (events) => {
+      this.#excerptKeeper.keep(events);
+      history.trim(journal.lastEvictedSeq);
+    };
     this.scope.add(bus.subscribe((event) => this.#record(event)));
     this.scope.add(
       bus.subscribe(({ type, data, nodeId }) => {
@@ -359,10 +366,13 @@ export class Lab implements LabContext {
   }
 
   #record(event: AnyEvent): void {
-    const { frames, journal, history } = this;
+    const { frames, history } = this;
     frames.record(event);
     if (isUserVisibleEvent(event)) history.add(event, frames.isIdleEvent(event));
-    history.follow(journal.lastEvictedSeq);
+  }
+
+  get excerpts(): LabContext['excerpts'] {
+    return this.#excerptKeeper.excerpts;
   }
 
   get isStopped(): boolean {
@@ -417,7 +427,8 @@ export class Lab implements LabContext {
     });
     await this.cluster.files?.removeDeleted();
     this.stateReporter.flush();
-    for (const store of [this.journal, this.#idleJournal, this.frames, this.history]) store.clear();
+    for (const store of [this.journal, this.#idleJournal, this.frames, this.history, this.#excerptKeeper])
+      store.clear();
     this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
     await this.demo.reset();

@@ -52,7 +52,6 @@
     [
       replay.isRedacted && t('page.redacted'),
       replay.isPartial && t('page.omitted.partial'),
-      replay.omittedSteps > 0 && t('page.omitted.steps', { count: replay.omittedSteps }),
       replay.omittedPartitions > 0 && t('page.omitted.partitions', { count: replay.omittedPartitions }),
       ...listLanes(step?.scene).map((lane) => {
         const { fromOffset, logStartOffset, logEndOffset } = lane;

@@ -27,7 +27,6 @@
 
   const { scene } = $derived(step);
   const index = $derived(replay.steps.indexOf(step));
-  const hasHistory = $derived(replay.isPartial || replay.omittedSteps > 0);
   const { headline, body } = $derived(formatStep(step));
   const definitions = $derived.by(() => {
     const terms = listTerms(replay.steps, (each) => Object.values(formatStep(each)).join(' '));
@@ -46,7 +45,7 @@
     if (narration) return formatCaption(narration, text);
     return {
       headline: t('page.logs.headline'),
-      body: t(hasHistory ? 'page.logs.noSteps' : 'page.logs.noHistory'),
+      body: t(replay.isPartial ? 'page.logs.noSteps' : 'page.logs.noHistory'),
     };
   }
 

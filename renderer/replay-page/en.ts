@@ -32,8 +32,6 @@ export const replayPageEn = {
   'page.error': 'error',
   'page.currentEpoch': 'partition’s epoch',
   'page.omitted.partial': 'Some steps of the run were not recorded or not selected.',
-  'page.omitted.steps':
-    'To limit the file’s size, {count, plural, one {# earlier step is} other {# earlier steps are}} left out.',
   'page.omitted.partitions':
     '{count, plural, one {# more partition is} other {# more partitions are}} left out.',
   'page.omitted.offsets':

@@ -34,7 +34,6 @@ export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string }
   'page.error': '오류',
   'page.currentEpoch': '파티션의 에포크',
   'page.omitted.partial': '일부 단계는 기록되지 않았거나 선택 범위 밖에 있어 빠졌습니다.',
-  'page.omitted.steps': '파일 크기를 제한하려고 앞의 {count, number}단계를 뺐습니다.',
   'page.omitted.partitions': '파티션 {count, number}개는 파일에 들어 있지 않습니다.',
   'page.omitted.offsets':
     '{partition}: 로그의 오프셋 {logOffsets} 가운데 {offsets, select, none {파일에 담긴 것은 없습니다} other {{offsets}만 담았습니다}}.',

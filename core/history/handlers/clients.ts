@@ -63,6 +63,8 @@ export class Clients {
     const { seq, atMs, type, data } = event;
     if (type === 'process.started') this.#onStarted(event);
     else if (type === 'process.stateChanged') this.#onStateChanged(event);
+    else if (type === 'process.removed' || (type === 'process.configured' && data.isLaunch))
+      this.#add({ kind: 'processReplaced', seq, atMs, process: data.process });
     else if (type === 'process.belief') this.#onReported(event);
     else if (type === 'process.output') this.#add({ kind: 'processPrinted', seq, atMs, ...data });
     else if (type === 'command.observed')
@@ -140,10 +142,12 @@ export class Clients {
 }
 
 function toChange(
-  { state, signal }: LabEvent<'process.stateChanged'>['data'],
+  { state, signal, exitCode }: LabEvent<'process.stateChanged'>['data'],
   previous: ProcessState,
 ): ProcessChange | undefined {
-  if (state === 'dead') return signal === null ? 'exited' : 'killed';
+  if (state === 'dead' && signal !== null) return 'killed';
+  // A client that was only listed, and never launched, has no exit code either.
+  if (state === 'dead') return exitCode === null ? undefined : 'exited';
   if (state === 'paused') return 'paused';
   if (previous === 'paused') return 'resumed';
   return state === 'fenced' ? 'failed' : undefined;

@@ -7,6 +7,7 @@ import type { AddEntry, RejectedWrite } from '../entry.ts';
 import { NO_PRODUCER_STATES } from '../partition.ts';
 import { countBy, PRESENT, type Seq, trimList } from '../timeline.ts';
 import type { Clients } from './clients.ts';
+import type { ClusterState } from './cluster-state.ts';
 import type { Epochs } from './epochs.ts';
 import type { Partitions } from './partitions.ts';
 import type { Requests } from './requests.ts';
@@ -22,6 +23,7 @@ interface Sources {
   readonly clients: Clients;
   readonly partitions: Partitions;
   readonly epochs: Epochs;
+  readonly cluster: ClusterState;
 }
 
 /** Collects the rejected writes of all partitions, including those that do not exist. */
@@ -89,7 +91,7 @@ export class Rejections {
   }
 
   #onRejected({ seq, atMs, data }: LabEvent<'produce.rejected'>): void {
-    const { requests, clients, partitions, epochs } = this.#sources;
+    const { requests, clients, partitions, epochs, cluster } = this.#sources;
     const previous = this.#latest.get(partitionName(data));
     const write = {
       ...data,
@@ -97,6 +99,10 @@ export class Rejections {
       atMs,
       process: clients.findProcessId(data.clientId),
       ordinal: previous === undefined || this.#endSeqs.has(previous) ? 1 : previous.ordinal + 1,
+      logEndOffset:
+        partitions.find(data)?.leader.latest?.getOffsets(seq).logEndOffset ??
+        cluster.findPartition(data)?.logEndOffset ??
+        0,
       currentEpoch: findFencingEpoch(data),
       fencing: epochs.findFencing(data.producerId, data.producerEpoch),
       isInjected: data.checks.some(({ check }) => check === 'faultInjection'),

@@ -281,7 +281,7 @@ export type SandboxTopicView = {
   };
 };
 
-/** A batch that the broker rejected. The UI shows it after the end of the partition's log. */
+/** A batch that the broker rejected. */
 export type RejectedWriteView = Pick<
   EventPayload<'produce.rejected'>,
   'topic' | 'partition' | 'clientId' | 'producerId' | 'producerEpoch' | 'errorCode' | 'keys' | 'recordCount'
@@ -290,6 +290,8 @@ export type RejectedWriteView = Pick<
   readonly id: number;
   /** Position among the partition's rejected writes, from 1. */
   readonly ordinal: number;
+  /** The log end offset when it was rejected, at which a lane draws it. On a remote cluster, that of the latest poll. */
+  readonly logEndOffset: number;
   readonly atMs: number;
   /** The newer epoch that fenced the producer. Null if the rejection had another cause. */
   readonly currentEpoch: number | null;

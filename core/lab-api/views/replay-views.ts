@@ -38,8 +38,6 @@ export type Replay = StoryText & {
   readonly isRedacted: boolean;
   /** True if the story itself lacks steps. */
   readonly isPartial: boolean;
-  /** The number of earlier steps that exceeded the size limit. */
-  readonly omittedSteps: number;
   /** The number of selected partitions that exceeded a limit or could not be read. */
   readonly omittedPartitions: number;
 };

@@ -118,7 +118,6 @@ export type SnapshotCheckName =
   /** A replay page shows only the logs, because the selection has no steps. */
   | 'noSteps'
   /** `count`: the earliest steps exceed the size limit of a replay page. */
-  | 'stepsOmitted'
   /** `count`: selected partitions exceed the limits of a replay page, or are offline. */
   | 'partitionsOmitted'
   /** `files`: all checksums in the archive were verified. */

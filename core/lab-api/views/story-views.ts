@@ -12,7 +12,7 @@ import type { ReplicaDiagramView } from './replica-views.ts';
 import type { SequenceView } from './sequence-views.ts';
 
 /** The limits of a story, in items and characters. */
-export const STORY_LIMITS = { steps: 100, notes: 200, title: 200, text: 4_000 } as const;
+export const STORY_LIMITS = { steps: 200, notes: 200, title: 200, text: 4_000 } as const;
 
 /** The limit of each list of names in a figure. */
 export const FIGURE_NAMES_MAX = 100;
@@ -29,8 +29,16 @@ export const OUTCOME_MOMENTS = [
   ...['overtaken', 'lateApplied', 'lateIgnored', 'lateRejected'],
 ] as const;
 
-/** The changes of a process, an epoch, a request or a broker that a story narrates. */
-export const CHANGE_MOMENTS = ['process', 'zombie', 'fenced', 'fault', 'broker', 'leader'] as const;
+/** The changes of a process, an epoch, a request or a broker that a story narrates. `routine` summarises many writes. */
+export const CHANGE_MOMENTS = [
+  'process',
+  'zombie',
+  'fenced',
+  'fault',
+  'broker',
+  'leader',
+  'routine',
+] as const;
 
 /** A value in each of the application's languages. */
 export type Bilingual<T> = { readonly en: T; readonly ko: T };
@@ -158,7 +166,7 @@ type ScenePanels<View> = {
 /** The holders of a transactional ID's epochs. */
 export type SceneEpochs = {
   readonly transactionalId: string;
-  /** The processes with that ID, in start order. The last two are drawn. */
+  /** Up to two processes with that ID, in start order. */
   readonly producers: readonly ProcessView[];
   /** The coordinator's state; null before the ID is initialized. */
   readonly transaction: TransactionView | null;

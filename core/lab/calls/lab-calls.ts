@@ -62,7 +62,8 @@ async function describeSource(
   { at: wanted }: SourceRef,
   { getSource }: SourceAccess,
 ): Promise<SourceStateView> {
-  const horizon = (await getSource({})).state?.history.first ?? 0;
+  const recording = await (await getSource({})).readRecording();
+  const horizon = (recording?.excerpts[0] ?? recording)?.history.first ?? 0;
   const position = wanted === undefined ? undefined : Math.max(wanted, horizon);
   const { cluster, lab, state, at, stoppedAtMs } = await getSource({ at: position });
   const history = state?.history;
@@ -81,7 +82,8 @@ async function describeSource(
       cluster === undefined ? 'stopped' : states.includes('running') ? 'running' : (states[0] ?? 'running'),
     transactionVersion: state?.metadata.transactionVersion() ?? null,
     atMs: (at === PRESENT && lab ? (stoppedAtMs ?? lab.clock.nowMs()) : history?.timeAt(at)) ?? null,
-    range: history === undefined ? null : { first: history.first, last: history.last },
+    // The window still has a lab's timeline items between its excerpts, but their positions cannot be read.
+    range: recording && { first: lab ? recording.history.first : horizon, last: recording.history.last },
   };
 }
 

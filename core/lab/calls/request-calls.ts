@@ -10,6 +10,7 @@ import type { RequestDetailsView } from '#core/lab-api/views/request-views.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { FieldTreeBuilder } from '../sources/frames/field-tree.ts';
 import { listGaps, listRequests, toRequestView } from '../sources/frames/list-requests.ts';
+import { listHistories } from '../sources/recording.ts';
 import { toTimelineItem } from '../views/timeline-items.ts';
 import type { SourceAccess, SourceQueries } from './source-queries.ts';
 
@@ -38,14 +39,15 @@ async function readTimeline(
   { sinceSeq }: InputOf<'timeline.read'>,
   { readRecording }: SourceAccess,
 ): Promise<OutputOf<'timeline.read'>> {
-  const history = (await readRecording())?.history;
-  const entries = history?.listEntries() ?? [];
+  const recording = await readRecording();
+  const histories = recording ? listHistories(recording).filter(({ last }) => last > sinceSeq) : [];
+  const entries = histories.flatMap((history) => history.listEntries());
   const items: TimelineItem[] = [];
   for (const entry of entries.slice(countBy(entries, sinceSeq))) {
     const item = toTimelineItem(entry);
     if (item !== undefined && items.push(item) >= ITEMS_MAX) return { seq: item.seq, value: items };
   }
-  return { seq: history?.last ?? 0, value: items };
+  return { seq: recording?.history.last ?? 0, value: items };
 }
 
 async function readRequest(

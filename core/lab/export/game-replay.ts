@@ -51,7 +51,6 @@ export function toGameReplay(
     notes: [],
     isRedacted: false,
     isPartial: false,
-    omittedSteps: 0,
     omittedPartitions: 0,
   };
 }

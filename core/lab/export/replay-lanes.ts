@@ -7,15 +7,13 @@ import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import type { LogSource } from '../sources/logs/log-source.ts';
 
-const LANE_RECORDS = 200;
-
-type TimeRange = Pick<SnapshotSelection, 'fromMs' | 'toMs'>;
+type RecordRange = Pick<SnapshotSelection, 'fromMs' | 'toMs'> & { readonly recordsMax: number };
 
 /** Returns the lane of the first records of a time range, or of the last if the range has no start. */
 export async function readLogLane(
   logs: LogSource,
   { isEndKnown, isLsoKnown, isChecked, corruptions, copy, ...view }: SourcePartitionView,
-  { fromMs, toMs }: TimeRange,
+  { fromMs, toMs, recordsMax }: RecordRange,
   task: Task,
 ): Promise<LaneView> {
   const reader = await logs.openPartition(view);
@@ -27,7 +25,7 @@ export async function readLogLane(
     fromMs === null
       ? ({ direction: 'down', fromOffset: end - 1 } as const)
       : ({ direction: 'up', fromOffset: start } as const);
-  const page = start < end ? await readBatchPage(reader, { ...request, recordsMax: LANE_RECORDS }, task) : [];
+  const page = start < end ? await readBatchPage(reader, { ...request, recordsMax }, task) : [];
   const batches = (fromMs === null ? page.toReversed() : page).flatMap((batch) => clip(batch, start, end));
   const [first, last] = [batches[0], batches.at(-1)];
   return {

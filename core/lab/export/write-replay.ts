@@ -4,6 +4,7 @@ import { assert } from '#core/base/assert.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import type { Seq } from '#core/history/timeline.ts';
+import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { Replay, ReplayStep } from '#core/lab-api/views/replay-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import type { Story } from '#core/lab-api/views/story-views.ts';
@@ -12,7 +13,7 @@ import { writeFile } from '#core/snapshot/save/write-file.ts';
 import type { ResolvedSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { LogSource } from '../sources/logs/log-source.ts';
 import type { Source } from '../sources/source.ts';
-import { readScene } from '../views/story/read-scene.ts';
+import { LANE_RECORDS, readScene } from '../views/story/read-scene.ts';
 import { readLogLane } from './replay-lanes.ts';
 
 /** Limits the JSON of a page's figures, so that the file can be sent by email and opens on a phone. */
@@ -44,32 +45,22 @@ export async function writeReplay(
 ): Promise<readonly SnapshotCheck[]> {
   task.beginPhase('read');
   const { title = '', description = '', notes = [], steps = [], isPartial = false } = story ?? {};
-  const drawn = await takeWithinLimit(steps.toReversed(), task, async ({ seq, narration, figure }) => ({
-    seq,
-    narration,
-    scene: await readScene((at = seq) => getSource(at), figure),
-  }));
-  const omittedSteps = steps.length - drawn.length;
-  const lastOmittedSeq = steps[omittedSteps - 1]?.seq ?? -1;
+  const drawn = await drawSteps(steps, getSource, task);
   const logs = drawn.length > 0 ? null : await drawLogs((await getSource()).logs, selected, task);
   const omittedPartitions = logs?.omittedPartitions ?? 0;
   const replay: Replay = {
     ...origin,
     title,
     description,
-    notes: notes.filter((note) =>
-      'seq' in note ? note.seq > lastOmittedSeq : selected.partitionFilter(note),
-    ),
+    notes: notes.filter((note) => 'seq' in note || selected.partitionFilter(note)),
     isPartial,
-    omittedSteps,
     omittedPartitions,
-    steps: logs === null ? drawn.toReversed() : [logs.step],
+    steps: logs === null ? drawn : [logs.step],
   };
   await writeFile(disk, path, { chunks: fillPage(page, replay), kind: 'html', task });
   const omittedNotes = noteCount - replay.notes.length;
   const checks: (SnapshotCheck | false)[] = [
     steps.length === 0 && { check: 'noSteps', outcome: 'note', params: {} },
-    omittedSteps > 0 && { check: 'stepsOmitted', outcome: 'note', params: { count: omittedSteps } },
     omittedNotes > 0 && { check: 'notesOmitted', outcome: 'note', params: { count: omittedNotes } },
     omittedPartitions > 0 && {
       check: 'partitionsOmitted',
@@ -80,39 +71,61 @@ export async function writeReplay(
   return checks.filter((check) => check !== false);
 }
 
-/** Reads items in order until their JSON would exceed `FIGURE_BYTES_MAX`. */
-async function takeWithinLimit<Item, View>(
-  items: readonly Item[],
+/** Draws every step. One that exceeds its share of the remaining `FIGURE_BYTES_MAX` shows fewer records, and at worst only its text. */
+async function drawSteps(
+  steps: Story['steps'],
+  getSource: ReplayContents['getSource'],
   task: Task,
-  read: (item: Item) => Promise<View>,
-): Promise<readonly View[]> {
-  const views: View[] = [];
-  let totalBytes = 0;
-  for (const item of items) {
-    const view = await read(item);
-    const bytes = Buffer.byteLength(toInertJson(view));
-    totalBytes += bytes;
-    if (totalBytes > FIGURE_BYTES_MAX) break;
-    views.push(view);
-    await task.yieldIfDue(bytes);
+): Promise<readonly ReplayStep[]> {
+  const drawn: ReplayStep[] = [];
+  let bytesLeft = FIGURE_BYTES_MAX;
+  for (const { seq, narration, figure } of steps) {
+    const fitted = await readFitting(bytesLeft / (steps.length - drawn.length), task, (recordsMax) =>
+      readScene((at = seq) => getSource(at), figure, recordsMax),
+    );
+    const step: ReplayStep = { seq, narration, scene: fitted ?? { diagram: 'lanes', atMs: 0, panels: [] } };
+    drawn.push(step);
+    bytesLeft -= measureJson(step);
   }
-  return views;
+  return drawn;
 }
 
-/** Returns one step that draws the selected partitions, preferring those with records. */
+/** Reads a view with ever fewer records until its JSON fits. Returns undefined if it never does. */
+async function readFitting<View>(
+  bytesMax: number,
+  task: Task,
+  read: (recordsMax: number) => Promise<View>,
+): Promise<View | undefined> {
+  for (let recordsMax = LANE_RECORDS; recordsMax > 0; recordsMax = Math.floor(recordsMax / 4)) {
+    const view = await read(recordsMax);
+    const bytes = measureJson(view);
+    await task.yieldIfDue(bytes);
+    if (bytes <= bytesMax) return view;
+  }
+  return undefined;
+}
+
+function measureJson(value: unknown): number {
+  return Buffer.byteLength(toInertJson(value));
+}
+
+/** Returns one step that draws the selected partitions, beginning with those that have records. */
 async function drawLogs(logs: LogSource, { selection, partitionFilter }: ResolvedSelection, task: Task) {
   if (logs.loadDirectory) await task.race(logs.loadDirectory());
   const all = (await logs.listPartitions(task)).filter(
     (view) => isUserTopic(view.topic) && partitionFilter(view),
   );
   const readable = all.filter(({ isLsoKnown, isOffline }) => isLsoKnown && !isOffline);
-  const wanted =
-    readable.length > LANES_MAX
-      ? readable.filter((view) => view.logEndOffset > view.logStartOffset)
-      : readable;
-  const lanes = await takeWithinLimit(wanted.slice(0, LANES_MAX), task, (view) =>
-    readLogLane(logs, view, selection, task),
-  );
+  const filled = readable.filter((view) => view.logEndOffset > view.logStartOffset);
+  const empty = readable.length > LANES_MAX ? [] : readable.filter((view) => !filled.includes(view));
+  const wanted = [...filled, ...empty].slice(0, LANES_MAX);
+  const lanes: LaneView[] = [];
+  for (const view of wanted) {
+    const lane = await readFitting(FIGURE_BYTES_MAX / wanted.length, task, (recordsMax) =>
+      readLogLane(logs, view, { ...selection, recordsMax }, task),
+    );
+    if (lane !== undefined) lanes.push(lane);
+  }
   const step: ReplayStep = {
     seq: 0,
     narration: null,

@@ -1,3 +1,4 @@
+import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/lab-api/views/story-views.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
@@ -13,7 +14,8 @@ import { requireCapability } from './cluster.ts';
 import { createPresentState } from './lab-state.ts';
 import { toLogSource } from './logs/cluster-source.ts';
 import { createPastState, type RecordedCluster } from './past-state.ts';
-import { requireRetained, type Source } from './source.ts';
+import { listHistories, seekRecording } from './recording.ts';
+import type { Source } from './source.ts';
 
 /** The run that narrates a lab's cluster: the demo or a lesson. */
 interface Narrator {
@@ -32,11 +34,11 @@ export function createLabSource(
   { isLesson, findStory, demoRun }: Narrator,
   at?: Seq,
 ): Source {
-  if (at !== undefined) requireRetained(lab.history, at);
+  const recording = seekRecording(lab, at);
   const state =
     at === undefined
       ? createPresentState(lab)
-      : createPastState(toRecordedCluster(lab), Math.max(at, lab.stateReporter.firstSeq));
+      : createPastState(toRecordedCluster(lab, recording.history), Math.max(at, lab.stateReporter.firstSeq));
   const { cluster, platform } = lab;
   const { fetcher } = cluster;
   return {
@@ -51,11 +53,13 @@ export function createLabSource(
     isLesson,
     async readStory(subject, task) {
       lab.stateReporter.flush();
-      const { history } = lab;
-      const story = findStory(subject) ?? (await projectStory(history, { includesDemo: false }, task));
-      return selectSteps(story, (step) => isStepWithin(step, history.first, history.last));
+      const histories = listHistories(lab);
+      const story = findStory(subject) ?? (await projectStory(histories, { includesDemo: false }, task));
+      return selectSteps(story, (step) =>
+        histories.some(({ first, last }) => isStepWithin(step, first, last)),
+      );
     },
-    readRecording: async () => lab,
+    readRecording: async () => recording,
     readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),
     prepareExport: async ({ createTempDirectory }, run) =>
       fetcher
@@ -64,7 +68,7 @@ export function createLabSource(
   };
 }
 
-function toRecordedCluster({ history, cluster }: LabContext): RecordedCluster {
+function toRecordedCluster({ cluster }: LabContext, history: History): RecordedCluster {
   const { logs, metadata, control } = cluster;
   return {
     history,

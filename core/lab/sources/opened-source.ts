@@ -6,13 +6,14 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isStepWithin, selectSteps } from '#core/lab-api/views/story-views.ts';
 import { createOpenedExport } from '../export/opened-export.ts';
 import { LaneViews } from '../views/lane-views.ts';
-import { projectStory } from '../views/story/project-story.ts';
+import { alignProcessSteps, projectStory } from '../views/story/project-story.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import type { DirectoryLogSource } from './files/directory-log-source.ts';
 import { withUserErrors } from './files/log-source-registry.ts';
 import { toLogSource } from './logs/cluster-source.ts';
 import { createPastState, type RecordedCluster } from './past-state.ts';
-import { requireRetained, type Source } from './source.ts';
+import { listHistories, seekRecording } from './recording.ts';
+import type { Source } from './source.ts';
 
 /** Assumed for a log snapshot whose events do not state the level. */
 const TRANSACTION_VERSION_DEFAULT = 2;
@@ -27,27 +28,27 @@ export async function createOpenedSource(
   platform: Platform,
   at?: Seq,
 ): Promise<Source> {
-  const recording = await withUserErrors(opened.path, opened.readRecording);
+  const whole = await withUserErrors(opened.path, opened.readRecording);
+  if (at !== undefined && whole === null)
+    throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
+  const recording = whole && seekRecording(whole, at);
   const history = recording?.history;
-  if (at !== undefined) {
-    if (history === undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
-    requireRetained(history, at);
-  }
   const state = history && createPastState(toRecordedCluster(opened, history), at ?? history.last);
   const past = at === undefined ? undefined : state;
   const story = opened.archive?.story ?? null;
   return {
     at: at ?? PRESENT,
-    lastSeq: history?.last ?? 0,
+    lastSeq: whole?.history.last ?? 0,
     logs: past ? toLogSource(past) : opened,
     ...(state && { state, lanes: new LaneViews({ clock: platform.clock, getState: () => state }) }),
     isLesson: story?.subject === 'lesson',
     async readStory(_, task) {
-      if (story === null) return history ? projectStory(history, { includesDemo: true }, task) : null;
-      return selectSteps(
-        story,
-        (step) => history !== undefined && isStepWithin(step, history.first, PRESENT),
+      const histories = whole ? listHistories(whole) : [];
+      if (story === null) return whole && projectStory(histories, { includesDemo: true }, task);
+      const recorded = selectSteps(story, (step) =>
+        isStepWithin(step, histories[0]?.first ?? Infinity, PRESENT),
       );
+      return whole ? alignProcessSteps(recorded, whole.history) : recorded;
     },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) =>

@@ -1,5 +1,4 @@
 import type { Task } from '#core/base/task.ts';
-import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
@@ -50,9 +49,4 @@ export interface Source {
 /** Rejects a position, for a call that examines the files or the brokers as they are now. @throws {LabError} NO_HISTORY */
 export function requirePresent({ at }: SourceRef): void {
   if (at !== undefined) throw labError('NO_HISTORY', labMessage('lab.presentOnly'), 'hint.showPresent');
-}
-
-/** Rejects a position before a history's horizon. @throws {LabError} EVICTED */
-export function requireRetained({ first }: History, at: Seq): void {
-  if (at < first) throw labError('EVICTED', labMessage('lab.positionEvicted'), 'hint.showPresent');
 }

@@ -46,7 +46,6 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   notRedactable: { file: text, bytes: number },
   filesOmitted: { count: number },
   noSteps: {},
-  stepsOmitted: { count: number },
   partitionsOmitted: { count: number },
   indexesMissing: {},
   checksumsAgree: { files: number },

@@ -8,7 +8,7 @@
   import { useLayers } from '../figure-layers.ts';
   /**
    * Draws one partition: batches by offset, a span from each transaction's first record to its marker, flags for the
-   * LSO, high watermark and LEO, consumer rows, and rejected writes to the right of the log end.
+   * LSO, high watermark and LEO, consumer rows, and each rejected write at the log end of its time.
    *
    * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
    */

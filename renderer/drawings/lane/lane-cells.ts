@@ -1,6 +1,11 @@
-import { BATCH_GAP } from './lane-geometry.ts';
+import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import { BATCH_GAP, REJECTION_GAP } from './lane-geometry.ts';
 import { formatCellName, formatRejectionName } from './lane-labels.ts';
-import { getRejectedWriteBounds } from './lane-rejected-writes.ts';
+import {
+  findRejectionAtEnd,
+  getRejectedWriteBounds,
+  type RejectedWriteBounds,
+} from './lane-rejected-writes.ts';
 import type { LaneCell, LaneContext } from './lane-scene.ts';
 
 /** Returns the focusable cells of a lane in reading order. */
@@ -29,20 +34,31 @@ export function layoutCells(context: LaneContext): LaneCell[] {
     };
   });
   const box = getRejectedWriteBounds(context);
-  const newest = context.lane.rejectedWrites.at(-1);
-  if (box !== undefined && newest !== undefined) {
-    cells.push({
-      key: `r${newest.id}`,
-      x: box.x,
-      y: geometry.blockY,
-      width: box.width - BATCH_GAP + 1,
-      height: geometry.blockHeight,
-      name: formatRejectionName(context.name, newest, context.t),
-      target: { kind: 'rejected', write: newest },
-      isMarker: false,
-    });
-  }
-  return cells;
+  const newest = findRejectionAtEnd(context.lane);
+  if (box !== undefined && newest !== undefined)
+    cells.push(createRejectionCell(context, newest, { x: box.x, width: box.width - BATCH_GAP + 1 }));
+  for (const { x, rejectedBefore } of columns)
+    if (rejectedBefore)
+      cells.push(
+        createRejectionCell(context, rejectedBefore, { x: x - REJECTION_GAP - 2, width: REJECTION_GAP }),
+      );
+  return cells.sort((a, b) => a.x - b.x);
+}
+
+function createRejectionCell(
+  { geometry, name, t }: LaneContext,
+  write: RejectedWriteView,
+  bounds: RejectedWriteBounds,
+): LaneCell {
+  return {
+    key: `r${write.id}`,
+    ...bounds,
+    y: geometry.blockY,
+    height: geometry.blockHeight,
+    name: formatRejectionName(name, write, t),
+    target: { kind: 'rejected', write },
+    isMarker: false,
+  };
 }
 
 /** Returns the index of the cell that a key press moves to, or undefined if the key is not handled. */

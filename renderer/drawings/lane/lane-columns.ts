@@ -1,7 +1,7 @@
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
-import type { LaneView } from '#core/lab-api/views/lab-views.ts';
-import { SEGMENT_GAP, TRACK_START } from './lane-geometry.ts';
+import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import { REJECTION_GAP, SEGMENT_GAP, TRACK_START } from './lane-geometry.ts';
 
 /** Runs of missing offsets longer than this take one column. */
 const EXPANDED_GAP_MAX = 8;
@@ -20,6 +20,8 @@ export interface LaneColumn {
   readonly startsSegment: boolean;
   /** Whether the column stands for records that are not drawn. It has no batch. */
   readonly isFold?: boolean;
+  /** The latest write that was rejected while the log ended before this column. */
+  readonly rejectedBefore: RejectedWriteView | undefined;
 }
 
 /** An inclusive range of offsets that is drawn as one column. */
@@ -35,24 +37,32 @@ export class LaneColumns {
 
   constructor(
     batches: readonly BatchView[],
-    bounds: Pick<LaneView, 'fromOffset' | 'untilOffset' | 'logEndOffset'>,
+    bounds: Pick<LaneView, 'fromOffset' | 'untilOffset' | 'logEndOffset'> &
+      Partial<Pick<LaneView, 'rejectedWrites'>>,
     cellWidth: number,
     fold?: LaneFold,
   ) {
     this.cellWidth = cellWidth;
     const columns: LaneColumn[] = [];
+    const rejections = new Map(bounds.rejectedWrites?.map((write) => [write.logEndOffset, write]));
     let x = TRACK_START;
     let next = bounds.fromOffset;
     let segment: number | undefined;
-    const push = (column: Omit<LaneColumn, 'x' | 'startsSegment'>, startsSegment = false) => {
+    const push = (
+      column: Omit<LaneColumn, 'x' | 'startsSegment' | 'rejectedBefore'>,
+      startsSegment = false,
+    ) => {
       next = column.last + 1;
       const isFold = fold !== undefined && column.first >= fold.first && column.first <= fold.last;
       if (isFold && columns.at(-1)?.isFold) return;
       if (startsSegment) x += SEGMENT_GAP;
+      const rejectedBefore = rejections.get(column.first);
+      if (rejectedBefore) x += REJECTION_GAP;
       columns.push({
         ...(isFold ? { ...fold, batch: null, record: null, isFold } : column),
         x,
         startsSegment,
+        rejectedBefore,
       });
       x += cellWidth;
     };

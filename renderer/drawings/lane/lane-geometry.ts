@@ -103,6 +103,8 @@ export const CELL_WIDTH_BAR = 18;
 export const BATCH_GAP = 4;
 /** Spacing between segments. */
 export const SEGMENT_GAP = 10;
+/** Spacing for the mark of a rejected write that later records have followed. */
+export const REJECTION_GAP = 24;
 /** Height of the folder tabs under a lane with more than one segment. */
 export const SEGMENT_BAR_HEIGHT = 16;
 /** Width, in cells, reserved for a rejected write after the log end. */

@@ -28,7 +28,7 @@ export function formatProducerLabels(batch: BatchView, t: Translate): string[] {
 }
 
 /** Returns the lab process that sent a rejected write, or else its client ID or PID. */
-function formatSender(write: RejectedWriteView, t: Translate): string {
+export function formatSender(write: RejectedWriteView, t: Translate): string {
   if (write.process !== null) return toProcessLabel(write.process);
   return (
     write.clientId || (write.producerId < 0 ? t('epochHistory.unknownClient') : formatProducer(write, t))

@@ -18,13 +18,20 @@ import {
   LANE_GEOMETRY,
   type LaneSize,
   REJECTED_WRITE_CELLS,
+  REJECTION_GAP,
   SEGMENT_BAR_HEIGHT,
   STAGE_TEXT_SIZE,
   TRACK_END,
   TRACK_START,
 } from './lane-geometry.ts';
 import { drawMemberLabels, drawMemberRows, getMemberY } from './lane-members.ts';
-import { drawBarrier, drawIncomingBatch, drawRejectedWrite } from './lane-rejected-writes.ts';
+import {
+  drawBarrier,
+  drawEarlierRejections,
+  drawIncomingBatch,
+  drawRejectedWrite,
+  findRejectionAtEnd,
+} from './lane-rejected-writes.ts';
 import {
   drawConsumerRows,
   drawOffsets,
@@ -55,7 +62,7 @@ export interface LaneLayoutOptions {
 /** Returns the number of cells a lane needs for its offsets, a rejected write and the log end flag. */
 export function countLaneCells(lane: LaneView, hasIncoming = false): number {
   const columns = new LaneColumns(lane.batches, lane, 1);
-  const newest = lane.rejectedWrites.at(-1);
+  const newest = findRejectionAtEnd(lane);
   const cellsAfterLogEnd = newest
     ? Math.min(3, Math.max(1, newest.recordCount ?? 1)) + REJECTED_WRITE_CELLS - 2
     : 1;
@@ -97,13 +104,15 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   const visible = Math.max(0, width - left);
   const cellWidth = Math.max(
     showsValues ? CELL_WIDTH_WITH_VALUE : 4,
-    fitCellWidth({ trackWidth: visible, cells }),
+    fitCellWidth({ trackWidth: visible - measureRejectionGaps(lane), cells }),
   );
   const unfolded = new LaneColumns(lane.batches, lane, cellWidth);
-  // On a phone, a short lane would be scrolled past its records if it were as long as its neighbours.
-  const trackCells = isStage ? Math.min(cells, countLaneCells(lane, incoming !== null)) : cells;
+  // A short lane would be scrolled past its records if it were as long as its neighbours.
+  const trackCells = Math.min(cells, countLaneCells(lane, incoming !== null));
   const endWidth = (trackCells - unfolded.columns.length) * cellWidth + TRACK_END;
-  const fittingCount = Math.floor((visible - TRACK_START - endWidth) / cellWidth);
+  const fittingCount = Math.floor(
+    (visible - measureRejectionGaps(lane) - TRACK_START - endWidth) / cellWidth,
+  );
   const fold = showsValues ? findFold(unfolded, lane.lastStableOffset, fittingCount) : undefined;
   const columns = fold ? new LaneColumns(lane.batches, lane, cellWidth, fold) : unfolded;
   const needed = Math.max(columns.endX + endWidth, measureFlagRoom({ lane, columns, isStage }));
@@ -129,6 +138,11 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   const { blocks, gaps } = layoutBlocks(context);
   const height =
     isStage && tabs.length === 0 ? measureStageLane(lane) : Math.max(geometry.height, consumersBottom);
+  // End the vertical lines of the offset flags above the member rows, so that they do not cross the lag labels.
+  const flags = layoutFlags(
+    context,
+    memberCount > 0 ? getMemberY(geometry, 0) : Math.min(height, consumersBottom),
+  );
   return {
     height: height + (tabs.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
     labelWidth: left,
@@ -142,17 +156,21 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
       ...drawOffsets(context),
       ...(memberCount > 0 ? drawMemberRows(context) : drawConsumerRows(context)),
       ...tabs,
+      ...drawEarlierRejections(context, flags),
     ],
-    // End the vertical lines of the offset flags above the member rows, so that they do not cross the lag labels.
-    flags: layoutFlags(
-      context,
-      memberCount > 0 ? getMemberY(geometry, 0) : Math.min(height, consumersBottom),
-    ),
+    flags,
     barrier: drawBarrier(context),
     rejections: drawRejectedWrite(context),
     incoming: drawIncomingBatch(context),
     cells: layoutCells(context),
   };
+}
+
+function measureRejectionGaps({ rejectedWrites, fromOffset, logEndOffset }: LaneView): number {
+  const offsets = rejectedWrites.map((write) => write.logEndOffset);
+  return (
+    new Set(offsets.filter((offset) => offset >= fromOffset && offset < logEndOffset)).size * REJECTION_GAP
+  );
 }
 
 /** Returns the extra label width for counts of more than three digits. Counts are never abbreviated, so they stay comparable. */
@@ -255,7 +273,7 @@ function drawBackground(context: LaneContext): Mark[] {
   const marks: Mark[] = [
     drawLine([start, end + 0.5], [right, end + 0.5], { stroke: 'line-strong', width: 1 }),
   ];
-  const rejectionEndX = context.lane.rejectedWrites.length > 0 ? getRejectionEndX(context) : 0;
+  const rejectionEndX = findRejectionAtEnd(lane) ? getRejectionEndX(context) : 0;
   const tickCount = Math.min(FUTURE_TICKS_MAX, Math.ceil((right - 2 - columns.endX) / cellWidth) - 1);
   for (let index = 0; index < tickCount; index++) {
     const x = columns.endX + index * cellWidth;

@@ -1,20 +1,57 @@
-/** Draws rejected writes to the right of the log end, separated from the log by a barrier. */
+/** Draws each rejected write at the log end of its time: in full behind a barrier until the log grows, and then as a thin mark. */
+import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import { getErrorName, getErrorTone } from '../error-labels.ts';
-import { drawText, type Mark } from '../marks/mark.ts';
-import { findFittingLabel } from '../marks/text-width.ts';
+import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
+import { findFittingLabel, measureText } from '../marks/text-width.ts';
 import { drawCell } from './lane-blocks.ts';
-import { BATCH_GAP, CELL_WIDTH_NARROW } from './lane-geometry.ts';
-import { formatRejectionLabels } from './lane-labels.ts';
-import type { LaneContext, MarkGroup } from './lane-scene.ts';
+import { BATCH_GAP, CELL_WIDTH_NARROW, REJECTION_GAP } from './lane-geometry.ts';
+import { formatRejectionLabels, formatSender } from './lane-labels.ts';
+import type { LaneContext, LaneFlag, MarkGroup } from './lane-scene.ts';
 
 const BATCH_CELLS_MAX = 3;
 const BARRIER_WIDTH = 31;
 const LABEL_FONT_SIZE = 10.5;
 
-/** Horizontal bounds of the latest rejected write. */
+/** Horizontal bounds of a rejected write or its caption. */
 export interface RejectedWriteBounds {
   readonly x: number;
   readonly width: number;
+}
+
+/** Returns the latest rejected write, unless a record has been appended since. */
+export function findRejectionAtEnd({
+  rejectedWrites,
+  logEndOffset,
+}: LaneView): RejectedWriteView | undefined {
+  const newest = rejectedWrites.at(-1);
+  return newest && newest.logEndOffset >= logEndOffset ? newest : undefined;
+}
+
+/** Draws the rejected writes that later records have followed. A caption is drawn on the side that has room beside the flags. */
+export function drawEarlierRejections(context: LaneContext, flags: readonly LaneFlag[]): MarkGroup[] {
+  const { columns, geometry, trackWidth, t } = context;
+  const style = { size: LABEL_FONT_SIZE, weight: 600, font: 'ui', fill: 'status-rejected' } as const;
+  const taken: RejectedWriteBounds[] = flags.map(({ hint }) => hint);
+  const isFree = ({ x, width }: RejectedWriteBounds) =>
+    x >= 0 &&
+    x + width <= trackWidth &&
+    taken.every((other) => x + width <= other.x || other.x + other.width <= x);
+  return columns.columns.toReversed().flatMap(({ x: columnX, rejectedBefore: write }) => {
+    if (write === undefined) return [];
+    const x = columnX - REJECTION_GAP / 2 - 2;
+    const { blockY, blockHeight } = geometry;
+    const text = t('lane.rejectedHere', { writer: formatSender(write, t) });
+    const width = measureText(text, style) + 8;
+    const caption = [x - width / 2, x - width + 8, x - 8].map((left) => ({ x: left, width })).find(isFree);
+    if (caption) taken.push(caption);
+    const marks: Mark[] = [
+      drawLine([x, 14], [x, blockY + blockHeight], { stroke: 'status-rejected', width: 1.6, dash: '3 3' }),
+      drawRect([x - 7, blockY + blockHeight / 2 - 8], [14, 16], { fill: 'bg-2' }),
+      { kind: 'glyph', name: 'rejected', x: x - 6, y: blockY + blockHeight / 2 - 6, size: 12 },
+      ...(caption ? [drawText(text, [caption.x + 4, 10], style)] : []),
+    ];
+    return { key: `r${write.id}`, marks, x: x - width, width: 2 * width };
+  });
 }
 
 /** Left edge of the barrier. */
@@ -23,20 +60,20 @@ function getBarrierX(context: LaneContext): number {
 }
 
 function countShownCells(context: LaneContext): number {
-  const newest = context.lane.rejectedWrites.at(-1);
+  const newest = findRejectionAtEnd(context.lane);
   return Math.min(BATCH_CELLS_MAX, Math.max(1, newest?.recordCount ?? 0));
 }
 
-/** Returns the bounds of the latest rejected write, or undefined if there is none. */
+/** Returns the bounds of the rejected write at the log end, or undefined if there is none. */
 export function getRejectedWriteBounds(context: LaneContext): RejectedWriteBounds | undefined {
-  if (context.lane.rejectedWrites.length === 0) return undefined;
+  if (findRejectionAtEnd(context.lane) === undefined) return undefined;
   const x = getBarrierX(context) + BARRIER_WIDTH;
   return { x, width: countShownCells(context) * (context.cellWidth - 1) };
 }
 
 /** Draws the barrier between the log end and a rejected write: a fence for epoch fencing, and otherwise a bar. */
 export function drawBarrier(context: LaneContext): Mark[] {
-  const newest = context.lane.rejectedWrites.at(-1);
+  const newest = findRejectionAtEnd(context.lane);
   if (newest === undefined) return [];
   const { railY, blockY, blockHeight } = context.geometry;
   const x = getBarrierX(context);
@@ -57,9 +94,9 @@ export function drawBarrier(context: LaneContext): Mark[] {
   ];
 }
 
-/** Draws the latest rejected write and its caption. */
+/** Draws the rejected write at the log end and its caption. */
 export function drawRejectedWrite(context: LaneContext): MarkGroup[] {
-  const newest = context.lane.rejectedWrites.at(-1);
+  const newest = findRejectionAtEnd(context.lane);
   const box = getRejectedWriteBounds(context);
   if (newest === undefined || box === undefined) return [];
   const { cellWidth, geometry, t } = context;
@@ -91,7 +128,7 @@ export function drawRejectedWrite(context: LaneContext): MarkGroup[] {
 
 /** Draws the error code, the error name if it fits, and a note that the write is not in the log. */
 function drawCaption(context: LaneContext): Mark[] {
-  const newest = context.lane.rejectedWrites.at(-1);
+  const newest = findRejectionAtEnd(context.lane);
   if (newest === undefined) return [];
   const { geometry, t, trackWidth } = context;
   const x = getBarrierX(context) - 2;

@@ -62,8 +62,6 @@ export const snapshotsEn = {
   'snapshots.check.notRedactable':
     '{file}: omitted {bytes, plural, one {# byte} other {# bytes}}, because corrupt or unreadable data cannot be redacted.',
   'snapshots.check.noSteps': 'The selection has no history to replay, so the page shows the partitions.',
-  'snapshots.check.stepsOmitted':
-    'To limit the size, {count, plural, one {# earlier step is} other {# earlier steps are}} omitted. Select an earlier time range to export them.',
   'snapshots.check.partitionsOmitted':
     '{count, plural, one {# partition is} other {# partitions are}} omitted. Select fewer topics.',
   'snapshots.check.filesOmitted':

@@ -18,6 +18,10 @@ export const storyEn = {
     '{leader, plural, =-1 {{partition} has no leader} other {Broker {leader} became the leader of {partition}}}.',
   'story.leader.detail':
     'The leader epoch is {leaderEpoch} and the ISR is [{isr}].{isUnclean, select, true { The election was unclean, so acknowledged records may be lost.} other {}}',
+  'story.routine':
+    '{isCounted, select, true {{transactions, plural, =0 {{records, number} more records were stored in} one {# more transaction was committed to} other {# more transactions were committed to}} {topic}} other {The writes to {topic} continued}}.',
+  'story.routine.detail':
+    '{isCounted, select, true {This step summarises the writes of {records, plural, one {# record} other {# records}}.} other {Only some requests of this period are recorded, so its writes are not counted.}}',
   'story.zombie.detail':
     '{by} initialized the transactional.id {transactionalId}, so the coordinator raised the epoch from {oldEpoch} to {epoch}. Requests with the old epoch are rejected.',
   'story.rejected.detail': 'The response was {error}.',
@@ -52,5 +56,5 @@ export const storyEn = {
   'caption.takeoverRaisedEpoch':
     'The epoch rose twice: to {abortEpoch} for the abort, then to {epoch} for the new process.',
   'caption.epochRose':
-    'The epoch rose to {newEpoch}{epochCause, select, initTransactions { when {epochBy} completed initTransactions()} endTxnCommit { with the commit} endTxnAbort { with the abort} fence { when the open transaction was aborted for a new instance} timeout { with the timeout} other {}}.',
+    'The epoch rose to {newEpoch}{epochCause, select, initTransactions { when {epochBy} completed initTransactions()} endTxnCommit { with the latest commit} endTxnAbort { with the abort} fence { when the open transaction was aborted for a new instance} timeout { with the timeout} other {}}.',
 };

@@ -32,6 +32,7 @@ export function formatNarration(
     case 'fault':
     case 'broker':
     case 'leader':
+    case 'routine':
       return { headline: t(`story.${name}`, params), body: t(`story.${name}.detail`, params) };
     // The sandbox's own explanations of these refer to its controls.
     case 'zombie':

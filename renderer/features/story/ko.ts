@@ -20,6 +20,10 @@ export const storyKo: Record<keyof typeof storyEn, string> = {
     '{leader, plural, =-1 {{partition}에 리더가 없습니다} other {{leader}번 브로커가 {partition}의 리더가 되었습니다}}.',
   'story.leader.detail':
     '리더 에포크는 {leaderEpoch}, ISR은 [{isr}]입니다.{isUnclean, select, true { 언클린 리더 선출이므로 ACK를 받은 레코드가 유실될 수 있습니다.} other {}}',
+  'story.routine':
+    '{topic}에 {isCounted, select, true {{transactions, plural, =0 {레코드 {records, number}개가 더 저장되었습니다} other {트랜잭션 #개가 더 커밋되었습니다}}} other {쓰기가 계속되었습니다}}.',
+  'story.routine.detail':
+    '{isCounted, select, true {레코드 {records, number}개를 쓴 구간을 한 단계로 요약했습니다.} other {이 구간은 요청이 일부만 기록되어 있어 개수를 세지 않았습니다.}}',
   'story.zombie.detail':
     '{by:이/가} 같은 transactional.id({transactionalId})로 초기화해 코디네이터가 에포크를 {oldEpoch}에서 {epoch:으로/로} 올렸습니다. 이전 에포크의 요청은 거부됩니다.',
   'story.rejected.detail': '응답은 {error}입니다.',

@@ -138,6 +138,7 @@ function listRejectedWrites(runStep: ZombieRunStep): readonly RejectedWriteView[
       producerEpoch: runStep.run.epochs.open,
       id: 1,
       ordinal: 1,
+      logEndOffset: 11,
       topic: 'orders',
       partition: 0,
       clientId: 'order-service',

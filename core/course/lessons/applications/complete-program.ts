@@ -113,7 +113,7 @@ export const completeProgram: Lesson = {
     const addOrder = (key: string) =>
       context.lab.writeSeedRecords(input, [{ partition: 0, key, value: key }]);
     const start = (name: string) => new BillingInstance(context, name, choice).start();
-    // A lane would keep drawing the rejected invoice at its end.
+    // These steps are about the invoices that were stored.
     const showInvoices = (step: string) =>
       context.show(step, [{ topics: [output] }], { omits: [...OMITS, 'rejections'] });
     await context.show('intro', []);

@@ -1,12 +1,15 @@
+import { requireNonNull } from '#core/base/assert.ts';
+import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { EventType } from '#core/events/events.ts';
 import { History } from '#core/history/history.ts';
+import { countBy, PRESENT } from '#core/history/timeline.ts';
 import { findApiByKey } from '#core/protocol/api-registry.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
 import { FrameStore } from '../frames/frame-store.ts';
-import type { Recording } from '../recording.ts';
+import { EXCERPTS_MAX, type Excerpt, type Recording } from '../recording.ts';
 
 const REQUESTED_CAUSES = ['initProducerId', 'fence', 'addPartitions', 'endTxn'];
 
@@ -36,7 +39,7 @@ const EMPTY_PARTITION = {
 /** A recording as a log snapshot stores it. */
 interface StoredRecording {
   readonly lines: readonly TimelineLine[];
-  /** The events that describe the state before `lines`. */
+  /** The events that describe the state before `lines`, and after each period that they omit. */
   readonly baseline: readonly TimelineLine[];
   /** The request and response frames of the packet capture, by the number of each frame's last packet. Consumed by the replay. */
   readonly captured: Map<number, Buffer>;
@@ -62,33 +65,62 @@ export async function restoreRecording(
     await task.yieldIfDue();
   }
   const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
-  const history = new History(findProcessId);
-  const horizon = Math.max(0, Math.min(baseline[0]?.seq ?? Infinity, (lines[0]?.seq ?? 1) - 1));
-  for (const line of baseline) {
-    if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
-    history.add({ ...line, seq: horizon });
-    await task.yieldIfDue();
-  }
-  if (!isComplete) history.trim(horizon);
-  // A complete recording has a baseline if it began with a reset of the lab.
-  else if (baseline.length > 0) history.clear();
   const hasType = (wanted: EventType) =>
     [baseline, lines].some((each) => each.some(({ type }) => type === wanted));
   const numbered = hasType('frame.received') ? lines : addRequestNumbers(lines);
-  for (const line of hasType('topic.described') ? numbered : addTopicStates(numbered)) {
-    // Successive processes can use one client.id.
-    if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
-    else if (line.type === 'frame.exchanged') processes.set(line.data.clientId, line.process);
-    frames.record(line);
-    history.add(line, frames.isIdleEvent(line));
-    await task.yieldIfDue();
+  const excerpts: Excerpt[] = [];
+  const periods = splitIntoPeriods(
+    baseline,
+    hasType('topic.described') ? numbered : addTopicStates(numbered),
+  );
+  for (const { horizon, described, replayed } of periods) {
+    const history = new History(findProcessId);
+    for (const line of described) {
+      if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
+      history.add({ ...line, seq: horizon });
+      await task.yieldIfDue();
+    }
+    if (!isComplete || periods.length > 1) history.trim(horizon);
+    // A complete recording has a baseline if it began with a reset of the lab.
+    else if (described.length > 0) history.clear();
+    for (const line of replayed) {
+      // Successive processes can use one client.id.
+      if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
+      else if (line.type === 'frame.exchanged') processes.set(line.data.clientId, line.process);
+      frames.record(line);
+      history.add(line, frames.isIdleEvent(line));
+      await task.yieldIfDue();
+    }
+    excerpts.push({ history, events: lines.slice(countBy(lines, horizon), countBy(lines, history.last)) });
   }
+  const { history, events } = requireNonNull(excerpts.pop(), 'a period');
   const journal = {
-    since: (seq: number) => lines.filter((line) => line.seq > seq),
+    since: (seq: number) => events.slice(countBy(events, seq)),
     hasAllSince: () => isComplete,
     lastEvictedSeq: history.first,
   };
-  return { history, journal, frames, startedAtMs: lines[0]?.atMs ?? 0, topicResolver, findProcessId };
+  return {
+    history,
+    excerpts,
+    journal,
+    frames,
+    startedAtMs: lines[0]?.atMs ?? 0,
+    topicResolver,
+    findProcessId,
+  };
+}
+
+/** Divides a timeline at each position that a baseline describes, other than the one before its first event. */
+function splitIntoPeriods(baseline: readonly TimelineLine[], lines: readonly TimelineLine[]) {
+  const bySeq = groupBy(baseline, ({ seq }) => seq);
+  const first = Math.max(0, Math.min(baseline[0]?.seq ?? Infinity, (lines[0]?.seq ?? 1) - 1));
+  const later = [...bySeq.keys()].filter((seq) => seq > first).sort((a, b) => a - b);
+  const horizons = [first, ...later.slice(0, EXCERPTS_MAX)];
+  return horizons.map((horizon, index) => ({
+    horizon,
+    described: bySeq.get(horizon) ?? [],
+    replayed: lines.slice(countBy(lines, horizon), countBy(lines, horizons[index + 1] ?? PRESENT)),
+  }));
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Divides a history into the moments that a story can narrate. */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { Request } from '#core/history/entities.ts';
+import type { Copy, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
@@ -19,32 +19,48 @@ interface Cause {
   readonly partition?: TopicPartition | undefined;
   /** Consecutive causes with the same key, such as the markers of one transaction, are one moment. */
   readonly key?: unknown;
-  /** True for a write or a commit that went as usual. These are the first to be left out. */
+  /** True for a write or a commit that went as usual. Long stretches of these are summarised. */
   readonly isRoutine?: boolean;
-  /** The number of records that routine writes stored. */
-  readonly storedCount?: number;
+  /** The position of the request, or of the first attempt of its batch, from which the result can be explained. */
+  readonly originSeq?: Seq;
 }
 
 /** A change that a user would recognise, with its immediate consequences. */
 export interface Moment extends Cause {
+  readonly history: History;
   /** The last position before anything else began. */
   readonly seq: Seq;
+  /** Equal for moments that repeat each other, such as two kills. */
+  readonly kind: string;
+  /** The batches and markers that it appended. */
+  readonly copies: readonly Copy[];
+  readonly isOfDemo: boolean;
 }
 
 /** Returns the moments of a history, oldest first, in time linear in its length. */
 export function listMoments(history: History): readonly Moment[] {
-  const moments: { cause: Cause; seq?: Seq }[] = [];
+  const moments: { cause: Cause; seq?: Seq | undefined; readonly copies: Copy[] }[] = [];
   for (const entry of history.listEntries()) {
     const cause = findCause(history, entry);
     const last = moments.at(-1);
-    if (cause !== undefined && last !== undefined && cause.key !== undefined && cause.key === last.cause.key)
-      moments[moments.length - 1] = { cause: mergeCauses(last.cause, cause) };
-    else if (cause !== undefined || isOpening(entry)) {
+    if (cause?.key !== undefined && cause.key === last?.cause.key) {
+      // A failed send() only repeats the rejection before it.
+      if (entry.kind !== 'sendFailed') last.cause = cause;
+      last.seq = undefined;
+    } else if (cause !== undefined || isOpening(entry)) {
       if (last !== undefined) last.seq ??= Math.max(last.cause.entry.seq, entry.seq - 1);
-      if (cause !== undefined) moments.push({ cause });
+      if (cause !== undefined) moments.push({ cause, copies: [] });
     }
+    if (cause !== undefined && entry.kind === 'appended') moments.at(-1)?.copies.push(entry.copy);
   }
-  return moments.map(({ cause, seq = history.last }) => ({ ...cause, seq }));
+  return moments.map(({ cause, seq = history.last, copies }) => ({
+    ...cause,
+    history,
+    seq,
+    copies,
+    kind: `${cause.entry.kind} ${findVariant(cause.entry)}`,
+    isOfDemo: isOfDemo(history, cause),
+  }));
 }
 
 /** Returns the client.id of a lab process or external client. */
@@ -54,16 +70,39 @@ export function findClientId(history: History, process: string): string | undefi
     : history.clients.findInstance(process)?.clientId;
 }
 
-/** Combines consecutive causes that have the same key. */
-function mergeCauses(earlier: Cause, later: Cause): Cause {
-  // A failed send() only repeats the rejection before it.
-  if (later.entry.kind === 'sendFailed') return earlier;
-  if (later.storedCount === undefined) return later;
-  return { ...later, storedCount: (earlier.storedCount ?? 0) + later.storedCount };
+function findVariant(entry: Entry): unknown {
+  switch (entry.kind) {
+    case 'processChanged':
+    case 'brokerChanged':
+      return entry.change;
+    case 'appended':
+      return entry.copy.markerCause;
+    case 'rejected':
+      return entry.write.errorCode;
+    case 'coordinatorRejected':
+      return entry.rejection.errorCode;
+    case 'faultApplied':
+      return entry.fault.action;
+    default:
+      return '';
+  }
+}
+
+function isOfDemo(history: History, { entry, process, partition }: Cause): boolean {
+  const owner = partition
+    ? history.cluster.findTopic(partition.topic, entry.seq)
+    : history.processes.find(process ?? '', entry.seq);
+  return owner?.workspace === 'demo';
+}
+
+function describeRequest(request: Request): Omit<Cause, 'entry'> {
+  const [attempt] = request.attempts;
+  const { seq: originSeq } = attempt?.batch.attempts[0]?.request ?? request;
+  return { process: request.process, partition: attempt?.sent, key: request, originSeq };
 }
 
 function isOpening(entry: Entry): boolean {
-  if (entry.kind === 'transactionBegun') return true;
+  if (entry.kind === 'transactionBegun' || entry.kind === 'processReplaced') return true;
   return (
     entry.kind === 'requestReceived' &&
     entry.request.process !== null &&
@@ -73,9 +112,7 @@ function isOpening(entry: Entry): boolean {
 
 function findCause(history: History, entry: Entry): Cause | undefined {
   const ofRequest = (request: Request | undefined, rest?: Partial<Cause>): Cause | undefined =>
-    request?.process
-      ? { entry, process: request.process, partition: request.attempts[0]?.sent, key: request, ...rest }
-      : undefined;
+    request?.process ? { entry, ...describeRequest(request), ...rest } : undefined;
   const ofFailure = (process: Cause['process'], partition?: TopicPartition): Cause | undefined =>
     process ? { entry, process, partition, key: `failed ${process}` } : undefined;
   switch (entry.kind) {
@@ -94,10 +131,7 @@ function findCause(history: History, entry: Entry): Cause | undefined {
         );
       const isRoutine = attempt?.evidence === null && attempt.request.faults.length === 0;
       const key = `stored ${attempt?.request.process}`;
-      return ofRequest(
-        attempt?.request,
-        isRoutine ? { isRoutine, key, storedCount: append.recordCount } : {},
-      );
+      return ofRequest(attempt?.request, isRoutine ? { isRoutine, key } : {});
     }
     case 'deduplicated':
       return ofRequest(entry.attempt?.request);

@@ -4,7 +4,7 @@ import { isSamePartition, partitionName, type TopicPartition } from '#core/base/
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import type { History } from '#core/history/history.ts';
 import { type Seq, sliceBy } from '#core/history/timeline.ts';
-import { type Epoch, getTransactionStatus } from '#core/history/transaction.ts';
+import { getTransactionStatus } from '#core/history/transaction.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import {
   createStory,
@@ -12,12 +12,13 @@ import {
   type FigureSpec,
   type Narration,
   type NarrationValues,
-  STORY_LIMITS,
   type Story,
   type StoryStep,
 } from '#core/lab-api/views/story-views.ts';
+import type { WriteOutcome } from '#core/lab-api/views/write-outcome.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { findWriteOutcome } from '../diagrams/outcome/write-outcome.ts';
+import { type ChosenMoment, chooseMoments } from './choose-moments.ts';
 import { findClientId, listMoments, type Moment } from './list-moments.ts';
 
 type MomentNarration = Extract<Narration, { kind: 'moment' }>;
@@ -42,26 +43,24 @@ const SEQUENCE_MOMENTS: readonly MomentNarration['name'][] = [
 const REPLICA_MOMENTS: readonly MomentNarration['name'][] = ['broker', 'leader', 'lostInFailover'];
 
 /**
- * Returns a step for each fault, process change, fencing and write result. If there are too many, it keeps the latest unusual ones,
- * and then the latest ordinary writes.
+ * Returns a step for each moment that `chooseMoments` keeps.
+ * @param histories The periods of one recording, oldest first.
  */
 export async function projectStory(
-  history: History,
+  histories: readonly History[],
   { includesDemo }: { readonly includesDemo: boolean },
   task: YieldingTask,
 ): Promise<Story> {
-  const all = listMoments(history).filter((moment) => includesDemo || !isOfDemo(history, moment));
-  const byPriority = [
-    ...all.filter(({ isRoutine }) => isRoutine),
-    ...all.filter(({ isRoutine }) => !isRoutine),
-  ];
-  const kept = new Set(byPriority.slice(-STORY_LIMITS.steps));
+  const { chosen, isPartial } = chooseMoments(
+    histories.flatMap(listMoments).filter(({ isOfDemo }) => includesDemo || !isOfDemo),
+  );
   const steps: StoryStep[] = [];
-  const explained = new Set<Epoch>();
+  const explained = new Set<string>();
   let topic: string | undefined;
   let previous: string | undefined;
-  for (const moment of all.filter((each) => kept.has(each))) {
+  for (const moment of chosen) {
     await task.yieldIfDue();
+    const { history } = moment;
     topic = findTopic(history, moment) ?? topic;
     const narration = narrate(history, moment);
     if (narration === undefined || JSON.stringify(narration) === previous) continue;
@@ -73,22 +72,28 @@ export async function projectStory(
       figure: chooseFigure(history, moment, narration, topic),
     });
   }
-  return createStory('sandbox', steps, kept.size < all.length || !history.isComplete);
+  return createStory('sandbox', steps, isPartial || histories.some(({ isComplete }) => !isComplete));
 }
 
-function isOfDemo(history: History, { entry, process, partition }: Moment): boolean {
-  const owner = partition
-    ? history.cluster.findTopic(partition.topic, entry.seq)
-    : history.processes.find(process ?? '', entry.seq);
-  return owner?.workspace === 'demo';
+/** Ends each stored step about a process with its moment. Version 0.3.0 stored a position after the next launch had begun. */
+export function alignProcessSteps(story: Story, history: History): Story {
+  const moments = listMoments(history);
+  const align = (step: StoryStep): StoryStep => {
+    if (step.narration.kind !== 'moment' || step.narration.name !== 'process') return step;
+    const moment = moments.findLast(({ entry }) => entry.seq <= step.seq);
+    return moment && moment.seq < Math.min(step.seq, history.last) ? { ...step, seq: moment.seq } : step;
+  };
+  return { ...story, steps: story.steps.map(align) };
 }
 
 function findTopic(history: History, { entry, process, partition }: Moment): string | undefined {
   return partition?.topic ?? history.processes.find(process ?? '', entry.seq)?.settings.topic;
 }
 
-function narrate(history: History, moment: Moment): MomentNarration | undefined {
-  const { entry, process, seq } = moment;
+function narrate(history: History, moment: ChosenMoment): MomentNarration | undefined {
+  const { entry, process, seq, summary } = moment;
+  if (summary)
+    return { kind: 'moment', name: 'routine', values: { ...summary, isCounted: String(summary.isCounted) } };
   const settings = history.processes.find(process ?? '', entry.seq)?.settings;
   const create = (name: MomentNarration['name'], values: NarrationValues): MomentNarration => ({
     kind: 'moment',
@@ -132,15 +137,32 @@ function narrate(history: History, moment: Moment): MomentNarration | undefined 
       return create('fault', { api: request.api, action: fault.action, phase: fault.phase });
   }
   const clientId = process ? findClientId(history, process) : undefined;
-  const outcome = clientId === undefined ? null : findWriteOutcome(history, clientId, seq);
+  const outcome =
+    (clientId === undefined ? null : findWriteOutcome(history, clientId, seq)) ?? describeEntry(moment);
   if (outcome === null) return undefined;
   const by =
     outcome.name === 'rejected' && isEpochError(outcome.errorCode) ? findFencer(history, moment) : null;
   const { name, ...values } = outcome;
   // The outcome counts only the latest request, whereas a step shows all of a client's consecutive writes.
-  if (name === 'stored' && moment.storedCount !== undefined)
-    return create(name, { ...values, count: moment.storedCount });
+  if (name === 'stored' && moment.isRoutine)
+    return create(name, {
+      ...values,
+      count: moment.copies.reduce((sum, { append }) => sum + append.recordCount, 0),
+    });
   return by === null ? create(name, values) : create('fenced', { ...values, by: toProcessLabel(by) });
+}
+
+/** Describes a rejection or an abort whose client has no outcome yet, as when another client's request ends the moment. */
+function describeEntry({ entry }: Moment): WriteOutcome | null {
+  if (entry.kind === 'rejected') return { name: 'rejected', errorCode: entry.write.errorCode };
+  if (entry.kind !== 'appended' || entry.copy.append.marker !== 'ABORT') return null;
+  const { append, markerCause } = entry.copy;
+  return {
+    name: 'aborted',
+    cause: markerCause ?? 'other',
+    partition: partitionName(append),
+    offset: append.baseOffset,
+  };
 }
 
 /** Returns the client whose InitProducerId caused a rejection, or null. */
@@ -164,11 +186,12 @@ function describeEpochRise(
   history: History,
   moment: Moment,
   { name }: MomentNarration,
-  explained: Set<Epoch>,
+  explained: Set<string>,
 ): NarrationValues {
   const latest = history.epochs.list(findTransactionalId(history, moment) ?? '', moment.seq).at(-1);
-  if (latest === undefined || latest.epoch === 0 || explained.has(latest)) return {};
-  explained.add(latest);
+  const key = `${latest?.producerId} ${latest?.epoch}`;
+  if (latest === undefined || latest.epoch === 0 || explained.has(key)) return {};
+  explained.add(key);
   if (name === 'zombie') return {};
   return { newEpoch: latest.epoch, epochCause: latest.cause, epochBy: toProcessLabel(latest.process) ?? '?' };
 }

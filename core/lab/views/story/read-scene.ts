@@ -19,8 +19,11 @@ import { toProcessView } from '../process-views.ts';
 import { listLanes } from '../source-lanes.ts';
 import { toTransactionView } from '../transaction-views.ts';
 
-/** A lane shows the end of its log. Only a crafted file has a figure with more lanes. */
-const LANE_LIMITS = { recordsMax: 200, lanesMax: 64 };
+/** The default number of offsets at the end of a log that its lane shows. */
+export const LANE_RECORDS = 200;
+/** Only a crafted file has a figure with more lanes. */
+const LANES_MAX = 64;
+const EPOCHS_MAX = 10;
 /** Diagrams keep their lifelines in place from step to step for any named source, which a story needs of the lab's cluster too. */
 const RECORDED_SOURCE = 'story';
 
@@ -32,6 +35,7 @@ const RECORDED_SOURCE = 'story';
 export async function readScene(
   getSource: (at?: Seq) => Promise<Source>,
   figure: FigureSpec,
+  recordsMax = LANE_RECORDS,
 ): Promise<Scene> {
   const source = await getSource();
   const history = (await source.readRecording())?.history;
@@ -53,7 +57,7 @@ export async function readScene(
   const { diagram, omits = [] } = figure;
   switch (diagram) {
     case 'fencing':
-      return { atMs, omits, ...(await readFencing(source, history, figure)) };
+      return { atMs, omits, ...(await readFencing(source, history, figure, recordsMax)) };
     case 'lanes':
       return {
         diagram,
@@ -61,7 +65,11 @@ export async function readScene(
         tables: figure.tables,
         ...(figure.transactionalId !== undefined && { epochs: readEpochs(source, history, figure) }),
         ...(await drawPanels(async (panel) => {
-          const lanes = await listLanes(await getSource(panel.at), { ...panel, ...LANE_LIMITS });
+          const lanes = await listLanes(await getSource(panel.at), {
+            ...panel,
+            recordsMax,
+            lanesMax: LANES_MAX,
+          });
           return lanes.map((lane) => ({
             ...lane,
             ...(omits.includes('consumers') && { consumers: [] }),
@@ -98,11 +106,16 @@ function readEpochs(
     .filter(({ settings }) => settings.transactionalId === transactionalId);
   // Only two are drawn, and one of them must be the client that the step is about.
   const older = all.slice(0, -2).find(({ clientId }) => panels[0]?.clientIds.includes(clientId));
-  const processes = older ? [older, ...all.slice(-1)] : all;
+  const processes = older ? [older, ...all.slice(-1)] : all.slice(-2);
+  const view = transaction && toTransactionView(transaction, history, at);
+  // A replay page stores every step's scene, so it has no room for what is not drawn.
   return {
     transactionalId,
-    producers: state === undefined ? [] : processes.map((process) => toProcessView(process, state)),
-    transaction: transaction === undefined ? null : toTransactionView(transaction, history, at),
+    producers:
+      state === undefined
+        ? []
+        : processes.map((process) => ({ ...toProcessView(process, state), output: [] })),
+    transaction: view ? { ...view, epochHistory: view.epochHistory.slice(-EPOCHS_MAX) } : null,
   };
 }
 
@@ -122,7 +135,7 @@ function listProcesses({ state, at }: Source, history: History): readonly SceneP
     });
 }
 
-async function readFencing(source: Source, history: History, figure: FigureSpec) {
+async function readFencing(source: Source, history: History, figure: FigureSpec, recordsMax: number) {
   return {
     diagram: 'fencing' as const,
     ...readEpochs(source, history, figure),
@@ -130,7 +143,8 @@ async function readFencing(source: Source, history: History, figure: FigureSpec)
     incoming: figure.incoming ?? null,
     lanes: await listLanes(source, {
       topics: figure.panels.flatMap(({ topics }) => topics),
-      ...LANE_LIMITS,
+      recordsMax,
+      lanesMax: LANES_MAX,
     }),
   };
 }

@@ -24,7 +24,7 @@
   const { epochs, isStage, expected = [] }: Props = $props();
   const { t } = useText();
   const { transaction, transactionalId } = $derived(epochs);
-  const [first, second] = $derived(epochs.producers.slice(-2));
+  const [first, second] = $derived(epochs.producers);
 </script>
 
 {#snippet status({ glyph, label }: { readonly glyph: GlyphName; readonly label: string })}

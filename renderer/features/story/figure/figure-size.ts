@@ -5,6 +5,7 @@ import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import type { Scene } from '#core/lab-api/views/story-views.ts';
 import { CELL_WIDTH_MIN } from '../../../drawings/lane/lane-geometry.ts';
 import { countLaneCells, measureStageLane } from '../../../drawings/lane/lane-layout.ts';
+import { findRejectionAtEnd } from '../../../drawings/lane/lane-rejected-writes.ts';
 
 /** On a stage of 1280×720, these widths enlarge the smallest text of a lane or of a diagram to 18 px. */
 const LANES_WIDTH = 700;
@@ -54,7 +55,7 @@ export function measureScene(
 export function countSceneCells({ panels, omits }: Extract<Scene, { diagram: 'lanes' }>): number {
   // Without a flag or a rejected write, the cell after the log end is blank.
   const count = (lane: LaneView) =>
-    countLaneCells(lane) - (omits?.includes('logEnd') && lane.rejectedWrites.length === 0 ? 1 : 0);
+    countLaneCells(lane) - (omits?.includes('logEnd') && !findRejectionAtEnd(lane) ? 1 : 0);
   return Math.max(1, ...panels.flatMap(({ view }) => view.map(count)));
 }
 

@@ -59,6 +59,20 @@ it('draws keys of equal length alike in every cell of a batch', () => {
   }
 });
 
+it.each(['normal', 'stage'] as const)('ends a %s lane at its own log end beside a longer one', (size) => {
+  const { trackWidth, labelWidth } = layoutLane(lane([batch(0)]), { ...OPTIONS, size, cellCount: 200 });
+  expect(labelWidth + trackWidth).toBe(OPTIONS.width);
+});
+
+it('draws a rejected write between the offsets where the log ended, and omits one before the lane', () => {
+  const rejectedWrites = [3, 6].map((logEndOffset) => rejectedWrite({ id: logEndOffset, logEndOffset }));
+  const view = lane([batch(5), batch(6), batch(7)], { fromOffset: 5, rejectedWrites });
+  const { cells, barrier } = layoutLane(view, OPTIONS);
+  expect(cells.map(({ key }) => key)).toEqual(['c5', 'r6', 'c6', 'c7']);
+  expect(cells.filter(({ x, width }, index) => x + width > (cells[index + 1]?.x ?? Infinity))).toEqual([]);
+  expect(barrier).toEqual([]);
+});
+
 it('shades only the offsets between the LSO and the high watermark', () => {
   const listWidths = (lastStableOffset: number, highWatermark: number) =>
     collectMarks(

@@ -120,6 +120,7 @@ export function rejectedWrite(options: Partial<RejectedWriteView> = {}): Rejecte
     producerEpoch: 1,
     id: 1,
     ordinal: 1,
+    logEndOffset: 8,
     topic: 'orders',
     partition: 0,
     clientId: 'order-service',

@@ -75,7 +75,7 @@ test('marks the page of a redacted log snapshot as redacted', async () => {
   expect((await exportPage(driver, redacted)).isRedacted).toBe(true);
 });
 
-test('keeps the latest steps that fit, and counts the others', async () => {
+test('keeps every step within the size limit, by drawing fewer records', async () => {
   const { sandbox, driver } = await startSandbox();
   const producer = await sandbox.startProducer({ config: { 'batch.size': '4000000' } });
   const headers = Array.from({ length: 16 }, (_, index) => ({ key: `h${index}`, value: '<'.repeat(80) }));
@@ -87,8 +87,8 @@ test('keeps the latest steps that fit, and counts the others', async () => {
   }
   const { steps } = requireNonNull(await driver.calls['story.read']({}), 'a story');
   const page = await exportPage(driver);
-  expect(page.omittedSteps).toBeGreaterThan(0);
-  expect(page.steps.map(({ seq }) => seq)).toEqual(steps.slice(page.omittedSteps).map(({ seq }) => seq));
+  expect(page.lanes[0]).toMatchObject({ fromOffset: 150, logEndOffset: 200 });
+  expect(page.steps.map(({ seq }) => seq)).toEqual(steps.map(({ seq }) => seq));
   expect(statSync(page.path).size).toBeLessThan(FIGURE_BYTES_MAX + 1_000);
 });
 

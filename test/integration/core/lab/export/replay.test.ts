@@ -426,20 +426,4 @@ describe("the sandbox's story", () => {
       'Producer B was killed.',
     ]);
   });
-
-  test('keeps the faults of a long run, and reports that it left out writes', async () => {
-    const { sandbox, driver } = await startSandbox();
-    const producer = await sandbox.startProducer({ transactionalId: 'shop' });
-    await sandbox.sim.settle(producer.pause());
-    await sandbox.sim.settle(producer.resume());
-    for (let count = 0; count < STORY_LIMITS.steps / 2; count++) {
-      await sandbox.run(producer, 'begin');
-      await sandbox.send(producer, 'order');
-      await sandbox.run(producer, 'commit');
-    }
-    const story = await driver.calls['story.read']({});
-    expect(story?.steps).toHaveLength(STORY_LIMITS.steps);
-    expect(story?.steps[0]?.narration).toMatchObject({ name: 'process', values: { change: 'paused' } });
-    expect(story?.isPartial).toBe(true);
-  });
 });

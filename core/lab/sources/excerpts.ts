@@ -1,0 +1,122 @@
+/** Keeps the events around each fault when the journal evicts them, so that minutes of routine writes do not erase an earlier kill. */
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import { estimateBytes } from '#core/events/journal.ts';
+import { createBaseline } from '#core/history/baseline.ts';
+import { History } from '#core/history/history.ts';
+import { countBy, type Seq } from '#core/history/timeline.ts';
+import { rankIncidents } from '../views/story/choose-moments.ts';
+import { listMoments, type Moment } from '../views/story/list-moments.ts';
+import { EXCERPTS_MAX, type Excerpt, type Recording } from './recording.ts';
+
+/** The number of events that are kept before and after a fault: about two transactions. */
+const MARGIN_EVENTS = 60;
+/** Together with the journal, these stay within the limits of a log snapshot's timeline and baseline. */
+const EVENTS_MAX = 8_000;
+const BYTES_MAX = 4 * 1024 * 1024;
+/** An excerpt ends at this length, so that a fault which repeats without a pause can be discarded in parts. */
+const EXCERPT_EVENTS_MAX = 2_000;
+
+/** The positions of an incident, from its cause to its result. */
+type Incident = Pick<Moment, 'kind'> & { readonly from: Seq; readonly to: Seq };
+
+interface GrowingExcerpt extends Excerpt {
+  readonly events: AnyEvent[];
+  readonly kinds: Set<Moment['kind']>;
+  /** Estimated, including the baseline. */
+  bytes: number;
+}
+
+/** The excerpts of a live recording. If they exceed their limits, those whose incidents recur most often are discarded. */
+export class ExcerptKeeper {
+  readonly #recording: Recording;
+  readonly #listDemoSteps: () => readonly { readonly seq: Seq }[];
+  #excerpts: GrowingExcerpt[] = [];
+  /** The excerpt that has the latest evicted event, if any. */
+  #open: GrowingExcerpt | undefined;
+  /** The number of further events that belong to it. */
+  #eventsLeft = 0;
+
+  /** @param listDemoSteps Returns the steps of the demo's current run, which are kept like faults. */
+  constructor(recording: Recording, listDemoSteps: () => readonly { readonly seq: Seq }[]) {
+    this.#recording = recording;
+    this.#listDemoSteps = listDemoSteps;
+  }
+
+  /** Oldest first. */
+  get excerpts(): readonly Excerpt[] {
+    return this.#excerpts;
+  }
+
+  /** Takes the events that the journal has just evicted. The recording's history must not have been trimmed yet. */
+  keep(evicted: readonly AnyEvent[]): void {
+    const events = [...evicted, ...this.#recording.journal.since(0)];
+    const windows = this.#listIncidents()
+      .map(({ kind, from, to }) => ({
+        kind,
+        start: Math.max(0, countBy(events, from) - MARGIN_EVENTS),
+        end: countBy(events, to) + MARGIN_EVENTS,
+      }))
+      .filter(({ start }) => start < evicted.length);
+    for (const [index, event] of evicted.entries()) {
+      const covering = windows.filter(({ start, end }) => start <= index && index < end);
+      this.#eventsLeft = Math.max(this.#eventsLeft - 1, ...covering.map(({ end }) => end - index));
+      if (this.#eventsLeft > 0) this.#append(event, covering);
+      else this.#open = undefined;
+    }
+    this.#discardExcess();
+  }
+
+  clear(): void {
+    this.#excerpts = [];
+    this.#open = undefined;
+    this.#eventsLeft = 0;
+  }
+
+  #listIncidents(): readonly Incident[] {
+    const { history } = this.#recording;
+    const faults = listMoments(history)
+      .filter(({ isRoutine, isOfDemo }) => !isRoutine && !isOfDemo)
+      .map(({ kind, entry, originSeq = entry.seq }) => ({ kind, from: originSeq, to: entry.seq }));
+    const steps = this.#listDemoSteps().map(({ seq }, index) => ({
+      kind: `demo ${index}`,
+      from: seq,
+      to: seq,
+    }));
+    return [...faults, ...steps.filter(({ to }) => to > history.first)];
+  }
+
+  #append(event: AnyEvent, incidents: readonly Pick<Incident, 'kind'>[]): void {
+    const excerpt = this.#open ?? this.#begin(event.seq - 1);
+    excerpt.events.push(event);
+    excerpt.history.add(event);
+    excerpt.bytes += estimateBytes(event.data);
+    for (const { kind } of incidents) excerpt.kinds.add(kind);
+    this.#open = excerpt.events.length < EXCERPT_EVENTS_MAX ? excerpt : undefined;
+  }
+
+  #begin(horizon: Seq): GrowingExcerpt {
+    const baseline = createBaseline(this.#recording.history, horizon);
+    const history = new History((clientId) => this.#recording.findProcessId(clientId));
+    for (const event of baseline) history.add(event);
+    history.trim(horizon);
+    const excerpt = { history, events: [], kinds: new Set<string>(), bytes: estimateBytes(baseline) };
+    this.#excerpts.push(excerpt);
+    return excerpt;
+  }
+
+  #discardExcess(): void {
+    const incidents = this.#excerpts.flatMap((excerpt) =>
+      [...excerpt.kinds].map((kind) => ({ kind, excerpt })),
+    );
+    const kept = new Set<GrowingExcerpt>();
+    let [events, bytes] = [0, 0];
+    for (const excerpt of new Set(rankIncidents(incidents).map(({ excerpt }) => excerpt))) {
+      if (kept.size === EXCERPTS_MAX) break;
+      if (events + excerpt.events.length > EVENTS_MAX || bytes + excerpt.bytes > BYTES_MAX) continue;
+      events += excerpt.events.length;
+      bytes += excerpt.bytes;
+      kept.add(excerpt);
+    }
+    this.#excerpts = this.#excerpts.filter((excerpt) => kept.has(excerpt));
+  }
+}

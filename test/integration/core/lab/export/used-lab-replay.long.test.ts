@@ -1,0 +1,117 @@
+import { expect, test } from 'vitest';
+import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { listLanes } from '../../../../../renderer/features/story/step-notes.ts';
+import { USED_TOPIC } from '../../../../support/lab/lab-user.ts';
+import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { startUsedLab } from '../../../../support/lab/used-lab.ts';
+import { fixturePath } from '../../../../support/log-harness.ts';
+import { readReplayPage } from '../../../../support/snapshot/replay-page.ts';
+
+type Replay = Awaited<ReturnType<ReplayLab['read']>>;
+
+const ABORTED = 'The new instance aborted the open transaction, unblocking the LSO.';
+const listKill = (producer: string) => [
+  `Producer ${producer} was killed.`,
+  `Producer ${producer} restarted.`,
+  ABORTED,
+];
+const listFencing = (zombie: string, by: string) => [
+  `Producer ${zombie} was paused.`,
+  `${by} fenced ${zombie}, which is now a zombie.`,
+  ABORTED,
+  `Producer ${zombie} was resumed.`,
+  `${by} fenced ${zombie}, so the broker rejected its request.`,
+];
+const EARLY_FAULTS = [...listKill('A'), ...listFencing('A', 'B')];
+
+const listFaults = ({ steps }: Replay) =>
+  steps.map(({ en }) => en.headline).filter((headline) => !/stored|committed/.test(headline));
+
+function listProducers({ steps }: Replay, headline: string) {
+  const scene = steps.find(({ en }) => en.headline === headline)?.scene;
+  const producers = scene?.diagram === 'lanes' ? scene.epochs?.producers : [];
+  return producers?.map(({ id, state, clientState }) => `${id} ${state} ${clientState?.epoch}`);
+}
+
+function expectStatesOfTheirTime(replay: Replay): void {
+  expect(listProducers(replay, 'Producer A was killed.')).toEqual(['A dead 0']);
+  expect(listProducers(replay, 'Producer A was paused.')).toEqual(['A paused 2']);
+}
+
+/** Checks that the preview, a log snapshot and a page have the same steps, and returns the snapshot's replay. */
+async function exportAllWays(driver: ReplayLab, input: Parameters<ReplayLab['export']>[0]): Promise<Replay> {
+  const plan = await driver.calls['snapshots.plan']({ ...EVERYTHING, ...input });
+  const reopened = await driver.open(await driver.export(input));
+  const page = readReplayPage(await driver.export({ ...input, format: 'html' }));
+  const story = await driver.calls['story.read'](reopened);
+  expect(page.steps.map(({ narration }) => narration)).toEqual(
+    story?.steps.map(({ narration }) => narration),
+  );
+  expect(plan.stepCount).toBe(page.steps.length);
+  return driver.read(reopened);
+}
+
+test('keeps every kill and fencing, and summarises the routine transactions', async () => {
+  const driver = await startUsedLab();
+  for (const input of [{ run: 'sandbox' as const }, { topics: [USED_TOPIC] }]) {
+    const replay = await exportAllWays(driver, input);
+    expect(listFaults(replay)).toEqual(EARLY_FAULTS);
+    expectStatesOfTheirTime(replay);
+    expect(replay.steps.length).toBeLessThan(20);
+    const ofB = replay.steps.map(({ en }) => en.headline).join('\n');
+    const single = ofB.match(/Producer B committed/g)?.length ?? 0;
+    expect(ofB).toContain(`${300 - single} more transactions were committed to payments.`);
+  }
+});
+
+test('keeps the faults that precede the retained events, also when the snapshot is exported again', async () => {
+  const driver = await startUsedLab({ transactions: 50 });
+  await driver.user.killAndRestart('B');
+  const fromMs = driver.sim.lab.clock.nowMs() + 1;
+  await driver.user.commitRoutinely('B', 50);
+  await driver.user.fence('B');
+  const { seq } = driver.sim.lab.bus;
+  while (driver.sim.lab.history.first <= seq) await driver.user.commitRoutinely('C', 50);
+  const expected = [...EARLY_FAULTS, ...listKill('B'), ...listFencing('B', 'C')];
+  const copy = await driver.open(await driver.export({ topics: [USED_TOPIC], redact: true }));
+  for (const replay of [
+    await driver.read(),
+    await exportAllWays(driver, { run: 'sandbox' }),
+    await driver.read(await driver.open(await driver.export(copy))),
+  ]) {
+    expect(listFaults(replay)).toEqual(expected);
+    expectStatesOfTheirTime(replay);
+    const rejection = replay.steps.find(({ en }) => en.headline === EARLY_FAULTS.at(-1));
+    expect(listLanes(rejection?.scene)[1]).toMatchObject({
+      batches: [{ verdict: 'aborted', process: 'A' }, { marker: { type: 'ABORT' } }],
+      rejectedWrites: [{ process: 'A', fencing: { by: 'B' } }],
+    });
+    expect(replay.steps.map(({ en }) => en.headline)).toContainEqual('The writes to payments continued.');
+  }
+  const readRange = async (range: object) =>
+    listFaults(await driver.read(await driver.open(await driver.export(range))));
+  expect(await readRange({ fromMs })).toEqual(listFencing('B', 'C'));
+  expect(await readRange({ toMs: fromMs })).toEqual([...EARLY_FAULTS, ...listKill('B')]);
+});
+
+test('does not let a fault that repeats displace a kill', async () => {
+  const driver = await startUsedLab({ transactions: 0 });
+  const action = { kind: 'delay', delayMs: 1 } as const;
+  await driver.calls['faults.add']({ match: { api: 'EndTxn' }, action, when: { kind: 'always' } });
+  await driver.user.commitRoutinely('B', 1_000);
+  const replay = await driver.read();
+  expect(listFaults(replay).slice(0, EARLY_FAULTS.length)).toEqual(EARLY_FAULTS);
+  expect(replay.steps.length).toBeLessThanOrEqual(STORY_LIMITS.steps);
+  expect(driver.sim.lab.excerpts.flatMap(({ events }) => events).length).toBeLessThanOrEqual(8_000);
+});
+
+test('places a rejected write at the log end of its time', async () => {
+  const driver = await startUsedLab({ transactions: 2 });
+  for (const replay of [await driver.read(), await driver.read(await driver.open(await driver.export()))])
+    expect(listLanes(replay.steps.at(-1)?.scene)[1]?.rejectedWrites).toMatchObject([{ logEndOffset: 2 }]);
+});
+
+test('shows a killed producer as dead in a log snapshot of version 0.3.0', async () => {
+  const driver = await ReplayLab.start();
+  expectStatesOfTheirTime(await driver.read(await driver.open(fixturePath('snapshots/sandbox-0.3.0.fence'))));
+});
