@@ -21,6 +21,7 @@ import { DiskReserve } from './disk-reserve.ts';
 const LAUNCH_SETTINGS = 'fencepost-launch';
 const BROKER_COUNT_KEY = 'brokerCount';
 const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
+const SAVE_TIMEOUT_MS = 5_000;
 
 interface RunningLabOptions {
   readonly disk: Disk;
@@ -88,7 +89,7 @@ export class RunningLab {
   readonly stop = (): Promise<void> => {
     this.#stopped ??= this.#queue.enqueue(async () => {
       try {
-        await this.lab.stop();
+        await stopAndSave(this.lab);
       } finally {
         this.lab.copy?.remove();
         this.#windows.close();
@@ -148,7 +149,7 @@ export class RunningLab {
       });
       const { bus } = previous.remote.selected;
       // After a failed shutdown, the next start of those brokers runs log recovery.
-      await previous.stop().catch(() => undefined);
+      await stopAndSave(previous).catch(() => undefined);
       previous.copy?.remove();
       await this.#launch(brokerCount, this.#brokerCount, copy);
       const { disk, directory } = this.#options;
@@ -157,6 +158,11 @@ export class RunningLab {
       bus.publish('lab.reset', { startedAtMs: this.lab.startedAtMs });
     });
   }
+}
+
+/** The brokers shut down first, so that a slow or failed save cannot affect the logs. */
+function stopAndSave(lab: Lab): Promise<void> {
+  return lab.stop().finally(() => lab.savedRun?.save(AbortSignal.timeout(SAVE_TIMEOUT_MS)));
 }
 
 /**

@@ -118,6 +118,7 @@ async function startWithProcesses(
           createTempDirectory: () => createTemporaryDirectory('pack').replaceAll('\\', '/'),
           writtenBy: `Fencepost ${installation.about.version}`,
         },
+        keepsSandbox: options.data !== undefined,
         onRecovering: options.onRecovering,
         transactionVersion: options.transactionVersion,
       }),

@@ -35,6 +35,7 @@ import {
 import type { ProcessLauncher } from './clients/producers/launcher.ts';
 import { ProcessManager } from './clients/producers/process-manager.ts';
 import type { SnapshotPlatform } from './export/export-source.ts';
+import { SavedRun } from './export/saved-run.ts';
 import { SnapshotService } from './export/snapshot-service.ts';
 import type { Installation } from './installation.ts';
 import { Demo } from './runs/demo/demo.ts';
@@ -112,6 +113,8 @@ export interface LabOptions {
   readonly onRecovering?: ((recovering: EventPayload<'log.recovering'>) => void) | undefined;
   /** Host support for log snapshots, which are unavailable if this is omitted. */
   readonly snapshotPlatform?: SnapshotPlatform;
+  /** Whether the sandbox's clients and its last run are kept for the next launch. Requires `snapshotPlatform`. */
+  readonly keepsSandbox?: boolean;
   /** The fault searches of the Verify area. The host closes it. */
   readonly searches?: SearchService;
   /** Runs long scans. If omitted, they run on this thread and yield periodically. */
@@ -179,6 +182,10 @@ export class Lab implements LabContext {
   dataFallback: LabView['dataFallback'];
   /** Set by the host if the brokers that the user chose could not start. */
   brokerFallback: LabView['brokerFallback'] = null;
+  /** Set if `keepsSandbox` is, except on a copy. The host saves it once the lab has stopped. */
+  savedRun: SavedRun | undefined;
+  /** The subscriptions that record events. */
+  readonly #recording = new Scope();
   readonly #launcher: ProcessLauncher;
   readonly #diskReserve: LabOptions['diskReserve'];
   /** Cleanup actions that run when the lab stops: event subscriptions and the data directory's lock. */
@@ -235,6 +242,8 @@ export class Lab implements LabContext {
     try {
       await lab.workspaces.clear('demo');
       for (const settings of copy?.clients ?? []) lab.processes.addStopped(settings);
+      if (options.keepsSandbox && options.snapshotPlatform && !copy)
+        lab.savedRun = new SavedRun(lab, options.snapshotPlatform, directory, lab.#recording);
     } catch (error) {
       await lab.stop();
       throw error;
@@ -353,15 +362,15 @@ export class Lab implements LabContext {
       this.#excerptKeeper.keep(events);
       history.trim(journal.lastEvictedSeq);
     };
-    this.scope.add(bus.subscribe((event) => this.#record(event)));
+    this.#recording.add(bus.subscribe((event) => this.#record(event)));
     this.scope.add(
       bus.subscribe(({ type, data, nodeId }) => {
         if (type === 'broker.stateChanged' && data.state === 'stopping') this.faults.dropHeld(nodeId);
         if (type === 'topic.deleted') this.lanes.forgetTopic(data.topic);
       }),
     );
-    for (const listener of [this.journal, this.#idleJournal, this.processes])
-      this.scope.add(() => listener.close());
+    for (const each of [journal, this.#idleJournal]) this.#recording.add(() => each.close());
+    for (const listener of [this.#recording, this.processes]) this.scope.add(() => listener.close());
     this.scope.add(() => this.stateReporter.close());
   }
 
@@ -386,6 +395,11 @@ export class Lab implements LabContext {
   }
 
   async #stop(): Promise<void> {
+    if (this.savedRun) {
+      // The kills and the shutdown that follow are not part of the user's run.
+      this.stateReporter.flush();
+      this.#recording.close();
+    }
     await this.snapshots?.close();
     if (this.#local === undefined) {
       await this.remote.close();
@@ -406,11 +420,12 @@ export class Lab implements LabContext {
       );
   }
 
-  /** Cancels all runs and deletes the lab's processes, topics, transactional IDs and groups, and the recorded history. */
+  /** Cancels all runs and deletes the lab's processes, topics, transactional IDs and groups, the recorded history and the saved run. */
   async reset(options: { readonly includeProgress: boolean }): Promise<void> {
     this.requireWritable();
     // On a full disk, the sandbox's producers would use up the released space.
     await this.processes.clear('sandbox');
+    this.savedRun?.remove();
     this.#diskReserve?.release();
     await this.#reset(options).finally(() => this.#diskReserve?.restore());
   }

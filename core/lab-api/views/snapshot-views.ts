@@ -272,3 +272,12 @@ export type CopyPlanView = {
 export function isFromRunningCluster({ point }: Pick<SnapshotArchiveView, 'point'>): boolean {
   return point === 'turn' || point === 'fetched';
 }
+
+/** A part of the sandbox that a launch could not restore: the last run was never saved, its file is unreadable, or a client's settings are. */
+export type SavedRunProblem = 'notSaved' | 'corrupt' | 'clients';
+
+/** The log snapshot of the sandbox's previous run, if there is one. `savedAtMs` is epoch ms. */
+export type SavedRunView = {
+  readonly file: { readonly path: string; readonly name: string; readonly savedAtMs: number } | null;
+  readonly problems: readonly SavedRunProblem[];
+};

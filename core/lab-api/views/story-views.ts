@@ -201,6 +201,19 @@ export type Scene = {
   | ({ readonly diagram: 'replicas' } & ScenePanels<ReplicaDiagramView | null>)
 );
 
+/** The key of the draft with the sandbox's title and description. */
+export const SANDBOX_DRAFT_KEY = 'sandbox';
+
+/** Returns the key of the draft with the notes on a cluster's positions, which are valid for one start of the lab. */
+export function toRunDraftKey(sourceKind: string, startedAtMs: number | undefined, source = ''): string {
+  return `${sourceKind} ${startedAtMs} ${source}`;
+}
+
+/** Returns true for a sandbox title that was exported before the lab started. It is not offered for the next day's work. */
+export function isSpentTitle({ key, isExported, editedAtMs }: Draft, startedAtMs: number): boolean {
+  return key === SANDBOX_DRAFT_KEY && isExported && editedAtMs < startedAtMs;
+}
+
 /** Returns true if deleting a draft would lose notes. */
 export function hasUnexportedNotes({ notes, isExported }: Draft): boolean {
   return !isExported && notes.length > 0;

@@ -18,6 +18,7 @@ export function requireSnapshots({ snapshots }: Lab): NonNullable<Lab['snapshots
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
+    'snapshots.describeSavedRun': () => lab.savedRun?.describe() ?? { file: null, problems: [] },
     'snapshots.listDrafts': () => listDrafts(lab.state),
     'snapshots.listNoteTopics': () => listNoteTopics(lab),
     'snapshots.saveDraft': (draft) => saveDraft(lab.state, draft),
@@ -62,7 +63,9 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     'snapshots.discardCopy': () => requireRestart(lab)(null),
     'snapshots.open': (input, control) => {
       const open = () => getService().open({ ...input, control });
-      return input.path === null ? open() : lab.recentPaths.track(input.path, open);
+      return input.path === null || input.path === lab.savedRun?.path
+        ? open()
+        : lab.recentPaths.track(input.path, open);
     },
   };
 }

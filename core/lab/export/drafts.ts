@@ -1,7 +1,16 @@
 /** Stores the titles, descriptions and notes that the user writes for exports. A browser's storage would lose them with its origin. */
 import * as v from 'valibot';
 import { DRAFT } from '#core/lab-api/story-schema.ts';
-import { type Draft, hasUnexportedNotes, type NoteTopic } from '#core/lab-api/views/story-views.ts';
+import {
+  type Draft,
+  hasUnexportedNotes,
+  isSpentTitle,
+  type NoteTopic,
+  SANDBOX_DRAFT_KEY,
+  STORY_LIMITS,
+  type StoryText,
+  toRunDraftKey,
+} from '#core/lab-api/views/story-views.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { StateStore } from '../state-store.ts';
@@ -29,6 +38,16 @@ export function listNoteTopics({ history, stateReporter }: LabContext): readonly
 /** Returns the drafts, most recently saved first. */
 export function listDrafts(state: StateStore): readonly Draft[] {
   return state.read(STATE_KEY, v.array(DRAFT)) ?? [];
+}
+
+/** Returns the sandbox's title and description, and the notes on its positions and records. */
+export function readSandboxText(lab: LabContext): StoryText {
+  const drafts = listDrafts(lab.state).filter((draft) => !isSpentTitle(draft, lab.startedAtMs));
+  const { title = '', description = '' } = drafts.find(({ key }) => key === SANDBOX_DRAFT_KEY) ?? {};
+  const topicKeys = listNoteTopics(lab).flatMap(({ key, isOfDemo }) => (isOfDemo ? [] : key));
+  const keys = [toRunDraftKey('lab', lab.startedAtMs), ...topicKeys];
+  const notes = drafts.flatMap((draft) => (keys.includes(draft.key) ? draft.notes : []));
+  return { title, description, notes: notes.slice(0, STORY_LIMITS.notes) };
 }
 
 /** Adds a draft, or replaces the one with its key. @throws The disk's error. */

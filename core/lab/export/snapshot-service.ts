@@ -50,7 +50,7 @@ import { withPrivateSnapshot } from './private-snapshot.ts';
 import { type ReplayContents, writeReplay } from './write-replay.ts';
 
 /** The parts of `Lab` that `SnapshotService` uses. */
-interface SnapshotServiceContext extends LogExportContext {
+export interface SnapshotServiceContext extends LogExportContext {
   readonly clock: Clock;
   readonly opened: LogSourceRegistry;
   readonly installation: Installation;

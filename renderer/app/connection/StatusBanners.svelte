@@ -1,7 +1,7 @@
 <script lang="ts">
   /**
    * Status banners: a lost connection, a failed refresh, an unfinished cleanup, an uncaught error, an unwritable disk, a fallback at
-   * start-up or corrupt settings.
+   * start-up, corrupt settings or a sandbox that was not fully restored.
    */
   import CopyBanner from '../../features/sandbox/copy/CopyBanner.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -12,12 +12,14 @@
   import { toLabFailure } from './lab-session.svelte.ts';
   import { refreshFailures, retryFailedRefreshes } from './refresh-failures.ts';
 
-  const { session, source, diagnostics } = useLabWindow();
+  const { session, source, opener, diagnostics } = useLabWindow();
   const text = useText();
   const failed = $derived([...refreshFailures.values()][0]);
   let isFallbackDismissed = $state(false);
   let isBrokerFallbackDismissed = $state(false);
   let isCorruptionDismissed = $state(false);
+  let isRestoreDismissed = $state(false);
+  const restoreProblems = $derived(opener.savedRun.value?.problems ?? []);
   const hasLeftovers = $derived(Boolean(session.lab?.remoteLeftovers));
   let areLeftoversShown = $derived(hasLeftovers);
   let dismissedKeptTopic = $state('');
@@ -107,6 +109,15 @@
     title={text.t('corruptSettings.title')}
     text={text.t('corruptSettings.body', { path: backup ?? path })}
     onClose={() => (isCorruptionDismissed = true)}
+  />
+{/if}
+{#if restoreProblems.length > 0 && !isRestoreDismissed}
+  <ErrorBlock
+    isBar
+    glyph="waiting"
+    title={text.t('savedRun.problem')}
+    text={restoreProblems.map((problem) => text.t(`savedRun.problem.${problem}`)).join(' ')}
+    onClose={() => (isRestoreDismissed = true)}
   />
 {/if}
 {#if diagnostics.hasNewError}

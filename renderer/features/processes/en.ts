@@ -59,6 +59,7 @@ export const processesEn = {
   'process.outcome.aborted': 'last transaction aborted',
   'process.pid': 'PID {pid}',
   'process.osProcess': 'OS process {osPid}',
+  'process.stopped': 'stopped',
   'process.fatalError': 'fatal error',
   'process.exitCode': 'exit code {code}',
   'process.exitSignal': 'killed by {signal}',

@@ -54,6 +54,7 @@ export const processesKo: Record<keyof typeof processesEn, string> = {
   'process.outcome.aborted': '마지막 트랜잭션 중단됨',
   'process.pid': 'PID {pid}',
   'process.osProcess': 'OS 프로세스 {osPid}',
+  'process.stopped': '중지됨',
   'process.fatalError': '치명적 오류',
   'process.exitCode': '종료 코드 {code}',
   'process.exitSignal': '{signal:으로/로} 종료',

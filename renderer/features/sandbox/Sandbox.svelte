@@ -22,7 +22,7 @@
   import StatusHeader from './status/StatusHeader.svelte';
 
   const labWindow = useLabWindow();
-  const { labStore, cursor } = labWindow;
+  const { labStore, cursor, opener } = labWindow;
   const sandbox = useSandbox();
   const text = useText();
   const recipes = useRecipes();
@@ -40,6 +40,11 @@
   <Button kind="quiet" size="small" disabled={cursor.isPast} onclick={() => (isSuggestionsOpen = true)}
     >{text.t('sandbox.suggestions')}</Button
   >
+  {#if opener.savedRun.value?.file && recipes.step.value === null}
+    <Button kind="quiet" size="small" onclick={() => void opener.showSavedRun()}
+      >{text.t('savedRun.replay')}</Button
+    >
+  {/if}
   <RecipeGuide />
   {#if labStore.autoProducers.length > 0}
     <Button

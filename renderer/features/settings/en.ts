@@ -45,7 +45,7 @@ export const settingsEn = {
   'brokerCount.warning':
     'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline and the demo run.',
   'brokerCount.kept':
-    'Your topics and offsets stay on disk and return when you switch back to {count, plural, one {# broker} other {# brokers}}.',
+    'Your topics, offsets, client settings and sandbox run stay on disk and return when you switch back to {count, plural, one {# broker} other {# brokers}}.',
   'brokerCount.confirm': 'Restart',
   'brokerCount.failed': 'The lab could not start with {count, plural, one {# broker} other {# brokers}}.',
 
@@ -54,7 +54,7 @@ export const settingsEn = {
   'reset.warning': 'Resetting stops everything that runs in the lab and permanently deletes:',
   'reset.topics': 'All topics and their records in {directory}, including those of external clients',
   'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
-  'reset.history': 'The timeline and the demo run',
+  'reset.history': 'The timeline, the demo run and the previous sandbox run',
   'reset.progress': 'Also delete my lesson progress',
   'reset.kept': 'Settings, exported files and logs opened from other folders are kept.',
   'reset.confirm': 'Delete and reset',

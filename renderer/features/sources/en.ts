@@ -31,6 +31,16 @@ export const sourcesEn = {
   'source.snapshot.hint': 'A .fence file, read-only',
   'source.openSample': 'Open the sample logs',
   'source.sample.hint': 'From Apache Kafka; orders-2 has a blocked LSO',
+  'savedRun.title': 'Previous sandbox run',
+  'savedRun.hint': 'Saved {time}',
+  'savedRun.replay': 'Replay the previous run',
+  'savedRun.export': 'Export the previous run instead',
+  'savedRun.problem': 'Part of the sandbox could not be restored. Its logs and notes are kept.',
+  'savedRun.problem.notSaved':
+    'The last run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving it. Check the clients’ settings before you restart them.',
+  'savedRun.problem.corrupt':
+    'The previous run cannot be replayed, because its file is corrupt or unreadable.',
+  'savedRun.problem.clients': 'The saved settings of some clients are corrupt. Add those clients again.',
   'source.disconnect': 'Disconnect from {name}',
   'source.readOnly': 'read-only',
   'source.writable': 'writable',

@@ -10,6 +10,7 @@ import PackageOpen from '@lucide/svelte/icons/package-open';
 import Plug from '@lucide/svelte/icons/plug';
 import Server from '@lucide/svelte/icons/server';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import { formatDateTime } from '../../i18n/format-units.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 import type { Icon } from '../../ui/icon.ts';
 import { getDistinctNames } from './source-names.ts';
@@ -25,7 +26,7 @@ export interface SourceChoice {
   readonly close?: { readonly label: string; readonly run: () => void };
 }
 
-/** Returns the lab, the remote cluster if one is connected, and the opened directories and snapshots. */
+/** Returns the lab, the remote cluster if one is connected, the sandbox's previous run, and the opened directories and snapshots. */
 export function listSources(labWindow: LabWindow, t: Translator['t']): readonly SourceChoice[] {
   const { source, session } = labWindow;
   const attempt = (action: () => Promise<unknown>) => () => void labWindow.attempt(action);
@@ -56,6 +57,16 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
         label: t('source.disconnect', { name: remote.bootstrap }),
         run: attempt(() => source.disconnect()),
       },
+    });
+  }
+  const saved = labWindow.opener.savedRun.value?.file;
+  if (saved && !source.opened.value.some(({ name }) => name === saved.name)) {
+    choices.push({
+      id: 'saved',
+      title: t('savedRun.title'),
+      hint: t('savedRun.hint', { time: formatDateTime(saved.savedAtMs).slice(0, 'YYYY-MM-DD hh:mm'.length) }),
+      icon: History,
+      run: () => void labWindow.opener.showSavedRun(),
     });
   }
   for (const { id, name, path, archive } of source.opened.value) {

@@ -3,6 +3,7 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
+import type { SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
 import type { Area } from '../../app/areas.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
@@ -42,6 +43,10 @@ export class SourceOpener {
   readonly extraction = new BackgroundJob();
   /** The recently opened paths, newest first. The native menu and other windows change them without an event. */
   readonly recent = new LiveView<readonly string[]>([], () => this.#window.session.call('recent.list', null));
+  /** The sandbox's run before this launch. */
+  readonly savedRun = new LiveView<SavedRunView | null>(null, () =>
+    this.#window.session.call('snapshots.describeSavedRun', null),
+  );
 
   /** Tail of the queue that serialises open operations. */
   #queue: Promise<void> = Promise.resolve();
@@ -121,6 +126,16 @@ export class SourceOpener {
       else if (isLogArchiveName(path)) await this.#extract(openLogs);
       else await this.show(await openLogs());
     });
+  }
+
+  /** Shows the sandbox's previous run, opening it if necessary. Returns true if it is shown. */
+  async showSavedRun(): Promise<boolean> {
+    const file = this.savedRun.value?.file;
+    if (!file) return false;
+    const { source } = this.#window;
+    const opened = source.opened.value.find(({ name }) => name === file.name);
+    await (opened ? this.show(opened.id) : this.open(file.path));
+    return source.view?.name === file.name;
   }
 
   /** Opens and shows the bundled sample log directory. */

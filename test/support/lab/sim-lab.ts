@@ -61,6 +61,7 @@ export class SimLab {
         },
         installation: { ...describeInstallation(), readReplayPage: async () => EMPTY_REPLAY_PAGE },
         directory,
+        keepsSandbox: true,
         port: 0,
         brokerCount,
       });
@@ -89,9 +90,9 @@ export class SimLab {
     this.#clock = clock;
   }
 
-  /** Stops the lab, unless it has stopped, and starts another on the same data directory. */
+  /** Stops the lab and saves its run, unless it has stopped, and starts another on the same data directory. */
   async relaunch(): Promise<void> {
-    await this.settle(this.lab.stop());
+    if (!this.lab.isStopped) await this.settle(this.lab.stop()).then(() => this.lab.savedRun?.save());
     this.lab = await this.settle(this.#launch());
   }
 

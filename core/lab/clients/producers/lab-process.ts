@@ -162,7 +162,7 @@ export class LabProcess implements ProcessListener {
   announceStopped(): void {
     this.#publishSettings({ isLaunch: true });
     this.#transitionTo('dead');
-    this.#print('settings restored from a log snapshot; not started');
+    this.#print('settings restored; not started');
   }
 
   /** Discards the state of the previous OS process, if there was one. */

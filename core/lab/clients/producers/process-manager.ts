@@ -10,6 +10,8 @@ import { LabProcess, type LabProcessOptions } from './lab-process.ts';
 import type { ProcessLauncher } from './launcher.ts';
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+/** Matches a label: its letter and its round. */
+export const PROCESS_LABEL = /^([A-Z])(\d{0,4})$/;
 /** The maximum number of running processes. Each uses about 50 MB of memory. */
 export const LIVE_PROCESSES_MAX = 24;
 
@@ -95,14 +97,14 @@ export class ProcessManager {
     }
   }
 
-  /** Lists a sandbox client without running it. `restart` runs it. */
-  addStopped(settings: ProducerSettings): void {
-    this.#register(settings, 'sandbox').announceStopped();
+  /** Lists a sandbox client without running it, with `label` unless a later one is in use. `restart` runs it. */
+  addStopped(settings: ProducerSettings, label?: string): void {
+    this.#register(settings, 'sandbox', label).announceStopped();
   }
 
-  #register(settings: ProducerSettings, workspace: Workspace): LabProcess {
+  #register(settings: ProducerSettings, workspace: Workspace, label?: string): LabProcess {
     const { clock, bus, connection, findFrame } = this.#options;
-    const id = this.#nextId(workspace);
+    const id = this.#nextId(workspace, label);
     const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
     const process = new LabProcess({ id, workspace, clientId, connection, settings, clock, bus, findFrame });
     this.#processes.set(id, process);
@@ -165,10 +167,15 @@ export class ProcessManager {
   }
 
   /** Labels run from A to Z, then from A2 to Z2, and so on. */
-  #nextId(workspace: Workspace): string {
+  #nextId(workspace: Workspace, lowestLabel = 'A'): string {
     const run = this.#runs.get(workspace) ?? { number: ++this.#lastRunNumber, labelCount: 0 };
     this.#runs.set(workspace, run);
-    const index = run.labelCount++;
+    const [, letter = '', lowestRound] = PROCESS_LABEL.exec(lowestLabel) ?? [];
+    const index = Math.max(
+      run.labelCount,
+      LETTERS.indexOf(letter) + (Number(lowestRound || 1) - 1) * LETTERS.length,
+    );
+    run.labelCount = index + 1;
     const round = Math.floor(index / LETTERS.length) + 1;
     return createProcessId(`${LETTERS[index % LETTERS.length]}${round === 1 ? '' : round}`, run.number);
   }

@@ -1,8 +1,6 @@
 /** Selects the parts of an untrusted log snapshot that the sandbox can continue from. Everything else is ignored. */
 import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
-import { IMPLEMENTED_PRODUCER_KEYS } from '#core/config/client/implemented-keys.ts';
-import { consumerSettings, producerSettings } from '#core/lab-api/client-schemas.ts';
 import { integerBetween, OFFSET_MAX, topic } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -18,6 +16,7 @@ import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { tryReadClusterState } from '#core/snapshot/source/directory-files.ts';
 import { isMetadataTopic } from '#core/snapshot/source/snapshot-directory.ts';
 import { LIVE_PROCESSES_MAX } from '../../clients/producers/process-manager.ts';
+import { parseClientSettings } from '../../clients/stored-settings.ts';
 import type { DirectoryLogSource } from '../files/directory-log-source.ts';
 
 /** The contents of a copy. */
@@ -31,8 +30,6 @@ export interface CopyPlan {
 
 const PARTITIONS_MAX = 2_000;
 const CLUSTER_FILE_BYTES_MAX = 4 * 1024 * 1024;
-/** The lab sets these itself. */
-const MANAGED_KEYS = new Set(['bootstrap.servers', 'client.id', 'transactional.id']);
 
 /** The fields that a copy keeps. Dynamic broker configs are dropped, because they can name files and listeners. */
 const KEPT_STATE = v.object({
@@ -60,8 +57,6 @@ const KEPT_STATE = v.object({
   ),
 });
 
-const CLIENT_SETTINGS = v.object({ ...producerSettings.entries, consumer: v.optional(consumerSettings) });
-
 /** @throws {LabError} CANNOT_CONTINUE, with the reason. */
 export async function planCopy(disk: Disk, source: DirectoryLogSource): Promise<CopyPlan> {
   const { archive } = source.view();
@@ -80,7 +75,8 @@ export async function planCopy(disk: Disk, source: DirectoryLogSource): Promise<
   const topics = new Set(state.topics.map(({ name }) => name).filter((name) => !isInternalTopic(name)));
   const processes = (await source.readRecording())?.history.processes.list() ?? [];
   const clients = processes
-    .flatMap(({ settings }) => toClientSettings(settings, topics) ?? [])
+    .flatMap(({ settings }) => parseClientSettings(settings) ?? [])
+    .filter((settings) => topics.has(settings.topic) && topics.has((settings.consumer ?? settings).topic))
     .slice(0, LIVE_PROCESSES_MAX);
   return { archive, state, clients, omittedClients: processes.length - clients.length };
 }
@@ -94,20 +90,6 @@ function readState(disk: Disk, directory: string): ClusterState | undefined {
   const kept = v.safeParse(KEPT_STATE, stored, { abortEarly: true });
   // With unknown defaults, the records, offsets and transactional IDs of an old snapshot do not expire.
   return kept.success ? { ...EMPTY_CLUSTER_STATE, ...kept.output, hasUnknownDefaults: true } : undefined;
-}
-
-/** Returns settings that the sandbox's own dialogs could have produced, or undefined. */
-function toClientSettings(stored: unknown, topics: ReadonlySet<string>): ProducerSettings | undefined {
-  const parsed = v.safeParse(CLIENT_SETTINGS, stored, { abortEarly: true });
-  if (!parsed.success) return undefined;
-  const settings = parsed.output;
-  if (!topics.has(settings.topic) || !topics.has(settings.consumer?.topic ?? settings.topic))
-    return undefined;
-  // Only these keys have an effect, and none of them names a file or a host.
-  const config = Object.entries(settings.config).filter(
-    ([key]) => IMPLEMENTED_PRODUCER_KEYS.has(key) && !MANAGED_KEYS.has(key),
-  );
-  return { ...settings, config: Object.fromEntries(config) };
 }
 
 function createForeignError(): Error {

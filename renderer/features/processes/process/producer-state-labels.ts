@@ -40,9 +40,10 @@ const FENCING_EXCEPTIONS = ['ProducerFencedException', 'InvalidProducerEpochExce
 
 /** Returns the glyph and label of a process's state. A fatal error is shown as fencing only if another instance caused it. */
 export function describeProcessState(
-  { state, fatalException, fencing }: Pick<ProcessView, 'state' | 'fatalException' | 'fencing'>,
+  { state, fatalException, fencing, osPid }: Pick<ProcessView, 'state'> & Partial<ProcessView>,
   t: Translate,
 ): { readonly glyph: GlyphName; readonly label: string } {
+  if (state === 'dead' && osPid === null) return { glyph: 'notStarted', label: t('process.stopped') };
   return fatalException === undefined ||
     (FENCING_EXCEPTIONS.includes(fatalException) && fencing?.cause !== 'timeout')
     ? { glyph: state, label: t(`glyph.${state}`) }

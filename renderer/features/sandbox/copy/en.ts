@@ -11,7 +11,7 @@ export const copyEn = {
   'copy.transactions':
     'An open transaction stays open until its timeout, which starts again, or until its producer restarts. Faults are not restored.',
   'copy.lab':
-    'Your lab keeps its topics, and you can return to it. Its clients stop, its timeline is cleared, and opened files close.',
+    'Your lab keeps its topics, and you can return to it. Its clients stop, its sandbox run is saved, and opened files close.',
   'copy.replaces': 'Your changes to the current copy of {name} are discarded.',
   'copy.confirm': 'Continue on a copy',
   'copy.impossible': 'The sandbox cannot continue from this snapshot.',

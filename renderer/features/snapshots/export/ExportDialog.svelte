@@ -23,7 +23,7 @@
   import { isTimeRangeInvalid } from './time-range.ts';
 
   const labWindow = useLabWindow();
-  const { snapshots, source, demo, toasts } = labWindow;
+  const { snapshots, source, demo, opener, toasts } = labWindow;
   const { draft, exportJob: job } = snapshots;
   const text = useText();
   const { t } = text;
@@ -40,6 +40,11 @@
   const canExport = $derived(
     whyUnavailable === null && snapshots.includedParts.length > 0 && !isTimeRangeInvalid(snapshots),
   );
+
+  async function exportSavedRun(): Promise<void> {
+    snapshots.isDialogOpen = false;
+    if (await opener.showSavedRun()) labWindow.openExport();
+  }
 
   async function save(): Promise<void> {
     const fileName = name;
@@ -142,6 +147,9 @@
         </div>
       {/if}
     </div>
+    {#if source.isLive && snapshots.run !== 'demo' && opener.savedRun.value?.file && !job.isRunning}
+      <Button onclick={() => void exportSavedRun()}>{t('savedRun.export')}</Button>
+    {/if}
     <Button
       kind="primary"
       icon={Download}

@@ -3,10 +3,13 @@ import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import {
   type Draft,
   hasUnexportedNotes,
+  isSpentTitle,
   type Note,
   type NoteTopic,
+  SANDBOX_DRAFT_KEY,
   STORY_LIMITS,
   type StoryText,
+  toRunDraftKey,
 } from '#core/lab-api/views/story-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { LabSession } from '../../../app/connection/lab-session.svelte.ts';
@@ -18,7 +21,6 @@ import type { SourceStore } from '../../sources/source-store.svelte.ts';
 import { getPinKey, type NotePin, putNote } from './note-pin.ts';
 
 const NO_TEXT: StoryText = { title: '', description: '', notes: [] };
-const SANDBOX_KEY = 'sandbox';
 
 /** The parts of the window that decide to which draft a note belongs. */
 export interface DraftDependencies {
@@ -174,7 +176,7 @@ export class DraftStore {
   get #sourceKey(): string {
     const { view, kind, id } = this.#dependencies.source;
     if (view?.archive) return `${view.archive.createdAtMs} ${view.archive.sizeBytes}`;
-    return view?.path ?? `${kind} ${this.#dependencies.session.lab?.startedAtMs} ${id ?? ''}`;
+    return view?.path ?? toRunDraftKey(kind, this.#dependencies.session.lab?.startedAtMs, id);
   }
 
   /** Each run of the demo has its own text. */
@@ -186,7 +188,7 @@ export class DraftStore {
     const { source, demo, session } = this.#dependencies;
     if (!source.isLive) return this.#sourceKey;
     if ((this.#getRun() ?? (demo.hasStarted ? 'demo' : 'sandbox')) === 'demo') return this.#demoKey;
-    return session.isRemote || session.lab?.snapshotCopy ? this.#sourceKey : SANDBOX_KEY;
+    return session.isRemote || session.lab?.snapshotCopy ? this.#sourceKey : SANDBOX_DRAFT_KEY;
   }
 
   get #noteKeys(): readonly string[] {
@@ -225,9 +227,7 @@ export class DraftStore {
 
   #read(key: string): StoryText {
     const draft = this.#find(key);
-    // The sandbox's title waits for its export across restarts, but is not offered for the next day's work.
-    const startedAtMs = this.#dependencies.session.lab?.startedAtMs ?? 0;
-    if (key === SANDBOX_KEY && draft?.isExported && draft.editedAtMs < startedAtMs) return NO_TEXT;
+    if (draft && isSpentTitle(draft, this.#dependencies.session.lab?.startedAtMs ?? 0)) return NO_TEXT;
     return draft ?? (key === this.#sourceKey ? this.#initialText : NO_TEXT);
   }
 

@@ -1,0 +1,69 @@
+/** Follows an experiment in a used lab through a relaunch, into a replay page, and through a kill of the lab. */
+import { pathToFileURL } from 'node:url';
+import { expect, type Page } from '@playwright/test';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { listLanes } from '../../renderer/features/story/step-notes.ts';
+import { readReplayPage } from '../support/snapshot/replay-page.ts';
+import { test } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+test.use({ isUsed: true, viewport: { width: 1366, height: 768 } });
+
+/** Steps through a replay page, checks that each lane shows its last offset without scrolling sideways, and returns the headlines. */
+async function readPage(page: Page, path: string): Promise<readonly string[]> {
+  await page.goto(pathToFileURL(path).href);
+  const headlines: string[] = [];
+  for (const [index, { scene }] of readReplayPage(path).steps.entries()) {
+    await expect(page.getByRole('navigation')).toContainText(`Step ${index + 1} of`);
+    headlines.push(await page.getByRole('heading', { level: 2 }).innerText());
+    for (const lane of listLanes(scene).filter(({ logEndOffset }) => logEndOffset > 0)) {
+      const name = `${partitionName(lane)}, offset ${lane.logEndOffset - 1},`;
+      await expect(page.getByRole('gridcell', { name })).toBeInViewport({ ratio: 0.5 });
+    }
+    await page.keyboard.press('ArrowRight');
+  }
+  return headlines;
+}
+
+test(
+  'keeps an experiment over a relaunch, and reports one that a kill has lost',
+  { tag: '@long' },
+  async ({ page, lab }, testInfo) => {
+    const ui = new LabPage(page);
+    const relaunch = async (signal: NodeJS.Signals) => {
+      await lab.quit(signal);
+      await lab.launch();
+      await page.goto(lab.url);
+      await ui.goTo('Sandbox');
+    };
+    await relaunch('SIGTERM');
+    await expect(ui.clients.getByText('stopped')).toHaveCount(2);
+
+    const dialog = new ExportDialog(page);
+    await dialog.open();
+    await ui.button('Export the previous run instead').click();
+    await expect(dialog.root).toHaveAccessibleName(/previous-run/);
+    await dialog.root.getByText('Web page', { exact: true }).click();
+    const path = testInfo.outputPath('run.html');
+    await (await dialog.download()).saveAs(path);
+    await expect(dialog.preview).toContainText(`${readReplayPage(path).steps.length} steps`);
+    for (const width of [390, 1366]) {
+      await page.setViewportSize({ width, height: 1400 });
+      expect(await readPage(page, path)).toEqual(
+        expect.arrayContaining([
+          'Producer A was killed.',
+          'B fenced A, which is now a zombie.',
+          'B fenced A, so the broker rejected its request.',
+        ]),
+      );
+    }
+
+    await lab.user.commitRoutinely(await lab.user.startProducer('late'), 1);
+    await relaunch('SIGKILL');
+    await expect(page.getByText('The last run cannot be replayed')).toBeVisible();
+    await expect(ui.clients.getByText('stopped')).toHaveCount(3);
+    await ui.button('Replay the previous run').click();
+    await expect(page.getByText('Producer A was killed.')).toBeVisible();
+  },
+);

@@ -1,0 +1,151 @@
+import fs from 'node:fs';
+import { expect, test, vi } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { SAVED_LOG_BYTES_MAX } from '#core/lab/export/saved-run.ts';
+import { toRunDraftKey } from '#core/lab-api/views/story-views.ts';
+import { listLanes } from '../../../../renderer/features/story/step-notes.ts';
+import { USED_TOPIC } from '../../../support/lab/lab-user.ts';
+import type { ReplayLab } from '../../../support/lab/replay-lab.ts';
+import { startUsedLab } from '../../../support/lab/used-lab.ts';
+import { readEntries } from '../../../support/snapshot/edit-archive.ts';
+import { readReplayPage } from '../../../support/snapshot/replay-page.ts';
+
+const SHORT = { transactions: 5 };
+const describeSaved = async ({ calls }: ReplayLab) => calls['snapshots.describeSavedRun'](null);
+const getSavedPath = async (driver: ReplayLab) =>
+  requireNonNull((await describeSaved(driver)).file, 'a saved run').path;
+const listClients = async ({ calls }: ReplayLab) =>
+  (await calls['producers.list']({})).value.map(({ id, state, settings }) => ({ id, state, settings }));
+const listHeadlines = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
+  steps.map(({ en }) => en.headline);
+
+/** Relaunches, and checks that the saved run has the same steps and the rejected write. */
+async function expectRunToSurvive(driver: ReplayLab) {
+  const before = listHeadlines(await driver.read());
+  await driver.relaunch();
+  expect((await describeSaved(driver)).problems).toEqual([]);
+  const saved = await driver.open(await getSavedPath(driver));
+  const replay = await driver.read(saved);
+  expect(listHeadlines(replay)).toEqual(before);
+  expectRejectedWrite(replay);
+  return { saved, replay };
+}
+
+function expectRejectedWrite({ steps }: Awaited<ReturnType<ReplayLab['read']>>): void {
+  expect(listLanes(steps.find(({ en }) => en.headline.includes('rejected'))?.scene)[1]).toMatchObject({
+    batches: [{ verdict: 'aborted', records: [{ key: 'dave' }] }, { marker: { type: 'ABORT' } }],
+    rejectedWrites: [{ process: 'A', errorCode: 47 }],
+  });
+}
+
+async function fillBeyondLimit({ sim }: ReplayLab, topic: string): Promise<void> {
+  const { platform, cluster } = sim.lab;
+  const producer = new KafkaProducer({ platform, config: { 'bootstrap.servers': cluster.bootstrap } });
+  const value = Buffer.alloc(1_000_000);
+  for (let bytes = 0; bytes <= SAVED_LOG_BYTES_MAX; bytes += value.length)
+    await sim.settle(producer.send({ topic, partition: 0, key: null, value }));
+  await sim.settle(producer.close());
+}
+
+test.each([1, 3] as const)(
+  'restores the clients stopped, and the run with its notes, on %i brokers',
+  async (brokerCount) => {
+    const driver = await startUsedLab(SHORT, brokerCount);
+    const { sim } = driver;
+    await sim.settle(sim.lab.processes.remove(sim.lab.processes.get('A')));
+    const notes = [{ seq: sim.lab.bus.seq, text: 'B has taken over' }];
+    const key = toRunDraftKey('lab', sim.lab.startedAtMs);
+    await driver.calls['snapshots.saveDraft']({
+      key,
+      title: '',
+      description: '',
+      notes,
+      editedAtMs: 0,
+      isExported: false,
+    });
+    const [client] = await listClients(driver);
+    const { saved, replay } = await expectRunToSurvive(driver);
+    expect(replay.notes).toEqual(notes);
+    expect(readReplayPage(await driver.export({ ...saved, format: 'html' })).steps).toHaveLength(
+      replay.steps.length,
+    );
+    expect(await listClients(driver)).toEqual([{ ...client, id: 'B', state: 'dead' }]);
+
+    // A launch in which nothing happens keeps the run.
+    await driver.relaunch();
+    expect(await driver.read(await driver.open(await getSavedPath(driver)))).toEqual(replay);
+    await sim.settle((await sim.lab.processes.restart(sim.lab.processes.get('B'))).ready);
+    await driver.user.commitRoutinely('B', 1);
+    expect(await driver.user.startProducer('other')).toBe('C');
+  },
+);
+
+test.each([1, 3] as const)('saves the run while all %i brokers are down', async (brokerCount) => {
+  const driver = await startUsedLab(SHORT, brokerCount);
+  await driver.sim.settle(Promise.resolve(driver.calls['broker.crash'](null)));
+  await expectRunToSurvive(driver);
+});
+
+test.each([
+  ['large', [USED_TOPIC]],
+  [USED_TOPIC, []],
+])('keeps the run within its size limit if the topic %s exceeds it', async (topic, expected) => {
+  const driver = await startUsedLab(SHORT);
+  await fillBeyondLimit(driver, topic);
+  await driver.relaunch();
+  const path = await getSavedPath(driver);
+  const names = [...(await readEntries(path)).keys()];
+  expect([...new Set(names.flatMap((name) => /^logs\/([a-z]+)-\d/.exec(name)?.[1] ?? []))]).toEqual(expected);
+  expectRejectedWrite(await driver.read(await driver.open(path)));
+});
+
+test.each(['a full disk', 'its deadline'])(
+  'keeps the earlier run, and reports once that %s ended a save',
+  async (cause) => {
+    const driver = await startUsedLab(SHORT);
+    const { lab } = driver.sim;
+    const earlier = fs.readFileSync(await getSavedPath(driver));
+    await driver.sim.settle(lab.stop());
+    if (cause === 'a full disk')
+      vi.spyOn(lab.platform.disk, 'replace').mockImplementationOnce(() => {
+        throw Object.assign(new Error('full'), { code: 'ENOSPC', syscall: 'write' });
+      });
+    await lab.savedRun?.save(cause === 'its deadline' ? AbortSignal.abort() : undefined);
+    await driver.relaunch();
+    expect((await describeSaved(driver)).problems).toEqual(['notSaved']);
+    expect(fs.readFileSync(await getSavedPath(driver))).toEqual(earlier);
+    expect(await listClients(driver)).toHaveLength(2);
+    await driver.relaunch();
+    expect((await describeSaved(driver)).problems).toEqual([]);
+  },
+);
+
+test('starts with its logs, and reports a corrupt run and corrupt clients', async () => {
+  const driver = await startUsedLab(SHORT);
+  await driver.relaunch();
+  const path = await getSavedPath(driver);
+  fs.truncateSync(path, fs.statSync(path).size >> 1);
+  fs.writeFileSync(`${driver.sim.lab.directory}/fencepost-clients.json`, '{"clients":[');
+  await driver.relaunch();
+  expect(await describeSaved(driver)).toEqual({ file: null, problems: ['clients', 'corrupt'] });
+  expect(driver.sim.lab.cluster.metadata.partition({ topic: USED_TOPIC, partition: 0 })?.logEndOffset).toBe(
+    3,
+  );
+});
+
+test('keeps the saved run and the clients out of an export of the data directory, and removes them in a reset', async () => {
+  const driver = await startUsedLab(SHORT);
+  await driver.relaunch();
+  const { lab } = driver.sim;
+  await driver.open(await getSavedPath(driver));
+  const path = `${driver.folder}/copy`;
+  fs.cpSync(lab.directory, path, { recursive: true, filter: (name) => !name.endsWith('lock') });
+  const { id: source } = await driver.calls['opened.open']({ path });
+  expect([...(await readEntries(await driver.export({ source }))).keys()].join()).not.toContain('fencepost-');
+  await driver.sim.settle(lab.reset({ includeProgress: false }));
+  expect(lab.opened.list().map(({ id }) => id)).toEqual([source]);
+  await driver.relaunch();
+  expect(await describeSaved(driver)).toEqual({ file: null, problems: [] });
+  expect(await listClients(driver)).toEqual([]);
+});
