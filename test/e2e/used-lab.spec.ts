@@ -16,7 +16,7 @@ async function readPage(page: Page, path: string): Promise<readonly string[]> {
   const headlines: string[] = [];
   for (const [index, { scene }] of readReplayPage(path).steps.entries()) {
     await expect(page.getByRole('navigation')).toContainText(`Step ${index + 1} of`);
-    headlines.push(await page.getByRole('heading', { level: 2 }).innerText());
+    headlines.push(...(await page.getByRole('heading', { level: 2 }).allTextContents()));
     for (const lane of listLanes(scene).filter(({ logEndOffset }) => logEndOffset > 0)) {
       const name = `${partitionName(lane)}, offset ${lane.logEndOffset - 1},`;
       await expect(page.getByRole('gridcell', { name })).toBeInViewport({ ratio: 0.5 });

@@ -36,6 +36,8 @@ export function toTimelineItem(entry: Entry): TimelineItem | undefined {
   });
   switch (entry.kind) {
     case 'processChanged':
+      // A restored client is dead without ever having run.
+      if (entry.state === 'dead' && entry.change === undefined) return undefined;
       return { kind: 'process', ...stamp, process: entry.process, state: entry.state };
     case 'requestCompleted': {
       const frame = toFrameView(entry.completion, entry.request.process);

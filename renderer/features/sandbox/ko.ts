@@ -275,7 +275,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.paused.detail': '긴 GC로 멈췄을 때처럼 클라이언트는 재개할 때까지 요청을 보내지 않습니다.',
   'status.fatal': '{subject}에 치명적 오류가 발생했습니다.',
   'status.fatal.detail': '{error} 오류로 프로듀서를 닫았습니다. 계속하려면 강제 종료하고 재시작하세요.',
-  'status.dead': '{subject:이/가} 종료되었습니다.',
+  'status.dead': '{subject:이/가} 실행 중이 아닙니다.',
   'status.dead.detail':
     '{count, plural, =0 {} other {버퍼에 ACK를 받지 못한 레코드 #개가 있었습니다. }}클라이언트를 재시작하거나 제거하세요.',
   'status.auto': '프로듀서 {count, number}개가 자동 전송 중입니다.',

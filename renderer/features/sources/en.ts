@@ -37,7 +37,7 @@ export const sourcesEn = {
   'savedRun.export': 'Export the previous run instead',
   'savedRun.problem': 'Part of the sandbox could not be restored. Its logs and notes are kept.',
   'savedRun.problem.notSaved':
-    'The last run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving it. Check the clients’ settings before you restart them.',
+    'The last run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving it. If a previous run is offered, it is an older one.',
   'savedRun.problem.corrupt':
     'The previous run cannot be replayed, because its file is corrupt or unreadable.',
   'savedRun.problem.clients': 'The saved settings of some clients are corrupt. Add those clients again.',

@@ -39,7 +39,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'savedRun.export': '이전 실행 내보내기',
   'savedRun.problem': '샌드박스의 일부를 복원하지 못했습니다. 로그와 메모는 그대로 있습니다.',
   'savedRun.problem.notSaved':
-    'Fencepost가 강제 종료되었거나 저장할 디스크 공간 또는 시간이 부족해 마지막 실행을 다시 볼 수 없습니다. 클라이언트를 재시작하기 전에 설정을 확인하세요.',
+    'Fencepost가 강제 종료되었거나 저장할 디스크 공간 또는 시간이 부족해 마지막 실행을 다시 볼 수 없습니다. 이전 실행이 표시된다면 그보다 앞선 실행입니다.',
   'savedRun.problem.corrupt': '파일이 손상되었거나 읽을 수 없어 이전 실행을 다시 볼 수 없습니다.',
   'savedRun.problem.clients':
     '일부 클라이언트의 저장된 설정이 손상되었습니다. 해당 클라이언트를 다시 추가하세요.',
