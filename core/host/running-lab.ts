@@ -21,7 +21,8 @@ import { DiskReserve } from './disk-reserve.ts';
 const LAUNCH_SETTINGS = 'fencepost-launch';
 const BROKER_COUNT_KEY = 'brokerCount';
 const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
-const SAVE_TIMEOUT_MS = 5_000;
+/** A save normally takes about a second. */
+const SAVE_TIMEOUT_MS = 10_000;
 
 interface RunningLabOptions {
   readonly disk: Disk;

@@ -67,6 +67,7 @@ import { createLabSource } from './sources/lab-source.ts';
 import { createPresentState } from './sources/lab-state.ts';
 import { type ClusterLogs, withHistory } from './sources/logs/log-source.ts';
 import { createOpenedSource } from './sources/opened-source.ts';
+import { listRecordedEvents } from './sources/recording.ts';
 import { followPolls } from './sources/remote/follow-polls.ts';
 import { RemoteConnection } from './sources/remote/remote-connection.ts';
 import type { Source } from './sources/source.ts';
@@ -478,7 +479,7 @@ export class Lab implements LabContext {
 
   /** Returns the retained events, including the latest idle exchanges, oldest first. */
   listEvents(): readonly AnyEvent[] {
-    return [...this.journal.since(0), ...this.#idleJournal.since(0)].sort((a, b) => a.seq - b.seq);
+    return [...listRecordedEvents(this), ...this.#idleJournal.since(0)].sort((a, b) => a.seq - b.seq);
   }
 
   /** Returns the contents of a diagnostics file. `error` is a result of `createErrorReport`. */

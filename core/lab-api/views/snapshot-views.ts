@@ -5,6 +5,7 @@
 
 import type { Message } from '#core/base/message.ts';
 import type { Json } from '#core/events/events.ts';
+import type { StorySubject } from './story-views.ts';
 
 /**
  * The contents to include in a snapshot. Logs are included in full, because a record's status depends on earlier
@@ -170,6 +171,9 @@ export type SnapshotPlanView = {
   readonly timelineEvents: number;
   readonly frameCount: number;
   readonly frameBytes: number;
+  /** The subject of the replay, and the number of its steps that the selection keeps. */
+  readonly subject: StorySubject;
+  readonly stepCount: number;
   readonly checks: readonly SnapshotCheck[];
 };
 

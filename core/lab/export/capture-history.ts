@@ -1,33 +1,40 @@
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { createBaseline } from '#core/history/baseline.ts';
+import { countBy } from '#core/history/timeline.ts';
+import type { SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import type { SnapshotHistory } from '#core/snapshot/archive/write-archive.ts';
-import type { Recording } from '../sources/recording.ts';
+import { listHistories, type Recording } from '../sources/recording.ts';
 import type { RunScope } from './run-scope.ts';
 
-type CaptureOptions = { readonly fromMs: number | null } & Pick<
-  SnapshotHistory,
-  'brokerPort' | 'originMs'
-> & { readonly afterSeq?: RunScope['afterSeq'] | undefined };
+type CaptureOptions = Pick<SnapshotSelection, 'fromMs' | 'toMs'> &
+  Pick<SnapshotHistory, 'brokerPort' | 'originMs'> & { readonly afterSeq?: RunScope['afterSeq'] | undefined };
 
 /**
- * Returns a recording's events from a time on, and the baseline that replaces the earlier ones. Both are taken now, because a live
+ * Returns a recording's events from a time on, and the baseline that replaces those before each of its histories. Both are taken now, because a live
  * recording discards its oldest events while the export is written.
  *
- * @param retained All retained events, oldest first.
+ * @param retained All retained events, including the excerpts', oldest first.
  */
 export function captureHistory(
   recording: Recording,
   retained: readonly AnyEvent[],
-  { fromMs, afterSeq = 0, ...rest }: CaptureOptions,
+  { fromMs, toMs, afterSeq = 0, ...rest }: CaptureOptions,
 ): SnapshotHistory {
-  const { history, journal, frames } = recording;
-  const start = retained.findIndex(({ atMs }) => fromMs === null || atMs >= fromMs);
-  const lastExcluded = start < 0 ? retained.at(-1) : retained[start - 1];
-  const horizon = Math.max(history.first, journal.lastEvictedSeq, lastExcluded?.seq ?? 0, afterSeq);
+  const periods = listHistories(recording).flatMap((history) => {
+    const all = retained.slice(countBy(retained, history.first), countBy(retained, history.last));
+    const start = all.findIndex(({ atMs }) => fromMs === null || atMs >= fromMs);
+    const lastExcluded = start < 0 ? all.at(-1) : all[start - 1];
+    const horizon = Math.max(history.first, lastExcluded?.seq ?? 0, afterSeq);
+    const events = all.filter(({ seq }) => seq > horizon);
+    const [oldest] = events;
+    if (oldest === undefined) return [];
+    const isDescribed = horizon > 0 && (toMs === null || oldest.atMs <= toMs);
+    return { events, baseline: isDescribed ? createBaseline(history, horizon) : [] };
+  });
   return {
-    events: retained.filter((event) => event.seq > horizon),
-    baseline: horizon === 0 ? [] : createBaseline(history, horizon),
-    findFrame: (frame) => frames.get(frame),
+    events: periods.flatMap(({ events }) => events),
+    baseline: periods.flatMap(({ baseline }) => baseline),
+    findFrame: (frame) => recording.frames.get(frame),
     findProcessId: (clientId) => recording.findProcessId(clientId),
     ...rest,
   };

@@ -5,6 +5,7 @@ import { isFromRunningCluster, type SnapshotCheck } from '#core/lab-api/views/sn
 import { findTransactionTopics } from '#core/snapshot/source/resolve-selection.ts';
 import { isMetadataTopic, snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import type { DirectoryLogSource } from '../sources/files/directory-log-source.ts';
+import { listRecordedEvents } from '../sources/recording.ts';
 import { captureHistory } from './capture-history.ts';
 import { createLogScanner, type ExportSource } from './export-source.ts';
 
@@ -34,10 +35,11 @@ export async function createOpenedExport(
     topics: new Set(partitionFiles.map(({ topic }) => topic)),
     exportedSelection: archive?.selection,
     findTopics: (id) => findTransactionTopics(disk, partitionFiles, id, new Task({ clock, signal })),
-    getHistory: ({ fromMs }) =>
+    getHistory: ({ fromMs, toMs }) =>
       history &&
-      captureHistory(history, history.journal.since(0), {
+      captureHistory(history, listRecordedEvents(history), {
         fromMs,
+        toMs,
         brokerPort: BROKER_PORT,
         originMs: archive?.timeline.originMs,
       }),

@@ -10,7 +10,7 @@ import { listNames } from '#core/snapshot/scope/names.ts';
 import { listEventNames } from '#core/snapshot/scope/narrow-history.ts';
 import type { NameSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-import type { Recording } from '../sources/recording.ts';
+import { findHistory, listHistories, type Recording } from '../sources/recording.ts';
 import { listMoments } from '../views/story/list-moments.ts';
 
 /** The part of a lab that belongs to one run. */
@@ -55,19 +55,20 @@ function findDemoScope(lab: LabContext, { topic, transactionalId, startedAtMs }:
 
 /** The sandbox shows external clients with their topics, so it has everything that the demo does not own. */
 function findSandboxScope(lab: LabContext): RunScope {
-  const { history } = lab;
-  const { cluster } = history;
+  const { cluster } = lab.history;
+  const histories = listHistories(lab);
   const events = lab.listEvents();
-  const owners = listTopicOwners(history, events);
+  const owners = listTopicOwners(histories, events);
   const includesTopic = (topic: string) => owners.get(topic) !== 'demo';
   const isOfDemo = (event: AnyEvent) =>
     findWorkspace(lab, event) === 'demo' ||
     listEventNames(event, { findFrame: (frame) => lab.frames.get(frame) }).some(([kind, name]) =>
       kind === 'topic'
         ? !includesTopic(name)
-        : kind === 'transactionalId' && cluster.transactionalIds.get(name, event.seq)?.workspace === 'demo',
+        : kind === 'transactionalId' &&
+          findHistory(lab, event.seq)?.cluster.transactionalIds.get(name, event.seq)?.workspace === 'demo',
     );
-  const startSeq = findSandboxStart(history, includesTopic);
+  const startSeq = Math.min(...histories.map((history) => findSandboxStart(history, includesTopic)));
   const topics = new Set([...owners.keys(), ...lab.cluster.metadata.topics().map(({ name }) => name)]);
   return {
     afterSeq: events.findLast((event) => event.seq < startSeq && isOfDemo(event))?.seq ?? 0,
@@ -85,14 +86,17 @@ function findSandboxScope(lab: LabContext): RunScope {
 function findWorkspace(recording: Recording, { data, seq }: AnyEvent): string | undefined {
   const id = 'process' in data ? data.process : 'clientId' in data && recording.findProcessId(data.clientId);
   if (!id) return undefined;
-  return isExternalProcess(id) ? 'sandbox' : recording.history.processes.find(id, seq)?.workspace;
+  return isExternalProcess(id) ? 'sandbox' : findHistory(recording, seq)?.processes.find(id, seq)?.workspace;
 }
 
 /** Returns the last workspace of each recorded topic. A topic of the demo that an external client wrote to has moved to the sandbox. */
-function listTopicOwners(history: History, events: readonly AnyEvent[]): ReadonlyMap<string, string> {
-  const { cluster, first, last } = history;
+function listTopicOwners(
+  histories: readonly History[],
+  events: readonly AnyEvent[],
+): ReadonlyMap<string, string> {
+  const initial = histories.flatMap(({ cluster, first }) => cluster.listTopics(first));
   const described = events.flatMap(({ type, data }) => (type === 'topic.described' && data.state) || []);
-  const topics = [...cluster.listTopics(first), ...described, ...cluster.listTopics(last)];
+  const topics = [...initial, ...described, ...(histories.at(-1)?.cluster.listTopics() ?? [])];
   return new Map(topics.map(({ name, workspace }) => [name, workspace]));
 }
 

@@ -122,7 +122,7 @@ export class SavedRun {
         path,
         control: { signal },
         run: 'sandbox',
-        story: { ...readSandboxText(this.#lab), subject: 'sandbox' },
+        story: readSandboxText(this.#lab),
         scenario: null,
       });
       disk.replace(this.path, disk.readFile(path));

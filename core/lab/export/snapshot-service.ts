@@ -27,7 +27,8 @@ import {
 } from '#core/lab-api/views/story-views.ts';
 import { extractLogs, nameArchiveIn } from '#core/snapshot/archive/extract-logs.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
-import { selectHistory } from '#core/snapshot/archive/write-archive.ts';
+import { selectStory } from '#core/snapshot/archive/stored-story.ts';
+import { findRange, selectHistory } from '#core/snapshot/archive/write-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { writeZip } from '#core/snapshot/save/write-file.ts';
@@ -37,7 +38,11 @@ import { narrowHistory } from '#core/snapshot/scope/narrow-history.ts';
 import { REWRITTEN_CHECK } from '#core/snapshot/scope/narrow-logs.ts';
 import { writeSelection } from '#core/snapshot/scope/write-selection.ts';
 import { readPrefix, SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
-import { type ResolvedSelection, resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
+import {
+  hasPart,
+  type ResolvedSelection,
+  resolveSelection,
+} from '#core/snapshot/source/resolve-selection.ts';
 import type { Installation } from '../installation.ts';
 import type { DirectoryLogSource, ExtractedFile } from '../sources/files/directory-log-source.ts';
 import type { LogSourceRegistry } from '../sources/files/log-source-registry.ts';
@@ -147,6 +152,9 @@ export class SnapshotService {
       history && scope ? await narrowHistory(history, scope, task) : history,
       selected.selection,
     );
+    const story = await this.#readStory(exported, task);
+    const timelineEvents = hasPart(selected.selection, 'timeline') ? events : [];
+    const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
     const frameBytes = frames.reduce(
       (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
       0,
@@ -158,6 +166,8 @@ export class SnapshotService {
       timelineEvents: events.length,
       frameCount: frames.length,
       frameBytes,
+      subject: story.subject,
+      stepCount: selectStory(story, { ...selected, scope: scope ?? undefined }, range)?.steps.length ?? 0,
       checks: [
         ...selected.checks,
         ...logs.checks,
@@ -206,7 +216,7 @@ export class SnapshotService {
       const selected = await resolveSelection({ ...selection, ...(parts && { parts }) }, source);
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
-      const story = await this.#readStory(options.source, options.story, task);
+      const story = await this.#readStory(options, task);
       const prepared = { source, selected, story, options, task };
       return format === 'html' ? this.#writePage(prepared, path) : this.#writeSnapshot(prepared, path);
     });
@@ -382,11 +392,10 @@ export class SnapshotService {
 
   /** Returns a source's story with its author's text. A source without a history has only that text. */
   async #readStory(
-    source: string | undefined,
-    authored: AuthoredStory | undefined,
+    { source, run, story: authored }: Pick<ExportOptions, 'source' | 'run' | 'story'>,
     task: Task,
   ): Promise<Story> {
-    const { subject, ...text } = authored ?? {};
+    const { subject = run, ...text } = authored ?? {};
     const story = await (await this.#lab.getSource({ source })).readStory(subject, task);
     return { ...(story ?? createStory('sandbox', [])), ...text };
   }

@@ -87,6 +87,7 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
     getHistory: (selection) =>
       captureHistory(lab, lab.listEvents(), {
         fromMs: selection.fromMs,
+        toMs: selection.toMs,
         afterSeq: scope?.afterSeq,
         brokerPort: cluster.port,
         originMs: lab.startedAtMs,

@@ -23,7 +23,7 @@ export interface Recording {
   /** Oldest first. */
   readonly excerpts: readonly Excerpt[];
   /** The events of `history`, for export. */
-  readonly journal: Pick<Journal, 'since' | 'hasAllSince' | 'lastEvictedSeq'>;
+  readonly journal: Pick<Journal, 'since' | 'hasAllSince'>;
   /** The bytes of requests and responses. */
   readonly frames: FrameStore;
   /** The time (epoch ms) at which the recording began. */
@@ -38,14 +38,25 @@ export function listHistories({ excerpts, history }: Recording): readonly Histor
   return [...excerpts.map((excerpt) => excerpt.history), history];
 }
 
+/** Returns the events of the excerpts and of the journal, oldest first. */
+export function listRecordedEvents({ excerpts, journal }: Recording): readonly AnyEvent[] {
+  return [...excerpts.flatMap(({ events }) => events), ...journal.since(0)];
+}
+
+/** Returns the history that covers a position. Between two histories, that is the earlier one. Undefined before all of them. */
+export function findHistory(recording: Recording, at: Seq): History | undefined {
+  if (at > recording.history.first) return recording.history;
+  const histories = listHistories(recording).filter(({ first }) => first <= at);
+  return histories.find(({ last }) => at <= last) ?? histories.at(-1);
+}
+
 /**
- * Returns a recording whose `history` is the one that covers a position. Between two histories, that is the earlier one.
- * @throws {LabError} EVICTED if the position precedes all of them.
+ * Returns a recording whose `history` is that of `findHistory`.
+ * @throws {LabError} EVICTED if there is none.
  */
 export function seekRecording(recording: Recording, at: Seq | undefined): Recording {
   if (at === undefined) return recording;
-  const histories = listHistories(recording).filter(({ first }) => first <= at);
-  const history = histories.find(({ last }) => at <= last) ?? histories.at(-1);
+  const history = findHistory(recording, at);
   if (history === undefined) throw labError('EVICTED', labMessage('lab.positionEvicted'), 'hint.showPresent');
   const { journal, frames, startedAtMs, topicResolver } = recording;
   const findProcessId = (clientId: string | null) => recording.findProcessId(clientId);

@@ -85,7 +85,8 @@ export class LaneViews {
     const batches = logs
       .openPartition(log.topicPartition)
       .then((reader) => readBatchRange(reader, { fromOffset, untilOffset: logEndOffset - 1 }, task))
-      .then((views) => views.map((batch) => clipToLogStart(batch, logStartOffset)));
+      // DeleteRecords can move the log start offset into the middle of a batch.
+      .then((views) => views.map((batch) => clipBatch(batch, logStartOffset)));
     cache.set(partition, { key, batches });
     // Do not cache a failed read. The caller still receives the error.
     batches.catch(() => cache.delete(partition));
@@ -98,14 +99,14 @@ function ignoreLaterMarker(batch: BatchView, { openTransactions }: PartitionView
   return findStart(openTransactions, batch) ? { ...batch, verdict: 'open', markerOffset: null } : batch;
 }
 
-/** Omits deleted records: DeleteRecords can move the log start offset into the middle of a batch. */
-function clipToLogStart(batch: BatchView, logStartOffset: number): BatchView {
+/** Omits the records of a batch that are below an offset. */
+export function clipBatch(batch: BatchView, fromOffset: number): BatchView {
   const { from, to, index } = batch.slice ?? { from: batch.baseOffset, to: batch.lastOffset, index: 0 };
-  if (from >= logStartOffset) return batch;
-  const records = batch.records.filter(({ offset }) => offset >= logStartOffset);
+  if (from >= fromOffset) return batch;
+  const records = batch.records.filter(({ offset }) => offset >= fromOffset);
   return {
     ...batch,
     records,
-    slice: { from: logStartOffset, to, index: index + batch.records.length - records.length },
+    slice: { from: fromOffset, to, index: index + batch.records.length - records.length },
   };
 }

@@ -3,7 +3,8 @@
  * `type` and `data`. A `frame.exchanged` event also has its lab process, if any, and its packet numbers in
  * `frames.pcap`.
  *
- * `baseline.ndjson` has the same form. Its events describe the state before the timeline, and all have that position.
+ * `baseline.ndjson` has the same form. Its events describe the state before the timeline and after each period that it omits, and have
+ * the position that they describe.
  */
 
 import * as v from 'valibot';
@@ -26,7 +27,7 @@ import { createTopicFilter, hasPart, isFiltered } from '../source/resolve-select
 import { ARCHIVE_FILES, ENTRY_BYTES_MAX, readExtracted } from './entries.ts';
 import { countJsonValues, readLines, tryParseJson } from './text-entry.ts';
 
-/** The lab retains 20,000 events and 1,000 idle exchanges. */
+/** The lab retains 20,000 events, 8,000 more in excerpts, and 1,000 idle exchanges. */
 const LIMITS = { linesMax: 30_000, lineBytesMax: 1024 * 1024 };
 /** Views and exports process the whole timeline at once. A typical event has 15 values. */
 const VALUES_MAX = 1_500_000;

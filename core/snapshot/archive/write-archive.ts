@@ -42,7 +42,7 @@ export interface RecordedFrame extends CapturedFrame {
 export interface SnapshotHistory {
   /** Oldest first. */
   readonly events: readonly AnyEvent[];
-  /** Events that describe the state before `events`, all at that position. Empty if nothing preceded them. */
+  /** Events that describe the state before `events` and after each period that they omit, each with that position. */
   readonly baseline: readonly AnyEvent[];
   readonly findFrame: (frame: number) => RecordedFrame | undefined;
   readonly findProcessId: (clientId: string | null) => string | null;
@@ -300,7 +300,7 @@ export function selectHistory(history: SnapshotHistory | null, selection: Snapsh
 }
 
 /** Returns the positions that a written timeline covers, including those of events that only concern other topics. */
-function findRange(
+export function findRange(
   { events, baseline }: SnapshotHistory,
   { toMs }: SnapshotSelection,
   {
@@ -310,7 +310,8 @@ function findRange(
 ): PositionRange | null {
   if (oldest === undefined) return null;
   const firstLater = events.find(({ atMs }) => toMs !== null && atMs > toMs);
-  return { first: isWhole ? (baseline[0]?.seq ?? 0) : oldest.seq, last: (firstLater?.seq ?? Infinity) - 1 };
+  const start = baseline.find(({ seq }) => seq < oldest.seq)?.seq ?? 0;
+  return { first: isWhole ? start : oldest.seq, last: (firstLater?.seq ?? Infinity) - 1 };
 }
 
 /** Returns a lookup of client ports, built from the retained `connection.opened` events. */

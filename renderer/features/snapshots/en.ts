@@ -41,7 +41,7 @@ export const snapshotsEn = {
   'snapshots.check.framesForgotten':
     'The bytes of {count, plural, one {# request} other {# requests}} are no longer retained and are omitted from the snapshot.',
   'snapshots.check.timelineForgotten':
-    'The oldest timeline events are no longer retained and are omitted from the snapshot.',
+    'The oldest timeline events are no longer retained, except around faults.',
   'snapshots.check.fetched':
     'Indexes are rebuilt. A transaction that ends during the export may appear open in some partitions.',
   'snapshots.check.fetchedAtomically':
@@ -174,7 +174,6 @@ export const snapshotsEn = {
   'export.recordCount': '{count, plural, =0 {none} other {up to #, including markers}}',
   'export.steps': 'Narration',
   'export.stepCount': '{count, plural, =0 {none} one {# step} other {# steps}}',
-  'export.stepCountMax': '{count, plural, =0 {none} one {up to # step} other {up to # steps}}',
   'export.save': 'Save file',
 
   'notes.title': 'Note',

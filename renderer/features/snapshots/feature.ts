@@ -15,7 +15,6 @@ export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => {
     views: [
       { view: snapshots.plan, followsSource: true, invalidatedBy: ['topic', 'broker'] },
       { view: snapshots.names, followsSource: true, invalidatedBy: ['topic', 'connection', 'group'] },
-      { view: snapshots.story, followsSource: true },
       { view: draft.all },
       { view: draft.topics, invalidatedBy: ['topic'] },
       { view: draft.original, followsSource: true },

@@ -40,7 +40,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '{file}에서 읽을 수 없는 항목 {count, number}개를 건너뛰었습니다. 다른 버전에서 만들었거나 수정된 스냅샷일 수 있습니다.',
   'snapshots.check.framesForgotten':
     '요청 {count, number}개는 원본 데이터가 남아 있지 않아 스냅샷에 포함되지 않습니다.',
-  'snapshots.check.timelineForgotten': '오래된 타임라인 이벤트는 보관 한도를 넘어 삭제되었습니다.',
+  'snapshots.check.timelineForgotten': '오래된 타임라인 이벤트는 장애 전후만 남기고 삭제되었습니다.',
   'snapshots.check.fetched':
     '인덱스는 다시 만듭니다. 내보내는 도중에 끝난 트랜잭션은 일부 파티션에서 진행 중으로 남을 수 있습니다.',
   'snapshots.check.fetchedAtomically':
@@ -169,7 +169,6 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.recordCount': '{count, plural, =0 {없음} other {마커 포함 최대 #개}}',
   'export.steps': '해설',
   'export.stepCount': '{count, plural, =0 {없음} other {#단계}}',
-  'export.stepCountMax': '{count, plural, =0 {없음} other {최대 #단계}}',
   'export.save': '파일 저장',
 
   'notes.title': '메모',

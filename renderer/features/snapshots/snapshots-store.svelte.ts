@@ -10,7 +10,6 @@ import {
   type SnapshotPlanView,
   type SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
-import type { Story } from '#core/lab-api/views/story-views.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
@@ -46,10 +45,9 @@ export interface TimeRangeInputs {
 
 /** The state of the Export dialog, and the saving of parts of a log. */
 export class SnapshotsStore {
-  /** Like `names` and `story`, it is null while the dialog is closed. */
+  /** Like `names`, it is null while the dialog is closed. */
   readonly plan: LiveView<SnapshotPlanView | null>;
   readonly names: LiveView<ExportedNamesView | null>;
-  readonly story: LiveView<Story | null>;
   readonly draft: DraftStore;
   /** The job that exports a log snapshot. */
   readonly exportJob = new BackgroundJob();
@@ -86,9 +84,6 @@ export class SnapshotsStore {
     this.#dependencies = dependencies;
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
     this.names = new LiveView<ExportedNamesView | null>(null, () => this.#readNames(), PLAN_INTERVAL_MS);
-    this.story = new LiveView<Story | null>(null, async () =>
-      this.#isPlanning ? session.call('story.read', { source: source.id, subject: this.run }) : null,
-    );
     this.draft = new DraftStore(dependencies, () => (this.isDialogOpen ? this.run : undefined));
   }
 
@@ -138,8 +133,6 @@ export class SnapshotsStore {
 
   chooseRun(run: ExportedRun | undefined): void {
     this.run = run;
-    this.story.clear();
-    void this.story.reload();
     this.#replan();
   }
 
@@ -206,7 +199,7 @@ export class SnapshotsStore {
       format: this.format,
       redact: this.isRedacted,
       originMs: Number.isSafeInteger(runStartMs) && runStartMs >= 0 ? runStartMs : undefined,
-      story: { ...text, subject: this.run },
+      story: text,
       scenario: this.#source.view?.archive?.scenario ?? null,
     };
     const path = await this.#chooseTarget(name);

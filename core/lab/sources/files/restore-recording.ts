@@ -97,7 +97,6 @@ export async function restoreRecording(
   const journal = {
     since: (seq: number) => events.slice(countBy(events, seq)),
     hasAllSince: () => isComplete,
-    lastEvictedSeq: history.first,
   };
   return {
     history,

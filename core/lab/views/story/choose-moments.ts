@@ -64,7 +64,12 @@ function summarise(stretch: readonly Moment[]): readonly ChosenMoment[] {
   );
   return [...groupBy(routine, ({ partition }) => partition?.topic ?? '')].flatMap(([topic, moments]) => {
     const [before, last] = [moments[EDGE_MOMENTS - 1], moments.at(-EDGE_MOMENTS - 1)];
-    if (before === undefined || last === undefined || moments.length <= UNSUMMARISED_MAX) return moments;
+    if (before === undefined || last === undefined || moments.length <= UNSUMMARISED_MAX)
+      return moments.map((moment, index) =>
+        areAdjacent(moments[index - 1] ?? moment, moment)
+          ? moment
+          : { ...moment, summary: { topic, records: 0, transactions: 0, isCounted: false } },
+      );
     const replaced = (copies.get(topic) ?? []).filter(({ seq }) => seq > before.seq && seq <= last.seq);
     const commits = replaced.filter(({ append }) => append.marker === 'COMMIT');
     const hasGap = last.history.gaps.list().some((gap) => gap.seq > before.seq && gap.topics.includes(topic));
@@ -72,10 +77,15 @@ function summarise(stretch: readonly Moment[]): readonly ChosenMoment[] {
       topic,
       records: replaced.reduce((sum, { append }) => sum + (append.marker === '' ? append.recordCount : 0), 0),
       transactions: new Set(commits.map(({ transaction }) => transaction)).size,
-      isCounted: !hasGap && before.history.last >= last.history.first,
+      isCounted: !hasGap && areAdjacent(moments[0] ?? before, moments.at(-1) ?? last),
     };
     return [...moments.slice(0, EDGE_MOMENTS), { ...last, summary }, ...moments.slice(-EDGE_MOMENTS)];
   });
+}
+
+/** Returns false if the events between the histories of two moments were discarded. */
+function areAdjacent(earlier: Moment, later: Moment): boolean {
+  return earlier.history.last >= later.history.first;
 }
 
 function compareMoments(a: Moment, b: Moment): number {

@@ -4,6 +4,7 @@ import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type {
   FigurePanel,
   FigureSpec,
@@ -15,6 +16,7 @@ import type { Source } from '../../sources/source.ts';
 import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
 import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
+import { clipBatch } from '../lane-views.ts';
 import { toProcessView } from '../process-views.ts';
 import { listLanes } from '../source-lanes.ts';
 import { toTransactionView } from '../transaction-views.ts';
@@ -71,7 +73,7 @@ export async function readScene(
             lanesMax: LANES_MAX,
           });
           return lanes.map((lane) => ({
-            ...lane,
+            ...clipLane(lane, recordsMax),
             ...(omits.includes('consumers') && { consumers: [] }),
             ...(omits.includes('rejections') && { rejectedWrites: [] }),
           }));
@@ -93,6 +95,12 @@ export async function readScene(
         )),
       };
   }
+}
+
+/** A lane begins with a whole batch, which can have many more records than were requested. */
+function clipLane(lane: LaneView, recordsMax: number): LaneView {
+  const fromOffset = Math.max(lane.fromOffset, lane.logEndOffset - recordsMax);
+  return { ...lane, fromOffset, batches: lane.batches.map((batch) => clipBatch(batch, fromOffset)) };
 }
 
 function readEpochs(

@@ -29,7 +29,7 @@
   const { t } = text;
   const id = $props.id();
   const { format, exportedFile, whyUnavailable } = $derived(snapshots);
-  const subject = $derived(snapshots.run ?? snapshots.story.value?.subject);
+  const subject = $derived(snapshots.run ?? snapshots.plan.value?.subject);
   const runs = $derived([...(demo.hasStarted ? (['demo'] as const) : []), 'sandbox', 'all'] as const);
   const defaultName = $derived(
     source.name?.replace(/\.fence$/i, '') ?? (subject === 'demo' ? 'fencing-demo' : (subject ?? 'sandbox')),

@@ -28,12 +28,18 @@
     return { label, value: bytes < 0 ? detail : `${detail}, ${formatBytes(bytes)}` };
   }
 
-  function listRows({ partitions, logBytes, timelineEvents, frameCount, frameBytes }: SnapshotPlanView) {
+  function listRows({
+    partitions,
+    logBytes,
+    timelineEvents,
+    frameCount,
+    frameBytes,
+    stepCount,
+  }: SnapshotPlanView) {
     const own = partitions.filter(({ isInternal }) => !isInternal);
     const topics = [...new Set(own.map(({ topic }) => topic))];
     const records = own.reduce((sum, each) => sum + Math.max(0, each.logEndOffset - each.logStartOffset), 0);
-    const { hasHistory, includedParts, format, story, isNarrowed } = snapshots;
-    const steps = includedParts.includes('timeline') ? story.value?.steps.length : 0;
+    const { hasHistory, includedParts, format } = snapshots;
     return [
       topics.length === 0
         ? { label: t('snapshots.topics'), value: t('export.noTopics') }
@@ -55,10 +61,7 @@
         toPartRow('frames', t('snapshots.part.framesDetail', { count: frameCount }), frameBytes),
       hasHistory && {
         label: t('export.steps'),
-        value:
-          steps === undefined
-            ? null
-            : t(isNarrowed ? 'export.stepCountMax' : 'export.stepCount', { count: steps }),
+        value: t('export.stepCount', { count: stepCount }),
       },
     ];
   }

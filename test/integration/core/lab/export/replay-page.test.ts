@@ -87,7 +87,10 @@ test('keeps every step within the size limit, by drawing fewer records', async (
   }
   const { steps } = requireNonNull(await driver.calls['story.read']({}), 'a story');
   const page = await exportPage(driver);
-  expect(page.lanes[0]).toMatchObject({ fromOffset: 150, logEndOffset: 200 });
+  const lastOffsets = page.steps.map(
+    ({ scene }) => listLanes(scene)[0]?.batches.at(-1)?.records.at(-1)?.offset,
+  );
+  expect(lastOffsets).toEqual(steps.map(() => 199));
   expect(page.steps.map(({ seq }) => seq)).toEqual(steps.map(({ seq }) => seq));
   expect(statSync(page.path).size).toBeLessThan(FIGURE_BYTES_MAX + 1_000);
 });

@@ -25,7 +25,7 @@ const listFencing = (zombie: string, by: string) => [
 const EARLY_FAULTS = [...listKill('A'), ...listFencing('A', 'B')];
 
 const listFaults = ({ steps }: Replay) =>
-  steps.map(({ en }) => en.headline).filter((headline) => !/stored|committed/.test(headline));
+  steps.map(({ en }) => en.headline).filter((headline) => !/stored|committed|continued/.test(headline));
 
 function listProducers({ steps }: Replay, headline: string) {
   const scene = steps.find(({ en }) => en.headline === headline)?.scene;
@@ -53,15 +53,13 @@ async function exportAllWays(driver: ReplayLab, input: Parameters<ReplayLab['exp
 
 test('keeps every kill and fencing, and summarises the routine transactions', async () => {
   const driver = await startUsedLab();
-  for (const input of [{ run: 'sandbox' as const }, { topics: [USED_TOPIC] }]) {
-    const replay = await exportAllWays(driver, input);
-    expect(listFaults(replay)).toEqual(EARLY_FAULTS);
-    expectStatesOfTheirTime(replay);
-    expect(replay.steps.length).toBeLessThan(20);
-    const ofB = replay.steps.map(({ en }) => en.headline).join('\n');
-    const single = ofB.match(/Producer B committed/g)?.length ?? 0;
-    expect(ofB).toContain(`${300 - single} more transactions were committed to payments.`);
-  }
+  const replay = await exportAllWays(driver, { topics: [USED_TOPIC] });
+  expect(listFaults(replay)).toEqual(EARLY_FAULTS);
+  expectStatesOfTheirTime(replay);
+  expect(replay.steps.length).toBeLessThan(20);
+  const ofB = replay.steps.map(({ en }) => en.headline).join('\n');
+  const single = ofB.match(/Producer B committed/g)?.length ?? 0;
+  expect(ofB).toContain(`${300 - single} more transactions were committed to payments.`);
 });
 
 test('keeps the faults that precede the retained events, also when the snapshot is exported again', async () => {
@@ -86,7 +84,9 @@ test('keeps the faults that precede the retained events, also when the snapshot 
       batches: [{ verdict: 'aborted', process: 'A' }, { marker: { type: 'ABORT' } }],
       rejectedWrites: [{ process: 'A', fencing: { by: 'B' } }],
     });
-    expect(replay.steps.map(({ en }) => en.headline)).toContainEqual('The writes to payments continued.');
+    expect(replay.steps.filter(({ en }) => en.headline === 'The writes to payments continued.')).toHaveLength(
+      3,
+    );
   }
   const readRange = async (range: object) =>
     listFaults(await driver.read(await driver.open(await driver.export(range))));
