@@ -15,6 +15,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import { BROKER_COUNTS, type BrokerCount } from '#core/lab-api/views/lab-views.ts';
+import { lockDirectory } from '#core/log/directory/log-directory.ts';
 import { DiskReserve } from './disk-reserve.ts';
 
 /** The name of the settings file that is read before the lab starts. */
@@ -163,7 +164,14 @@ export class RunningLab {
 
 /** The brokers shut down first, so that a slow or failed save cannot affect the logs. */
 function stopAndSave(lab: Lab): Promise<void> {
-  return lab.stop().finally(() => lab.savedRun?.save(AbortSignal.timeout(SAVE_TIMEOUT_MS)));
+  return lab.stop().finally(() => saveRun(lab).catch(() => undefined));
+}
+
+/** Locks the data directory again, so that no other lab starts on the logs while they are read. */
+async function saveRun({ savedRun, platform, directory }: Lab): Promise<void> {
+  if (savedRun === undefined) return;
+  const lock = lockDirectory(platform.disk, directory);
+  await savedRun.save(AbortSignal.timeout(SAVE_TIMEOUT_MS)).finally(() => lock.release());
 }
 
 /**

@@ -6,7 +6,6 @@ import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Scope } from '#core/base/scope.ts';
 import { Task } from '#core/base/task.ts';
 import type { SavedRunProblem, SavedRunView, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
-import { lockDirectory } from '#core/log/directory/log-directory.ts';
 import { verifyArchive } from '#core/snapshot/archive/read-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
@@ -114,10 +113,8 @@ export class SavedRun {
     // An export cannot be written into a log directory.
     const folder = this.#host.createTempDirectory();
     const path = `${folder}/${FILE_NAME}`;
-    let lock: ReturnType<typeof lockDirectory> | undefined;
     try {
-      // The lab has released its lock and closed its own service.
-      lock = lockDirectory(disk, this.#lab.directory);
+      // The lab's own service was closed with it.
       await new SnapshotService(this.#lab, this.#host).export(selection, {
         path,
         control: { signal },
@@ -127,7 +124,6 @@ export class SavedRun {
       });
       disk.replace(this.path, disk.readFile(path));
     } finally {
-      lock?.release();
       await disk.removeAsync(folder);
     }
   }

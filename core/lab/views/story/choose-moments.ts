@@ -35,7 +35,7 @@ export function chooseMoments(all: readonly Moment[]): {
   const kept = new Set(rankIncidents(incidents).slice(0, STORY_LIMITS.steps - ROUTINE_STEPS_MIN));
   const stretches: Moment[][] = [[]];
   for (const moment of all) {
-    if (kept.has(moment)) stretches.push([]);
+    if (kept.has(moment)) stretches.push([moment]);
     else stretches.at(-1)?.push(moment);
   }
   const routine = stretches.flatMap(summarise).sort(compareMoments);
@@ -55,7 +55,7 @@ export function rankIncidents<T extends Pick<Moment, 'kind'>>(incidents: readonl
     .map(({ incident }) => incident);
 }
 
-/** Each topic is summarised by itself, because an export can exclude the others. */
+/** Returns the routine steps from one incident to the next. Each topic is summarised by itself, because an export can exclude the others. */
 function summarise(stretch: readonly Moment[]): readonly ChosenMoment[] {
   const routine = stretch.filter(({ isRoutine }) => isRoutine);
   const copies = groupBy(
@@ -66,7 +66,7 @@ function summarise(stretch: readonly Moment[]): readonly ChosenMoment[] {
     const [before, last] = [moments[EDGE_MOMENTS - 1], moments.at(-EDGE_MOMENTS - 1)];
     if (before === undefined || last === undefined || moments.length <= UNSUMMARISED_MAX)
       return moments.map((moment, index) =>
-        areAdjacent(moments[index - 1] ?? moment, moment)
+        areAdjacent(moments[index - 1] ?? stretch[0] ?? moment, moment)
           ? moment
           : { ...moment, summary: { topic, records: 0, transactions: 0, isCounted: false } },
       );
@@ -77,7 +77,7 @@ function summarise(stretch: readonly Moment[]): readonly ChosenMoment[] {
       topic,
       records: replaced.reduce((sum, { append }) => sum + (append.marker === '' ? append.recordCount : 0), 0),
       transactions: new Set(commits.map(({ transaction }) => transaction)).size,
-      isCounted: !hasGap && areAdjacent(moments[0] ?? before, moments.at(-1) ?? last),
+      isCounted: !hasGap && areAdjacent(stretch[0] ?? before, moments.at(-1) ?? last),
     };
     return [...moments.slice(0, EDGE_MOMENTS), { ...last, summary }, ...moments.slice(-EDGE_MOMENTS)];
   });
