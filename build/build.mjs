@@ -3,12 +3,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';
 import { buildWithLicenses, writeNotices } from './lib/notices.mjs';
-import { isBuildStale, markBuilt, SAMPLE_SOURCE } from './lib/stale.mjs';
+import { isBuildStale, markBuilt, markStale, SAMPLE_SOURCE } from './lib/stale.mjs';
 
 requireNode();
 installIfNeeded();
 if (!process.argv.includes('--if-stale') || isBuildStale()) {
   console.log('Building Fencepost …');
+  markStale();
   const { default: rendererConfig } = await import('./vite.renderer.config.mjs');
   const { NODE_ENTRIES, nodeConfig } = await import('./vite.node.config.mjs');
   const { buildReplayPage } = await import('./lib/replay-page.mjs');

@@ -94,6 +94,7 @@ export function createPackageConfig(electron) {
     },
     win: { target: 'nsis' },
     nsis: {
+      include: 'build/resources/installer.nsh',
       oneClick: false,
       allowToChangeInstallationDirectory: true,
       installerLanguages: ['en_US', 'ko_KR'],

@@ -20,6 +20,7 @@ export async function downloadElectron() {
     const cause = error.cause?.message || error.cause?.code || error.message;
     return `Electron could not be downloaded (${cause}); if you use a proxy, set HTTPS_PROXY and ELECTRON_GET_USE_PROXY=1`;
   }
+  console.error('Unpacking Electron …');
   const { status, stderr, error } = spawnSync(process.execPath, [INSTALLER], {
     encoding: 'utf8',
     env: { ...process.env, npm_config_arch: process.arch },

@@ -5,6 +5,8 @@ import { downloadElectron } from './download-electron.mjs';
 import { ROOT } from './install.mjs';
 
 const PACKAGE = path.join(ROOT, 'node_modules', 'electron');
+/** Electron's installer writes this file after it has unpacked everything. */
+const COMPLETION_FILE = path.join(PACKAGE, 'path.txt');
 
 function getExecutableName() {
   if (process.platform === 'darwin') return 'Electron.app/Contents/MacOS/Electron';
@@ -21,7 +23,8 @@ export function findInstalledElectron() {
   const override = process.env.ELECTRON_OVERRIDE_DIST_PATH;
   const folder = override ?? path.join(PACKAGE, 'dist');
   const executable = path.join(folder, getExecutableName());
-  return fs.existsSync(executable) ? executable : undefined;
+  const isComplete = override !== undefined || fs.existsSync(COMPLETION_FILE);
+  return isComplete && fs.existsSync(executable) ? executable : undefined;
 }
 
 /** Returns the `executable`, downloading it if necessary, or the `reason` why there is none. */
@@ -33,6 +36,8 @@ export async function findElectron() {
       reason: `there is no Electron in ELECTRON_OVERRIDE_DIST_PATH (${process.env.ELECTRON_OVERRIDE_DIST_PATH})`,
     };
   }
+  for (const leftover of [COMPLETION_FILE, path.join(PACKAGE, 'dist')])
+    await fs.promises.rm(leftover, { recursive: true, force: true });
   const reason = await downloadElectron();
   return reason === undefined ? { executable: path.join(PACKAGE, 'dist', getExecutableName()) } : { reason };
 }

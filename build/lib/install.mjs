@@ -28,6 +28,8 @@ export function installIfNeeded() {
     .digest('hex');
   if (fs.existsSync(STAMP_FILE) && fs.readFileSync(STAMP_FILE, 'utf8') === lockHash) return;
   console.error('Installing packages (npm ci) …');
+  // An interrupted installation must not pass for the earlier one.
+  if (fs.existsSync(STAMP_FILE)) fs.unlinkSync(STAMP_FILE);
   // On Windows npm is a .cmd file, which needs a shell. Passing a shell separate arguments is deprecated (DEP0190).
   const { status, stdout, stderr } = spawnSync('npm ci --no-audit --no-fund --loglevel=error', {
     cwd: ROOT,

@@ -12,7 +12,8 @@ import { whenNpmEnds } from './parent.mjs';
 /** Chromium's helper processes can keep standard error open after Electron has exited. */
 const STDERR_DRAIN_MS = 1_000;
 /** Matches Chromium's errors for a system, such as Ubuntu 24.04, that restricts unprivileged user namespaces. */
-const SANDBOX_FAILURE = /SUID sandbox helper|No usable sandbox|setuid_sandbox|credentials\.cc/;
+const SANDBOX_FAILURE =
+  /SUID sandbox helper|No usable sandbox|setuid_sandbox|credentials\.cc|failed to execvp/;
 /** npm changes to the package's folder, but relative paths refer to the folder it was called in. */
 const cwd = process.env.INIT_CWD ?? process.cwd();
 
@@ -60,29 +61,38 @@ async function runDesktop(executable, args) {
     if (code === 0 || output.hasStarted || isStopping) return { status: code ?? 1 };
     // Drops Chromium's "[pid:time:FATAL:file]" prefix.
     const detail = output.errorLine === '' ? '' : ` (${output.errorLine.replace(/^\[.*?\] /, '')})`;
-    if (process.platform === 'linux' && SANDBOX_FAILURE.test(output.errorLine))
-      console.log(formatSandboxRemedy(executable));
+    const remedy = findSandboxRemedy(path.dirname(executable), output);
+    if (remedy !== undefined) console.log(remedy);
     return { reason: `Electron exited with ${signal ?? `status ${code}`} during start-up${detail}` };
   } catch (error) {
     return { reason: `Electron could not be started (${error.message})` };
   }
 }
 
-function formatSandboxRemedy(executable) {
-  const helper = `'${path.join(path.dirname(executable), 'chrome-sandbox').replaceAll("'", `'\\''`)}'`;
+/** Returns advice for a failed start that Chromium's sandbox may have caused. `folder` contains the executable. */
+function findSandboxRemedy(folder, { hasSandboxFailed }) {
+  // electron/electron#51761 ends the GPU process or the renderer, with no message that names the cause.
+  if (process.platform === 'win32')
+    return `Electron's sandbox may lack permission to read its folder. To grant it, run this once and start again:\n  icacls "${folder}" /grant "*S-1-15-2-2:(OI)(CI)(RX)"`;
+  if (process.platform !== 'linux' || !hasSandboxFailed) return undefined;
+  // electron/electron#44414
+  if (folder.includes(' '))
+    return `On this system, Electron's sandbox cannot start from a path that contains a space (${folder}). Move the Fencepost folder to a path without spaces and start again.`;
+  const helper = `'${path.join(folder, 'chrome-sandbox').replaceAll("'", `'\\''`)}'`;
   return `Electron's sandbox cannot start on this system. To get the desktop window, run this once and start again:\n  sudo chown root:root ${helper} && sudo chmod 4755 ${helper}`;
 }
 
 /** Passes Electron's standard error through and watches it for the token that electron/startup.ts prints. */
 function followOutput(stderr, token) {
   const lines = createInterface({ input: stderr });
-  const output = { hasStarted: false, errorLine: '', closed: once(lines, 'close') };
+  const output = { hasStarted: false, hasSandboxFailed: false, errorLine: '', closed: once(lines, 'close') };
   lines.on('line', (line) => {
     if (line.endsWith(token)) {
       output.hasStarted = true;
       return;
     }
     console.error(line);
+    output.hasSandboxFailed ||= SANDBOX_FAILURE.test(line);
     // Errors after a fatal one are only its consequences.
     if (line.trim() !== '' && !output.errorLine.includes(':FATAL:')) output.errorLine = line;
   });

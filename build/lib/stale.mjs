@@ -41,6 +41,11 @@ export function isBuildStale() {
   return !fs.existsSync(STAMP_FILE) || fs.readFileSync(STAMP_FILE, 'utf8') !== hashSources();
 }
 
+/** Marks dist/ as incomplete, so that an interrupted build is repeated. */
+export function markStale() {
+  if (fs.existsSync(STAMP_FILE)) fs.unlinkSync(STAMP_FILE);
+}
+
 /** Records the hash of the current sources in dist/. */
 export function markBuilt() {
   fs.writeFileSync(STAMP_FILE, hashSources());

@@ -27,6 +27,7 @@ beforeEach(() => {
   spawn = stubBuiltin(childProcess, 'spawn');
   log.mockClear();
   vi.stubEnv('DISPLAY', ':0');
+  vi.stubEnv('ELECTRON_OVERRIDE_DIST_PATH', '/electron');
   vi.stubEnv('npm_lifecycle_event', undefined);
   vi.spyOn(console, 'log').mockImplementation(log);
   vi.spyOn(console, 'error').mockReturnValue();
@@ -67,12 +68,26 @@ it.each<[string, (child: FakeChild) => void]>([
   fail(child);
   const lab = await spawned;
   expect(log).toHaveBeenLastCalledWith(expect.stringContaining(reason));
-  const remedies = log.mock.calls.slice(0, -1).flat();
-  const hasRemedy = process.platform === 'linux' && reason.includes('sandbox');
-  expect(remedies).toEqual(hasRemedy ? [expect.stringMatching(/chmod 4755 '.+chrome-sandbox'$/)] : []);
   expect(lab.args.slice(1)).toEqual(['lab', '--data', 'my-lab']);
   lab.exit(0);
   expect(await status).toBe(0);
+});
+
+it.each([
+  ['linux', '/lab', '[1:FATAL:a.cc] No usable sandbox!', /^(?!.*Move).*chmod 4755 '.+chrome-sandbox'$/s],
+  ['linux', '/my lab', '[1:FATAL:a.cc] No usable sandbox!', /^(?!.*chmod).*Move .* without spaces/s],
+  ['linux', '/my lab', 'failed to execvp:\n/my\n[1:ERROR:a.cc] write: Broken pipe (32)', /Move /],
+  ['linux', '/my lab', 'libgtk-3.so.0 is missing', /^$/],
+  ['win32', '/my lab', '', /icacls ".my lab" \/grant "\*S-1-15-2-2:\(OI\)\(CI\)\(RX\)"$/],
+  ['darwin', '/my lab', '', /^$/],
+] as const)('chooses the remedy on %s in %s after %j', async (platform, folder, output, remedy) => {
+  vi.stubEnv('ELECTRON_OVERRIDE_DIST_PATH', folder);
+  const { child } = await start();
+  stubPlatform(platform);
+  const spawned = nextChild();
+  child.exit(null, output);
+  await spawned;
+  expect(log.mock.calls.slice(0, -1).join()).toMatch(remedy);
 });
 
 it('does not fall back once Electron has shown a window', async () => {

@@ -1,0 +1,3 @@
+/** Types for `electron.mjs`. */
+export declare function hasDisplay(): boolean;
+export declare function findInstalledElectron(): string | undefined;
