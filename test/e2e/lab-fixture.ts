@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { test as base, expect } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { WebSocket } from 'ws';
 import { requireNonNull } from '#core/base/assert.ts';
 import { createSocketTransport } from '#core/host/loopback-host.ts';
@@ -12,6 +12,7 @@ import { LabClient } from '#core/lab-api/client.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { LabUser } from '../support/lab/lab-user.ts';
+import { test as base } from './browser-fixture.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const STARTUP_TIMEOUT_MS = 60_000;

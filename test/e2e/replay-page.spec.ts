@@ -5,10 +5,11 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { listLanes } from '../../renderer/features/story/step-notes.ts';
 import { REPLAY_DATA, readReplayPage } from '../support/snapshot/replay-page.ts';
 import { expectNoViolations } from './accessibility.ts';
+import { test } from './browser-fixture.ts';
 
 const CLI = fileURLToPath(new URL('../../dist/cli.cjs', import.meta.url));
 const PAGE_BYTES_MAX = 600_000;
@@ -18,7 +19,7 @@ const TEXT_FIELDS =
   /^(title|description|text|writtenBy|topic|partition|key|value|keys|clientId|transactionalId|producer|process|writer|by|fenced)$/;
 
 let folder: string;
-let problems: string[];
+let problems: string[] = [];
 const inFolder = (name: string) => path.join(folder, name);
 const getFixture = (name: string) => fileURLToPath(new URL(`../fixtures/${name}`, import.meta.url));
 

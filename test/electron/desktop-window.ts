@@ -5,10 +5,10 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { _electron, test as base, type ElectronApplication, expect, type Page } from '@playwright/test';
 import type { MessageBoxOptions } from 'electron';
+import { findInstalledElectron, hasDisplay } from '../../build/lib/electron.mjs';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { SourceMenu } from '../e2e/pages/source-menu.ts';
 import { createUserEnvironment } from '../support/system/user-environment.ts';
-import { findElectronExecutable, getSkipReason } from './electron-binary.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const OLD_ELECTRON = fileURLToPath(new URL('old-electron.cjs', import.meta.url));
@@ -184,7 +184,7 @@ export class Desktop {
 
   async start(options: StartOptions = {}): Promise<DesktopWindow> {
     const app = await _electron.launch({
-      executablePath: findElectronExecutable() as string,
+      executablePath: findInstalledElectron() as string,
       args: ['-r', WAIT_FOR_PLAYWRIGHT, '-r', OLD_ELECTRON, ...this.#arguments(options)],
       env: this.#environment(options),
     });
@@ -205,7 +205,7 @@ export class Desktop {
   run(options: StartOptions & { readonly cwd?: string } = {}): Promise<AppExit> {
     const sandbox = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
     const args = [...sandbox, ...this.#arguments(options)];
-    const child = spawn(findElectronExecutable() as string, args, {
+    const child = spawn(findInstalledElectron() as string, args, {
       env: this.#environment(options),
       cwd: options.cwd,
     });
@@ -222,7 +222,7 @@ export class Desktop {
   }
 
   #arguments({ before = [], args = [], user = 'user' }: StartOptions): string[] {
-    return [...before, ROOT, `--user-data-dir=${this.path(user)}`, ...args];
+    return [...before, ROOT, '--lang=en-US', `--user-data-dir=${this.path(user)}`, ...args];
   }
 
   #environment({ data = this.path('data') }: StartOptions): { [key: string]: string } {
@@ -241,7 +241,11 @@ export class Desktop {
 export const test = base.extend<{ desktop: Desktop }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the fixture's dependencies from this pattern
   desktop: async ({}, use) => {
-    test.skip(getSkipReason() !== undefined, getSkipReason() ?? '');
+    test.skip(
+      !findInstalledElectron(),
+      'no Electron binary: run "npm start" once, or set ELECTRON_OVERRIDE_DIST_PATH',
+    );
+    test.skip(!hasDisplay(), 'no display: run under xvfb-run');
     const desktop = new Desktop();
     await use(desktop);
     await desktop.end();

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import chromium from '@sparticuz/chromium';
+import { chromium as playwrightChromium } from 'playwright';
 
 /** Returns the standard install locations of Chrome, Edge and Chromium on this system. */
 function listSystemBrowsers(): readonly string[] {
@@ -23,18 +24,42 @@ function listSystemBrowsers(): readonly string[] {
 }
 
 /**
- * Returns the browser for UI tests: the Chromium from npm on Linux x64, otherwise an installed one. If there is none, returns
- * undefined and Playwright uses its own (`npx playwright install chromium`).
+ * Unpacks the Chromium from npm into the temporary directory, where the package expects its fonts and libraries. The package
+ * accepts a truncated file as unpacked, so it runs in a staging folder, from which the executable is moved last.
  */
+async function unpackChromium(): Promise<string> {
+  const target = os.tmpdir();
+  const executable = path.join(target, 'fencepost-chromium');
+  if (fs.existsSync(executable)) return executable;
+  const staging = fs.mkdtempSync(`${executable}-`);
+  process.env['TMPDIR'] = staging;
+  try {
+    const unpacked = await chromium.executablePath();
+    for (const name of fs.readdirSync(staging, { recursive: true, encoding: 'utf8' })) {
+      const file = path.join(staging, name);
+      if (fs.lstatSync(file).isDirectory()) fs.mkdirSync(path.join(target, name), { recursive: true });
+      else if (file !== unpacked) fs.renameSync(file, path.join(target, name));
+    }
+    fs.renameSync(unpacked, executable);
+    return executable;
+  } finally {
+    process.env['TMPDIR'] = target;
+    fs.rmSync(staging, { recursive: true, force: true });
+  }
+}
+
+/** Returns the browser for UI tests: the Chromium from npm on Linux x64, otherwise an installed one or Playwright's, if any. */
 export async function browserExecutable(): Promise<string | undefined> {
-  if (process.platform === 'linux' && process.arch === 'x64') {
+  if (process.platform === 'linux' && os.arch() === 'x64') {
     // Makes the package extract its own copies of shared libraries that minimal systems lack.
     process.env['AWS_EXECUTION_ENV'] ??= 'AWS_Lambda_nodejs20.x';
     // Chromium adds this variable after starting its threads, and one of them can crash in `getenv` at that moment.
     process.env['FC_FONTATIONS'] ??= '1';
-    return chromium.executablePath();
+    return unpackChromium();
   }
-  return listSystemBrowsers().find((candidate) => fs.existsSync(candidate));
+  return [...listSystemBrowsers(), playwrightChromium.executablePath()].find((candidate) =>
+    fs.existsSync(candidate),
+  );
 }
 
 /** Returns Playwright's launch options for UI tests. An emulated GPU would cost a fifth of their processor time. */
