@@ -38,7 +38,7 @@ export function saveDiagnostics(error: string | null): Promise<void> {
 
 async function saveFile(diagnostics: string): Promise<void> {
   try {
-    const path = await chooseSavePath(findVisibleWindow(), DIAGNOSTICS_FILE_NAME);
+    const path = await chooseSavePath(revealWindow(), DIAGNOSTICS_FILE_NAME);
     if (path !== null) await writeFile(path, diagnostics);
   } catch (error) {
     await showNotice(getCurrentLabels().cannotSave, summarize(error));
@@ -116,13 +116,16 @@ function summarize(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).slice(0, DETAIL_LENGTH_MAX);
 }
 
-/** Shows a message box on the visible window, if any. On macOS, a dialog without a parent window blocks the main process. */
+/** Shows a message box on the window, if there is one. */
 export function showMessageBox(options: MessageBoxOptions): ReturnType<typeof dialog.showMessageBox> {
-  const window = findVisibleWindow();
+  const window = revealWindow();
   const titled = { title: app.name, noLink: true, ...options };
   return window ? dialog.showMessageBox(window, titled) : dialog.showMessageBox(titled);
 }
 
-function findVisibleWindow(): BrowserWindow | undefined {
-  return BrowserWindow.getAllWindows().find((window) => window.isVisible());
+/** Shows the window as a dialog's parent. On macOS, a dialog without one blocks the main process and ignores its `signal`. */
+function revealWindow(): BrowserWindow | undefined {
+  const [window] = BrowserWindow.getAllWindows();
+  if (window?.isVisible() === false) window.show();
+  return window;
 }

@@ -1,8 +1,8 @@
 /** Reports a slow or failed start to the user, and the outcome to `npm start`, which can fall back to the browser. */
-import { app, dialog, type WebContents } from 'electron';
+import { app, type WebContents } from 'electron';
 import { findForeignDirectory, formatStartFailure } from '#core/host/start-failure.ts';
 import type { LogRecoveryEvent, StartLabOptions } from '#core/host/start-lab.ts';
-import { showErrorDialog } from './error-dialogs.ts';
+import { showErrorDialog, showMessageBox } from './error-dialogs.ts';
 import { getCurrentLabels, getCurrentLanguage } from './language.ts';
 
 const STARTUP_TIMEOUT_MS = 30_000;
@@ -35,7 +35,7 @@ export async function monitorStartup<T>(
   const finished = new AbortController();
   let progress: string | undefined;
   const showDialog = async (): Promise<void> => {
-    const { response } = await dialog.showMessageBox({
+    const { response } = await showMessageBox({
       type: 'question',
       message: labels.slowStart,
       detail: [labels.slowStartDetail, progress, dataDirectory].filter(Boolean).join('\n\n'),

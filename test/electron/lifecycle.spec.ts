@@ -97,6 +97,8 @@ test('shows a dialog and exits when the page or the lab times out during start-u
 
   const lab = await desktop.run({ before: ['-r', DIALOGS, '-r', LATE_LAB], data: desktop.path('data-2') });
   expect(lab.output).toContain('dialog The lab has not started yet: Wait | Quit Fencepost');
+  // On macOS, a dialog without a parent would block the start that it waits for.
+  expect(lab.output).toContain('visible parent of The lab has not started yet');
   expect(lab.status).toBe(1);
 });
 

@@ -15,6 +15,7 @@ dialog.showSaveDialog = async () => {
 /** Chooses the button that `--test-button` names, or else the last one. */
 dialog.showMessageBox = async (...args) => {
   const { message, detail, buttons } = args.at(-1);
+  if (args[0].isVisible?.()) process.stdout.write(`visible parent of ${message}\n`);
   globalThis.lastMessage = message;
   process.stdout.write(`dialog ${message}: ${detail}\ndialog ${message}: ${buttons.join(' | ')}\n`);
   const button = diagnosticsPath ? 'Save Diagnostics…' : (readOption('--test-button') ?? buttons.at(-1));
