@@ -18,6 +18,12 @@ export function formatFailure(
   };
 }
 
+/** Returns a failure's message and hint as consecutive sentences. A message that ends with its cause may lack a full stop. */
+export function formatFailureLine(failure: Pick<LabFailure, 'localizable'>, text: Translator): string {
+  const { title, text: hint } = formatFailure(failure, text);
+  return hint === undefined ? title : `${title.replace(/(?<![.?!])$/, '.')} ${hint}`;
+}
+
 /** Returns the localised description of a Kafka error code, or undefined for `NONE` and unknown codes. */
 export function formatErrorCode(code: number, text: Translator): string | undefined {
   const name = findErrorName(code);

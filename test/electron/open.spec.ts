@@ -111,6 +111,22 @@ test('opens paths from the command line and from a second instance', {
     await expect(window.sources.selected(path.basename(CORRUPT_SEGMENT))).toBeVisible();
   });
 
+  await test.step('shows an error until the next request to open something', async () => {
+    const [broken, good] = [
+      desktop.path('broken.fence'),
+      path.join(FIXTURES, 'snapshots/fencing-replay.fence'),
+    ];
+    const dialog = window.page.getByRole('dialog');
+    fs.writeFileSync(broken, 'x');
+    await desktop.run({ args: [broken, LOG_DIRECTORY] });
+    await expect(window.page.getByRole('banner', { includeHidden: true }).first()).toContainText('data');
+    await expect.soft(dialog).toContainText(/Cannot open broken\.fence.*\. Nothing was imported/);
+    await window.labPage.button('Cancel').click();
+    await desktop.run({ args: [good] });
+    await expect(window.page).toHaveTitle(/^Replay/);
+    await expect(dialog).toBeHidden();
+  });
+
   await test.step('keeps open sources and accepts new paths after a reload', async () => {
     await window.page.reload();
     await expect(window.labPage.area('Inspect')).toBeVisible();

@@ -5,7 +5,7 @@
   /** Prompts for a path to open and lists the recent ones. The desktop application also offers native file dialogs. */
   import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { formatFailure } from '../../i18n/format-errors.ts';
+  import { formatFailureLine } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import TextField from '../../ui/controls/TextField.svelte';
@@ -15,8 +15,7 @@
   const { opener } = labWindow;
   const EXAMPLE = '/var/lib/kafka/orders-0';
   const text = useText();
-  const failure = $derived(opener.failure && formatFailure(opener.failure, text));
-  const problem = $derived(failure ? `${failure.title} ${failure.text ?? ''}`.trim() : undefined);
+  const problem = $derived(opener.failure ? formatFailureLine(opener.failure, text) : undefined);
 
   function onFilesPicked({ currentTarget }: { currentTarget: HTMLInputElement }): void {
     void opener.openDroppedFiles([...(currentTarget.files ?? [])]);
@@ -60,7 +59,7 @@
         </Button>
       </header>
       {#each opener.recent.value as path (path)}
-        <button type="button" class="mono" onclick={() => void opener.openRecent(path)}>{path}</button>
+        <button type="button" class="mono" onclick={() => void opener.open(path)}>{path}</button>
       {/each}
     </section>
   {/if}

@@ -129,7 +129,7 @@ export function listRecent(labWindow: LabWindow, t: Translator['t']): readonly S
       title,
       hint: path,
       icon: History,
-      run: () => void opener.openRecent(path),
+      run: () => void opener.open(path),
     })),
     {
       id: 'clear',

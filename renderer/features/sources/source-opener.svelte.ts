@@ -103,16 +103,13 @@ export class SourceOpener {
   /** Opens a path chosen in the native file dialog. Desktop only. */
   async choose(kind: 'file' | 'directory'): Promise<void> {
     const path = await desktop?.choosePath(kind);
-    if (path == null) return;
-    this.failure = null;
-    await this.open(path);
+    if (path != null) await this.open(path);
   }
 
   /** Opens the path that was typed. */
   async submit(): Promise<void> {
     const path = unquotePath(this.path);
     if (path === '' || this.isBusy) return;
-    this.failure = null;
     await this.open(path);
   }
 
@@ -140,16 +137,9 @@ export class SourceOpener {
 
   /** Opens and shows the bundled sample log directory. */
   openSample(): Promise<void> {
-    this.failure = null;
     return this.#enqueue('', async () =>
       this.show((await this.#window.session.call('opened.openSample', null)).id),
     );
-  }
-
-  /** Opens a path that the user picked from the recent ones. */
-  openRecent(path: string): Promise<void> {
-    this.failure = null;
-    return this.open(path);
   }
 
   async clearRecent(): Promise<void> {
@@ -159,17 +149,18 @@ export class SourceOpener {
 
   /** Opens the files dropped on the window or selected with `picker`. */
   async openDroppedFiles(files: readonly File[]): Promise<void> {
-    this.failure = null;
     for (const file of files) {
       const path = desktop?.pathOf(file) ?? '';
-      if (path !== '') await this.open(path);
+      if (path !== '') void this.open(path);
       else if (SNAPSHOT_EXTENSION.test(file.name) || isLogArchiveName(file.name)) {
-        await this.#enqueue('', () => this.#extract((control) => this.#openUpload(file, control)));
+        void this.#enqueue('', () => this.#extract((control) => this.#openUpload(file, control)));
       } else {
+        await this.#queue;
         this.showDialog(file.name);
         return;
       }
     }
+    await this.#queue;
   }
 
   async #openUpload(file: File, control: TaskControl): Promise<string> {
@@ -192,18 +183,19 @@ export class SourceOpener {
     if (id !== null) await this.show(id);
   }
 
+  /** A request clears the last failure. Paths that are opened together are queued at once, so the failure of one stays visible. */
   #enqueue(path: string, open: () => Promise<void>): Promise<void> {
+    this.failure = null;
     this.#queue = this.#queue.then(() => this.#runOpen(path, open));
     return this.#queue;
   }
 
   async #runOpen(path: string, open: () => Promise<void>): Promise<void> {
     this.isBusy = true;
+    if (!this.isDialogOpen) this.failure = null;
     try {
       await open();
-      // When several paths are opened together, keep an earlier failure visible.
-      if (this.isDialogOpen && this.failure !== null) return;
-      this.failure = null;
+      if (this.failure !== null) return;
       this.isDialogOpen = false;
       this.path = '';
     } catch (error) {

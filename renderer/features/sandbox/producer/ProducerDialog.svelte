@@ -6,7 +6,7 @@
   import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
-  import { formatFailure } from '../../../i18n/format-errors.ts';
+  import { formatFailureLine } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
@@ -42,8 +42,7 @@
   const errors = $derived.by(() => {
     if (problems.length > 0) return problems.map(({ key, params }) => text.t(key, params));
     if (validation.failure === null) return validation.result?.errors ?? [];
-    const message = formatFailure(validation.failure, text);
-    return [`${message.title} ${message.text ?? ''}`];
+    return [formatFailureLine(validation.failure, text)];
   });
   const warnings = $derived(
     validation.result?.warnings.map((warning) => text.format(warning)).join(' ') ?? '',

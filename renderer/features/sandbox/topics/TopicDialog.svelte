@@ -5,7 +5,7 @@
   import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
   import { toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatFailure } from '../../../i18n/format-errors.ts';
+  import { formatFailureLine } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
@@ -71,8 +71,7 @@
       onClose();
     } catch (error) {
       const failure = toLabFailure(error);
-      const { title, text: hint = '' } = formatFailure(failure, text);
-      if (action === 'create') rejection = `${title} ${hint}`;
+      if (action === 'create') rejection = formatFailureLine(failure, text);
       else toasts.addFailure(failure);
     }
     isBusy = false;
