@@ -5,6 +5,7 @@ import { parseCommandLine } from './command-line.ts';
 import { findDesktopStateCorruption } from './desktop-state.ts';
 import { reportUncaughtErrors, saveDiagnostics, serveDiagnostics, showNotice } from './error-dialogs.ts';
 import { choosePath, registerDialogHandlers } from './file-dialogs.ts';
+import { followPresenting } from './full-screen.ts';
 import type { LabHost } from './lab-host.ts';
 import { followPageLanguage, getCurrentLabels } from './language.ts';
 import { buildApplicationMenu, type MenuActions } from './menu.ts';
@@ -60,6 +61,7 @@ async function start(): Promise<void> {
   const refreshMenu = installMenu(window);
   registerDialogHandlers(window);
   registerSecretHandlers(window);
+  followPresenting(window);
   openRequests.serve(window);
   const page = loadPage(window);
 

@@ -1,6 +1,6 @@
 /**
  * Passes the lab's MessagePort to the page and exposes the desktop-only features: paths of dropped files, native
- * dialogs, the keychain, menu commands, diagnostics and the menu language. No Electron API is exposed directly.
+ * dialogs, the keychain, menu commands, diagnostics, full screen and the menu language. No Electron API is exposed directly.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
 
@@ -26,5 +26,8 @@ contextBridge.exposeInMainWorld('fencepost', {
   onAbout: (listener: () => void): void => void ipcRenderer.on('fencepost:about', () => listener()),
   saveDiagnostics: (error: string | null): Promise<unknown> =>
     ipcRenderer.invoke('fencepost:saveDiagnostics', error),
+  setPresenting: (isPresenting: boolean): void => ipcRenderer.send('fencepost:presenting', isPresenting),
+  onLeaveFullScreen: (listener: () => void): void =>
+    void ipcRenderer.on('fencepost:leaveFullScreen', () => listener()),
   setLanguage: (language: string): void => ipcRenderer.send('fencepost:language', language),
 });

@@ -1,7 +1,7 @@
 /**
  * The application window, configured according to Electron's security checklist. The page is served from a custom
- * scheme and sandboxed without Node. Navigation, new windows, network access and all permissions except clipboard
- * writes are denied.
+ * scheme and sandboxed without Node. Navigation, new windows, network access and all permissions except
+ * `PERMISSIONS` are denied.
  */
 
 import { readFile } from 'node:fs/promises';
@@ -27,8 +27,8 @@ const PRELOAD_PATH = join(dirname(fileURLToPath(import.meta.url)), 'preload.cjs'
 const SCHEME = 'fencepost';
 const ORIGIN = `${SCHEME}://window`;
 const BACKGROUND_COLOR = '#14181d';
-/** The only permission granted, needed by the copy buttons. */
-const CLIPBOARD_PERMISSION = 'clipboard-sanitized-write';
+/** The copy buttons need the first permission, and the presenter view the second. */
+const PERMISSIONS = new Set(['clipboard-sanitized-write', 'screen-wake-lock']);
 
 /** Returns whether an IPC message came from the top-level frame of the application's page in `window`. */
 export function isFromPage(
@@ -54,9 +54,9 @@ export function secureSession(): void {
   const { defaultSession } = session;
   servePage(defaultSession);
   defaultSession.setPermissionRequestHandler((_contents, permission, callback) =>
-    callback(permission === CLIPBOARD_PERMISSION),
+    callback(PERMISSIONS.has(permission)),
   );
-  defaultSession.setPermissionCheckHandler((_contents, permission) => permission === CLIPBOARD_PERMISSION);
+  defaultSession.setPermissionCheckHandler((_contents, permission) => PERMISSIONS.has(permission));
   defaultSession.webRequest.onBeforeRequest((details, callback) => {
     callback({ cancel: !details.url.startsWith(`${ORIGIN}/`) && !details.url.startsWith('devtools:') });
   });

@@ -25,6 +25,7 @@
   import ResetDialog from './features/settings/ResetDialog.svelte';
   import ConnectDialog from './features/sources/remote/ConnectDialog.svelte';
   import UnavailableArea from './features/sources/UnavailableArea.svelte';
+  import { holdScreenWhilePresenting } from './features/story/presenter/hold-screen.svelte.ts';
   import Presenter from './features/story/presenter/Presenter.svelte';
   import TimelineDock from './features/timeline/TimelineDock.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
@@ -42,6 +43,7 @@
   const features = FEATURES.map((createFeature) => createFeature(labWindow, text));
   const shortcuts = features.flatMap((feature) => feature.shortcuts ?? []);
   connectFeatures(labWindow, features);
+  holdScreenWhilePresenting(labWindow);
 
   const area = $derived(listAreas(features).find(({ id }) => id === labWindow.area));
   const whyUnavailable = $derived(area?.whyUnavailable?.());

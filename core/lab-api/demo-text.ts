@@ -31,9 +31,9 @@ export const DEMO_TEXT = {
   'demo.sentence.holdsEpoch': '{producer} holds PID {producerId}, epoch {epoch}.',
   'demo.sentence.newRun': 'This run has a new transactional.id, {transactionalId}, and therefore a new PID.',
   'demo.sentence.firstCommitRaisedEpoch':
-    'The first commit raised the epoch to {commitEpoch}, as every commit does in Kafka 4.0 and later (TV2). Under TV1, which older courses teach, commits leave it unchanged.',
+    'The first commit raised the epoch to {commitEpoch}, as every commit does in Kafka 4.0 and later (TV2). Under TV1, commits leave it unchanged.',
   'demo.sentence.takeoverRaisedEpoch':
-    'The epoch rose twice: to {abortEpoch} to abort the open transaction, then to {epoch} for {producer}. Kafka courses often describe only the second rise.',
+    'The epoch rose twice: to {abortEpoch} to abort the open transaction, then to {epoch} for {producer}.',
   'demo.sentence.initRaisedEpoch':
     'initTransactions() raised the epoch to {epoch}, as it does whenever a producer starts with an existing transactional.id.',
   'demo.sentence.timeoutRaisedEpoch':

@@ -47,6 +47,13 @@ for (const [path, buttons] of Object.entries(PATHS)) {
   });
 }
 
+test('is full screen and keeps the display awake until it or full screen is left', async ({ page, lab }) => {
+  await page.context().grantPermissions(['screen-wake-lock']);
+  const { presenter } = await openLab(page, lab.url);
+  await presenter.expectToHoldScreen(() => page.keyboard.press('Escape'));
+  await presenter.expectToHoldScreen(() => page.evaluate(() => document.exitFullscreen()));
+});
+
 test('allows improvising, survives a reload and closes with Esc', { tag: '@long' }, async ({ page, lab }) => {
   const { ui, presenter } = await openLab(page, lab.url);
   await ui.goTo('Logs');
@@ -59,7 +66,8 @@ test('allows improvising, survives a reload and closes with Esc', { tag: '@long'
   await expect(ring).toBeHidden();
 
   await page.keyboard.press('Space');
-  await expect(presenter.main).toContainText('The first commit raised the epoch to 1');
+  await expect(presenter.main).toContainText('A started, committed one transaction and opened a second.');
+  await expect(presenter.main).not.toContainText(/TV[12]/);
   await ui.improvise('Pause');
   await expect(presenter.headline).toContainText('A is paused');
   await ui.improvise('Skip to the timeout');
@@ -75,6 +83,7 @@ test('allows improvising, survives a reload and closes with Esc', { tag: '@long'
   await page.reload();
   await expect(presenter.headline).toContainText('zombie');
   await ui.button('Details').click();
+  await expect(page.locator(':fullscreen')).toBeAttached();
   await expect(page.getByRole('complementary')).toContainText('transaction.timeout.ms expired');
   await ui.lane('demo-orders-0').getByRole('gridcell', { name: /ABORT/ }).click();
   await expect(ui.inspector).toContainText('ABORT');

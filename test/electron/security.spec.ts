@@ -38,11 +38,13 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', a
         'decrypt',
         'encrypt',
         'onAbout',
+        'onLeaveFullScreen',
         'onOpen',
         'pathOf',
         'saveDiagnostics',
         'saveSvg',
         'setLanguage',
+        'setPresenting',
       ].sort(),
       others: [],
     });

@@ -19,6 +19,10 @@ export interface DesktopApi {
   readonly onAbout: (listener: () => void) => void;
   /** Shows the native save dialog and writes a diagnostics file. `error` is a result of `createErrorReport`. */
   readonly saveDiagnostics: (error: string | null) => Promise<void>;
+  /** Enters full screen, or restores the window's earlier state. */
+  readonly setPresenting: (isPresenting: boolean) => void;
+  /** Registers a listener for the user leaving full screen during a presentation. */
+  readonly onLeaveFullScreen: (listener: () => void) => void;
   /** Sets the language of the native menu and dialogs. */
   readonly setLanguage: (language: 'en' | 'ko') => void;
 }

@@ -62,6 +62,31 @@ export class PresenterPage {
     await expect(this.main.getByRole('figure')).toBeVisible();
   }
 
+  /** Opens the view, and checks that it has full screen and a wake lock until `leave` closes it. */
+  async expectToHoldScreen(
+    leave: () => Promise<unknown>,
+    isFullScreen = () => this.#page.evaluate(() => document.fullscreenElement !== null),
+  ): Promise<void> {
+    const locks = await this.#page.evaluateHandle(() => {
+      const granted: WakeLockSentinel[] = [];
+      navigator.wakeLock.request = async (type) => {
+        const lock = await WakeLock.prototype.request.call(navigator.wakeLock, type);
+        granted.push(lock);
+        return lock;
+      };
+      return granted;
+    });
+    const read = async () => ({
+      isFullScreen: await isFullScreen(),
+      isAwake: await locks.evaluate((granted) => granted.some(({ released }) => !released)),
+    });
+    await this.open();
+    await expect.poll(read).toEqual({ isFullScreen: true, isAwake: true });
+    await leave();
+    await expect(this.main).toBeHidden();
+    await expect.poll(read).toEqual({ isFullScreen: false, isAwake: false });
+  }
+
   /** Switches the language with the command palette. */
   async toggleLanguage(): Promise<void> {
     const html = this.#page.locator('html');

@@ -7,7 +7,7 @@ const en = {
   title: 'A transaction, step by step',
   question: 'Who makes sure that every partition gets its marker?',
   intro:
-    'The producer could crash halfway, so a broker does it: the transaction coordinator. It tracks the producer by a name that you choose, the transactional.id, here shop. There are two transaction versions: TV1, which most courses teach, and TV2, from Kafka 4.0.',
+    'The producer could crash halfway, so a broker does it: the transaction coordinator. It tracks the producer by a name that you choose, the transactional.id, here shop. There are two transaction versions: TV1, the original, and TV2, from Kafka 4.0.',
   steps: {
     find: [
       'FindCoordinator: the producer looks up its coordinator',
@@ -59,7 +59,7 @@ const ko: typeof en = {
   title: '트랜잭션의 단계별 동작',
   question: '모든 파티션에 마커를 쓰는 일은 누가 책임질까요?',
   intro:
-    '프로듀서는 도중에 죽을 수 있으므로 트랜잭션 코디네이터라는 브로커가 맡습니다. 코디네이터는 개발자가 정한 이름인 transactional.id(여기서는 shop)로 프로듀서를 구분합니다. 트랜잭션 버전(TV)에는 강의에서 주로 다루는 TV1과 Kafka 4.0의 TV2가 있습니다.',
+    '프로듀서는 도중에 죽을 수 있으므로 트랜잭션 코디네이터라는 브로커가 맡습니다. 코디네이터는 개발자가 정한 이름인 transactional.id(여기서는 shop)로 프로듀서를 구분합니다. 트랜잭션 버전(TV)에는 기존의 TV1과 Kafka 4.0의 TV2가 있습니다.',
   steps: {
     find: [
       'FindCoordinator: 담당 코디네이터를 찾습니다',

@@ -16,14 +16,14 @@
   import PredictQuestion from '../../demo/PredictQuestion.svelte';
   import { formatNarration } from '../format-narration.ts';
   import Stage from './Stage.svelte';
-  import { shortenNarration } from './slides.ts';
+  import { formatDemoSlide } from './slides.ts';
 
   const { features, view }: { readonly features: readonly Feature[]; readonly view: DemoView } = $props();
   const { demo, slider } = useLabWindow();
   const text = useText();
   const { t } = text;
   const narration = $derived(toDemoNarration(view));
-  const { headline, body } = $derived(formatNarration(shortenNarration(narration), text));
+  const { headline, body } = $derived(formatDemoSlide(narration, text));
   const question = $derived(
     view.situation === 'zombie' ? t('demo.question', { producer: view.values.producer }) : '',
   );

@@ -21,7 +21,7 @@ export const createPresenterFeature: FeatureFactory = (labWindow, { t }) => {
         keys: { Esc: toggle },
         labels: [],
         // With a selection, Esc first closes its details.
-        when: () => labWindow.presented !== null && labWindow.selection.current === null,
+        when: () => labWindow.isPresenting && labWindow.selection.current === null,
       },
     ],
   };

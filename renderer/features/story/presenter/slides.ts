@@ -1,5 +1,11 @@
 /** Divides a story into the slides of the presenter view. */
 import type { Narration, StoryStep } from '#core/lab-api/views/story-views.ts';
+import type { Translator } from '../../../i18n/use-text.svelte.ts';
+import { formatCaption } from '../format-caption.ts';
+import { formatNarration, type NarrationText } from '../format-narration.ts';
+
+/** The earlier commit, its effect on the epoch, and the open offsets. */
+const OPEN_SENTENCES_MAX = 3;
 
 /** Returns a slide per step. Producer and replica diagrams need the whole width, so each of their panels is a slide. */
 export function listSlides(steps: readonly StoryStep[]): readonly StoryStep[] {
@@ -10,7 +16,10 @@ export function listSlides(steps: readonly StoryStep[]): readonly StoryStep[] {
   });
 }
 
-/** Returns the part of a narration that fits above the figure. The demo's first sentence is its most important. */
-export function shortenNarration(narration: Narration): Narration {
-  return narration.kind === 'demo' ? { ...narration, sentences: narration.sentences.slice(0, 1) } : narration;
+/** Returns the text above the figure of the live demo. A narration's first sentence is its most important. */
+export function formatDemoSlide(narration: Narration, text: Translator): NarrationText {
+  if (narration.kind !== 'demo') return formatNarration(narration, text);
+  // This step spans two transactions, and only the replay's caption reports both.
+  if (narration.situation === 'open') return formatCaption(narration, text, OPEN_SENTENCES_MAX);
+  return formatNarration({ ...narration, sentences: narration.sentences.slice(0, 1) }, text);
 }

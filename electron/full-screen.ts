@@ -1,0 +1,28 @@
+import { type BrowserWindow, ipcMain } from 'electron';
+import { isFromPage } from './window.ts';
+
+/**
+ * Keeps `window` in full screen while its page presents, and then restores its earlier state. The page cannot use the Fullscreen API,
+ * because Electron then consumes Esc, and does not report that the user left full screen through the menu.
+ */
+export function followPresenting(window: BrowserWindow): void {
+  let isPresenting = false;
+  let wasFullScreen = false;
+
+  function setPresenting(value: boolean): void {
+    if (value === isPresenting || window.isDestroyed()) return;
+    isPresenting = value;
+    if (value) wasFullScreen = window.isFullScreen();
+    if (!wasFullScreen) window.setFullScreen(value);
+  }
+
+  ipcMain.on('fencepost:presenting', (event, value: unknown) => {
+    if (isFromPage(event, window)) setPresenting(value === true);
+  });
+  window.webContents.on('render-process-gone', () => setPresenting(false));
+  window.on('leave-full-screen', () => {
+    if (!isPresenting) return;
+    isPresenting = false;
+    window.webContents.send('fencepost:leaveFullScreen');
+  });
+}
