@@ -447,7 +447,7 @@ export class Lab implements LabContext {
       store.clear();
     this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
-    await this.demo.reset();
+    await this.demo.clear();
     this.bus.publish('lab.reset', { startedAtMs: this.startedAtMs });
   }
 

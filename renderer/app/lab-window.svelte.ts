@@ -132,11 +132,11 @@ export class LabWindow {
         Number.POSITIVE_INFINITY
       );
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
-    const view = this.demo.live.value;
+    const demoStartMs = this.demo.live.value?.startedAtMs ?? null;
     const run = this.course.lesson?.run;
     if (this.source.capabilities.isScripted && run) return run.startedAtMs - RUN_LEAD_MS;
-    if (this.area !== 'demo' || view === null) return labStartMs;
-    return Math.max(labStartMs, view.startedAtMs - RUN_LEAD_MS);
+    if (this.area !== 'demo' || demoStartMs === null) return labStartMs;
+    return Math.max(labStartMs, demoStartMs - RUN_LEAD_MS);
   });
 
   /**
@@ -238,7 +238,7 @@ export class LabWindow {
     return this.isLessonShown && this.course.lesson?.isAwaitingPrediction === true;
   }
 
-  /** Whether B opens the hex view. In a lesson's question it selects an answer, and in the demo it chooses the other path. */
+  /** Whether B opens the hex view. In a lesson's question it selects an answer, and in the demo it kills the producer. */
   get isHexKeyFree(): boolean {
     return !this.isQuestionShown && !this.isDemoShown;
   }

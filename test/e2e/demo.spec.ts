@@ -20,7 +20,7 @@ async function pressThrough(ui: LabPage, key: string, steps: readonly string[]):
 test('kill: the transaction stays open until the restart aborts it', async ({ page, lab }) => {
   const { ui, narration } = await openDemo(page, lab.url);
   await ui.step('Start producer A').click();
-  await expect(narration).toContainText('Under TV1, which older courses teach, commits leave it unchanged.');
+  await expect(narration).toContainText('Under TV1, commits leave it unchanged.');
   await ui.step('Kill A').click();
   // The second click of a double click arrives after the button has changed.
   await expect(ui.step('Restart A')).toBeEnabled();
@@ -47,19 +47,29 @@ test('kill: the transaction stays open until the restart aborts it', async ({ pa
   await expect(ui.step('Try pausing A')).toBeEnabled();
 });
 
-test("pause: the zombie's write is rejected", async ({ page, lab }) => {
-  const errors: string[] = [];
-  page.on('pageerror', (error) => errors.push(error.message));
-  const { ui } = await openDemo(page, lab.url);
-  await pressThrough(ui, 'Space', DEMO_BUTTONS);
+test.describe('in a used lab', () => {
+  test.use({ isUsed: true });
 
-  const lane = ui.lane('demo-orders-0');
-  await expect(lane.getByRole('gridcell', { name: /offset 8, committed/ })).toBeVisible();
-  await expect(lane.getByRole('gridcell', { name: /offset 5, aborted/ })).toBeVisible();
-  await expect(ui.rejectedCell('demo-orders-0')).toHaveAttribute('aria-selected', 'true');
-  await expect(ui.inspector).toContainText(/EndTxn.*90 PRODUCER_FENCED/);
-  await expect(page.getByText('ProducerFencedException').first()).toBeVisible();
-  expect(errors).toEqual([]);
+  test("pause: the zombie's write is rejected, and a rehearsal changes no key", async ({ page, lab }) => {
+    const { ui, narration } = await openDemo(page, lab.url);
+    await ui.goTo('Demo');
+    await pressThrough(ui, 'Space', DEMO_BUTTONS);
+    await page.keyboard.press('PageDown');
+    expect(await ui.step('Try killing A').isEnabled(), 'Next keeps a finished run').toBe(true);
+
+    const lane = ui.lane('demo-orders-0');
+    await expect(lane.getByRole('gridcell', { name: /offset 8, committed/ })).toBeVisible();
+    await expect(lane.getByRole('gridcell', { name: /offset 5, aborted/ })).toBeVisible();
+    await expect(ui.rejectedCell('demo-orders-0')).toHaveAttribute('aria-selected', 'true');
+    await expect(ui.inspector).toContainText(/EndTxn.*90 PRODUCER_FENCED/);
+    await expect(page.getByText('ProducerFencedException').first()).toBeVisible();
+
+    await ui.step('Try killing A').click();
+    await expect(ui.step('Restart A')).toBeEnabled();
+    await ui.button('Start over').click();
+    await pressThrough(ui, 'PageDown', DEMO_BUTTONS.slice(0, 2));
+    await expect(narration).toContainText('A is paused.');
+  });
 });
 
 test('follows actions outside the script and confirms a protocol switch', { tag: '@long' }, async ({
@@ -158,7 +168,9 @@ test('a remote runs both paths, one step per press, despite held keys and stray 
   await hold('PageDown', 'Try pausing A');
   await expect(ui.inspector).toContainText('ABORT');
 
-  for (const next of DEMO_BUTTONS.slice(1, -1)) await hold('PageDown', next);
+  await ui.step('Try pausing A').click();
+  await expect(ui.step('Start producer B')).toBeEnabled();
+  for (const next of DEMO_BUTTONS.slice(3, -1)) await hold('PageDown', next);
   await expect(main.locator('header')).toContainText('What will the broker do with A’s batch?');
   await expect(main.getByRole('button', { name: /INVALID_PRODUCER_EPOCH/ })).toBeEnabled();
   await ui.step('Let A send').focus();

@@ -68,6 +68,7 @@ test('aborts an open transaction after a preview and confirmation', { tag: '@lon
   page,
   lab,
 }) => {
+  await lab.call('demo.reset', null);
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.goTo('Doctor');

@@ -59,6 +59,7 @@ test('shows a failed refresh with a retry button, and a lost connection', async 
       server.send(isFailing ? String(message).replace('"lanes.list"', '"log.unknown"') : message),
     );
   });
+  await lab.call('demo.reset', null);
   const ui = new LabPage(page);
   await ui.open(lab.url);
   const alert = page.getByRole('alert').filter({ hasText: 'A refresh failed' });
@@ -143,6 +144,7 @@ test('opens one connection after the socket closes during a reconnect', { tag: '
     if (sockets.push(socket) === 2) socket.onMessage(() => void socket.close());
     else socket.connectToServer();
   });
+  await lab.call('demo.reset', null);
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await expect(page.getByRole('grid').first()).toBeVisible();

@@ -31,6 +31,7 @@ test('browses and exports the logs of a remote cluster', { tag: '@long' }, async
 });
 
 test('follows what another application does on a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
+  await lab.call('demo.reset', null);
   const ui = new LabPage(page);
   await ui.open(lab.url);
   const kafka = new kafkajs.Kafka({

@@ -48,8 +48,7 @@ test('plays the pause demo and the kill demo', async ({ start }) => {
   await ui.playDemo();
   await expect(ui.rejectedCell('demo-orders-0')).toBeVisible();
 
-  for (const step of ['Try killing A', 'Kill A', 'Restart A', 'Let A write and commit'])
-    await ui.step(step).click();
+  for (const step of ['Try killing A', 'Restart A', 'Let A write and commit']) await ui.step(step).click();
   await expect(ui.lane('demo-orders-0').getByRole('gridcell', { name: /ABORT/ })).toBeVisible();
   await expect(ui.step('Try pausing A')).toBeEnabled();
 });

@@ -65,7 +65,7 @@ async function giveDemo({ page, guide, choose, draw }: Part): Promise<void> {
   await guide.press('Present', 'Start producer A', 'Kill A', 'Restart A', 'Let A write and commit');
   await expect(headline).toContainText(choose('committed exactly once', '한 번만 커밋'));
 
-  await guide.press('Try pausing A', 'Pause A', 'Start producer B', 'Let B write and commit');
+  await guide.press('Try pausing A', 'Start producer B', 'Let B write and commit');
   await guide.press('Resume A', 'Let A send');
   await expect(guide.find('button', 'Inspect the rejection')).toBeEnabled();
   await draw('fencing');

@@ -99,7 +99,8 @@ export type DemoStep = {
 
 /** The current run of the demo. */
 export type DemoView = DemoNarration & {
-  readonly startedAtMs: number;
+  /** Null before the first run, when the topic does not exist yet. */
+  readonly startedAtMs: number | null;
   /** Process ID by role; null before the producer is started. */
   readonly processes: { readonly [Role in DemoRole]: string | null };
   /** Keys of the records that the `send` action would write; empty unless it is offered. */

@@ -99,13 +99,18 @@ export class Workspaces {
     });
   }
 
-  /** Creates an empty topic for the demo and returns its name, which has a numeric suffix if the requested name is taken. */
-  async createDemoTopic(topic: TopicSpec): Promise<string> {
+  /** Returns an unused topic name for the demo: `wanted`, with a numeric suffix if that is taken. */
+  chooseDemoTopic(wanted: string): string {
     const { metadata } = this.#options.cluster;
-    const name = findFreeName(
-      this.namePrefix + topic.name,
+    return findFreeName(
+      this.namePrefix + wanted,
       (candidate) => metadata.isTopicNameTaken(candidate) || this.#retiredNames.has(candidate),
     );
+  }
+
+  /** Creates an empty topic for the demo and returns its name, which is that of `chooseDemoTopic`. */
+  async createDemoTopic(topic: TopicSpec): Promise<string> {
+    const name = this.chooseDemoTopic(topic.name);
     if (this.isShared) this.#retiredNames.add(name);
     await this.createClaimedTopic('demo', { ...topic, name });
     return name;
@@ -147,12 +152,17 @@ export class Workspaces {
       );
   }
 
-  /** Reserves and returns an unused transactional ID for the demo: `wanted`, with a numeric suffix if that is taken. */
-  reserveDemoTransactionalId(wanted: string): string {
-    const id = findFreeName(
+  /** Returns an unused transactional ID for the demo: `wanted`, with a numeric suffix if that is taken. */
+  chooseDemoTransactionalId(wanted: string): string {
+    return findFreeName(
       this.namePrefix + wanted,
       (candidate) => this.findTransactionalIdOwner(candidate) !== undefined,
     );
+  }
+
+  /** Reserves and returns the ID of `chooseDemoTransactionalId`. */
+  reserveDemoTransactionalId(wanted: string): string {
+    const id = this.chooseDemoTransactionalId(wanted);
     this.#claim({ workspace: 'demo', kind: 'transactionalId', id });
     return id;
   }

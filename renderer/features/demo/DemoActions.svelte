@@ -22,7 +22,7 @@
 
   /** `isQuiet` gives no action the emphasis of a primary button. */
   const { view, isQuiet = false }: { readonly view: DemoView; readonly isQuiet?: boolean } = $props();
-  const { demo, session, selection } = useLabWindow();
+  const { demo, session } = useLabWindow();
   const text = useText();
   const ICONS: { readonly [Kind in DemoAction['kind']]: Icon } = {
     start: Play,
@@ -49,18 +49,18 @@
         ...(action === next.action ? {} : { run: () => demo.act(action) }),
       }));
     }
-    if (!('target' in next)) return [{ label: text.t('demo.startOver'), icon: RotateCcw }];
+    if (!('target' in next))
+      return [{ label: text.t('demo.startOver'), icon: RotateCcw, run: () => demo.reset() }];
     const { untriedPath } = demo;
     return [
       {
         label: text.t(next.target.kind === 'batch' ? 'demo.inspectMarker' : 'demo.inspectRejection'),
         icon: Search,
-        ...(next.kind === 'inspect' ? {} : { run: () => selection.select(next.target) }),
       },
       {
         label: text.t(`demo.try.${untriedPath}`),
         icon: ICONS[untriedPath],
-        ...(next.kind === 'tryPath' ? {} : { run: () => demo.tryPath(untriedPath) }),
+        run: () => demo.tryPath(untriedPath),
       },
     ];
   });

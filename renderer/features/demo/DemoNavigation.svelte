@@ -14,8 +14,8 @@
 <div class="quiet">
   {#if demo.hasStarted}
     <MoreActions size="small" />
+    <PositionNoteButton />
   {/if}
-  <PositionNoteButton />
   {#if demo.hasStarted && demo.next.kind !== 'startOver'}
     <IconButton size="small" icon={RotateCcw} label={t('demo.startOver')} onclick={() => void demo.reset()} />
   {/if}

@@ -5,6 +5,7 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import LegendList from '../../drawings/glyphs/LegendList.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ImageMenu from '../images/ImageMenu.svelte';
   import Lanes from '../processes/Lanes.svelte';
@@ -70,10 +71,16 @@
   </div>
   <Panel title={topic} known={labStore.lanes.known} isFilled>
     {#snippet tools()}
-      <LegendList {lanes} />
-      <ImageMenu name="partitions" />
+      {#if lanes.length > 0}
+        <LegendList {lanes} />
+        <ImageMenu name="partitions" />
+      {/if}
     {/snippet}
-    <Lanes {lanes} size={laneSize} cellCount={COMPLETE_RUN_CELLS + extraCells} {incoming} />
+    {#if view.startedAtMs === null}
+      <EmptyState title={text.t('demo.placeholderTopic')} />
+    {:else}
+      <Lanes {lanes} size={laneSize} cellCount={COMPLETE_RUN_CELLS + extraCells} {incoming} />
+    {/if}
   </Panel>
 </div>
 

@@ -10,11 +10,7 @@ import { type Scene, toDemoFigure } from '#core/lab-api/views/story-views.ts';
 import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
-import {
-  getSelectionKey,
-  type SelectedItem,
-  type SelectionStore,
-} from '../../app/selection/selection-store.svelte.ts';
+import type { SelectedItem, SelectionStore } from '../../app/selection/selection-store.svelte.ts';
 import type { LabStore } from '../processes/lab-store.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import type { TransactionsStore } from '../transactions/transactions-store.svelte.ts';
@@ -22,11 +18,10 @@ import type { TransactionsStore } from '../transactions/transactions-store.svelt
 /** A choice in the demo's quiz. The numbers are Kafka error codes. */
 export type Prediction = 'append' | 'appendAbort' | '47' | '90';
 
-/** The action of the demo's main button, Space and a presentation remote. */
+/** The action of the demo's main button, Space and a presentation remote. Only a button can `startOver`. */
 export type DemoPrimaryAction =
   | { readonly kind: 'act'; readonly action: DemoAction }
-  /** After the outcome has been opened, `tryPath` follows, so that a remote with two keys reaches both paths. */
-  | { readonly kind: 'inspect' | 'tryPath'; readonly target: SelectedItem }
+  | { readonly kind: 'inspect'; readonly target: SelectedItem }
   | { readonly kind: 'forward' | 'wait' | 'startOver' };
 
 interface DemoDependencies {
@@ -48,8 +43,6 @@ export class DemoStore {
   failure: LabFailure | null = $state.raw(null);
   /** The reason why the cluster cannot run the demo, if there is one. */
   clusterFailure: LabFailure | null = $state.raw(null);
-  /** The default action on producer A while its transaction is open. */
-  path: DemoPath = $state('pause');
   prediction: Prediction | null = $state(null);
   #pendingCalls = $state(0);
   readonly #dependencies: DemoDependencies;
@@ -58,8 +51,7 @@ export class DemoStore {
     this.#dependencies = dependencies;
     this.live = new LiveView<DemoView | null>(null, async () => {
       const { isRemote, isReadOnly } = dependencies.session;
-      // The `demo.describe` call creates the demo's topic, so on a remote cluster it is deferred until the demo is
-      // shown.
+      // `demo.describe` reads the broker's settings, so on a remote cluster it is deferred until the demo is shown.
       if (isReadOnly || (isRemote && !dependencies.isDemoShown)) return null;
       const value = await this.#describe();
       // Detect a new run by its start time, because another window may have started it.
@@ -129,16 +121,12 @@ export class DemoStore {
 
   get next(): DemoPrimaryAction {
     const { view } = this;
-    const { cursor, selection } = this.#dependencies;
-    if (cursor.isPast) return { kind: 'forward' };
+    if (this.#dependencies.cursor.isPast) return { kind: 'forward' };
     if (view === null || isInProgress(view.situation)) return { kind: 'wait' };
-    const action = chooseAction(view, this.path);
+    const action = chooseAction(view, 'pause');
     if (action !== undefined) return { kind: 'act', action };
     const target = this.#findOutcome(view);
-    if (target === undefined) return { kind: 'startOver' };
-    const isOpen =
-      selection.current !== null && getSelectionKey(selection.current) === getSelectionKey(target);
-    return { kind: isOpen ? 'tryPath' : 'inspect', target };
+    return target === undefined ? { kind: 'startOver' } : { kind: 'inspect', target };
   }
 
   /** The path that a finished run did not take. */
@@ -146,22 +134,20 @@ export class DemoStore {
     return this.view?.situation === 'rejected' ? 'kill' : 'pause';
   }
 
-  /** Performs the demo's next action (`next`), unless a call is still pending. */
+  /** Performs the demo's next action (`next`), unless a call is still pending. Never discards a run. */
   async advance(): Promise<void> {
     const { next } = this;
     if (this.isBusy) return;
     if (next.kind === 'forward') await this.show(this.#findStep((seq) => seq > this.#position));
     if (next.kind === 'act') await this.act(next.action);
     if (next.kind === 'inspect') this.#dependencies.selection.select(next.target);
-    if (next.kind === 'tryPath') await this.tryPath(this.untriedPath);
-    if (next.kind === 'startOver') await this.reset();
   }
 
-  /** Kills the producer if `advance` would pause it, and the reverse. Does nothing at any other step. */
-  async takeOtherPath(): Promise<void> {
+  /** Kills the producer at the step at which `advance` pauses it. Does nothing at any other step. */
+  async kill(): Promise<void> {
     const { view, next } = this;
     if (view?.situation !== 'open' || next.kind !== 'act' || this.isBusy) return;
-    const action = view.actions.find((candidate) => candidate !== next.action);
+    const action = chooseAction(view, 'kill');
     if (action !== undefined) await this.act(action);
   }
 
@@ -173,12 +159,12 @@ export class DemoStore {
     return this.#command((session) => session.call('demo.reset', null));
   }
 
-  /** Restarts the demo and runs it until producer A has an open transaction, with `path` as the default next action. */
+  /** Restarts the demo and kills or pauses producer A in its open transaction. */
   tryPath(path: DemoPath): Promise<void> {
-    this.path = path;
     return this.#command(async (session) => {
       await session.call('demo.reset', null);
       await session.call('demo.act', { kind: 'start', producer: 'A' });
+      await session.call('demo.act', { kind: path, producer: 'A' });
     });
   }
 

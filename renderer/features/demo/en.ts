@@ -37,6 +37,7 @@ export const demoEn = {
   'demo.switch.confirm': 'Switch and restart',
   'demo.placeholderA': 'Producer A starts in step 1 as a real OS process.',
   'demo.placeholderB': 'Producer B can take over the transactional.id if producer A is paused.',
+  'demo.placeholderTopic': 'The demo creates this topic when you start producer A.',
   'demo.noCoordinatorState':
     'The coordinator has no state for this transactional.id until producer A starts.',
   'demo.question': 'What will the broker do with {producer}’s batch?',

@@ -40,9 +40,9 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
     shortcuts: [
       stepKeys,
       {
-        description: 'keys.otherPath',
+        description: 'keys.demoKill',
         // A presentation remote's button for a blank screen sends one of these.
-        keys: { B: () => demo.takeOtherPath(), '.': () => demo.takeOtherPath() },
+        keys: { B: () => demo.kill(), '.': () => demo.kill() },
         when: () => labWindow.isDemoShown,
       },
     ],

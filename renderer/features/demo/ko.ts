@@ -32,9 +32,9 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.sentence.holdsEpoch': '{producer}의 PID는 {producerId}, 에포크는 {epoch}입니다.',
   'demo.sentence.newRun': '이번 실행은 새 transactional.id({transactionalId})를 쓰므로 PID도 새로 받습니다.',
   'demo.sentence.firstCommitRaisedEpoch':
-    '첫 커밋으로 에포크가 {commitEpoch:으로/로} 올랐습니다. Kafka 4.0부터(TV2)는 커밋할 때마다 오르고, 기존 강의에서 다루는 TV1에서는 커밋해도 그대로입니다.',
+    '첫 커밋으로 에포크가 {commitEpoch:으로/로} 올랐습니다. Kafka 4.0부터(TV2)는 커밋할 때마다 오르고, TV1에서는 커밋해도 그대로입니다.',
   'demo.sentence.takeoverRaisedEpoch':
-    '에포크가 두 번 올랐습니다. 열린 트랜잭션을 중단하면서 {abortEpoch:으로/로}, {producer}를 초기화하면서 {epoch:으로/로} 올랐습니다. Kafka 강의에서는 흔히 두 번째만 설명합니다.',
+    '에포크가 두 번 올랐습니다. 열린 트랜잭션을 중단하면서 {abortEpoch:으로/로}, {producer}를 초기화하면서 {epoch:으로/로} 올랐습니다.',
   'demo.sentence.initRaisedEpoch':
     'initTransactions()로 에포크가 {epoch:으로/로} 올랐습니다. 같은 transactional.id로 프로듀서를 시작할 때마다 오릅니다.',
   'demo.sentence.timeoutRaisedEpoch':
@@ -124,6 +124,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.switch.confirm': '바꾸고 다시 시작',
   'demo.placeholderA': '프로듀서 A는 1단계에서 실제 OS 프로세스로 시작됩니다.',
   'demo.placeholderB': 'A가 일시 정지되면 프로듀서 B가 같은 transactional.id를 이어받을 수 있습니다.',
+  'demo.placeholderTopic': '프로듀서 A를 시작하면 이 토픽이 만들어집니다.',
   'demo.noCoordinatorState':
     '프로듀서 A를 시작하기 전에는 코디네이터에 이 transactional.id의 상태가 없습니다.',
   'demo.question': '브로커는 {producer}의 배치를 어떻게 처리할까요?',

@@ -74,6 +74,10 @@ function checkNarration(lab: Lab, view: DemoView): void {
     expect(toTextParams(values), text).toHaveProperty(name);
   const context = JSON.stringify(view);
   expect(evaluateHeadlines(lab, view)[situation], `headline of ${context}`).toBe(true);
+  if (view.startedAtMs === null) {
+    expect(sentences, 'only the introduction needs no log').toEqual(['intro']);
+    return;
+  }
   const results = evaluateSentences(lab, view);
   expect(
     sentences.filter((id) => results[id] === false),

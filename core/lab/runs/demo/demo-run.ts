@@ -58,6 +58,11 @@ interface DemoProducer {
   readonly progress: Timeline<StepProgress>;
 }
 
+/** Returns the preferred transactional ID of a run. Each has its own, because Kafka would keep the PID of an ID that is used again. */
+export function formatTransactionalId(runNumber: number): string {
+  return `demo-${SERVICE}${runNumber > 1 ? `-${runNumber}` : ''}`;
+}
+
 /** One run of the demo: its topic, transactional ID and producers. Performs actions and reports the observed state. */
 export class DemoRun {
   readonly run: Run;
@@ -78,16 +83,14 @@ export class DemoRun {
   /**
    * Reserves a transactional ID. `topic` must be empty.
    *
-   * @param runNumber Counts from 1. Each run has its own ID, because Kafka would keep the PID of an ID that is used again.
+   * @param runNumber Counts from 1.
    */
   constructor(run: Run, startedAtMs: number, topic: string, runNumber: number) {
     this.run = run;
     this.startedAtMs = startedAtMs;
     this.topic = topic;
     this.#isRerun = runNumber > 1;
-    this.transactionalId = run.lab.workspaces.reserveDemoTransactionalId(
-      `demo-${SERVICE}${this.#isRerun ? `-${runNumber}` : ''}`,
-    );
+    this.transactionalId = run.lab.workspaces.reserveDemoTransactionalId(formatTransactionalId(runNumber));
     this.#scope = {
       startSeq: run.lab.history.last,
       topic,

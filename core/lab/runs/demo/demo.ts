@@ -18,9 +18,11 @@ import {
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { findUncreatableTopic } from '../../diagnosis/find-uncreatable-topic.ts';
 import type { LabContext } from '../lab-context.ts';
-import { Runner } from '../runner.ts';
-import { DemoRun, SEED_ORDERS, ZOMBIE_ORDERS } from './demo-run.ts';
-import { narrate } from './narrate.ts';
+import { type Run, Runner } from '../runner.ts';
+import { DemoRun, formatTransactionalId, SEED_ORDERS, ZOMBIE_ORDERS } from './demo-run.ts';
+import { narrate, narrateIntroduction } from './narrate.ts';
+
+const TOPIC = { name: 'demo-orders', partitions: 2, overrides: {} };
 
 /** The fencing demo. Owns the current run and the narration of its steps, so that all windows share them and a reload loses nothing. */
 export class Demo {
@@ -42,9 +44,11 @@ export class Demo {
     return this.#demoRun;
   }
 
-  /** Returns the current state. The first call creates the demo topic. @throws {LabError} READ_ONLY */
+  /** Returns the current state. Creates nothing: a run begins with `act` or `reset`. @throws {LabError} READ_ONLY, CONFIG */
   describe(): Promise<DemoView> {
-    return this.#runner.enqueue(async () => this.#capture(this.#demoRun ?? (await this.#startRun())));
+    return this.#runner.enqueue(async () =>
+      this.#demoRun ? this.#capture(this.#demoRun) : this.#introduce(),
+    );
   }
 
   /** Returns the view at a position, with the steps up to the one then in progress. @throws {LabError} NO_HISTORY if there is no run. */
@@ -76,8 +80,13 @@ export class Demo {
   /** Ends the current run without starting another. Its data remains until the workspace is cleared. */
   async stop(): Promise<void> {
     await this.#runner.cancel();
-    this.#demoRun = undefined;
+    this.#forgetRun();
     this.#runNumber = 1;
+  }
+
+  /** Removes the current run and its data, even in the middle of a step. */
+  async clear(): Promise<void> {
+    await this.#runner.enqueue(() => this.#removeRun());
   }
 
   /**
@@ -88,6 +97,7 @@ export class Demo {
    */
   async act(action: DemoAction): Promise<DemoView> {
     await this.#runner.enqueue(async () => {
+      if (this.#demoRun === undefined && action.kind !== 'start') return;
       const demoRun = this.#demoRun ?? (await this.#startRun());
       this.#capture(demoRun);
       const { actions } = narrate(demoRun.observe());
@@ -103,18 +113,43 @@ export class Demo {
     return this.describe();
   }
 
-  async #startRun(): Promise<DemoRun> {
-    const lab = this.#lab;
-    lab.requireWritable();
-    await requireTransactionLog(lab);
-    const run = this.#runner.begin();
+  /** Returns the view before the first run, with the names that it would use. */
+  async #introduce(): Promise<DemoView> {
+    const { workspaces, bus } = this.#lab;
+    await requireUsableCluster(this.#lab);
+    return {
+      ...narrateIntroduction({
+        topic: workspaces.chooseDemoTopic(TOPIC.name),
+        transactionalId: workspaces.chooseDemoTransactionalId(formatTransactionalId(this.#runNumber)),
+      }),
+      startedAtMs: null,
+      processes: { A: null, B: null },
+      pendingKeys: [],
+      steps: [{ situation: 'ready', producer: 'A', seq: bus.seq }],
+    };
+  }
+
+  #forgetRun(): void {
     if (this.#demoRun?.findProcess('A') !== undefined) this.#runNumber++;
     this.#demoRun = undefined;
     this.#stepViews = [];
-    await lab.workspaces.clear('demo');
+  }
+
+  /** Stops the current run and deletes its data. Returns the `Run` that replaces it. */
+  async #removeRun(): Promise<Run> {
+    const run = this.#runner.begin();
+    this.#forgetRun();
+    await this.#lab.workspaces.clear('demo');
+    return run;
+  }
+
+  async #startRun(): Promise<DemoRun> {
+    const lab = this.#lab;
+    await requireUsableCluster(lab);
+    const run = await this.#removeRun();
     run.task.throwIfCancelled();
     const startedAtMs = lab.clock.nowMs();
-    const topic = await lab.workspaces.createDemoTopic({ name: 'demo-orders', partitions: 2, overrides: {} });
+    const topic = await lab.workspaces.createDemoTopic(TOPIC);
     run.task.throwIfCancelled();
     const demoRun = new DemoRun(run, startedAtMs, topic, this.#runNumber);
     this.#demoRun = demoRun;
@@ -139,9 +174,10 @@ export class Demo {
   }
 }
 
-/** Fails at once where `initTransactions()` could only time out. Without permission to read the broker's settings, it passes. */
-async function requireTransactionLog({ cluster }: LabContext): Promise<void> {
-  const uncreatable = await findUncreatableTopic(cluster, TRANSACTION_STATE).catch(() => undefined);
+/** Fails if the cluster is read-only, or if its readable settings show that `initTransactions()` could only time out. */
+async function requireUsableCluster(lab: LabContext): Promise<void> {
+  lab.requireWritable();
+  const uncreatable = await findUncreatableTopic(lab.cluster, TRANSACTION_STATE).catch(() => undefined);
   if (uncreatable === undefined) return;
   const { observation: message, advice: hint } = describeUncreatable(uncreatable);
   throw new LabError(createLabFailure({ code: 'CONFIG', exception: null, message, hint }));

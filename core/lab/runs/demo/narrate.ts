@@ -82,6 +82,24 @@ export function narrate(observed: DemoObservation): DemoNarration {
   };
 }
 
+/** Returns the narration before a run, when its topic and transactional ID do not exist yet. */
+export function narrateIntroduction(
+  names: Pick<DemoObservation, 'topic' | 'transactionalId'>,
+): DemoNarration {
+  const observed = {
+    ...names,
+    log: undefined,
+    consumerPosition: undefined,
+    coordinator: undefined,
+    isIdTaken: false,
+    producers: [],
+    transactions: [],
+    rejection: undefined,
+  };
+  const { situation, role, actions } = classifyRecovery(observed);
+  return { situation, sentences: ['intro'], values: collectValues(observed, role), actions };
+}
+
 function classifyLostResource({
   log,
   isIdTaken,

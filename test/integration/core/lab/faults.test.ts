@@ -154,7 +154,7 @@ describe('broker restarts', () => {
 
   test("a restart does not turn the demo's topic into the user's", async () => {
     const { lab, calls, settle } = await start();
-    const { values } = await settle(lab.demo.describe());
+    const { values } = await settle(lab.demo.reset());
     await settle(Promise.all([calls['broker.crash'](null), calls['broker.start'](null)]));
     await settle(lab.writeSeedRecords(values.topic, [{ partition: 0, key: 'k', value: 'v' }]));
     await settle(lab.workspaces.clear('demo'));

@@ -88,8 +88,8 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
       lab.demo.act({ kind: 'restart', producer: 'A' }),
       lab.reset({ includeProgress: false }),
     ]);
-    expect(await lab.demo.describe()).toMatchObject(FRESH_RERUN);
-    expect(lab.processes.all()).toEqual([]);
+    expect([lab.processes.all(), lab.topicNames()]).toEqual([[], []]);
+    expect(await lab.demo.reset()).toMatchObject(FRESH_RERUN);
   });
 
   it('starts one process for a double click', async () => {
@@ -120,7 +120,8 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     await playDemo(lab, 'kill', 2);
     await running.stop();
     await start();
-    expect(await lab.demo.describe()).toMatchObject(FRESH);
+    expect(lab.topicNames()).toEqual([]);
+    expect(await lab.demo.reset()).toMatchObject(FRESH);
     expect((await playDemo(lab, 'kill')).situation).toBe('recovered');
   });
 

@@ -187,7 +187,7 @@ describe.each<TransactionVersion>([1, 2])(
       );
       const { startedAtMs } = (await client.call('demo.describe', {})).value;
       const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
-      const shown = items.filter((item) => item.atMs >= startedAtMs);
+      const shown = items.filter((item) => item.atMs >= Number(startedAtMs));
       const plain = shown.filter(
         (item) => item.kind === 'append' && item.mark === 'plain' && item.topic === 'demo-orders',
       );

@@ -110,7 +110,7 @@ test('starts no cleanup on a cluster that is down, and deletes the remaining dem
   const { server, lab, calls } = await startRemoteLab();
   const { bootstrap } = server.lab.cluster;
   await lab.remote.setWritable(true);
-  const { topic } = (await lab.demo.describe()).values;
+  const { topic } = (await lab.demo.reset()).values;
   await calls['topics.create']({ topic: 'mine', partitions: 1 });
   await server.lab.cluster.control?.stop('crash');
   await lab.cluster.refresh?.();
@@ -133,7 +133,7 @@ test('keeps and reports a demo topic that another client wrote to', async () => 
   const { server, lab } = await startRemoteLab();
   const { bootstrap } = server.lab.cluster;
   await lab.remote.setWritable(true);
-  const { topic } = (await lab.demo.describe()).values;
+  const { topic } = (await lab.demo.reset()).values;
   await sendExternally(getBroker(server.lab).port, topic, 1);
 
   await lab.remote.setWritable(false);
@@ -141,7 +141,7 @@ test('keeps and reports a demo topic that another client wrote to', async () => 
   expect(lab.remote.leftovers).toBeNull();
 
   await lab.remote.setWritable(true);
-  await lab.demo.describe();
+  await lab.demo.reset();
   await lab.reset({ includeProgress: false });
   await lab.remote.disconnect();
   expect(server.lab.topicNames()).toEqual([topic, 'theirs']);
@@ -172,7 +172,7 @@ test('deletes a demo topic whose creation was not acknowledged', async () => {
 test('reports what remains when the cleanup is cancelled', async () => {
   const { lab, calls } = await startRemoteLab();
   await lab.remote.setWritable(true);
-  const { topic } = (await lab.demo.describe()).values;
+  const { topic } = (await lab.demo.reset()).values;
 
   await calls['remote.disconnect'](null, { signal: AbortSignal.abort() });
 
