@@ -170,7 +170,8 @@ export class SnapshotService {
       stepCount: selectStory(story, { ...selected, scope: scope ?? undefined }, range)?.steps.length ?? 0,
       checks: [
         ...selected.checks,
-        ...logs.checks,
+        // The number of internal partitions that remain is not known yet.
+        ...logs.checks.filter(({ check }) => !isRewritten || check !== 'oneTurn'),
         ...(isRewritten ? [REWRITTEN_CHECK] : []),
         ...source.checks,
         ...checks,

@@ -76,8 +76,10 @@ function narrowFigure(step: StoryStep, isSelected: (topic: string) => boolean): 
 
 function isStepInScope(step: StoryStep, { allows }: NameScope): boolean {
   const { role, client }: NarrationValues = step.narration.kind === 'text' ? {} : step.narration.values;
-  // The label of an external client is its client ID.
-  return listNames([step, role === 'external' && { clientId: client }]).every(allows);
+  // The label of an external client is its client ID. A removed lab process also has that role, so the figure's ID takes precedence.
+  const isOnlyLabelled =
+    role === 'external' && step.figure.panels.every(({ clientIds }) => clientIds.length === 0);
+  return listNames([step, isOnlyLabelled && { clientId: client }]).every(allows);
 }
 
 /** Returns the topics that a step draws or names. */

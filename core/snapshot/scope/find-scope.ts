@@ -45,7 +45,10 @@ export async function findScope(
   return {
     sinceMs,
     allows: (name) => names.has(name) || (name[0] === 'topic' && isCoordinatorTopic(name[1])),
-    isWhole: (topic) => topics.has(topic),
+    // A run also owns the topics that its clients name, even if they were never created.
+    isWhole: (topic) =>
+      topics.has(topic) ||
+      (ownsEvent !== undefined && !isCoordinatorTopic(topic) && names.has(['topic', topic])),
   };
 }
 

@@ -8,7 +8,7 @@ import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
 import { TestClient } from '../../../../support/broker/broker-harness.ts';
 import { EXTERNAL_APP, USED_TOPIC } from '../../../../support/lab/lab-user.ts';
-import { EVERYTHING, type ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { startUsedLab } from '../../../../support/lab/used-lab.ts';
 import { readEntries } from '../../../../support/snapshot/edit-archive.ts';
 
@@ -165,4 +165,12 @@ test('a transaction and a group that span topics keep their state on the selecte
   });
   // A selected ID keeps the offsets that it committed, without the records of their topic.
   expect((await open({ transactionalIds: ['span-txn'] })).state).toMatchObject({ offsets, partitions: [] });
+});
+
+test('the sandbox’s run keeps every step, even that of a client that was removed', async () => {
+  const driver = await ReplayLab.exploreSandbox(6);
+  const { steps } = await driver.read();
+  expect((await driver.read(await driver.open(await driver.export({ run: 'sandbox' })))).steps).toEqual(
+    steps,
+  );
 });
