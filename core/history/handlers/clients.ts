@@ -3,6 +3,7 @@ import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { ProcessState } from '#core/events/process-state.ts';
 import type { CallerReport } from '../entities.ts';
 import type { AddEntry, ProcessChange, ProcessInstance } from '../entry.ts';
+import { type Seq, TimelineMap } from '../timeline.ts';
 
 const PROCESSES_MAX = 1_000;
 /** A report is needed only until the broker's and the producer's events about its request have all arrived. */
@@ -29,6 +30,7 @@ export class Clients {
   readonly findProcessId: ProcessLookup;
   readonly #add: AddEntry;
   readonly #processes = new BoundedMap<string | null, LatestState>(PROCESSES_MAX);
+  readonly #ended = new TimelineMap<string, true>();
   readonly #reports = new BoundedMap<string, CallerReport>(REPORTS_MAX);
   /** The report of each batch's latest attempt. */
   readonly #batchReports = new BoundedMap<string, CallerReport>(REPORTS_MAX);
@@ -42,6 +44,15 @@ export class Clients {
   /** Returns the latest instance of a lab process, or undefined for any other client. */
   findInstance(process: string | null): ProcessInstance | undefined {
     return this.#processes.get(process)?.instance;
+  }
+
+  /** Returns true if a lab process was dead at a position, also if it had been removed by then. */
+  hasEnded(process: string, at: Seq): boolean {
+    return this.#ended.get(process, at) ?? false;
+  }
+
+  trim(horizon: Seq): void {
+    this.#ended.trim(horizon);
   }
 
   /** Returns the report about a request, which is empty until the producer reports. Undefined unless a lab process sent it. */
@@ -88,6 +99,7 @@ export class Clients {
     const instance = { seq, atMs, process, clientId, osPid };
     const change = this.#processes.delete(process) ? 'restarted' : undefined;
     const state = 'starting';
+    this.#ended.set(process, seq, undefined);
     this.#processes.set(process, { instance, state });
     this.#add({ kind: 'processChanged', seq, atMs, process, change, state, instance, signal: null });
   }
@@ -101,6 +113,7 @@ export class Clients {
     };
     const change = toChange(data, latest.state);
     latest.state = state;
+    if (state === 'dead') this.#ended.set(process, seq, true);
     this.#processes.set(process, latest);
     this.#add({
       kind: 'processChanged',

@@ -157,8 +157,9 @@ function findCause(history: History, entry: Entry): Cause | undefined {
       const fencing = isNewInstance ? history.epochs.findFencing(producerId, producerEpoch - 1) : undefined;
       if (fencing === undefined || fencing.by === fencing.fenced) return undefined;
       // A process that has ended cannot be a zombie.
-      const hasEnded = history.processes.find(fencing.fenced, entry.seq)?.change?.state === 'dead';
-      return hasEnded ? undefined : { entry, process: fencing.fenced };
+      return history.clients.hasEnded(fencing.fenced, entry.seq)
+        ? undefined
+        : { entry, process: fencing.fenced };
     }
     case 'brokerChanged':
       // The brokers start before the first position at which the cluster's state is recorded.

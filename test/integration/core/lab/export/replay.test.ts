@@ -412,6 +412,14 @@ describe("the sandbox's story", () => {
     );
   });
 
+  test('calls no removed producer a zombie', async () => {
+    const { sandbox, driver } = await startSandbox();
+    const { sim } = sandbox;
+    await sim.settle(sim.lab.processes.remove(await sandbox.startProducer({ transactionalId: 'shop' })));
+    await sandbox.startProducer({ transactionalId: 'shop' });
+    expect(listHeadlines(await driver.read())).toEqual(['Producer A was killed.']);
+  });
+
   test('calls no killed producer a zombie, and repeats no write when its topic is deleted', async () => {
     const { sandbox, driver } = await startSandbox();
     const killed = await sandbox.startProducer({ transactionalId: 'shop' });
