@@ -168,10 +168,10 @@ function stopAndSave(lab: Lab): Promise<void> {
 }
 
 /** Locks the data directory again, so that no other lab starts on the logs while they are read. */
-async function saveRun({ savedRun, platform, directory }: Lab): Promise<void> {
-  if (savedRun === undefined) return;
+async function saveRun({ savedRuns, platform, directory }: Lab): Promise<void> {
+  if (savedRuns === undefined) return;
   const lock = lockDirectory(platform.disk, directory);
-  await savedRun.save(AbortSignal.timeout(SAVE_TIMEOUT_MS)).finally(() => lock.release());
+  await savedRuns.save(AbortSignal.timeout(SAVE_TIMEOUT_MS)).finally(() => lock.release());
 }
 
 /**

@@ -35,7 +35,7 @@ import {
   EXPORTED_RUNS,
   type ExportedFileView,
   type ExportedNamesView,
-  type SavedRunView,
+  type SavedRunsView,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchiveView,
   type SnapshotPlanView,
@@ -67,8 +67,8 @@ const json = unknown() as unknown as GenericSchema<unknown, Json>;
 
 /** The `snapshots.*` calls of `labContract`. */
 export const snapshotContract = {
-  /** Describes the run that the sandbox saved when the lab last stopped. `snapshots.open` opens it. */
-  'snapshots.describeSavedRun': query(null_()).returns<SavedRunView>(),
+  /** Lists the runs that the sandbox saved when the lab stopped. `snapshots.open` opens one. */
+  'snapshots.listSavedRuns': query(null_()).returns<SavedRunsView>(),
   /** Returns the text that the user has written for exports, of every source. */
   'snapshots.listDrafts': query(null_()).returns<readonly Draft[]>(),
   /** Returns the cluster's topics, by whose IDs the notes on records are stored. */

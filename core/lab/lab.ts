@@ -34,8 +34,9 @@ import {
 } from './clients/lab-clients.ts';
 import type { ProcessLauncher } from './clients/producers/launcher.ts';
 import { ProcessManager } from './clients/producers/process-manager.ts';
+import { listNotedPositions } from './export/drafts.ts';
 import type { SnapshotPlatform } from './export/export-source.ts';
-import { SavedRun } from './export/saved-run.ts';
+import { SavedRuns } from './export/saved-runs.ts';
 import { SnapshotService } from './export/snapshot-service.ts';
 import type { Installation } from './installation.ts';
 import { Demo } from './runs/demo/demo.ts';
@@ -114,7 +115,7 @@ export interface LabOptions {
   readonly onRecovering?: ((recovering: EventPayload<'log.recovering'>) => void) | undefined;
   /** Host support for log snapshots, which are unavailable if this is omitted. */
   readonly snapshotPlatform?: SnapshotPlatform;
-  /** Whether the sandbox's clients and its last run are kept for the next launch. Requires `snapshotPlatform`. */
+  /** Whether the sandbox's clients and its latest runs are kept for the next launch. Requires `snapshotPlatform`. */
   readonly keepsSandbox?: boolean;
   /** The fault searches of the Verify area. The host closes it. */
   readonly searches?: SearchService;
@@ -156,7 +157,10 @@ export class Lab implements LabContext {
   readonly snapshots: SnapshotService | undefined;
   readonly searches: LabOptions['searches'];
   readonly history: History;
-  readonly #excerptKeeper = new ExcerptKeeper(this, () => this.demo.findStory('demo')?.steps ?? []);
+  readonly #excerptKeeper = new ExcerptKeeper(this, () => [
+    ...(this.demo.findStory('demo')?.steps.map(({ seq }) => seq) ?? []),
+    ...listNotedPositions(this),
+  ]);
   readonly processes: ProcessManager;
   readonly workspaces: Workspaces;
   readonly stateReporter: StateReporter;
@@ -183,8 +187,8 @@ export class Lab implements LabContext {
   dataFallback: LabView['dataFallback'];
   /** Set by the host if the brokers that the user chose could not start. */
   brokerFallback: LabView['brokerFallback'] = null;
-  /** Set if `keepsSandbox` is, except on a copy. The host saves it once the lab has stopped. */
-  savedRun: SavedRun | undefined;
+  /** Set if `keepsSandbox` is, except on a copy. The host saves the run once the lab has stopped. */
+  savedRuns: SavedRuns | undefined;
   /** The subscriptions that record events. */
   readonly #recording = new Scope();
   readonly #launcher: ProcessLauncher;
@@ -244,7 +248,7 @@ export class Lab implements LabContext {
       await lab.workspaces.clear('demo');
       for (const settings of copy?.clients ?? []) lab.processes.addStopped(settings);
       if (options.keepsSandbox && options.snapshotPlatform && !copy)
-        lab.savedRun = new SavedRun(lab, options.snapshotPlatform, directory, lab.#recording);
+        lab.savedRuns = new SavedRuns(lab, options.snapshotPlatform, directory, lab.#recording);
     } catch (error) {
       await lab.stop();
       throw error;
@@ -396,7 +400,7 @@ export class Lab implements LabContext {
   }
 
   async #stop(): Promise<void> {
-    if (this.savedRun) {
+    if (this.savedRuns) {
       // The kills and the shutdown that follow are not part of the user's run.
       this.stateReporter.flush();
       this.#recording.close();
@@ -421,12 +425,12 @@ export class Lab implements LabContext {
       );
   }
 
-  /** Cancels all runs and deletes the lab's processes, topics, transactional IDs and groups, the recorded history and the saved run. */
+  /** Cancels all runs and deletes the lab's processes, topics, transactional IDs and groups, the recorded history and the saved runs. */
   async reset(options: { readonly includeProgress: boolean }): Promise<void> {
     this.requireWritable();
     // On a full disk, the sandbox's producers would use up the released space.
     await this.processes.clear('sandbox');
-    this.savedRun?.remove();
+    this.savedRuns?.clear();
     this.#diskReserve?.release();
     await this.#reset(options).finally(() => this.#diskReserve?.restore());
   }

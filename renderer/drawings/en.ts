@@ -54,7 +54,7 @@ export const drawingsEn = {
   'lane.writerEpoch': '{writer}, epoch {epoch}',
   'lane.writerEpochShort': '{writer}, e{epoch}',
   'lane.rejectedEpoch': '{writer}, epoch {epoch} < {current}',
-  'lane.rejectedHere': '{writer}’s write was rejected here',
+  'lane.rejectedHere': '{writer} rejected',
   'lane.rejectedShort': 'error {code}',
   'lane.moreLines': '+{count}',
   'lane.moreRejected': '{count, number} more rejected',

@@ -56,7 +56,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'lane.writerEpoch': '{writer}, 에포크 {epoch}',
   'lane.writerEpochShort': '{writer}, e{epoch}',
   'lane.rejectedEpoch': '{writer}, 에포크 {epoch} < {current}',
-  'lane.rejectedHere': '여기서 {writer}의 쓰기 거부됨',
+  'lane.rejectedHere': '{writer} 거부됨',
   'lane.rejectedShort': '오류 {code}',
   'lane.moreLines': '외 {count}개',
   'lane.moreRejected': '외 {count, number}건 거부',

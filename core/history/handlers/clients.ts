@@ -111,7 +111,9 @@ export class Clients {
       instance: { seq, atMs, process, clientId: '', osPid: -1 },
       state,
     };
-    const change = toChange(data, latest.state);
+    // A restored client is dead without ever having been launched.
+    const isOnlyListed = latest.state === 'dead' && signal === null && data.exitCode === null;
+    const change = isOnlyListed ? undefined : toChange(data, latest.state);
     latest.state = state;
     if (state === 'dead') this.#ended.set(process, seq, true);
     this.#processes.set(process, latest);
@@ -155,12 +157,10 @@ export class Clients {
 }
 
 function toChange(
-  { state, signal, exitCode }: LabEvent<'process.stateChanged'>['data'],
+  { state, signal }: LabEvent<'process.stateChanged'>['data'],
   previous: ProcessState,
 ): ProcessChange | undefined {
-  if (state === 'dead' && signal !== null) return 'killed';
-  // A client that was only listed, and never launched, has no exit code either.
-  if (state === 'dead') return exitCode === null ? undefined : 'exited';
+  if (state === 'dead') return signal === null ? 'exited' : 'killed';
   if (state === 'paused') return 'paused';
   if (previous === 'paused') return 'resumed';
   return state === 'fenced' ? 'failed' : undefined;

@@ -280,8 +280,8 @@ export function isFromRunningCluster({ point }: Pick<SnapshotArchiveView, 'point
 /** A part of the sandbox that a launch could not restore: the last run was never saved, its file is unreadable, or a client's settings are. */
 export type SavedRunProblem = 'notSaved' | 'corrupt' | 'clients';
 
-/** The log snapshot of the sandbox's previous run, if there is one. `savedAtMs` is epoch ms. */
-export type SavedRunView = {
-  readonly file: { readonly path: string; readonly name: string; readonly savedAtMs: number } | null;
+/** The log snapshots of the sandbox's earlier runs, latest first. `savedAtMs` is epoch ms. */
+export type SavedRunsView = {
+  readonly files: readonly { readonly path: string; readonly name: string; readonly savedAtMs: number }[];
   readonly problems: readonly SavedRunProblem[];
 };

@@ -18,7 +18,7 @@ export function requireSnapshots({ snapshots }: Lab): NonNullable<Lab['snapshots
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
-    'snapshots.describeSavedRun': () => lab.savedRun?.describe() ?? { file: null, problems: [] },
+    'snapshots.listSavedRuns': () => lab.savedRuns?.list() ?? { files: [], problems: [] },
     'snapshots.listDrafts': () => listDrafts(lab.state),
     'snapshots.listNoteTopics': () => listNoteTopics(lab),
     'snapshots.saveDraft': (draft) => saveDraft(lab.state, draft),
@@ -63,7 +63,7 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     'snapshots.discardCopy': () => requireRestart(lab)(null),
     'snapshots.open': (input, control) => {
       const open = () => getService().open({ ...input, control });
-      return input.path === null || input.path === lab.savedRun?.path
+      return input.path === null || lab.savedRuns?.has(input.path)
         ? open()
         : lab.recentPaths.track(input.path, open);
     },

@@ -50,6 +50,12 @@ export function readSandboxText(lab: LabContext): StoryText {
   return { title, description, notes: notes.slice(0, STORY_LIMITS.notes) };
 }
 
+/** Returns the positions of the lab's current history that have a note. */
+export function listNotedPositions({ state, startedAtMs }: LabContext): readonly number[] {
+  const { notes = [] } = listDrafts(state).find(({ key }) => key === toRunDraftKey('lab', startedAtMs)) ?? {};
+  return notes.flatMap((note) => ('seq' in note ? note.seq : []));
+}
+
 /** Adds a draft, or replaces the one with its key. @throws The disk's error. */
 export function saveDraft(state: StateStore, draft: Draft): void {
   const drafts = [draft, ...listDrafts(state).filter(({ key }) => key !== draft.key)];

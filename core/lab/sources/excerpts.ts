@@ -29,17 +29,17 @@ interface GrowingExcerpt extends Excerpt {
 /** The excerpts of a live recording. If they exceed their limits, those whose incidents recur most often are discarded. */
 export class ExcerptKeeper {
   readonly #recording: Recording;
-  readonly #listDemoSteps: () => readonly { readonly seq: Seq }[];
+  readonly #listPinned: () => readonly Seq[];
   #excerpts: GrowingExcerpt[] = [];
   /** The excerpt that has the latest evicted event, if any. */
   #open: GrowingExcerpt | undefined;
   /** The number of further events that belong to it. */
   #eventsLeft = 0;
 
-  /** @param listDemoSteps Returns the steps of the demo's current run, which are kept like faults. */
-  constructor(recording: Recording, listDemoSteps: () => readonly { readonly seq: Seq }[]) {
+  /** @param listPinned Returns other positions to keep: those of the demo's steps and of the user's notes. */
+  constructor(recording: Recording, listPinned: () => readonly Seq[]) {
     this.#recording = recording;
-    this.#listDemoSteps = listDemoSteps;
+    this.#listPinned = listPinned;
   }
 
   /** Oldest first. */
@@ -77,12 +77,8 @@ export class ExcerptKeeper {
     const faults = listMoments(history)
       .filter(({ isRoutine, isOfDemo }) => !isRoutine && !isOfDemo)
       .map(({ kind, entry, originSeq = entry.seq }) => ({ kind, from: originSeq, to: entry.seq }));
-    const steps = this.#listDemoSteps().map(({ seq }, index) => ({
-      kind: `demo ${index}`,
-      from: seq,
-      to: seq,
-    }));
-    return [...faults, ...steps.filter(({ to }) => to > history.first)];
+    const pinned = this.#listPinned().filter((seq) => seq > history.first);
+    return [...faults, ...pinned.map((seq) => ({ kind: `pinned ${seq}`, from: seq, to: seq }))];
   }
 
   #append(event: AnyEvent, incidents: readonly Pick<Incident, 'kind'>[]): void {

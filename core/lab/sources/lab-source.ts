@@ -4,6 +4,7 @@ import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import { captureHistory } from '../export/capture-history.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';
+import { listNotedPositions } from '../export/drafts.ts';
 import { createLogScanner, type ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
 import { type DemoRunStart, findRunScope, type RunScope } from '../export/run-scope.ts';
@@ -34,6 +35,7 @@ export function createLabSource(
   { isLesson, findStory, demoRun }: Narrator,
   at?: Seq,
 ): Source {
+  if (at === undefined) lab.stateReporter.flushGroups();
   const recording = seekRecording(lab, at);
   const state =
     at === undefined
@@ -54,7 +56,9 @@ export function createLabSource(
     async readStory(subject, task) {
       lab.stateReporter.flush();
       const histories = listHistories(lab);
-      const story = findStory(subject) ?? (await projectStory(histories, { includesDemo: false }, task));
+      const story =
+        findStory(subject) ??
+        (await projectStory(histories, { includesDemo: false, pinned: listNotedPositions(lab) }, task));
       return selectSteps(story, (step) =>
         histories.some(({ first, last }) => isStepWithin(step, first, last)),
       );

@@ -50,6 +50,7 @@ export class StateReporter {
   readonly #lab: ObservedLab;
   readonly #unsubscribe: Cancel;
   #due: Extent | undefined;
+  #areGroupsDue = false;
   #isClosed = false;
   #pauseEndMs = 0;
   #cancelTimer: Cancel | undefined;
@@ -71,6 +72,7 @@ export class StateReporter {
   /** Reports the differences once the current operation is complete. */
   request(extent: Extent = 'all'): void {
     if (this.#isClosed) return;
+    this.#areGroupsDue = true;
     const isScheduled = this.#due !== undefined;
     if (this.#due !== 'all') this.#due = extent;
     if (isScheduled) return;
@@ -95,6 +97,11 @@ export class StateReporter {
     this.#reportGroups();
     const endMs = clock.monotonicMs();
     this.#pauseEndMs = endMs + (endMs - startMs) * PAUSE_FACTOR;
+  }
+
+  /** Reports the groups without waiting for the pause. No other event records their offsets, which a live view may be about to show. */
+  flushGroups(): void {
+    if (this.#areGroupsDue && !this.#isClosed) this.#reportGroups();
   }
 
   close(): void {
@@ -154,6 +161,7 @@ export class StateReporter {
   }
 
   #reportGroups(): void {
+    this.#areGroupsDue = false;
     const { bus, cluster, history, workspaces } = this.#lab;
     const recorded = history.cluster.groups;
     const groups = cluster.metadata

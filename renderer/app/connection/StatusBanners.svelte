@@ -19,7 +19,7 @@
   let isBrokerFallbackDismissed = $state(false);
   let isCorruptionDismissed = $state(false);
   let isRestoreDismissed = $state(false);
-  const restoreProblems = $derived(opener.savedRun.value?.problems ?? []);
+  const restoreProblems = $derived(opener.savedRuns.value?.problems ?? []);
   const hasLeftovers = $derived(Boolean(session.lab?.remoteLeftovers));
   let areLeftoversShown = $derived(hasLeftovers);
   let dismissedKeptTopic = $state('');

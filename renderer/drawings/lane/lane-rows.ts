@@ -188,7 +188,9 @@ function drawWaitingRange(
 /** Draws a tab per segment if the lane shows more than one. */
 export function drawSegmentTabs(context: LaneContext, y: number): MarkGroup[] {
   const { columns, endX } = context.columns;
-  const starts = columns.filter((column, index) => index === 0 || column.startsSegment);
+  const starts = columns
+    .filter((column, index) => index === 0 || column.startsSegment)
+    .filter(({ batch }) => batch === null || batch.segment >= 0);
   if (starts.length < 2) return [];
   return starts.map((start, index) => {
     const x = start.x;

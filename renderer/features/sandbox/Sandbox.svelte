@@ -40,7 +40,7 @@
   <Button kind="quiet" size="small" disabled={cursor.isPast} onclick={() => (isSuggestionsOpen = true)}
     >{text.t('sandbox.suggestions')}</Button
   >
-  {#if opener.savedRun.value?.file && recipes.step.value === null}
+  {#if opener.savedRuns.value?.files[0] && recipes.step.value === null}
     <Button kind="quiet" size="small" onclick={() => void opener.showSavedRun()}
       >{text.t('savedRun.replay')}</Button
     >

@@ -54,7 +54,7 @@ export const settingsEn = {
   'reset.warning': 'Resetting stops everything that runs in the lab and permanently deletes:',
   'reset.topics': 'All topics and their records in {directory}, including those of external clients',
   'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
-  'reset.history': 'The timeline, the demo run and the previous sandbox run',
+  'reset.history': 'The timeline, the demo run and the saved sandbox runs',
   'reset.progress': 'Also delete my lesson progress',
   'reset.kept': 'Settings, exported files and logs opened from other folders are kept.',
   'reset.confirm': 'Delete and reset',

@@ -56,7 +56,7 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'reset.warning': '실행 중인 작업을 모두 멈추고 다음 항목을 영구 삭제합니다.',
   'reset.topics': '{directory} 폴더의 모든 토픽과 레코드(외부 클라이언트가 쓴 것 포함)',
   'reset.clients': '모든 프로듀서 프로세스, transactional.id, 컨슈머 그룹, 커밋된 오프셋',
-  'reset.history': '타임라인, 데모 실행 기록, 이전 샌드박스 실행',
+  'reset.history': '타임라인, 데모 실행 기록, 저장된 샌드박스 실행',
   'reset.progress': '학습 진도도 삭제',
   'reset.kept': '설정, 내보낸 파일, 다른 폴더에서 연 로그는 그대로 유지됩니다.',
   'reset.confirm': '삭제하고 초기화',

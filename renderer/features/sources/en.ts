@@ -31,15 +31,13 @@ export const sourcesEn = {
   'source.snapshot.hint': 'A .fence file, read-only',
   'source.openSample': 'Open the sample logs',
   'source.sample.hint': 'From Apache Kafka; orders-2 has a blocked LSO',
-  'savedRun.title': 'Previous sandbox run',
-  'savedRun.hint': 'Saved {time}',
+  'savedRun.title': 'Sandbox run, {time}',
   'savedRun.replay': 'Replay the previous run',
   'savedRun.export': 'Export the previous run instead',
   'savedRun.problem': 'Part of the sandbox could not be restored. Its logs and notes are kept.',
   'savedRun.problem.notSaved':
-    'The last run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving it. If a previous run is offered, it is an older one.',
-  'savedRun.problem.corrupt':
-    'The previous run cannot be replayed, because its file is corrupt or unreadable.',
+    'The last run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving it. Earlier runs are kept. Clients that were added while the disk was full may be missing.',
+  'savedRun.problem.corrupt': 'The last run cannot be replayed, because its file is corrupt or unreadable.',
   'savedRun.problem.clients': 'The saved settings of some clients are corrupt. Add those clients again.',
   'source.disconnect': 'Disconnect from {name}',
   'source.readOnly': 'read-only',

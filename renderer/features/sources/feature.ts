@@ -21,7 +21,7 @@ export const createSourcesFeature: FeatureFactory = (labWindow, { t }) => {
     views: [
       { view: source.opened, invalidatedBy: ['opened'] },
       { view: opener.recent },
-      { view: opener.savedRun },
+      { view: opener.savedRuns },
       { view: source.time, followsSource: true },
       { view: source.state, followsSource: true, invalidatedBy: ['log'] },
     ],

@@ -33,14 +33,13 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.snapshot.hint': '.fence 파일, 읽기 전용',
   'source.openSample': '예제 로그 열기',
   'source.sample.hint': '실제 Kafka 로그, orders-2의 LSO가 멈춘 상태',
-  'savedRun.title': '이전 샌드박스 실행',
-  'savedRun.hint': '{time}에 저장됨',
+  'savedRun.title': '샌드박스 실행, {time}',
   'savedRun.replay': '이전 실행 다시 보기',
   'savedRun.export': '이전 실행 내보내기',
   'savedRun.problem': '샌드박스의 일부를 복원하지 못했습니다. 로그와 메모는 그대로 있습니다.',
   'savedRun.problem.notSaved':
-    'Fencepost가 강제 종료되었거나 저장할 디스크 공간 또는 시간이 부족해 마지막 실행을 다시 볼 수 없습니다. 이전 실행이 표시된다면 그보다 앞선 실행입니다.',
-  'savedRun.problem.corrupt': '파일이 손상되었거나 읽을 수 없어 이전 실행을 다시 볼 수 없습니다.',
+    'Fencepost가 강제 종료되었거나 저장할 디스크 공간 또는 시간이 부족해 마지막 실행을 다시 볼 수 없습니다. 그보다 앞선 실행은 남아 있습니다. 디스크가 가득 찬 동안 추가한 클라이언트는 빠져 있을 수 있습니다.',
+  'savedRun.problem.corrupt': '파일이 손상되었거나 읽을 수 없어 마지막 실행을 다시 볼 수 없습니다.',
   'savedRun.problem.clients':
     '일부 클라이언트의 저장된 설정이 손상되었습니다. 해당 클라이언트를 다시 추가하세요.',
   'source.disconnect': '{name} 연결 끊기',

@@ -26,7 +26,7 @@ export interface SourceChoice {
   readonly close?: { readonly label: string; readonly run: () => void };
 }
 
-/** Returns the lab, the remote cluster if one is connected, the sandbox's previous run, and the opened directories and snapshots. */
+/** Returns the lab, the remote cluster if one is connected, the sandbox's saved runs, and the opened directories and snapshots. */
 export function listSources(labWindow: LabWindow, t: Translator['t']): readonly SourceChoice[] {
   const { source, session } = labWindow;
   const attempt = (action: () => Promise<unknown>) => () => void labWindow.attempt(action);
@@ -59,14 +59,16 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
       },
     });
   }
-  const saved = labWindow.opener.savedRun.value?.file;
-  if (saved && !source.opened.value.some(({ name }) => name === saved.name)) {
+  for (const saved of labWindow.opener.savedRuns.value?.files ?? []) {
+    if (source.opened.value.some(({ name }) => name === saved.name)) continue;
     choices.push({
-      id: 'saved',
-      title: t('savedRun.title'),
-      hint: t('savedRun.hint', { time: formatDateTime(saved.savedAtMs).slice(0, 'YYYY-MM-DD hh:mm'.length) }),
+      id: saved.path,
+      title: t('savedRun.title', {
+        time: formatDateTime(saved.savedAtMs).slice(0, 'YYYY-MM-DD hh:mm'.length),
+      }),
+      hint: saved.name,
       icon: History,
-      run: () => void labWindow.opener.showSavedRun(),
+      run: () => void labWindow.opener.showSavedRun(saved),
     });
   }
   for (const { id, name, path, archive } of source.opened.value) {

@@ -3,7 +3,7 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
-import type { SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
+import type { SavedRunsView } from '#core/lab-api/views/snapshot-views.ts';
 import type { Area } from '../../app/areas.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
@@ -43,9 +43,9 @@ export class SourceOpener {
   readonly extraction = new BackgroundJob();
   /** The recently opened paths, newest first. The native menu and other windows change them without an event. */
   readonly recent = new LiveView<readonly string[]>([], () => this.#window.session.call('recent.list', null));
-  /** The sandbox's run before this launch. */
-  readonly savedRun = new LiveView<SavedRunView | null>(null, () =>
-    this.#window.session.call('snapshots.describeSavedRun', null),
+  /** The sandbox's runs before this launch. */
+  readonly savedRuns = new LiveView<SavedRunsView | null>(null, () =>
+    this.#window.session.call('snapshots.listSavedRuns', null),
   );
 
   /** Tail of the queue that serialises open operations. */
@@ -125,9 +125,8 @@ export class SourceOpener {
     });
   }
 
-  /** Shows the sandbox's previous run, opening it if necessary. Returns true if it is shown. */
-  async showSavedRun(): Promise<boolean> {
-    const file = this.savedRun.value?.file;
+  /** Shows a saved run, by default the latest, opening it if necessary. Returns true if it is shown. */
+  async showSavedRun(file = this.savedRuns.value?.files[0]): Promise<boolean> {
     if (!file) return false;
     const { source } = this.#window;
     const opened = source.opened.value.find(({ name }) => name === file.name);

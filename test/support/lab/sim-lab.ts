@@ -92,7 +92,7 @@ export class SimLab {
 
   /** Stops the lab and saves its run, unless it has stopped, and starts another on the same data directory. */
   async relaunch(): Promise<void> {
-    if (!this.lab.isStopped) await this.settle(this.lab.stop()).then(() => this.lab.savedRun?.save());
+    if (!this.lab.isStopped) await this.settle(this.lab.stop()).then(() => this.lab.savedRuns?.save());
     this.lab = await this.settle(this.#launch());
   }
 

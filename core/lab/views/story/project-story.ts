@@ -48,11 +48,12 @@ const REPLICA_MOMENTS: readonly MomentNarration['name'][] = ['broker', 'leader',
  */
 export async function projectStory(
   histories: readonly History[],
-  { includesDemo }: { readonly includesDemo: boolean },
+  { includesDemo, pinned = [] }: { readonly includesDemo: boolean; readonly pinned?: readonly Seq[] },
   task: YieldingTask,
 ): Promise<Story> {
   const { chosen, isPartial } = chooseMoments(
     histories.flatMap(listMoments).filter(({ isOfDemo }) => includesDemo || !isOfDemo),
+    pinned,
   );
   const steps: StoryStep[] = [];
   const explained = new Set<string>();

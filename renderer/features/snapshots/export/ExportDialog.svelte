@@ -147,7 +147,7 @@
         </div>
       {/if}
     </div>
-    {#if source.isLive && snapshots.run !== 'demo' && opener.savedRun.value?.file && !job.isRunning}
+    {#if source.isLive && snapshots.run !== 'demo' && opener.savedRuns.value?.files[0] && !job.isRunning}
       <Button onclick={() => void exportSavedRun()}>{t('savedRun.export')}</Button>
     {/if}
     <Button

@@ -36,7 +36,10 @@
 {/snippet}
 
 {#snippet producer(process: ProcessView | undefined, role = '')}
-  {@const name = t('figure.producerName', { id: process ? toProcessLabel(process.id) : role })}
+  {@const name = t('story.subject', {
+    role: process?.role ?? 'producer',
+    client: process ? toProcessLabel(process.id) : role,
+  })}
   {@const outcome = process && describeOutcome(process, t)}
   <section
     class={['card', process ? compareEpoch(process) : 'absent', { unused: !process && !role }]}

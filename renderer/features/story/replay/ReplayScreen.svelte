@@ -81,7 +81,12 @@
       </div>
       <Panel
         title={t('stepper.step', { step: shownIndex + 1, count: steps.length })}
-        subtitle={story?.isPartial ? t('replay.partial') : undefined}
+        subtitle={[
+          story?.isPartial && t('replay.partial'),
+          source.view?.partitionCount === 0 && t('replay.noLogs'),
+        ]
+          .filter(Boolean)
+          .join(' ')}
         known={replay.shown.known}
         isFilled
       >

@@ -6,6 +6,7 @@ export const replayEn = {
   'replay.next': 'Next',
   'replay.restart': 'Replay from the start',
   'replay.partial': 'Some steps of the original run are not included.',
+  'replay.noLogs': 'This file has no logs, so only recorded writes are drawn.',
   'replay.partway': 'Partway through step {step}',
   'replay.partway.body':
     'The diagram shows the position on the timeline. At the end of this step: {headline}',

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { SAVED_LOG_BYTES_MAX } from '#core/lab/export/saved-run.ts';
+import { SAVED_LOG_BYTES_MAX, SAVED_RUNS_MAX } from '#core/lab/export/saved-runs.ts';
 import { toRunDraftKey } from '#core/lab-api/views/story-views.ts';
 import { listLanes } from '../../../../renderer/features/story/step-notes.ts';
 import { USED_TOPIC } from '../../../support/lab/lab-user.ts';
@@ -12,9 +12,9 @@ import { readEntries } from '../../../support/snapshot/edit-archive.ts';
 import { readReplayPage } from '../../../support/snapshot/replay-page.ts';
 
 const SHORT = { transactions: 5 };
-const describeSaved = async ({ calls }: ReplayLab) => calls['snapshots.describeSavedRun'](null);
+const describeSaved = async ({ calls }: ReplayLab) => calls['snapshots.listSavedRuns'](null);
 const getSavedPath = async (driver: ReplayLab) =>
-  requireNonNull((await describeSaved(driver)).file, 'a saved run').path;
+  requireNonNull((await describeSaved(driver)).files[0], 'a saved run').path;
 const listClients = async ({ calls }: ReplayLab) =>
   (await calls['producers.list']({})).value.map(({ id, state, settings }) => ({ id, state, settings }));
 const listHeadlines = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
@@ -72,7 +72,8 @@ test.each([1, 3] as const)(
     );
     expect(await listClients(driver)).toEqual([{ ...client, id: 'B', state: 'dead' }]);
 
-    // A launch in which nothing happens keeps the run.
+    // A launch in which the sandbox is not used has no run of its own.
+    await driver.user.runExternalApp();
     await driver.relaunch();
     expect(await driver.read(await driver.open(await getSavedPath(driver)))).toEqual(replay);
     await sim.settle((await sim.lab.processes.restart(sim.lab.processes.get('B'))).ready);
@@ -93,6 +94,9 @@ test.each([
 ])('keeps the run within its size limit if the topic %s exceeds it', async (topic, expected) => {
   const driver = await startUsedLab(SHORT);
   await fillBeyondLimit(driver, topic);
+  // The lab records only some requests of such a load, so it cannot count their records.
+  await driver.sim.waitFor(() => expect(driver.sim.lab.history.gaps.list()).not.toEqual([]));
+  expect(listHeadlines(await driver.read())).toContain(`The writes to ${topic} continued.`);
   await driver.relaunch();
   const path = await getSavedPath(driver);
   const names = [...(await readEntries(path)).keys()];
@@ -104,6 +108,8 @@ test.each(['a full disk', 'its deadline'])(
   'keeps the earlier run, and reports once that %s ended a save',
   async (cause) => {
     const driver = await startUsedLab(SHORT);
+    await driver.relaunch();
+    await driver.user.killAndRestart(await driver.user.startProducer());
     const { lab } = driver.sim;
     const earlier = fs.readFileSync(await getSavedPath(driver));
     await driver.sim.settle(lab.stop());
@@ -111,15 +117,29 @@ test.each(['a full disk', 'its deadline'])(
       vi.spyOn(lab.platform.disk, 'replace').mockImplementationOnce(() => {
         throw Object.assign(new Error('full'), { code: 'ENOSPC', syscall: 'write' });
       });
-    await lab.savedRun?.save(cause === 'its deadline' ? AbortSignal.abort() : undefined);
+    await lab.savedRuns?.save(cause === 'its deadline' ? AbortSignal.abort() : undefined);
     await driver.relaunch();
     expect((await describeSaved(driver)).problems).toEqual(['notSaved']);
     expect(fs.readFileSync(await getSavedPath(driver))).toEqual(earlier);
-    expect(await listClients(driver)).toHaveLength(2);
+    expect(await listClients(driver)).toHaveLength(3);
     await driver.relaunch();
     expect((await describeSaved(driver)).problems).toEqual([]);
   },
 );
+
+test('keeps an experiment until later runs exceed the limit', async () => {
+  const driver = await startUsedLab(SHORT);
+  await driver.relaunch();
+  const path = await getSavedPath(driver);
+  const experiment = fs.readFileSync(path);
+  for (let count = 0; count < SAVED_RUNS_MAX; count++) {
+    expect(fs.readFileSync(path).equals(experiment)).toBe(true);
+    await driver.user.commitRoutinely(await driver.user.startProducer(), 1);
+    await driver.relaunch();
+  }
+  expect((await describeSaved(driver)).files).toHaveLength(SAVED_RUNS_MAX);
+  expect(fs.existsSync(path)).toBe(false);
+});
 
 test('starts with its logs, and reports a corrupt run and corrupt clients', async () => {
   const driver = await startUsedLab(SHORT);
@@ -128,7 +148,7 @@ test('starts with its logs, and reports a corrupt run and corrupt clients', asyn
   fs.truncateSync(path, fs.statSync(path).size >> 1);
   fs.writeFileSync(`${driver.sim.lab.directory}/fencepost-clients.json`, '{"clients":[');
   await driver.relaunch();
-  expect(await describeSaved(driver)).toEqual({ file: null, problems: ['clients', 'corrupt'] });
+  expect(await describeSaved(driver)).toEqual({ files: [], problems: ['clients', 'corrupt'] });
   expect(driver.sim.lab.cluster.metadata.partition({ topic: USED_TOPIC, partition: 0 })?.logEndOffset).toBe(
     3,
   );
@@ -146,6 +166,6 @@ test('keeps the saved run and the clients out of an export of the data directory
   await driver.sim.settle(lab.reset({ includeProgress: false }));
   expect(lab.opened.list().map(({ id }) => id)).toEqual([source]);
   await driver.relaunch();
-  expect(await describeSaved(driver)).toEqual({ file: null, problems: [] });
+  expect(await describeSaved(driver)).toEqual({ files: [], problems: [] });
   expect(await listClients(driver)).toEqual([]);
 });

@@ -73,6 +73,12 @@ it('draws a rejected write between the offsets where the log ended, and omits on
   expect(barrier).toEqual([]);
 });
 
+it('names no segment for offsets whose segment is unknown', () => {
+  const view = lane([batch(0, { segment: -1 }), batch(1, { segment: 1 }), batch(2, { segment: 2 })]);
+  const names = collectTexts(collectMarks(layoutLane(view, OPTIONS))).filter((text) => text.endsWith('.log'));
+  expect(names).toEqual(['1.log', '2.log']);
+});
+
 it('shades only the offsets between the LSO and the high watermark', () => {
   const listWidths = (lastStableOffset: number, highWatermark: number) =>
     collectMarks(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { findStepIndex, STORY_LIMITS, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
 import { listLanes } from '../../../../../renderer/features/story/step-notes.ts';
 import { USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
@@ -94,13 +94,27 @@ test('keeps the faults that precede the retained events, also when the snapshot 
   expect(await readRange({ toMs: fromMs })).toEqual([...EARLY_FAULTS, ...listKill('B')]);
 });
 
-test('does not let a fault that repeats displace a kill', async () => {
-  const driver = await startUsedLab({ transactions: 0 });
+test('does not let a fault that repeats displace a kill or the position of a note', async () => {
+  const driver = await startUsedLab({ transactions: 20 });
+  const { bus, startedAtMs, cluster } = driver.sim.lab;
+  const note = { seq: bus.seq, text: 'Here' };
+  const logEndOffset = cluster.metadata.partition({ topic: USED_TOPIC, partition: 1 })?.logEndOffset;
+  const key = toRunDraftKey('lab', startedAtMs);
+  await driver.calls['snapshots.saveDraft']({
+    key,
+    title: '',
+    description: '',
+    notes: [note],
+    editedAtMs: 0,
+    isExported: false,
+  });
+  await driver.user.commitRoutinely('B', 20);
   const action = { kind: 'delay', delayMs: 1 } as const;
   await driver.calls['faults.add']({ match: { api: 'EndTxn' }, action, when: { kind: 'always' } });
   await driver.user.commitRoutinely('B', 1_000);
   const replay = await driver.read();
   expect(listFaults(replay).slice(0, EARLY_FAULTS.length)).toEqual(EARLY_FAULTS);
+  expect(listLanes(replay.steps[findStepIndex(replay, note.seq)]?.scene)[1]).toMatchObject({ logEndOffset });
   expect(replay.steps.length).toBeLessThanOrEqual(STORY_LIMITS.steps);
   expect(driver.sim.lab.excerpts.flatMap(({ events }) => events).length).toBeLessThanOrEqual(8_000);
 });

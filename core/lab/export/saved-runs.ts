@@ -1,0 +1,206 @@
+/**
+ * Keeps the sandbox's experiment over a relaunch. A rejected write is in no log, so without the recorded events the evidence of a
+ * fencing would be lost.
+ */
+import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
+import type { Scope } from '#core/base/scope.ts';
+import { Task } from '#core/base/task.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import { isEpochError } from '#core/history/handlers/producer-responses.ts';
+import type {
+  SavedRunProblem,
+  SavedRunsView,
+  SnapshotSelection,
+} from '#core/lab-api/views/snapshot-views.ts';
+import { verifyArchive } from '#core/snapshot/archive/read-archive.ts';
+import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
+import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+import { restoreClients } from '../sandbox/saved-clients.ts';
+import { readSandboxText } from './drafts.ts';
+import type { SnapshotPlatform } from './export-source.ts';
+import { SnapshotService, type SnapshotServiceContext } from './snapshot-service.ts';
+
+/** Matches a run's file, and one that was set aside as corrupt. The highest number is the latest. */
+const RUN_FILE = /^fencepost-run-(\d{1,9})\.fence(\.corrupt)?$/;
+/** Exists while a run is not saved. It is empty, so that it can also be created on a full disk. */
+const UNSAVED_FILE = 'fencepost-run.unsaved';
+/** Several runs are kept, so that a short visit does not replace a long experiment. */
+export const SAVED_RUNS_MAX = 5;
+const TOTAL_BYTES_MAX = 128 * 1024 * 1024;
+/** Limits the logs of a saved run, and with them the time that quitting takes. The format limits its events and requests. */
+export const SAVED_LOG_BYTES_MAX = 32 * 1024 * 1024;
+const EVERYTHING: SnapshotSelection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+
+/** The sandbox's clients and log snapshots of its latest runs, all stored beside the cluster's logs. */
+export class SavedRuns {
+  readonly #lab: LabContext & SnapshotServiceContext;
+  readonly #host: SnapshotPlatform;
+  readonly #directory: string;
+  #problems: SavedRunProblem[] = [];
+  #verified: Promise<void> | undefined;
+  #hasRun = false;
+
+  /** Restores the clients, and follows the lab until `scope` is closed. */
+  constructor(
+    lab: LabContext & SnapshotServiceContext,
+    host: SnapshotPlatform,
+    directory: string,
+    scope: Scope,
+  ) {
+    this.#lab = lab;
+    this.#host = host;
+    this.#directory = directory;
+    if (lab.platform.disk.exists(`${directory}/${UNSAVED_FILE}`)) this.#problems.push('notSaved');
+    this.#setUnsaved(false);
+    const clients = restoreClients(lab, directory);
+    if (!clients.isComplete) this.#problems.push('clients');
+    scope.add(clients.stop);
+    scope.add(
+      lab.bus.subscribe((event) => {
+        if (this.#hasRun || !isExperiment(event, lab)) return;
+        this.#hasRun = true;
+        this.#setUnsaved(true);
+      }),
+    );
+  }
+
+  /** Returns the saved runs and what could not be restored. The first call verifies the latest, and sets it aside if it is corrupt. */
+  async list(): Promise<SavedRunsView> {
+    this.#verified ??= this.#verifyLatest();
+    await this.#verified;
+    const files = this.#listFiles().flatMap(({ path, name, stat, isCorrupt }) =>
+      isCorrupt ? [] : { path, name, savedAtMs: stat.modifiedMs },
+    );
+    return { files, problems: [...this.#problems] };
+  }
+
+  /** Returns true for a path that `list` returns. */
+  has(path: string): boolean {
+    return this.#listFiles().some((file) => file.path === path);
+  }
+
+  /**
+   * Saves the run of the stopped lab, if the user made an experiment, and deletes the runs beyond the limits. It never rejects: after a
+   * failure or `signal`, the next launch reports that this run is missing.
+   */
+  async save(signal?: AbortSignal): Promise<void> {
+    if (!this.#hasRun) return;
+    const isSaved = await this.#write(signal).then(
+      () => true,
+      () => false,
+    );
+    this.#setUnsaved(!isSaved);
+    let totalBytes = 0;
+    for (const [index, { path, stat }] of this.#listFiles().entries()) {
+      totalBytes += stat.size;
+      if (index >= SAVED_RUNS_MAX || (index > 0 && totalBytes > TOTAL_BYTES_MAX)) this.#removeFile(path);
+    }
+  }
+
+  /** Closes and deletes the saved runs, and forgets the current one. */
+  clear(): void {
+    for (const { path } of this.#listFiles()) this.#removeFile(path);
+    this.#setUnsaved(false);
+    this.#hasRun = false;
+    this.#problems = [];
+  }
+
+  /** Returns the latest first. */
+  #listFiles() {
+    const { disk } = this.#lab.platform;
+    return (ignoreDiskError(() => disk.list(this.#directory)) ?? [])
+      .flatMap(({ name }) => {
+        const path = `${this.#directory}/${name}`;
+        const [, number, suffix] = RUN_FILE.exec(name) ?? [];
+        const stat = number && ignoreDiskError(() => disk.stat(path));
+        return stat
+          ? { name, path, stat, number: Number(number), isCorrupt: suffix !== undefined || !stat.isFile }
+          : [];
+      })
+      .sort((a, b) => b.number - a.number);
+  }
+
+  #removeFile(path: string): void {
+    const { opened, platform } = this.#lab;
+    ignoreDiskError(() => {
+      const realPath = platform.disk.realPath(path);
+      for (const { id } of opened.list()) if (opened.get(id).filePath === realPath) opened.close(id);
+      platform.disk.remove(path);
+    });
+  }
+
+  async #verifyLatest(): Promise<void> {
+    const { disk, clock } = this.#lab.platform;
+    const path = this.#listFiles().find(({ isCorrupt }) => !isCorrupt)?.path;
+    if (path === undefined) return;
+    try {
+      await verifyArchive({ disk, codecs: this.#host.codecs, path, task: new Task({ clock }) });
+    } catch (error) {
+      if (error instanceof InvalidSnapshotError) ignoreDiskError(() => disk.rename(path, `${path}.corrupt`));
+      else if (!isDiskError(error)) throw error;
+      this.#problems.push('corrupt');
+    }
+  }
+
+  async #write(signal: AbortSignal | undefined): Promise<void> {
+    const { disk, clock } = this.#lab.platform;
+    const task = new Task({ clock, signal });
+    const story = await (await this.#lab.getSource({})).readStory('sandbox', task);
+    if (!story?.steps.length) return;
+    const selection = await this.#select(task);
+    // An export cannot be written into a log directory.
+    const folder = this.#host.createTempDirectory();
+    const name = `fencepost-run-${(this.#listFiles()[0]?.number ?? 0) + 1}.fence`;
+    const path = `${folder}/${name}`;
+    try {
+      // The lab's own service was closed with it.
+      await new SnapshotService(this.#lab, this.#host).export(selection, {
+        path,
+        control: { signal },
+        run: 'sandbox',
+        story: readSandboxText(this.#lab),
+        scenario: null,
+      });
+      disk.replace(`${this.#directory}/${name}`, disk.readFile(path));
+    } finally {
+      await disk.removeAsync(folder);
+    }
+  }
+
+  /** Selects every topic or, if those are too large, the ones of the sandbox's own clients, or else no logs. */
+  async #select(task: Task): Promise<SnapshotSelection> {
+    const partitions = await this.#lab.logs.listPartitions(task);
+    if (sumSizeBytes(partitions) <= SAVED_LOG_BYTES_MAX) return EVERYTHING;
+    const used = this.#lab.history.processes
+      .list()
+      .flatMap(({ workspace, settings }) =>
+        workspace === 'sandbox' ? [settings.topic, settings.consumer?.topic] : [],
+      );
+    const kept = partitions.filter(({ topic, isInternal }) => isInternal || used.includes(topic));
+    const topics = [...new Set(kept.flatMap(({ topic, isInternal }) => (isInternal ? [] : topic)))];
+    return topics.length > 0 && sumSizeBytes(kept) <= SAVED_LOG_BYTES_MAX
+      ? { ...EVERYTHING, topics }
+      : { ...EVERYTHING, parts: ['timeline', 'frames'] };
+  }
+
+  #setUnsaved(isUnsaved: boolean): void {
+    const { disk } = this.#lab.platform;
+    const path = `${this.#directory}/${UNSAVED_FILE}`;
+    ignoreDiskError(() => (isUnsaved ? disk.open(path, 'write').close() : disk.remove(path)));
+  }
+}
+
+/** Returns true for a sandbox client, a fault, or the fencing of an external client. The ordinary traffic of an application is none. */
+function isExperiment({ type, data }: AnyEvent, { workspaces }: LabContext): boolean {
+  switch (type) {
+    case 'process.configured':
+      return data.workspace === 'sandbox';
+    case 'broker.stateChanged':
+      return data.state === 'crashed' || data.state === 'paused' || data.state === 'stopped';
+    case 'produce.rejected':
+      return isEpochError(data.errorCode) && !workspaces.isLabClient(data.clientId ?? '');
+    default:
+      return type === 'fault.added';
+  }
+}
