@@ -1,6 +1,7 @@
 /** Separates the current run of the demo from the sandbox, which share the lab's cluster and history. */
 
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import { isExternalProcess } from '#core/lab-api/process-id.ts';
@@ -10,6 +11,7 @@ import { listNames } from '#core/snapshot/scope/names.ts';
 import { listEventNames } from '#core/snapshot/scope/narrow-history.ts';
 import type { NameSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { LabContext } from '../runs/lab-context.ts';
+import { listCreatedTopics } from '../sandbox/created-topics.ts';
 import { findHistory, listHistories, type Recording } from '../sources/recording.ts';
 import { listMoments } from '../views/story/list-moments.ts';
 
@@ -53,7 +55,10 @@ function findDemoScope(lab: LabContext, { topic, transactionalId, startedAtMs }:
   };
 }
 
-/** The sandbox shows external clients with their topics, so it has everything that the demo does not own. */
+/**
+ * The sandbox's run has the topics of the experiment, and omits applications that only share the broker. If it has none of its own, or
+ * runs on a copy of a log snapshot, it has everything that the demo does not own.
+ */
 function findSandboxScope(lab: LabContext): RunScope {
   const { cluster } = lab.history;
   const histories = listHistories(lab);
@@ -69,24 +74,61 @@ function findSandboxScope(lab: LabContext): RunScope {
           findHistory(lab, event.seq)?.cluster.transactionalIds.get(name, event.seq)?.workspace === 'demo',
     );
   const startSeq = Math.min(...histories.map((history) => findSandboxStart(history, includesTopic)));
-  const topics = new Set([...owners.keys(), ...lab.cluster.metadata.topics().map(({ name }) => name)]);
-  return {
+  const used = listUsedTopics(lab, events);
+  const isEverything = used.size === 0 || lab.copy !== undefined;
+  const all = new Set([...owners.keys(), ...lab.cluster.metadata.topics().map(({ name }) => name)]);
+  const clients = isEverything ? ['sandbox', 'external'] : ['sandbox'];
+  const scope = {
     afterSeq: events.findLast((event) => event.seq < startSeq && isOfDemo(event))?.seq ?? 0,
-    topics: [...topics].filter((topic) => includesTopic(topic) && !isInternalTopic(topic)),
+    topics: [...(isEverything ? all : used)].filter(
+      (topic) => includesTopic(topic) && !isInternalTopic(topic),
+    ),
+    transactionalIds: [],
+    ownsEvent: (event: AnyEvent) =>
+      (event.type === 'fault.added' || clients.includes(findWorkspace(lab, event) ?? '')) && !isOfDemo(event),
+  };
+  if (!isEverything) return scope;
+  return {
+    ...scope,
     transactionalIds: cluster.transactionalIds
       .values()
       .flatMap(({ transactionalId, workspace }) => (workspace === 'demo' ? [] : transactionalId)),
     groupIds: cluster.groups.values().map(({ groupId }) => groupId),
-    ownsEvent: (event) =>
-      (event.type === 'fault.added' || findWorkspace(lab, event) === 'sandbox') && !isOfDemo(event),
   };
 }
 
-/** Returns the workspace of the client that an event is about. */
+/** Returns the topics that the sandbox created or its clients use, and those of the external clients that a fault or a fencing hit. */
+function listUsedTopics(lab: LabContext, events: readonly AnyEvent[]): ReadonlySet<string> {
+  const hit = new Set(
+    events.flatMap(({ type, data }) =>
+      type === 'fault.applied' || (type === 'produce.rejected' && isEpochError(data.errorCode))
+        ? [data.clientId]
+        : [],
+    ),
+  );
+  const uses = events.filter(({ type, data }) =>
+    type === 'process.configured'
+      ? data.workspace === 'sandbox'
+      : type === 'frame.exchanged' &&
+        ['Produce', 'Fetch'].includes(data.api) &&
+        hit.has(data.clientId) &&
+        !lab.workspaces.isLabClient(data.clientId ?? ''),
+  );
+  const earlier = listHistories(lab)
+    .flatMap(({ processes, first }) => processes.list(first))
+    .flatMap(({ workspace, settings }) => (workspace === 'sandbox' ? settings : []));
+  const named = listNames([uses.map(({ data }) => data), earlier]);
+  return new Set([
+    ...listCreatedTopics(lab),
+    ...named.flatMap(([kind, name]) => (kind === 'topic' ? name : [])),
+  ]);
+}
+
+/** Returns the workspace of the client that an event is about, or `external`. */
 function findWorkspace(recording: Recording, { data, seq }: AnyEvent): string | undefined {
   const id = 'process' in data ? data.process : 'clientId' in data && recording.findProcessId(data.clientId);
   if (!id) return undefined;
-  return isExternalProcess(id) ? 'sandbox' : findHistory(recording, seq)?.processes.find(id, seq)?.workspace;
+  return isExternalProcess(id) ? 'external' : findHistory(recording, seq)?.processes.find(id, seq)?.workspace;
 }
 
 /** Returns the last workspace of each recorded topic. A topic of the demo that an external client wrote to has moved to the sandbox. */

@@ -48,6 +48,8 @@ export interface LabContext extends ObservedLab, Recording {
   writeSeedRecords(topic: string, records: readonly PartitionedRecord[]): Promise<void>;
   /** Returns the retained events, including the latest idle exchanges, oldest first. */
   listEvents(): readonly AnyEvent[];
+  /** Set while the lab runs on a copy of a log snapshot. */
+  readonly copy: object | undefined;
   /** Starts reading a topic with the lab's consumers. */
   watch(topic: string): void;
 }

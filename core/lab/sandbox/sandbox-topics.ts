@@ -9,6 +9,7 @@ import type { LabProcess } from '../clients/producers/lab-process.ts';
 import type { Lab } from '../lab.ts';
 import { requireRunningBroker } from '../sources/cluster.ts';
 import type { LabState } from '../sources/lab-state.ts';
+import { rememberCreatedTopic } from './created-topics.ts';
 import { TOPIC_DISK_LIMITS } from './disk-limits.ts';
 
 const DEFAULT_PARTITIONS = 2;
@@ -54,6 +55,7 @@ export async function createSandboxTopic(
       ...(replication && { 'min.insync.replicas': String(replication.minIsr) }),
     };
     await createTopic(lab, topic, partitions, configs, replication?.replicationFactor);
+    rememberCreatedTopic(lab, topic);
   }
 }
 

@@ -170,7 +170,7 @@ function findCause(history: History, entry: Entry): Cause | undefined {
       const { leadership, previous, partition } = entry;
       const isElection = previous !== undefined && previous.leader !== leadership.leader;
       return isElection && !isInternalTopic(partition.topic)
-        ? { entry, partition, key: 'leader' }
+        ? { entry, partition, key: `leader ${partition.topic}` }
         : undefined;
     }
     case 'copiesRemoved': {

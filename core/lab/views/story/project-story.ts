@@ -62,7 +62,7 @@ export async function projectStory(
   for (const moment of chosen) {
     await task.yieldIfDue();
     const { history } = moment;
-    topic = findTopic(history, moment) ?? topic;
+    topic = findTopic(history, moment, topic);
     const narration = narrate(history, moment);
     if (narration === undefined || JSON.stringify(narration) === previous) continue;
     previous = JSON.stringify(narration);
@@ -87,8 +87,18 @@ export function alignProcessSteps(story: Story, history: History): Story {
   return { ...story, steps: story.steps.map(align) };
 }
 
-function findTopic(history: History, { entry, process, partition }: Moment): string | undefined {
-  return partition?.topic ?? history.processes.find(process ?? '', entry.seq)?.settings.topic;
+/** A change of a broker is drawn on a topic of the sandbox's clients, so that it stays in an export without the other topics. */
+function findTopic(
+  history: History,
+  { entry, process, partition }: Moment,
+  previous: string | undefined,
+): string | undefined {
+  if (entry.kind !== 'brokerChanged')
+    return partition?.topic ?? history.processes.find(process ?? '', entry.seq)?.settings.topic ?? previous;
+  const own = history.processes
+    .list(entry.seq)
+    .flatMap(({ workspace, settings }) => (workspace === 'sandbox' ? settings.topic : []));
+  return own.find((topic) => topic === previous) ?? own.at(-1) ?? previous;
 }
 
 function narrate(history: History, moment: ChosenMoment): MomentNarration | undefined {

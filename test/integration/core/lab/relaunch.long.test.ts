@@ -20,9 +20,9 @@ const listClients = async ({ calls }: ReplayLab) =>
 const listHeadlines = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
   steps.map(({ en }) => en.headline);
 
-/** Relaunches, and checks that the saved run has the same steps and the rejected write. */
+/** Relaunches, and checks that the saved run has the sandbox's steps and the rejected write. */
 async function expectRunToSurvive(driver: ReplayLab) {
-  const before = listHeadlines(await driver.read());
+  const before = listHeadlines(await driver.read()).filter((headline) => !headline.includes('PRIVATE'));
   await driver.relaunch();
   expect((await describeSaved(driver)).problems).toEqual([]);
   const saved = await driver.open(await getSavedPath(driver));

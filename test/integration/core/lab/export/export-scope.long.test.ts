@@ -87,6 +87,8 @@ test.each([1, 3] as const)(
     const inputs: Input[] = [
       { run: 'demo' },
       { run: 'demo', format: 'html' },
+      { run: 'sandbox' },
+      { run: 'sandbox', format: 'html' },
       { ...BY_TOPIC, story },
       { ...BY_TOPIC, story, format: 'html' },
       { ...BY_TOPIC, ...reopened },
@@ -118,6 +120,29 @@ test('the listed names are those in the file', async () => {
       )
       .toEqual([]);
   }
+});
+
+test('the sandbox’s run has its unused topics and a crash, and an application only once a fault has hit it', async () => {
+  const driver = await startUsedLab(USAGE);
+  const { sim, calls, user } = driver;
+  const listTopics = async () =>
+    (await calls['snapshots.listNames']({ ...EVERYTHING, run: 'sandbox' }))?.find(
+      ({ kind }) => kind === 'topic',
+    )?.names;
+  await sim.settle(Promise.resolve(calls['topics.create']({ topic: 'exercise', partitions: 1 })));
+  await user.runExternalApp();
+  for (const call of ['broker.crash', 'broker.start'] as const)
+    await sim.settle(Promise.resolve(calls[call](null)));
+  expect(await listTopics()).toEqual(['exercise', USED_TOPIC]);
+  const { steps } = await driver.read(await driver.open(await driver.export({ run: 'sandbox' })));
+  expect(steps.map(({ en }) => en.headline)).toContain('Broker 1 was killed.');
+  await calls['faults.add']({
+    match: { api: 'EndTxn' },
+    action: { kind: 'delay', delayMs: 1 },
+    when: { kind: 'once' },
+  });
+  await user.runExternalApp();
+  expect(await listTopics()).toEqual([EXTERNAL_APP.topic, 'exercise', USED_TOPIC]);
 });
 
 test('a run has no rehearsal, even one with the same transactional ID before a relaunch', async () => {
