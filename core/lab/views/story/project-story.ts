@@ -61,16 +61,15 @@ export async function projectStory(
   let previous: string | undefined;
   for (const moment of chosen) {
     await task.yieldIfDue();
-    const { history } = moment;
-    topic = findTopic(history, moment, topic);
-    const narration = narrate(history, moment);
+    topic = findTopic(moment, topic);
+    const narration = narrate(moment);
     if (narration === undefined || JSON.stringify(narration) === previous) continue;
     previous = JSON.stringify(narration);
-    const values = { ...narration.values, ...describeEpochRise(history, moment, narration, explained) };
+    const values = { ...narration.values, ...describeEpochRise(moment, narration, explained) };
     steps.push({
       seq: moment.seq,
       narration: { ...narration, values },
-      figure: chooseFigure(history, moment, narration, topic),
+      figure: chooseFigure(moment, narration, topic),
     });
   }
   return createStory('sandbox', steps, isPartial || histories.some(({ isComplete }) => !isComplete));
@@ -89,8 +88,7 @@ export function alignProcessSteps(story: Story, history: History): Story {
 
 /** A change of a broker is drawn on a topic of the sandbox's clients, so that it stays in an export without the other topics. */
 function findTopic(
-  history: History,
-  { entry, process, partition }: Moment,
+  { history, entry, process, partition }: Moment,
   previous: string | undefined,
 ): string | undefined {
   if (entry.kind !== 'brokerChanged')
@@ -101,8 +99,8 @@ function findTopic(
   return own.find((topic) => topic === previous) ?? own.at(-1) ?? previous;
 }
 
-function narrate(history: History, moment: ChosenMoment): MomentNarration | undefined {
-  const { entry, process, seq, summary } = moment;
+function narrate(moment: ChosenMoment): MomentNarration | undefined {
+  const { history, entry, process, seq, summary } = moment;
   if (summary)
     return { kind: 'moment', name: 'routine', values: { ...summary, isCounted: String(summary.isCounted) } };
   const settings = history.processes.find(process ?? '', entry.seq)?.settings;
@@ -151,8 +149,7 @@ function narrate(history: History, moment: ChosenMoment): MomentNarration | unde
   const outcome =
     (clientId === undefined ? null : findWriteOutcome(history, clientId, seq)) ?? describeEntry(moment);
   if (outcome === null) return undefined;
-  const by =
-    outcome.name === 'rejected' && isEpochError(outcome.errorCode) ? findFencer(history, moment) : null;
+  const by = outcome.name === 'rejected' && isEpochError(outcome.errorCode) ? findFencer(moment) : null;
   const { name, ...values } = outcome;
   // The outcome counts only the latest request, whereas a step shows all of a client's consecutive writes.
   if (name === 'stored' && moment.isRoutine)
@@ -177,7 +174,7 @@ function describeEntry({ entry }: Moment): WriteOutcome | null {
 }
 
 /** Returns the client whose InitProducerId caused a rejection, or null. */
-function findFencer(history: History, { entry, seq }: Moment): string | null {
+function findFencer({ history, entry, seq }: Moment): string | null {
   if (entry.kind === 'rejected') return entry.write.fencing?.by ?? null;
   if (entry.kind !== 'coordinatorRejected') return null;
   return (
@@ -186,7 +183,7 @@ function findFencer(history: History, { entry, seq }: Moment): string | null {
 }
 
 /** Returns the transactional ID of the client that a moment is about, if it has one. */
-function findTransactionalId(history: History, { entry, process }: Moment): string | undefined {
+function findTransactionalId({ history, entry, process }: Moment): string | undefined {
   if (entry.kind === 'transactionChanged') return entry.change.transactionalId;
   if (entry.kind === 'appended') return entry.copy.transaction?.transactionalId;
   return history.processes.find(process ?? '', entry.seq)?.settings.transactionalId ?? undefined;
@@ -194,12 +191,11 @@ function findTransactionalId(history: History, { entry, process }: Moment): stri
 
 /** Returns the values that explain the latest rise of an ID's epoch, unless an earlier step or this step's own text has explained it. */
 function describeEpochRise(
-  history: History,
   moment: Moment,
   { name }: MomentNarration,
   explained: Set<string>,
 ): NarrationValues {
-  const latest = history.epochs.list(findTransactionalId(history, moment) ?? '', moment.seq).at(-1);
+  const latest = moment.history.epochs.list(findTransactionalId(moment) ?? '', moment.seq).at(-1);
   const key = `${latest?.producerId} ${latest?.epoch}`;
   if (latest === undefined || latest.epoch === 0 || explained.has(key)) return {};
   explained.add(key);
@@ -207,18 +203,13 @@ function describeEpochRise(
   return { newEpoch: latest.epoch, epochCause: latest.cause, epochBy: toProcessLabel(latest.process) ?? '?' };
 }
 
-function chooseFigure(
-  history: History,
-  moment: Moment,
-  { name }: MomentNarration,
-  topicName: string | undefined,
-): FigureSpec {
-  const { process, partition, seq } = moment;
+function chooseFigure(moment: Moment, { name }: MomentNarration, topicName: string | undefined): FigureSpec {
+  const { history, process, partition, seq } = moment;
   const topic = history.cluster.findTopic(topicName ?? '', seq);
   const clientId = process ? findClientId(history, process) : undefined;
   const clientIds = clientId ? [clientId] : [];
   const own = topicName === undefined ? [] : [{ topic: topicName, partition: partition?.partition ?? 0 }];
-  const transactionalId = findTransactionalId(history, moment);
+  const transactionalId = findTransactionalId(moment);
   const written = [...listTransactionPartitions(history, transactionalId, seq), ...own];
   // Earlier versions did not record the state of topics, without which lanes cannot be drawn.
   if (topic === undefined || SEQUENCE_MOMENTS.includes(name))
@@ -228,7 +219,7 @@ function chooseFigure(
       diagram: 'replicas',
       panels: [{ clientIds: [], topics: [topic.name], partition: partition?.partition ?? 0 }],
     };
-  const concerned = [...listInputPartitions(history, moment), ...written];
+  const concerned = [...listInputPartitions(moment), ...written];
   const topics = listTopics(concerned);
   const partitions = topics.flatMap((each) => {
     const all = history.cluster
@@ -256,7 +247,7 @@ function listTransactionPartitions(
 }
 
 /** Returns the first partitions with records of the topic that a consumer or processor reads. */
-function listInputPartitions(history: History, { entry, process, seq }: Moment): readonly TopicPartition[] {
+function listInputPartitions({ history, entry, process, seq }: Moment): readonly TopicPartition[] {
   const topic = history.processes.find(process ?? '', entry.seq)?.settings.consumer?.topic;
   if (topic === undefined) return [];
   return history.cluster
