@@ -32,7 +32,7 @@ const TOTAL_BYTES_MAX = 128 * 1024 * 1024;
 export const SAVED_LOG_BYTES_MAX = 32 * 1024 * 1024;
 const EVERYTHING: SnapshotSelection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 
-/** The sandbox's clients and log snapshots of its latest runs, all stored beside the cluster's logs. */
+/** The sandbox's clients and log snapshots of its latest runs, all stored in the cluster's directory. */
 export class SavedRuns {
   readonly #lab: LabContext & SnapshotServiceContext;
   readonly #host: SnapshotPlatform;
