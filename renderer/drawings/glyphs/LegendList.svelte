@@ -10,7 +10,6 @@
   }
 
   const ORDER = [
-    'plain',
     'duplicate',
     'open',
     'committed',

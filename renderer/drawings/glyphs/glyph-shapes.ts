@@ -24,31 +24,17 @@ function createSquarePath(x: number, y: number, size: number, radius: number): s
   return `M${x + radius} ${y}h${side}${arc(radius, radius)}v${side}${arc(-radius, radius)}h${-side}${arc(-radius, -radius)}v${-side}${arc(radius, -radius)}z`;
 }
 
+const POST: GlyphShape = { d: 'M2.5 12V3.5L6 0l3.5 3.5V12z', fill: 'ink' };
 const RING: readonly GlyphShape[] = [{ d: createCirclePath(6, 6, 3.8), stroke: 'ink', width: 1.4 }];
 
 export const GLYPH_SHAPES: Readonly<Record<GlyphName, readonly GlyphShape[]>> = {
   plain: [{ d: createCirclePath(6, 6, 2.2), fill: 'ink' }],
   open: [{ d: createCirclePath(6, 6, 4.2), stroke: 'ink', width: 1.6, dash: '2.6 1.8' }],
-  committed: [
-    { d: createSquarePath(1, 1, 10, 2), fill: 'ink' },
-    { d: 'M3.4 6.2l1.9 1.9 3.5-4', stroke: 'cut', width: 1.7 },
-  ],
-  aborted: [
-    { d: createSquarePath(1.6, 1.6, 8.8, 2), stroke: 'ink', width: 1.4 },
-    { d: 'M.8 11.2 11.2 .8', stroke: 'ink', width: 1.7 },
-  ],
-  'marker-commit': [
-    { d: 'M4 11.5V3.8L6 1l2 2.8v7.7z', fill: 'ink' },
-    { d: 'M.5 5.6H4M.5 8.8H4', stroke: 'ink', width: 1.4 },
-  ],
-  'marker-abort': [
-    { d: 'M4.2 11.3V2h3.6v9.3z', stroke: 'ink', width: 1.4 },
-    { d: 'M1.5 4.5l9 4M10.5 4.5l-9 4', stroke: 'ink', width: 1.5 },
-  ],
-  rejected: [
-    { d: createCirclePath(6, 6, 4.6), stroke: 'ink', width: 1.5 },
-    { d: 'M3.2 6h5.6', stroke: 'ink', width: 2 },
-  ],
+  committed: [{ d: 'M1.8 6.4l2.9 3 5.5-6.8', stroke: 'ink', width: 1.8 }],
+  aborted: [{ d: `${createCirclePath(6, 6, 4.5)}M2.9 9.1l6.2-6.2`, stroke: 'ink', width: 1.5 }],
+  'marker-commit': [POST],
+  'marker-abort': [POST, { d: 'M4 9l4-4', stroke: 'cut', width: 1.3 }],
+  rejected: [{ d: 'M2 2l8 8M10 2l-8 8', stroke: 'ink', width: 2.2 }],
   duplicate: [
     { d: createSquarePath(1, 1, 7, 1.5), stroke: 'ink', width: 1.3 },
     { d: createSquarePath(4, 4, 7, 1.5), fill: 'ink' },

@@ -2,7 +2,6 @@
   /** Renders the visible part of a lane as SVG, or on a viewport-sized canvas above 400 marks. */
 
   import { keyBy } from '../../ui/key-by.ts';
-  import Hatches from '../marks/Hatches.svelte';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
   import MarkCanvas from '../marks/MarkCanvas.svelte';
   import Marks from '../marks/Marks.svelte';
@@ -12,7 +11,6 @@
 
   interface Props {
     readonly visiblePart: VisiblePart;
-    readonly hatchId: string;
     readonly animator: LaneAnimator;
     /** Whether records are arriving too fast to animate. */
     readonly isBurst: boolean;
@@ -23,7 +21,7 @@
     readonly scrollLeft: number;
   }
 
-  const { visiblePart, hatchId, animator, isBurst, hasNewMarker, width, scrollLeft }: Props = $props();
+  const { visiblePart, animator, isBurst, hasNewMarker, width, scrollLeft }: Props = $props();
   const scene = $derived(visiblePart.scene);
 </script>
 
@@ -38,10 +36,9 @@
     height={scene.height}
     aria-hidden="true"
   >
-    <Hatches {hatchId} />
-    <Marks marks={scene.background} {hatchId} />
+    <Marks marks={scene.background} />
     {#each keyBy(visiblePart.spans, (group) => group.key) as [key, group] (key)}
-      <g><Marks marks={group.marks} {hatchId} /></g>
+      <g><Marks marks={group.marks} /></g>
     {/each}
     {#each keyBy(visiblePart.blocks, (block) => block.key) as [key, block] (key)}
       <g
@@ -50,26 +47,21 @@
           block.batch.baseOffset,
         )}
       >
-        <Marks marks={block.marks} {hatchId} />
+        <Marks marks={block.marks} />
       </g>
     {/each}
     {#each keyBy(visiblePart.rows, (group) => group.key) as [key, group] (key)}
-      <g><Marks marks={group.marks} {hatchId} /></g>
+      <g><Marks marks={group.marks} /></g>
     {/each}
     {#each scene.flags as flag (`${flag.key} ${scene.cellWidth}`)}
-      <g class="flag" style:transform="translateX({flag.x}px)"><Marks marks={flag.marks} {hatchId} /></g>
+      <g class="flag" style:transform="translateX({flag.x}px)"><Marks marks={flag.marks} /></g>
     {/each}
-    {#if scene.barrier.length > 0}
-      <g><Marks marks={scene.barrier} {hatchId} /></g>
-    {/if}
-    {#each scene.rejections as group (group.key)}
-      <g {@attach group.key === 'rejectionLabels' ? undefined : animator.getAttachment('reject', 0)}>
-        <Marks marks={group.marks} {hatchId} />
+    {#each keyBy(scene.rejections, (group) => group.key) as [key, group] (key)}
+      <g {@attach animator.getAttachment('reject', 0)}>
+        <Marks marks={group.marks} />
       </g>
     {/each}
-    {#if scene.incoming.length > 0}
-      <g class="incoming"><Marks marks={scene.incoming} {hatchId} /></g>
-    {/if}
+    <Marks marks={scene.incoming} />
   </svg>
 {/if}
 
@@ -96,15 +88,5 @@
     transition:
       fill var(--ms-2) var(--settle, 0ms),
       stroke var(--ms-2) var(--settle, 0ms);
-  }
-  @media (prefers-reduced-motion: no-preference) {
-    .incoming {
-      animation: pace 1.6s var(--ease-inout) infinite alternate;
-    }
-  }
-  @keyframes pace {
-    to {
-      transform: translateX(-10px);
-    }
   }
 </style>

@@ -8,7 +8,7 @@
   import { keyBy } from '../../ui/key-by.ts';
   import { getShortcutKey } from '../../ui/shortcuts.ts';
   import { findCellForKey } from './lane-cells.ts';
-  import type { LaneCell, LaneTarget } from './lane-scene.ts';
+  import { type LaneCell, type LaneTarget, OVERSCAN_PX } from './lane-scene.ts';
 
   interface Props {
     /** Name of the partition. */
@@ -84,7 +84,8 @@
   <!-- biome-ignore lint/a11y/useSemanticElements: part of the ARIA grid above -->
   <div role="row" aria-rowindex={1} tabindex="-1" hidden={cells.length === 0}>
     {#each keyBy(cells, (cell) => cell.key) as [key, cell], index (key)}
-      {#if (cell.x + cell.width > view.from && cell.x < view.to) || index === focusIndex}
+      {#if (cell.x + cell.width > view.from - OVERSCAN_PX && cell.x < view.to + OVERSCAN_PX) ||
+        index === focusIndex}
         {@const isCellSelected = cell.target !== null && isSelected(cell.target)}
         <!-- biome-ignore lint/a11y/useSemanticElements: part of the ARIA grid above -->
         <div
@@ -94,7 +95,7 @@
             {
               selected: isCellSelected,
               linked: cell.target?.kind === 'batch' && isLinked(cell.target.batch),
-              marker: cell.isMarker,
+              marker: cell.isMarker || cell.target?.kind === 'rejected',
             },
           ]}
           style:left="{cell.x}px"

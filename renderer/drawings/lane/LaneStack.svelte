@@ -62,7 +62,8 @@
     gap: 2px;
     padding-block: 2px 0;
   }
-  .stage {
+  .stage,
+  .card {
     gap: 0;
     padding: 0;
   }

@@ -7,19 +7,20 @@
   import FollowButton from '../../ui/controls/FollowButton.svelte';
   import { useLayers } from '../figure-layers.ts';
   /**
-   * Draws one partition: batches by offset, a span from each transaction's first record to its marker, flags for the
+   * Draws one partition: batches and markers by offset, flags for the
    * LSO, high watermark and LEO, consumer rows, and each rejected write at the log end of its time.
    *
    * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
    */
+  import Drawing from '../marks/Drawing.svelte';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
   import Marks from '../marks/Marks.svelte';
   import LaneDrawing from './LaneDrawing.svelte';
   import LaneGrid from './LaneGrid.svelte';
   import { LaneAnimator } from './lane-animator.ts';
-  import { type LaneSize, TRACK_START } from './lane-geometry.ts';
+  import type { LaneSize } from './lane-geometry.ts';
   import { layoutLane } from './lane-layout.ts';
-  import { formatMemberName } from './lane-members.ts';
+  import { drawPointer, formatMemberName, POINTER_HEIGHT } from './lane-members.ts';
   import { getVisiblePart, type IncomingBatch, type LaneCell, type LaneTarget } from './lane-scene.ts';
 
   interface Props {
@@ -44,9 +45,8 @@
 
   const draws = useLayers();
   const text = useText();
-  const hatchId = $props.id();
+  const descriptionId = $props.id();
   const animator = new LaneAnimator();
-  const OVERSCAN_PX = 120;
 
   let width = $state(0);
   let scrollLeft = $state(0);
@@ -57,7 +57,9 @@
   let hasNewMarker = $state(false);
 
   const name = $derived(partitionName(lane));
-  const scene = $derived(layoutLane(lane, { size, width, t: text.t, cellCount, incoming, draws }));
+  const scene = $derived(
+    layoutLane(lane, { size, width, t: text.t, cellCount, incoming, draws, isSelected, isLinked }),
+  );
   const consumerNames = $derived(
     lane.consumers.map(({ isolation, deliveredCount, countedFrom, blockingLso }) =>
       text.t('lane.consumerName', {
@@ -71,7 +73,7 @@
   );
   const memberNames = $derived((lane.members ?? []).map((member) => formatMemberName(name, member, text.t)));
   const visibleWidth = $derived(Math.max(0, width - scene.labelWidth));
-  const view = $derived({ from: scrollLeft - OVERSCAN_PX, to: scrollLeft + visibleWidth + OVERSCAN_PX });
+  const view = $derived({ from: scrollLeft, to: scrollLeft + visibleWidth });
   const visiblePart = $derived(
     getVisiblePart(scene, imageCapture.isActive ? { from: 0, to: Infinity } : view),
   );
@@ -139,7 +141,7 @@
 
 <div class="lane" bind:clientWidth={width} style:min-height="{scene.height}px">
   {#if width > 0}
-    <span class="sr-only" id="{hatchId}-description">
+    <span class="sr-only" id={descriptionId}>
       {text.t('lane.name', {
         partition: name,
         lso: lane.lastStableOffset,
@@ -156,22 +158,14 @@
           '\n',
         )}
       </title>
-      <Marks marks={scene.label} {hatchId} />
+      <Marks marks={scene.label} />
     </svg>
     <div class={['scroller', { scrolls }]} bind:this={scroller} onscroll={onScroll}>
       <div class="track" style:width="{scene.trackWidth}px" style:height="{scene.height}px">
-        <LaneDrawing
-          {visiblePart}
-          {hatchId}
-          {animator}
-          {isBurst}
-          {hasNewMarker}
-          width={visibleWidth}
-          {scrollLeft}
-        />
+        <LaneDrawing {visiblePart} {animator} {isBurst} {hasNewMarker} width={visibleWidth} {scrollLeft} />
         <LaneGrid
           {name}
-          describedBy="{hatchId}-description"
+          describedBy={descriptionId}
           cells={scene.cells}
           {view}
           {isSelected}
@@ -186,7 +180,7 @@
         {/each}
       </div>
     </div>
-    {#if size === 'stage' && scrollLeft > TRACK_START}
+    {#if size === 'stage' && scrollLeft > (scene.offsets[0]?.x ?? Infinity)}
       <button type="button" class="link earlier" onclick={() => scroller?.scrollBy(-visibleWidth / 2, 0)}>
         {text.t('lane.earlier')}
       </button>
@@ -194,6 +188,9 @@
     <FollowButton count={newCount} position="end" onFollow={follow} />
   {/if}
 </div>
+{#each scene.pointers as pointer}
+  <div class="pointer"><Drawing marks={drawPointer(pointer, view)} {width} height={POINTER_HEIGHT} /></div>
+{/each}
 
 <style>
   .lane {
@@ -216,6 +213,9 @@
   }
   .track {
     position: relative;
+  }
+  .pointer {
+    contain: inline-size;
   }
   .earlier {
     position: absolute;

@@ -1,37 +1,19 @@
 /** Draws the batches and transaction markers of a lane. */
 
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
-import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
-import { createCirclePath } from '../glyphs/glyph-shapes.ts';
-import { createCellPath, drawRect, drawText, type Mark } from '../marks/mark.ts';
+import { createCellPath, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel, fitText, measureText } from '../marks/text-width.ts';
 import type { LaneColumn } from './lane-columns.ts';
-import {
-  BATCH_GAP,
-  CELL_WIDTH_BAR,
-  CELL_WIDTH_MIN,
-  CELL_WIDTH_NARROW,
-  STAGE_TEXT_SIZE,
-} from './lane-geometry.ts';
-import { createLazyGroup, type LaneBlock, type LaneContext } from './lane-scene.ts';
+import { BATCH_GAP, MARKER_TIP, STAGE_TEXT_SIZE } from './lane-geometry.ts';
+import { formatWriterLabels } from './lane-labels.ts';
+import { createLazyGroup, type LaneBlock, type LaneContext, type MarkGroup } from './lane-scene.ts';
 
 const CELL_RADIUS = 3;
 /** Number of cells per group when a long batch is split for viewport culling. */
 const CELLS_PER_GROUP = 8;
 
-/** Cell styles by transaction status. The borders differ as well as the colours. */
-const CELL_STYLES: Readonly<Partial<Record<RecordStatus, { fill?: string; width: number; dash?: string }>>> =
-  {
-    plain: { fill: 'bg-3', width: 1.2 },
-    open: { fill: 'bg-2', width: 1.4, dash: '4 3' },
-    committed: { fill: GLYPH_BACKGROUNDS.committed, width: 1.4 },
-    aborted: { fill: 'hatch-aborted', width: 1.2 },
-    rejected: { fill: GLYPH_BACKGROUNDS.rejected, width: 1.4, dash: '2 3' },
-    duplicate: { fill: GLYPH_BACKGROUNDS.duplicate, width: 1.4, dash: '2 3' },
-  };
-
-const GAP_STYLE = { width: 1.2, dash: '1.2 2.4' } as const;
+const WRITER_STYLE = { size: 11.5, font: 'ui', weight: 500 } as const;
 
 /** The position and content of one record cell. */
 export interface CellBox {
@@ -47,134 +29,52 @@ export interface CellBox {
   readonly isDuplicate?: boolean;
 }
 
-/** Draws a cell, including its key and glyph if they fit. */
+/** Draws a cell in the colour of its status. */
 export function drawCell(context: LaneContext, cell: CellBox): Mark[] {
   const { blockY: y, blockHeight: h } = context.geometry;
-  const { x, width, status } = cell;
-  const style = CELL_STYLES[status] ?? GAP_STYLE;
-  const marks: Mark[] = [
+  const tone = cell.isDuplicate ? 'fails' : cell.status;
+  const [left, right] = [cell.isFirst ? CELL_RADIUS : 0, cell.isLast ? CELL_RADIUS : 0];
+  return [
     {
       kind: 'path',
-      d: createCellPath({
-        x,
-        y,
-        w: width,
-        h,
-        left: cell.isFirst ? CELL_RADIUS : 0,
-        right: cell.isLast ? CELL_RADIUS : 0,
-      }),
-      stroke: status === 'plain' ? 'line-strong' : GLYPH_COLOURS[status],
-      ...style,
-      ...(cell.isDuplicate && { stroke: GLYPH_COLOURS.fails, fill: GLYPH_BACKGROUNDS.fails }),
+      d: createCellPath({ x: cell.x, y, w: cell.width, h, left, right }),
+      width: 1.2,
+      stroke: GLYPH_COLOURS[tone],
+      ...(tone === 'gap' ? { dash: '1.2 2.4' } : { fill: GLYPH_BACKGROUNDS[tone] }),
+      ...(tone === 'plain' && { fill: 'bg-3', stroke: 'line-strong' }),
     },
+    ...drawCellContent(context, cell),
   ];
-  if (context.cellWidth >= CELL_WIDTH_BAR) marks.push(...drawCellContent(context, cell));
+}
+
+/** Draws the glyph and the key, above the value if there is one. In a narrow cell without a value, the glyph is below the key. */
+function drawCellContent({ geometry, cellWidth, showsValues, isStage }: LaneContext, cell: CellBox): Mark[] {
+  const { blockY, blockHeight, keySize, glyphSize } = geometry;
+  const name = cell.isDuplicate ? 'duplicate' : cell.status;
+  const hasGlyph = name !== 'plain' && name !== 'gap';
+  const key = cell.text ?? '';
+  const value = (isStage ? (showsValues || !hasGlyph) && cell.value !== key : showsValues)
+    ? cell.value
+    : undefined;
+  // The room is that of a batch's narrowest cell, so that keys of equal length get the same layout.
+  const room = cellWidth - BATCH_GAP - 6;
+  const isStacked =
+    hasGlyph && value === undefined && measureText(key, { size: keySize }) + glyphSize + 3 > room;
+  const indent = hasGlyph && !isStacked ? glyphSize + 3 : 0;
+  const size =
+    [keySize, 12].find((each) => measureText(key, { size: each }) <= room - indent) ?? STAGE_TEXT_SIZE;
+  const text = fitText(key, room - indent, { size });
+  const [centre, middle] = [cell.x + cell.width / 2, blockY + blockHeight / 2];
+  const x = centre - (indent + measureText(text, { size })) / 2;
+  const y = isStacked || value !== undefined ? middle - 7 : middle;
+  const marks = [drawText(text, [x + indent, y + size * 0.35], { size, weight: 600, fill: 'text-1' })];
+  const position = isStacked
+    ? { x: centre - glyphSize / 2, y: middle + blockHeight / 4 - glyphSize / 2 }
+    : { x, y: y - glyphSize / 2 };
+  if (hasGlyph) marks.push({ kind: 'glyph', name, ...position, size: glyphSize });
+  const style = { size: STAGE_TEXT_SIZE, anchor: 'middle', fill: 'text-2' } as const;
+  if (value !== undefined) marks.push(drawText(fitText(value, room, style), [centre, middle + 12], style));
   return marks;
-}
-
-/**
- * Draws the key on the left and the glyph on the right, or stacked if they do not fit on one line. Below
- * `CELL_WIDTH_MIN` only the glyph is drawn.
- */
-function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
-  const { geometry, cellWidth } = context;
-  const isNarrow = cellWidth < CELL_WIDTH_NARROW;
-  const glyphSize = isNarrow ? Math.min(9.5, geometry.glyphSize) : geometry.glyphSize;
-  const middle = geometry.blockY + geometry.blockHeight / 2;
-  const glyph = cell.isDuplicate ? 'duplicate' : cell.status;
-  if (cellWidth < CELL_WIDTH_MIN || cell.text === null) {
-    const x =
-      cell.x + (cellWidth < CELL_WIDTH_MIN ? (cell.width - glyphSize) / 2 : cell.width - glyphSize - 4);
-    return drawGlyph(glyph, { x, y: middle - glyphSize / 2, size: glyphSize });
-  }
-  const text = cell.text;
-  const start = cell.x + (isNarrow ? 5 : 7);
-  const glyphX = cell.x + cell.width - glyphSize - 4;
-  const availableWidth = glyphX - start - 2;
-  if (cell.value !== undefined && context.showsValues && !(context.isStage && cell.value === text)) {
-    const valueSize = context.isStage ? STAGE_TEXT_SIZE : 10;
-    const value = fitText(cell.value, cell.width - 9, { size: valueSize });
-    return [
-      ...drawKey(cell, {
-        x: start,
-        y: middle - 3,
-        text: fitText(text, availableWidth, { size: 12 }),
-        size: 12,
-      }),
-      ...drawKey(cell, { x: start, y: middle + 12, text: value, size: valueSize }),
-      ...drawGlyph(glyph, {
-        x: glyphX,
-        y: middle - 7 - glyphSize / 2,
-        size: glyphSize,
-      }),
-    ];
-  }
-  if (context.isStage) return drawCentredContent(context, cell, text);
-  const sizes = isNarrow ? [11] : [geometry.keySize, 12, 11];
-  // Fit the key to the narrowest cell, which is at the end of a batch, so that keys of equal length get the same
-  // layout.
-  const minAvailableWidth = availableWidth - (cell.width - (cellWidth - 1 - BATCH_GAP));
-  const fitting = sizes.find((fontSize) => measureText(text, { size: fontSize }) <= minAvailableWidth);
-  const size = fitting ?? 11;
-  const isStacked = fitting === undefined;
-  const textWidth = isStacked ? cell.x + cell.width - 4 - start : availableWidth;
-  const baseline = isStacked ? middle - 2.5 : middle + size * 0.35;
-  const glyphY = isStacked ? middle + 2 : middle - glyphSize / 2;
-  return [
-    ...drawKey(cell, { x: start, y: baseline, text: fitText(text, textWidth, { size }), size }),
-    ...drawGlyph(glyph, { x: glyphX, y: glyphY, size: glyphSize }),
-  ];
-}
-
-/** Draws the key as large as the cell allows, above its status or, for a record outside a transaction, its value. */
-function drawCentredContent({ geometry, cellWidth }: LaneContext, cell: CellBox, key: string): Mark[] {
-  const { blockY, keySize, glyphSize } = geometry;
-  const width = cellWidth - BATCH_GAP - 6;
-  const size = [keySize, 12].find((each) => measureText(key, { size: each }) <= width) ?? STAGE_TEXT_SIZE;
-  const text = fitText(key, width, { size });
-  const centre = cell.x + cell.width / 2;
-  const drawLine = (line: string, y: number, size: number) =>
-    drawKey(cell, { x: centre - measureText(line, { size }) / 2, y: blockY + y, text: line, size });
-  if (cell.status === 'plain' && !cell.isDuplicate) {
-    if (cell.value === undefined || cell.value === key) return drawLine(text, 24, size);
-    const value = fitText(cell.value, width, { size: STAGE_TEXT_SIZE });
-    return [...drawLine(text, 16, size), ...drawLine(value, 31, STAGE_TEXT_SIZE)];
-  }
-  return [
-    ...drawLine(text, 16, size),
-    ...drawGlyph(cell.isDuplicate ? 'duplicate' : cell.status, {
-      x: centre - glyphSize / 2,
-      y: blockY + 23,
-      size: glyphSize,
-    }),
-  ];
-}
-
-function drawKey(
-  cell: CellBox,
-  key: { readonly x: number; readonly y: number; readonly text: string; readonly size: number },
-): Mark[] {
-  const { x, y, text, size } = key;
-  const isOnHatch = cell.status === 'aborted';
-  const label: Mark = drawText(text, [x, y], {
-    size,
-    weight: 500,
-    fill: isOnHatch || cell.status === 'rejected' ? GLYPH_COLOURS[cell.status] : 'text-1',
-    ...(isOnHatch ? { isStruck: true } : {}),
-  });
-  if (!isOnHatch) return [label];
-  const w = measureText(text, { size }) + 5;
-  return [drawRect([x - 3, y - size + 1], [w, size + 3], { radius: 2, fill: 'bg-2' }), label];
-}
-
-function drawGlyph(
-  status: RecordStatus,
-  bounds: { readonly x: number; readonly y: number; readonly size: number },
-): Mark[] {
-  const { x, y, size } = bounds;
-  const glyph: Mark = { kind: 'glyph', name: status, x, y, size };
-  if (status !== 'aborted') return [glyph];
-  return [drawRect([x - 1.5, y - 2], [size + 3, size + 4], { radius: 2, fill: 'bg-2' }), glyph];
 }
 
 /**
@@ -205,7 +105,7 @@ function createBlocks(
   if (batch.marker !== null) {
     const x = batchColumns[0]?.x ?? 0;
     const bounds = { key: String(batch.baseOffset), x, width: batchColumns.length * context.cellWidth };
-    const group = createLazyGroup(bounds, () => drawMarker(context, x, batch));
+    const group = createLazyGroup(bounds, () => drawMarker(context, batch));
     return [Object.assign(group, { kind: 'marker' as const, batch })];
   }
   const blocks: LaneBlock[] = [];
@@ -232,7 +132,7 @@ function drawBatch(
   const isDuplicate = context.lane.duplicates?.[batch.baseOffset] !== undefined;
   // The records of a batch that has since left the log are unknown, not missing.
   const missingText = batch.isRemoved ? '?' : null;
-  const cells = batchColumns.slice(from, from + count).flatMap((column, at) => {
+  return batchColumns.slice(from, from + count).flatMap((column, at) => {
     const isFirst = from + at === 0;
     const isLast = from + at === batchColumns.length - 1;
     const inset = isFirst ? 1 : 0;
@@ -248,40 +148,45 @@ function drawBatch(
       ...(context.showsValues && column.record !== null && { text: column.record.key ?? 'null' }),
     });
   });
-  return from === 0 && (context.showsValues || isDuplicate)
-    ? [...cells, ...drawBatchLabel(context, batch, batchColumns)]
-    : cells;
 }
 
-/** Labels a non-transactional batch with its producer, or as a duplicate. A transaction's span has its own label. */
-function drawBatchLabel(
-  context: LaneContext,
-  batch: LaneBlock['batch'],
-  batchColumns: readonly LaneColumn[],
-): Mark[] {
-  const style = { size: 11, font: 'ui' } as const;
-  const position = [(batchColumns[0]?.x ?? 0) + 6, context.geometry.labelY] as const;
-  const evidence = context.lane.duplicates?.[batch.baseOffset];
-  if (evidence !== undefined)
-    return [
-      drawText(context.t(`sequence.duplicate.${evidence}`), position, {
-        ...style,
-        fill: GLYPH_COLOURS.fails,
-      }),
-    ];
-  if (batch.verdict !== 'plain' || batch.process === null) return [];
-  const writer = toProcessLabel(batch.process);
-  const availableWidth = batchColumns.length * context.cellWidth - 10;
-  const label =
-    findFittingLabel([context.t('lane.fromProducer', { writer })], availableWidth, style) ??
-    fitText(writer, availableWidth, style);
-  return [drawText(label, position, { ...style, fill: 'text-2' })];
+/** Labels each run of records with its producer, or as a duplicate. A long run repeats its label, so that one stays in view. */
+export function drawWriterLabels(context: LaneContext): MarkGroup[] {
+  const { lane, columns, cellWidth, geometry } = context;
+  const runs: { id: string; column: LaneColumn; count: number }[] = [];
+  for (const column of columns.columns) {
+    const { batch } = column;
+    const id = batch
+      ? [
+          batch.process,
+          batch.producerId,
+          batch.producerEpoch,
+          batch.verdict,
+          lane.duplicates?.[batch.baseOffset],
+        ].join()
+      : '';
+    const run = runs.at(-1);
+    if (run?.id === id && run.count < CELLS_PER_GROUP) run.count++;
+    else runs.push({ id, column, count: 1 });
+  }
+  return runs.flatMap(({ column: { batch, first, x }, count }) => {
+    if (batch === null || batch.marker !== null) return [];
+    const width = count * cellWidth - BATCH_GAP;
+    const tone = lane.duplicates?.[batch.baseOffset] ? 'fails' : batch.verdict;
+    return createLazyGroup({ key: `w${first}`, x, width }, () => {
+      const labels = formatWriterLabels(context, batch);
+      const text =
+        findFittingLabel(labels, width, WRITER_STYLE) ?? fitText(labels.at(-1) ?? '', width, WRITER_STYLE);
+      const fill = tone === 'plain' ? 'text-2' : GLYPH_COLOURS[tone];
+      return text === '' ? [] : [drawText(text, [x + 2, geometry.labelY], { ...WRITER_STYLE, fill })];
+    });
+  });
 }
 
 function drawGap(context: LaneContext, column: LaneColumn): Mark[] {
   const count = column.last - column.first + 1;
   if (column.isFold) {
-    const x = column.x + (context.cellWidth - BATCH_GAP) / 2;
+    const x = context.columns.getCentreX(column.first);
     const y = context.geometry.blockY + context.geometry.blockHeight / 2;
     const style = { size: 11, font: 'ui', anchor: 'middle', fill: 'text-2' } as const;
     return [
@@ -299,76 +204,21 @@ function drawGap(context: LaneContext, column: LaneColumn): Mark[] {
   });
 }
 
-/** Returns the left edge of a 15 px marker symbol, inset 4 px from its column (2 px in narrow cells). */
-export function getMarkerX(context: LaneContext, x: number): number {
-  if (context.cellWidth < CELL_WIDTH_BAR) return x;
-  return x + (context.cellWidth < CELL_WIDTH_NARROW ? 2 : 4);
-}
-
-function drawMarker(context: LaneContext, x: number, batch: LaneBlock['batch']): Mark[] {
-  const { geometry, cellWidth } = context;
-  const left = getMarkerX(context, x);
-  const top = geometry.railY - 13;
-  const end = geometry.blockY + geometry.blockHeight + 4;
-  const isCommit = batch.marker?.type === 'COMMIT';
-  const colour = isCommit ? 'status-committed' : 'status-aborted';
-  const marks = isCommit
-    ? drawCommitMarker(left, top, end, geometry.railY)
-    : drawAbortMarker(left, top, end, geometry.railY);
-  const availableWidth = cellWidth - (left - x) - 18.5;
-  const { lastStableOffset, highWatermark } = context.lane;
-  // The LSO line is drawn inside the cell that precedes it.
-  const lsoInset = lastStableOffset === batch.baseOffset + 1 && lastStableOffset !== highWatermark ? 3 : 0;
-  const size = (context.isStage ? [] : [10.5, 9.5, 8.5]).find(
-    (fontSize) =>
-      measureText('COMMIT', { size: fontSize, weight: 600 }) <=
-      availableWidth - lsoInset - (fontSize > 9 ? 2 : 1),
-  );
-  if (context.isStage) {
-    const style = { size: STAGE_TEXT_SIZE, weight: 600, fill: colour, anchor: 'middle' } as const;
-    marks.push(drawText(batch.marker?.type ?? '', [left + 7.5, top - 6], style));
-  }
-  const middle = geometry.blockY + geometry.blockHeight / 2;
-  if (size !== undefined) {
-    marks.push(
-      drawText(batch.marker?.type ?? '', [left + 18.5, middle - 3], { size, weight: 600, fill: colour }),
-    );
-  }
-  const labels = [context.t('lane.epoch', { epoch: batch.producerEpoch }), `e${batch.producerEpoch}`];
-  const style = { size: context.isStage ? STAGE_TEXT_SIZE : Math.min(10, size ?? 10), fill: 'text-2' };
-  const epoch = findFittingLabel(labels, availableWidth - 3, style);
-  if (epoch !== undefined && context.draws('producerIds')) {
-    const y = size === undefined ? middle + 4 : middle + 10;
-    marks.push(drawText(epoch, [left + 18.5, y], style));
-  }
-  return marks;
-}
-
-/** Draws a COMMIT marker: a filled bar with a pointed, coloured tip. */
-function drawCommitMarker(x: number, top: number, end: number, railY: number): Mark[] {
-  return [
-    { kind: 'path', d: `M${x} ${end}V${top + 10}l7.5-10 7.5 10V${end}z`, fill: 'brand' },
-    { kind: 'path', d: `M${x} ${top + 10}l7.5-10 7.5 10v4h-15z`, fill: 'status-committed' },
-    { kind: 'path', d: createCirclePath(x + 7.5, railY + 4, 1.3), fill: 'bg-2' },
-  ];
-}
-
-/** Draws an ABORT marker: a crossed-out hollow bar with a jagged top. */
-function drawAbortMarker(x: number, top: number, end: number, railY: number): Mark[] {
+/** Draws a marker as a post below its type. Except in a card, the post shows the marker's producer epoch. */
+function drawMarker({ columns, geometry, isCard, draws }: LaneContext, batch: LaneBlock['batch']): Mark[] {
+  const { labelY, blockY, blockHeight } = geometry;
+  const x = columns.getCentreX(batch.baseOffset);
+  const fill = batch.marker?.type === 'COMMIT' ? 'status-committed' : 'status-aborted';
+  const style = { size: STAGE_TEXT_SIZE, weight: 600, anchor: 'middle' } as const;
+  const epoch = !isCard && draws('producerIds') ? `e${batch.producerEpoch}` : '';
+  const half = Math.max(8, measureText(epoch, style) / 2 + 3);
   return [
     {
       kind: 'path',
-      d: `M${x + 0.8} ${end}V${top + 5}l4-2 2.5 3 3-4 2.9 2V${end}z`,
-      fill: 'bg-2',
-      stroke: 'brand',
-      width: 1.6,
+      d: `M${x} ${blockY - MARKER_TIP}l${half} ${MARKER_TIP}v${blockHeight}h${-2 * half}V${blockY}z`,
+      fill,
     },
-    {
-      kind: 'path',
-      d: `M${x - 3.5} ${railY - 2}l21 13M${x + 17.5} ${railY - 2}l-21 13`,
-      stroke: 'status-aborted',
-      width: 2.6,
-      hasRoundCaps: true,
-    },
+    drawText(batch.marker?.type ?? '', [x, labelY], { ...style, fill }),
+    ...(epoch ? [drawText(epoch, [x, blockY + blockHeight / 2 + 4], { ...style, fill: 'status-on' })] : []),
   ];
 }

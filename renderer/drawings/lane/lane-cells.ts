@@ -1,11 +1,6 @@
-import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
-import { BATCH_GAP, REJECTION_GAP } from './lane-geometry.ts';
+import { BATCH_GAP, MARKER_TIP } from './lane-geometry.ts';
 import { formatCellName, formatRejectionName } from './lane-labels.ts';
-import {
-  findRejectionAtEnd,
-  getRejectedWriteBounds,
-  type RejectedWriteBounds,
-} from './lane-rejected-writes.ts';
+import { placeRejections } from './lane-rejected-writes.ts';
 import type { LaneCell, LaneContext } from './lane-scene.ts';
 
 /** Returns the focusable cells of a lane in reading order. */
@@ -17,7 +12,7 @@ export function layoutCells(context: LaneContext): LaneCell[] {
     const isFirst = columns[index - 1]?.batch !== batch || batch === null;
     const isLast = columns[index + 1]?.batch !== batch || batch === null;
     const isMarker = batch?.marker != null;
-    const top = isMarker ? geometry.railY - 13 : geometry.blockY;
+    const top = isMarker ? geometry.blockY - MARKER_TIP : geometry.blockY;
     const inset = isFirst && !isMarker ? 1 : 0;
     return {
       key: `c${column.first}`,
@@ -33,32 +28,17 @@ export function layoutCells(context: LaneContext): LaneCell[] {
       isFold: column.isFold,
     };
   });
-  const box = getRejectedWriteBounds(context);
-  const newest = findRejectionAtEnd(context.lane);
-  if (box !== undefined && newest !== undefined)
-    cells.push(createRejectionCell(context, newest, { x: box.x, width: box.width - BATCH_GAP + 1 }));
-  for (const { x, rejectedBefore } of columns)
-    if (rejectedBefore)
-      cells.push(
-        createRejectionCell(context, rejectedBefore, { x: x - REJECTION_GAP - 2, width: REJECTION_GAP }),
-      );
+  for (const { write, ...bounds } of placeRejections(context))
+    cells.push({
+      key: `r${write.id}`,
+      ...bounds,
+      y: geometry.blockY,
+      height: geometry.blockHeight,
+      name: formatRejectionName(context.name, write, context.t),
+      target: { kind: 'rejected', write },
+      isMarker: false,
+    });
   return cells.sort((a, b) => a.x - b.x);
-}
-
-function createRejectionCell(
-  { geometry, name, t }: LaneContext,
-  write: RejectedWriteView,
-  bounds: RejectedWriteBounds,
-): LaneCell {
-  return {
-    key: `r${write.id}`,
-    ...bounds,
-    y: geometry.blockY,
-    height: geometry.blockHeight,
-    name: formatRejectionName(name, write, t),
-    target: { kind: 'rejected', write },
-    isMarker: false,
-  };
 }
 
 /** Returns the index of the cell that a key press moves to, or undefined if the key is not handled. */

@@ -1,7 +1,7 @@
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
 import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
-import { REJECTION_GAP, SEGMENT_GAP, TRACK_START } from './lane-geometry.ts';
+import { BATCH_GAP, REJECTION_GAP, SEGMENT_GAP, TRACK_START } from './lane-geometry.ts';
 
 /** Runs of missing offsets longer than this take one column. */
 const EXPANDED_GAP_MAX = 8;
@@ -99,6 +99,11 @@ export class LaneColumns {
     if (first === undefined || offset >= this.endOffset) return this.endX;
     if (offset < first.first) return first.x;
     return this.columns[this.indexOf(offset)]?.x ?? this.endX;
+  }
+
+  /** Returns the centre of an offset's cell. */
+  getCentreX(offset: number): number {
+    return this.getX(offset) + (this.cellWidth - BATCH_GAP) / 2;
   }
 
   /** Returns the index of the column that contains an offset, which must be in range. */

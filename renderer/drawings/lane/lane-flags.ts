@@ -1,13 +1,11 @@
-/** Draws the LSO, high watermark and LEO as flags. The LSO flag has a distinct shape and colour. */
+/** Draws the LSO, high watermark and LEO as flags. The LSO flag has a solid line and its own colour. */
 import { drawLine, drawText, type Mark } from '../marks/mark.ts';
 import { measureText } from '../marks/text-width.ts';
 import type { LaneContext, LaneFlag } from './lane-scene.ts';
 
 const LABEL_STYLE = { size: 10.5, weight: 600 } as const;
-/** Leaves a gap above a transaction's label in a compact lane. */
-const FLAG_HEIGHT = 13;
 
-type FlagContext = Pick<LaneContext, 'lane' | 'columns' | 'isStage'>;
+type FlagContext = Pick<LaneContext, 'lane' | 'columns' | 'isStage' | 'isCard'>;
 
 interface FlagPlan {
   readonly key: string;
@@ -19,6 +17,10 @@ interface FlagPlan {
 /** Equal offsets share one flag: `LSO = HW = LEO 11`. A stage omits that flag, because no consumer is held back. */
 function planFlags(context: FlagContext): FlagPlan[] {
   const { lastStableOffset: lso, highWatermark: hw, logEndOffset: leo } = context.lane;
+  if (context.isCard) {
+    const flags: FlagPlan[] = lso < hw ? [{ key: 'lso', terms: ['lso'], offset: lso, isLso: true }] : [];
+    return hw < leo ? [...flags, { key: 'hw', terms: ['hw'], offset: hw, isLso: false }] : flags;
+  }
   const ends: FlagPlan[] =
     hw === leo
       ? [{ key: 'leo', terms: ['hw', 'leo'], offset: leo, isLso: false }]
@@ -39,7 +41,7 @@ function formatLabel({ terms, offset }: FlagPlan): string {
 function placeFlags(context: FlagContext) {
   return planFlags(context).map((plan) => ({
     plan,
-    x: context.columns.getX(plan.offset) - (plan.isLso ? 3 : 1),
+    x: context.columns.getX(plan.offset) - 1,
     w: measureText(formatLabel(plan), LABEL_STYLE) + 12,
   }));
 }
@@ -69,25 +71,16 @@ function drawFlag(
   bounds: { readonly w: number; readonly pointsLeft: boolean; readonly bottom: number },
 ): Mark[] {
   const { w, bottom, pointsLeft } = bounds;
-  const direction = pointsLeft ? -1 : 1;
   const pole: Mark = drawLine([0, 0], [0, bottom], {
     stroke: plan.isLso ? 'offset-lso' : 'offset-leo',
     width: plan.isLso ? 1.8 : 1.2,
     ...(plan.isLso ? {} : { dash: '1 3' }),
     hasRoundCaps: true,
   });
-  const background: Mark = plan.isLso
-    ? {
-        kind: 'path',
-        d: `M0 0h${direction * w}l${-direction * 5} ${FLAG_HEIGHT / 2} ${direction * 5} ${FLAG_HEIGHT / 2}h${-direction * w}z`,
-        fill: 'offset-lso',
-      }
-    : { kind: 'path', d: `M0 0.5h${direction * w}v${FLAG_HEIGHT - 1}h${-direction * w}z`, fill: 'bg-4' };
   return [
     pole,
-    background,
     drawText(formatLabel(plan), [pointsLeft ? 6 - w : 6, 10], {
-      fill: plan.isLso ? 'status-on' : 'text-1',
+      fill: plan.isLso ? 'offset-lso' : 'text-2',
       ...LABEL_STYLE,
     }),
   ];

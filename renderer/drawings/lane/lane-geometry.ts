@@ -2,18 +2,16 @@
  * Vertical positions in a lane, in pixels at 100 % zoom. For the normal size:
  *
  *     0  flags ────────────────────────────────
- *    27  transaction label        A, epoch 1
- *    31  span (rail)  ════════════════╗
- *    38  blocks       [ o-20 ][ o-21 ]║   the baseline is at blockY + blockHeight
+ *    27  labels       A, epoch 1     COMMIT
+ *    38  blocks       [ o-20 ][ o-21 ]  █   the baseline is at blockY + blockHeight
  *    87  offsets      5        6      7
  *    94  read_committed   ·  skips · · · ·
  *   112  read_uncommitted  o-20   o-21
  *   129  end
  */
 export interface LaneGeometry {
-  /** Baseline of a transaction's label. */
+  /** Baseline of the labels above records and markers. */
   readonly labelY: number;
-  readonly railY: number;
   readonly blockY: number;
   readonly blockHeight: number;
   /** Baseline of the offsets. */
@@ -28,17 +26,17 @@ export interface LaneGeometry {
 
 /**
  * Heights of a lane: 113, 129 or 163 px. `stage` is for a lane that is enlarged for an audience: it omits sizes and counts,
- * and has no text below `STAGE_TEXT_SIZE`.
+ * and has no text below `STAGE_TEXT_SIZE`. `card` is for a lane inside a card that names the partition: it has no label column,
+ * draws a pointer per consumer group instead of consumer rows, and is only as high as its content.
  */
-export type LaneSize = 'compact' | 'normal' | 'large' | 'stage';
+export type LaneSize = 'compact' | 'normal' | 'large' | 'stage' | 'card';
 
 /** The smallest text size in a lane of size `stage`. */
 export const STAGE_TEXT_SIZE = 10.5;
 
-export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
+export const LANE_GEOMETRY: Readonly<Record<Exclude<LaneSize, 'card'>, LaneGeometry>> = {
   compact: {
     labelY: 23,
-    railY: 27,
     blockY: 34,
     blockHeight: 28,
     offsetY: 75,
@@ -50,7 +48,6 @@ export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
   },
   normal: {
     labelY: 27,
-    railY: 31,
     blockY: 38,
     blockHeight: 36,
     offsetY: 87,
@@ -62,7 +59,6 @@ export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
   },
   large: {
     labelY: 32,
-    railY: 38,
     blockY: 46,
     blockHeight: 46,
     offsetY: 109,
@@ -74,7 +70,6 @@ export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
   },
   stage: {
     labelY: 24,
-    railY: 28,
     blockY: 35,
     blockHeight: 38,
     offsetY: 88,
@@ -86,8 +81,20 @@ export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
   },
 };
 
+/** Returns the geometry of a lane of size `card`, with or without a row for flags. */
+export function getCardGeometry(hasFlagRow: boolean): LaneGeometry {
+  const blockY = hasFlagRow ? 35 : 17;
+  return {
+    ...LANE_GEOMETRY.normal,
+    labelY: hasFlagRow ? 24 : 11,
+    blockY,
+    offsetY: blockY + 51,
+    height: blockY + 55,
+  };
+}
+
 /** Padding before the first cell. */
-export const TRACK_START = 12;
+export const TRACK_START = 4;
 /** Padding after the last cell. */
 export const TRACK_END = 8;
 export const CELL_WIDTH_MAX = 92;
@@ -95,20 +102,18 @@ export const CELL_WIDTH_MAX = 92;
 export const CELL_WIDTH_MIN = 44;
 /** Minimum width of a cell that shows a value below its key. */
 export const CELL_WIDTH_WITH_VALUE = 80;
-/** Narrower cells use a smaller font for the key. */
-export const CELL_WIDTH_NARROW = 57;
-/** Narrower cells are drawn without a key or glyph. */
-export const CELL_WIDTH_BAR = 18;
+/** Minimum width of a cell in a lane of size `card`. */
+export const CELL_WIDTH_IN_CARD = 60;
+/** Height of the tip of a marker above the records. */
+export const MARKER_TIP = 7;
 /** Spacing between batches, subtracted from each batch's last cell. */
 export const BATCH_GAP = 4;
 /** Spacing between segments. */
 export const SEGMENT_GAP = 10;
-/** Spacing for the mark of a rejected write that later records have followed. */
-export const REJECTION_GAP = 24;
-/** Height of the folder tabs under a lane with more than one segment. */
-export const SEGMENT_BAR_HEIGHT = 16;
-/** Width, in cells, reserved for a rejected write after the log end. */
-export const REJECTED_WRITE_CELLS = 2.7;
+/** Spacing for the mark of a rejected write. */
+export const REJECTION_GAP = 18;
+/** Height of the brackets under a lane with more than one segment. */
+export const SEGMENT_BAR_HEIGHT = 20;
 
 /** Spacing between the label column's text and the track. */
 export const LABEL_GAP = 8;

@@ -4,57 +4,59 @@ import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import { formatFencing } from '../fencing-label.ts';
+import { fitMiddle } from '../marks/text-width.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import type { LaneContext } from './lane-scene.ts';
 
 /** Returns the label of the client that wrote a batch, or its PID if the client is unknown. */
-export function formatProducer(
+function formatProducer(
   batch: { readonly process: string | null; readonly producerId: number },
   t: Translate,
 ): string {
   return toProcessLabel(batch.process) ?? t('lane.writer', { pid: batch.producerId });
 }
 
-/** Returns the candidate labels for a transaction, longest first. */
-export function formatProducerLabels(batch: BatchView, t: Translate): string[] {
-  const params = { writer: formatProducer(batch, t), epoch: batch.producerEpoch };
-  return [
-    t('lane.writerEpoch', params),
-    t('lane.writerEpochShort', params),
-    params.writer,
-    `e${batch.producerEpoch}`,
-  ];
+/** Returns the candidate labels above a batch's records, longest first. */
+export function formatWriterLabels({ lane, showsValues, draws, t }: LaneContext, batch: BatchView): string[] {
+  const evidence = lane.duplicates?.[batch.baseOffset];
+  if (evidence !== undefined)
+    return [t(`sequence.duplicate.${evidence}`), t('glyph.duplicate') + (evidence === 'certain' ? '' : '?')];
+  if (batch.verdict === 'gap') return [];
+  const writer = formatProducer(batch, t);
+  if (!batch.isTransactional)
+    return showsValues && batch.process !== null ? [t('lane.fromProducer', { writer }), writer] : [];
+  const params = { writer, epoch: batch.producerEpoch };
+  return draws('producerIds')
+    ? [t('lane.writerEpoch', params), t('lane.writerEpochShort', params), writer]
+    : [writer];
 }
 
 /** Returns the lab process that sent a rejected write, or else its client ID or PID. */
-export function formatSender(write: RejectedWriteView, t: Translate): string {
+function formatSender(write: RejectedWriteView, t: Translate): string {
   if (write.process !== null) return toProcessLabel(write.process);
   return (
     write.clientId || (write.producerId < 0 ? t('epochHistory.unknownClient') : formatProducer(write, t))
   );
 }
 
-/** Returns the labels for a rejected write, longest first. Epochs are compared only if fencing was the cause. */
-export function formatRejectionLabels(write: RejectedWriteView, t: Translate): string[] {
-  if (write.isInjected) return [t('lane.injectedFault')];
-  const writer = formatSender(write, t);
-  const { producerEpoch: epoch, currentEpoch: current } = write;
-  const short = t('lane.writerEpochShort', { writer, epoch });
-  if (current === null)
-    return write.producerId < 0 ? [writer] : [t('lane.writerEpoch', { writer, epoch }), short];
-  const labels = [
-    t('lane.rejectedEpoch', { writer, epoch, current }),
-    `${short} < ${current}`,
-    short,
-    `e${epoch}`,
+/** Returns a sentence such as `A’s o-2 was rejected here`, in two parts that can take a line each. Long names are shortened. */
+export function formatRejection(write: RejectedWriteView, t: Translate): [string, string] {
+  const shorten = (name: string) => fitMiddle(name, 100, { size: 10 });
+  const writer = shorten(formatSender(write, t));
+  const key = write.recordCount === 1 ? write.keys[0] : null;
+  return [
+    key ? t('lane.rejectedKey', { writer, key: shorten(key) }) : t('lane.rejectedWrite', { writer }),
+    t('lane.rejectedHere'),
   ];
-  if (write.fencing === undefined) return labels;
-  const fencing = formatFencing(t, write.fencing);
-  const comparisons = [t('lane.epoch', { epoch }), `e${epoch}`].map(
-    (old) => `${fencing} (${old} < ${current})`,
-  );
-  return [...comparisons, fencing, ...labels];
+}
+
+/** Returns the cause of a rejection, if known, and the number of earlier ones. */
+export function formatRejectionNotes({ isCard, t }: LaneContext, write: RejectedWriteView): string[] {
+  const { producerEpoch: epoch, currentEpoch: current, isInjected, ordinal } = write;
+  const notes = ordinal > 1 ? [t('lane.moreRejected', { count: ordinal - 1 })] : [];
+  if (isInjected) return [t('lane.injectedFault'), ...notes];
+  // The partition's epoch can be lower than the coordinator's, which the cards around a lane compare.
+  return current === null || isCard ? notes : [`${t('lane.epoch', { epoch })} < ${current}`, ...notes];
 }
 
 /** Returns a cell's accessible name, such as `orders-0, offset 5, aborted, key o-20, A epoch 1`. */

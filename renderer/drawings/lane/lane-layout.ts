@@ -3,51 +3,53 @@ import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
 import type { ConsumerView, LaneView } from '#core/lab-api/views/lab-views.ts';
 import { formatBytes } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
+import { drawLine, drawText, type Mark } from '../marks/mark.ts';
 import { fitMiddle, measureText } from '../marks/text-width.ts';
-import { layoutBlocks } from './lane-blocks.ts';
+import { drawWriterLabels, layoutBlocks } from './lane-blocks.ts';
 import { layoutCells } from './lane-cells.ts';
 import { LaneColumns, type LaneFold } from './lane-columns.ts';
 import { layoutFlags, measureFlagRoom } from './lane-flags.ts';
 import {
+  CELL_WIDTH_IN_CARD,
   CELL_WIDTH_WITH_VALUE,
   fitCellWidth,
+  getCardGeometry,
   getLabelWidth,
   LABEL_GAP,
   LABEL_WIDTH,
   LANE_GEOMETRY,
+  type LaneGeometry,
   type LaneSize,
-  REJECTED_WRITE_CELLS,
   REJECTION_GAP,
   SEGMENT_BAR_HEIGHT,
   STAGE_TEXT_SIZE,
   TRACK_END,
   TRACK_START,
 } from './lane-geometry.ts';
-import { drawMemberLabels, drawMemberRows, getMemberY } from './lane-members.ts';
+import { drawMemberLabels, drawMemberRows, getMemberY, layoutPointers } from './lane-members.ts';
 import {
-  drawBarrier,
-  drawEarlierRejections,
   drawIncomingBatch,
-  drawRejectedWrite,
+  drawRejections,
   findRejectionAtEnd,
+  measureRejectionAtEnd,
 } from './lane-rejected-writes.ts';
 import {
   drawConsumerRows,
   drawOffsets,
-  drawSegmentTabs,
+  drawSegmentBrackets,
   findConsumer,
   ISOLATION_LEVELS,
 } from './lane-rows.ts';
 import type { IncomingBatch, LaneContext, LaneScene } from './lane-scene.ts';
-import { drawTransactionSpans, groupTransactions } from './lane-transactions.ts';
+import { drawTransactionSpans } from './lane-transactions.ts';
 
-/** More ticks after the log end than the widest screen can show. */
-const FUTURE_TICKS_MAX = 200;
+/** Width, in cells, reserved after the log end for a rejected or incoming write. */
+const WRITE_CELLS = 3.2;
+const EMPTY_CARD_HEIGHT = 24;
 const CAPTION_STYLE = { size: 10.5, fill: 'text-3', font: 'ui' } as const;
 const STAGE_LABEL_STYLE = { size: STAGE_TEXT_SIZE, fill: 'text-2' } as const;
 
-export interface LaneLayoutOptions {
+export interface LaneLayoutOptions extends Partial<Pick<LaneContext, 'isSelected' | 'isLinked'>> {
   readonly size: LaneSize;
   /** Width of the lane in pixels, including the label column. */
   readonly width: number;
@@ -62,11 +64,7 @@ export interface LaneLayoutOptions {
 /** Returns the number of cells a lane needs for its offsets, a rejected write and the log end flag. */
 export function countLaneCells(lane: LaneView, hasIncoming = false): number {
   const columns = new LaneColumns(lane.batches, lane, 1);
-  const newest = findRejectionAtEnd(lane);
-  const cellsAfterLogEnd = newest
-    ? Math.min(3, Math.max(1, newest.recordCount ?? 1)) + REJECTED_WRITE_CELLS - 2
-    : 1;
-  return columns.columns.length + Math.max(cellsAfterLogEnd, hasIncoming ? 3.2 : 1);
+  return columns.columns.length + (hasIncoming || findRejectionAtEnd(lane) ? WRITE_CELLS : 1);
 }
 
 /** Returns the height of a lane of size `stage`, which keeps no room for consumers if it has none. */
@@ -87,39 +85,45 @@ function findFold({ columns }: LaneColumns, lastStableOffset: number, count: num
   return first && last && { first: headCount === 0 ? lastStableOffset : first.first, last: last.last };
 }
 
-/**
- * Converts a lane view to marks without using the DOM. The label column and the track are separate drawings, so that
- * the labels stay fixed while the track scrolls. Positions along the track come from `LaneColumns`.
- */
-export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScene {
-  const { size, width, t, incoming = null, draws = () => true } = options;
-  const showsValues = lane.members !== undefined;
-  const memberCount = lane.members?.length ?? 0;
-  const geometry = LANE_GEOMETRY[showsValues && size === 'compact' ? 'normal' : size];
-  const isStage = size === 'stage';
-  const left = isStage
-    ? measureStageLabels(lane)
-    : getLabelWidth(width) + measureLongCounts(lane) + measureCountUnit(lane, t);
-  const cells = options.cellCount ?? countLaneCells(lane, incoming !== null);
-  const visible = Math.max(0, width - left);
-  const cellWidth = Math.max(
-    showsValues ? CELL_WIDTH_WITH_VALUE : 4,
-    fitCellWidth({ trackWidth: visible - measureRejectionGaps(lane), cells }),
+function getGeometry(lane: LaneView, size: LaneSize): LaneGeometry {
+  if (size !== 'card') return LANE_GEOMETRY[lane.members && size === 'compact' ? 'normal' : size];
+  // The row is kept wherever flags come and go, so that the records do not move with each commit or fetch.
+  return getCardGeometry(
+    lane.lastStableOffset < lane.logEndOffset ||
+      lane.rejectedWrites.length > 0 ||
+      (lane.replication?.replicas.length ?? 1) > 1 ||
+      lane.batches.some(({ isTransactional }) => isTransactional),
   );
+}
+
+/** Fits the columns to a track of which `visible` pixels are in view. */
+function createContext(lane: LaneView, options: LaneLayoutOptions, visible: number): LaneContext {
+  const {
+    size,
+    t,
+    incoming = null,
+    draws = () => true,
+    isSelected = () => false,
+    isLinked = () => false,
+  } = options;
+  const [isStage, isCard, showsValues] = [size === 'stage', size === 'card', lane.members !== undefined];
+  const geometry = getGeometry(lane, size);
+  const ownCells = countLaneCells(lane, incoming !== null);
+  const cells = options.cellCount ?? ownCells;
+  const room = visible - measureRejectionGaps(lane);
+  const fitted = fitCellWidth({ trackWidth: room, cells });
+  const cellWidth = isCard
+    ? Math.max(CELL_WIDTH_IN_CARD, Math.min(CELL_WIDTH_WITH_VALUE, fitted))
+    : Math.max(showsValues ? CELL_WIDTH_WITH_VALUE : 0, fitted);
   const unfolded = new LaneColumns(lane.batches, lane, cellWidth);
   // A short lane would be scrolled past its records if it were as long as its neighbours.
-  const trackCells = Math.min(cells, countLaneCells(lane, incoming !== null));
-  const endWidth = (trackCells - unfolded.columns.length) * cellWidth + TRACK_END;
-  const fittingCount = Math.floor(
-    (visible - measureRejectionGaps(lane) - TRACK_START - endWidth) / cellWidth,
-  );
+  const endCells = isCard && !incoming ? 0 : Math.min(cells, ownCells) - unfolded.columns.length;
+  const endWidth = measureRejectionAtEnd(lane, geometry, t) || endCells * cellWidth + TRACK_END;
+  const fittingCount = Math.floor((room - TRACK_START - endWidth) / cellWidth);
   const fold = showsValues ? findFold(unfolded, lane.lastStableOffset, fittingCount) : undefined;
   const columns = fold ? new LaneColumns(lane.batches, lane, cellWidth, fold) : unfolded;
-  const needed = Math.max(columns.endX + endWidth, measureFlagRoom({ lane, columns, isStage }));
-  const transactions = groupTransactions(lane.batches, lane.logEndOffset).filter(
-    ({ firstOffset, closeOffset }) => !fold || firstOffset < fold.first || closeOffset > fold.last,
-  );
-  const context: LaneContext = {
+  const needed = Math.max(columns.endX + endWidth, measureFlagRoom({ lane, columns, isStage, isCard }));
+  return {
     lane,
     name: partitionName(lane),
     columns,
@@ -129,41 +133,61 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     incoming,
     showsValues,
     isStage,
+    isCard,
+    isSelected,
+    isLinked,
     draws,
     t,
   };
-  const consumersBottom =
-    memberCount > 0 ? getMemberY(geometry, memberCount) : geometry.consumerY[1] + geometry.consumerHeight;
-  const tabs = drawSegmentTabs(context, consumersBottom + 2);
+}
+
+/**
+ * Converts a lane view to marks without using the DOM. The label column and the track are separate drawings, so that
+ * the labels stay fixed while the track scrolls. Positions along the track come from `LaneColumns`.
+ */
+export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScene {
+  const labelWidth = measureLabels(lane, options);
+  const context = createContext(lane, options, Math.max(0, options.width - labelWidth));
+  const { geometry, isStage, isCard, trackWidth, cellWidth } = context;
+  const height = measureHeight(context);
+  const brackets = drawSegmentBrackets(context, height);
   const { blocks, gaps } = layoutBlocks(context);
-  const height =
-    isStage && tabs.length === 0 ? measureStageLane(lane) : Math.max(geometry.height, consumersBottom);
-  // End the vertical lines of the offset flags above the member rows, so that they do not cross the lag labels.
-  const flags = layoutFlags(
-    context,
-    memberCount > 0 ? getMemberY(geometry, 0) : Math.min(height, consumersBottom),
-  );
+  const drawConsumers = lane.members?.length ? drawMemberRows : drawConsumerRows;
   return {
-    height: height + (tabs.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
-    labelWidth: left,
-    trackWidth: context.trackWidth,
+    height: height + (brackets.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
+    labelWidth,
+    trackWidth,
     cellWidth,
-    label: isStage ? drawStageLabels(context, left) : drawLabels(context, left),
+    label: isCard ? [] : (isStage ? drawStageLabels : drawLabels)(context, labelWidth),
     background: [...drawBackground(context), ...gaps],
-    spans: drawTransactionSpans(context, transactions),
+    spans: drawTransactionSpans(context),
     blocks,
-    rows: [
-      ...drawOffsets(context),
-      ...(memberCount > 0 ? drawMemberRows(context) : drawConsumerRows(context)),
-      ...tabs,
-      ...drawEarlierRejections(context, flags),
-    ],
-    flags,
-    barrier: drawBarrier(context),
-    rejections: drawRejectedWrite(context),
+    offsets: drawOffsets(context),
+    rows: [...drawWriterLabels(context), ...(isCard ? [] : drawConsumers(context)), ...brackets],
+    flags: layoutFlags(context, geometry.offsetY),
+    pointers: isCard && !isBlank(context) ? layoutPointers(context) : [],
+    rejections: drawRejections(context),
     incoming: drawIncomingBatch(context),
     cells: layoutCells(context),
   };
+}
+
+function isBlank({ lane, columns, incoming }: LaneContext): boolean {
+  return columns.columns.length === 0 && incoming === null && !findRejectionAtEnd(lane);
+}
+
+function measureHeight(context: LaneContext): number {
+  const { lane, geometry, isCard, isStage } = context;
+  if (isCard) return isBlank(context) ? EMPTY_CARD_HEIGHT : geometry.height;
+  return isStage
+    ? measureStageLane(lane)
+    : Math.max(geometry.height, getMemberY(geometry, lane.members?.length ?? 0));
+}
+
+function measureLabels(lane: LaneView, { size, width, t }: LaneLayoutOptions): number {
+  if (size === 'card') return 0;
+  if (size === 'stage') return measureStageLabels(lane);
+  return getLabelWidth(width) + measureLongCounts(lane) + measureCountUnit(lane, t);
 }
 
 function measureRejectionGaps({ rejectedWrites, fromOffset, logEndOffset }: LaneView): number {
@@ -264,42 +288,12 @@ function drawStageLabels(context: LaneContext, left: number): Mark[] {
   ];
 }
 
-/** Draws the baseline, ticks for future offsets, and the shading from the last stable offset to the high watermark. */
+/** Draws the baseline. A card has none, and labels an empty log instead. */
 function drawBackground(context: LaneContext): Mark[] {
-  const { columns, geometry, lane, trackWidth, cellWidth } = context;
-  const end = geometry.blockY + geometry.blockHeight;
-  const right = trackWidth - 4;
-  const start = columns.columns[0]?.x ?? columns.endX;
-  const marks: Mark[] = [
-    drawLine([start, end + 0.5], [right, end + 0.5], { stroke: 'line-strong', width: 1 }),
-  ];
-  const rejectionEndX = findRejectionAtEnd(lane) ? getRejectionEndX(context) : 0;
-  const tickCount = Math.min(FUTURE_TICKS_MAX, Math.ceil((right - 2 - columns.endX) / cellWidth) - 1);
-  for (let index = 0; index < tickCount; index++) {
-    const x = columns.endX + index * cellWidth;
-    if (x < rejectionEndX || cellWidth < 44 || context.isStage) continue;
-    marks.push(
-      drawLine([x, end - 3], [x, end], { stroke: 'line-strong' }),
-      drawText(String(columns.endOffset + index), [x + 5, geometry.offsetY], {
-        size: 10.5,
-        fill: 'text-off',
-      }),
-    );
-  }
-  if (lane.lastStableOffset < lane.highWatermark) {
-    const x = columns.getX(lane.lastStableOffset);
-    marks.push(
-      drawRect(
-        [x - 3, geometry.railY - 3],
-        [columns.getX(lane.highWatermark) - x + 1, end - geometry.railY + 3],
-        { fill: 'status-open-tint', opacity: 0.75 },
-      ),
-    );
-  }
-  return marks;
-}
-
-/** Returns the x position after a rejected write's caption, where the ticks for future offsets resume. */
-function getRejectionEndX(context: LaneContext): number {
-  return context.columns.getX(context.lane.logEndOffset) + Math.max(190, context.cellWidth * 3.2);
+  const { lane, columns, geometry, trackWidth, t } = context;
+  if (context.isCard)
+    return isBlank(context) ? [drawText(t('lane.empty'), [0, 16], { ...CAPTION_STYLE, size: 12 })] : [];
+  const y = geometry.blockY + geometry.blockHeight + 0.5;
+  const endX = findRejectionAtEnd(lane) ? columns.endX : trackWidth - 4;
+  return [drawLine([TRACK_START, y], [endX, y], { stroke: 'line-strong' })];
 }

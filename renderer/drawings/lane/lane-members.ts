@@ -5,8 +5,10 @@ import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
 import { fitMiddle, measureText } from '../marks/text-width.ts';
 import { type LaneGeometry, TRACK_START } from './lane-geometry.ts';
 import { drawConsumerRow } from './lane-rows.ts';
-import type { LaneContext, MarkGroup } from './lane-scene.ts';
+import type { LaneContext, LanePointer, MarkGroup } from './lane-scene.ts';
 
+/** Height of a consumer group's line below a lane of size `card`. */
+export const POINTER_HEIGHT = 19;
 const LAG_LINE_HEIGHT = 24;
 /** Keeps the label of a long lag arrow near the log end, where the lane is scrolled to. */
 const LAG_LABEL_DISTANCE_MAX_PX = 160;
@@ -44,6 +46,41 @@ function formatPlainLabels(
 function formatProgress({ committedOffset, lag }: LaneMemberView, t: Translate): string[] {
   if (committedOffset === null || lag === null) return [t('lane.noCommit')];
   return [t('lane.committed', { offset: committedOffset }), t('lane.lag', { lag })];
+}
+
+/** Returns a pointer per consumer group: to the LSO while its assigned member waits there, or else to its committed offset. */
+export function layoutPointers({ lane, columns, draws, t }: LaneContext): LanePointer[] {
+  const groups = new Map<string, LaneMemberView>();
+  for (const member of lane.members ?? [])
+    if (!groups.get(member.groupId)?.isAssigned) groups.set(member.groupId, member);
+  return [...groups.values()].map((member) => {
+    const { name, groupId, blockingLso, committedOffset } = member;
+    const isWaiting = blockingLso !== null;
+    const progress = formatProgress(member, t).slice(0, draws('lag') ? 2 : 1);
+    const text = isWaiting ? t('lane.memberWaits', { name }) : `${groupId}: ${progress.join(', ')}`;
+    const offset = blockingLso ?? committedOffset;
+    const x = offset === null ? null : offset < lane.fromOffset ? -1 : columns.getX(offset);
+    return { x, text, isWaiting };
+  });
+}
+
+/** Draws a pointer relative to the visible range of the track. It stays in view, and turns towards a position outside the range. */
+export function drawPointer(
+  pointer: LanePointer,
+  { from, to }: { readonly from: number; readonly to: number },
+): Mark[] {
+  const fill = pointer.isWaiting ? 'accent' : 'text-2';
+  const style = { ...NAME_STYLE, weight: pointer.isWaiting ? 600 : 400, fill };
+  const width = to - from;
+  if (pointer.x === null) return [drawText(fitMiddle(pointer.text, width, style), [TRACK_START, 14], style)];
+  const x = Math.max(5, Math.min(width - 5, pointer.x - from - 1));
+  const shape = pointer.x < from ? 'm-5 5l9-5v10z' : pointer.x > to ? 'm5 5l-9-5v10z' : 'l5 9h-10z';
+  const isAfter = x < width / 2 || x + 10 + measureText(pointer.text, style) <= width;
+  const text = fitMiddle(pointer.text, (isAfter ? width - x : x) - 10, style);
+  return [
+    { kind: 'path', d: `M${x} 5${shape}`, fill },
+    drawText(text, [isAfter ? x + 10 : x - 10, 14], { ...style, anchor: isAfter ? 'start' : 'end' }),
+  ];
 }
 
 /** Draws the members' names in a label column of `width` pixels. */

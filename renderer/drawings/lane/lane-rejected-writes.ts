@@ -1,22 +1,18 @@
-/** Draws each rejected write at the log end of its time: in full behind a barrier until the log grows, and then as a thin mark. */
+/** Draws each rejected write as a thin mark at the log end of its time, with a caption until the log grows or while it is selected. */
 import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
-import { getErrorName, getErrorTone } from '../error-labels.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
+import { getErrorName } from '../error-labels.ts';
 import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel, measureText } from '../marks/text-width.ts';
 import { drawCell } from './lane-blocks.ts';
-import { BATCH_GAP, CELL_WIDTH_NARROW, REJECTION_GAP } from './lane-geometry.ts';
-import { formatRejectionLabels, formatSender } from './lane-labels.ts';
-import type { LaneContext, LaneFlag, MarkGroup } from './lane-scene.ts';
+import { BATCH_GAP, type LaneGeometry, MARKER_TIP, REJECTION_GAP, STAGE_TEXT_SIZE } from './lane-geometry.ts';
+import { formatRejection, formatRejectionNotes } from './lane-labels.ts';
+import type { LaneContext, MarkGroup } from './lane-scene.ts';
 
 const BATCH_CELLS_MAX = 3;
-const BARRIER_WIDTH = 31;
-const LABEL_FONT_SIZE = 10.5;
-
-/** Horizontal bounds of a rejected write or its caption. */
-export interface RejectedWriteBounds {
-  readonly x: number;
-  readonly width: number;
-}
+const COLOUR = 'status-rejected';
+const ERROR_STYLE = { size: STAGE_TEXT_SIZE, fill: COLOUR } as const;
+const CAPTION_STYLE = { size: 12, weight: 600, font: 'ui', fill: COLOUR } as const;
 
 /** Returns the latest rejected write, unless a record has been appended since. */
 export function findRejectionAtEnd({
@@ -27,137 +23,82 @@ export function findRejectionAtEnd({
   return newest && newest.logEndOffset >= logEndOffset ? newest : undefined;
 }
 
-/** Draws the rejected writes that later records have followed. A caption is drawn on the side that has room beside the flags. */
-export function drawEarlierRejections(context: LaneContext, flags: readonly LaneFlag[]): MarkGroup[] {
-  const { columns, geometry, trackWidth, t } = context;
-  const style = { size: LABEL_FONT_SIZE, weight: 600, font: 'ui', fill: 'status-rejected' } as const;
-  const taken: RejectedWriteBounds[] = flags.map(({ hint }) => hint);
-  const isFree = ({ x, width }: RejectedWriteBounds) =>
-    x >= 0 &&
-    x + width <= trackWidth &&
-    taken.every((other) => x + width <= other.x || other.x + other.width <= x);
-  return columns.columns.toReversed().flatMap(({ x: columnX, rejectedBefore: write }) => {
-    if (write === undefined) return [];
-    const x = columnX - REJECTION_GAP / 2 - 2;
-    const { blockY, blockHeight } = geometry;
-    const text = t('lane.rejectedHere', { writer: formatSender(write, t) });
-    const width = measureText(text, style) + 8;
-    const caption = [x - width / 2, x - width + 8, x - 8].map((left) => ({ x: left, width })).find(isFree);
-    if (caption) taken.push(caption);
+function formatError({ errorCode: code }: RejectedWriteView, t: Translate): string {
+  return getErrorName(code) || t('lane.rejectedShort', { code });
+}
+
+/** Returns the least width of the rejected write at the log end and its caption, or 0 if there is none. */
+export function measureRejectionAtEnd(lane: LaneView, { keySize }: LaneGeometry, t: Translate): number {
+  const write = findRejectionAtEnd(lane);
+  if (write === undefined) return 0;
+  const widths = formatRejection(write, t).map((line) =>
+    measureText(line, { ...CAPTION_STYLE, size: keySize + 1 }),
+  );
+  return REJECTION_GAP + Math.ceil(Math.max(...widths, measureText(formatError(write, t), ERROR_STYLE)));
+}
+
+/** Returns the rejected writes that are drawn, with their bounds on the track. */
+export function placeRejections({
+  lane,
+  columns,
+  geometry,
+  t,
+}: LaneContext): { write: RejectedWriteView; x: number; width: number }[] {
+  const placed = columns.columns.flatMap(({ x, rejectedBefore: write }) =>
+    write ? { write, x: x - REJECTION_GAP - 1, width: REJECTION_GAP } : [],
+  );
+  const write = findRejectionAtEnd(lane);
+  return write
+    ? [...placed, { write, x: columns.endX, width: measureRejectionAtEnd(lane, geometry, t) }]
+    : placed;
+}
+
+/** Draws the rejected writes of a lane. */
+export function drawRejections(context: LaneContext): MarkGroup[] {
+  const { blockY, blockHeight } = context.geometry;
+  const middle = blockY + blockHeight / 2;
+  const style = { stroke: COLOUR, width: 2, dash: '3 2' };
+  return placeRejections(context).map(({ write, ...bounds }) => {
+    const x = bounds.x + 8;
     const marks: Mark[] = [
-      drawLine([x, 14], [x, blockY + blockHeight], { stroke: 'status-rejected', width: 1.6, dash: '3 3' }),
-      drawRect([x - 7, blockY + blockHeight / 2 - 8], [14, 16], { fill: 'bg-2' }),
-      { kind: 'glyph', name: 'rejected', x: x - 6, y: blockY + blockHeight / 2 - 6, size: 12 },
-      ...(caption ? [drawText(text, [caption.x + 4, 10], style)] : []),
+      drawLine([x, middle - 8], [x, blockY - MARKER_TIP], style),
+      drawLine([x, middle + 8], [x, blockY + blockHeight + 4], style),
+      { kind: 'glyph', name: 'rejected', x: x - 7, y: middle - 7, size: 14 },
     ];
-    return { key: `r${write.id}`, marks, x: x - width, width: 2 * width };
+    if (write === findRejectionAtEnd(context.lane)) marks.push(...drawCaption(context, write));
+    else if (context.isSelected({ kind: 'rejected', write })) marks.push(...drawCallout(context, write, x));
+    return { key: `r${write.id}`, marks, ...bounds };
   });
 }
 
-/** Left edge of the barrier. */
-function getBarrierX(context: LaneContext): number {
-  return context.columns.getX(context.lane.logEndOffset) + (context.cellWidth < CELL_WIDTH_NARROW ? 4 : 6);
-}
-
-function countShownCells(context: LaneContext): number {
-  const newest = findRejectionAtEnd(context.lane);
-  return Math.min(BATCH_CELLS_MAX, Math.max(1, newest?.recordCount ?? 0));
-}
-
-/** Returns the bounds of the rejected write at the log end, or undefined if there is none. */
-export function getRejectedWriteBounds(context: LaneContext): RejectedWriteBounds | undefined {
-  if (findRejectionAtEnd(context.lane) === undefined) return undefined;
-  const x = getBarrierX(context) + BARRIER_WIDTH;
-  return { x, width: countShownCells(context) * (context.cellWidth - 1) };
-}
-
-/** Draws the barrier between the log end and a rejected write: a fence for epoch fencing, and otherwise a bar. */
-export function drawBarrier(context: LaneContext): Mark[] {
-  const newest = findRejectionAtEnd(context.lane);
-  if (newest === undefined) return [];
-  const { railY, blockY, blockHeight } = context.geometry;
-  const x = getBarrierX(context);
-  const end = blockY + blockHeight;
-  if (getErrorTone(newest.errorCode) !== 'rejected')
-    return [{ kind: 'path', d: `M${x + 11} ${blockY}V${end}`, stroke: 'status-rejected', width: 3 }];
-  const rails = `M${x - 3} ${blockY + 5}h28M${x - 3} ${end - 11}h28`;
+/** Draws the caption after the log end. */
+function drawCaption(context: LaneContext, write: RejectedWriteView): Mark[] {
+  const { columns, geometry, trackWidth, t } = context;
+  const x = columns.endX + REJECTION_GAP;
+  const y = geometry.blockY + geometry.blockHeight / 2 + 14;
+  const style = { ...CAPTION_STYLE, size: geometry.keySize + 1 };
+  const parts = formatRejection(write, t);
+  const lines = measureText(parts.join(' '), style) <= trackWidth - x ? [parts.join(' ')] : parts;
+  const notes = formatRejectionNotes(context, write);
+  const noteStyle = { size: 11.5, font: 'ui', fill: 'text-2' } as const;
+  const note = findFittingLabel([notes.join(', '), ...notes], trackWidth - x, noteStyle);
   return [
-    ...[0, 8, 16].map(
-      (dx): Mark => ({
-        kind: 'path',
-        d: `M${x + dx} ${end}V${railY - 4}l3-5 3 5V${end}z`,
-        fill: 'status-rejected',
-      }),
-    ),
-    { kind: 'path', d: rails, stroke: 'status-rejected', width: 3 },
-    { kind: 'path', d: rails, stroke: 'bg-2', width: 0.8 },
+    ...lines.map((line, index) => drawText(line, [x, y - 16 * (lines.length - index)], style)),
+    drawText(formatError(write, t), [x, y], ERROR_STYLE),
+    ...(note ? [drawText(note, [x, y + 16], noteStyle)] : []),
   ];
 }
 
-/** Draws the rejected write at the log end and its caption. */
-export function drawRejectedWrite(context: LaneContext): MarkGroup[] {
-  const newest = findRejectionAtEnd(context.lane);
-  const box = getRejectedWriteBounds(context);
-  if (newest === undefined || box === undefined) return [];
-  const { cellWidth, geometry, t } = context;
-  const count = countShownCells(context);
-  const marks: Mark[] = [];
-  for (let index = 0; index < count; index++) {
-    const isLast = index === count - 1;
-    const rest = (newest.recordCount ?? count) - count;
-    marks.push(
-      ...drawCell(context, {
-        x: box.x + index * (cellWidth - 1),
-        width: cellWidth - (isLast ? BATCH_GAP : 0),
-        status: 'rejected',
-        isFirst: index === 0,
-        isLast,
-        text: isLast && rest > 0 ? `+${rest + 1}` : (newest.keys[index] ?? null),
-      }),
-    );
-  }
-  const style = { size: 11.5, weight: 500, font: 'ui' } as const;
-  const room = Math.max(box.width, context.trackWidth - box.x);
-  const label = findFittingLabel(formatRejectionLabels(newest, t), room, style) ?? '';
-  marks.push(drawText(label, [box.x, geometry.blockY - 6], { ...style, fill: 'status-rejected' }));
+/** Draws the caption of an earlier write over the labels, so that selecting the write moves nothing. */
+function drawCallout({ trackWidth, t }: LaneContext, write: RejectedWriteView, centre: number): Mark[] {
+  const [text, error] = [formatRejection(write, t).join(' '), formatError(write, t)];
+  const width = Math.max(measureText(text, CAPTION_STYLE), measureText(error, ERROR_STYLE)) + 16;
+  const x = Math.max(0, Math.min(centre - width / 2, trackWidth - width));
   return [
-    { key: `r${newest.id}`, marks, x: box.x, width: box.width },
-    { key: 'rejectionLabels', marks: drawCaption(context), x: box.x - BARRIER_WIDTH, width: 180 },
+    drawRect([x, 1], [width, 29], { radius: 3, fill: 'bg-2', stroke: COLOUR }),
+    drawText(text, [x + 6, 14], CAPTION_STYLE),
+    drawText(error, [x + 6, 26], ERROR_STYLE),
   ];
-}
-
-/** Draws the error code, the error name if it fits, and a note that the write is not in the log. */
-function drawCaption(context: LaneContext): Mark[] {
-  const newest = findRejectionAtEnd(context.lane);
-  if (newest === undefined) return [];
-  const { geometry, t, trackWidth } = context;
-  const x = getBarrierX(context) - 2;
-  const code = newest.errorCode;
-  const style = { size: LABEL_FONT_SIZE, weight: 600 } as const;
-  const label = `${code} ${getErrorName(code)}`.trim();
-  const layouts = [[label], ...splitAtUnderscores(label), [t('lane.rejectedShort', { code })]];
-  const fits = (line: string): boolean => findFittingLabel([line], trackWidth - x, style) === line;
-  const [text = String(code), wrapped] = layouts.find((lines) => lines.every(fits)) ?? [];
-  const marks: Mark[] = [drawText(text, [x, geometry.offsetY + 1], { fill: 'status-rejected', ...style })];
-  const notes = [
-    t('lane.notAppended'),
-    ...(newest.ordinal > 1 ? [t('lane.moreRejected', { count: newest.ordinal - 1 })] : []),
-  ];
-  const rows = wrapped === undefined ? notes : [wrapped, ...notes.slice(-1)];
-  rows.forEach((row, index) => {
-    const y = geometry.consumerY[index as 0 | 1] + geometry.consumerHeight / 2 + 4.5;
-    const rowStyle =
-      row === wrapped
-        ? ({ ...style, fill: 'status-rejected' } as const)
-        : ({ size: LABEL_FONT_SIZE, fill: 'text-3' } as const);
-    marks.push(drawText(row, [x, y], { ...rowStyle }));
-  });
-  return marks;
-}
-
-/** Returns every way to break an error label into two lines after an underscore. */
-function splitAtUnderscores(label: string): string[][] {
-  return [...label.matchAll(/_/g)].map(({ index }) => [label.slice(0, index + 1), label.slice(index + 1)]);
 }
 
 /** Draws a batch that the broker has not received yet. */
@@ -179,7 +120,7 @@ export function drawIncomingBatch(context: LaneContext): Mark[] {
         isFirst: index === 0,
         isLast,
         text: incoming.keys[index] ?? null,
-      }).filter((mark) => mark.kind !== 'glyph'),
+      }),
     );
   }
   const arrowLength = Math.max(8, Math.min(cellWidth * 0.62, x - end - 16));
@@ -192,7 +133,7 @@ export function drawIncomingBatch(context: LaneContext): Mark[] {
     },
     drawText(
       t('lane.writerEpoch', { writer: incoming.writer, epoch: incoming.epoch }),
-      [x, geometry.blockY - 6],
+      [x, geometry.labelY],
       { size: 11.5, font: 'ui', fill: 'text-2' },
     ),
   );

@@ -1,13 +1,11 @@
-/** Draws the rows below the batches: offsets, the two consumers and the segment tabs. */
+/** Draws the rows below the batches: offsets, the two consumers and the segment brackets. */
 
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { LaneMemberView } from '#core/lab-api/views/client-views.ts';
 import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
-import { createCirclePath } from '../glyphs/glyph-shapes.ts';
-import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
+import { drawRect, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel, fitText, measureText } from '../marks/text-width.ts';
 import type { LaneColumn } from './lane-columns.ts';
-import { CELL_WIDTH_MIN } from './lane-geometry.ts';
 import { createLazyGroup, type LaneContext, type MarkGroup } from './lane-scene.ts';
 
 const LABEL_FONT_SIZE = 10.5;
@@ -21,17 +19,12 @@ export function drawOffsets(context: LaneContext): MarkGroup[] {
   const labelInterval = Math.max(1, Math.ceil(widest / cellWidth));
   return columns.columns
     .filter((_, index) => index % labelInterval === 0)
-    .map((column) => ({
-      key: `o${column.first}`,
-      x: column.x,
-      width: cellWidth * labelInterval,
-      marks: [
-        drawText(String(column.first), [column.x + 6, geometry.offsetY], {
-          size: LABEL_FONT_SIZE,
-          fill: 'text-3',
-        }),
-      ],
-    }));
+    .map(({ first }) => {
+      const style = { size: LABEL_FONT_SIZE, fill: 'text-3' };
+      const width = measureText(String(first), style);
+      const x = Math.max(0, columns.getCentreX(first) - width / 2);
+      return { key: `o${first}`, x, width, marks: [drawText(String(first), [x, geometry.offsetY], style)] };
+    });
 }
 
 /** Returns the lane's consumer with an isolation level, if any. */
@@ -65,12 +58,11 @@ export function drawConsumerRow(
     groups.push(drawWaitingRange(context, { y, blockingLso }));
   }
   const { columns } = context.columns;
-  columns.forEach((column, index) => {
+  columns.forEach((column) => {
     if (column.isFold || (blockingLso !== null && column.first >= blockingLso)) return;
     const cell: ConsumerCell = {
       y,
       column,
-      isFirst: columns[index - 1]?.batch !== column.batch,
       isDelivered: delivered.has(column.first),
       isBelowPosition: consumer.isolation === 'read_committed' && column.first < (consumer.position ?? 0),
     };
@@ -87,18 +79,13 @@ export function drawConsumerRow(
 interface ConsumerCell {
   readonly y: number;
   readonly column: LaneColumn;
-  /** First column of its batch. */
-  readonly isFirst: boolean;
   readonly isDelivered: boolean;
   readonly isBelowPosition: boolean;
 }
 
 function drawConsumerCell(context: LaneContext, cell: ConsumerCell): Mark[] {
-  const { column, y } = cell;
-  const middle = y + context.geometry.consumerHeight / 2;
-  if (column.batch?.marker) {
-    return [{ kind: 'path', d: createCirclePath(column.x + 12, middle, 1.6), fill: 'text-3' }];
-  }
+  const { column } = cell;
+  if (column.batch?.marker) return [];
   if (cell.isDelivered) return drawDelivered(context, cell);
   if (cell.isBelowPosition && column.batch?.verdict === 'aborted' && column.record !== null) {
     return drawSkipped(context, cell);
@@ -115,7 +102,6 @@ function drawDelivered(context: LaneContext, { column, y }: ConsumerCell): Mark[
   const middle = y + geometry.consumerHeight / 2;
   const fill = isUncommitted ? `status-${status}-tint` : 'bg-4';
   const marks: Mark[] = [drawRect([x, y], [w, geometry.consumerHeight], { radius: 2, fill })];
-  if (cellWidth < CELL_WIDTH_MIN) return marks;
   const key = column.record?.key ?? column.record?.value ?? '';
   const hasGlyph = isUncommitted && measureText(key, { size: LABEL_FONT_SIZE }) <= w - 21;
   marks.push(
@@ -128,22 +114,11 @@ function drawDelivered(context: LaneContext, { column, y }: ConsumerCell): Mark[
   return marks;
 }
 
-function drawSkipped(context: LaneContext, { column, y, isFirst }: ConsumerCell): Mark[] {
-  const middle = y + context.geometry.consumerHeight / 2;
-  const x = column.x + 1;
-  const w = context.cellWidth - 5;
-  const marks: Mark[] = [
-    drawLine([x + 2, middle], [x + w - 2, middle], { stroke: 'status-aborted', width: 1.2, dash: '2 3' }),
+function drawSkipped({ columns, geometry, t }: LaneContext, { column, y }: ConsumerCell): Mark[] {
+  const position = [columns.getCentreX(column.first), y + geometry.consumerHeight / 2 + 3.7] as const;
+  return [
+    drawText(t('lane.skips'), position, { size: LABEL_FONT_SIZE, anchor: 'middle', fill: 'status-aborted' }),
   ];
-  const text = context.t('lane.skips');
-  const width = measureText(text, { size: LABEL_FONT_SIZE });
-  if (isFirst && width + 12 < context.cellWidth) {
-    marks.push(
-      drawRect([column.x + 5, y + 1], [width + 6, context.geometry.consumerHeight - 2], { fill: 'bg-2' }),
-      drawText(text, [column.x + 8, middle + 3.7], { size: LABEL_FONT_SIZE, fill: 'status-aborted' }),
-    );
-  }
-  return marks;
 }
 
 function drawWaitingRange(
@@ -157,7 +132,6 @@ function drawWaitingRange(
   const marks: Mark[] = [
     drawRect([x, y + 1], [w, geometry.consumerHeight - 2], {
       radius: 2,
-      fill: 'hatch-waiting',
       stroke: 'status-open',
       width: 1,
       dash: '3 3',
@@ -171,22 +145,13 @@ function drawWaitingRange(
   const text = findFittingLabel(labels, w - 14, { size: LABEL_FONT_SIZE });
   if (text !== undefined) {
     const middle = y + geometry.consumerHeight / 2;
-    marks.push(
-      drawRect(
-        [x + 5, y + 2],
-        [measureText(text, { size: LABEL_FONT_SIZE }) + 8, geometry.consumerHeight - 4],
-        {
-          fill: 'bg-2',
-        },
-      ),
-      drawText(text, [x + 9, middle + 3.7], { size: LABEL_FONT_SIZE, fill: 'status-open' }),
-    );
+    marks.push(drawText(text, [x + 9, middle + 3.7], { size: LABEL_FONT_SIZE, fill: 'status-open' }));
   }
   return { key: `wait${y}`, x, width: w, marks };
 }
 
-/** Draws a tab per segment if the lane shows more than one. */
-export function drawSegmentTabs(context: LaneContext, y: number): MarkGroup[] {
+/** Draws a bracket per segment if the lane shows more than one. */
+export function drawSegmentBrackets(context: LaneContext, y: number): MarkGroup[] {
   const { columns, endX } = context.columns;
   const starts = columns
     .filter((column, index) => index === 0 || column.startsSegment)
@@ -195,23 +160,17 @@ export function drawSegmentTabs(context: LaneContext, y: number): MarkGroup[] {
   return starts.map((start, index) => {
     const x = start.x;
     const next = starts[index + 1];
-    const w = (next ? next.x - 10 : endX) - x;
+    const w = (next ? next.x - 10 : endX) - x - 3;
     const base = start.batch?.segment ?? start.first;
     const names = [segmentFileName(base, 'log'), `${base}.log`, String(base)];
-    const text = findFittingLabel(names, w - 24, { size: LABEL_FONT_SIZE }) ?? '';
-    const tab = Math.min(w - 8, measureText(text, { size: LABEL_FONT_SIZE }) + 12);
+    const text = findFittingLabel(names, w, { size: LABEL_FONT_SIZE }) ?? '';
     return {
       key: `segment${base}`,
       x,
       width: w,
       marks: [
-        {
-          kind: 'path',
-          d: `M${x} ${y + 2}h${w}v3h${-(w - tab - 5)}l-5 10h${-(tab - 3)}q-3 0-3-3z`,
-          fill: 'bg-well',
-          stroke: 'line-strong',
-        },
-        drawText(text, [x + 5, y + 12], { size: LABEL_FONT_SIZE, fill: 'text-3' }),
+        { kind: 'path', d: `M${x} ${y}v5h${w}v-5`, stroke: 'line-strong' },
+        drawText(text, [x + w / 2, y + 16], { size: LABEL_FONT_SIZE, anchor: 'middle', fill: 'text-3' }),
       ],
     };
   });

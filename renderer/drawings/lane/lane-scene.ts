@@ -29,6 +29,11 @@ export interface LaneContext {
   readonly showsValues: boolean;
   /** Whether the lane's size is `stage`. */
   readonly isStage: boolean;
+  /** Whether the lane's size is `card`. */
+  readonly isCard: boolean;
+  readonly isSelected: (target: LaneTarget) => boolean;
+  /** Whether a batch belongs to the same transaction as the selection. */
+  readonly isLinked: (batch: BatchView) => boolean;
   /** Returns false for a layer that the enclosing figure omits. */
   readonly draws: (layer: FigureLayer) => boolean;
   readonly t: Translate;
@@ -55,6 +60,14 @@ export interface LaneFlag {
   readonly marks: readonly Mark[];
   /** The area of the label, in track coordinates, and the definitions shown when it is hovered. */
   readonly hint: { readonly x: number; readonly width: number; readonly text: string };
+}
+
+/** A consumer group's position below a lane of size `card`. */
+export interface LanePointer {
+  /** Position on the track. Negative before the first column, and null if the group has no position. */
+  readonly x: number | null;
+  readonly text: string;
+  readonly isWaiting: boolean;
 }
 
 /** A selectable item in a lane. */
@@ -85,14 +98,15 @@ export interface LaneScene {
   readonly cellWidth: number;
   /** The label column, drawn separately so that it does not scroll. */
   readonly label: readonly Mark[];
-  /** The baseline, the shading above the LSO, and ticks for future offsets. */
+  /** The baseline and the offset gaps. */
   readonly background: readonly Mark[];
   readonly spans: readonly MarkGroup[];
   readonly blocks: readonly LaneBlock[];
-  /** Offsets, consumer rows and segment tabs, grouped by column or row for viewport culling. */
+  readonly offsets: readonly MarkGroup[];
+  /** Producer labels, consumer rows and segment brackets, grouped by column or row for viewport culling. */
   readonly rows: readonly MarkGroup[];
   readonly flags: readonly LaneFlag[];
-  readonly barrier: readonly Mark[];
+  readonly pointers: readonly LanePointer[];
   readonly rejections: readonly MarkGroup[];
   readonly incoming: readonly Mark[];
   readonly cells: readonly LaneCell[];
@@ -122,19 +136,24 @@ export interface VisiblePart {
   readonly markCount: number;
 }
 
-/** Returns the groups that overlap the pixel range `from`..`to` of the track. */
+/** Distance beyond each edge of the viewport that is rendered ahead of scrolling. */
+export const OVERSCAN_PX = 120;
+
+/** Returns the groups in or near the pixel range `from`..`to` of the track. A clipped offset is omitted, because 13 would read as 3. */
 export function getVisiblePart(
   scene: LaneScene,
   view: { readonly from: number; readonly to: number },
 ): VisiblePart {
-  const isVisible = (group: MarkGroup) => group.x <= view.to && group.x + group.width >= view.from;
+  const isVisible = (group: MarkGroup) =>
+    group.x <= view.to + OVERSCAN_PX && group.x + group.width >= view.from - OVERSCAN_PX;
   const spans = scene.spans.filter(isVisible);
   const blocks = scene.blocks.filter(isVisible);
-  const rows = scene.rows.filter(isVisible);
+  const offsets = scene.offsets.filter(({ x, width }) => x >= view.from && x + width <= view.to);
+  const rows = [...offsets, ...scene.rows.filter(isVisible)];
   const lists = [...spans, ...blocks, ...rows, ...scene.flags, ...scene.rejections];
   const markCount = lists.reduce(
     (sum, group) => sum + group.marks.length,
-    scene.background.length + scene.barrier.length + scene.incoming.length,
+    scene.background.length + scene.incoming.length,
   );
   return { scene, spans, blocks, rows, markCount };
 }
@@ -148,17 +167,15 @@ export function flattenMarks(part: VisiblePart): Mark[] {
     ...part.blocks.flatMap((block) => block.marks),
     ...part.rows.flatMap((group) => group.marks),
     ...scene.flags.flatMap(translateFlag),
-    ...scene.barrier,
     ...scene.rejections.flatMap((group) => group.marks),
     ...scene.incoming,
   ];
 }
 
-/** Translates a flag's marks to track coordinates. Requires flag paths to start with `M0`. */
+/** Translates a flag's marks to track coordinates. A flag has no paths. */
 function translateFlag(flag: LaneFlag): Mark[] {
   return flag.marks.map((mark): Mark => {
     if (mark.kind === 'line') return { ...mark, x1: mark.x1 + flag.x, x2: mark.x2 + flag.x };
-    if (mark.kind === 'path') return { ...mark, d: mark.d.replace('M0 ', `M${flag.x} `) };
-    return { ...mark, x: mark.x + flag.x };
+    return mark.kind === 'path' ? mark : { ...mark, x: mark.x + flag.x };
   });
 }

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import Hatches from './Hatches.svelte';
   /** Renders marks as SVG, or on a canvas if there are too many. */
   import { imageCapture } from './image-capture.svelte.ts';
   import MarkCanvas from './MarkCanvas.svelte';
@@ -7,14 +6,12 @@
   import { type Mark, SVG_MARKS_MAX } from './mark.ts';
 
   const { marks, width, height }: { marks: readonly Mark[]; width: number; height: number } = $props();
-  const hatchId = $props.id();
 </script>
 
 {#if marks.length > SVG_MARKS_MAX && !imageCapture.isActive}
   <MarkCanvas {marks} {width} {height} />
 {:else}
   <svg {width} {height} style:display="block" aria-hidden="true">
-    <Hatches {hatchId} />
-    <Marks {marks} {hatchId} />
+    <Marks {marks} />
   </svg>
 {/if}

@@ -23,7 +23,7 @@
     canvas.width = Math.max(1, Math.round(width * ratio));
     canvas.height = Math.max(1, Math.round(height * ratio));
     context.setTransform(ratio, 0, 0, ratio, -offsetX * ratio, 0);
-    paintMarks(context, marks, new CanvasPalette(canvas, context));
+    paintMarks(context, marks, new CanvasPalette(canvas));
   });
 </script>
 

@@ -1,18 +1,16 @@
 <script lang="ts">
-  /** Renders marks as SVG elements. The enclosing `svg` must contain `Hatches` with the same `hatchId`. */
+  /** Renders marks as SVG elements. */
   import Glyph from '../glyphs/Glyph.svelte';
-  import { isHatch, type Mark, type Paint } from './mark.ts';
+  import type { Mark, Paint } from './mark.ts';
 
   interface Props {
     readonly marks: readonly Mark[];
-    readonly hatchId: string;
   }
 
-  const { marks, hatchId }: Props = $props();
+  const { marks }: Props = $props();
 
   function toSvgPaint(value: Paint | undefined): string {
-    if (value === undefined) return 'none';
-    return isHatch(value) ? `url(#${hatchId}-${value})` : `var(--${value})`;
+    return value === undefined ? 'none' : `var(--${value})`;
   }
 </script>
 
@@ -62,7 +60,6 @@
       font-weight={mark.weight}
       fill={toSvgPaint(mark.fill)}
       text-anchor={mark.anchor}
-      text-decoration={mark.isStruck ? 'line-through' : undefined}
     >
       {mark.text}
     </text>

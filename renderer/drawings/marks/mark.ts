@@ -4,33 +4,8 @@
  */
 import type { GlyphName } from '../glyphs/glyph-name.ts';
 
-/** A token of tokens.css without `--`, or one of the hatches. */
+/** A token of tokens.css without `--`. */
 export type Paint = string;
-
-/** Hatch patterns that can be used as a `Paint`. */
-export const HATCHES = {
-  'hatch-aborted': {
-    colour: 'status-aborted',
-    spacing: 5,
-    width: 1.6,
-    opacity: 0.42,
-    angle: -45,
-  },
-  'hatch-waiting': {
-    colour: 'status-open',
-    spacing: 7,
-    width: 1.2,
-    opacity: 0.5,
-    angle: 45,
-  },
-} as const;
-
-export type HatchName = keyof typeof HATCHES;
-
-/** Returns whether a paint names a hatch pattern. */
-export function isHatch(paint: Paint): paint is HatchName {
-  return Object.hasOwn(HATCHES, paint);
-}
 
 export interface ShapeStyle {
   readonly fill?: Paint;
@@ -71,7 +46,6 @@ export type Mark =
       readonly weight?: number;
       readonly font?: 'mono' | 'ui';
       readonly anchor?: 'start' | 'middle' | 'end';
-      readonly isStruck?: boolean;
     }
   | {
       readonly kind: 'glyph';

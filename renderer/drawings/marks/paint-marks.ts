@@ -3,19 +3,16 @@
 import { createSubscriber } from 'svelte/reactivity';
 import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
 import { GLYPH_SHAPES } from '../glyphs/glyph-shapes.ts';
-import { HATCHES, type HatchName, isHatch, type Mark, type Paint, type ShapeStyle } from './mark.ts';
+import type { Mark, ShapeStyle } from './mark.ts';
 import type { TextStyle } from './text-width.ts';
 
 /** Resolves colour and font tokens from an element's computed style. */
 export class CanvasPalette {
   readonly #style: CSSStyleDeclaration;
-  readonly #context: CanvasRenderingContext2D;
   readonly #values = new Map<string, string>();
-  readonly #hatches = new Map<HatchName, CanvasPattern | string>();
 
-  constructor(element: Element, context: CanvasRenderingContext2D) {
+  constructor(element: Element) {
     this.#style = getComputedStyle(element);
-    this.#context = context;
   }
 
   /** Returns the value of a token and caches it. */
@@ -31,29 +28,6 @@ export class CanvasPalette {
   resolveFont(mark: TextStyle): string {
     const family = this.resolveToken(mark.font === 'ui' ? 'font-ui' : 'font-mono');
     return `${mark.weight ?? 400} ${mark.size}px ${family}`;
-  }
-
-  resolvePaint(paint: Paint): CanvasPattern | string {
-    return isHatch(paint) ? this.#getHatch(paint) : this.resolveToken(paint);
-  }
-
-  #getHatch(name: HatchName): CanvasPattern | string {
-    const cached = this.#hatches.get(name);
-    if (cached !== undefined) return cached;
-    const { colour, spacing, width, opacity, angle } = HATCHES[name];
-    const tile = new OffscreenCanvas(spacing * 4, spacing * 4);
-    const context = tile.getContext('2d');
-    if (context === null) return this.resolveToken(colour);
-    context.scale(4, 4);
-    context.globalAlpha = opacity;
-    context.fillStyle = this.resolveToken(colour);
-    context.fillRect(0, 0, width / 2, spacing);
-    context.fillRect(spacing - width / 2, 0, width / 2, spacing);
-    const pattern = this.#context.createPattern(tile, 'repeat');
-    if (pattern === null) return this.resolveToken(colour);
-    pattern.setTransform(new DOMMatrix().rotate(angle).scale(0.25));
-    this.#hatches.set(name, pattern);
-    return pattern;
   }
 }
 
@@ -90,11 +64,11 @@ function paintShape(
 ): void {
   context.globalAlpha = style.opacity ?? 1;
   if (style.fill !== undefined) {
-    context.fillStyle = palette.resolvePaint(style.fill);
+    context.fillStyle = palette.resolveToken(style.fill);
     context.fill(path);
   }
   if (style.stroke !== undefined) {
-    context.strokeStyle = palette.resolvePaint(style.stroke);
+    context.strokeStyle = palette.resolveToken(style.stroke);
     context.lineWidth = style.width ?? 1;
     context.lineJoin = 'round';
     context.lineCap = style.hasRoundCaps ? 'round' : 'butt';
@@ -112,14 +86,10 @@ function paintText(
 ): void {
   context.font = palette.resolveFont(mark);
   context.textRendering = 'geometricPrecision';
-  context.fillStyle = palette.resolvePaint(mark.fill);
+  context.fillStyle = palette.resolveToken(mark.fill);
   context.textAlign = mark.anchor === 'middle' ? 'center' : (mark.anchor ?? 'start');
   context.textBaseline = 'alphabetic';
   context.fillText(mark.text, mark.x, mark.y);
-  if (mark.isStruck) {
-    const width = context.measureText(mark.text).width;
-    context.fillRect(mark.x, mark.y - mark.size * 0.32, width, 1);
-  }
 }
 
 function paintGlyph(

@@ -172,7 +172,6 @@
   }
   .truncated b {
     color: inherit;
-    text-decoration: line-through;
   }
   .replaced {
     display: flex;

@@ -65,7 +65,7 @@
           {@const tone = cell.duplicate ? 'fails' : cell.status}
           <button
             type="button"
-            class="cell {cell.status}"
+            class="cell"
             class:duplicate={cell.duplicate}
             title={formatStatus(cell)}
             style:--tone="var(--{GLYPH_COLOURS[tone]})"
@@ -164,12 +164,6 @@
     outline-offset: -2px;
     text-align: left;
     white-space: nowrap;
-  }
-  .cell.open {
-    border-style: dashed;
-  }
-  .aborted b {
-    text-decoration: line-through;
   }
   .cell.duplicate {
     box-shadow: inset 0 0 0 1px var(--tone);

@@ -189,14 +189,10 @@ function drawCorruption(
   const width = Math.max(BLOCK_WIDTH_MIN, (end - corruption.position) * scale);
   const name = context.t('corruption.block', { byte: corruption.position });
   const box = { x: x + 1, y: BLOCK_Y, w: Math.max(1, width - 2), h: BLOCK_HEIGHT, radius: 2 } as const;
-  const marks: Mark[] = [
-    { kind: 'rect', ...box, fill: 'hatch-aborted', stroke: 'status-aborted', width: 1.3, dash: '2 3' },
-  ];
+  const marks: Mark[] = [{ kind: 'rect', ...box, stroke: 'status-aborted', width: 1.3, dash: '2 3' }];
   const style = { size: 11 } as const;
   const label = findFittingLabel([formatBytes(end - corruption.position)], width - 14, style);
   if (label !== undefined) {
-    const w = measureText(label, style) + 4;
-    marks.push(drawRect([x + 5, 31], [w, 14], { radius: 2, fill: 'bg-well' }));
     marks.push(drawText(label, [x + 7, 42], { fill: 'status-aborted', ...style }));
   }
   return { corruption, x, width, name, marks };
@@ -204,9 +200,9 @@ function drawCorruption(
 
 const BATCH_STYLES: Readonly<Partial<Record<RecordStatus, { fill?: string; dash?: string }>>> = {
   plain: { fill: 'bg-4' },
-  open: { dash: '4 3' },
+  open: { fill: GLYPH_BACKGROUNDS.open, dash: '4 3' },
   committed: { fill: GLYPH_BACKGROUNDS.committed },
-  aborted: { fill: 'hatch-aborted' },
+  aborted: { fill: GLYPH_BACKGROUNDS.aborted },
 };
 
 function drawBatch(
@@ -215,48 +211,29 @@ function drawBatch(
 ): Mark[] {
   const { x, width, offsets } = context;
   const { verdict } = batch;
+  const hasGlyph = width >= 22 && verdict !== 'plain';
   const marks: Mark[] = [
     drawRect([x + 1, BLOCK_Y], [Math.max(1, width - 2), BLOCK_HEIGHT], {
       radius: 2,
       stroke: verdict === 'plain' ? 'line-strong' : GLYPH_COLOURS[verdict],
       width: 1.3,
       ...BATCH_STYLES[verdict],
+      // Without a glyph, only the hue would distinguish it from a committed batch.
+      ...(verdict === 'aborted' && !hasGlyph && { fill: GLYPH_COLOURS.aborted }),
     }),
   ];
-  if (width >= 22) marks.push({ kind: 'glyph', name: verdict, x: x + 7, y: 32, size: 11 });
+  if (hasGlyph) marks.push({ kind: 'glyph', name: verdict, x: x + 7, y: 32, size: 11 });
   const style = { size: 11 } as const;
-  const label = findFittingLabel([offsets, String(batch.baseOffset)], width - 27, style);
+  const indent = hasGlyph ? 22 : 7;
+  const label = findFittingLabel([offsets, String(batch.baseOffset)], width - indent - 5, style);
   if (label === undefined) return marks;
-  if (verdict === 'aborted') {
-    const w = measureText(label, style) + 4;
-    marks.push(drawRect([x + 20, 31], [w, 14], { radius: 2, fill: 'bg-well' }));
-  }
-  marks.push(drawText(label, [x + 22, 42], { fill: 'text-1', ...style }));
+  marks.push(drawText(label, [x + indent, 42], { fill: 'text-1', ...style }));
   return marks;
 }
 
 function drawMarker(batch: BatchView, centre: number): Mark[] {
-  if (batch.marker?.type === 'COMMIT') {
-    return [
-      { kind: 'path', d: `M${centre - 6} 50V29l6-8 6 8v21z`, fill: 'brand' },
-      { kind: 'path', d: `M${centre - 6} 29l6-8 6 8v3h-12z`, fill: 'status-committed' },
-    ];
-  }
-  return [
-    {
-      kind: 'path',
-      d: `M${centre - 5.5} 49.5V24l3.5-1.5 2 3 2.5-3 3 1.5v25.5z`,
-      fill: 'bg-well',
-      stroke: 'brand',
-      width: 1.5,
-    },
-    {
-      kind: 'path',
-      d: `M${centre - 8} 31l16 10M${centre + 8} 31l-16 10`,
-      stroke: 'status-aborted',
-      width: 2.2,
-    },
-  ];
+  const name = batch.marker?.type === 'COMMIT' ? 'marker-commit' : 'marker-abort';
+  return [{ kind: 'glyph', name, x: centre - 13, y: 24, size: 26 }];
 }
 
 /** Returns the suffix of a segment's file, or the full name of a partition-level file. */

@@ -67,10 +67,13 @@ it.each(['normal', 'stage'] as const)('ends a %s lane at its own log end beside 
 it('draws a rejected write between the offsets where the log ended, and omits one before the lane', () => {
   const rejectedWrites = [3, 6].map((logEndOffset) => rejectedWrite({ id: logEndOffset, logEndOffset }));
   const view = lane([batch(5), batch(6), batch(7)], { fromOffset: 5, rejectedWrites });
-  const { cells, barrier } = layoutLane(view, OPTIONS);
+  const { cells, rejections } = layoutLane(view, OPTIONS);
   expect(cells.map(({ key }) => key)).toEqual(['c5', 'r6', 'c6', 'c7']);
   expect(cells.filter(({ x, width }, index) => x + width > (cells[index + 1]?.x ?? Infinity))).toEqual([]);
-  expect(barrier).toEqual([]);
+  expect(collectTexts(rejections.flatMap(({ marks }) => marks))).toEqual([]);
+  const selected = layoutLane(view, { ...OPTIONS, isSelected: ({ kind }) => kind === 'rejected' });
+  expect(collectTexts(collectMarks(selected))).toContain('A’s write was rejected here');
+  expect(selected.cells).toEqual(cells);
 });
 
 it('names no segment for offsets whose segment is unknown', () => {
@@ -79,13 +82,11 @@ it('names no segment for offsets whose segment is unknown', () => {
   expect(names).toEqual(['1.log', '2.log']);
 });
 
-it('shades only the offsets between the LSO and the high watermark', () => {
-  const listWidths = (lastStableOffset: number, highWatermark: number) =>
-    collectMarks(
-      layoutLane(lane([batch(0), batch(1), batch(2)], { lastStableOffset, highWatermark }), OPTIONS),
-    ).flatMap((mark) => (mark.kind === 'rect' && mark.fill === 'status-open-tint' ? [mark.w] : []));
-  expect(listWidths(1, 1)).toEqual([]);
-  expect(listWidths(1, 2)[0]).toBeLessThan(listWidths(1, 3)[0] ?? 0);
+it('omits an offset that the left edge would clip', () => {
+  const scene = layoutLane(lane([batch(13), batch(14)]), OPTIONS);
+  const label = collectMarks(scene).find((mark) => mark.kind === 'text' && mark.text === '13');
+  const { rows } = getVisiblePart(scene, { from: label?.kind === 'text' ? label.x + 6 : 0, to: 900 });
+  expect(collectTexts(rows.flatMap(({ marks }) => marks))).toEqual(['14']);
 });
 
 it("keeps a marker's label clear of the LSO line after it", () => {
@@ -97,7 +98,9 @@ it("keeps a marker's label clear of the LSO line after it", () => {
     const scene = layoutLane(view, { ...OPTIONS, width, cellCount: 14 });
     const lsoX = scene.flags[0]?.x ?? 0;
     return collectMarks(scene).flatMap((mark) =>
-      mark.kind === 'text' && mark.text === 'COMMIT' ? [lsoX - mark.x - measureText(mark.text, mark)] : [],
+      mark.kind === 'text' && mark.text === 'COMMIT'
+        ? [lsoX - mark.x - measureText(mark.text, mark) / 2]
+        : [],
     );
   });
   expect(gaps).not.toEqual([]);
@@ -127,6 +130,31 @@ describe('a sandbox lane', () => {
       expect.arrayContaining(['null', 'paid', 'from pay', label]),
     );
     expect(collectTexts(scene.label).slice(-2)).toEqual(['Consumer D', 'read_committed']);
+  });
+
+  it('has one pointer per consumer group in a card', () => {
+    const reading = { ...member, committedOffset: 0, lag: 1 };
+    const members = [
+      { ...reading, name: 'C', isAssigned: false },
+      { ...reading, blockingLso: 0 },
+      { ...reading, groupId: 'audit' },
+    ];
+    const listPointers = (drawsLag: boolean) =>
+      layoutLane(lane(batches, { members }), {
+        ...OPTIONS,
+        size: 'card',
+        draws: () => drawsLag,
+      }).pointers.map(({ text }) => text);
+    expect(listPointers(true)).toEqual(['D waits at the LSO', 'audit: committed offset 0, lag 1']);
+    expect(listPointers(false)).toContain('audit: committed offset 0');
+  });
+
+  it('is only as high as its content in a card', () => {
+    const scenes = [lane([]), lane(batches), demoLane()].map((view) =>
+      layoutLane(view, { ...OPTIONS, size: 'card' }),
+    );
+    expect(scenes.map(({ height }) => height)).toEqual([24, 72, 90]);
+    expect(scenes.flatMap(({ label, flags }) => [...label, ...flags])).toEqual([]);
   });
 
   it('marks a duplicate', () => {
@@ -163,7 +191,7 @@ describe('lane dimensions', () => {
 
   it('keeps the cell width between 44 and 92 pixels', () => {
     expect(fitCellWidth({ trackWidth: 886, cells: 5 })).toBe(92);
-    expect(fitCellWidth({ trackWidth: 886, cells: 14 })).toBeCloseTo(61.86, 2);
+    expect(fitCellWidth({ trackWidth: 886, cells: 14 })).toBeCloseTo(62.43, 2);
     expect(fitCellWidth({ trackWidth: 886, cells: 100 })).toBe(44);
   });
 
@@ -220,7 +248,7 @@ describe('offset columns', () => {
       [1, 999],
       [1000, 1000],
     ]);
-    expect(many.getX(1000)).toBe(112);
+    expect(many.getX(1000)).toBe(104);
   });
 
   it('end at the log end offset', () => {
@@ -231,11 +259,6 @@ describe('offset columns', () => {
   it('are few for offsets that are too large to increment', () => {
     const { columns } = new LaneColumns([], { fromOffset: 2 ** 53, logEndOffset: 2 ** 53 + 4 }, 50);
     expect(columns).toHaveLength(4);
-  });
-
-  it('have a bounded number of ticks after them, however wide the track is', () => {
-    const { background } = layoutLane(demoLane(), { ...OPTIONS, cellCount: 2 ** 31 });
-    expect(background.length).toBeLessThan(500);
   });
 });
 
@@ -278,8 +301,8 @@ describe('accessible cell names', () => {
         demoLane({ rejectedWrites: [{ ...rejectedWrite(), currentEpoch }] }),
         OPTIONS,
       ).rejections.flatMap(({ marks }) => marks.flatMap((mark) => (mark.kind === 'text' ? [mark.text] : [])));
-    expect(caption(4)).toContain('A, epoch 1 < 4');
-    expect(caption(null)).toContain('A, epoch 1');
+    expect(caption(4)).toContain('epoch 1 < 4');
+    expect(caption(null).join()).not.toContain('epoch');
   });
 });
 
@@ -322,45 +345,26 @@ describe('transaction spans', () => {
 
   it('are closed by their own marker', () => {
     const [first, second] = groupTransactions(demoLane().batches, 8);
-    expect([first?.status, first?.closeOffset, first?.level]).toEqual(['committed', 4, null]);
+    expect([first?.status, first?.closeOffset]).toEqual(['committed', 4]);
     expect([second?.status, second?.closeOffset]).toEqual(['aborted', 7]);
   });
 
   it('stay open to the log end without a marker', () => {
     const [open] = groupTransactions([transactionalBatch(0, { verdict: 'open' })], 1);
-    expect([open?.status, open?.closeOffset, open?.level]).toEqual(['open', 1, null]);
+    expect([open?.status, open?.closeOffset]).toEqual(['open', 1]);
   });
 
-  it('use separate levels when transactions interleave', () => {
-    const batches = [
-      transactionalBatch(0, { verdict: 'open' }),
-      transactionalBatch(1, { verdict: 'open', producerId: 1001 }),
-      transactionalBatch(2, { verdict: 'open', producerId: 1002 }),
-      batch(3),
-    ];
-    const levels = groupTransactions(batches, 4).map(({ level }) => level);
-    expect(levels).toEqual([0, 1, 2]);
+  it('are drawn for consecutive transactions only when selected', () => {
+    expect(layoutLane(demoLane(), OPTIONS).spans).toEqual([]);
+    const { spans } = layoutLane(demoLane(), { ...OPTIONS, isLinked: ({ baseOffset }) => baseOffset === 7 });
+    expect(spans.map(({ key }) => key)).toEqual(['1000:5']);
   });
 
-  it('reuse a level after its transaction ends', () => {
-    const batches = [
-      transactionalBatch(0, { verdict: 'committed' }),
-      batch(1),
-      marker(2, 'COMMIT', { firstOffset: 0 }),
-      transactionalBatch(3, { verdict: 'committed' }),
-      batch(4),
-      marker(5, 'COMMIT', { firstOffset: 3 }),
-    ];
-    expect(groupTransactions(batches, 6).map(({ level }) => level)).toEqual([0, 0]);
-  });
-
-  it('are replaced by a count beyond three levels', () => {
-    const batches = [0, 1, 2, 3, 4].map((offset) =>
-      transactionalBatch(offset, { verdict: 'open', producerId: 1000 + offset }),
+  it('are drawn for up to three interleaved transactions', () => {
+    const batches = [0, 1, 2, 3].map((offset) =>
+      transactionalBatch(offset, { verdict: 'open', producerId: offset }),
     );
-    const scene = layoutLane(lane([...batches, batch(5)], { lastStableOffset: 0 }), OPTIONS);
-    const more = scene.spans.find((group) => group.key === 'more');
-    expect(collectTexts(more?.marks ?? [])).toEqual(['+2']);
+    expect(layoutLane(lane(batches), OPTIONS).spans.map(({ key }) => key)).toEqual(['0:0', '1:1', '2:2']);
   });
 
   it('start at the left edge if the transaction began before the first visible offset', () => {
@@ -368,8 +372,8 @@ describe('transaction spans', () => {
       transactionalBatch(10, { verdict: 'committed', transactionFirstOffset: 8 }),
       marker(11, 'COMMIT', { firstOffset: 8 }),
     ];
-    const [rail] = layoutLane(lane(batches), OPTIONS).spans;
-    expect(rail?.x).toBe(0);
+    const [span] = layoutLane(lane(batches), { ...OPTIONS, isLinked: () => true }).spans;
+    expect(span?.x).toBe(0);
   });
 });
 
@@ -468,44 +472,26 @@ describe('consumer rows', () => {
     const scene = layoutLane(demoLane({ consumers, lastStableOffset: 5 }), OPTIONS);
     const marks = scene.rows.flatMap((group) => group.marks);
     expect(collectTexts(marks)).toContain('waits at LSO 5');
-    expect(marks.filter((mark) => mark.kind === 'rect' && mark.fill === 'hatch-waiting')).toHaveLength(1);
+    expect(marks.filter((mark) => mark.kind === 'rect' && mark.stroke === 'status-open')).toHaveLength(1);
   });
 
-  it('label a skipped aborted batch once and strike through each of its records', () => {
+  it('label each skipped record', () => {
     const past = [
       createConsumerView('read_committed', { position: 8, delivered: [0, 1, 2, 3], deliveredCount: 4 }),
     ];
     const marks = layoutLane(demoLane({ consumers: past }), OPTIONS).rows.flatMap((group) => group.marks);
-    expect(collectTexts(marks).filter((text) => text === 'skips')).toHaveLength(1);
-    expect(marks.filter((mark) => mark.kind === 'line' && mark.stroke === 'status-aborted')).toHaveLength(2);
+    expect(collectTexts(marks).filter((text) => text === 'skips')).toHaveLength(2);
   });
 });
 
 describe('a rejected write', () => {
-  it('is drawn after a barrier, with its keys, epochs and error code', () => {
-    const scene = layoutLane(demoLane({ rejectedWrites: [rejectedWrite()] }), OPTIONS);
-    expect(
-      scene.barrier.filter((mark) => mark.kind === 'path' && mark.fill === 'status-rejected'),
-    ).toHaveLength(3);
-    expect(collectTexts(scene.rejections.flatMap((group) => group.marks))).toEqual([
-      'o-23',
-      'o-24',
-      'A, epoch 1 < 4',
-      '47 INVALID_PRODUCER_EPOCH',
-      'not appended',
-    ]);
-  });
-
-  it('has a plain barrier unless it was fenced', () => {
-    const rejectedWrites = [{ ...rejectedWrite(), errorCode: 6, currentEpoch: null }];
-    expect(layoutLane(demoLane({ rejectedWrites }), OPTIONS).barrier).toHaveLength(1);
-  });
-
-  it('wraps the error name in a narrow lane', () => {
-    const scene = layoutLane(demoLane({ rejectedWrites: [rejectedWrite()] }), { ...OPTIONS, width: 620 });
-    expect(collectTexts(scene.rejections.flatMap((group) => group.marks)).join('|')).toMatch(
-      /47 INVALID_\|PRODUCER_EPOCH/,
-    );
+  it.each([
+    ['normal', 1014, ['A’s o-2 was rejected here', 'INVALID_PRODUCER_EPOCH', 'epoch 1 < 4']],
+    ['card', 300, ['A’s o-2', 'was rejected here', 'INVALID_PRODUCER_EPOCH']],
+  ] as const)('has a caption in a %s lane of %i px', (size, width, lines) => {
+    const rejectedWrites = [rejectedWrite({ keys: ['o-2'], recordCount: 1 })];
+    const { rejections } = layoutLane(demoLane({ rejectedWrites }), { t, size, width });
+    expect(collectTexts(rejections.flatMap(({ marks }) => marks))).toEqual(lines);
   });
 
   it('shows the number of earlier rejections', () => {
@@ -513,12 +499,14 @@ describe('a rejected write', () => {
       demoLane({ rejectedWrites: [rejectedWrite(), rejectedWrite({ ordinal: 2, atMs: 2 })] }),
       OPTIONS,
     );
-    expect(collectTexts(scene.rejections.flatMap((group) => group.marks))).toContain('1 more rejected');
+    expect(collectTexts(scene.rejections.flatMap((group) => group.marks))).toContain(
+      'epoch 1 < 4, 1 more rejected',
+    );
   });
 });
 
 describe('drawing marks', () => {
-  it('use only tokens and hatch patterns, never colour literals', () => {
+  it('use only tokens, never colour literals', () => {
     const scene = layoutLane(demoLane({ rejectedWrites: [rejectedWrite()], lastStableOffset: 5 }), OPTIONS);
     for (const mark of collectMarks(scene)) {
       for (const paint of ['fill', 'stroke'] as const) {
