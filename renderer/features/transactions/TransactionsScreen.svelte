@@ -1,12 +1,11 @@
 <script lang="ts">
-  /** The Transactions area: the coordinator's state diagram, transactional IDs and state records. */
+  /** The Transactions area: the coordinator's transactional IDs and state records. */
   import { onDestroy, untrack } from 'svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
-  import StateMap from './StateMap.svelte';
   import StateRecordTable from './StateRecordTable.svelte';
   import TransactionTable from './TransactionTable.svelte';
   import { isOpen } from './transaction-note.ts';
@@ -63,7 +62,6 @@
     />
   </Panel>
 {:else}
-  <StateMap {list} />
   <TransactionTable {list} />
   <StateRecordTable />
 {/if}

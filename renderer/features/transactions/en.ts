@@ -2,9 +2,6 @@
 export const transactionsEn = {
   'transactions.summary':
     '{ids, plural, one {# transactional ID} other {# transactional IDs}}{partitions, plural, =0 {} one { on # coordinator partition} other { on # coordinator partitions}}',
-  'transactions.map': 'Coordinator states',
-  'transactions.mapSub': 'each transition is one record in __transaction_state',
-  'transactions.moreIds': '{count, plural, one {# more ID} other {# more IDs}}',
   'transactions.list': 'Transactional IDs',
   'transactions.recordsOfBatch':
     '{count, plural, =0 {no state record found for PID {producerId}, epoch {epoch}; showing all} one {the transaction of PID {producerId}, epoch {epoch}} other {# transactions share PID {producerId}, epoch {epoch}}}',

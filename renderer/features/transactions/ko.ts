@@ -4,9 +4,6 @@ import type { transactionsEn } from './en.ts';
 export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'transactions.summary':
     '{partitions, plural, =0 {} other {코디네이터 파티션 #개에 }}transactional.id {ids, number}개',
-  'transactions.map': '코디네이터 상태',
-  'transactions.mapSub': '상태 전이마다 __transaction_state에 레코드 하나가 기록됩니다',
-  'transactions.moreIds': '외 ID {count, number}개',
   'transactions.list': 'transactional.id 목록',
   'transactions.recordsOfBatch':
     '{count, plural, =0 {PID {producerId}, 에포크 {epoch}의 상태 레코드가 없어 전체를 표시합니다} =1 {PID {producerId}, 에포크 {epoch}의 트랜잭션} other {PID {producerId}, 에포크 {epoch}의 트랜잭션 #개}}',
