@@ -29,7 +29,7 @@ const RING: readonly GlyphShape[] = [{ d: createCirclePath(6, 6, 3.8), stroke: '
 
 export const GLYPH_SHAPES: Readonly<Record<GlyphName, readonly GlyphShape[]>> = {
   plain: [{ d: createCirclePath(6, 6, 2.2), fill: 'ink' }],
-  open: [{ d: createCirclePath(6, 6, 4.2), stroke: 'ink', width: 1.6, dash: '2.6 1.8' }],
+  open: [{ d: createCirclePath(6, 6, 4.2), stroke: 'ink', width: 1.6 }],
   committed: [{ d: 'M1.8 6.4l2.9 3 5.5-6.8', stroke: 'ink', width: 1.8 }],
   aborted: [{ d: `${createCirclePath(6, 6, 4.5)}M2.9 9.1l6.2-6.2`, stroke: 'ink', width: 1.5 }],
   'marker-commit': [POST],

@@ -4,7 +4,6 @@
    * stop. Only the visible cells and the focused cell are rendered.
    */
   import { tick } from 'svelte';
-  import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { keyBy } from '../../ui/key-by.ts';
   import { getShortcutKey } from '../../ui/shortcuts.ts';
   import { findCellForKey } from './lane-cells.ts';
@@ -17,7 +16,6 @@
     readonly cells: readonly LaneCell[];
     readonly view: { readonly from: number; readonly to: number };
     readonly isSelected: (target: LaneTarget) => boolean;
-    readonly isLinked: (batch: BatchView) => boolean;
     readonly onSelect: (target: LaneTarget) => void;
     readonly onOpen: (target: LaneTarget) => void;
     readonly onTable: () => void;
@@ -25,8 +23,7 @@
     readonly onReveal: (cell: LaneCell) => void;
   }
 
-  const { name, describedBy, cells, view, isSelected, isLinked, onSelect, onOpen, onTable, onReveal }: Props =
-    $props();
+  const { name, describedBy, cells, view, isSelected, onSelect, onOpen, onTable, onReveal }: Props = $props();
 
   let focusedKey = $state<string | null>(null);
   let grid: HTMLElement | undefined = $state();
@@ -94,7 +91,6 @@
             'cell',
             {
               selected: isCellSelected,
-              linked: cell.target?.kind === 'batch' && isLinked(cell.target.batch),
               marker: cell.isMarker || cell.target?.kind === 'rejected',
             },
           ]}
@@ -146,18 +142,13 @@
   .marker.selected {
     box-shadow: none;
   }
-  .linked::after,
   .marker.selected::after {
     position: absolute;
     right: 2px;
-    bottom: -5px;
+    bottom: -1px;
     left: 2px;
     height: 2px;
     background: var(--accent);
     content: "";
-  }
-  .marker.linked::after,
-  .marker.selected::after {
-    bottom: -1px;
   }
 </style>

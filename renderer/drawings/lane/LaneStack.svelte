@@ -67,4 +67,7 @@
     gap: 0;
     padding: 0;
   }
+  .card {
+    flex: none;
+  }
 </style>

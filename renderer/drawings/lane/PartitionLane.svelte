@@ -74,9 +74,8 @@
   const memberNames = $derived((lane.members ?? []).map((member) => formatMemberName(name, member, text.t)));
   const visibleWidth = $derived(Math.max(0, width - scene.labelWidth));
   const view = $derived({ from: scrollLeft, to: scrollLeft + visibleWidth });
-  const visiblePart = $derived(
-    getVisiblePart(scene, imageCapture.isActive ? { from: 0, to: Infinity } : view),
-  );
+  const drawn = $derived(imageCapture.isActive ? { from: 0, to: scene.trackWidth } : view);
+  const visiblePart = $derived(getVisiblePart(scene, drawn));
   const scrolls = $derived(scene.trackWidth > visibleWidth + 1);
   const newCount = $derived(isFollowing ? 0 : Math.max(0, lane.logEndOffset - lastFollowedEndOffset));
 
@@ -169,7 +168,6 @@
           cells={scene.cells}
           {view}
           {isSelected}
-          {isLinked}
           {onSelect}
           {onOpen}
           {onTable}
@@ -189,7 +187,9 @@
   {/if}
 </div>
 {#each scene.pointers as pointer}
-  <div class="pointer"><Drawing marks={drawPointer(pointer, view)} {width} height={POINTER_HEIGHT} /></div>
+  <div class="pointer">
+    <Drawing marks={drawPointer(pointer, drawn)} width={drawn.to - drawn.from} height={POINTER_HEIGHT} />
+  </div>
 {/each}
 
 <style>

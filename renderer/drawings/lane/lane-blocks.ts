@@ -215,10 +215,10 @@ function drawMarker({ columns, geometry, isCard, draws }: LaneContext, batch: La
   return [
     {
       kind: 'path',
-      d: `M${x} ${blockY - MARKER_TIP}l${half} ${MARKER_TIP}v${blockHeight}h${-2 * half}V${blockY}z`,
+      d: `M${x} ${blockY - MARKER_TIP}l${half} 8V${blockY + blockHeight}h${-2 * half}V${blockY - MARKER_TIP + 8}z`,
       fill,
     },
     drawText(batch.marker?.type ?? '', [x, labelY], { ...style, fill }),
-    ...(epoch ? [drawText(epoch, [x, blockY + blockHeight / 2 + 4], { ...style, fill: 'status-on' })] : []),
+    ...(epoch ? [drawText(epoch, [x, blockY + blockHeight / 2 + 5], { ...style, fill: 'status-on' })] : []),
   ];
 }

@@ -22,6 +22,8 @@ export interface LaneGeometry {
   /** Text size of keys in wide cells. */
   readonly keySize: number;
   readonly glyphSize: number;
+  /** Text size of a rejected write's caption. */
+  readonly captionSize: number;
 }
 
 /**
@@ -45,6 +47,7 @@ export const LANE_GEOMETRY: Readonly<Record<Exclude<LaneSize, 'card'>, LaneGeome
     height: 113,
     keySize: 12,
     glyphSize: 11,
+    captionSize: 15,
   },
   normal: {
     labelY: 27,
@@ -56,6 +59,7 @@ export const LANE_GEOMETRY: Readonly<Record<Exclude<LaneSize, 'card'>, LaneGeome
     height: 129,
     keySize: 12,
     glyphSize: 11,
+    captionSize: 15,
   },
   large: {
     labelY: 32,
@@ -67,6 +71,7 @@ export const LANE_GEOMETRY: Readonly<Record<Exclude<LaneSize, 'card'>, LaneGeome
     height: 163,
     keySize: 14,
     glyphSize: 13,
+    captionSize: 15,
   },
   stage: {
     labelY: 24,
@@ -78,6 +83,7 @@ export const LANE_GEOMETRY: Readonly<Record<Exclude<LaneSize, 'card'>, LaneGeome
     height: 128,
     keySize: 14,
     glyphSize: 11,
+    captionSize: 15,
   },
 };
 
@@ -90,6 +96,7 @@ export function getCardGeometry(hasFlagRow: boolean): LaneGeometry {
     blockY,
     offsetY: blockY + 51,
     height: blockY + 55,
+    captionSize: 13,
   };
 }
 
@@ -102,10 +109,8 @@ export const CELL_WIDTH_MAX = 92;
 export const CELL_WIDTH_MIN = 44;
 /** Minimum width of a cell that shows a value below its key. */
 export const CELL_WIDTH_WITH_VALUE = 80;
-/** Minimum width of a cell in a lane of size `card`. */
-export const CELL_WIDTH_IN_CARD = 60;
 /** Height of the tip of a marker above the records. */
-export const MARKER_TIP = 7;
+export const MARKER_TIP = 3;
 /** Spacing between batches, subtracted from each batch's last cell. */
 export const BATCH_GAP = 4;
 /** Spacing between segments. */

@@ -10,7 +10,7 @@ import { layoutCells } from './lane-cells.ts';
 import { LaneColumns, type LaneFold } from './lane-columns.ts';
 import { layoutFlags, measureFlagRoom } from './lane-flags.ts';
 import {
-  CELL_WIDTH_IN_CARD,
+  CELL_WIDTH_MAX,
   CELL_WIDTH_WITH_VALUE,
   fitCellWidth,
   getCardGeometry,
@@ -45,6 +45,9 @@ import { drawTransactionSpans } from './lane-transactions.ts';
 
 /** Width, in cells, reserved after the log end for a rejected or incoming write. */
 const WRITE_CELLS = 3.2;
+const CARD_CELL_WIDTH_MIN = 60;
+/** Width of a cell's glyph and padding. */
+const KEY_MARGIN = 25;
 const EMPTY_CARD_HEIGHT = 24;
 const CAPTION_STYLE = { size: 10.5, fill: 'text-3', font: 'ui' } as const;
 const STAGE_LABEL_STYLE = { size: STAGE_TEXT_SIZE, fill: 'text-2' } as const;
@@ -96,6 +99,14 @@ function getGeometry(lane: LaneView, size: LaneSize): LaneGeometry {
   );
 }
 
+/** Returns the least cell width in a card. It grows with the keys, which often differ only at the end. */
+function measureCardCell({ batches }: LaneView): number {
+  let width = CARD_CELL_WIDTH_MIN;
+  for (const { key } of batches.flatMap(({ records, marker }) => (marker ? [] : records)))
+    width = Math.max(width, measureText(key ?? '', { size: STAGE_TEXT_SIZE }) + KEY_MARGIN);
+  return Math.min(CELL_WIDTH_MAX, width);
+}
+
 /** Fits the columns to a track of which `visible` pixels are in view. */
 function createContext(lane: LaneView, options: LaneLayoutOptions, visible: number): LaneContext {
   const {
@@ -113,7 +124,7 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
   const room = visible - measureRejectionGaps(lane);
   const fitted = fitCellWidth({ trackWidth: room, cells });
   const cellWidth = isCard
-    ? Math.max(CELL_WIDTH_IN_CARD, Math.min(CELL_WIDTH_WITH_VALUE, fitted))
+    ? Math.max(measureCardCell(lane), Math.min(CELL_WIDTH_WITH_VALUE, fitted))
     : Math.max(showsValues ? CELL_WIDTH_WITH_VALUE : 0, fitted);
   const unfolded = new LaneColumns(lane.batches, lane, cellWidth);
   // A short lane would be scrolled past its records if it were as long as its neighbours.

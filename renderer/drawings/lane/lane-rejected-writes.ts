@@ -28,11 +28,11 @@ function formatError({ errorCode: code }: RejectedWriteView, t: Translate): stri
 }
 
 /** Returns the least width of the rejected write at the log end and its caption, or 0 if there is none. */
-export function measureRejectionAtEnd(lane: LaneView, { keySize }: LaneGeometry, t: Translate): number {
+export function measureRejectionAtEnd(lane: LaneView, { captionSize }: LaneGeometry, t: Translate): number {
   const write = findRejectionAtEnd(lane);
   if (write === undefined) return 0;
   const widths = formatRejection(write, t).map((line) =>
-    measureText(line, { ...CAPTION_STYLE, size: keySize + 1 }),
+    measureText(line, { ...CAPTION_STYLE, size: captionSize }),
   );
   return REJECTION_GAP + Math.ceil(Math.max(...widths, measureText(formatError(write, t), ERROR_STYLE)));
 }
@@ -76,7 +76,7 @@ function drawCaption(context: LaneContext, write: RejectedWriteView): Mark[] {
   const { columns, geometry, trackWidth, t } = context;
   const x = columns.endX + REJECTION_GAP;
   const y = geometry.blockY + geometry.blockHeight / 2 + 14;
-  const style = { ...CAPTION_STYLE, size: geometry.keySize + 1 };
+  const style = { ...CAPTION_STYLE, size: geometry.captionSize };
   const parts = formatRejection(write, t);
   const lines = measureText(parts.join(' '), style) <= trackWidth - x ? [parts.join(' ')] : parts;
   const notes = formatRejectionNotes(context, write);

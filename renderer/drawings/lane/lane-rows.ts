@@ -130,11 +130,10 @@ function drawWaitingRange(
   const x = columns.getX(blockingLso);
   const w = Math.max(8, columns.getX(context.lane.logEndOffset) - x - 4);
   const marks: Mark[] = [
-    drawRect([x, y + 1], [w, geometry.consumerHeight - 2], {
+    drawRect([x + 1, y], [w - 1, geometry.consumerHeight], {
       radius: 2,
       stroke: 'status-open',
       width: 1,
-      dash: '3 3',
     }),
   ];
   const labels = [

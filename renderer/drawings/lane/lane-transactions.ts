@@ -89,7 +89,7 @@ export function drawTransactionSpans({
       if (level < 0 || endX <= x) return [];
       levelEndOffsets[level] = closeOffset;
       const y = geometry.blockY - 8 + level * 3;
-      const ticks = data.map(
+      const ticks = (marker ? [...data, marker] : data).map(
         ({ baseOffset }) => `M${columns.getCentreX(baseOffset)} ${y}V${geometry.blockY}`,
       );
       const d = `M${x} ${y}H${endX}${ticks.join('')}`;

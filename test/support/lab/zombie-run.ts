@@ -40,14 +40,6 @@ export interface RunState {
   readonly cause: string;
 }
 
-export interface RunEpochEntry {
-  readonly step: number;
-  readonly atMs: number;
-  readonly epoch: number;
-  readonly cause: 'initTransactions' | 'endTxnCommit' | 'fence';
-  readonly process: string | null;
-}
-
 export interface RunProcess {
   readonly step: number;
   readonly atMs: number;
@@ -60,7 +52,6 @@ export interface ZombieRun {
   readonly batches: readonly RunBatch[];
   readonly frames: readonly RunFrame[];
   readonly states: readonly RunState[];
-  readonly rungs: readonly RunEpochEntry[];
   readonly processes: readonly RunProcess[];
   /** The epochs of A's open transaction, the fencing abort, the second instance and the final state. */
   readonly epochs: {
@@ -80,7 +71,6 @@ class Recorder {
   readonly batches: RunBatch[] = [];
   readonly frames: RunFrame[] = [];
   readonly states: RunState[] = [];
-  readonly rungs: RunEpochEntry[] = [];
   readonly processes: RunProcess[] = [];
   step = 0;
   readonly #end = [0, 0];
@@ -130,10 +120,6 @@ class Recorder {
 
   state(atMs: number, state: string, epoch: number, cause: string, partitions: readonly string[] = []): void {
     this.states.push({ step: this.step, atMs, state, epoch, cause, partitions });
-  }
-
-  epochEntry(atMs: number, epoch: number, cause: RunEpochEntry['cause'], process: string | null): void {
-    this.rungs.push({ step: this.step, atMs, epoch, cause, process });
   }
 
   process(atMs: number, process: 'A' | 'B', state: RunProcess['state']): void {
@@ -193,7 +179,6 @@ function recordFirstProducer(
   run.frame(840, 'A', FIND_COORDINATOR);
   run.frame(900, 'A', INIT_PRODUCER_ID);
   run.state(902, 'Empty', 0, 'initProducerId');
-  run.epochEntry(900, 0, 'initTransactions', 'A');
   addPartitions(run, 1280, 'A', isNew);
   run.state(1300, 'Ongoing', 0, 'addPartitions', BOTH_PARTITIONS);
   run.frame(1310, 'A', produce);
@@ -202,7 +187,6 @@ function recordFirstProducer(
   run.state(1602, 'PrepareCommit', open, 'endTxn', BOTH_PARTITIONS);
   run.end(1620, 'COMMIT', open, 'T1', 'A');
   run.state(1640, 'CompleteCommit', open, 'markersWritten');
-  if (isNew) run.epochEntry(1600, open, 'endTxnCommit', 'A');
   addPartitions(run, 2480, 'A', isNew);
   run.state(2500, 'Ongoing', open, 'addPartitions', BOTH_PARTITIONS);
   run.frame(2510, 'A', produce);
@@ -217,13 +201,11 @@ function recordPauseAndTakeover(run: Recorder, epochs: ZombieRun['epochs']): voi
   run.frame(6150, 'B', API_VERSIONS);
   run.frame(6200, 'B', FIND_COORDINATOR);
   run.frame(6300, 'B', INIT_PRODUCER_ID, 51);
-  run.epochEntry(6300, epochs.fence, 'fence', null);
   run.state(6302, 'PrepareAbort', epochs.fence, 'fence', BOTH_PARTITIONS);
   run.end(6330, 'ABORT', epochs.fence, 'T2', 'A');
   run.state(6360, 'CompleteAbort', epochs.fence, 'markersWritten');
   run.frame(6440, 'B', INIT_PRODUCER_ID);
   run.state(6442, 'Empty', epochs.twin, 'initProducerId');
-  run.epochEntry(6440, epochs.twin, 'initTransactions', 'B');
 }
 
 function recordCommitAndResume(
@@ -239,7 +221,6 @@ function recordCommitAndResume(
   run.state(8602, 'PrepareCommit', epochs.last, 'endTxn', BOTH_PARTITIONS);
   run.end(8620, 'COMMIT', epochs.last, 'T3', 'B');
   run.state(8640, 'CompleteCommit', epochs.last, 'markersWritten');
-  if (isNew) run.epochEntry(8600, epochs.last, 'endTxnCommit', 'B');
   run.step = 5;
   run.process(10_500, 'A', 'running');
   run.step = 6;

@@ -5,13 +5,11 @@ import type {
   LaneView,
   RejectedWriteView,
   TimelineItem,
-  TransactionView,
 } from '#core/lab-api/views/lab-views.ts';
 import { PRODUCER_ID, type RunBatch, type ZombieRun } from './zombie-run.ts';
 
 const TOPIC = 'orders';
 const TRANSACTIONAL_ID = 'order-service-1';
-const COORDINATOR_PARTITION = 16;
 const VALUES = [40, 9, 5, 88, 3, 64, 17, 2] as const;
 
 /** A run, its current step and its start time. */
@@ -184,40 +182,6 @@ export function buildLaneViews(runStep: ZombieRunStep): readonly LaneView[] {
       consumers: buildConsumerViews(batches, lastStableOffset, end),
     };
   });
-}
-
-/** Builds the view of the run's only transactional ID. */
-export function buildTransactionViews(runStep: ZombieRunStep): readonly TransactionView[] {
-  const { run, startedAtMs, step } = runStep;
-  const state = filterUpToStep(runStep, run.states).at(-1);
-  if (state === undefined) return [];
-  const isOpen = state.state === 'Ongoing';
-  const clientEpochs = { A: run.epochs.open, B: step >= 4 ? run.epochs.last : run.epochs.twin };
-  const processes = step >= 3 ? (['A', 'B'] as const) : (['A'] as const);
-  return [
-    {
-      transactionalId: TRANSACTIONAL_ID,
-      state: state.state,
-      producerId: PRODUCER_ID,
-      producerEpoch: state.epoch,
-      partitions: state.partitions,
-      timeoutMs: 60_000,
-      startedAtMs: isOpen ? startedAtMs + state.atMs : -1,
-      lastUpdateMs: startedAtMs + state.atMs,
-      coordinatorPartition: COORDINATOR_PARTITION,
-      coordinatorEpoch: 0,
-      clientTransactionVersion: run.version,
-      processes: [...processes],
-      epochHistory: filterUpToStep(runStep, run.rungs).map((entry) => ({
-        producerId: PRODUCER_ID,
-        epoch: entry.epoch,
-        atMs: startedAtMs + entry.atMs,
-        cause: entry.cause,
-        process: entry.process,
-        holders: processes.filter((letter) => clientEpochs[letter] === entry.epoch),
-      })),
-    },
-  ];
 }
 
 /** Builds the timeline up to the current step, in time order. */

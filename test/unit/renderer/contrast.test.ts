@@ -113,7 +113,7 @@ function listContrastPairs(): ContrastPair[] {
       text(state, 'bg-1'),
     ]),
     ...['offset-lso', 'offset-hw', 'offset-leo'].map((flag) => text(flag, 'bg-2')),
-    text('status-on', 'offset-lso'),
+    ...['status-committed', 'status-aborted'].map((marker) => text('status-on', marker)),
     ...[1, 2, 3, 4, 5, 6, 7, 8].flatMap((hue) => [
       edge(`series-${hue}`, 'bg-2'),
       edge(`series-${hue}`, 'bg-1'),
