@@ -10,8 +10,7 @@ import { NodeCpuMeter } from '#core/platform/node/node-cpu-meter.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { NodeRandom } from '#core/platform/node/node-random.ts';
 
-/** Interval of the timer that measures how long the process was paused. */
-const TICK_MS = 20;
+const EXIT_DELAY_MS = 20;
 /** On platforms without SIGSTOP and SIGCONT, the lab resumes a paused process by writing to this pipe. */
 const PAUSE_FD = 3;
 
@@ -24,39 +23,13 @@ const worker = new ProducerWorker({
   cpu: new NodeCpuMeter(),
   report,
   // Delay the exit so that pending output and reports are flushed.
-  exit: (code) => setTimeout(() => process.exit(code), TICK_MS),
+  exit: (code) => setTimeout(() => process.exit(code), EXIT_DELAY_MS),
 });
-
-let lastTickMs = platform.clock.monotonicMs();
-/**
- * Longest gap between timer ticks since the last resume, reported as the pause duration. The latest gap would be too
- * short if the timer fired before the SIGCONT handler.
- */
-let longestGapMs = 0;
-setInterval(tick, TICK_MS);
-
-function tick(): void {
-  const nowMs = platform.clock.monotonicMs();
-  longestGapMs = Math.max(longestGapMs, nowMs - lastTickMs);
-  lastTickMs = nowMs;
-}
-
-function reportResumed(trigger: string): void {
-  tick();
-  report({
-    kind: 'output',
-    text: `${trigger}: paused for ${(longestGapMs / 1000).toFixed(2)} s`,
-    tone: 'signal',
-  });
-  report({ kind: 'resumed' });
-  longestGapMs = 0;
-}
 
 /** Blocks the event loop until the lab writes a byte or exits. */
 function waitOnPipe(): void {
-  tick();
   readSync(PAUSE_FD, Buffer.alloc(1));
-  reportResumed('resume');
+  report({ kind: 'resumed' });
 }
 
 process.on('message', (message: ProducerCommand | { readonly kind: 'pause' }) => {
@@ -66,7 +39,7 @@ process.on('message', (message: ProducerCommand | { readonly kind: 'pause' }) =>
   }
   worker.receive(message);
 });
-if (process.platform !== 'win32') process.on('SIGCONT', () => reportResumed('SIGCONT'));
+if (process.platform !== 'win32') process.on('SIGCONT', () => report({ kind: 'resumed' }));
 process.on('disconnect', () => process.exit(0));
 // Ctrl-C reaches the whole process group. Ignore it, because the lab stops its own producers.
 process.on('SIGINT', () => undefined);

@@ -85,6 +85,8 @@ export class LabProcess implements ProcessListener {
   #state: ProcessState = 'starting';
   /** The state to restore on resume. */
   #stateBeforePause: ProcessState = 'running';
+  /** The monotonic time at which the lab paused the process, until the process reports that it has resumed. */
+  #pausedAtMs: number | undefined;
   #reportedState: ReportedProducerState | undefined;
   #fatalException: string | undefined;
   #exit: ProcessExit | null = null;
@@ -170,6 +172,7 @@ export class LabProcess implements ProcessListener {
     this.#state = 'starting';
     this.#launched = undefined;
     this.#reportedState = undefined;
+    this.#pausedAtMs = undefined;
     this.#exit = null;
     this.#configNotes = [];
     this.#pendingRecords = 0;
@@ -240,6 +243,7 @@ export class LabProcess implements ProcessListener {
   /** Pauses the process. Returns the state letter that the OS reports, or null if unavailable. */
   async pause(): Promise<string | null> {
     this.#stateBeforePause = this.#state;
+    this.#pausedAtMs = this.#options.clock.monotonicMs();
     const stopped = new Promise<void>((resolve) => {
       this.#onPaused = resolve;
     });
@@ -263,6 +267,15 @@ export class LabProcess implements ProcessListener {
     this.#transitionTo(this.#stateBeforePause);
     await launched.resume();
     await this.#waitFor(resumed);
+  }
+
+  /** Prints the length of the pause, which is unknown if another program sent the signals. */
+  #printResumed(): void {
+    const sinceMs = this.#pausedAtMs;
+    this.#pausedAtMs = undefined;
+    const nowMs = this.#options.clock.monotonicMs();
+    const text = sinceMs === undefined ? 'resumed' : `paused for ${((nowMs - sinceMs) / 1000).toFixed(2)} s`;
+    this.#print(`${this.#pauseMethod === 'signal' ? 'SIGCONT' : 'resume'}: ${text}`, { tone: 'signal' });
   }
 
   /** Waits for a confirmation, the process's exit or a timeout, whichever comes first. */
@@ -346,6 +359,7 @@ export class LabProcess implements ProcessListener {
         this.#onPaused();
         return;
       case 'resumed':
+        this.#printResumed();
         this.#onResumed();
         return;
       case 'fatal':
