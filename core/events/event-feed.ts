@@ -4,6 +4,7 @@ import { EVENTS, type EventPayload, type EventType } from './events.ts';
 import type { Journal } from './journal.ts';
 
 const FLUSH_INTERVAL_MS = 33;
+const DEFERRED_FLUSH_MS = 2_000;
 const BATCH_EVENTS_MAX = 512;
 const UNACKNOWLEDGED_BATCHES_MAX = 2;
 const QUEUE_EVENTS_MAX = 20_000;
@@ -37,6 +38,8 @@ export interface FeedOptions {
   readonly send: (batch: EventBatch) => void;
   /** Selects the events to send. Defaults to all. */
   readonly accepts?: (event: AnyEvent) => boolean;
+  /** Selects the events that may wait up to two seconds for the next batch, so that they rarely wake an idle window. */
+  readonly defers?: (event: AnyEvent) => boolean;
   readonly queueEventsMax?: number;
 }
 
@@ -55,7 +58,7 @@ export class EventFeed {
   #resync = false;
   #unacknowledged = 0;
   #unsubscribe: Cancel | undefined;
-  #cancelFlush: Cancel | undefined;
+  #nextFlush: { readonly delayMs: number; readonly cancel: Cancel } | undefined;
 
   constructor(options: FeedOptions) {
     this.#options = options;
@@ -76,9 +79,9 @@ export class EventFeed {
 
   stop(): void {
     this.#unsubscribe?.();
-    this.#cancelFlush?.();
+    this.#nextFlush?.cancel();
     this.#unsubscribe = undefined;
-    this.#cancelFlush = undefined;
+    this.#nextFlush = undefined;
     this.#queue = [];
     this.#dropped = 0;
     this.#resync = false;
@@ -95,18 +98,22 @@ export class EventFeed {
     if (this.#options.accepts?.(event) === false) return;
     this.#queue.push(event);
     if (this.#queue.length > this.#queueEventsMax) this.#handleOverflow();
-    this.#scheduleFlush();
+    this.#scheduleFlush([event]);
   }
 
-  #scheduleFlush(): void {
-    if (this.#cancelFlush !== undefined || this.#unacknowledged >= UNACKNOWLEDGED_BATCHES_MAX) return;
-    this.#cancelFlush = this.#options.clock.schedule(FLUSH_INTERVAL_MS, () => {
-      this.#cancelFlush = undefined;
-      this.#flush();
-    });
+  /** Schedules the next batch, or brings it forward, so that `events` are sent in time. */
+  #scheduleFlush(events: readonly AnyEvent[] = this.#queue): void {
+    if (this.#unacknowledged >= UNACKNOWLEDGED_BATCHES_MAX) return;
+    const { clock, defers } = this.#options;
+    const canWait = defers && !this.#resync && this.#queue.length < BATCH_EVENTS_MAX && events.every(defers);
+    const delayMs = canWait ? DEFERRED_FLUSH_MS : FLUSH_INTERVAL_MS;
+    if (this.#nextFlush !== undefined && this.#nextFlush.delayMs <= delayMs) return;
+    this.#nextFlush?.cancel();
+    this.#nextFlush = { delayMs, cancel: clock.schedule(delayMs, () => this.#flush()) };
   }
 
   #flush(): void {
+    this.#nextFlush = undefined;
     const events = this.#queue.splice(0, BATCH_EVENTS_MAX) as unknown as readonly FeedEvent[];
     const batch = { dropped: this.#dropped, resync: this.#resync, events };
     this.#dropped = 0;

@@ -40,6 +40,9 @@ export function serveWindow(getLab: () => Lab, transport: LabTransport): Cancel 
         accepts: (event) =>
           // Once the lab is stopping, the window only needs to learn that another lab has replaced it.
           lab.isStopped ? event.type === 'lab.reset' : isUserVisibleEvent(event) && !isIdleFollower(event),
+        // An idle client keeps sending heartbeats, empty fetches and metadata refreshes, which some views list.
+        defers: (event) =>
+          frames.isIdleEvent(event) || (event.type === 'frame.exchanged' && event.data.api === 'Metadata'),
       });
     },
     describeFailure,
