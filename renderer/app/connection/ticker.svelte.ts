@@ -8,15 +8,10 @@ const CLOCK_TOLERANCE_MS = 1000;
 export class Ticker {
   /** Called when the system clock has been set back, which invalidates the start times of countdowns. */
   onSetBack = (): void => undefined;
-  /** The present time in ms since the epoch, updated once per second. */
-  coarseNowMs = $state(Date.now());
   /** The lab's clock minus the local clock. */
   #offsetMs = $state(0);
-  /** The fast timer runs only while it has a subscriber, because it would double the CPU use of an idle window. */
-  readonly #subscribe = createSubscriber((update) => {
-    const timer = setInterval(() => isVisible() && update(), FAST_TICK_MS);
-    return () => clearInterval(timer);
-  });
+  readonly #subscribeSlow = createSubscriber((update) => repeatWhileVisible(SLOW_TICK_MS, update));
+  readonly #subscribeFast = createSubscriber((update) => repeatWhileVisible(FAST_TICK_MS, update));
   readonly #getPastMs: () => number | null;
 
   /** @param getPastMs Returns the time of the position on screen, or null for the present. */
@@ -24,36 +19,52 @@ export class Ticker {
     this.#getPastMs = getPastMs;
   }
 
-  /** The time that the window shows, in ms since the epoch. */
+  /** The time that the window shows, in ms since the epoch. In the present, an effect that reads it reruns once per second. */
   get nowMs(): number {
-    return this.#getPastMs() ?? this.presentMs;
+    return this.#read(this.#subscribeSlow);
   }
 
-  /** The present time in ms since the epoch. An effect that reads it reruns ten times per second. */
-  get presentMs(): number {
-    this.#subscribe();
+  /** `nowMs`, updated ten times per second. Read it only while fractions of a second are on screen, because each update repaints. */
+  get fineNowMs(): number {
+    return this.#read(this.#subscribeFast);
+  }
+
+  #read(subscribe: () => void): number {
+    const pastMs = this.#getPastMs();
+    if (pastMs !== null) return pastMs;
+    subscribe();
     return Date.now() + this.#offsetMs;
   }
 
-  /** Starts updating `coarseNowMs` and checking the system clock. Returns a function that stops both. */
+  /** Starts checking whether the system clock has been set back. Returns a function that stops it. */
   start(): () => void {
     let originMs = Date.now() - performance.now();
-    const timer = setInterval(() => {
+    return repeatWhileVisible(SLOW_TICK_MS, () => {
       const previousMs = originMs;
       originMs = Date.now() - performance.now();
       if (originMs < previousMs - CLOCK_TOLERANCE_MS) this.onSetBack();
-      if (isVisible()) this.coarseNowMs = this.presentMs;
-    }, SLOW_TICK_MS);
-    return () => clearInterval(timer);
+    });
   }
 
   /** Aligns this clock with the lab's current time. */
   synchronise(labNowMs: number): void {
     this.#offsetMs = labNowMs - Date.now();
-    this.coarseNowMs = labNowMs;
   }
 }
 
-function isVisible(): boolean {
-  return document.visibilityState === 'visible';
+/** Runs a task periodically while the window is visible, and as soon as it becomes visible. Returns a function that stops it. */
+function repeatWhileVisible(intervalMs: number, task: () => void): () => void {
+  const startTimer = () =>
+    document.visibilityState === 'visible' ? setInterval(task, intervalMs) : undefined;
+  let timer = startTimer();
+  const onChange = (): void => {
+    clearInterval(timer);
+    timer = startTimer();
+    if (timer !== undefined) task();
+  };
+  document.addEventListener('visibilitychange', onChange);
+  return () => {
+    clearInterval(timer);
+    document.removeEventListener('visibilitychange', onChange);
+  };
 }

@@ -34,7 +34,7 @@
   const outcome = $derived(describeOutcome(process, text.t));
   const isStarted = $derived(process.state !== 'notStarted');
   const { glyph, label: stateLabel } = $derived(describeProcessState(process, text.t));
-  const secondsInState = $derived(formatSeconds(nowMs - process.sinceMs));
+  const secondsInState = $derived(formatSeconds(nowMs - process.sinceMs, 0));
   const chipLabel = $derived(
     process.state === 'paused'
       ? text.t('process.pausedFor', { state: stateLabel, seconds: secondsInState })

@@ -41,7 +41,7 @@
   <DiagramFrame name="producer" label={text.t('batches.diagram')}>
     <ProducerStages
       {view}
-      nowMs={view.stoppedAtMs ?? labWindow.ticker.nowMs}
+      nowMs={view.stoppedAtMs ?? labWindow.ticker.fineNowMs}
       onSelectBatch={selectBatch}
       onSelectRequest={selectRequest}
     />
