@@ -37,7 +37,7 @@ export class PackagedApp {
   #browser: Browser | undefined;
 
   /** Starts the application with `home` as the user's home directory. */
-  constructor(home: string, args: readonly string[] = []) {
+  constructor(home: string, args: readonly string[] = [], executable = findPackagedExecutable()) {
     const options = [
       '--remote-debugging-port=0',
       '--lang=en-US',
@@ -47,7 +47,7 @@ export class PackagedApp {
     if (process.getuid?.() === 0) options.push('--no-sandbox');
     // The application must not need an installed Node. On Windows it needs taskkill.
     const PATH = process.platform === 'win32' ? `${process.env['SystemRoot']}\\System32` : home;
-    this.process = spawn(findPackagedExecutable(), [...options, ...args], {
+    this.process = spawn(executable, [...options, ...args], {
       env: { ...process.env, ...createUserEnvironment(home), XAUTHORITY, PATH },
       stdio: ['ignore', 'ignore', 'pipe'],
     });
