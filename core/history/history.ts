@@ -14,6 +14,7 @@ import { Partitions } from './handlers/partitions.ts';
 import { Processes } from './handlers/processes.ts';
 import { ProducerIds } from './handlers/producer-ids.ts';
 import { ProducerResponses } from './handlers/producer-responses.ts';
+import { Rebalances } from './handlers/rebalances.ts';
 import { Rejections } from './handlers/rejections.ts';
 import { Requests } from './handlers/requests.ts';
 import { Transactions } from './handlers/transactions.ts';
@@ -52,6 +53,7 @@ export class History {
   readonly externalClients: ExternalClients;
   readonly processes = new Processes();
   readonly deliveries = new Deliveries();
+  readonly rebalances = new Rebalances();
   readonly faults = new Faults();
   readonly gaps: Gaps;
   /** In dependency order. */
@@ -96,6 +98,7 @@ export class History {
       this.externalClients,
       this.processes,
       this.deliveries,
+      this.rebalances,
       this.faults,
       this.gaps,
     ];

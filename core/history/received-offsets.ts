@@ -41,6 +41,12 @@ export class ReceivedOffsets {
     return offsets;
   }
 
+  /** Returns the latest `countMax` ranges that had been received at a position, in order of receipt. */
+  listRuns(at: Seq, countMax: number): readonly (OffsetRun & { readonly seq: Seq })[] {
+    const count = countBy(this.#runs, at);
+    return this.#runs.slice(Math.max(0, count - countMax), count);
+  }
+
   trim(horizon: Seq): void {
     trimList(this.#runs, horizon, OFFSETS_MAX);
   }

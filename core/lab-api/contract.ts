@@ -84,6 +84,7 @@ import type { CourseText } from './views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
 import type { SequenceView } from './views/sequence-views.ts';
 import { type Scene, STORY_SUBJECTS, type Story } from './views/story-views.ts';
+import type { SystemView } from './views/system-views.ts';
 import type { WriteOutcome } from './views/write-outcome.ts';
 import { WINDOW_SETTINGS } from './window-settings.ts';
 import type { OwnershipView } from './workspace.ts';
@@ -417,6 +418,8 @@ export const labContract = {
 
   /** Returns the producer diagram, or null if no producer in the scope has reported a record. */
   'diagrams.producer': query(diagramScope).returns<ProducerDiagramView | null>(),
+  /** Returns the sandbox's clients, coordinators and topics, and the messages between them; null if the source has only logs. */
+  'diagrams.system': query(object(sourceRef)).returns<SystemView | null>(),
   /** Returns the result of a client's latest write or transaction, or null if there is none. */
   'diagrams.outcome': query(object({ ...sourceRef, clientId: string() })).returns<WriteOutcome | null>(),
   /** Returns the replica diagram of a partition of the scope's first topic, or null if it does not exist or there is one broker. */

@@ -4,6 +4,7 @@ import { hexViewEn } from '../drawings/hex-view/en.ts';
 import { producerDiagramEn } from '../drawings/producer/en.ts';
 import { replicaEn } from '../drawings/replica/en.ts';
 import { sequenceEn } from '../drawings/sequence/en.ts';
+import { systemEn } from '../drawings/system/en.ts';
 import { challengeEn } from '../features/challenge/en.ts';
 import { courseEn } from '../features/course/en.ts';
 import { demoEn } from '../features/demo/en.ts';
@@ -42,6 +43,7 @@ export const en = {
   ...demoEn,
   ...diagramsEn,
   ...sequenceEn,
+  ...systemEn,
   ...doctorEn,
   ...findingsEn,
   ...faultsEn,

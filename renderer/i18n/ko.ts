@@ -4,6 +4,7 @@ import { drawingsKo } from '../drawings/ko.ts';
 import { producerDiagramKo } from '../drawings/producer/ko.ts';
 import { replicaKo } from '../drawings/replica/ko.ts';
 import { sequenceKo } from '../drawings/sequence/ko.ts';
+import { systemKo } from '../drawings/system/ko.ts';
 import { challengeKo } from '../features/challenge/ko.ts';
 import { courseKo } from '../features/course/ko.ts';
 import { demoKo } from '../features/demo/ko.ts';
@@ -43,6 +44,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...demoKo,
   ...diagramsKo,
   ...sequenceKo,
+  ...systemKo,
   ...doctorKo,
   ...findingsKo,
   ...faultsKo,

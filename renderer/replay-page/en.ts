@@ -16,7 +16,8 @@ export const replayPageEn = {
   'page.logs.headline': 'The partitions at the time of the export',
   'page.logs.noHistory': 'This source has no history, so there are no steps to replay.',
   'page.logs.noSteps': 'The steps of this run are not included.',
-  'page.legend.epochs': '= and ≠ compare a producer’s epoch with the coordinator’s; e1 is short for epoch 1.',
+  'page.legend.epochs':
+    'Each producer’s card compares its epoch with the coordinator’s; e1 is short for epoch 1.',
   'page.selectHint': 'Each record and marker shows its details when selected.',
   'page.reference': 'Details and terms',
   'page.term.partition':

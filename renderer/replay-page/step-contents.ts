@@ -16,6 +16,7 @@ const BASIC_TERMS: readonly TermId[] = [
 
 /** The terms that each diagram draws as labels. */
 const FIGURE_TERMS: { readonly [Diagram in Scene['diagram']]: readonly TermId[] } = {
+  system: ['marker', 'readCommitted', 'readUncommitted', 'lso'],
   fencing: ['marker', 'readCommitted', 'readUncommitted', 'lso', 'hw', 'leo'],
   lanes: ['lso', 'hw', 'leo'],
   sequence: ['ack', 'sequence'],
@@ -47,6 +48,7 @@ export function getLaneEnd({ untilOffset, logEndOffset }: LaneView): number {
 
 /** Returns true if a scene compares the epochs of producers and their coordinator. */
 export function hasEpochs(scene: Scene): boolean {
+  if (scene.diagram === 'system') return scene.system.transactions.length > 0;
   return scene.diagram === 'fencing' || (scene.diagram === 'lanes' && scene.epochs !== undefined);
 }
 

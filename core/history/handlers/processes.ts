@@ -24,6 +24,8 @@ export interface Process extends Pick<Configuration, 'workspace' | 'clientId' | 
   readonly settings: Omit<Configuration, 'process' | 'workspace' | 'clientId' | 'pauseMethod' | 'isLaunch'>;
   /** The time of its first launch. */
   readonly startedAtMs: number;
+  /** The position of its latest launch. */
+  readonly launchSeq: Seq;
   /** Null until the OS process exists. */
   readonly osPid: number | null;
   /** The event with which it entered its state. Undefined while it is starting. */
@@ -92,7 +94,7 @@ export class Processes {
 
   #onConfigured({ seq, atMs, data }: LabEvent<'process.configured'>): void {
     const { process: id, workspace, clientId, pauseMethod, isLaunch, ...settings } = data;
-    const launching = { ...LAUNCHING, sinceMs: atMs };
+    const launching = { ...LAUNCHING, launchSeq: seq, sinceMs: atMs };
     const earlier = this.find(id) ?? {
       ...launching,
       startedAtMs: atMs,

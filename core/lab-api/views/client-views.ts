@@ -5,6 +5,53 @@ import type { ReceivedRecord } from '#core/events/client-fields.ts';
 /** The kind of a client. A processor consumes, transforms and produces. */
 export type ClientRole = 'producer' | 'consumer' | 'processor';
 
+/**
+ * The state of a client in one word. A `zombie` runs although a newer instance has its transactional ID; it is `fenced` once it has
+ * received that as a fatal error. `stopped` is a restored client that has not run yet. Only external clients are `connected` or not.
+ */
+export type ClientStatus =
+  | 'notStarted'
+  | 'starting'
+  | 'running'
+  | 'inTransaction'
+  | 'mustAbort'
+  | 'paused'
+  | 'timedOut'
+  | 'zombie'
+  | 'fenced'
+  | 'failed'
+  | 'killed'
+  | 'exited'
+  | 'stopped'
+  | 'connected'
+  | 'disconnected';
+
+/** The epoch that a transactional producer holds or last held, compared with its coordinator's. */
+export type HeldEpoch = {
+  readonly producerId: number;
+  readonly epoch: number;
+  /** Null if the coordinator's state is unavailable. */
+  readonly coordinatorEpoch: number | null;
+  /**
+   * `replaced`, `timedOut` and `old` are behind the coordinator because of a new instance, only a timeout, or an unrecorded cause.
+   * `renewing` has bumped the epoch by its own request and lacks the response, as in every commit under KIP-890.
+   */
+  readonly standing: 'current' | 'renewing' | 'replaced' | 'timedOut' | 'old' | 'unknown';
+  /** The process ID of the new instance, if there is one and it is identified. */
+  readonly replacedBy: string | null;
+};
+
+/** The facts on every client's card. */
+export type ClientSummary = {
+  /** A process ID. Display it with `toProcessLabel`. */
+  readonly id: string;
+  /** Null for an external client that has neither produced nor consumed. */
+  readonly role: ClientRole | null;
+  readonly status: ClientStatus;
+  /** Null without a transactional ID, and until the producer is initialized. */
+  readonly heldEpoch: HeldEpoch | null;
+};
+
 /** The settings of a process that reads a topic as a group member. */
 export type ConsumerSettings = {
   readonly role: Exclude<ClientRole, 'producer'>;
@@ -83,6 +130,7 @@ export type ExternalClientView = {
   readonly software: string | null;
   readonly isConnected: boolean;
   readonly producer: { readonly producerId: number; readonly epoch: number } | null;
+  readonly heldEpoch: ClientSummary['heldEpoch'];
   readonly transactionalId: string | null;
   readonly groupId: string | null;
   readonly topics: readonly string[];

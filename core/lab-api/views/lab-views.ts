@@ -15,6 +15,7 @@ import type { WindowSettings } from '../window-settings.ts';
 import type { Workspace } from '../workspace.ts';
 import type {
   ClientRole,
+  ClientSummary,
   ConsumerSettings,
   ConsumptionView,
   FencingView,
@@ -218,9 +219,7 @@ export type ProducerStatusView = {
 };
 
 /** A producer, consumer or processor that the lab runs in its own OS process. */
-export type ProcessView = {
-  /** Unique for the lifetime of the lab. Display it with `toProcessLabel`. */
-  readonly id: string;
+export type ProcessView = ClientSummary & {
   readonly workspace: Workspace;
   readonly name: string;
   readonly role: ClientRole;

@@ -10,6 +10,7 @@ import type { LaneView, ProcessView, TransactionView } from './lab-views.ts';
 import type { ProducerDiagramView } from './producer-diagram-views.ts';
 import type { ReplicaDiagramView } from './replica-views.ts';
 import type { SequenceView } from './sequence-views.ts';
+import type { SystemView } from './system-views.ts';
 
 /** The limits of a story, in items and characters. */
 export const STORY_LIMITS = { steps: 200, notes: 200, title: 200, text: 4_000 } as const;
@@ -65,7 +66,15 @@ export type Narration =
   | ({ readonly kind: 'text' } & Bilingual<{ readonly headline: string; readonly body: string }>);
 
 /** The diagrams that a step can show. `fencing` is the demo's: the producers of one ID, their coordinator and the lanes. */
-export const FIGURE_DIAGRAMS = ['fencing', 'lanes', 'sequence', 'producer', 'buffer', 'replicas'] as const;
+export const FIGURE_DIAGRAMS = [
+  'system',
+  'fencing',
+  'lanes',
+  'sequence',
+  'producer',
+  'buffer',
+  'replicas',
+] as const;
 
 /** The details that a figure can leave out, so that a lesson draws only what it has explained. */
 export const FIGURE_LAYERS = [
@@ -85,7 +94,7 @@ export type FigureLayer = (typeof FIGURE_LAYERS)[number];
 /** The part of a history that one panel of a figure draws. */
 export type FigurePanel = {
   readonly title?: Bilingual<string> | undefined;
-  /** Empty selects every client. */
+  /** Empty selects every client. `system` opens the first one's card, and also draws the other clients of the topics. */
   readonly clientIds: readonly string[];
   /** Empty selects every topic. `replicas` draws the first. */
   readonly topics: readonly string[];
@@ -184,6 +193,13 @@ export type Scene = {
   readonly atMs: number;
   readonly omits?: FigureSpec['omits'];
 } & (
+  | {
+      readonly diagram: 'system';
+      readonly system: SystemView;
+      readonly lanes: readonly LaneView[];
+      /** The client whose card is open. */
+      readonly clientId: string | undefined;
+    }
   | (SceneEpochs & {
       readonly diagram: 'fencing';
       readonly transactionVersion: number;

@@ -5,10 +5,15 @@ import { findWriteOutcome } from '../views/diagrams/outcome/write-outcome.ts';
 import { buildProducerDiagram } from '../views/diagrams/producer-diagram.ts';
 import { buildReplicaView } from '../views/diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../views/diagrams/sequence/sequence-view.ts';
+import { buildSystemView } from '../views/system/system-view.ts';
 import type { SourceAccess, SourceQueries } from './source-queries.ts';
 
 /** The queries that draw a source's history. */
 export const DIAGRAM_QUERIES: SourceQueries<'diagrams'> = {
+  'diagrams.system': async (_, { getSource }) => {
+    const { state } = await getSource();
+    return state === undefined ? null : buildSystemView(state);
+  },
   'diagrams.outcome': async ({ clientId, at }, access) =>
     findWriteOutcome((await readDrawn(access)).history, clientId, at),
   'diagrams.replicas': async (query, access) => {

@@ -2,16 +2,19 @@ import type { ExternalClient } from '#core/history/handlers/external-clients.ts'
 import { createExternalProcessId } from '#core/lab-api/process-id.ts';
 import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { LabState } from '../sources/lab-state.ts';
+import { compareEpoch } from './client-status.ts';
 
 /** Returns the clients outside the lab, in order of appearance. An application's consumer is part of its producer's entry. */
-export function listExternalClients({ history, at }: LabState): readonly ExternalClientView[] {
+export function listExternalClients(state: LabState): readonly ExternalClientView[] {
+  const { history, at } = state;
   const { externalClients, epochs } = history;
   const clients = externalClients.list(at);
   const entries = clients.map((client) => ({ client, consumer: findConsumer(client, clients) }));
   return entries
     .filter(({ client }) => !entries.some(({ consumer }) => consumer === client))
     .map(({ client, consumer }) => {
-      const { clientId, producer } = client;
+      const { clientId, producer, transactionalId } = client;
+      const id = createExternalProcessId(clientId);
       const own = producer && epochs.findFencing(producer.producerId, producer.epoch, at);
       return {
         ...client,
@@ -21,9 +24,11 @@ export function listExternalClients({ history, at }: LabState): readonly Externa
           isConnected: client.isConnected || consumer.isConnected,
           topics: [...new Set([...client.topics, ...consumer.topics])],
         }),
+        heldEpoch:
+          producer && transactionalId !== null ? compareEpoch(id, transactionalId, producer, state) : null,
         consumerClientId: consumer?.clientId ?? null,
         offsetCommit: findOffsetCommit(client, consumer ?? client),
-        fencing: own ?? epochs.findFencingBy(createExternalProcessId(clientId), at) ?? null,
+        fencing: own ?? epochs.findFencingBy(id, at) ?? null,
         isFenced: Boolean(own),
       };
     });

@@ -3,6 +3,7 @@ import { unreachable } from '#core/base/assert.ts';
 import { listOutput, type Process } from '#core/history/handlers/processes.ts';
 import type { ProcessState, ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { LabState } from '../sources/lab-state.ts';
+import { compareEpoch, findProcessStatus } from './client-status.ts';
 import { toConsumptionView } from './consumer-views.ts';
 import { findLastMarker } from './transaction-views.ts';
 
@@ -13,8 +14,17 @@ export function toProcessView(process: Process, labState: LabState): ProcessView
   const { history, metadata, at } = labState;
   const { id, workspace, clientId, settings, osPid, change, sinceMs, reported } = process;
   const state = change?.state ?? 'starting';
+  const { transactionalId } = settings;
+  const held =
+    reported && reported.producerId >= 0
+      ? { producerId: reported.producerId, epoch: reported.producerEpoch }
+      : null;
+  const heldEpoch =
+    held && transactionalId !== null ? compareEpoch(id, transactionalId, held, labState) : null;
   return {
     id,
+    status: findProcessStatus(process, heldEpoch),
+    heldEpoch,
     workspace,
     name: settings.name,
     role: settings.consumer?.role ?? 'producer',
@@ -30,15 +40,7 @@ export function toProcessView(process: Process, labState: LabState): ProcessView
     exit: change?.state === 'dead' ? { code: change.exitCode, signal: change.signal } : null,
     settings,
     pendingRecords: process.pendingRecords,
-    clientState:
-      reported === undefined || reported.producerId < 0
-        ? null
-        : {
-            producerId: reported.producerId,
-            epoch: reported.producerEpoch,
-            transaction: reported.state,
-            lastMarker: null,
-          },
+    clientState: held && reported ? { ...held, transaction: reported.state, lastMarker: null } : null,
     pauseMethod: process.pauseMethod,
     output: listOutput(process, at).map(({ atMs, text, tone = 'normal', frame = null }) => ({
       atMs,
@@ -100,7 +102,7 @@ function listCommands({ settings, member, reported }: Process, state: ProcessSta
 /** Returns the producer API calls that are valid in a transaction state. */
 function listProducerCalls(isTransactional: boolean, transaction: string | undefined): Commands {
   if (!isTransactional) return ['send'];
-  if (transaction === 'READY') return ['begin'];
+  if (transaction === 'READY') return ['begin', 'send'];
   if (transaction === 'IN_TRANSACTION') return ['send', 'commit', 'abort'];
   return transaction === 'ABORTABLE_ERROR' ? ['abort'] : [];
 }

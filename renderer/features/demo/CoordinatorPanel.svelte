@@ -5,10 +5,10 @@
   import { getSelectionKey } from '../../app/selection/selection-store.svelte.ts';
   import EpochHistory from '../../drawings/epoch-history/EpochHistory.svelte';
   import StateGlyph from '../../drawings/glyphs/StateGlyph.svelte';
+  import CoordinatorCard from '../../drawings/system/CoordinatorCard.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import Panel from '../../ui/Panel.svelte';
+  import KnownContent from '../../ui/KnownContent.svelte';
   import ImageMenu from '../images/ImageMenu.svelte';
-  import EpochLine from '../processes/process/EpochLine.svelte';
 
   /** `historyHeight` is in pixels. By default the history takes the height that it needs. */
   const { historyHeight }: { readonly historyHeight?: number } = $props();
@@ -21,35 +21,35 @@
   }
 </script>
 
-<Panel title={t('figure.coordinator')} subtitle={transactionalId} known={transactions.list.known}>
-  {#snippet tools()}
-    <ImageMenu name="epochs" />
-  {/snippet}
-  {#if transaction}
-    <EpochLine epoch={transaction.producerEpoch} producerId={transaction.producerId}>
-      <StateGlyph state={transaction.state} />
-    </EpochLine>
-    <div class="history" style:min-height="{historyHeight ?? 0}px">
-      <EpochHistory
-        entries={transaction.epochHistory}
-        height={historyHeight}
-        isSelected={(entry) =>
-          selection.current !== null && getSelectionKey(selection.current) === getSelectionKey(toItem(entry))}
-        onOpen={(entry) => selection.select(toItem(entry))}
-      />
-    </div>
-  {:else}
-    <p>{t('demo.noCoordinatorState')}</p>
-  {/if}
-</Panel>
+<CoordinatorCard
+  title={t('figure.coordinator')}
+  identity={[transactionalId]}
+  counter={t('process.epoch', { epoch: transaction?.producerEpoch ?? t('process.noValue') })}
+>
+  <KnownContent known={transactions.list.known}>
+    {#if transaction}
+      <span class="space"><StateGlyph state={transaction.state} /></span>
+      <ImageMenu name="epochs" />
+      <div class="history" style:min-height="{historyHeight ?? 0}px">
+        <EpochHistory
+          entries={transaction.epochHistory}
+          height={historyHeight}
+          isSelected={(entry) =>
+            selection.current !== null &&
+            getSelectionKey(selection.current) === getSelectionKey(toItem(entry))}
+          onOpen={(entry) => selection.select(toItem(entry))}
+        />
+      </div>
+    {:else}
+      <p>{t('demo.noCoordinatorState')}</p>
+    {/if}
+  </KnownContent>
+</CoordinatorCard>
 
 <style>
-  .history {
-    padding-inline: var(--pad-panel);
-  }
+  .history,
   p {
-    margin: auto 0;
-    padding: var(--pad-panel);
+    width: 100%;
     color: var(--text-2);
   }
 </style>

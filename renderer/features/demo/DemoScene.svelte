@@ -10,16 +10,15 @@
   import ImageMenu from '../images/ImageMenu.svelte';
   import Lanes from '../processes/Lanes.svelte';
   import EpochSign from '../processes/process/EpochSign.svelte';
-  import ProcessCard from '../processes/process/ProcessCard.svelte';
   import CoordinatorPanel from './CoordinatorPanel.svelte';
-  import { createPlaceholder } from './placeholder-process.ts';
+  import ProducerCard from './ProducerCard.svelte';
 
   interface Props {
     readonly view: DemoView;
   }
 
   const { view }: Props = $props();
-  const { demo, labStore, ticker } = useLabWindow();
+  const { demo, labStore } = useLabWindow();
   const text = useText();
   /** Width in cells of a complete run: eleven offsets and the rejected write. */
   const COMPLETE_RUN_CELLS = 13.62;
@@ -44,30 +43,18 @@
   );
   const isCompact = $derived(laneSize === 'compact');
 
-  function findCard(role: DemoRole): ProcessView {
-    return labStore.findProcess(view.processes[role] ?? '') ?? createPlaceholder(role, view.values);
+  function findCard(role: DemoRole): ProcessView | undefined {
+    return labStore.findProcess(view.processes[role] ?? '') ?? undefined;
   }
 </script>
 
 <div class="scene" bind:clientHeight={height}>
   <div class="cards">
-    <ProcessCard
-      process={a}
-      nowMs={ticker.nowMs}
-      {lineCount}
-      {isCompact}
-      note={text.t('demo.placeholderA')}
-    />
+    <ProducerCard label="A" process={a} {lineCount} {isCompact} />
     <EpochSign process={a} />
     <CoordinatorPanel historyHeight={epochHistoryHeight} />
     <EpochSign process={b} />
-    <ProcessCard
-      process={b}
-      nowMs={ticker.nowMs}
-      {lineCount}
-      {isCompact}
-      note={text.t('demo.placeholderB')}
-    />
+    <ProducerCard label="B" process={b} {lineCount} {isCompact} />
   </div>
   <Panel title={topic} known={labStore.lanes.known} isFilled>
     {#snippet tools()}
@@ -96,6 +83,7 @@
   .cards {
     display: grid;
     flex: none;
+    min-height: 146px;
     grid-template-columns: minmax(0, 1fr) 28px clamp(264px, 26%, 320px) 28px minmax(0, 1fr);
   }
 </style>

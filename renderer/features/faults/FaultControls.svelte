@@ -42,7 +42,7 @@
 
 <fieldset aria-label={t('fault.title')} disabled={session.lacks('faults') || labWindow.cursor.isPast}>
   <span>{t(session.lacks('faults') ? 'remoteLab.noFaults' : 'fault.title')}</span>
-  <div>
+  <div class="button-row">
     {#each isProducer ? PRESETS : [] as preset (preset.kind)}
       {@const active = faults.value.rules.find(
         (fault) => fault.rule.match.clientId === clientId && findPreset(fault) === preset,
@@ -90,29 +90,15 @@
 
 <style>
   fieldset {
-    display: flex;
-    align-items: baseline;
-    gap: 8px;
+    display: grid;
+    gap: 2px;
     min-width: 0;
     margin: 0;
     padding: 0;
     border: 0;
   }
-  fieldset:disabled {
-    display: grid;
-  }
   span {
     color: var(--text-2);
     font-size: var(--fs-dense);
-    white-space: nowrap;
-  }
-  div {
-    display: grid;
-    flex: 1;
-    grid-template-columns: repeat(auto-fit, minmax(7.5rem, 1fr));
-    gap: 6px;
-  }
-  div > :global([name="offsetCommit"]) {
-    min-width: fit-content;
   }
 </style>

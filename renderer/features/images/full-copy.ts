@@ -1,6 +1,9 @@
 /** Prepares a temporary copy of a diagram for measuring, so that the original keeps its size, focus and scroll position. */
 import './full-copy.css';
 
+/** The content of a diagram whose connectors would come loose if it were widened. It is shown as it is scrolled on screen. */
+const FIXED_WIDTH = '[data-keeps-width] div';
+
 /**
  * Inserts an unscaled copy of an element after it, where the same styles apply, and enlarges it until nothing scrolls. The
  * caller must remove the copy before the next frame.
@@ -15,6 +18,9 @@ export function insertFullCopy(element: HTMLElement): HTMLElement {
   copy.style.scale = String(Number.parseFloat(width) / copy.getBoundingClientRect().width);
   const elements = [copy, ...copy.querySelectorAll('*')].filter((node) => node instanceof HTMLElement);
   for (const descendant of elements.toReversed()) expandScroller(descendant, copy);
+  const originals = element.querySelectorAll(FIXED_WIDTH);
+  for (const [index, descendant] of copy.querySelectorAll(FIXED_WIDTH).entries())
+    descendant.scrollLeft = originals[index]?.scrollLeft ?? 0;
   replacePseudoElements(elements);
   return copy;
 }
@@ -23,7 +29,8 @@ export function insertFullCopy(element: HTMLElement): HTMLElement {
 function expandScroller(element: HTMLElement, root: HTMLElement): void {
   const { overflowX, overflowY } = getComputedStyle(element);
   const scrolls = (overflow: string) => overflow === 'auto' || overflow === 'scroll';
-  const extraWidth = scrolls(overflowX) ? element.scrollWidth - element.clientWidth : 0;
+  const extraWidth =
+    scrolls(overflowX) && !element.matches(FIXED_WIDTH) ? element.scrollWidth - element.clientWidth : 0;
   const extraHeight = scrolls(overflowY) ? element.scrollHeight - element.clientHeight : 0;
   if (extraWidth <= 0 && extraHeight <= 0) return;
   const sizes = [];

@@ -2,10 +2,10 @@ import User from '@lucide/svelte/icons/user';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import { findMatches } from '../../app/palette/palette-search.ts';
+import { describeStatus } from '../../drawings/system/client-labels.ts';
 import RecordedProcess from '../timeline/inspector/RecordedProcess.svelte';
 import ProcessDetails from './inspector/ProcessDetails.svelte';
 import RejectedWritePanel from './inspector/RejectedWritePanel.svelte';
-import { describeProcessState } from './process/producer-state-labels.ts';
 import EnableWritesDialog from './remote/EnableWritesDialog.svelte';
 
 /** K must be pressed twice within this time to kill a process. */
@@ -37,7 +37,7 @@ export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
     labStore.processes.value.map((process) => ({
       id: process.id,
       title: `${toProcessLabel(process.id)}  ${process.name}`,
-      hint: `${t(`workspace.${process.workspace}`)}, ${describeProcessState(process, t).label}`,
+      hint: `${t(`workspace.${process.workspace}`)}, ${describeStatus(process, t).label}`,
       icon: User,
       run: () => selection.select({ kind: 'process', process: process.id }),
     }));
@@ -54,6 +54,21 @@ export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
         invalidatedBy: ['topic', 'group', 'log', 'txn', 'process', 'producer'],
       },
       { view: labStore.lanes, invalidatedBy: ['process', 'group', 'produce', 'log', 'topic'] },
+      {
+        view: labStore.system,
+        invalidatedBy: [
+          'process',
+          'producer',
+          'connection',
+          'frame',
+          'fault',
+          'recording',
+          'topic',
+          'partition',
+          'txn',
+          'group',
+        ],
+      },
       { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },
     ],
     inspector: {

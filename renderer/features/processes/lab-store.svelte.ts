@@ -4,6 +4,7 @@ import type {
   RejectedWriteView,
   SandboxTopicView,
 } from '#core/lab-api/views/lab-views.ts';
+import type { SystemView } from '#core/lab-api/views/system-views.ts';
 import type { OwnershipView } from '#core/lab-api/workspace.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { SourceView } from '../../app/connection/live-view.svelte.ts';
@@ -27,6 +28,8 @@ export class LabStore {
   readonly processes: SourceView<readonly ProcessView[]>;
   /** Lanes of every topic that is not internal. */
   readonly lanes: SourceView<readonly LaneView[]>;
+  /** The sandbox's system view. */
+  readonly system: SourceView<SystemView | null>;
   /** Rejected writes to partitions that are internal or do not exist. */
   readonly rejectedWithoutLane: SourceView<readonly RejectedWriteView[]>;
   readonly sandboxTopics: SourceView<readonly SandboxTopicView[]>;
@@ -44,6 +47,7 @@ export class LabStore {
       [],
       async (ref) => (await session.call('producers.list', ref)).value,
     );
+    this.system = new SourceView(cluster, null, (ref) => session.call('diagrams.system', ref));
     this.rejectedWithoutLane = new SourceView(cluster, [], (ref) =>
       session.call('rejectedWrites.withoutLane', ref),
     );
@@ -98,6 +102,11 @@ export class LabStore {
   /** Runs a process command. @throws {LabError} If the process cannot perform it in its current state. */
   async runCommand(process: string, action: ProcessAction): Promise<void> {
     await this.#session.call(`producers.${action}`, { process });
-    await this.processes.reload();
+    await this.reloadClients();
+  }
+
+  /** Loads the processes and their cards now, so that the result of a command does not wait for a busy view. */
+  async reloadClients(): Promise<void> {
+    await Promise.all([this.processes.reload(), this.system.reload()]);
   }
 }

@@ -8,10 +8,8 @@
   import KnownContent from '../../ui/KnownContent.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
   import Panel from '../../ui/Panel.svelte';
-  import BrokerControls from '../faults/BrokerControls.svelte';
   import RejectedWriteList from '../processes/inspector/RejectedWriteList.svelte';
   import BrokerCountDialog from '../settings/BrokerCountDialog.svelte';
-  import ClientColumn from './ClientColumn.svelte';
   import ProducerDialog from './producer/ProducerDialog.svelte';
   import RecipeGuide from './recipes/RecipeGuide.svelte';
   import RecipeList from './recipes/RecipeList.svelte';
@@ -35,41 +33,35 @@
   });
 </script>
 
-<div class="toolbar">
-  <h1>{text.t('area.sandbox')}</h1>
-  <Button kind="quiet" size="small" disabled={cursor.isPast} onclick={() => (isSuggestionsOpen = true)}
-    >{text.t('sandbox.suggestions')}</Button
-  >
-  {#if opener.savedRuns.value?.files[0] && recipes.step.value === null}
-    <Button kind="quiet" size="small" onclick={() => void opener.showSavedRun()}
-      >{text.t('savedRun.replay')}</Button
+<h1 class="sr-only">{text.t('area.sandbox')}</h1>
+<KnownContent known={(labStore.processes.isLoaded ? labStore.system : labStore.processes).known}>
+  <StatusHeader>
+    <Button disabled={cursor.isPast} onclick={() => (isSuggestionsOpen = true)}
+      >{text.t('sandbox.suggestions')}</Button
     >
+  </StatusHeader>
+  <SandboxTabs>
+    <RecipeGuide />
+    {#if opener.savedRuns.value?.files[0] && recipes.step.value === null}
+      <Button kind="quiet" size="small" onclick={() => void opener.showSavedRun()}
+        >{text.t('savedRun.replay')}</Button
+      >
+    {/if}
+    {#if labStore.autoProducers.length > 0}
+      <Button
+        size="small"
+        icon={CircleStop}
+        disabled={cursor.isPast}
+        onclick={() => void labWindow.attempt(() => sandbox.stopAll())}
+        >{text.t('sandbox.stopAll')}</Button
+      >
+    {/if}
+  </SandboxTabs>
+  {#if labStore.rejectedWithoutLane.value.length > 0}
+    <Panel title={text.t('rejection.withoutLane')}>
+      <div class="rejected"><RejectedWriteList writes={labStore.rejectedWithoutLane.value} /></div>
+    </Panel>
   {/if}
-  <RecipeGuide />
-  {#if labStore.autoProducers.length > 0}
-    <Button
-      size="small"
-      icon={CircleStop}
-      disabled={cursor.isPast}
-      onclick={() => void labWindow.attempt(() => sandbox.stopAll())}
-      >{text.t('sandbox.stopAll')}</Button
-    >
-  {/if}
-  <BrokerControls />
-</div>
-<KnownContent known={(labStore.processes.isLoaded ? labStore.sandboxTopics : labStore.processes).known}>
-  <StatusHeader />
-  <div class="columns">
-    <ClientColumn />
-    <div class="column">
-      <SandboxTabs />
-      {#if labStore.rejectedWithoutLane.value.length > 0}
-        <Panel title={text.t('rejection.withoutLane')}>
-          <div class="rejected"><RejectedWriteList writes={labStore.rejectedWithoutLane.value} /></div>
-        </Panel>
-      {/if}
-    </div>
-  </div>
 </KnownContent>
 {#if isSuggestionsOpen}
   <Dialog bind:isOpen={isSuggestionsOpen} title={text.t('sandbox.suggestions')} width={720}>
@@ -86,29 +78,6 @@
 {/if}
 
 <style>
-  .toolbar {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px;
-    margin-block: 0 -8px;
-  }
-  h1 {
-    margin-inline: 4px;
-    font-size: var(--fs-base);
-  }
-  .columns {
-    display: grid;
-    flex: 1 0 440px;
-    grid-template: minmax(0, 1fr) / 364px minmax(320px, 1fr);
-    gap: var(--gutter);
-    min-height: 0;
-  }
-  .column {
-    display: flex;
-    flex-direction: column;
-    gap: 8px;
-  }
   .rejected {
     max-height: 96px;
   }

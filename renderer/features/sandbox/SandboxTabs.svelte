@@ -1,103 +1,117 @@
 <script lang="ts">
-  /** The partitions and diagrams of the selected client, above its latest output. */
-  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  /** The system view, or a diagram of the selected client beside the clients' cards. */
+  import type { Snippet } from 'svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import ClientStack from '../../drawings/system/ClientStack.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import Button from '../../ui/controls/Button.svelte';
+  import Select from '../../ui/controls/Select.svelte';
   import Tabs from '../../ui/controls/Tabs.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import KnownContent from '../../ui/KnownContent.svelte';
-  import ProcessOutput from '../processes/process/ProcessOutput.svelte';
+  import BrokerControls from '../faults/BrokerControls.svelte';
+  import ImageMenu from '../images/ImageMenu.svelte';
+  import AddClient from './clients/AddClient.svelte';
+  import ClientControls from './clients/ClientControls.svelte';
   import ProducerDiagram from './diagrams/ProducerDiagram.svelte';
   import SequenceDiagram from './diagrams/SequenceDiagram.svelte';
   import ReplicasTab from './ReplicasTab.svelte';
-  import RecipeList from './recipes/RecipeList.svelte';
+  import SandboxSystem from './SandboxSystem.svelte';
   import { createClientScope, TABS, useSandbox } from './sandbox-store.svelte.ts';
-  import TopicPartitions from './topics/TopicPartitions.svelte';
-  import TopicTools from './topics/TopicTools.svelte';
 
+  /** `children` follow the tabs in their bar. */
+  const { children }: { readonly children: Snippet } = $props();
   const labWindow = useLabWindow();
-  const { labStore, selection, session } = labWindow;
+  const { labStore, session } = labWindow;
   const sandbox = useSandbox();
-  const text = useText();
-  const { process, clientId, topic, tab } = $derived(sandbox);
-  const hasReplicas = $derived(session.brokerCount > 1);
+  const { t } = useText();
+  const { process, clientId, topic } = $derived(sandbox);
+  const tabs = $derived(TABS.filter((id) => id !== 'replicas' || session.brokerCount > 1));
+  const tab = $derived(tabs.includes(sandbox.tab) ? sandbox.tab : 'system');
+  const system = $derived(labStore.system.value);
+  let panel: HTMLElement | undefined = $state();
 </script>
 
-<section aria-label={text.t('sandbox.views')}>
+{#snippet diagram()}
+  {#if tab === 'replicas' && topic}
+    <ReplicasTab {topic} />
+  {:else if tab === 'replicas' || clientId === undefined}
+    <EmptyState title={t('status.empty')} />
+  {:else if tab === 'sequence' && session.lacks('brokerEvents')}
+    <EmptyState title={t('remoteLab.noSequence')} text={t('remoteLab.noEvents')} />
+  {:else if tab === 'sequence'}
+    <SequenceDiagram {...{ scope: createClientScope(clientId, sandbox.external?.consumerClientId) }} />
+  {:else if process && process.role !== 'consumer'}
+    <ProducerDiagram {...{ scope: createClientScope(clientId) }} />
+  {:else}
+    <EmptyState title={t('sandbox.noBatches')} text={t('sandbox.noBatches.body')} />
+  {/if}
+{/snippet}
+
+<section class="views" aria-label={t('sandbox.views')}>
   <div class="bar">
     <Tabs
-      label={text.t('sandbox.views')}
-      tabs={TABS.map((id) => ({ id, label: text.t(`sandbox.tab.${id}`) }))}
+      label={t('sandbox.views')}
+      tabs={tabs.map((id) => ({ id, label: t(`sandbox.tab.${id}`) }))}
       selected={tab}
       onSelect={(id) => (sandbox.tab = id)}
     />
-    <span class="space"></span>
-    {#if tab === 'partitions' || (tab === 'replicas' && hasReplicas)}
-      <TopicTools />
-    {/if}
-  </div>
-  <div class="body" data-image role="tabpanel" aria-label={text.t(`sandbox.tab.${tab}`)}>
-    {#if tab === 'partitions' && topic}
-      <KnownContent known={labStore.lanes.known}><TopicPartitions {topic} /></KnownContent>
-    {:else if tab === 'replicas' && session.lacks('brokerEvents')}
-      <EmptyState title={text.t('replicas.remote')} text={text.t('remoteLab.noEvents')} />
-    {:else if tab === 'replicas' && !hasReplicas}
-      <EmptyState
-        title={text.t('replicas.oneBroker')}
-        text={text.t('replicas.oneBroker.body')}
-        action={{
-          label: text.t('replicas.switch'),
-          onSelect: () => (labWindow.panels.isBrokerCountOpen = true),
-        }}
+    {@render children()}
+    {#if tab === 'replicas' && topic}
+      <Select
+        label={t('topic.label')}
+        isInline
+        isMono
+        options={labStore.sandboxTopics.value.map(({ name }) => ({ value: name, label: name }))}
+        value={topic.name}
+        onChange={(name) => (sandbox.selectedTopicName = name)}
       />
-    {:else if tab === 'replicas' && topic}
-      <ReplicasTab {topic} />
-    {:else if tab === 'partitions' || tab === 'replicas' || clientId === undefined}
-      <div class="empty">
-        <h2>{text.t('sandbox.suggestions')}</h2>
-        <RecipeList />
-      </div>
-    {:else if tab === 'sequence' && session.lacks('brokerEvents')}
-      <EmptyState title={text.t('remoteLab.noSequence')} text={text.t('remoteLab.noEvents')} />
-    {:else if tab === 'sequence'}
-      <SequenceDiagram {...{ scope: createClientScope(clientId, sandbox.external?.consumerClientId) }} />
-    {:else if process && process.role !== 'consumer'}
-      <ProducerDiagram {...{ scope: createClientScope(clientId) }} />
+    {/if}
+    {#if tab === 'system'}
+      <ImageMenu name="system" getTarget={() => panel} />
     {:else}
-      <EmptyState title={text.t('sandbox.noBatches')} text={text.t('sandbox.noBatches.body')} />
+      <BrokerControls />
     {/if}
   </div>
-  {#if process && tab !== 'replicas'}
-    {@const label = text.t('process.output', { id: toProcessLabel(process.id) })}
-    <div class="output">
-      <ProcessOutput
-        {label}
-        lines={process.output}
-        startedAtMs={labWindow.runStartMs}
-        lineCount={tab === 'partitions' ? 3 : 1}
-        isPaused={process.state === 'paused'}
-        statusLine={null}
-        isCompact
-        onOpenFrame={(frame) => labWindow.selectFrame(frame)}
-      />
-      <Button size="small" onclick={() => selection.select({ kind: 'process', process: process.id })}
-        >{text.t('sandbox.details')}</Button
-      >
+  <div class="body">
+    {#if tab !== 'system' && system}
+      <section class="clients" aria-label={t('sandbox.clients')}>
+        <div class="bar"><b class="space">{t('sandbox.clients')}</b><AddClient kind="producer" /></div>
+        <ClientStack
+          view={system}
+          lanes={labStore.lanes.value}
+          clients={system.clients}
+          selected={sandbox.client}
+          hasConnectors={false}
+          onSelect={(client) => sandbox.selectClient(client)}
+        >
+          {#snippet controls(client, size)}
+            <ClientControls {client} isOpen={size === 'open'} />
+          {/snippet}
+        </ClientStack>
+      </section>
+    {/if}
+    <div
+      class="fill-column panel"
+      data-image
+      role="tabpanel"
+      aria-label={t(`sandbox.tab.${tab}`)}
+      bind:this={panel}
+    >
+      {#if tab !== 'system'}
+        {@render diagram()}
+      {:else if labWindow.presented === null}
+        <KnownContent known={labStore.lanes.known}><SandboxSystem /></KnownContent>
+      {/if}
     </div>
-  {/if}
+  </div>
 </section>
 
 <style>
-  section,
-  .body {
+  .views {
     display: flex;
-    flex: 1;
+    flex: 1 0 440px;
     flex-direction: column;
     min-height: 0;
-    overflow: auto;
-  }
-  section {
     border: 1px solid var(--line);
     border-radius: var(--r-3);
     background: var(--bg-2);
@@ -108,25 +122,29 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 4px;
-    padding: 4px 8px;
-    border-bottom: 1px solid var(--line);
+    min-height: 34px;
+    padding: 4px 8px 0;
   }
-  .empty {
-    display: grid;
-    gap: 14px;
-    margin: auto;
-    padding: 16px;
-    overflow-wrap: anywhere;
+  .body {
+    display: flex;
+    flex: 1;
+    min-height: 0;
   }
-  h2 {
-    font-size: var(--fs-lead);
+  .clients {
+    flex: 0 0 calc(17.5rem + 12px);
+    padding: 6px;
+    overflow: hidden auto;
   }
-  .output {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto;
-    align-items: center;
-    padding-right: 8px;
-    border-top: 1px solid var(--line);
-    background: var(--bg-well);
+  .clients .bar {
+    padding-bottom: 4px;
+    font-size: var(--fs-read);
+  }
+  .panel {
+    overflow: auto;
+  }
+  .clients + .panel {
+    margin-top: 6px;
+    border: solid var(--line);
+    border-width: 1px 0 0 1px;
   }
 </style>

@@ -1,6 +1,5 @@
 /** English text for the sandbox. */
 export const sandboxEn = {
-  'lab.addProducer': 'Add producer',
   'lab.addTopic': 'Add topic',
 
   'producer.title': 'Add a producer',
@@ -28,6 +27,7 @@ export const sandboxEn = {
   'producer.hint.request.timeout.ms': 'Response timeout. Kafka’s default: 30000 ms',
   'producer.partitioner.default': 'Default (key hash or sticky)',
   'producer.guarantee': 'Delivery guarantee',
+  'producer.batching': 'Partitioner, batching and compression',
   'producer.configure': 'Configure',
   'producer.configureTitle': 'Configure producer {process}',
   'producer.configureWarning':
@@ -59,20 +59,11 @@ export const sandboxEn = {
   'compose.sendsPerSecond': 'sends per second',
   'compose.transactionsPerSecond': 'transactions per second',
   'compose.flushHint': 'Sends buffered batches now, without waiting for linger.ms',
-  'compose.note.ready': '{placeholder} is replaced with the record number: 1, 2, 3, …',
+  'compose.placeholderHint':
+    'The key and the value. {placeholder} is replaced with the record number: 1, 2, 3, …',
   'compose.note.count': 'Enter a record count from 1 to 1,000.',
   'compose.note.headers': 'Enter headers as key=value, separated by commas.',
   'compose.note.rate': 'Enter a send rate from 0.1 to 100 per second.',
-  'compose.note.starting': '{process} is starting.',
-  'compose.note.paused': 'Resume {process} to send again.',
-  'compose.note.fenced': 'Kill and restart {process} to send again.',
-  'compose.note.replaced':
-    '{process} was fenced and can only close. Its open transaction is already aborted, and restarting it would fence the new instance.',
-  'compose.note.dead': 'Restart {process} to send again.',
-  'compose.note.auto': 'Turn off auto-send to run transactions manually.',
-  'compose.note.begin': 'Begin a transaction to send records.',
-  'compose.note.abort': 'The transaction failed and can only be aborted.',
-  'compose.note.ending': '{process} is waiting for the broker’s response.',
 
   'topic.label': 'Topic',
   'topic.name': 'name',
@@ -96,22 +87,17 @@ export const sandboxEn = {
     'The lab clients that write to this topic are also removed: {clients}. Their open transactions are aborted.',
   'topic.problem.partitions': 'Enter a partition count from {min} to {max}.',
   'topic.retention': 'retention.bytes: {size} per partition',
-  'topic.offsets': 'LSO: last stable offset · HW: high watermark · LEO: log end offset',
   'topic.noRetention': 'retention.bytes is not set',
 
   'sandbox.clients': 'Clients',
-  'sandbox.noClients': 'No clients yet',
-  'sandbox.noClients.body': 'Each client that you add is an OS process that you can pause and kill.',
   'sandbox.role.producer': 'Producer',
   'sandbox.role.consumer': 'Consumer',
   'sandbox.role.processor': 'Processor',
-  'sandbox.lag': 'lag {lag, number}',
-  'sandbox.autoRate': 'auto {rate}/s',
   'sandbox.stopAll': 'Stop all auto-sending',
   'sandbox.secondInstanceHint':
     'Starts another process with the same transactional.id, which fences this one',
   'sandbox.views': 'Views',
-  'sandbox.tab.partitions': 'Partitions',
+  'sandbox.tab.system': 'System',
   'sandbox.tab.sequence': 'Sequence',
   'sandbox.tab.batches': 'Batches',
   'sandbox.tab.replicas': 'Replicas',
@@ -119,11 +105,6 @@ export const sandboxEn = {
   'replicas.offline': '{name} (offline)',
   'replicas.underReplicated': '{name} (under-replicated)',
   'replicas.start': 'Start',
-  'replicas.remote': 'No replica diagram on a remote cluster',
-  'replicas.switch': 'Switch to three brokers',
-  'replicas.oneBroker': 'Replication needs three brokers',
-  'replicas.oneBroker.body':
-    'With one broker, each partition has one copy and acks=all behaves like acks=1. With three, you can kill a leader and see which records survive.',
   'sandbox.noBatches': 'Select a lab producer',
   'sandbox.noBatches.body':
     'Batches fill inside the producer’s process, so only the lab’s own producers report them.',
@@ -155,7 +136,6 @@ export const sandboxEn = {
   'recipe.step.done': 'Done.',
   'recipe.step.loseResponse': 'Press “Lose next ACK”.',
   'recipe.step.loseRequest': 'Press “Lose next request”.',
-  'recipe.step.begin': 'Press “Begin”.',
   'recipe.step.send': 'Press “Send”.',
   'recipe.step.fill': 'Press “Send” until the partition changes. The random choice can repeat.',
   'recipe.step.commit': 'Press “Commit”.',
@@ -171,17 +151,28 @@ export const sandboxEn = {
   'recipe.step.startBroker': 'Start broker {nodeId}.',
   'recipe.step.resumeBroker': 'Resume broker {nodeId}.',
 
-  'countdown.seconds': '{seconds} s',
-  'countdown.until': 'until the transaction times out',
-  'countdown.overdue': 'timed out; abort pending',
-
   'sandbox.add.consumer': 'Add consumer',
-  'sandbox.add.processor': 'Add processor',
-  'sandbox.external': 'External',
-  'sandbox.connected': 'connected',
-  'sandbox.disconnected': 'disconnected',
-  'sandbox.hasFault': 'active fault',
+  'sandbox.add.consumer.hint':
+    'Starts a read_committed consumer, in the group that already reads this topic if there is one',
+  'sandbox.add.consumer.other': 'Other consumers',
+  'sandbox.add.producer': 'Add producer',
+  'sandbox.add.producer.hint': 'Starts a transactional producer',
+  'sandbox.add.producer.other': 'Other producers',
+  'sandbox.add.processor': 'Processor…',
+  'sandbox.add.custom': 'Custom settings…',
+  'sandbox.add': 'Add',
+  'sandbox.more': 'More',
+  'sandbox.more.hint': 'Faults, auto-send, settings and output',
+  'sandbox.empty.producers': 'Each client that you add is an OS process that you can pause and kill.',
+  'sandbox.empty.broker': 'No topics yet. The first client creates one.',
+  'sandbox.empty.consumers': 'No consumers yet.',
   'sandbox.status': 'Sandbox state',
+  'epochs.held': '{client} holds epoch {epoch}',
+  'epochs.coordinator': 'The coordinator',
+  'epochs.rose': ' raised the epoch to {rises}.',
+  'epochs.rise': '{epoch} ({reason})',
+  'epochs.then': ', then to ',
+  'epochs.restartFences': 'Restarting {client} would fence the newer instance.',
 
   'status.empty': 'Add a producer and send a record.',
   'status.empty.detail':
@@ -191,9 +182,9 @@ export const sandboxEn = {
   'status.starting': '{subject} is starting.',
   'status.starting.detail': 'The client process is connecting to {bootstrap}.',
   'status.ready': '{subject} is ready to send to {topic}.',
-  'status.ready.detail': 'Press Send. To see what a network failure does, choose a fault first.',
+  'status.ready.detail': 'Press Send. To see what a network failure does, first choose a fault under More.',
   'status.readyToBegin': '{subject} is ready to begin a transaction.',
-  'status.readyToBegin.detail': 'Press Begin and Send. Then commit, abort, or kill the producer.',
+  'status.readyToBegin.detail': 'Send begins one. Then commit it, abort it, or kill the producer.',
   'status.begun': '{subject} has begun a transaction locally.',
   'status.begun.detail':
     'beginTransaction() sends no request. The coordinator opens the transaction when the first record is sent.',
@@ -262,13 +253,12 @@ export const sandboxEn = {
   'status.replaced': '{by} fenced {client}, which is no longer connected.',
   'status.replaced.detail': 'If {client} is started again, it gets a new epoch and fences {by}.',
   'status.zombie': '{by} fenced {client}, which is now a zombie.',
-  'status.zombie.detail':
-    'Both producers share a transactional.id, and {client} holds an old epoch. The broker will reject the next Send or Commit from {client}.',
+  'status.zombie.detail': 'The broker will reject the next Send or Commit from {client}.',
   'status.fenced': '{by} fenced {client}, so the broker rejected its request.',
   'status.fenced.detail': '{client} used its old epoch and received {error}. Nothing was written.',
   'status.timedOut': 'The transaction of {client} timed out and was aborted.',
   'status.timedOut.detail':
-    'The coordinator raised the epoch, so {client} can no longer commit the transaction. Press Abort or, after a fatal error, kill and restart {client}.',
+    '{client} can no longer commit the transaction. Press Abort or, after a fatal error, kill and restart {client}.',
   'status.paused': '{subject} is paused.',
   'status.paused.detail':
     'The client sends no requests until you resume it, as in a long garbage collection pause.',

@@ -11,10 +11,12 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
   const sandbox = setSandbox(new SandboxStore(labWindow));
   const recipes = setRecipes(new RecipeStore(labWindow, sandbox));
 
-  function addProducer(): void {
-    void labWindow.cursor.moveTo(null);
+  async function addProducer(): Promise<void> {
     labWindow.openLab('sandbox');
-    sandbox.addProducer();
+    // The suggested names must be unused in the present.
+    await labWindow.cursor.moveTo(null);
+    await labWindow.labStore.reloadClients();
+    if (!labWindow.session.isReadOnly) await sandbox.addProducer();
   }
 
   return {
@@ -40,7 +42,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
       if (isFirstLoad) recipes.startPending();
     },
     commands: () => [
-      { title: t('lab.addProducer'), hint: t('area.sandbox'), icon: Plus, run: addProducer },
+      { title: t('sandbox.add.producer'), hint: t('area.sandbox'), icon: Plus, run: addProducer },
       ...(labWindow.source.capabilities.canContinue
         ? [
             {

@@ -2,7 +2,6 @@ import type { sandboxEn } from './en.ts';
 
 /** Korean text for the sandbox. */
 export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
-  'lab.addProducer': '프로듀서 추가하기',
   'lab.addTopic': '토픽 추가하기',
 
   'producer.title': '프로듀서 추가',
@@ -31,6 +30,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'producer.hint.request.timeout.ms': '응답 대기 시간. Kafka 기본값: 30000 ms',
   'producer.partitioner.default': '기본값(키 해시 또는 스티키)',
   'producer.guarantee': '전송 방식',
+  'producer.batching': '파티셔너, 배치, 압축',
   'producer.configure': '설정 변경',
   'producer.configureTitle': '프로듀서 {process} 설정',
   'producer.configureWarning':
@@ -60,20 +60,10 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'compose.sendsPerSecond': '회/초',
   'compose.transactionsPerSecond': '트랜잭션/초',
   'compose.flushHint': 'linger.ms를 기다리지 않고 대기 중인 배치를 보냅니다',
-  'compose.note.ready': '{placeholder} 자리에 레코드 번호(1, 2, 3, …)가 들어갑니다.',
+  'compose.placeholderHint': '키와 값입니다. {placeholder} 자리에 레코드 번호(1, 2, 3, …)가 들어갑니다.',
   'compose.note.count': '레코드 수를 1~1,000 사이로 입력하세요.',
   'compose.note.headers': '헤더는 key=value 형식으로 쓰고 쉼표로 구분하세요.',
   'compose.note.rate': '초당 전송 횟수를 0.1~100 사이로 입력하세요.',
-  'compose.note.starting': '{process:을/를} 시작하는 중입니다.',
-  'compose.note.paused': '다시 전송하려면 {process:을/를} 재개하세요.',
-  'compose.note.fenced': '다시 전송하려면 {process:을/를} 강제 종료하고 재시작하세요.',
-  'compose.note.replaced':
-    '{process:은/는} 펜싱되어 종료할 수밖에 없습니다. 열려 있던 트랜잭션은 이미 중단되었고, 재시작하면 새 프로듀서가 펜싱됩니다.',
-  'compose.note.dead': '다시 전송하려면 {process:을/를} 재시작하세요.',
-  'compose.note.auto': '트랜잭션을 직접 실행하려면 자동 전송을 끄세요.',
-  'compose.note.begin': '전송하려면 먼저 트랜잭션을 시작하세요.',
-  'compose.note.abort': '트랜잭션이 실패해 중단만 할 수 있습니다.',
-  'compose.note.ending': '{process:이/가} 브로커의 응답을 기다립니다.',
 
   'topic.label': '토픽',
   'topic.name': '이름',
@@ -97,22 +87,16 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '이 토픽에 쓰는 실습 클라이언트({clients})도 제거되며, 열려 있는 트랜잭션은 중단됩니다.',
   'topic.problem.partitions': '파티션을 {min}개 이상 입력하세요. 샌드박스에서는 {max}개까지 가능합니다.',
   'topic.retention': 'retention.bytes: 파티션당 {size}',
-  'topic.offsets': 'LSO: 마지막 안정 오프셋 · HW: 하이 워터마크 · LEO: 로그 끝 오프셋',
   'topic.noRetention': 'retention.bytes 설정 없음',
 
   'sandbox.clients': '클라이언트',
-  'sandbox.noClients': '아직 클라이언트가 없습니다',
-  'sandbox.noClients.body':
-    '추가한 클라이언트는 각각 OS 프로세스로 실행되며, 일시 정지하거나 강제 종료할 수 있습니다.',
   'sandbox.role.producer': '프로듀서',
   'sandbox.role.consumer': '컨슈머',
   'sandbox.role.processor': '프로세서',
-  'sandbox.lag': '랙 {lag, number}',
-  'sandbox.autoRate': '자동 {rate}회/초',
   'sandbox.stopAll': '자동 전송 모두 중지',
   'sandbox.secondInstanceHint': '같은 transactional.id로 새 프로세스를 시작해 이 프로세스를 펜싱합니다',
   'sandbox.views': '보기',
-  'sandbox.tab.partitions': '파티션',
+  'sandbox.tab.system': '시스템',
   'sandbox.tab.sequence': '시퀀스',
   'sandbox.tab.batches': '배치',
   'sandbox.tab.replicas': '레플리카',
@@ -120,11 +104,6 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'replicas.offline': '{name} (오프라인)',
   'replicas.underReplicated': '{name} (복제 부족)',
   'replicas.start': '시작',
-  'replicas.remote': '원격 클러스터에서는 레플리카 다이어그램을 볼 수 없습니다',
-  'replicas.switch': '브로커 3대로 바꾸기',
-  'replicas.oneBroker': '복제를 보려면 브로커 3대가 필요합니다',
-  'replicas.oneBroker.body':
-    '브로커가 1대이면 파티션의 사본도 하나뿐이라 acks=all과 acks=1이 똑같이 동작합니다. 3대로 바꾸면 리더를 강제 종료하고 어떤 레코드가 남는지 확인할 수 있습니다.',
   'sandbox.noBatches': '실습 프로듀서를 선택하세요',
   'sandbox.noBatches.body': '배치는 프로듀서 프로세스 안에서 채워지므로 실습 프로듀서에서만 볼 수 있습니다.',
   'sandbox.details': '전체 출력과 상세 정보',
@@ -155,7 +134,6 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'recipe.step.done': '완료했습니다.',
   'recipe.step.loseResponse': '“다음 ACK 유실”을 누르세요.',
   'recipe.step.loseRequest': '“다음 요청 유실”을 누르세요.',
-  'recipe.step.begin': '“트랜잭션 시작”을 누르세요.',
   'recipe.step.send': '“전송”을 누르세요.',
   'recipe.step.fill':
     '파티션이 바뀔 때까지 “전송”을 누르세요. 무작위로 고르므로 같은 파티션이 또 나올 수 있습니다.',
@@ -172,17 +150,29 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'recipe.step.startBroker': '{nodeId}번 브로커를 시작하세요.',
   'recipe.step.resumeBroker': '{nodeId}번 브로커를 재개하세요.',
 
-  'countdown.seconds': '{seconds}초',
-  'countdown.until': '트랜잭션 타임아웃까지',
-  'countdown.overdue': '타임아웃, 트랜잭션 중단 대기 중',
-
   'sandbox.add.consumer': '컨슈머 추가하기',
-  'sandbox.add.processor': '프로세서 추가하기',
-  'sandbox.external': '외부',
-  'sandbox.connected': '연결됨',
-  'sandbox.disconnected': '연결 끊김',
-  'sandbox.hasFault': '장애 적용 중',
+  'sandbox.add.consumer.hint':
+    'read_committed 컨슈머를 시작합니다. 이 토픽을 읽는 그룹이 있으면 그 그룹에 참여합니다',
+  'sandbox.add.consumer.other': '다른 종류의 컨슈머',
+  'sandbox.add.producer': '프로듀서 추가하기',
+  'sandbox.add.producer.hint': '트랜잭션 프로듀서를 시작합니다',
+  'sandbox.add.producer.other': '다른 종류의 프로듀서',
+  'sandbox.add.processor': '프로세서…',
+  'sandbox.add.custom': '직접 설정…',
+  'sandbox.add': '추가',
+  'sandbox.more': '더 보기',
+  'sandbox.more.hint': '장애 주입, 자동 전송, 설정, 출력',
+  'sandbox.empty.producers':
+    '추가한 클라이언트는 각각 OS 프로세스로 실행되며, 일시 정지하거나 강제 종료할 수 있습니다.',
+  'sandbox.empty.broker': '아직 토픽이 없습니다. 첫 클라이언트를 추가하면 만들어집니다.',
+  'sandbox.empty.consumers': '아직 컨슈머가 없습니다.',
   'sandbox.status': '샌드박스 상태',
+  'epochs.held': '{client}의 에포크는 {epoch}입니다',
+  'epochs.coordinator': '코디네이터',
+  'epochs.rose': '가 에포크를 올렸습니다: {rises}.',
+  'epochs.rise': '{epoch}({reason})',
+  'epochs.then': ', 이어서 ',
+  'epochs.restartFences': '{client:을/를} 재시작하면 새 인스턴스가 펜싱됩니다.',
 
   'status.empty': '프로듀서를 추가하고 레코드를 보내 보세요.',
   'status.empty.detail':
@@ -193,10 +183,10 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.starting.detail': '클라이언트 프로세스가 {bootstrap}에 연결하고 있습니다.',
   'status.ready': '{subject:이/가} {topic}에 전송할 준비가 되었습니다.',
   'status.ready.detail':
-    '“전송”을 눌러 레코드를 보내세요. 보내기 전에 장애를 주입하면 네트워크 장애 시의 동작을 볼 수 있습니다.',
+    '“전송”을 눌러 레코드를 보내세요. 먼저 “더 보기”에서 장애를 주입하면 네트워크 장애 시의 동작을 볼 수 있습니다.',
   'status.readyToBegin': '{subject:이/가} 트랜잭션을 시작할 준비가 되었습니다.',
   'status.readyToBegin.detail':
-    '“시작”과 “전송”을 누른 뒤 트랜잭션을 커밋·중단하거나 프로듀서를 강제 종료해 보세요.',
+    '“전송”을 누르면 트랜잭션이 시작됩니다. 그런 다음 커밋·중단하거나 프로듀서를 강제 종료해 보세요.',
   'status.begun': '{subject:이/가} 로컬에서 트랜잭션을 시작했습니다.',
   'status.begun.detail': '아직 요청은 보내지 않았습니다. 첫 레코드를 보내면 코디네이터가 트랜잭션을 엽니다.',
   'status.pending': '{subject}의 버퍼에 레코드 {count, number}개가 있습니다.',
@@ -263,14 +253,13 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.replaced': '{by:이/가} {client:을/를} 펜싱했습니다. {client:은/는} 연결이 끊긴 상태입니다.',
   'status.replaced.detail': '{client:을/를} 다시 시작하면 새 에포크를 받아 {by:을/를} 펜싱합니다.',
   'status.zombie': '{by:이/가} {client:을/를} 펜싱했습니다. {client:은/는} 이제 좀비입니다.',
-  'status.zombie.detail':
-    '두 프로듀서의 transactional.id가 같고 {client}의 에포크가 더 낮습니다. {client:이/가} 전송하거나 커밋하면 거부됩니다.',
+  'status.zombie.detail': '{client:이/가} 전송하거나 커밋하면 거부됩니다.',
   'status.fenced': '{by:이/가} {client:을/를} 펜싱해 브로커가 요청을 거부했습니다.',
   'status.fenced.detail':
     '{client:은/는} 이전 에포크를 사용해 {error} 오류를 받았습니다. 아무것도 기록되지 않았습니다.',
   'status.timedOut': '{client}의 트랜잭션이 타임아웃되어 중단되었습니다.',
   'status.timedOut.detail':
-    '코디네이터가 에포크를 올려 이 트랜잭션은 커밋할 수 없습니다. “중단”을 누르세요. 치명적 오류가 났다면 {client:을/를} 강제 종료하고 재시작하세요.',
+    '이 트랜잭션은 커밋할 수 없습니다. “중단”을 누르세요. 치명적 오류가 났다면 {client:을/를} 강제 종료하고 재시작하세요.',
   'status.paused': '{subject:이/가} 일시 정지되었습니다.',
   'status.paused.detail': '긴 GC로 멈췄을 때처럼 클라이언트는 재개할 때까지 요청을 보내지 않습니다.',
   'status.fatal': '{subject}에 치명적 오류가 발생했습니다.',

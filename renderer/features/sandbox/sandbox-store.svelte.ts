@@ -1,17 +1,21 @@
 import { createContext } from 'svelte';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
-import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
+import type { ConsumerSettings, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { SystemNode } from '#core/lab-api/views/system-views.ts';
 import { createAdaptiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import type { Guarantee } from '../../drawings/system/guarantee.ts';
 import { ADDITIONAL_PRODUCER_NAMES, DEFAULT_SETTINGS } from './producer/producer-defaults.ts';
-import { createDraft, type RecordDraft } from './producer/record-draft.ts';
+import { GUARANTEES } from './producer/producer-form.ts';
+import { createDraft, parseDraft, type RecordDraft } from './producer/record-draft.ts';
 import { describeBatching } from './status/describe-batching.ts';
+import { listLastingTransactions } from './status/describe-sandbox.ts';
 import { type Status, toStatus } from './status/status.ts';
 
 /** The tabs of the main panel. */
-export const TABS = ['partitions', 'sequence', 'batches', 'replicas'] as const;
+export const TABS = ['system', 'sequence', 'batches', 'replicas'] as const;
 
 /** Returns the diagram scope of one client's live events, including those of its application's consumer. */
 export function createClientScope(clientId: string, consumerClientId?: string | null): DiagramScope {
@@ -20,7 +24,15 @@ export function createClientScope(clientId: string, consumerClientId?: string | 
 
 /** The sandbox's selection, unsent records and open dialogs, which are kept while another area is shown. */
 export class SandboxStore {
-  tab: (typeof TABS)[number] = $state('partitions');
+  tab: (typeof TABS)[number] = $state('system');
+  /** Whether the open card shows its faults and settings. */
+  showsOptions = $state(false);
+  /** Whether a client is being started without a dialog. */
+  isAdding = $state(false);
+  /** The card under the pointer, whose phrase in the status message is highlighted. */
+  pointedNode: string | undefined = $state();
+  /** The card whose phrase is under the pointer. */
+  outlinedNode: SystemNode | undefined = $state();
   selectedTopicName: string | null = $state(null);
   /** The initial values of the producer dialog, and the ID of the process to configure, if any. */
   producerDialog: {
@@ -75,6 +87,26 @@ export class SandboxStore {
 
   readonly clientId = $derived((this.process ?? this.external)?.clientId);
 
+  /** The selected client's card. */
+  readonly client = $derived.by(() =>
+    this.#labWindow.labStore.system.value?.clients.find(({ clientId }) => clientId === this.clientId),
+  );
+
+  /** The sandbox's open transactions that last long enough to be shown, the first to expire first. */
+  readonly openTransactions = $derived.by(() => {
+    const { labStore, transactions, ticker } = this.#labWindow;
+    const ownIds = new Set(
+      labStore.ownership.value.transactionalIds.flatMap(({ name, workspace }) =>
+        workspace === 'sandbox' ? name : [],
+      ),
+    );
+    const open = transactions.list.value.filter(
+      ({ state, transactionalId }) => state === 'Ongoing' && ownIds.has(transactionalId),
+    );
+    // An idle sandbox does not depend on the clock.
+    return open.length === 0 ? open : listLastingTransactions(open, labStore.sandboxProcesses, ticker.nowMs);
+  });
+
   /**
    * The topic to show. In order of preference: the user's choice, the selected client's topic, or the topic shown
    * before.
@@ -91,9 +123,11 @@ export class SandboxStore {
 
   /** Selects a client and shows its topic. */
   selectClient({ clientId }: { readonly clientId: string }): void {
+    if (clientId !== this.clientId) {
+      this.#labWindow.selection.removeWhere(({ kind }) => kind === 'process');
+      this.selectedTopicName = null;
+    }
     this.#labWindow.labStore.selectedClientId = clientId;
-    this.#labWindow.selection.removeWhere(({ kind }) => kind === 'process');
-    this.selectedTopicName = null;
   }
 
   /** Returns the reactive composer fields of a producer. */
@@ -103,24 +137,83 @@ export class SandboxStore {
     return draft;
   }
 
-  /** Opens the dialog for a new producer. */
-  addProducer(): void {
-    this.producerDialog = { settings: this.suggestSettings() };
+  /** Sends a producer's draft, or starts sending it automatically. An invalid draft is not sent. */
+  async sendDraft(process: ProcessView, call: 'producers.send' | 'producers.startAuto'): Promise<void> {
+    const records = parseDraft(this.getDraft(process));
+    if (typeof records === 'string') return;
+    await this.#labWindow.attempt(() =>
+      this.#labWindow.session.call(call, { process: process.id, ...records }),
+    );
   }
 
-  /** Returns the settings of a new producer: an unused name, and the topic on screen if there is one. */
-  suggestSettings(): ProducerSettings {
+  /** Applies an edited draft to a producer that is auto-sending. */
+  updateAuto(process: ProcessView): void {
+    if (process.settings.transactionsPerSecond > 0) void this.sendDraft(process, 'producers.startAuto');
+  }
+
+  /** Starts a producer with the suggested settings, and selects it. */
+  addProducer(guarantee: Guarantee = 'transactional'): Promise<void> {
+    return this.#add(() => this.#labWindow.session.call('producers.start', this.suggestSettings(guarantee)));
+  }
+
+  /** Starts a consumer with the suggested settings, and selects it. */
+  addConsumer(): Promise<void> {
+    return this.#add(() =>
+      this.#labWindow.session.call('consumers.start', { ...this.suggestMember('consumer'), output: null }),
+    );
+  }
+
+  /** Returns the settings of a new producer: an unused name, and the topic on screen or the selected processor's input. */
+  suggestSettings(guarantee: Guarantee = 'transactional'): ProducerSettings {
     const { labStore } = this.#labWindow;
     const usedNames = labStore.sandboxProcesses.map((process) => process.name);
     const name =
       [DEFAULT_SETTINGS.name, ...ADDITIONAL_PRODUCER_NAMES].find(
         (candidate) => !usedNames.includes(candidate),
       ) ?? DEFAULT_SETTINGS.name;
+    const input = this.selectedTopicName === null ? this.process?.settings.consumer?.topic : undefined;
+    const topic = labStore.sandboxTopics.value.find((each) => each.name === input) ?? this.topic;
     return {
       ...DEFAULT_SETTINGS,
       name,
-      topic: this.topic?.name ?? labStore.suggestName(DEFAULT_SETTINGS.topic),
+      // Writing to another application's topic is never the default.
+      topic: topic && !topic.isForeign ? topic.name : labStore.suggestName(DEFAULT_SETTINGS.topic),
+      transactionalId: guarantee === 'transactional' ? labStore.suggestTransactionalId(name) : null,
+      config: { ...DEFAULT_SETTINGS.config, ...GUARANTEES[guarantee] },
     };
+  }
+
+  /** Returns the settings of a new group member for the topic on screen. A consumer joins the selected or first consumer of that topic. */
+  suggestMember(role: ConsumerSettings['role']): Omit<ConsumerSettings, 'role'> {
+    const { labStore } = this.#labWindow;
+    const topic = this.topic?.name ?? labStore.suggestName(DEFAULT_SETTINGS.topic);
+    const members = [this.process, ...labStore.sandboxProcesses].flatMap(
+      (each) => each?.settings.consumer ?? [],
+    );
+    const peer = members.find((member) => member.role === 'consumer' && member.topic === topic);
+    if (role === 'consumer' && peer) return peer;
+    const used = new Set([...members, ...this.externalClients.value].map(({ groupId }) => groupId));
+    const name = labStore.suggestName(role === 'consumer' ? 'billing' : 'enricher');
+    let groupId = name;
+    for (let number = 2; used.has(groupId); number++) groupId = `${name}-${number}`;
+    return {
+      topic,
+      groupId,
+      isolation: 'read_committed',
+      commitMode: role === 'consumer' ? 'auto' : 'manual',
+    };
+  }
+
+  /** One at a time, because two producers with the same suggested transactional ID would fence each other. */
+  async #add(start: () => Promise<ProcessView>): Promise<void> {
+    if (this.isAdding) return;
+    this.isAdding = true;
+    await this.#labWindow.attempt(async () => {
+      const process = await start();
+      await this.#labWindow.labStore.reloadClients();
+      this.selectClient(process);
+    });
+    this.isAdding = false;
   }
 
   async #loadLastWrite(ref: SourceRef) {

@@ -12,7 +12,7 @@ export function formatTimelineItem(item: TimelineItem, t: Translate): string {
       return t('timeline.describeProcess', {
         process: toProcessLabel(item.process),
         // The recorded state `fenced` covers every fatal error, not only an old epoch.
-        state: t(item.state === 'fenced' ? 'process.fatalError' : `glyph.${item.state}`),
+        state: t(item.state === 'fenced' ? 'client.status.failed' : `glyph.${item.state}`),
       });
     case 'frame': {
       const { frame } = item;

@@ -159,7 +159,7 @@ export class ProducerWorker {
       case 'send':
         return this.#send(command.records ?? this.#generateRecords(command.count), acknowledged);
       case 'sendAsync':
-        this.#sendAsync(command.count, command.template);
+        await this.#sendAsync(command.count, command.template);
         return this.#print(`send(): ${pluralize(command.count, 'record')}`);
       case 'setAuto':
         return this.#setAuto(command.auto);
@@ -279,7 +279,10 @@ export class ProducerWorker {
     if (rejected !== undefined) throw rejected.reason;
   }
 
-  #sendAsync(count: number, template: RecordTemplate | undefined): void {
+  /** Begins a transaction if none is open, and does not wait for the ACKs. */
+  async #sendAsync(count: number, template: RecordTemplate | undefined): Promise<void> {
+    if (this.#settings?.transactionalId !== null && this.#producer?.transactionState === 'READY')
+      await this.#begin();
     void this.#attempt(() => this.#send(this.#generateRecords(count, template), []));
   }
 
@@ -384,11 +387,8 @@ export class ProducerWorker {
     });
   }
 
-  /** Begins a transaction if necessary, so that one left open by the user is continued. */
-  async #sendAutoRecords(): Promise<void> {
-    if (this.#settings?.transactionalId !== null && this.#producer?.transactionState === 'READY')
-      await this.#begin();
-    this.#sendAsync(this.#auto.recordsPerTransaction, this.#auto.template);
+  #sendAutoRecords(): Promise<void> {
+    return this.#sendAsync(this.#auto.recordsPerTransaction, this.#auto.template);
   }
 
   /**

@@ -25,7 +25,7 @@ type MomentNarration = Extract<Narration, { kind: 'moment' }>;
 
 /** A topic with more partitions is drawn only with those that a step concerns. */
 const LANES_MAX = 4;
-/** The moments that are about requests, which lanes do not show. */
+/** The moments that are about the order of requests, which the system view does not show. */
 const SEQUENCE_MOMENTS: readonly MomentNarration['name'][] = [
   ...([
     'fault',
@@ -230,9 +230,8 @@ function chooseFigure(moment: Moment, { name }: MomentNarration, topicName: stri
       : all.filter((one) => concerned.some((other) => isSamePartition(one, other)));
   });
   return {
-    diagram: 'lanes',
+    diagram: 'system',
     panels: [{ clientIds, topics, partitions: partitions.slice(0, FIGURE_NAMES_MAX).map(partitionName) }],
-    ...(transactionalId !== undefined && { transactionalId }),
   };
 }
 

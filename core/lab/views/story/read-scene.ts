@@ -19,6 +19,7 @@ import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
 import { clipBatch } from '../lane-views.ts';
 import { toProcessView } from '../process-views.ts';
 import { listLanes } from '../source-lanes.ts';
+import { buildSystemView } from '../system/system-view.ts';
 import { toTransactionView } from '../transaction-views.ts';
 
 /** The default number of offsets at the end of a log that its lane shows. */
@@ -57,7 +58,21 @@ export async function readScene(
     ),
   });
   const { diagram, omits = [] } = figure;
+  const readLanes = async (panel: FigurePanel) => {
+    const lanes = await listLanes(await getSource(panel.at), { ...panel, recordsMax, lanesMax: LANES_MAX });
+    return lanes.map((lane) => ({
+      ...clipLane(lane, recordsMax),
+      ...(omits.includes('consumers') && { consumers: [] }),
+      ...(omits.includes('rejections') && { rejectedWrites: [] }),
+    }));
+  };
   switch (diagram) {
+    case 'system': {
+      const [panel] = figure.panels;
+      if (panel === undefined || source.state === undefined) return { diagram: 'lanes', atMs, panels: [] };
+      const system = buildSystemView(source.state, panel);
+      return { diagram, atMs, omits, system, lanes: await readLanes(panel), clientId: panel.clientIds[0] };
+    }
     case 'fencing':
       return { atMs, omits, ...(await readFencing(source, history, figure, recordsMax)) };
     case 'lanes':
@@ -66,18 +81,7 @@ export async function readScene(
         ...(figure.showsProducers && { processes: listProcesses(source, history) }),
         tables: figure.tables,
         ...(figure.transactionalId !== undefined && { epochs: readEpochs(source, history, figure) }),
-        ...(await drawPanels(async (panel) => {
-          const lanes = await listLanes(await getSource(panel.at), {
-            ...panel,
-            recordsMax,
-            lanesMax: LANES_MAX,
-          });
-          return lanes.map((lane) => ({
-            ...clipLane(lane, recordsMax),
-            ...(omits.includes('consumers') && { consumers: [] }),
-            ...(omits.includes('rejections') && { rejectedWrites: [] }),
-          }));
-        })),
+        ...(await drawPanels(readLanes)),
       };
     case 'sequence':
       return {

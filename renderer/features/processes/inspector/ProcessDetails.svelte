@@ -5,12 +5,13 @@
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { describeStatus } from '../../../drawings/system/client-labels.ts';
   import { formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
-  import { describeProcessState } from '../process/producer-state-labels.ts';
+  import ConsumptionTables from './ConsumptionTables.svelte';
   import ProcessStatus from './ProcessStatus.svelte';
   import { formatExit, listProducerStateRows, listSettingRows } from './process-details.ts';
 
@@ -29,11 +30,11 @@
   <MissingDetails title={text.t('inspector.process', { process: toProcessLabel(id) })} />
 {:else}
   <InspectorHeader
-    glyph={describeProcessState(process, text.t).glyph}
+    glyph={describeStatus(process, text.t).glyph}
     title="{text.t(`sandbox.role.${process.role}`)} {toProcessLabel(process.id)}"
   />
   <InspectorSection>
-    <div><Chip {...describeProcessState(process, text.t)} /></div>
+    <div><Chip {...describeStatus(process, text.t)} /></div>
     {#if process.role !== 'consumer'}
       <ProcessStatus {process} transactions={transactions.list.value} />
     {/if}
@@ -65,6 +66,9 @@
       ]}
     />
   </InspectorSection>
+  {#if process.consumption}
+    <InspectorSection><ConsumptionTables consumption={process.consumption} /></InspectorSection>
+  {/if}
   {#if process.role !== 'consumer'}
     <InspectorSection title={text.t('inspector.producerView')}>
       <KeyValueList

@@ -11,12 +11,13 @@
     readonly process: ProcessView;
     readonly action: ProcessAction;
     /** Defaults to whether the process lists the command as available. */
-    readonly isEnabled?: boolean;
+    readonly isEnabled?: boolean | undefined;
+    readonly isPrimary?: boolean;
     readonly icon?: Icon;
     readonly title?: string | undefined;
   }
 
-  const { process, action, isEnabled, icon, title }: Props = $props();
+  const { process, action, isEnabled, isPrimary = false, icon, title }: Props = $props();
   const labWindow = useLabWindow();
   const text = useText();
   let runningAction = $state<ProcessAction | null>(null);
@@ -30,6 +31,7 @@
 
 <Button
   size="small"
+  kind={isPrimary ? 'primary' : 'normal'}
   name={action}
   {icon}
   {title}

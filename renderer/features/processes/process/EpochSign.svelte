@@ -1,12 +1,12 @@
 <script lang="ts">
   /** The sign between a producer and its coordinator: = or ≠ for their epochs, or nothing if there is none to compare. */
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+  import { classifyEpoch } from '../../../drawings/system/client-labels.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import { compareEpoch } from './producer-state-labels.ts';
 
   const { process }: { readonly process: ProcessView | undefined } = $props();
   const { t } = useText();
-  const comparison = $derived(process ? compareEpoch(process) : 'unknown');
+  const comparison = $derived(process ? classifyEpoch(process) : 'unknown');
 </script>
 
 <div class={comparison}>

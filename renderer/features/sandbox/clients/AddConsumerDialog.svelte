@@ -25,14 +25,14 @@
   const GROUP_CHARACTERS_MAX = 200;
 
   const isProcessor = untrack(() => kind === 'processor');
-  const shownTopic = sandbox.topic?.name ?? labStore.suggestName('events');
-  let input = $state(shownTopic);
+  const suggested = sandbox.suggestMember(untrack(() => kind));
+  let input = $state(suggested.topic);
   /** The output topic follows the input until the user edits it. */
   let editedOutput = $state<string>();
   const output = $derived(editedOutput ?? labStore.suggestName(`${input}-out`));
-  let groupId = $state(suggestGroupId(labStore.suggestName(isProcessor ? 'enricher' : 'billing')));
-  let isolation = $state<ConsumerSettings['isolation']>('read_committed');
-  let commitMode = $state<ConsumerSettings['commitMode']>(isProcessor ? 'manual' : 'auto');
+  let groupId = $state(suggested.groupId);
+  let isolation = $state(suggested.isolation);
+  let commitMode = $state(suggested.commitMode);
   let guarantee = $state<'exactlyOnce' | 'atLeastOnce'>('exactlyOnce');
   let isBusy = $state(false);
 
@@ -40,13 +40,6 @@
   const outputError = $derived(output === input ? text.t('member.sameTopic') : findTopicError(output));
   const isGroupValid = $derived(groupId !== '' && groupId.length <= GROUP_CHARACTERS_MAX);
   const isValid = $derived(isGroupValid && !inputError && !(isProcessor && outputError));
-
-  function suggestGroupId(name: string): string {
-    const used = new Set(labStore.processes.value.map(({ settings }) => settings.consumer?.groupId));
-    let candidate = name;
-    for (let number = 2; used.has(candidate); number++) candidate = `${name}-${number}`;
-    return candidate;
-  }
 
   function findTopicError(name: string): string | undefined {
     return TOPIC_NAME.test(name) ? undefined : text.t('producer.problem.topic');
@@ -71,7 +64,7 @@
         commitMode,
         output: isProcessor ? { topic: output, transactionalId } : null,
       });
-      await labStore.processes.reload();
+      await labStore.reloadClients();
       sandbox.selectClient(process);
       onClose();
     });

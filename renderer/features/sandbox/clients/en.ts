@@ -19,8 +19,6 @@ export const clientsEn = {
   'member.commitMode.auto': 'Every poll',
   'member.commitMode.manual': 'Manually',
   'member.commitHint': 'With manual commits, you can pause or kill the process before it commits.',
-  'member.commit': 'Commit',
-  'member.abort': 'Abort',
   'member.status.dead': 'Restart the consumer to continue from the committed offsets.',
   'member.status.deadInTransaction':
     'The processor’s transaction is still open. A restart aborts it and processes the same input again.',
@@ -52,7 +50,6 @@ export const clientsEn = {
   'member.key': 'key',
   'member.value': 'value',
   'member.redelivered': 'redelivered',
-  'member.application': 'Application',
   'member.consumerId': 'consumer',
   'member.osProcess': 'OS process',
   'member.software': 'client library',

@@ -22,8 +22,6 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'member.commitMode.manual': '수동',
   'member.commitHint':
     '수동 커밋을 선택하면 커밋하기 전에 프로세스를 일시 정지하거나 강제 종료해 볼 수 있습니다.',
-  'member.commit': '커밋',
-  'member.abort': '중단',
   'member.status.dead': '컨슈머를 재시작하면 커밋된 오프셋부터 이어서 읽습니다.',
   'member.status.deadInTransaction':
     '트랜잭션이 아직 열려 있습니다. 재시작하면 이를 중단하고 같은 입력을 다시 처리합니다.',
@@ -54,7 +52,6 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'member.key': '키',
   'member.value': '값',
   'member.redelivered': '재수신',
-  'member.application': '애플리케이션',
   'member.consumerId': '컨슈머',
   'member.osProcess': 'OS 프로세스',
   'member.software': '라이브러리',

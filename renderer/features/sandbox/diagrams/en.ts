@@ -10,5 +10,4 @@ export const diagramsEn = {
   'figure.noRows': 'no rows',
   'figure.producerName': 'Producer {id}',
   'figure.coordinator': 'Coordinator',
-  'figure.zombie': 'running as a zombie',
 } as const;

@@ -12,5 +12,4 @@ export const diagramsKo: Record<keyof typeof diagramsEn, string> = {
   'figure.noRows': '행 없음',
   'figure.producerName': '프로듀서 {id}',
   'figure.coordinator': '코디네이터',
-  'figure.zombie': '좀비로 실행 중',
 };

@@ -6,6 +6,7 @@
   import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
+  import { classifyGuarantee, type Guarantee, qualifyGuarantee } from '../../../drawings/system/guarantee.ts';
   import { formatFailureLine } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
@@ -14,15 +15,7 @@
   import TextField from '../../../ui/controls/TextField.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
   import { type SandboxStore, useSandbox } from '../sandbox-store.svelte.ts';
-  import {
-    classifyGuarantee,
-    findProblems,
-    GUARANTEES,
-    type Guarantee,
-    qualifyGuarantee,
-    toForm,
-    toSettings,
-  } from './producer-form.ts';
+  import { findProblems, GUARANTEES, toForm, toSettings } from './producer-form.ts';
 
   const ROUND_ROBIN = 'org.apache.kafka.clients.producer.RoundRobinPartitioner';
 
@@ -74,7 +67,7 @@
       const process = await (processId === undefined
         ? session.call('producers.start', input)
         : session.call('producers.configure', { process: processId, settings: input }));
-      await labStore.processes.reload();
+      await labStore.reloadClients();
       sandbox.selectClient(process);
       close();
     });
@@ -113,7 +106,7 @@
     ? text.t('producer.title')
     : text.t('producer.configureTitle', { process: toProcessLabel(processId) })}
   description={processId === undefined ? undefined : text.t('producer.configureWarning')}
-  width={720}
+  width={620}
 >
   <form id={formId} onsubmit={start}>
     <div class="field wide">
@@ -159,26 +152,29 @@
         <TextField label="transaction.timeout.ms" isMono type="number" bind:value={form.transactionTimeout} />
       {/if}
     </div>
-    <div class="column">
-      <Select
-        label="partitioner.class"
-        options={[
-          { value: 'default', label: text.t('producer.partitioner.default') },
-          { value: ROUND_ROBIN, label: 'RoundRobinPartitioner' },
-        ]}
-        value={form.config['partitioner.class'] || 'default'}
-        onChange={(value) => (form.config['partitioner.class'] = value === 'default' ? '' : value)}
-      />
-      {@render number('batch.size')}
-      {@render number('linger.ms')}
-      <Select
-        label="compression.type"
-        isMono
-        options={toOptions('none', 'gzip', 'snappy', 'lz4', 'zstd')}
-        value={form.config['compression.type'] || 'none'}
-        onChange={(value) => (form.config['compression.type'] = value)}
-      />
-    </div>
+    <details class="wide">
+      <summary>{text.t('producer.batching')}</summary>
+      <div class="batching">
+        <Select
+          label="partitioner.class"
+          options={[
+            { value: 'default', label: text.t('producer.partitioner.default') },
+            { value: ROUND_ROBIN, label: 'RoundRobinPartitioner' },
+          ]}
+          value={form.config['partitioner.class'] || 'default'}
+          onChange={(value) => (form.config['partitioner.class'] = value === 'default' ? '' : value)}
+        />
+        {@render number('batch.size')}
+        {@render number('linger.ms')}
+        <Select
+          label="compression.type"
+          isMono
+          options={toOptions('none', 'gzip', 'snappy', 'lz4', 'zstd')}
+          value={form.config['compression.type'] || 'none'}
+          onChange={(value) => (form.config['compression.type'] = value)}
+        />
+      </div>
+    </details>
     <div class={['result wide', { bad: errors.length > 0 || warnings !== '' }]} aria-live="polite">
       {#each errors as error (error)}
         <p><Glyph name="fails" /> {error}</p>
@@ -210,10 +206,15 @@
 </Dialog>
 
 <style>
-  form {
+  form,
+  .batching {
     display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
+    grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: 14px 16px;
+  }
+  summary {
+    min-height: var(--hit-min);
+    cursor: pointer;
   }
   .wide {
     grid-column: 1 / -1;

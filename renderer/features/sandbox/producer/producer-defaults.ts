@@ -1,6 +1,6 @@
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 
-/** Suggested names for additional producers, so that they can be distinguished in the client list. */
+/** Suggested names for additional producers, from which their transactional IDs are derived. */
 export const ADDITIONAL_PRODUCER_NAMES = [
   'order-service',
   'warehouse',
@@ -19,7 +19,8 @@ export const DEFAULT_SETTINGS: ProducerSettings = {
   name: 'payment-service',
   topic: 'payments',
   transactionalId: null,
-  transactionTimeoutMs: 60_000,
+  // Long enough to read the screen before a transaction times out.
+  transactionTimeoutMs: 600_000,
   recordsPerTransaction: 1,
   transactionsPerSecond: 0,
   config: {

@@ -1,4 +1,5 @@
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { classifyGuarantee, type Guarantee, getAcks } from '../../../drawings/system/guarantee.ts';
 import type { MessageKey } from '../../../i18n/en.ts';
 import { parseInteger, parsePairs, TOPIC_NAME } from '../parse-fields.ts';
 
@@ -8,10 +9,7 @@ export const GUARANTEES = {
   atLeastOnce: { acks: 'all', 'enable.idempotence': 'false' },
   idempotent: { acks: 'all', 'enable.idempotence': 'true' },
   transactional: { acks: 'all', 'enable.idempotence': 'true' },
-} as const;
-
-/** The name of a delivery guarantee. */
-export type Guarantee = keyof typeof GUARANTEES;
+} as const satisfies Record<Guarantee, ProducerSettings['config']>;
 
 /** The properties that have their own control. */
 const CONTROLLED_KEYS = [
@@ -48,25 +46,6 @@ export interface ProducerForm {
 }
 
 type Problem = { readonly key: MessageKey; readonly params?: { readonly [name: string]: string | number } };
-
-/** Returns the guarantee that a producer's settings give. Idempotence is the default since Kafka 3.0 unless it conflicts (KIP-679). */
-export function classifyGuarantee({ transactionalId, config, profile }: ProducerSettings): Guarantee {
-  if (transactionalId !== null) return 'transactional';
-  if (config['acks'] === '0' || config['retries'] === '0') return 'atMostOnce';
-  const isEnabled = (config['enable.idempotence'] ?? String(profile !== '2.x')) === 'true';
-  return isEnabled && config['acks'] !== '1' ? 'idempotent' : 'atLeastOnce';
-}
-
-/** Returns the name of a producer's guarantee for display. With acks=1, at least once holds only while the leader survives. */
-export function qualifyGuarantee(settings: ProducerSettings): Guarantee | 'leaderOnly' {
-  const guarantee = classifyGuarantee(settings);
-  return guarantee === 'atLeastOnce' && getAcks(settings) === '1' ? 'leaderOnly' : guarantee;
-}
-
-function getAcks({ profile, config, transactionalId }: ProducerSettings): string {
-  const isIdempotent = transactionalId !== null || config['enable.idempotence'] === 'true';
-  return config['acks']?.replace('-1', 'all') ?? (profile === '2.x' && !isIdempotent ? '1' : 'all');
-}
 
 /** Returns the form for a producer's settings. `unusedTransactionalId` is used if the user enables transactions. */
 export function toForm(settings: ProducerSettings, unusedTransactionalId: string): ProducerForm {

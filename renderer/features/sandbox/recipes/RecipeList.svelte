@@ -33,7 +33,7 @@
 <style>
   ul {
     display: grid;
-    grid-template-columns: repeat(2, minmax(0, 340px));
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 240px), 1fr));
     gap: 10px;
   }
   button {
@@ -45,6 +45,7 @@
     padding: 12px 14px;
     border: 1px solid var(--line-strong);
     border-radius: var(--r-3);
+    background: var(--bg-2);
     text-align: left;
   }
   button:hover {

@@ -33,8 +33,14 @@ export class RecipeStore {
 
   /** Whether the sandbox shows the controls that the next step needs. */
   get isShown(): boolean {
-    const { clientId, tab } = this.#sandbox;
+    const { clientId, tab, showsOptions } = this.#sandbox;
+    if (this.#isFaultNext && !showsOptions) return false;
     return clientId === this.clientId && (this.active?.recipe.tab !== 'replicas' || tab === 'replicas');
+  }
+
+  get #isFaultNext(): boolean {
+    const name = this.step.value?.name;
+    return name === 'loseResponse' || name === 'loseRequest';
   }
 
   /** Starts a recipe. A switch to three brokers waits for confirmation unless the lab is unused. */
@@ -72,7 +78,8 @@ export class RecipeStore {
   show(): void {
     if (this.active === null || this.clientId === undefined) return;
     this.#sandbox.selectClient({ clientId: this.clientId });
-    this.#sandbox.tab = this.active.recipe.tab ?? 'partitions';
+    this.#sandbox.tab = this.active.recipe.tab ?? 'system';
+    this.#sandbox.showsOptions = this.active.recipe.needs === 'faults' && !this.active.recipe.tab;
   }
 
   /** Ends the guidance. The recipe's clients and topics stay. */
@@ -89,13 +96,12 @@ export class RecipeStore {
 
   async #startClients(recipe: Recipe): Promise<void> {
     const { labStore, session, selection } = this.#labWindow;
-    const defaults = this.#sandbox.suggestSettings();
+    const defaults = this.#sandbox.suggestSettings(recipe.isTransactional ? 'transactional' : 'idempotent');
     // A recipe gets its own topic, where earlier records cannot be mistaken for its result.
     const topic = this.#sandbox.topic ? labStore.suggestName(recipe.id) : defaults.topic;
     const settings = {
       ...defaults,
       topic,
-      transactionalId: recipe.isTransactional ? labStore.suggestTransactionalId(defaults.name) : null,
       template: recipe.template,
       config: { ...defaults.config, ...recipe.config },
     };
@@ -103,7 +109,7 @@ export class RecipeStore {
     const [producer] = await session.call('sandbox.load', { topics, producers: [settings] });
     if (producer === undefined) return;
     const process = recipe.hasProcessor ? await this.#startProcessor(producer.settings.topic) : producer;
-    await labStore.processes.reload();
+    await labStore.reloadClients();
     this.close();
     this.active = { recipe, process };
     await this.step.reload();

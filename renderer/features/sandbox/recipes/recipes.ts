@@ -32,7 +32,6 @@ export interface RecipeStep {
     | 'done'
     | 'loseResponse'
     | 'loseRequest'
-    | 'begin'
     | 'send'
     | 'fill'
     | 'commit'
@@ -61,7 +60,7 @@ export interface Recipe extends Partial<Pick<ProducerSettings, 'config' | 'templ
   readonly hasProcessor?: boolean;
   /** Defaults to 1. */
   readonly partitionCount?: number;
-  /** The tab that shows the outcome. Defaults to `partitions`. `replicas` needs three brokers. */
+  /** The tab that shows the outcome. Defaults to `system`. `replicas` needs three brokers. */
   readonly tab?: 'batches' | 'replicas';
   /** A capability that a remote cluster lacks. */
   readonly needs?: LabView['capabilities'][number];
@@ -133,7 +132,6 @@ function findRecoveryStep({ state, clientState }: ProcessView): RecipeStep | und
 function findOpeningStep(process: ProcessView): RecipeStep | undefined {
   const recovery = findRecoveryStep(process);
   if (recovery !== undefined) return recovery;
-  if (process.availableCommands.includes('begin')) return { name: 'begin' };
   if (process.pendingRecords > 0 || !process.availableCommands.includes('send')) return WAIT;
   return process.openTransaction ? undefined : { name: 'send' };
 }

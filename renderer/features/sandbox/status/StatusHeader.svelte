@@ -1,33 +1,21 @@
 <script lang="ts">
-  /** The sandbox's status message, and the countdown of an open transaction. */
-  import { untrack } from 'svelte';
+  /** The sandbox's status message, with the reason for the selected producer's epoch. */
+  import { type Snippet, untrack } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import TermText from '../../../ui/terms/TermText.svelte';
   import { useFaults } from '../../faults/feature.ts';
   import { useSandbox } from '../sandbox-store.svelte.ts';
-  import Countdown from './Countdown.svelte';
-  import { describeSandbox, listLastingTransactions } from './describe-sandbox.ts';
+  import { describeEpochs } from './describe-epochs.ts';
+  import { describeSandbox } from './describe-sandbox.ts';
 
+  const { children }: { readonly children: Snippet } = $props();
   const labWindow = useLabWindow();
-  const { labStore, session, transactions, ticker } = labWindow;
+  const { labStore, session } = labWindow;
   const sandbox = useSandbox();
   const faults = useFaults();
   const text = useText();
-  const sandboxTransactionalIds = $derived(
-    new Set(
-      labStore.ownership.value.transactionalIds
-        .filter(({ workspace }) => workspace === 'sandbox')
-        .map(({ name }) => name),
-    ),
-  );
-  const sandboxTransactions = $derived(
-    transactions.list.value.filter(({ transactionalId }) => sandboxTransactionalIds.has(transactionalId)),
-  );
-  const open = $derived(
-    listLastingTransactions(sandboxTransactions, labStore.sandboxProcesses, ticker.nowMs),
-  );
   const brokerState = $derived(session.lab?.broker.state ?? 'starting');
   const lastWrite = $derived(
     sandbox.lastWrite.value?.clientId === sandbox.clientId ? sandbox.lastWrite.value : null,
@@ -36,7 +24,7 @@
     describeSandbox({
       brokerState,
       replication: { brokers: session.lab?.brokers ?? [], topic: sandbox.topic, rules: faults.value.rules },
-      open,
+      open: sandbox.openTransactions,
       held: faults.value.held,
       processes: labStore.sandboxProcesses,
       process: sandbox.process,
@@ -62,6 +50,16 @@
       ? text.t(`remoteLab.status.${status.name}`)
       : text.t(`status.${status.name}.detail`, params),
   );
+  const { client } = $derived(sandbox);
+  const epochs = $derived(
+    labStore.system.value && client && status.name !== 'auto'
+      ? describeEpochs(labStore.system.value, client, text.t)
+      : [],
+  );
+  const warnsOfRestart = $derived(
+    sandbox.process?.heldEpoch?.standing === 'replaced' &&
+      (status.name === 'fenced' || status.name === 'dead'),
+  );
 
   $effect(() => {
     if (sandbox.clientId !== undefined) untrack(() => void sandbox.lastWrite.reload());
@@ -81,20 +79,28 @@
         <b>{text.t(`status.${status.note.name}`, status.note.params)}</b>
       {/if}
       <TermText text={detail} />
+      {#each epochs as { node, isStale, phrase, rest } (node)}
+        <b
+          class={['phrase', { stale: isStale, pointed: sandbox.pointedNode === node }]}
+          role="presentation"
+          onpointerenter={() => (sandbox.outlinedNode = node)}
+          onpointerleave={() => (sandbox.outlinedNode = undefined)}
+          {@attach () => () => (sandbox.outlinedNode = undefined)}
+          >{phrase}</b
+        >{`${rest} `}
+      {/each}
+      {warnsOfRestart ? text.t('epochs.restartFences', params) : ''}
     </p>
   </div>
-  {#if open[0] && brokerState === 'running'}
-    <Countdown transaction={open[0]} otherCount={open.length - 1} />
-  {/if}
+  {@render children()}
 </div>
 
 <style>
   .status {
     display: flex;
     flex: none;
-    align-items: center;
+    align-items: start;
     gap: 14px;
-    min-height: 56px;
     padding-left: 4px;
     overflow-wrap: anywhere;
   }
@@ -103,7 +109,19 @@
     font-weight: var(--fw-strong);
     line-height: 1.3;
   }
+  .phrase {
+    border-bottom: 2px solid;
+    color: var(--text-1);
+  }
+  .stale {
+    color: var(--status-rejected);
+  }
+  .pointed {
+    background: var(--accent-tint);
+  }
+  /* Room for two lines, so that the cards stay in place when the message changes. */
   p {
+    min-height: 2lh;
     color: var(--text-2);
     font-size: var(--fs-read);
   }

@@ -1,6 +1,6 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { ExternalClientView, FencingView } from '#core/lab-api/views/client-views.ts';
+import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { HeldMessageView } from '#core/lab-api/views/fault-views.ts';
 import type { LabView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import { findBrokerHold } from '../../faults/fault-rules.ts';
@@ -178,19 +178,15 @@ function describeOutage({
 }
 
 function describeFencing({ process, external, lastWrite }: SandboxState): Status | undefined {
-  if (external?.isFenced && external.fencing) {
-    const status = describeOldEpoch(external.fencing, lastWrite?.params?.['error']);
-    // Without a connection, nothing shows that its process still runs.
-    return status.name === 'zombie' && !external.isConnected ? { ...status, name: 'replaced' } : status;
-  }
-  if (process?.fencing === undefined || process.state === 'dead') return undefined;
-  return describeOldEpoch(process.fencing, process.fatalException ?? lastWrite?.params?.['error']);
-}
-
-function describeOldEpoch({ cause, by }: FencingView, error: string | number | undefined): Status {
-  if (cause === 'timeout') return { name: 'timedOut' };
-  const params = { by: toProcessLabel(by) ?? '?' };
-  return error === undefined ? { name: 'zombie', params } : { name: 'fenced', params: { ...params, error } };
+  const held = (process ?? external)?.heldEpoch;
+  if (process?.state === 'dead') return undefined;
+  if (held?.standing === 'timedOut') return { name: 'timedOut' };
+  if (held?.standing !== 'replaced') return undefined;
+  const by = toProcessLabel(held.replacedBy) ?? '?';
+  const error = process?.fatalException ?? lastWrite?.params?.['error'];
+  if (error !== undefined) return { name: 'fenced', params: { by, error } };
+  // Without a connection, nothing shows that an external client's process still runs.
+  return { name: external?.isConnected === false ? 'replaced' : 'zombie', params: { by } };
 }
 
 function describeTransaction(transaction: TransactionView, { processes, lanes }: SandboxState): Status {

@@ -6,6 +6,7 @@
   import { toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailureLine } from '../../../i18n/format-errors.ts';
+  import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
@@ -126,6 +127,14 @@
         {text.t('topic.delete.clients', { clients: clients.join(', ') })}
       {/if}
     </p>
+    <!-- The topic configs of a remote cluster are not fetched. -->
+    {#if existing && action === 'grow' && !session.isRemote}
+      <p class="faint">
+        {existing.retentionBytes === null
+          ? text.t('topic.noRetention')
+          : text.t('topic.retention', { size: formatBytes(existing.retentionBytes) })}
+      </p>
+    {/if}
   </form>
   {#snippet actions()}
     {#if action === 'grow'}

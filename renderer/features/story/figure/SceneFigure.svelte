@@ -9,6 +9,7 @@
   import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
   import type { RecordTarget } from '../../../drawings/record-target.ts';
   import { alignSequences } from '../../../drawings/sequence/align-sequences.ts';
+  import SystemDiagram from '../../../drawings/system/SystemDiagram.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Scaled from '../../../ui/Scaled.svelte';
   import DatabaseTables from './DatabaseTables.svelte';
@@ -35,6 +36,7 @@
   /** Below this width, the label column of an ordinary lane would leave too little room for its records. */
   const NARROW_WIDTH_PX = 760;
   const NAMES = {
+    system: 'system.name',
     fencing: 'figure.fencing',
     lanes: 'figure.lanes',
     sequence: 'sequence.name',
@@ -57,7 +59,7 @@
   let width = $state(NARROW_WIDTH_PX);
   const isStage = $derived(size === 'stage');
   const laneSize = $derived(isStage || width < NARROW_WIDTH_PX ? 'stage' : 'normal');
-  const panels = $derived(scene.diagram === 'fencing' ? [] : scene.panels);
+  const panels = $derived('panels' in scene ? scene.panels : []);
   const isStacked = $derived(
     scene.diagram === 'lanes' || (!isStage && panels.length > 1 && measurePanels(scene) > width),
   );
@@ -78,7 +80,19 @@
     data-stage={isStage ? '' : undefined}
     bind:clientWidth={width}
   >
-    {#if scene.diagram === 'fencing'}
+    {#if scene.diagram === 'system'}
+      <SystemDiagram
+        view={scene.system}
+        lanes={scene.lanes}
+        clientId={scene.clientId}
+        openTopics={scene.system.topics.map(({ name }) => name)}
+        nowMs={scene.atMs}
+      >
+        {#snippet lane(view)}
+          <LaneStack lanes={[view]} size="card" {isSelected} {onSelect} />
+        {/snippet}
+      </SystemDiagram>
+    {:else if scene.diagram === 'fencing'}
       <FencingFigure {scene} {isStage} {laneSize} {isSelected} {onSelect} />
     {:else}
       {#if scene.diagram === 'lanes' && scene.epochs}

@@ -12,6 +12,7 @@ const LANES_WIDTH = 700;
 const DIAGRAM_WIDTH = 880;
 const DIAGRAM_HEIGHT = 340;
 const FENCING_HEIGHT = 260;
+const SYSTEM_SIZE = { width: 980, height: 420 };
 const EPOCHS_HEIGHT = 132;
 const TITLE_HEIGHT = 18;
 const PROCESSES_HEIGHT = 30;
@@ -32,6 +33,7 @@ export function measureScene(
   isCompared = false,
 ): { readonly width: number; readonly height: number } {
   if (scene.diagram === 'fencing') return { width: LANES_WIDTH, height: FENCING_HEIGHT };
+  if (scene.diagram === 'system') return SYSTEM_SIZE;
   if (scene.diagram === 'lanes') {
     const heights = scene.panels.flatMap(({ title, view }) => [
       title && !hasInsetTitles(scene) ? TITLE_HEIGHT : 0,
@@ -66,7 +68,7 @@ export function hasInsetTitles({ diagram, omits }: Scene): boolean {
 
 /** Returns the width that a scene's panels need side by side. Lanes are stacked and scroll, so they need none. */
 export function measurePanels(scene: Scene): number {
-  if (scene.diagram === 'fencing' || scene.diagram === 'lanes') return 0;
+  if (!('panels' in scene) || scene.diagram === 'lanes') return 0;
   const width =
     scene.diagram === 'sequence'
       ? Math.max(0, ...scene.panels.map(({ view }) => measureSequence(view)))

@@ -32,14 +32,7 @@
 {#if demo.failure}
   <div role="alert"><ErrorBlock isBar {...formatFailure(demo.failure, text)} /></div>
 {/if}
-<Stage
-  {features}
-  {headline}
-  sentence={body}
-  {question}
-  scene={demo.scene}
-  detailsLabel={t('presenter.details')}
->
+<Stage {features} {headline} sentence={body} {question} scene={demo.scene}>
   <Button
     icon={ChevronLeft}
     disabled={demo.shownStep === 0 || !slider.hasHistory}

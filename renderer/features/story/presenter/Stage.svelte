@@ -24,13 +24,13 @@
     /** Shown below the figure, unless the side panel needs the room. */
     readonly answers?: Snippet;
     readonly scene: Scene | undefined;
+    /** Replaces the figure of the scene. */
+    readonly figure?: Snippet | undefined;
     readonly highlightAfterSeq?: number | null;
     /** The controls that change the step. */
     readonly children: Snippet;
     /** The side panel while nothing is selected. */
     readonly details: Snippet;
-    readonly detailsLabel: string;
-    readonly startsWithDetails?: boolean;
   }
 
   /** The size of the side panel before it is enlarged, in CSS pixels. */
@@ -43,18 +43,17 @@
     question = '',
     answers,
     scene,
+    figure,
     highlightAfterSeq = null,
     children,
     details,
-    detailsLabel,
-    startsWithDetails = false,
   }: Props = $props();
   const labWindow = useLabWindow();
   const { selection } = labWindow;
   const { t } = useText();
   const images = useImages();
   let picture: HTMLElement | undefined = $state();
-  let isDetailsRequested = $derived(startsWithDetails);
+  let isDetailsRequested = $state(false);
   const selected = $derived(selection.current);
   const hasDetails = $derived(isDetailsRequested || selected !== null);
 
@@ -64,8 +63,8 @@
   }
 
   function copyImage(): void {
-    const figure = picture?.querySelector('figure');
-    if (figure) void images.copyPng(figure);
+    const element = picture?.querySelector('figure');
+    if (element) void images.copyPng(element);
   }
 </script>
 
@@ -84,7 +83,9 @@
       {/if}
     </header>
     <div class="fill-column" bind:this={picture}>
-      {#if scene}
+      {#if figure}
+        {@render figure()}
+      {:else if scene}
         <SceneFigure
           {scene}
           size="stage"
@@ -100,7 +101,7 @@
     {/if}
   </div>
   {#if hasDetails}
-    <aside aria-label={selected ? t('inspector.title') : detailsLabel}>
+    <aside aria-label={t(selected ? 'inspector.title' : 'presenter.details')}>
       <Scaled {...DETAILS_SIZE}>
         <PanelBoundary subject={selected}>
           {#if selected}
@@ -116,8 +117,8 @@
 <footer>
   {@render children()}
   <span class="space"></span>
-  <Button kind="quiet" isPressed={hasDetails} onclick={toggleDetails}>{detailsLabel}</Button>
-  <Button kind="quiet" disabled={scene === undefined} onclick={copyImage}>{t('presenter.copyImage')}</Button>
+  <Button kind="quiet" isPressed={hasDetails} onclick={toggleDetails}>{t('presenter.details')}</Button>
+  <Button kind="quiet" disabled={!scene && !figure} onclick={copyImage}>{t('presenter.copyImage')}</Button>
   <Button kind="quiet" keyHint="Esc" onclick={() => labWindow.togglePresenting()}
     >{t('presenter.exit')}</Button
   >

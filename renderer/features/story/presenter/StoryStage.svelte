@@ -8,8 +8,9 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
+  import Scaled from '../../../ui/Scaled.svelte';
   import LessonControl from '../../course/lesson/LessonControl.svelte';
-  import ClientColumn from '../../sandbox/ClientColumn.svelte';
+  import SandboxSystem from '../../sandbox/SandboxSystem.svelte';
   import { formatCaption } from '../format-caption.ts';
   import { useReplay } from '../replay/replay-store.svelte.ts';
   import StepNotes from '../replay/StepNotes.svelte';
@@ -38,14 +39,17 @@
   ]);
 </script>
 
+{#snippet liveSandbox()}
+  <Scaled width={1080} height={440}><SandboxSystem /></Scaled>
+{/snippet}
+
 <Stage
   {features}
   {headline}
   sentence={body}
   scene={shown?.scene}
   highlightAfterSeq={shown?.previousSeq ?? null}
-  detailsLabel={t(isSandbox ? 'presenter.controls' : 'presenter.details')}
-  startsWithDetails={isSandbox}
+  figure={isSandbox && !labWindow.cursor.isPast ? liveSandbox : undefined}
 >
   <Button icon={ChevronLeft} disabled={index <= 0} onclick={() => void store.show(index - 1)}
     >{t('presenter.back')}</Button
@@ -69,14 +73,10 @@
     <KnownContent known={store.shown.known} />
   {/if}
   {#snippet details()}
-    {#if isSandbox}
-      <ClientColumn />
-    {:else}
-      {#each paragraphs.filter(Boolean) as paragraph}
-        <p class="prose">{paragraph}</p>
-      {/each}
-      <StepNotes />
-      <p class="prose faint">{t('presenter.selectHint')}</p>
-    {/if}
+    {#each paragraphs.filter(Boolean) as paragraph}
+      <p class="prose">{paragraph}</p>
+    {/each}
+    <StepNotes />
+    <p class="prose faint">{t('presenter.selectHint')}</p>
   {/snippet}
 </Stage>

@@ -1,0 +1,67 @@
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { GroupState } from '#core/events/cluster-fields.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import { type Seq, TimelineMap } from '../timeline.ts';
+
+/** The difference between two consecutive settled states of a group. Members are named by client.id. */
+export interface Rebalance {
+  readonly seq: Seq;
+  readonly joined: readonly string[];
+  readonly left: readonly string[];
+  readonly moves: readonly (TopicPartition & { readonly from: string; readonly to: string })[];
+}
+
+type Members = GroupState['members'];
+
+/** Returns true if no rebalance of a group is in progress. */
+export function isSettled({ state }: Pick<GroupState, 'state'>): boolean {
+  return state === 'Stable' || state === 'Empty';
+}
+
+/** Follows the generation of each group, and how its members and their partitions change. */
+export class Rebalances {
+  /** By group ID. Recorded only for embedded brokers. */
+  readonly generations = new TimelineMap<string, number>();
+  /** The latest completed rebalance, by group ID. */
+  readonly latest = new TimelineMap<string, Rebalance>();
+  readonly #settled = new Map<string, Members>();
+
+  handle({ seq, type, data }: AnyEvent): void {
+    if (type === 'group.stateChanged') this.generations.set(data.groupId, seq, data.generation);
+    if (type !== 'group.described') return;
+    const { groupId, state } = data;
+    if (state === undefined) {
+      this.#settled.delete(groupId);
+      for (const map of [this.generations, this.latest]) map.set(groupId, seq, undefined);
+    } else if (isSettled(state)) {
+      const changes = compareMembers(this.#settled.get(groupId) ?? state.members, state.members);
+      this.#settled.set(groupId, state.members);
+      if (Object.values(changes).some(({ length }) => length > 0))
+        this.latest.set(groupId, seq, { seq, ...changes });
+    }
+  }
+
+  trim(horizon: Seq): void {
+    this.generations.trim(horizon);
+    this.latest.trim(horizon);
+  }
+}
+
+function compareMembers(before: Members, after: Members): Omit<Rebalance, 'seq'> {
+  const subtract = (members: Members, others: Members) => {
+    const otherIds = new Set(others.map(({ clientId }) => clientId));
+    return members.flatMap(({ clientId }) => (otherIds.has(clientId) ? [] : clientId));
+  };
+  const owners = new Map(
+    before.flatMap(({ clientId, assignment }) =>
+      (assignment ?? []).map((partition) => [partitionName(partition), clientId] as const),
+    ),
+  );
+  const moves = after.flatMap(({ clientId: to, assignment }) =>
+    (assignment ?? []).flatMap((partition) => {
+      const from = owners.get(partitionName(partition)) ?? to;
+      return from === to ? [] : { ...partition, from, to };
+    }),
+  );
+  return { joined: subtract(after, before), left: subtract(before, after), moves };
+}

@@ -1,0 +1,128 @@
+/** View types for the system view: the clients, coordinators and topics at one position, and the messages between them. */
+import type { ClientSummary, ConsumptionView } from './client-views.ts';
+import type { BrokerView, EpochHistoryEntry, ProducerSettings, TransactionView } from './lab-views.ts';
+
+/**
+ * An end of a link. A client is named by its client.id, a coordinator by the transactional ID or group that it manages, and a
+ * partition as in `orders-0`. `broker:` is the whole cluster.
+ */
+export type SystemNode = `${'client' | 'transaction' | 'group' | 'topic' | 'partition' | 'broker'}:${string}`;
+
+/** A lab process or an external client. */
+export type SystemClient = ClientSummary & {
+  readonly clientId: string;
+  /** The client.id of its group member. It differs from `clientId` in an external application with a separate consumer. */
+  readonly memberClientId: string;
+  readonly transactionalId: string | null;
+  readonly groupId: string | null;
+  /** The topics that it uses, inputs first. */
+  readonly topics: readonly string[];
+  /** Null for an external client. */
+  readonly settings: ProducerSettings | null;
+  /** Null for a producer, and for an external client, whose application the lab cannot observe. */
+  readonly consumption: Pick<ConsumptionView, 'receivedCount' | 'records' | 'lag'> | null;
+};
+
+/** An epoch bump. Its cause is `initTransactions` instead of `newInstance` if a producer may have renewed its own epoch (KIP-360). */
+export type EpochRise = Pick<EpochHistoryEntry, 'epoch' | 'process'> & {
+  readonly cause: EpochHistoryEntry['cause'] | 'newInstance';
+};
+
+/** A transaction coordinator's state for one transactional ID. */
+export type SystemTransaction = Pick<
+  TransactionView,
+  'transactionalId' | 'state' | 'producerId' | 'producerEpoch' | 'startedAtMs' | 'timeoutMs'
+> & {
+  /** The coordinator's broker; null if it is unknown or there is none. */
+  readonly nodeId: number | null;
+  /** The latest bump, and those of the latest takeover while a client has an epoch from before it. Oldest first. */
+  readonly rises: readonly EpochRise[];
+};
+
+/** A group coordinator's state for one group. Members are named by client.id. */
+export type SystemGroup = {
+  readonly groupId: string;
+  readonly state: string;
+  /** Null if it was not recorded, and for a KIP-848 group, which has none. */
+  readonly generation: number | null;
+  /** The coordinator's broker; null if it is unknown or there is none. */
+  readonly nodeId: number | null;
+  readonly members: readonly { readonly clientId: string; readonly partitions: readonly string[] }[];
+  /** The changes of the latest completed rebalance. Null during a rebalance, and if none was recorded. */
+  readonly rebalance: {
+    readonly joined: readonly string[];
+    readonly left: readonly string[];
+    readonly moves: readonly { readonly partition: string; readonly from: string; readonly to: string }[];
+  } | null;
+};
+
+/**
+ * The result of a message at a position.
+ * - `sent`: no result is known.
+ * - `held`, `lost`: the broker has not handled the request. `responseHeld`, `responseLost`: it has, but the client has no response.
+ * - `duplicated`, `deduplicated`: the leader already had the batch, and did or did not append it again.
+ */
+export type MessageOutcome =
+  | 'sent'
+  | 'delivered'
+  | 'rejected'
+  | 'held'
+  | 'lost'
+  | 'responseHeld'
+  | 'responseLost'
+  | 'duplicated'
+  | 'deduplicated';
+
+/** A recorded request, marker or delivery. */
+export type SystemMessage = {
+  /** The position at which it was sent or, after a hold, released. */
+  readonly seq: number;
+  readonly atMs: number;
+  readonly from: SystemNode;
+  readonly to: SystemNode;
+  /** The name of an API, or the type of a marker. */
+  readonly name: string;
+  readonly outcome: MessageOutcome;
+  readonly errorCode?: number | undefined;
+  /** The number of its records and the key of the first, where they are known. */
+  readonly recordCount?: number | undefined;
+  readonly key?: string | null | undefined;
+  /** The epoch that a transactional producer sent. */
+  readonly epoch?: number | undefined;
+  /** For a retry, the outcome of the attempt before it. */
+  readonly previousOutcome?: MessageOutcome | undefined;
+};
+
+/** A connector between two nodes. */
+export type SystemLink = {
+  readonly from: SystemNode;
+  readonly to: SystemNode;
+  /**
+   * `write`: a client's batches or, before the first, its configured topic. `request`: its latest message, if that was not a batch.
+   * `read`: an assignment, or a Fetch without one. `revoked`: an assignment that the latest rebalance moved.
+   */
+  readonly kind: 'write' | 'request' | 'marker' | 'read' | 'revoked';
+  /** A message that is still held, or else the latest. */
+  readonly message: SystemMessage | null;
+  /** The recent traffic under load. It is out of date after `untilMs` (epoch ms). */
+  readonly rate: {
+    readonly perSecond: number;
+    readonly unit: 'records' | 'requests';
+    readonly untilMs: number;
+  } | null;
+};
+
+/** The system at one position. The contents of its partitions are `LaneView`s. */
+export type SystemView = {
+  readonly seq: number;
+  /** Empty for a remote cluster, whose brokers the lab does not observe. */
+  readonly brokers: readonly Pick<BrokerView, 'nodeId' | 'state'>[];
+  /** The lab's processes in start order, then the external clients. */
+  readonly clients: readonly SystemClient[];
+  readonly transactions: readonly SystemTransaction[];
+  readonly groups: readonly SystemGroup[];
+  readonly topics: readonly { readonly name: string; readonly partitionCount: number }[];
+  readonly links: readonly SystemLink[];
+  /** The latest messages, in recorded order. Empty under load, when links have rates instead. */
+  readonly messages: readonly SystemMessage[];
+};

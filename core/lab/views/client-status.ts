@@ -1,0 +1,59 @@
+/** Compares a client's epoch with its coordinator's, and derives the status on its card. */
+import type { Process } from '#core/history/handlers/processes.ts';
+import type { ClientStatus, HeldEpoch } from '#core/lab-api/views/client-views.ts';
+import type { LabState } from '../sources/lab-state.ts';
+
+const FENCING_EXCEPTIONS = ['ProducerFencedException', 'InvalidProducerEpochException'];
+
+/**
+ * Compares the PID and epoch that a client holds with those of its transactional ID.
+ * @param process The client's process ID.
+ */
+export function compareEpoch(
+  process: string,
+  transactionalId: string,
+  { producerId, epoch }: Pick<HeldEpoch, 'producerId' | 'epoch'>,
+  { history, metadata, at }: LabState,
+): HeldEpoch {
+  const coordinator = metadata.transaction(transactionalId);
+  const held = { producerId, epoch, coordinatorEpoch: coordinator?.producerEpoch ?? null, replacedBy: null };
+  const isSamePid = coordinator?.producerId === producerId;
+  // The latest poll of a remote cluster can be older than the client's report.
+  if (coordinator === undefined || (isSamePid && coordinator.producerEpoch < epoch))
+    return { ...held, standing: 'unknown' };
+  if (isSamePid && coordinator.producerEpoch === epoch) return { ...held, standing: 'current' };
+  const fencing = history.epochs.findFencing(producerId, epoch, at);
+  if (fencing?.cause === 'newInstance') return { ...held, standing: 'replaced', replacedBy: fencing.by };
+  const epochs = history.epochs.list(transactionalId, at);
+  const later = epochs.slice(
+    epochs.findLastIndex((each) => each.producerId === producerId && each.epoch <= epoch) + 1,
+  );
+  // After a timeout, a new instance ends an epoch that no producer held, so no fencing names it.
+  const successor = later.find((each) => each.process !== null && each.process !== process);
+  if (successor) return { ...held, standing: 'replaced', replacedBy: successor.process };
+  if (later.at(-1)?.process === process) return { ...held, standing: 'renewing' };
+  return { ...held, standing: later.at(-1)?.cause === 'timeout' ? 'timedOut' : 'old' };
+}
+
+/** Returns the status of a live client whose epoch has been invalidated, or undefined if it has not. */
+export function classifyOldEpoch(held: HeldEpoch | null): ClientStatus | undefined {
+  if (held?.standing === 'replaced') return 'zombie';
+  return held?.standing === 'timedOut' ? 'timedOut' : undefined;
+}
+
+/** Returns the status of a lab process. A fatal error counts as fencing unless a timeout alone caused it. */
+export function findProcessStatus(
+  { change, osPid, reported }: Process,
+  held: HeldEpoch | null,
+): ClientStatus {
+  if (change === undefined) return 'starting';
+  const { state, signal, exception } = change;
+  if (state === 'dead') return osPid === null ? 'stopped' : signal === null ? 'exited' : 'killed';
+  if (state === 'fenced') {
+    const isEpochError = exception === undefined || FENCING_EXCEPTIONS.includes(exception);
+    return isEpochError && held?.standing !== 'timedOut' ? 'fenced' : 'failed';
+  }
+  if (state !== 'running') return state;
+  if (reported?.state === 'ABORTABLE_ERROR') return classifyOldEpoch(held) ?? 'mustAbort';
+  return classifyOldEpoch(held) ?? (reported?.state.endsWith('_TRANSACTION') ? 'inTransaction' : 'running');
+}

@@ -1,0 +1,86 @@
+/** The messages of a system view that the lab's own clients reported. On a remote cluster there are no others. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import { isEpochError } from '#core/history/handlers/producer-responses.ts';
+import { sliceBy } from '#core/history/timeline.ts';
+import type { SystemClient, SystemMessage } from '#core/lab-api/views/system-views.ts';
+import { errorName } from '#core/protocol/errors.ts';
+import type { LabState } from '../../sources/lab-state.ts';
+
+/** The number of each client's latest reports that are read. */
+const REPORTS_MAX = 64;
+
+/** Returns the latest records that `poll()` returned to a consumer or processor, as one message per range of offsets. */
+export function listDeliveries({ history, at }: LabState, { id, clientId }: SystemClient): SystemMessage[] {
+  const process = history.processes.find(id, at);
+  const topic = process?.settings.consumer?.topic;
+  if (process === undefined || topic === undefined) return [];
+  const { offsets, records } = process.consumption;
+  return offsets
+    .listRuns(at, REPORTS_MAX)
+    .filter(({ seq }) => seq > process.launchSeq && seq > history.first)
+    .map(({ seq, partition, fromOffset, toOffset }) => ({
+      seq,
+      atMs: history.timeAt(seq) ?? 0,
+      from: `partition:${partitionName({ topic, partition })}`,
+      to: `client:${clientId}`,
+      name: 'Fetch',
+      outcome: 'delivered',
+      recordCount: toOffset - fromOffset,
+      key: records.find((record) => record.partition === partition && record.offset === fromOffset)?.key,
+    }));
+}
+
+/** Returns the latest batches of a producer's current OS process, and the responses of its coordinator. */
+export function listReportedRequests({ history, at }: LabState, client: SystemClient): SystemMessage[] {
+  const { id, clientId, transactionalId } = client;
+  const from = `client:${clientId}` as const;
+  const accumulator = history.accumulators
+    .list()
+    .findLast(({ instance }) => instance.process === id && instance.seq <= at);
+  const writes = sliceBy(accumulator?.sends ?? [], at)
+    .slice(-REPORTS_MAX)
+    .map(({ seq, atMs, sent, batch }): SystemMessage => {
+      const state = batch.progress.at(at)?.state;
+      // Batches and rejections are reported separately, in either order.
+      const rejected =
+        state === 'failed'
+          ? history.rejections
+              .list(sent, at)
+              .findLast(
+                (write) =>
+                  write.process === id && errorName(write.errorCode) === batch.progress.at(at)?.error,
+              )
+          : undefined;
+      return {
+        seq,
+        atMs,
+        from,
+        to: `partition:${partitionName(sent)}`,
+        name: 'Produce',
+        outcome: rejected ? 'rejected' : state === 'acknowledged' ? 'delivered' : 'sent',
+        errorCode: rejected?.errorCode,
+        epoch: transactionalId === null ? undefined : rejected?.producerEpoch,
+        recordCount: sent.recordCount,
+        key: batch.records[0]?.record.key,
+      };
+    });
+  const responses = history.responses
+    .list(transactionalId ?? '', at)
+    .filter(({ instance, api }) => instance?.process === id && api !== 'Produce')
+    .filter(({ errorCode }) => errorCode === 0 || isEpochError(errorCode))
+    .slice(-REPORTS_MAX)
+    .map(
+      ({ seq, atMs, api, errorCode, producerEpoch }): SystemMessage => ({
+        seq,
+        atMs,
+        from,
+        to: api === 'TxnOffsetCommit' ? `group:${client.groupId}` : `transaction:${transactionalId}`,
+        name: api,
+        outcome: errorCode === 0 ? 'delivered' : 'rejected',
+        errorCode,
+        epoch: producerEpoch < 0 ? undefined : producerEpoch,
+      }),
+    );
+  const launchSeq = history.processes.find(id, at)?.launchSeq ?? 0;
+  return [...writes, ...responses].filter(({ seq }) => seq > launchSeq);
+}

@@ -1,0 +1,112 @@
+/** The coordinators' state for the transactional IDs and groups in a system view. */
+import { coordinatorPartition } from '#core/base/java-hash.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { isSettled } from '#core/history/handlers/rebalances.ts';
+import type { Epoch } from '#core/history/transaction.ts';
+import type {
+  EpochRise,
+  SystemClient,
+  SystemGroup,
+  SystemTransaction,
+  SystemView,
+} from '#core/lab-api/views/system-views.ts';
+import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import type { LabState } from '../../sources/lab-state.ts';
+
+/** Returns the clients' transactional IDs, and any other with an open transaction in the topics. */
+export function listTransactions(
+  labState: LabState,
+  clients: readonly SystemClient[],
+  topics: SystemView['topics'],
+): SystemTransaction[] {
+  const { history, metadata, at } = labState;
+  const names = new Set(topics.map(({ name }) => name));
+  return metadata.transactions().flatMap((transaction) => {
+    const { transactionalId, state, producerId, producerEpoch, startedAtMs, timeoutMs } = transaction;
+    const instances = clients.filter((client) => client.transactionalId === transactionalId);
+    if (instances.length === 0 && !transaction.partitions.some(({ topic }) => names.has(topic))) return [];
+    const epochs = history.epochs
+      .list(transactionalId, at)
+      .filter((each) => each.producerId === producerId && each.epoch <= producerEpoch);
+    return {
+      transactionalId,
+      state,
+      producerId,
+      producerEpoch,
+      startedAtMs,
+      timeoutMs,
+      nodeId: findLeader(labState, { topic: TRANSACTION_STATE, partition: transaction.coordinatorPartition }),
+      rises: selectRises(epochs, instances).map((rise) => toRise(labState, rise, epochs)),
+    };
+  });
+}
+
+/** Returns the clients' groups. */
+export function listGroups(labState: LabState, clients: readonly SystemClient[]): SystemGroup[] {
+  const { history, metadata, at } = labState;
+  const { generations, latest } = history.rebalances;
+  const partitionCount = history.cluster.findTopic(CONSUMER_OFFSETS, at)?.partitionCount;
+  return metadata
+    .groups()
+    .filter(({ groupId }) => clients.some((client) => client.groupId === groupId))
+    .map(({ groupId, type, state, members }) => {
+      const rebalance = isSettled({ state }) ? latest.get(groupId, at) : undefined;
+      const partition = partitionCount ? coordinatorPartition(groupId, partitionCount) : -1;
+      return {
+        groupId,
+        state,
+        generation: type === 'classic' ? (generations.get(groupId, at) ?? null) : null,
+        nodeId: findLeader(labState, { topic: CONSUMER_OFFSETS, partition }),
+        members: members.map(({ clientId, assignment }) => ({
+          clientId,
+          partitions: (assignment ?? []).map(partitionName),
+        })),
+        rebalance: rebalance
+          ? {
+              joined: rebalance.joined,
+              left: rebalance.left,
+              moves: rebalance.moves.map(({ from, to, ...moved }) => ({
+                partition: partitionName(moved),
+                from,
+                to,
+              })),
+            }
+          : null,
+      };
+    });
+}
+
+function findLeader({ metadata }: LabState, partition: TopicPartition): number | null {
+  const leader = metadata.partition(partition)?.leader ?? -1;
+  return leader < 0 ? null : leader;
+}
+
+/** Under transaction.version 2 every transaction adds an epoch, which must not displace the takeover that made a zombie. */
+function selectRises(epochs: readonly Epoch[], instances: readonly SystemClient[]): Epoch[] {
+  const hasZombie = instances.some(({ heldEpoch }) => heldEpoch?.standing === 'replaced');
+  const last = epochs.length - 1;
+  const takeover = epochs.findLastIndex(({ cause }) => cause === 'initTransactions');
+  const showsTakeover = hasZombie || takeover === last;
+  return epochs
+    .filter(({ cause }, index) => {
+      const isItsAbort = index === takeover - 1 && (cause === 'fence' || cause === 'timeout');
+      return index === last || (showsTakeover && (index === takeover || isItsAbort));
+    })
+    .filter(({ epoch }) => epoch > 0);
+}
+
+function toRise(
+  { history, at }: LabState,
+  { seq, epoch, cause, process }: Epoch,
+  epochs: readonly Epoch[],
+): EpochRise {
+  if (cause !== 'initTransactions') return { epoch, cause, process };
+  const held = epochs.findLast(
+    (each) => each.epoch < epoch && each.process !== null && each.cause !== 'fence',
+  );
+  const isNewInstance =
+    held?.process !== process ||
+    history.epochs.findFencing(held.producerId, held.epoch, at)?.cause === 'newInstance' ||
+    (history.processes.find(process ?? '', seq)?.launchSeq ?? 0) > held.seq;
+  return { epoch, cause: isNewInstance ? 'newInstance' : cause, process };
+}

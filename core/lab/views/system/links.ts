@@ -1,0 +1,180 @@
+/** Joins the messages and assignments of a system view into links. */
+import { groupBy } from '#core/base/group-by.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { countBy } from '#core/history/timeline.ts';
+import type {
+  SystemClient,
+  SystemLink,
+  SystemMessage,
+  SystemNode,
+  SystemView,
+} from '#core/lab-api/views/system-views.ts';
+import type { LabState } from '../../sources/lab-state.ts';
+import { listDeliveries, listReportedRequests } from './client-reports.ts';
+import { listMarkers, listRequests } from './recorded-requests.ts';
+
+type Parts = Omit<SystemView, 'seq' | 'links' | 'messages'>;
+type Route = Pick<SystemLink, 'from' | 'to' | 'kind'>;
+
+/** The period over which rates are measured. */
+const RATE_PERIOD_MS = 5_000;
+/** A link with more messages in that period is under load. */
+const CALM_MESSAGES_MAX = 10;
+/** As many as can travel one after another in two seconds. */
+const MESSAGES_MAX = 5;
+
+/** Returns the links between the parts of a system view, and their latest messages. */
+export function connect(state: LabState, parts: Parts): Pick<SystemView, 'links' | 'messages'> {
+  const { clients, transactions, brokers } = parts;
+  const nowMs = state.history.timeAt(state.at) ?? 0;
+  const isRemote = brokers.length === 0;
+  const messages = [
+    ...(isRemote
+      ? clients.flatMap((client) => listReportedRequests(state, client))
+      : listRequests(state, clients)),
+    ...clients.flatMap((client) => listDeliveries(state, client)),
+    ...transactions.flatMap(({ transactionalId }) => listMarkers(state, transactionalId)),
+  ].sort((a, b) => a.seq - b.seq);
+  const byRoute = groupBy(messages, toRouteKey);
+  const listRecent = (all: readonly SystemMessage[]) =>
+    all.filter(({ atMs }) => nowMs - atMs < RATE_PERIOD_MS);
+  const counted = listCountedLinks(state, clients, nowMs);
+  const isUnderLoad =
+    counted.length > 0 ||
+    clients.some(isAutoSending) ||
+    [...byRoute.values()].some(
+      (all) => new Set(listRecent(all).map(({ seq }) => seq)).size > CALM_MESSAGES_MAX,
+    );
+  const routes = [
+    ...clients.flatMap((client) => [
+      ...listOutputs(client, messages, isUnderLoad),
+      ...listInputs(state, client, parts, messages),
+    ]),
+    ...listMarkerRoutes(parts, messages),
+  ];
+  const links = [...new Map(routes.map((route) => [toRouteKey(route), route]))].map(([key, route]) => {
+    const all = route.kind === 'revoked' ? [] : (byRoute.get(key) ?? []);
+    // Under load, a producer reports only some of its batches, and the broker records only some requests of an external client.
+    const isSampled =
+      (isRemote && route.kind === 'write') ||
+      counted.some(({ from, to }) => from === route.from || to === route.to);
+    return {
+      ...route,
+      message: all.find(isHeld) ?? all.at(-1) ?? null,
+      rate: isUnderLoad && !isSampled ? measureRate(listRecent(all), nowMs) : null,
+    };
+  });
+  return { links: [...links, ...counted], messages: isUnderLoad ? [] : messages.slice(-MESSAGES_MAX) };
+}
+
+function toRouteKey({ from, to }: Pick<Route, 'from' | 'to'>): string {
+  return `${from}\n${to}`;
+}
+
+function isHeld({ outcome }: SystemMessage): boolean {
+  return outcome === 'held' || outcome === 'responseHeld';
+}
+
+function isAutoSending({ settings, status }: SystemClient): boolean {
+  return (settings?.transactionsPerSecond ?? 0) >= 1 && (status === 'running' || status === 'inTransaction');
+}
+
+function listOutputs(
+  { clientId, role, settings }: SystemClient,
+  messages: readonly SystemMessage[],
+  isUnderLoad: boolean,
+): Route[] {
+  const from: SystemNode = `client:${clientId}`;
+  const latest = messages.findLast((message) => message.from === from || message.to === from);
+  const routes = messages.flatMap((message): Route[] => {
+    const { to, outcome } = message;
+    if (message.from !== from) return [];
+    if (to.startsWith('partition:')) return [{ from, to, kind: 'write' }];
+    const isRoutine = isUnderLoad && (outcome === 'sent' || outcome === 'delivered');
+    return isHeld(message) || (message === latest && !isRoutine) ? [{ from, to, kind: 'request' }] : [];
+  });
+  const hasWritten = routes.some(({ kind }) => kind === 'write');
+  // A new transactional producer is linked to its coordinator instead.
+  const awaitsWrite = role === 'processor' ? !hasWritten : role === 'producer' && routes.length === 0;
+  return settings && awaitsWrite
+    ? [...routes, { from, to: `topic:${settings.topic}`, kind: 'write' }]
+    : routes;
+}
+
+function listInputs(
+  { history, at }: LabState,
+  { clientId, memberClientId, groupId, settings, status }: SystemClient,
+  { groups }: Parts,
+  messages: readonly SystemMessage[],
+): Route[] {
+  const to: SystemNode = `client:${clientId}`;
+  const group = groups.find((each) => each.groupId === groupId);
+  // An external consumer can assign partitions to itself.
+  if (settings === null && status !== 'disconnected' && !group?.members.length)
+    return messages.flatMap((message) => (message.to === to ? { from: message.from, to, kind: 'read' } : []));
+  const assigned = (group?.members ?? []).flatMap((member) =>
+    member.clientId === memberClientId ? member.partitions : [],
+  );
+  const { seq = 0, moves = [] } =
+    (group?.rebalance && history.rebalances.latest.get(group.groupId, at)) ?? {};
+  // A revocation is shown until the next write to its partition.
+  const revoked = moves.filter((move) => {
+    const copies = history.partitions.find(move, at)?.copies ?? [];
+    return move.from === memberClientId && countBy(copies, at) === countBy(copies, seq);
+  });
+  return [
+    ...revoked.map((move): Route => ({ from: `partition:${partitionName(move)}`, to, kind: 'revoked' })),
+    ...assigned.map((name): Route => ({ from: `partition:${name}`, to, kind: 'read' })),
+  ];
+}
+
+/** Markers are linked until an instance of their transactional ID writes again, unless they follow each other automatically. */
+function listMarkerRoutes({ transactions, clients }: Parts, messages: readonly SystemMessage[]): Route[] {
+  return transactions.flatMap(({ transactionalId }) => {
+    const instances = clients.filter((client) => client.transactionalId === transactionalId);
+    if (instances.some(isAutoSending)) return [];
+    const senders = new Set(instances.map(({ clientId }) => `client:${clientId}`));
+    const lastWrite = messages.findLastIndex(({ from, name }) => name === 'Produce' && senders.has(from));
+    return messages
+      .slice(lastWrite + 1)
+      .filter(({ from }) => from === `transaction:${transactionalId}`)
+      .map(({ from, to }): Route => ({ from, to, kind: 'marker' }));
+  });
+}
+
+/** Returns a link for each client whose requests are only being counted. Their partitions are unknown. */
+function listCountedLinks(
+  { history, at }: LabState,
+  clients: readonly SystemClient[],
+  nowMs: number,
+): SystemLink[] {
+  const latest = new Map(history.gaps.list(at).map((gap) => [gap.clientId, gap]));
+  return [...latest.values()].flatMap(({ clientId, fromMs, atMs, produceRequests, fetchRequests }) => {
+    const client = clients.find((each) => each.clientId === clientId || each.memberClientId === clientId);
+    const untilMs = atMs + RATE_PERIOD_MS;
+    if (client === undefined || untilMs < nowMs || atMs <= fromMs) return [];
+    const node: SystemNode = `client:${client.clientId}`;
+    const toLink = (route: Route, count: number): SystemLink[] => {
+      const perSecond = (count * 1000) / (atMs - fromMs);
+      return count > 0 ? [{ ...route, message: null, rate: { perSecond, unit: 'requests', untilMs } }] : [];
+    };
+    return [
+      ...toLink({ from: node, to: 'broker:', kind: 'write' }, produceRequests),
+      ...toLink({ from: 'broker:', to: node, kind: 'read' }, fetchRequests),
+    ];
+  });
+}
+
+/** The first message only marks the start of the period. */
+function measureRate(recent: readonly SystemMessage[], nowMs: number): SystemLink['rate'] {
+  const startMs = recent[0]?.atMs ?? nowMs;
+  const counted = recent.filter(({ atMs }) => atMs > startMs);
+  const last = counted.at(-1);
+  if (last === undefined) return null;
+  const total = counted.reduce((sum, { recordCount = 1 }) => sum + recordCount, 0);
+  return {
+    perSecond: (total * 1000) / (nowMs - startMs),
+    unit: last.recordCount === undefined ? 'requests' : 'records',
+    untilMs: last.atMs + RATE_PERIOD_MS,
+  };
+}

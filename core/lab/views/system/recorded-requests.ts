@@ -1,0 +1,133 @@
+/** The messages of a system view that the embedded brokers recorded. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import { findDuplicateEvidence } from '#core/history/batch.ts';
+import type { Attempt, Request } from '#core/history/entities.ts';
+import { findErrorCode, getBrokerOutcome, isDiscarded } from '#core/history/request.ts';
+import { isBy, type Seq, sliceBy } from '#core/history/timeline.ts';
+import type { SystemClient, SystemMessage, SystemNode } from '#core/lab-api/views/system-views.ts';
+import { ERRORS, errorName } from '#core/protocol/errors.ts';
+import type { LabState } from '../../sources/lab-state.ts';
+import { findBrokerRole } from '../diagrams/participants.ts';
+
+/** The number of each client's latest requests that are read. */
+const REQUESTS_MAX = 64;
+/** Other requests to a coordinator are drawn only if they fail. */
+const EPOCH_APIS = ['InitProducerId', 'EndTxn'];
+/** Errors that are a step of joining a group. */
+const JOIN_ERRORS = ['MEMBER_ID_REQUIRED', 'REBALANCE_IN_PROGRESS'];
+
+/** Returns the latest requests of each client's current OS process, and any that are held, newest first. */
+export function listRequests({ history, at }: LabState, clients: readonly SystemClient[]): SystemMessage[] {
+  const senders = new Map<string | null, { readonly client: SystemClient; room: number }>();
+  for (const client of clients) {
+    const sender = { client, room: REQUESTS_MAX };
+    senders.set(client.clientId, sender).set(client.memberClientId, sender);
+  }
+  const messages: SystemMessage[] = [];
+  for (const entry of history.listEntries(at).toReversed()) {
+    if (entry.kind === 'processReplaced')
+      for (const sender of senders.values()) if (sender.client.id === entry.process) sender.room = 0;
+    if (entry.kind !== 'requestReceived') continue;
+    const { request } = entry;
+    const sender = senders.get(request.clientId);
+    if (sender === undefined || (sender.room-- <= 0 && getBrokerOutcome(request, at) !== 'held')) continue;
+    // A topic that was deleted and created again is another log.
+    const isCurrent = ({ sent }: Attempt) =>
+      (history.partitions.find(sent, at)?.createdSeq ?? 0) < request.seq;
+    messages.push(
+      ...(request.attempts.length > 0
+        ? request.attempts.filter(isCurrent).map((attempt) => toWrite(attempt, sender.client, at))
+        : describeRequest(request, sender.client, at)),
+    );
+  }
+  return messages;
+}
+
+/** Returns the markers of a transactional ID's latest transaction. */
+export function listMarkers({ history, at }: LabState, transactionalId: string): SystemMessage[] {
+  const copies = history.transactions.list(transactionalId, at).at(-1)?.copies ?? [];
+  return sliceBy(copies, at)
+    .filter(
+      ({ append, partition }) => append.marker !== '' && history.partitions.find(append, at) === partition,
+    )
+    .map(({ seq, atMs, append }) => ({
+      seq,
+      atMs,
+      from: `transaction:${transactionalId}`,
+      to: `partition:${partitionName(append)}`,
+      name: append.marker,
+      outcome: 'delivered',
+    }));
+}
+
+function toWrite(attempt: Attempt, client: SystemClient, at: Seq): SystemMessage {
+  const { request, sent, batch } = attempt;
+  const previous = request.isLate ? undefined : batch.attempts[batch.attempts.indexOf(attempt) - 1];
+  return {
+    ...toMessage(request, client, `partition:${partitionName(sent)}`, at),
+    ...findResult(request, at, attempt),
+    recordCount: sent.recordCount,
+    key: sent.records[0]?.key,
+    // Equal contents alone do not prove a retry.
+    previousOutcome:
+      previous && attempt.evidence !== 'sameContent'
+        ? findResult(previous.request, at, previous).outcome
+        : undefined,
+  };
+}
+
+function describeRequest(request: Request, client: SystemClient, at: Seq): SystemMessage[] {
+  const { api, faults, completed } = request;
+  const role = findBrokerRole(api, client.transactionalId);
+  const nodes = {
+    leader: 'broker:',
+    transactionCoordinator: `transaction:${client.transactionalId}`,
+    groupCoordinator: `group:${client.groupId}`,
+  } as const;
+  const message = { ...toMessage(request, client, nodes[role], at), ...findResult(request, at) };
+  if (message.outcome !== 'delivered' && isBy(faults[0], at)) return [message];
+  if (api === 'Fetch') {
+    // The lab's own consumers report the records that reached the application.
+    const isObserved = client.settings === null && message.outcome === 'delivered';
+    return ((isObserved && completed?.data.fetched?.ranges) || []).map((range) => ({
+      ...message,
+      from: `partition:${partitionName(range)}`,
+      to: message.from,
+    }));
+  }
+  if (role === 'leader') return [];
+  if (message.outcome !== 'rejected') return EPOCH_APIS.includes(api) ? [message] : [];
+  const error = errorName(message.errorCode ?? 0);
+  return ERRORS[error].retriable || JOIN_ERRORS.includes(error) ? [] : [message];
+}
+
+function toMessage(request: Request, { clientId }: SystemClient, to: SystemNode, at: Seq) {
+  const { api: name, arrival, faults } = request;
+  const { seq, atMs } = faults.findLast(({ release }) => isBy(release, at))?.release ?? request;
+  const epoch = arrival?.transactionalId && arrival.producerEpoch >= 0 ? arrival.producerEpoch : undefined;
+  return { seq, atMs, from: `client:${clientId}` as const, to, name, epoch };
+}
+
+function findResult(
+  request: Request,
+  at: Seq,
+  attempt?: Attempt,
+): Pick<SystemMessage, 'outcome' | 'errorCode'> {
+  const { completed, faults } = request;
+  if (isDiscarded(request, 'request', at)) return { outcome: 'lost' };
+  if (getBrokerOutcome(request, at) === 'held')
+    return { outcome: sliceBy(faults, at).at(-1)?.phase === 'response' ? 'responseHeld' : 'held' };
+  const errorCode =
+    completed && isBy(completed, at) ? findErrorCode(completed.data, attempt?.sent) : undefined;
+  const copy = isBy(attempt?.copy, at) ? attempt?.copy : undefined;
+  // A batch can be appended and still get an error, as when replication times out.
+  if (errorCode && !copy) return { outcome: 'rejected', errorCode };
+  if (isDiscarded(request, 'response', at)) return { outcome: 'responseLost' };
+  if (copy) {
+    const evidence = findDuplicateEvidence(copy, at);
+    return { outcome: evidence && evidence !== 'sameContent' ? 'duplicated' : 'delivered' };
+  }
+  if (errorCode === undefined) return { outcome: 'sent' };
+  if (attempt === undefined) return { outcome: 'delivered' };
+  return { outcome: attempt.baseOffset === undefined ? 'sent' : 'deduplicated' };
+}

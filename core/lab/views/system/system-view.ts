@@ -1,0 +1,116 @@
+import { createExternalProcessId } from '#core/lab-api/process-id.ts';
+import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
+import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+import type { FigurePanel } from '#core/lab-api/views/story-views.ts';
+import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
+import type { LabState } from '../../sources/lab-state.ts';
+import { classifyOldEpoch } from '../client-status.ts';
+import { listExternalClients } from '../external-client-views.ts';
+import { toProcessView } from '../process-views.ts';
+import { listGroups, listTransactions } from './coordinators.ts';
+import { connect } from './links.ts';
+
+/** Only a crafted file has more. */
+const CLIENTS_MAX = 128;
+const CARD_RECORDS_MAX = 6;
+
+/**
+ * Returns the system view of a lab at its position.
+ * @param scope Selects topics and clients, and with them the other clients of those topics. By default, all but the demo's are shown.
+ */
+export function buildSystemView(
+  state: LabState,
+  scope: Pick<FigurePanel, 'clientIds' | 'topics'> = { clientIds: [], topics: [] },
+): SystemView {
+  const { history, at } = state;
+  const isWhole = scope.topics.length === 0;
+  const topics = state
+    .listTopics()
+    .filter(({ name, workspace }) => (isWhole ? workspace !== 'demo' : scope.topics.includes(name)))
+    .map(({ name, partitionCount }) => ({ name, partitionCount }))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  const own = history.processes
+    .list(at)
+    .filter(({ workspace }) => !isWhole || workspace !== 'demo')
+    .slice(-CLIENTS_MAX)
+    .map((process) => toLabClient(toProcessView(process, state)));
+  const external = listExternalClients(state)
+    .filter(({ clientId }) => !own.some((client) => client.clientId === clientId))
+    .map((client) => toExternalClient(client, state));
+  const all = [...own, ...external];
+  const named = all.filter(({ clientId }) => scope.clientIds.includes(clientId));
+  const clients = all.filter(
+    (client) =>
+      isWhole ||
+      named.includes(client) ||
+      named.some(({ transactionalId }) => transactionalId && transactionalId === client.transactionalId) ||
+      client.topics.some((topic) => scope.topics.includes(topic)),
+  );
+  const parts = {
+    brokers: listBrokers(state),
+    clients,
+    topics,
+    transactions: listTransactions(state, clients, topics),
+    groups: listGroups(state, clients),
+  };
+  return { seq: Math.min(at, history.last), ...parts, ...connect(state, parts) };
+}
+
+function listBrokers({ history: { brokers, cluster }, at }: LabState): SystemView['brokers'] {
+  // Only an embedded broker reports its features, and a single one reports its state only when that changes.
+  if (cluster.transactionVersion.at(at) === undefined) return [];
+  const states = brokers.states.entries(at).map(([nodeId = 1, state]) => ({ nodeId, state }));
+  return states.length === 0 ? [{ nodeId: 1, state: 'running' }] : states.sort((a, b) => a.nodeId - b.nodeId);
+}
+
+function toLabClient({
+  id,
+  role,
+  status,
+  heldEpoch,
+  clientId,
+  settings,
+  consumption,
+}: ProcessView): SystemClient {
+  const { transactionalId, topic, consumer } = settings;
+  return {
+    id,
+    role,
+    status,
+    heldEpoch,
+    clientId,
+    memberClientId: clientId,
+    transactionalId,
+    groupId: consumer?.groupId ?? null,
+    topics: [...new Set([consumer?.topic ?? topic, topic])],
+    settings,
+    consumption: consumption
+      ? {
+          receivedCount: consumption.receivedCount,
+          records: consumption.records.slice(-CARD_RECORDS_MAX),
+          lag: consumption.lag,
+        }
+      : null,
+  };
+}
+
+function toExternalClient(client: ExternalClientView, { metadata }: LabState): SystemClient {
+  const { clientId, role, transactionalId, groupId, heldEpoch } = client;
+  const isInTransaction =
+    heldEpoch?.standing === 'current' && metadata.transaction(transactionalId ?? '')?.state === 'Ongoing';
+  const liveStatus = classifyOldEpoch(heldEpoch) ?? (isInTransaction ? 'inTransaction' : 'connected');
+  return {
+    id: createExternalProcessId(clientId),
+    role,
+    status: client.isConnected ? liveStatus : 'disconnected',
+    heldEpoch,
+    clientId,
+    memberClientId: client.consumerClientId ?? clientId,
+    transactionalId,
+    groupId,
+    // An application's entry lists its producer's topics before its consumer's.
+    topics: client.consumerClientId === null ? client.topics : client.topics.toReversed(),
+    settings: null,
+    consumption: null,
+  };
+}

@@ -1,0 +1,150 @@
+<script lang="ts">
+  /** A client's name, status and epoch. The sandbox, the demo and stories add their own content below them. */
+  import type { Snippet } from 'svelte';
+  import type { ClientSummary } from '#core/lab-api/views/client-views.ts';
+  import type { SystemNode } from '#core/lab-api/views/system-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Glyph from '../glyphs/Glyph.svelte';
+  import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+  import {
+    classifyEpoch,
+    describeStatus,
+    formatClientName,
+    formatEpochComparison,
+    isAbsent,
+  } from './client-labels.ts';
+
+  interface Props {
+    readonly client: ClientSummary;
+    readonly node?: SystemNode;
+    /** Keeps the line of the epoch while there is none, so that the content below does not move. */
+    readonly isTransactional?: boolean;
+    /** Shown after the name. */
+    readonly detail?: string | undefined;
+    readonly isOneLine?: boolean;
+    readonly isSelected?: boolean;
+    /** Makes the header a button. */
+    readonly onSelect?: (() => void) | undefined;
+    readonly children?: Snippet;
+  }
+
+  const {
+    client,
+    node,
+    isTransactional = true,
+    detail = '',
+    isOneLine = false,
+    isSelected = false,
+    onSelect,
+    children,
+  }: Props = $props();
+  const { t } = useText();
+  const name = $derived(formatClientName(client, t));
+  const { glyph, label } = $derived(describeStatus(client, t));
+  const epoch = $derived(t('process.epoch', { epoch: client.heldEpoch?.epoch ?? t('process.noValue') }));
+</script>
+
+{#snippet header()}
+  <b class="truncate" title={name}>{name}</b>
+  <span class="detail truncate">{isOneLine && client.heldEpoch ? epoch : detail}</span>
+  <span class="status" style:color="var(--{GLYPH_COLOURS[glyph]})"
+    ><Glyph name={glyph} size={11} />{label}</span
+  >
+{/snippet}
+
+<section
+  class={[classifyEpoch(client), { absent: isAbsent(client), selected: isSelected, open: !isOneLine }]}
+  aria-label="{name}, {label}"
+  data-node={node}
+>
+  {#if onSelect}
+    <button type="button" class="header" aria-pressed={isSelected} onclick={onSelect}>
+      {@render header()}
+    </button>
+  {:else}
+    <div class="header">{@render header()}</div>
+  {/if}
+  {#if !isOneLine}
+    {#if isTransactional}
+      <p class="epoch"><b title={t('term.epoch')}>{epoch}</b> {formatEpochComparison(client, t)}</p>
+    {/if}
+    {@render children?.()}
+  {/if}
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: 6px;
+    min-width: 0;
+    padding-inline: 10px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+  }
+  .open {
+    padding-bottom: 9px;
+  }
+  .current {
+    --tone: var(--status-committed);
+  }
+  .stale {
+    --tone: var(--status-rejected);
+    --ring: var(--status-rejected);
+    border-color: var(--ring);
+    background: var(--process-fenced-tint);
+  }
+  .absent {
+    border-style: dashed;
+    background: var(--bg-1);
+  }
+  .selected {
+    border-color: var(--ring, var(--accent));
+    box-shadow: 0 0 0 1px var(--ring, var(--accent));
+  }
+  .header {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: 32px;
+    margin-inline: -10px;
+    padding: 0 10px;
+    outline-offset: -2px;
+    text-align: left;
+  }
+  .open .header {
+    margin-bottom: -6px;
+  }
+  .header b {
+    font-size: var(--fs-read);
+  }
+  :where(button):hover b {
+    text-decoration: underline;
+  }
+  .detail {
+    flex: 1;
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+  .status {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 4px;
+    font-size: var(--fs-dense);
+    font-weight: var(--fw-strong);
+  }
+  .epoch {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 0 6px;
+    color: var(--tone, var(--text-3));
+  }
+  .epoch b {
+    font-size: var(--epoch-size, 1.5rem);
+    line-height: 1.15;
+  }
+</style>

@@ -1,0 +1,169 @@
+<script lang="ts">
+  /** A column of client cards, with a frame around the instances of each transactional ID and the members of each group. */
+  import { type Snippet, untrack } from 'svelte';
+  import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
+  import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+  import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
+  import ClientCard from './ClientCard.svelte';
+  import { qualifyGuarantee } from './guarantee.ts';
+  import { describeMessage, getMessageColour, isRoutine } from './message-labels.ts';
+  import ReceivedRecords from './ReceivedRecords.svelte';
+  import { type CardSize, listFrames, sizeCards } from './system-focus.ts';
+
+  interface Props {
+    readonly view: SystemView;
+    readonly lanes: readonly LaneView[];
+    /** The view's clients that belong in this column. */
+    readonly clients: readonly SystemClient[];
+    readonly selected: SystemClient | undefined;
+    /** Without connectors, a card describes its latest message if that failed. */
+    readonly hasConnectors: boolean;
+    readonly onSelect?: ((client: SystemClient) => void) | undefined;
+    readonly controls?: Snippet<[SystemClient, CardSize]> | undefined;
+  }
+
+  const { view, lanes, clients, selected, hasConnectors, onSelect, controls }: Props = $props();
+  const { t } = useText();
+  let stack: HTMLElement | undefined = $state();
+  /** The sizes of the cards above a pressed one. They last until the pointer leaves, so that nothing moves under it. */
+  let pinned: { readonly pressedId: string; readonly sizes: ReadonlyMap<string, CardSize> } | null =
+    $state.raw(null);
+  const frames = $derived(listFrames(clients));
+  const sizes = $derived(sizeCards(view, selected));
+  const selectedId = $derived(selected?.clientId);
+  const getSize = ({ clientId }: SystemClient): CardSize =>
+    pinned?.sizes.get(clientId) ?? sizes.get(clientId) ?? 'line';
+
+  $effect(() => {
+    if (!onSelect || selectedId === untrack(() => pinned?.pressedId)) return;
+    pinned = null;
+    stack?.querySelector('.selected')?.scrollIntoView({ block: 'nearest' });
+  });
+
+  function pinAbove(pressed: SystemClient): void {
+    const all = frames.flatMap(({ members }) => members);
+    const above = all
+      .slice(0, all.indexOf(pressed))
+      .map((client) => [client.clientId, getSize(client)] as const);
+    // A card that is still open from an earlier selection must keep the button that is being pressed.
+    const own = getSize(pressed) === 'open' ? [[pressed.clientId, 'open'] as const] : [];
+    pinned = { pressedId: pressed.clientId, sizes: new Map([...above, ...own]) };
+  }
+
+  function formatDetail({ settings, consumption, transactionalId }: SystemClient): string {
+    if (settings === null) return t('client.external');
+    if (consumption) return consumption.lag ? t('lane.lag', { lag: consumption.lag }) : '';
+    return transactionalId === null ? t(`guarantee.${qualifyGuarantee(settings)}`) : '';
+  }
+
+  function formatAssignment({ groupId, memberClientId }: SystemClient): string {
+    const group = view.groups.find((each) => each.groupId === groupId);
+    if (group === undefined) return t('client.assignment.unknown');
+    const partitions = group.members.flatMap((member) =>
+      member.clientId === memberClientId ? member.partitions : [],
+    );
+    return t('client.assignment', {
+      count: partitions.length,
+      partition: abbreviateNamePrefix(partitions[0] ?? ''),
+    });
+  }
+
+  function listReceived({ consumption, topics: [topic] }: SystemClient) {
+    return (consumption?.records ?? []).map(({ key, value, partition, offset, isRedelivered }) => {
+      const batch = lanes
+        .find((lane) => lane.topic === topic && lane.partition === partition)
+        ?.batches.findLast(({ baseOffset, lastOffset }) => baseOffset <= offset && offset <= lastOffset);
+      return { key, value, status: isRedelivered ? ('duplicate' as const) : batch?.verdict };
+    });
+  }
+
+  /** A lane names the error of a rejected write, but a coordinator's error has no other place. */
+  function findFailure({ clientId }: SystemClient) {
+    const [latest] = view.links
+      .flatMap(({ from, message }) => (from === `client:${clientId}` && message) || [])
+      .sort((a, b) => b.seq - a.seq);
+    const isShownElsewhere = hasConnectors && (latest?.name === 'Produce' || !latest?.errorCode);
+    return latest && !isRoutine(latest) && !isShownElsewhere ? latest : undefined;
+  }
+</script>
+
+{#snippet card(client: SystemClient)}
+  {@const size = getSize(client)}
+  <li onpointerdown={({ pointerType }) => onSelect && pointerType === 'mouse' && pinAbove(client)}>
+    <ClientCard
+      {client}
+      node="client:{client.clientId}"
+      detail={formatDetail(client)}
+      isTransactional={client.transactionalId !== null}
+      isOneLine={size === 'line'}
+      isSelected={client === selected}
+      onSelect={onSelect && (() => onSelect(client))}
+    >
+      {@const failure = findFailure(client)}
+      {#if client.groupId !== null}
+        <p class="truncate">{formatAssignment(client)}</p>
+      {/if}
+      {#if client.consumption}
+        <p class="truncate faint">
+          {client.settings?.consumer?.isolation}
+          · {t('client.received', { count: client.consumption.receivedCount })}
+        </p>
+        <ReceivedRecords records={listReceived(client)} />
+      {/if}
+      {@render controls?.(client, size)}
+      {#if failure}
+        <p class="failure" style:color="var(--{getMessageColour(failure)})">{describeMessage(failure, t)}</p>
+      {/if}
+    </ClientCard>
+  </li>
+{/snippet}
+
+<div class="stack" role="presentation" bind:this={stack} onpointerleave={() => (pinned = null)}>
+  {#each frames as { key, members, isFramed } (key)}
+    <div class={['frame', { drawn: isFramed }]}>
+      {#if isFramed}
+        <p class="name mono truncate" title={key}>{key}</p>
+      {/if}
+      <ul>
+        {#each keyBy(members, ({ id }) => id) as [id, client] (id)}
+          {@render card(client)}
+        {/each}
+      </ul>
+    </div>
+  {/each}
+</div>
+
+<style>
+  .stack,
+  ul {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 6px;
+  }
+  .frame {
+    padding: 0 5px;
+    border: 1px dashed transparent;
+    border-radius: 11px;
+  }
+  .drawn {
+    padding-bottom: 5px;
+    border-color: var(--line-strong);
+  }
+  p {
+    font-size: var(--fs-dense);
+  }
+  p + .faint {
+    margin-top: -6px;
+  }
+  .name {
+    padding: 3px 2px;
+    color: var(--text-3);
+    font-size: 0.6875rem;
+  }
+  .failure {
+    font-weight: var(--fw-strong);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,155 @@
+<script lang="ts">
+  /** The layer of connectors above a system diagram. New messages travel along them, one after another. */
+  import { untrack } from 'svelte';
+  import type { SystemMessage, SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { imageCapture } from '../marks/image-capture.svelte.ts';
+  import { cutCurve, layoutCurves, toPath } from './connector-layout.ts';
+  import { type ConnectorLine, drawConnectors, STOPS } from './connector-marks.ts';
+  import { formatMessage, getMessageColour } from './message-labels.ts';
+  import { trackNodes } from './node-boxes.svelte.ts';
+
+  interface Props {
+    readonly root: HTMLElement;
+    readonly view: SystemView;
+    /** Changes whenever nodes may have been added, removed or reordered for another reason than a new view. */
+    readonly arrangement: unknown;
+    /** The nodes whose connectors are dark and labelled. */
+    readonly focus: ReadonlySet<SystemNode>;
+    /** A node to outline. */
+    readonly outlined: SystemNode | undefined;
+    readonly nowMs: number;
+    /** Whether new messages wait for those that are travelling. Otherwise they replace them, as on a story's next step. */
+    readonly isLive: boolean;
+  }
+
+  const TRAVEL_MS = 420;
+  const QUEUE_MAX = 5;
+  const KEYFRAMES = 12;
+
+  const { root, view, arrangement, focus, outlined, nowMs, isLive }: Props = $props();
+  const { t } = useText();
+  const nodes = trackNodes(
+    () => root,
+    () => [view, arrangement],
+  );
+  const links = $derived(
+    view.links.map((link) => (link.rate && link.rate.untilMs < nowMs ? { ...link, rate: null } : link)),
+  );
+  const { lines, labels } = $derived(drawConnectors(links, nodes.boxes, focus, t));
+  const outline = $derived(outlined && nodes.boxes[outlined]);
+  let queue: readonly SystemMessage[] = $state.raw([]);
+  const travelling = $derived(queue[0]);
+  let shownSeq = untrack(() => view.seq);
+
+  $effect(() => {
+    if (view.seq === shownSeq) return;
+    const waiting = isLive && view.seq > shownSeq ? untrack(() => queue) : [];
+    const added = view.messages.filter(({ seq }) => seq > shownSeq);
+    shownSeq = view.seq;
+    if (!matchMedia('(prefers-reduced-motion: reduce)').matches)
+      queue = [...waiting, ...added].slice(-QUEUE_MAX);
+  });
+
+  function travel(element: HTMLElement, message: SystemMessage): () => void {
+    const curve = layoutCurves([message], nodes.boxes)[0]?.curve;
+    const [share = 1] = STOPS[message.outcome] ?? [];
+    const frames = Array.from({ length: KEYFRAMES + 1 }, (_, index) => {
+      const { x = 0, y = 0 } = curve ? cutCurve(curve, (share * index) / KEYFRAMES)[3] : {};
+      return { opacity: 1, transform: `translate(${x}px, ${y}px)` };
+    });
+    const animation = element.animate(frames, { duration: curve ? TRAVEL_MS : 0, easing: 'ease-in-out' });
+    animation.onfinish = () => (queue = queue.filter((each) => each !== message));
+    return () => animation.cancel();
+  }
+
+  function drawEnd({ curve: [, , control, { x, y }], end }: ConnectorLine): string {
+    if (end === 'cross') return `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`;
+    if (end === 'bar') return `M${x} ${y - 7}v14m6 0v-14`;
+    const direction = Math.sign(control.x - x);
+    return end === 'arrow' ? `M${x + 2 * direction} ${y}l${6 * direction} -3v6z` : '';
+  }
+</script>
+
+<div class="layer" aria-hidden="true">
+  <svg aria-hidden="true">
+    {#each lines as line}
+      {@const colour = `var(--${line.colour})`}
+      <path
+        d={toPath(line.curve)}
+        style:stroke={colour}
+        stroke-dasharray={line.isDashed ? '5 4' : undefined}
+      />
+      <path class={line.end} d={drawEnd(line)} style:stroke={colour} style:fill={colour} />
+    {/each}
+    {#if outline && outline.bottom > outline.top}
+      {@const { left, right, top, bottom } = outline}
+      <rect x={left - 2} y={top - 2} width={right - left + 4} height={bottom - top + 4} rx="10" />
+    {/if}
+  </svg>
+  {#each labels as { x, y, lines: text, colour, seq }}
+    {#if imageCapture.isActive || !queue.some((message) => message.seq === seq)}
+      <div class="label" style:left="{x}px" style:top="{y}px" style:color="var(--{colour})">
+        {#each text as line}
+          <div class="truncate">{line}</div>
+        {/each}
+      </div>
+    {/if}
+  {/each}
+  {#if travelling}
+    {@const message = travelling}
+    {#key message}
+      <div
+        class="label travelling truncate"
+        style:color="var(--{getMessageColour(message)})"
+        {@attach (element) => untrack(() => travel(element, message))}
+      >
+        {formatMessage(message, t)}
+      </div>
+    {/key}
+  {/if}
+</div>
+
+<style>
+  .layer,
+  svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    overflow: hidden;
+    pointer-events: none;
+  }
+  path {
+    fill: none;
+    stroke-width: 2;
+  }
+  .cross,
+  .bar {
+    stroke-width: 3.2;
+  }
+  rect {
+    fill: none;
+    stroke: var(--accent-line);
+    stroke-width: 4;
+  }
+  .label {
+    position: absolute;
+    max-width: calc(var(--link-width) + 14px);
+    padding: 2px 6px;
+    border: var(--edge) solid;
+    border-radius: 10px;
+    background: var(--bg-2);
+    font-size: 11.5px;
+    font-weight: var(--fw-strong);
+    line-height: 14px;
+    text-align: center;
+    translate: -50%;
+  }
+  .travelling {
+    top: 0;
+    left: 0;
+    opacity: 0;
+    translate: -50% -50%;
+  }
+</style>

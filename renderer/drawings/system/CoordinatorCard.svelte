@@ -1,0 +1,75 @@
+<script lang="ts">
+  /** A coordinator's epoch or generation for one ID, its state, and the reasons for its latest changes. */
+  import type { Snippet } from 'svelte';
+  import type { SystemNode } from '#core/lab-api/views/system-views.ts';
+
+  interface Props {
+    readonly title: string;
+    readonly node?: SystemNode;
+    /** The ID, and details such as its PID and broker. */
+    readonly identity: readonly string[];
+    /** The epoch or generation, with its label. */
+    readonly counter: string;
+    readonly changes?: readonly string[];
+    /** Draws the counter at the size of text, for a card that is not the main one. */
+    readonly isMinor?: boolean;
+    /** The state, after the counter. */
+    readonly children?: Snippet;
+  }
+
+  const { title, node, identity, counter, changes = [], isMinor = false, children }: Props = $props();
+</script>
+
+<section class={{ minor: isMinor }} aria-label={node ? `${title}, ${identity[0]}` : title} data-node={node}>
+  <p class="title">
+    <b>{title}</b> <span class="mono truncate" title={identity.join(' · ')}>{identity.join(' · ')}</span>
+  </p>
+  <div class="state">
+    <b>{counter}</b>
+    {@render children?.()}
+    {#if changes.length > 0}
+      <ul>
+        {#each changes as change}
+          <li>{change}</li>
+        {/each}
+      </ul>
+    {/if}
+  </div>
+</section>
+
+<style>
+  section {
+    min-width: 0;
+    padding: 6px 10px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+    overflow-wrap: anywhere;
+  }
+  .title,
+  .state {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 14px;
+  }
+  .state {
+    min-height: 38px;
+  }
+  span,
+  ul {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  ul {
+    margin-left: auto;
+  }
+  .state > b {
+    font-size: var(--epoch-size, 1.5rem);
+    line-height: 1.15;
+  }
+  .minor .state {
+    --epoch-size: 1em;
+    min-height: 0;
+  }
+</style>

@@ -1,0 +1,137 @@
+<script lang="ts">
+  /** The coordinators' cards for some transactional IDs and a group. */
+  import type { Snippet } from 'svelte';
+  import { joinFirst } from '#core/base/join-first.ts';
+  import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type {
+    SystemClient,
+    SystemGroup,
+    SystemTransaction,
+    SystemView,
+  } from '#core/lab-api/views/system-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import StateGlyph from '../glyphs/StateGlyph.svelte';
+  import CoordinatorCard from './CoordinatorCard.svelte';
+  import { formatMember } from './message-labels.ts';
+
+  interface Props {
+    readonly view: SystemView;
+    /** The client whose ID and group are shown. */
+    readonly selected: SystemClient | undefined;
+    /** Another ID to show, because its open transaction blocks consumers. */
+    readonly blockingId: string | undefined;
+    readonly nowMs: number;
+    /** The controls of an open transaction. */
+    readonly controls?: Snippet<[SystemTransaction]> | undefined;
+  }
+
+  const NAMES_MAX = 6;
+
+  const { view, selected, blockingId, nowMs, controls }: Props = $props();
+  const { t } = useText();
+  const ownId = $derived(selected?.transactionalId ?? null);
+  const groupId = $derived(selected?.groupId ?? null);
+
+  function listBroker({ nodeId }: SystemGroup | SystemTransaction): string[] {
+    return view.brokers.length === 1 ? [] : [t('system.onBroker', { nodeId: nodeId ?? 'unknown' })];
+  }
+
+  function formatTimeLeft({ startedAtMs, timeoutMs }: SystemTransaction): string {
+    const seconds = Math.ceil((timeoutMs - Math.max(0, nowMs - startedAtMs)) / 1000);
+    const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+    return seconds > 0 ? t('system.timeLeft', { time }) : t('timeout.overdue');
+  }
+
+  function formatMembers(clientIds: readonly string[]): string {
+    return joinFirst(
+      clientIds.map((clientId) => formatMember(view, clientId)),
+      NAMES_MAX,
+    );
+  }
+
+  /** An open transaction needs the room, unless a zombie's epoch has to be explained. */
+  function listRises({ rises, state }: SystemTransaction): string[] {
+    const hasZombie = view.clients.some(
+      (each) => each.transactionalId === ownId && each.heldEpoch?.standing === 'replaced',
+    );
+    return (state === 'Ongoing' && !hasZombie ? [] : rises).map(({ epoch, cause, process }) =>
+      t('system.rise', {
+        epoch,
+        reason: t(`system.rise.${cause}`, { client: toProcessLabel(process) ?? '?' }),
+      }),
+    );
+  }
+
+  function listChanges({ rebalance }: SystemGroup): string[] {
+    if (rebalance === null) return [];
+    const { joined, left, moves } = rebalance;
+    return [
+      joined.length > 0 && t('system.joined', { members: formatMembers(joined) }),
+      left.length > 0 && t('system.left', { members: formatMembers(left) }),
+      moves[0] !== undefined &&
+        t('system.moved', {
+          count: moves.length,
+          partition: abbreviateNamePrefix(moves[0].partition),
+          from: formatMember(view, moves[0].from),
+          to: formatMember(view, moves[0].to),
+        }),
+    ].filter((change) => change !== false);
+  }
+</script>
+
+{#snippet transactionCard(id: string)}
+  {@const transaction = view.transactions.find(({ transactionalId }) => transactionalId === id)}
+  <CoordinatorCard
+    title={t('system.transactionCoordinator')}
+    node="transaction:{id}"
+    identity={transaction
+      ? [id, t('process.pid', { pid: transaction.producerId }), ...listBroker(transaction)]
+      : [id]}
+    counter={t('process.epoch', { epoch: transaction?.producerEpoch ?? t('process.noValue') })}
+    changes={transaction && id === ownId ? listRises(transaction) : []}
+    isMinor={id !== ownId}
+  >
+    {#if transaction === undefined}
+      <span class="faint">{t('system.noState')}</span>
+    {:else}
+      <span title={t('system.stateHint')}><StateGlyph state={transaction.state} /></span>
+      {#if transaction.state === 'Ongoing'}
+        <span
+          class="faint"
+          role="timer"
+          title="transaction.timeout.ms={transaction.timeoutMs}. {t('timeout.hint')}"
+          >{formatTimeLeft(transaction)}</span
+        >
+        {@render controls?.(transaction)}
+      {/if}
+    {/if}
+  </CoordinatorCard>
+{/snippet}
+
+{#if ownId !== null}
+  {@render transactionCard(ownId)}
+{/if}
+{#if groupId !== null}
+  {@const group = view.groups.find((each) => each.groupId === groupId)}
+  <CoordinatorCard
+    title={t('system.groupCoordinator')}
+    node="group:{groupId}"
+    identity={group ? [groupId, group.state, ...listBroker(group)] : [groupId]}
+    counter={t('system.generation', { generation: group?.generation ?? 'unknown' })}
+    changes={group ? listChanges(group) : []}
+    isMinor={ownId !== null || typeof group?.generation !== 'number'}
+  >
+    <span>
+      {group
+        ? t('system.members', {
+            count: group.members.length,
+            members: formatMembers(group.members.map(({ clientId }) => clientId).sort()),
+          })
+        : t('system.noState')}
+    </span>
+  </CoordinatorCard>
+{/if}
+{#if blockingId !== undefined && blockingId !== ownId}
+  {@render transactionCard(blockingId)}
+{/if}

@@ -1,0 +1,56 @@
+<script lang="ts">
+  /** The last few records that a consumer received, each with its transaction status if a lane still has it. */
+  import type { RecordStatus } from '#core/inspect/views/log-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Glyph from '../glyphs/Glyph.svelte';
+  import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+
+  interface Props {
+    /** Oldest first. */
+    readonly records: readonly {
+      readonly key: string | null;
+      readonly value: string | null;
+      readonly status: RecordStatus | undefined;
+    }[];
+  }
+
+  const SHOWN_MAX = 3;
+
+  const { records }: Props = $props();
+  const { t } = useText();
+</script>
+
+<ul>
+  {#each records.slice(-SHOWN_MAX) as { key, value, status }}
+    <li
+      title="{key} = {value}"
+      style:color="var(--{GLYPH_COLOURS[status ?? 'plain']})"
+      style:background="var(--{GLYPH_BACKGROUNDS[status ?? 'plain']})"
+    >
+      {#if status && status !== 'plain'}
+        <Glyph name={status} size={10} /><span class="sr-only">{t(`glyph.${status}`)}</span>
+      {/if}
+      <span class="truncate">{key ?? value ?? 'null'}</span>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: flex;
+    gap: 3px;
+    height: 26px;
+  }
+  li {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: 3px;
+    min-width: 0;
+    padding-inline: 6px;
+    border: 1px solid;
+    border-radius: var(--r-1);
+    font-size: var(--fs-dense);
+    font-weight: var(--fw-strong);
+  }
+</style>

@@ -1,0 +1,269 @@
+<script lang="ts">
+  /**
+   * The system view: producers, the broker and consumers in three columns, joined by connectors. It draws plain data and needs only
+   * the translator; the sandbox adds its controls. It fills a flex parent.
+   */
+  import type { Snippet } from 'svelte';
+  import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+  import type {
+    SystemClient,
+    SystemNode,
+    SystemTransaction,
+    SystemView,
+  } from '#core/lab-api/views/system-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
+  import ClientStack from './ClientStack.svelte';
+  import Connectors from './Connectors.svelte';
+  import Coordinators from './Coordinators.svelte';
+  import IsolationCard from './IsolationCard.svelte';
+  import { describeLink } from './message-labels.ts';
+  import { type CardSize, sizeCards } from './system-focus.ts';
+  import TopicSection from './TopicSection.svelte';
+
+  type Column = 'producers' | 'broker' | 'consumers';
+
+  interface Props {
+    readonly view: SystemView;
+    readonly lanes: readonly LaneView[];
+    /** The client whose card, coordinators and topics are open. */
+    readonly clientId: string | undefined;
+    /** Topics that are open in addition to that client's. */
+    readonly openTopics: readonly string[];
+    /** The time of the view (epoch ms). It is read only while a countdown or a rate is shown. */
+    readonly nowMs: number;
+    /** Another transactional ID to show, because its open transaction blocks consumers. */
+    readonly blockingId?: string | undefined;
+    /** A node to outline, because the pointer is on a phrase about it. */
+    readonly outlined?: SystemNode | undefined;
+    readonly lane: Snippet<[LaneView]>;
+    /** Without these, the diagram is a picture and leaves out an empty column. */
+    readonly controls?: {
+      readonly column: Snippet<[Column]>;
+      readonly placeholder: Snippet<[Column]>;
+      readonly client: Snippet<[SystemClient, CardSize]>;
+      readonly transaction: Snippet<[SystemTransaction]>;
+      readonly topic: Snippet<[string]>;
+      readonly onSelectClient: (client: SystemClient) => void;
+      readonly onOpenTopic: (name: string) => void;
+    };
+  }
+
+  /** Below these widths the columns are stacked, without connectors. Cards with buttons need more room. */
+  const WIDTH_MIN = { picture: 860, withControls: 1000 };
+
+  const { view, lanes, clientId, openTopics, nowMs, blockingId, outlined, lane, controls }: Props = $props();
+  const { t } = useText();
+  let root: HTMLElement | undefined = $state();
+  let width = $state(WIDTH_MIN.withControls);
+  const isStacked = $derived(width < WIDTH_MIN[controls ? 'withControls' : 'picture']);
+  const selected = $derived(view.clients.find((client) => client.clientId === clientId));
+  const selectedId = $derived(selected?.clientId);
+  /** The topics that the user opened or closed and the partitions that they chose, until another client is selected. */
+  let choices = $derived.by(() => {
+    void selectedId;
+    return new Map<string, { readonly isOpen: boolean; readonly partition?: number }>();
+  });
+  const ownTopics = $derived(selected?.topics ?? []);
+  const topics = $derived([
+    ...ownTopics.flatMap((name) => view.topics.find((topic) => topic.name === name) ?? []),
+    ...view.topics.filter(({ name }) => !ownTopics.includes(name)),
+  ]);
+  const isOpen = (name: string) =>
+    choices.get(name)?.isOpen ?? (ownTopics.includes(name) || openTopics.includes(name));
+  const listLanes = (name: string | undefined) => lanes.filter(({ topic }) => topic === name);
+  const producers = $derived(view.clients.filter(({ role }) => role !== 'consumer'));
+  const consumers = $derived(view.clients.filter(({ role }) => role === 'consumer'));
+  /** The last open topic, if no consumer reads it and the lab's own two have read all its partitions. */
+  const unread = $derived.by(() => {
+    const topic = topics.findLast(({ name }) => isOpen(name));
+    const observed = listLanes(topic?.name).filter((each) => each.consumers.length > 0);
+    if (topic?.partitionCount !== observed.length) return undefined;
+    return consumers.some((client) => client.topics.includes(topic.name)) ? undefined : topic.name;
+  });
+  const focus = $derived(
+    new Set<SystemNode>([
+      ...[...sizeCards(view, selected).keys()].map((id) => `client:${id}` as const),
+      `transaction:${selected?.transactionalId}`,
+    ]),
+  );
+
+  function choose(name: string, choice: { readonly isOpen: boolean; readonly partition?: number }): void {
+    choices = new Map(choices).set(name, choice);
+    if (choice.isOpen) controls?.onOpenTopic(name);
+  }
+</script>
+
+{#snippet clientColumn(column: 'producers' | 'consumers', clients: readonly SystemClient[], preview?: string)}
+  {#if controls || clients.length > 0 || preview !== undefined}
+    <section class={column} aria-label={t(`system.${column}`)}>
+      <header><b class="space">{t(`system.${column}`)}</b>{@render controls?.column(column)}</header>
+      <div data-scroller>
+        <ClientStack
+          {view}
+          {lanes}
+          {clients}
+          {selected}
+          hasConnectors={!isStacked}
+          onSelect={controls?.onSelectClient}
+          controls={controls?.client}
+        />
+        {#if preview !== undefined}
+          <div class="list preview">
+            <p class="faint">{t('system.preview', { topic: preview })}</p>
+            <IsolationCard isolation="read_committed" lanes={listLanes(preview)} />
+            <IsolationCard isolation="read_uncommitted" lanes={listLanes(preview)} />
+          </div>
+        {:else if clients.length === 0}
+          {@render controls?.placeholder(column)}
+        {/if}
+      </div>
+    </section>
+  {/if}
+{/snippet}
+
+<div
+  class={['system', { stacked: isStacked, narrow: width < 560, picture: !controls }]}
+  data-keeps-width
+  bind:this={root}
+  bind:offsetWidth={width}
+>
+  {@render clientColumn('producers', producers)}
+  <section class="broker" aria-label={t('system.broker', { count: view.brokers.length })}>
+    <header data-node="broker:">
+      <b>{t('system.broker', { count: view.brokers.length })}</b>
+      <span class="space down">
+        {view.brokers
+          .flatMap((broker) => (broker.state === 'running' ? [] : t('status.brokerAbsent', broker)))
+          .join(' ')}
+      </span>
+      {@render controls?.column('broker')}
+    </header>
+    <div data-scroller>
+      <div class="list">
+        <Coordinators {view} {selected} {blockingId} {nowMs} controls={controls?.transaction} />
+        {#each keyBy(topics, ({ name }) => name) as [key, topic] (key)}
+          <TopicSection
+            {view}
+            {topic}
+            lanes={listLanes(topic.name)}
+            isOpen={isOpen(topic.name)}
+            client={selected && `client:${selected.clientId}`}
+            chosen={choices.get(topic.name)?.partition}
+            onChoose={(partition) => choose(topic.name, { isOpen: true, partition })}
+            onToggle={() => choose(topic.name, { isOpen: !isOpen(topic.name) })}
+            {lane}
+            controls={controls?.topic}
+          />
+        {:else}
+          {@render controls?.placeholder('broker')}
+        {/each}
+      </div>
+    </div>
+  </section>
+  {@render clientColumn('consumers', consumers, unread)}
+  {#if root && !isStacked}
+    <Connectors
+      {root}
+      {view}
+      arrangement={[lanes, choices, openTopics, blockingId]}
+      {focus}
+      {outlined}
+      {nowMs}
+      isLive={controls !== undefined}
+    />
+  {/if}
+  <ul class="sr-only" aria-label={t('system.links')}>
+    {#each view.links.filter(({ from, to }) => focus.has(from) || focus.has(to)) as link}
+      <li>{describeLink(link, view, t)}</li>
+    {/each}
+  </ul>
+</div>
+
+<style>
+  .system {
+    --link-width: 84px;
+    position: relative;
+    display: flex;
+    flex: 1 1 auto;
+    min-height: 0;
+    padding: 6px;
+  }
+  section {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+  }
+  .producers {
+    flex: 0 0 17.5rem;
+    margin-right: var(--link-width);
+  }
+  .consumers {
+    flex: 0 0 13.5rem;
+    margin-left: calc(var(--link-width) - 20px);
+  }
+  .picture .producers {
+    flex-basis: 14rem;
+  }
+  .picture .consumers {
+    flex-basis: 11.5rem;
+  }
+  .broker {
+    flex: 1;
+    border: 1px solid var(--line-strong);
+    border-radius: 11px;
+    background: var(--bg-1);
+  }
+  header {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px;
+    min-height: 34px;
+    padding: 4px 8px;
+  }
+  header b {
+    font-size: var(--fs-read);
+  }
+  .down {
+    padding-left: 6px;
+    color: var(--status-aborted);
+  }
+  [data-scroller] {
+    position: relative;
+    flex: 1 1 auto;
+    min-height: 0;
+    overflow: hidden auto;
+  }
+  .list {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 6px;
+    padding: 0 8px 8px;
+  }
+  .preview {
+    padding-top: 6px;
+    overflow-wrap: anywhere;
+  }
+  .stacked {
+    display: grid;
+    flex: none;
+    grid-template: "producers broker" auto "consumers broker" 1fr / 17.5rem minmax(0, 1fr);
+    gap: 8px;
+  }
+  .narrow {
+    grid-template: "producers" "broker" "consumers" / minmax(0, 1fr);
+  }
+  .stacked .producers {
+    grid-area: producers;
+    margin: 0;
+  }
+  .stacked .broker {
+    grid-area: broker;
+  }
+  .stacked .consumers {
+    grid-area: consumers;
+    margin: 0;
+  }
+</style>

@@ -1,0 +1,192 @@
+<script lang="ts">
+  /** A topic in one line or, when it is open, with its partitions. Of many partitions, one is drawn and each has a tile. */
+  import type { Snippet } from 'svelte';
+  import { partitionName } from '#core/base/topic-partition.ts';
+  import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+  import type { SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
+  import Glyph from '../glyphs/Glyph.svelte';
+
+  interface Props {
+    readonly view: SystemView;
+    readonly topic: SystemView['topics'][number];
+    readonly lanes: readonly LaneView[];
+    readonly isOpen: boolean;
+    /** The selected client, whose partitions are emphasised. */
+    readonly client: SystemNode | undefined;
+    /** The partition that the user chose among many. */
+    readonly chosen: number | undefined;
+    readonly onChoose: (partition: number) => void;
+    readonly onToggle: () => void;
+    readonly lane: Snippet<[LaneView]>;
+    readonly controls?: Snippet<[string]> | undefined;
+  }
+
+  const LANES_MAX = 4;
+
+  const {
+    view,
+    topic,
+    lanes,
+    isOpen,
+    client,
+    chosen,
+    onChoose,
+    onToggle,
+    lane: drawLane,
+    controls,
+  }: Props = $props();
+  const { t } = useText();
+  const hasTiles = $derived(isOpen && lanes.length > LANES_MAX);
+  const isBlocked = (lane: LaneView): boolean => lane.lastStableOffset < lane.highWatermark;
+  const toNode = (lane: LaneView): SystemNode => `partition:${partitionName(lane)}`;
+  /** The position of the selected client's latest message on each of its partitions. */
+  const linked = $derived(
+    new Map(
+      view.links
+        .filter(({ from, to, kind }) => (from === client || to === client) && kind !== 'revoked')
+        .map(({ from, to, message }) => [from === client ? to : from, message?.seq ?? 0]),
+    ),
+  );
+  const drawn = $derived.by(() => {
+    if (!hasTiles) return isOpen ? lanes : [];
+    // Under load, the latest partition changes too quickly to follow.
+    const rank = (lane: LaneView) =>
+      view.messages.length > 0 ? (linked.get(toNode(lane)) ?? 0) + Number(isBlocked(lane)) : 0;
+    const ranked = lanes.toSorted(
+      (a, b) => rank(b) - rank(a) || Math.sign(b.logEndOffset) - Math.sign(a.logEndOffset),
+    );
+    return [lanes.find(({ partition }) => partition === chosen) ?? (ranked[0] as LaneView)];
+  });
+
+  function formatOffsets(lane: LaneView): string {
+    const { lastStableOffset: lso, highWatermark: hw, logEndOffset: leo } = lane;
+    return t('lane.name', { partition: partitionName(lane), lso, hw, leo });
+  }
+</script>
+
+<section aria-label={t('system.topic', { name: topic.name })}>
+  <div data-node="topic:{topic.name}">
+    <header>
+      <button type="button" class="truncate" aria-expanded={isOpen} onclick={onToggle}>
+        <svg viewBox="0 0 8 8" aria-hidden="true"><path d={isOpen ? 'M0 2h8L4 7z' : 'M2 0v8l5-4z'} /></svg>
+        {t('system.partitions', { name: topic.name, count: topic.partitionCount })}
+      </button>
+      {#if !isOpen && lanes.some(isBlocked)}
+        <span class="blocked"><Glyph name="open" size={10} /> {t('process.transactionOpen')}</span>
+      {/if}
+      {#if isOpen}
+        {@render controls?.(topic.name)}
+      {/if}
+    </header>
+    {#if hasTiles}
+      <div class="tiles">
+        {#each keyBy(lanes, partitionName) as [key, lane] (key)}
+          <button
+            type="button"
+            class={{ linked: linked.has(toNode(lane)), filled: lane.logEndOffset > 0 }}
+            aria-label={formatOffsets(lane)}
+            title={formatOffsets(lane)}
+            aria-pressed={drawn.includes(lane)}
+            onclick={() => onChoose(lane.partition)}
+          >
+            {#if isBlocked(lane)}
+              <Glyph name="open" size={9} />
+            {/if}
+            {lane.partition}
+          </button>
+        {/each}
+      </div>
+    {/if}
+  </div>
+  {#each keyBy(drawn, partitionName) as [key, lane] (key)}
+    <div
+      class={['partition', { empty: lane.logEndOffset === 0 && lane.rejectedWrites.length === 0 }]}
+      data-node={toNode(lane)}
+    >
+      <p title={formatOffsets(lane)}>
+        <b class="truncate">{partitionName(lane)}</b>
+        {#if lane.replication}
+          {@const { leader } = lane.replication}
+          <span class="faint">{leader < 0 ? t('lane.offline') : t('system.leader', { leader })}</span>
+        {/if}
+      </p>
+      {@render drawLane(lane)}
+    </div>
+  {/each}
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  header,
+  p {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    white-space: nowrap;
+  }
+  header button {
+    flex: 1;
+    min-height: var(--hit-min);
+    padding: 0 4px;
+    outline-offset: -2px;
+    color: var(--text-2);
+    text-align: left;
+  }
+  svg {
+    width: 8px;
+    height: 8px;
+    margin-right: 2px;
+    fill: currentColor;
+  }
+  span {
+    font-size: var(--fs-dense);
+  }
+  .blocked {
+    color: var(--status-open);
+  }
+  .tiles {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(40px, 1fr));
+    gap: 3px;
+    margin-bottom: 6px;
+  }
+  .tiles button {
+    min-height: var(--hit-min);
+    padding: 0;
+    border: 1px dashed var(--line-strong);
+    border-radius: var(--r-1);
+    outline-offset: -2px;
+    color: var(--text-3);
+  }
+  .tiles .filled {
+    border-style: solid;
+    background: var(--bg-2);
+  }
+  .tiles .linked {
+    border-color: var(--text-2);
+    color: var(--text-1);
+    font-weight: var(--fw-strong);
+  }
+  .tiles [aria-pressed="true"] {
+    border-color: var(--accent);
+    background: var(--accent-tint);
+  }
+  .partition {
+    padding: 5px 10px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+  }
+  .partition + .partition {
+    margin-top: 6px;
+  }
+  .empty {
+    display: grid;
+    grid-template-columns: minmax(0, max-content) minmax(96px, 1fr);
+  }
+</style>

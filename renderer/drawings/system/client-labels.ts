@@ -1,0 +1,68 @@
+/** The names, statuses and epoch comparisons on clients' cards. */
+import { isExternalProcess, toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { ClientStatus, ClientSummary } from '#core/lab-api/views/client-views.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
+import type { GlyphName } from '../glyphs/glyph-name.ts';
+
+const STATUS_GLYPHS: Readonly<Record<ClientStatus, GlyphName>> = {
+  notStarted: 'notStarted',
+  starting: 'starting',
+  running: 'running',
+  inTransaction: 'open',
+  mustAbort: 'aborted',
+  paused: 'paused',
+  timedOut: 'rejected',
+  zombie: 'fenced',
+  fenced: 'fenced',
+  failed: 'fails',
+  killed: 'fails',
+  exited: 'dead',
+  stopped: 'notStarted',
+  connected: 'running',
+  disconnected: 'dead',
+};
+const ABSENT_STATUSES: readonly ClientStatus[] = [
+  'notStarted',
+  'killed',
+  'exited',
+  'stopped',
+  'disconnected',
+];
+
+/** Returns a name such as `Producer A`, or an external client's client.id. */
+export function formatClientName({ id, role }: ClientSummary, t: Translate): string {
+  return t('story.subject', {
+    role: (!isExternalProcess(id) && role) || 'external',
+    client: toProcessLabel(id),
+  });
+}
+
+/** Returns the glyph and label of a client's status. */
+export function describeStatus(
+  { status }: Pick<ClientSummary, 'status'>,
+  t: Translate,
+): { readonly glyph: GlyphName; readonly label: string } {
+  return { glyph: STATUS_GLYPHS[status], label: t(`client.status.${status}`) };
+}
+
+/** Returns true if a client is not running or, for an external one, has no connection. */
+export function isAbsent({ status }: ClientSummary): boolean {
+  return ABSENT_STATUSES.includes(status);
+}
+
+/** Returns whether the coordinator accepts a client's epoch. An absent client holds none. */
+export function classifyEpoch(client: ClientSummary): 'current' | 'stale' | 'unknown' {
+  const standing = client.heldEpoch?.standing ?? 'unknown';
+  if (isAbsent(client) || standing === 'unknown' || standing === 'renewing') return 'unknown';
+  return standing === 'current' ? 'current' : 'stale';
+}
+
+/** Returns a comparison with the coordinator's epoch, such as `older than 2`. Empty if the client has no epoch. */
+export function formatEpochComparison(client: ClientSummary, t: Translate): string {
+  if (client.heldEpoch === null) return '';
+  const { standing, epoch, coordinatorEpoch } = client.heldEpoch;
+  if (coordinatorEpoch === null || standing === 'unknown') return t('client.epoch.unknown');
+  if (standing === 'current') return t(isAbsent(client) ? 'client.epoch.last' : 'client.epoch.current');
+  if (standing === 'renewing' && !isAbsent(client)) return t('client.epoch.renewing', { coordinatorEpoch });
+  return t(epoch < coordinatorEpoch ? 'client.epoch.older' : 'client.epoch.otherPid', { coordinatorEpoch });
+}

@@ -1,0 +1,138 @@
+/** Chooses the links of a system view that are drawn, and converts them to lines and labels. */
+import { groupBy } from '#core/base/group-by.ts';
+import type { MessageOutcome, SystemLink, SystemNode } from '#core/lab-api/views/system-views.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
+import {
+  type Boxes,
+  type Curve,
+  cutCurve,
+  layoutCurves,
+  type Point,
+  resolveNode,
+  reverseCurve,
+  stackLabels,
+} from './connector-layout.ts';
+import { formatMessage, formatOutcome, formatRate, getMessageColour, isRoutine } from './message-labels.ts';
+
+/** A drawn connector. `colour` is a token. */
+export interface ConnectorLine {
+  readonly curve: Curve;
+  readonly colour: string;
+  readonly end: 'arrow' | 'cross' | 'bar' | 'none';
+  readonly isDashed: boolean;
+}
+
+/** A label, positioned by the middle of its top edge. */
+export interface ConnectorLabel extends Point {
+  readonly lines: readonly string[];
+  readonly colour: string;
+  readonly height: number;
+  /** The position of its message, if it has one. */
+  readonly seq?: number | undefined;
+}
+
+/** With more connectors than this, those of the other clients are left out. */
+const LINES_MAX = 10;
+const LINE_HEIGHT = 14;
+const LABEL_PADDING = 7;
+/** The distance between a line and its label or its response. */
+const CLEARANCE = 11;
+/** A steeper connector has room for its label on the line. */
+const FLAT_RISE_MAX = 70;
+
+/** The share of its connector that a message covers if it does not arrive, and the mark at which it stops. */
+export const STOPS: { readonly [Outcome in MessageOutcome]?: readonly [number, ConnectorLine['end']] } = {
+  rejected: [0.93, 'cross'],
+  lost: [0.5, 'cross'],
+  held: [0.5, 'bar'],
+};
+
+/**
+ * Returns the marks of the visible links.
+ * @param focus The nodes whose links are dark and labelled.
+ */
+export function drawConnectors(
+  links: readonly SystemLink[],
+  boxes: Boxes,
+  focus: ReadonlySet<SystemNode>,
+  t: Translate,
+): { readonly lines: readonly ConnectorLine[]; readonly labels: readonly ConnectorLabel[] } {
+  const isFocused = ({ from, to, message }: SystemLink) =>
+    focus.has(from) || focus.has(to) || message?.outcome === 'held' || message?.outcome === 'responseHeld';
+  const merged = mergeLinks(links, boxes);
+  const all = layoutCurves(merged, boxes);
+  const placed = all.length > LINES_MAX ? layoutCurves(merged.filter(isFocused), boxes) : all;
+  const focused = placed.filter(({ route }) => isFocused(route));
+  const lastSeq = Math.max(...links.filter(isFocused).map(({ message }) => message?.seq ?? 0));
+  const lastMarker = focused.findLast(({ route }) => route.kind === 'marker')?.route;
+  const marks = focused.map(({ route, curve }) =>
+    drawLink(route, curve, route.message?.seq === lastSeq || route === lastMarker, t),
+  );
+  const faint = placed
+    .filter(({ route }) => !isFocused(route) && route.kind !== 'revoked')
+    .map(({ route, curve }) => ({ ...drawLine(route, curve), colour: 'line-strong' }));
+  return {
+    lines: [...faint, ...marks.flatMap(({ lines }) => lines)],
+    labels: stackLabels(
+      marks.flatMap(({ labels }) => labels),
+      boxes['broker:']?.left ?? 0,
+    ),
+  };
+}
+
+/** Joins the links to partitions that are drawn only as their topic. */
+function mergeLinks(links: readonly SystemLink[], boxes: Boxes): SystemLink[] {
+  const groups = groupBy(links, ({ from, to }) => `${resolveNode(from, boxes)}\n${resolveNode(to, boxes)}`);
+  const rank = ({ kind, message }: SystemLink) => (kind === 'revoked' ? -1 : (message?.seq ?? 0));
+  return [...groups.values()].map((group) => {
+    const latest = group.reduce((a, b) => (rank(b) > rank(a) ? b : a));
+    const perSecond = group.reduce((sum, { rate }) => sum + (rate?.perSecond ?? 0), 0);
+    const rate = group.find((link) => link.rate)?.rate ?? null;
+    return { ...latest, rate: rate && { ...rate, perSecond } };
+  });
+}
+
+function drawLine({ kind, message }: SystemLink, curve: Curve): ConnectorLine {
+  if (kind === 'revoked') return { curve, colour: 'text-3', end: 'none', isDashed: true };
+  const [share, end] = (message && STOPS[message.outcome]) ?? [1, 'arrow'];
+  const colour = message ? getMessageColour(message) : 'text-2';
+  return { curve: cutCurve(curve, share), colour, end, isDashed: message?.outcome === 'lost' };
+}
+
+function drawLink(link: SystemLink, curve: Curve, isLatest: boolean, t: Translate) {
+  const { message } = link;
+  const line = drawLine(link, curve);
+  const { x, y } = cutCurve(curve, 0.5)[3];
+  const text = listLabelLines(link, isLatest, t);
+  const height = text.length * LINE_HEIGHT + LABEL_PADDING;
+  const response = [message?.outcome, message?.previousOutcome].find(
+    (outcome) => outcome === 'responseLost' || outcome === 'responseHeld',
+  );
+  const stopsMidway = response !== undefined || message?.outcome === 'lost' || message?.outcome === 'held';
+  const isAbove = stopsMidway || Math.abs(curve[3].y - curve[0].y) < FLAT_RISE_MAX;
+  const top = isAbove ? y - height - CLEARANCE : y - height / 2;
+  const labels: ConnectorLabel[] =
+    text.length > 0 ? [{ x, y: top, height, lines: text, colour: line.colour, seq: message?.seq }] : [];
+  if (message === null || response === undefined) return { lines: [line], labels };
+  const isLost = response === 'responseLost';
+  const colour = isLost ? 'status-aborted' : 'status-open';
+  const back = cutCurve(reverseCurve(curve, 2 * CLEARANCE), 0.5);
+  const lines = [formatOutcome(message, t, response)];
+  return {
+    lines: [line, { curve: back, colour, end: isLost ? 'cross' : 'bar', isDashed: true } as const],
+    labels: [...labels, { x, y: y + 3 * CLEARANCE, height: LINE_HEIGHT + LABEL_PADDING, lines, colour }],
+  };
+}
+
+function listLabelLines({ kind, message, rate }: SystemLink, isLatest: boolean, t: Translate): string[] {
+  if (kind === 'revoked') return [t('message.revoked')];
+  if (message === null || isRoutine(message)) {
+    if (rate) return [formatRate(rate, t)];
+    return message && (isLatest || kind === 'request') ? [formatMessage(message, t)] : [];
+  }
+  return [
+    formatMessage(message, t),
+    ...(message.previousOutcome ? [t('message.retry')] : []),
+    ...(message.outcome.startsWith('response') ? [] : [formatOutcome(message, t)]),
+  ];
+}

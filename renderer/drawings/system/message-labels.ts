@@ -1,0 +1,82 @@
+/** The text and colour of the messages and links in a system view. */
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type {
+  MessageOutcome,
+  SystemLink,
+  SystemMessage,
+  SystemNode,
+  SystemView,
+} from '#core/lab-api/views/system-views.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
+import { getErrorName } from '../error-labels.ts';
+import { formatClientName } from './client-labels.ts';
+
+const OUTCOME_COLOURS: Readonly<Record<MessageOutcome, string>> = {
+  sent: 'text-2',
+  delivered: 'text-2',
+  rejected: 'status-rejected',
+  held: 'status-open',
+  lost: 'status-aborted',
+  responseHeld: 'text-2',
+  responseLost: 'text-2',
+  duplicated: 'status-duplicate',
+  deduplicated: 'status-committed',
+};
+
+/** Returns the colour token of a message. */
+export function getMessageColour({ name, outcome }: SystemMessage): string {
+  if (name === 'COMMIT') return 'status-committed';
+  return name === 'ABORT' ? 'status-aborted' : OUTCOME_COLOURS[outcome];
+}
+
+/** Returns true if a message is a first attempt that has met no fault or error. */
+export function isRoutine({ outcome, previousOutcome }: SystemMessage): boolean {
+  return (outcome === 'sent' || outcome === 'delivered') && previousOutcome === undefined;
+}
+
+/** Returns the contents of a message, such as `o-2 +3, e0` or `EndTxn, e0`. */
+export function formatMessage({ name, key, recordCount, epoch }: SystemMessage, t: Translate): string {
+  const suffix = epoch === undefined ? '' : `, e${epoch}`;
+  if (recordCount === undefined) return name + suffix;
+  if (!key) return t('message.records', { count: recordCount }) + suffix;
+  return `${key}${recordCount > 1 ? ` +${recordCount - 1}` : ''}${suffix}`;
+}
+
+/** Returns the outcome of a message, or by default of its own attempt. */
+export function formatOutcome({ name, outcome: own }: SystemMessage, t: Translate, outcome = own): string {
+  return t(`message.outcome.${outcome}`, { name });
+}
+
+/** Returns a message and everything that happened to it, such as `o-1: ACK lost, sent again, stored twice`. */
+export function describeMessage(message: SystemMessage, t: Translate): string {
+  const { previousOutcome, errorCode } = message;
+  const retry = previousOutcome ? [formatOutcome(message, t, previousOutcome), t('message.retry')] : [];
+  const error = errorCode ? [getErrorName(errorCode) || errorCode] : [];
+  return `${formatMessage(message, t)}: ${[...retry, formatOutcome(message, t), ...error].join(', ')}`;
+}
+
+/** Returns the traffic of a link, with two significant digits. */
+export function formatRate({ perSecond, unit }: NonNullable<SystemLink['rate']>, t: Translate): string {
+  return t(`message.rate.${unit}`, { rate: Number(perSecond.toPrecision(2)) });
+}
+
+/** Returns the short name of a group member: its process label, or else its client.id. */
+export function formatMember({ clients }: SystemView, clientId: string): string {
+  const client = clients.find(({ memberClientId }) => memberClientId === clientId);
+  return client ? toProcessLabel(client.id) : clientId;
+}
+
+/** Returns the text alternative of a link. */
+export function describeLink(
+  { from, to, kind, message }: SystemLink,
+  view: SystemView,
+  t: Translate,
+): string {
+  const formatNode = (node: SystemNode): string => {
+    const client = view.clients.find(({ clientId }) => node === `client:${clientId}`);
+    const [type = '', ...name] = node.split(':');
+    return client ? formatClientName(client, t) : t('system.node', { type, name: name.join(':') });
+  };
+  const detail = kind === 'revoked' ? t('message.revoked') : message && describeMessage(message, t);
+  return `${formatNode(from)} → ${formatNode(to)}${detail ? ` (${detail})` : ''}`;
+}

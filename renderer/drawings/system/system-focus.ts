@@ -1,0 +1,52 @@
+/** Derives what a system view shows in detail from the selected client. */
+import { groupBy } from '#core/base/group-by.ts';
+import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
+
+/** `open` has all controls, `summary` the epoch or the received records and the main controls, and `line` only a header. */
+export type CardSize = 'open' | 'summary' | 'line';
+
+/** The number of cards in a column that are summarised beside the selected one. */
+const SUMMARIES_MAX = 2;
+
+/** Returns the property that a client shares with the others in its frame, or an empty string if it has no frame. */
+function formatFrame({ transactionalId, groupId }: SystemClient): string {
+  if (transactionalId !== null) return `transactional.id = ${transactionalId}`;
+  return groupId === null ? '' : `group.id = ${groupId}`;
+}
+
+/** Groups the instances of each transactional ID and the members of each group, in order of first appearance. */
+export function listFrames(clients: readonly SystemClient[]) {
+  return [...groupBy(clients, (client) => formatFrame(client) || client.id)].map(([key, members]) => ({
+    key,
+    members,
+    isFramed: members.some(formatFrame),
+  }));
+}
+
+/**
+ * Returns the size of each card that is more than a line, by client.id: the selected one, the other instances or members beside it,
+ * and the consumers of its topics.
+ */
+export function sizeCards(
+  { clients }: SystemView,
+  selected: SystemClient | undefined,
+): Map<string, CardSize> {
+  if (selected === undefined) return new Map();
+  const others = clients.filter((client) => client !== selected);
+  const twins = others.filter(
+    (client) =>
+      (client.groupId !== null && client.groupId === selected.groupId) ||
+      (client.transactionalId !== null && client.transactionalId === selected.transactionalId),
+  );
+  const readers = others.filter(
+    ({ role, topics }) =>
+      role === 'consumer' &&
+      selected.role !== 'consumer' &&
+      topics.some((topic) => selected.topics.includes(topic)),
+  );
+  const summarised = [...twins.slice(-SUMMARIES_MAX), ...readers.slice(0, SUMMARIES_MAX)];
+  return new Map([
+    ...summarised.map(({ clientId }): [string, CardSize] => [clientId, 'summary']),
+    [selected.clientId, 'open'],
+  ]);
+}

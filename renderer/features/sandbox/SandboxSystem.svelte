@@ -1,0 +1,132 @@
+<script lang="ts">
+  /** The system view of the sandbox, with its controls. */
+  import Plus from '@lucide/svelte/icons/plus';
+  import Sliders from '@lucide/svelte/icons/sliders-horizontal';
+  import { parsePartitionName } from '#core/base/topic-partition.ts';
+  import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
+  import type { SystemClient, SystemTransaction } from '#core/lab-api/views/system-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import SystemDiagram from '../../drawings/system/SystemDiagram.svelte';
+  import type { CardSize } from '../../drawings/system/system-focus.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import BrokerControls from '../faults/BrokerControls.svelte';
+  import Lanes from '../processes/Lanes.svelte';
+  import AddClient from './clients/AddClient.svelte';
+  import ClientControls from './clients/ClientControls.svelte';
+  import RecipeList from './recipes/RecipeList.svelte';
+  import { useSandbox } from './sandbox-store.svelte.ts';
+  import TopicDialog from './topics/TopicDialog.svelte';
+
+  type Column = 'producers' | 'broker' | 'consumers';
+
+  const labWindow = useLabWindow();
+  const { labStore, session, cursor, ticker } = labWindow;
+  const sandbox = useSandbox();
+  const { t } = useText();
+  let topicDialog: { readonly topic?: SandboxTopicView | undefined } | null = $state.raw(null);
+  const ownId = $derived(sandbox.client?.transactionalId);
+  /** The first to expire of the other open transactions in the topics on screen. */
+  const blockingId = $derived(
+    sandbox.openTransactions.find(
+      ({ transactionalId, partitions }) =>
+        transactionalId !== ownId &&
+        [...(sandbox.client?.topics ?? []), sandbox.topic?.name].some((name) =>
+          partitions.some((partition) => parsePartitionName(partition)?.topic === name),
+        ),
+    )?.transactionalId,
+  );
+
+  function point({ target }: PointerEvent): void {
+    sandbox.pointedNode = (target as Element).closest<HTMLElement>('[data-node]')?.dataset['node'];
+  }
+</script>
+
+{#snippet column(name: Column)}
+  {#if name === 'broker'}
+    <Button
+      size="small"
+      icon={Plus}
+      aria-label={t('lab.addTopic')}
+      disabled={cursor.isPast}
+      onclick={() => (topicDialog = {})}
+      >{t('topic.label')}</Button
+    >
+    <BrokerControls />
+  {:else}
+    <AddClient kind={name === 'producers' ? 'producer' : 'consumer'} />
+  {/if}
+{/snippet}
+
+{#snippet placeholder(name: Column)}
+  <p class="faint" data-no-image>{t(`sandbox.empty.${name}`)}</p>
+  {#if name === 'broker' && !labWindow.isPresenting}
+    <RecipeList />
+  {/if}
+{/snippet}
+
+{#snippet client(shown: SystemClient, size: CardSize)}
+  <ClientControls client={shown} isOpen={size === 'open'} />
+{/snippet}
+
+{#snippet transaction({ transactionalId }: SystemTransaction)}
+  <Button
+    size="small"
+    disabled={session.lacks('control') || cursor.isPast}
+    title={t(session.lacks('control') ? 'remoteLab.noSkip' : 'timeout.skipHint')}
+    onclick={() => void labWindow.attempt(() => labStore.skipToTimeout(transactionalId))}
+    >{t('timeout.skip')}</Button
+  >
+{/snippet}
+
+{#snippet topic(name: string)}
+  {@const edited = labStore.sandboxTopics.value.find((each) => each.name === name)}
+  <IconButton
+    size="small"
+    icon={Sliders}
+    label={t('topic.edit')}
+    disabled={!edited || edited.isForeign || cursor.isPast}
+    title={edited?.isForeign && t('remoteLab.foreignTopic')}
+    onclick={() => (topicDialog = { topic: edited })}
+  />
+{/snippet}
+
+<figure class="fill-column" aria-label={t('system.name')} onpointerover={point} onpointerleave={point}>
+  {#if labStore.system.value}
+    <SystemDiagram
+      view={labStore.system.value}
+      lanes={labStore.lanes.value}
+      clientId={sandbox.clientId}
+      openTopics={sandbox.topic ? [sandbox.topic.name] : []}
+      nowMs={ticker.nowMs}
+      {blockingId}
+      outlined={sandbox.outlinedNode}
+      controls={{
+        column,
+        placeholder,
+        client,
+        transaction,
+        topic,
+        onSelectClient: (selected) => sandbox.selectClient(selected),
+        onOpenTopic: (name) => (sandbox.selectedTopicName = name),
+      }}
+    >
+      {#snippet lane(view)}
+        <Lanes lanes={[view]} size="card" />
+      {/snippet}
+    </SystemDiagram>
+  {/if}
+</figure>
+{#if topicDialog}
+  <TopicDialog topic={topicDialog.topic} onClose={() => (topicDialog = null)} />
+{/if}
+
+<style>
+  figure {
+    overflow: hidden auto;
+  }
+  p {
+    padding: 4px 8px;
+  }
+</style>

@@ -1,0 +1,86 @@
+<script lang="ts">
+  /** A button that starts a default producer or consumer at once, and a menu of the other kinds. */
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import Plus from '@lucide/svelte/icons/plus';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
+  import Popover from '../../../ui/overlays/Popover.svelte';
+  import { useSandbox } from '../sandbox-store.svelte.ts';
+  import AddConsumerDialog from './AddConsumerDialog.svelte';
+
+  const OTHER_GUARANTEES = ['idempotent', 'atLeastOnce', 'atMostOnce'] as const;
+
+  const { kind }: { readonly kind: 'producer' | 'consumer' } = $props();
+  const { cursor } = useLabWindow();
+  const sandbox = useSandbox();
+  const { t } = useText();
+  let isMenuOpen = $state(false);
+  let dialog = $state<'consumer' | 'processor' | null>(null);
+</script>
+
+{#snippet item(label: string, run: () => unknown, hint?: string)}
+  <button
+    type="button"
+    class="menu-item"
+    title={hint}
+    onclick={() => {
+      isMenuOpen = false;
+      run();
+    }}
+  >
+    {label}
+  </button>
+{/snippet}
+
+<Button
+  size="small"
+  kind={kind === 'producer' && sandbox.clientId === undefined ? 'primary' : 'normal'}
+  icon={Plus}
+  aria-label={t(`sandbox.add.${kind}`)}
+  title={t(`sandbox.add.${kind}.hint`)}
+  disabled={cursor.isPast}
+  isBusy={sandbox.isAdding}
+  onclick={() => (kind === 'producer' ? sandbox.addProducer() : sandbox.addConsumer())}
+  >{t('sandbox.add')}</Button
+>
+<Popover label={t(`sandbox.add.${kind}.other`)} bind:isOpen={isMenuOpen} align="end">
+  {#snippet trigger(props)}
+    <IconButton
+      {...props}
+      size="small"
+      icon={ChevronDown}
+      label={t(`sandbox.add.${kind}.other`)}
+      disabled={cursor.isPast}
+    />
+  {/snippet}
+  <div>
+    {#if kind === 'producer'}
+      {#each OTHER_GUARANTEES as guarantee (guarantee)}
+        {@render item(
+          t(`guarantee.${guarantee}`),
+          () => sandbox.addProducer(guarantee),
+          t(`guarantee.${guarantee}.about`),
+        )}
+      {/each}
+      {@render item(
+        t('sandbox.add.custom'),
+        () => (sandbox.producerDialog = { settings: sandbox.suggestSettings() }),
+      )}
+    {:else}
+      {@render item(t('sandbox.add.custom'), () => (dialog = 'consumer'))}
+    {/if}
+    {@render item(t('sandbox.add.processor'), () => (dialog = 'processor'), t('member.about.processor'))}
+  </div>
+</Popover>
+{#if dialog !== null}
+  <AddConsumerDialog kind={dialog} onClose={() => (dialog = null)} />
+{/if}
+
+<style>
+  div {
+    display: grid;
+    margin: -6px;
+  }
+</style>

@@ -1,0 +1,172 @@
+<script lang="ts">
+  /** The buttons on a client's card: its main actions or, on an open card, all of them. */
+  import type { SystemClient } from '#core/lab-api/views/system-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { setHighlight, useHighlight } from '../../../ui/controls/highlight.ts';
+  import TextField from '../../../ui/controls/TextField.svelte';
+  import type { ProcessAction } from '../../processes/lab-store.svelte.ts';
+  import CommandButton from '../../processes/process/CommandButton.svelte';
+  import { parseDraft } from '../producer/record-draft.ts';
+  import { useSandbox } from '../sandbox-store.svelte.ts';
+  import ClientOptions from './ClientOptions.svelte';
+  import { findNextAction } from './next-action.ts';
+
+  const { client, isOpen }: { readonly client: SystemClient; readonly isOpen: boolean } = $props();
+  const { labStore, cursor } = useLabWindow();
+  const sandbox = useSandbox();
+  const { t } = useText();
+  const process = $derived(labStore.findProcess(client.id));
+  const draft = $derived(process?.role === 'producer' ? sandbox.getDraft(process) : undefined);
+  const records = $derived(draft && parseDraft(draft));
+  const isSelected = $derived(sandbox.clientId === client.clientId);
+  const isTransactional = $derived(client.transactionalId !== null);
+  /** While auto-send runs the transactions, the user cannot. */
+  const isManual = $derived(!isTransactional || !process?.settings.transactionsPerSecond);
+  const next = $derived(process && isSelected ? findNextAction(process) : undefined);
+  const getHighlighted = useHighlight();
+  setHighlight(() => (isSelected ? getHighlighted?.() : undefined));
+
+  function send(): void {
+    sandbox.selectClient(client);
+    if (process) void sandbox.sendDraft(process, 'producers.send');
+  }
+</script>
+
+{#snippet command(action: ProcessAction, isEnabled?: boolean, title?: string)}
+  {#if process}
+    <CommandButton {process} {action} {isEnabled} {title} isPrimary={action === next} />
+  {/if}
+{/snippet}
+
+<!-- Opposite actions share one element, so that keyboard focus survives the state change. -->
+{#snippet lifecycle()}
+  {@const isDead = process?.state === 'dead'}
+  {@const toggle = process?.state === 'paused' ? 'resume' : 'pause'}
+  {@render command(
+    isDead ? 'dismiss' : toggle,
+    isDead || undefined,
+    process?.pauseMethod === 'pipe' && !isDead && toggle === 'pause' ? t('process.pausesByPipe') : undefined,
+  )}
+  {@render command(isDead ? 'restart' : 'kill')}
+{/snippet}
+
+<div class="controls" data-no-image>
+  {#if draft || (process && !isOpen)}
+    <div class="row">
+      {#if draft}
+        <Button
+          size="small"
+          kind={next === 'send' && isManual ? 'primary' : 'normal'}
+          name="send"
+          isRepeatable
+          disabled={cursor.isPast ||
+            !isManual ||
+            !process?.availableCommands.includes('send') ||
+            typeof records === 'string'}
+          onclick={send}
+          >{t('process.send')}</Button
+        >
+      {/if}
+      {#if draft && isOpen}
+        <div
+          class="record"
+          title={t('compose.placeholderHint', { placeholder: '{n}' })}
+          onchange={() => process && sandbox.updateAuto(process)}
+        >
+          <TextField
+            label={t('compose.key')}
+            isLabelHidden
+            isMono
+            size="header"
+            disabled={draft.isKeyNull || cursor.isPast}
+            value={draft.isKeyNull ? 'null' : draft.key}
+            onInput={(key) => (draft.key = key)}
+          />
+          =
+          <TextField
+            label={t('compose.value')}
+            isLabelHidden
+            isMono
+            size="header"
+            disabled={cursor.isPast}
+            value={draft.value}
+            onInput={(value) => (draft.value = value)}
+          />
+        </div>
+      {:else}
+        {@render lifecycle()}
+      {/if}
+    </div>
+  {/if}
+  {#if isOpen}
+    <div class="row">
+      {#if isTransactional || !draft}
+        {@render command('commit', isManual && undefined)}
+      {:else}
+        {@render command('flush', process?.availableCommands.includes('send'), t('compose.flushHint'))}
+      {/if}
+      {#if isTransactional}
+        {@render command('abort', isManual && undefined)}
+      {/if}
+      <span class="space"></span>
+      <Button
+        size="small"
+        kind="quiet"
+        title={t('sandbox.more.hint')}
+        aria-expanded={sandbox.showsOptions}
+        onclick={() => (sandbox.showsOptions = !sandbox.showsOptions)}
+        >{t('sandbox.more')}</Button
+      >
+    </div>
+    {#if process}
+      <div class="row lifecycle">
+        {@render lifecycle()}
+        {#if isTransactional}
+          {@render command('startSecondInstance', undefined, t('sandbox.secondInstanceHint'))}
+        {/if}
+      </div>
+    {/if}
+    {#if sandbox.showsOptions}
+      <ClientOptions {client} />
+    {/if}
+    {#if typeof records === 'string'}
+      <p>{t(`compose.note.${records}`)}</p>
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .controls {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 6px;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: start;
+    gap: 4px;
+  }
+  /* Wide enough for either label of a button that changes, so that its neighbours stay in place. */
+  .row > :global(.button) {
+    min-width: 58px;
+    padding-inline: 4px;
+  }
+  .record {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 4fr) auto minmax(0, 5fr);
+    align-items: center;
+    gap: 3px;
+  }
+  .lifecycle {
+    padding-top: 6px;
+    border-top: 1px solid var(--line);
+  }
+  p {
+    color: var(--status-aborted);
+    font-size: var(--fs-dense);
+  }
+</style>

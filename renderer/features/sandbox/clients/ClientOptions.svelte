@@ -1,0 +1,85 @@
+<script lang="ts">
+  /** The part of a client's card that is shown on request: its faults, less common calls, settings and details. */
+  import type { SystemClient } from '#core/lab-api/views/system-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
+  import FaultControls from '../../faults/FaultControls.svelte';
+  import SendOptions from '../producer/SendOptions.svelte';
+  import { useSandbox } from '../sandbox-store.svelte.ts';
+  import ExternalClientPanel from './ExternalClientPanel.svelte';
+  import { classifyMember } from './member-status.ts';
+
+  const { client }: { readonly client: SystemClient } = $props();
+  const labWindow = useLabWindow();
+  const { labStore, session, selection, cursor } = labWindow;
+  const sandbox = useSandbox();
+  const { t } = useText();
+  const process = $derived(labStore.findProcess(client.id));
+  const external = $derived(
+    sandbox.listedExternalClients.find(({ clientId }) => clientId === client.clientId),
+  );
+
+  function setCommitMode(commitMode: 'auto' | 'manual'): void {
+    void labWindow.attempt(() => session.call('consumers.setCommitMode', { process: client.id, commitMode }));
+  }
+</script>
+
+<div class="part">
+  <FaultControls
+    isProducer={client.role !== 'consumer'}
+    expectsAcks={client.settings?.config['acks'] !== '0'}
+    clientId={client.clientId}
+    offsetCommit={client.groupId === null ? undefined : external?.offsetCommit}
+    isTransactional={client.transactionalId !== null}
+  />
+</div>
+<div class="part">
+  {#if external}
+    <ExternalClientPanel client={external} />
+  {:else if process}
+    {@const { settings, id } = process}
+    {#if settings.consumer}
+      {t('member.commitMode')}
+      <SegmentedControl
+        label={t('member.commitMode')}
+        options={[
+          { value: 'manual', label: t('member.commitMode.manual') },
+          { value: 'auto', label: t('member.commitMode.auto') },
+        ]}
+        value={settings.consumer.commitMode}
+        disabled={cursor.isPast}
+        onChange={setCommitMode}
+      />
+      <p>{t(`member.status.${classifyMember(process, session.lab?.broker.state === 'running')}`)}</p>
+    {:else}
+      <SendOptions {process} />
+    {/if}
+    <div class="button-row">
+      {#if !settings.consumer}
+        <Button
+          size="small"
+          disabled={cursor.isPast}
+          onclick={() => (sandbox.producerDialog = { settings, processId: id })}
+          >{t('producer.configure')}</Button
+        >
+      {/if}
+      <Button size="small" onclick={() => selection.select({ kind: 'process', process: id })}
+        >{t('sandbox.details')}</Button
+      >
+    </div>
+  {/if}
+</div>
+
+<style>
+  .part {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 6px;
+    padding-top: 6px;
+    border-top: 1px solid var(--line);
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+</style>
