@@ -124,7 +124,7 @@
   {#each frames as { key, members, isFramed } (key)}
     <div class={['frame', { drawn: isFramed }]}>
       {#if isFramed}
-        <p class="name mono truncate" title={key}>{key}</p>
+        <p class="name truncate" title={key}>{key}</p>
       {/if}
       <ul>
         {#each keyBy(members, ({ id }) => id) as [id, client] (id)}
@@ -160,7 +160,6 @@
   .name {
     padding: 3px 2px;
     color: var(--text-3);
-    font-size: 0.6875rem;
   }
   .failure {
     font-weight: var(--fw-strong);

@@ -8,14 +8,14 @@
   import { type ConnectorLine, drawConnectors, STOPS } from './connector-marks.ts';
   import { formatMessage, getMessageColour } from './message-labels.ts';
   import { trackNodes } from './node-boxes.svelte.ts';
+  import type { Focus } from './system-focus.ts';
 
   interface Props {
     readonly root: HTMLElement;
     readonly view: SystemView;
     /** Changes whenever nodes may have been added, removed or reordered for another reason than a new view. */
     readonly arrangement: unknown;
-    /** The nodes whose connectors are dark and labelled. */
-    readonly focus: ReadonlySet<SystemNode>;
+    readonly focus: Focus;
     /** A node to outline. */
     readonly outlined: SystemNode | undefined;
     readonly nowMs: number;

@@ -27,6 +27,7 @@
   }
 
   const NAMES_MAX = 6;
+  const RISES_MAX = 2;
 
   const { view, selected, blockingId, nowMs, controls }: Props = $props();
   const { t } = useText();
@@ -50,12 +51,9 @@
     );
   }
 
-  /** An open transaction needs the room, unless a zombie's epoch has to be explained. */
+  /** The countdown of an open transaction takes their place. */
   function listRises({ rises, state }: SystemTransaction): string[] {
-    const hasZombie = view.clients.some(
-      (each) => each.transactionalId === ownId && each.heldEpoch?.standing === 'replaced',
-    );
-    return (state === 'Ongoing' && !hasZombie ? [] : rises).map(({ epoch, cause, process }) =>
+    return (state === 'Ongoing' ? [] : rises.slice(-RISES_MAX)).map(({ epoch, cause, process }) =>
       t('system.rise', {
         epoch,
         reason: t(`system.rise.${cause}`, { client: toProcessLabel(process) ?? '?' }),

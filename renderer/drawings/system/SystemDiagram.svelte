@@ -18,7 +18,7 @@
   import Coordinators from './Coordinators.svelte';
   import IsolationCard from './IsolationCard.svelte';
   import { describeLink } from './message-labels.ts';
-  import { type CardSize, sizeCards } from './system-focus.ts';
+  import { type CardSize, findFocus } from './system-focus.ts';
   import TopicSection from './TopicSection.svelte';
 
   type Column = 'producers' | 'broker' | 'consumers';
@@ -81,12 +81,7 @@
     if (topic?.partitionCount !== observed.length) return undefined;
     return consumers.some((client) => client.topics.includes(topic.name)) ? undefined : topic.name;
   });
-  const focus = $derived(
-    new Set<SystemNode>([
-      ...[...sizeCards(view, selected).keys()].map((id) => `client:${id}` as const),
-      `transaction:${selected?.transactionalId}`,
-    ]),
-  );
+  const focus = $derived(findFocus(view, selected));
 
   function choose(name: string, choice: { readonly isOpen: boolean; readonly partition?: number }): void {
     choices = new Map(choices).set(name, choice);
@@ -148,7 +143,7 @@
             {topic}
             lanes={listLanes(topic.name)}
             isOpen={isOpen(topic.name)}
-            client={selected && `client:${selected.clientId}`}
+            client={focus.selected}
             chosen={choices.get(topic.name)?.partition}
             onChoose={(partition) => choose(topic.name, { isOpen: true, partition })}
             onToggle={() => choose(topic.name, { isOpen: !isOpen(topic.name) })}
@@ -174,7 +169,7 @@
     />
   {/if}
   <ul class="sr-only" aria-label={t('system.links')}>
-    {#each view.links.filter(({ from, to }) => focus.has(from) || focus.has(to)) as link}
+    {#each view.links.filter(({ from, to }) => focus.nodes.has(from) || focus.nodes.has(to)) as link}
       <li>{describeLink(link, view, t)}</li>
     {/each}
   </ul>
@@ -182,7 +177,7 @@
 
 <style>
   .system {
-    --link-width: 84px;
+    --link-width: 92px;
     position: relative;
     display: flex;
     flex: 1 1 auto;
@@ -203,7 +198,7 @@
     margin-left: calc(var(--link-width) - 20px);
   }
   .picture .producers {
-    flex-basis: 14rem;
+    flex-basis: 15rem;
   }
   .picture .consumers {
     flex-basis: 11.5rem;

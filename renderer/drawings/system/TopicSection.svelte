@@ -188,5 +188,6 @@
   .empty {
     display: grid;
     grid-template-columns: minmax(0, max-content) minmax(96px, 1fr);
+    gap: 12px;
   }
 </style>

@@ -1,6 +1,6 @@
 /** Chooses the links of a system view that are drawn, and converts them to lines and labels. */
 import { groupBy } from '#core/base/group-by.ts';
-import type { MessageOutcome, SystemLink, SystemNode } from '#core/lab-api/views/system-views.ts';
+import type { MessageOutcome, SystemLink } from '#core/lab-api/views/system-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import {
   type Boxes,
@@ -13,6 +13,7 @@ import {
   stackLabels,
 } from './connector-layout.ts';
 import { formatMessage, formatOutcome, formatRate, getMessageColour, isRoutine } from './message-labels.ts';
+import type { Focus } from './system-focus.ts';
 
 /** A drawn connector. `colour` is a token. */
 export interface ConnectorLine {
@@ -47,29 +48,41 @@ export const STOPS: { readonly [Outcome in MessageOutcome]?: readonly [number, C
   held: [0.5, 'bar'],
 };
 
-/**
- * Returns the marks of the visible links.
- * @param focus The nodes whose links are dark and labelled.
- */
+/** Returns the marks of the visible links. Of those in focus, the latest messages, faults and rates have labels. */
 export function drawConnectors(
   links: readonly SystemLink[],
   boxes: Boxes,
-  focus: ReadonlySet<SystemNode>,
+  focus: Focus,
   t: Translate,
 ): { readonly lines: readonly ConnectorLine[]; readonly labels: readonly ConnectorLabel[] } {
-  const isFocused = ({ from, to, message }: SystemLink) =>
-    focus.has(from) || focus.has(to) || message?.outcome === 'held' || message?.outcome === 'responseHeld';
   const merged = mergeLinks(links, boxes);
-  const all = layoutCurves(merged, boxes);
-  const placed = all.length > LINES_MAX ? layoutCurves(merged.filter(isFocused), boxes) : all;
-  const focused = placed.filter(({ route }) => isFocused(route));
-  const lastSeq = Math.max(...links.filter(isFocused).map(({ message }) => message?.seq ?? 0));
-  const lastMarker = focused.findLast(({ route }) => route.kind === 'marker')?.route;
-  const marks = focused.map(({ route, curve }) =>
-    drawLink(route, curve, route.message?.seq === lastSeq || route === lastMarker, t),
+  const focused = merged.filter(
+    (link) => focus.nodes.has(link.from) || focus.nodes.has(link.to) || isHeld(link),
   );
+  const all = layoutCurves(merged, boxes);
+  const placed = all.length > LINES_MAX ? layoutCurves(focused, boxes) : all;
+  const sent = focused.filter(({ from }) => from.startsWith('client:'));
+  const labelled = new Set([
+    ...listLatest(sent),
+    ...listLatest(focused).filter(() => !focused.some(({ kind }) => kind === 'revoked')),
+    ...listLatest(
+      placed.flatMap(({ route }) => (route.kind === 'marker' && focused.includes(route) ? route : [])),
+    ),
+    ...listLatest(sent.filter(({ from }) => from === focus.selected)).filter(
+      ({ message }) => message && !isRoutine(message),
+    ),
+    ...focused.filter((link) => link.rate || link.kind === 'revoked' || isHeld(link)),
+  ]);
+  // A client's earlier messages fade, so that the picture has one event.
+  const isDark = (link: SystemLink) =>
+    labelled.has(link) || (focused.includes(link) && (link.message === null || !sent.includes(link)));
+  const marks = placed
+    .filter(({ route }) => isDark(route))
+    .map(({ route, curve }) =>
+      labelled.has(route) ? drawLabelled(route, curve, t) : { lines: [drawLine(route, curve)], labels: [] },
+    );
   const faint = placed
-    .filter(({ route }) => !isFocused(route) && route.kind !== 'revoked')
+    .filter(({ route }) => !isDark(route) && route.kind !== 'revoked')
     .map(({ route, curve }) => ({ ...drawLine(route, curve), colour: 'line-strong' }));
   return {
     lines: [...faint, ...marks.flatMap(({ lines }) => lines)],
@@ -78,6 +91,16 @@ export function drawConnectors(
       boxes['broker:']?.left ?? 0,
     ),
   };
+}
+
+function isHeld({ message }: SystemLink): boolean {
+  return message?.outcome === 'held' || message?.outcome === 'responseHeld';
+}
+
+/** Returns the links with the latest message. One request can write to several partitions. */
+function listLatest(links: readonly SystemLink[]): SystemLink[] {
+  const seq = links.reduce((latest, { message }) => Math.max(latest, message?.seq ?? 0), 0);
+  return links.filter(({ message }) => message?.seq === seq);
 }
 
 /** Joins the links to partitions that are drawn only as their topic. */
@@ -99,11 +122,11 @@ function drawLine({ kind, message }: SystemLink, curve: Curve): ConnectorLine {
   return { curve: cutCurve(curve, share), colour, end, isDashed: message?.outcome === 'lost' };
 }
 
-function drawLink(link: SystemLink, curve: Curve, isLatest: boolean, t: Translate) {
+function drawLabelled(link: SystemLink, curve: Curve, t: Translate) {
   const { message } = link;
   const line = drawLine(link, curve);
   const { x, y } = cutCurve(curve, 0.5)[3];
-  const text = listLabelLines(link, isLatest, t);
+  const text = listLabelLines(link, t);
   const height = text.length * LINE_HEIGHT + LABEL_PADDING;
   const response = [message?.outcome, message?.previousOutcome].find(
     (outcome) => outcome === 'responseLost' || outcome === 'responseHeld',
@@ -111,8 +134,9 @@ function drawLink(link: SystemLink, curve: Curve, isLatest: boolean, t: Translat
   const stopsMidway = response !== undefined || message?.outcome === 'lost' || message?.outcome === 'held';
   const isAbove = stopsMidway || Math.abs(curve[3].y - curve[0].y) < FLAT_RISE_MAX;
   const top = isAbove ? y - height - CLEARANCE : y - height / 2;
-  const labels: ConnectorLabel[] =
-    text.length > 0 ? [{ x, y: top, height, lines: text, colour: line.colour, seq: message?.seq }] : [];
+  const labels: ConnectorLabel[] = [
+    { x, y: top, height, lines: text, colour: line.colour, seq: message?.seq },
+  ];
   if (message === null || response === undefined) return { lines: [line], labels };
   const isLost = response === 'responseLost';
   const colour = isLost ? 'status-aborted' : 'status-open';
@@ -124,11 +148,11 @@ function drawLink(link: SystemLink, curve: Curve, isLatest: boolean, t: Translat
   };
 }
 
-function listLabelLines({ kind, message, rate }: SystemLink, isLatest: boolean, t: Translate): string[] {
+function listLabelLines({ kind, message, rate }: SystemLink, t: Translate): string[] {
   if (kind === 'revoked') return [t('message.revoked')];
   if (message === null || isRoutine(message)) {
     if (rate) return [formatRate(rate, t)];
-    return message && (isLatest || kind === 'request') ? [formatMessage(message, t)] : [];
+    return message ? [formatMessage(message, t)] : [];
   }
   return [
     formatMessage(message, t),

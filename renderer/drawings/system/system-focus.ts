@@ -1,6 +1,6 @@
 /** Derives what a system view shows in detail from the selected client. */
 import { groupBy } from '#core/base/group-by.ts';
-import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
+import type { SystemClient, SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
 
 /** `open` has all controls, `summary` the epoch or the received records and the main controls, and `line` only a header. */
 export type CardSize = 'open' | 'summary' | 'line';
@@ -25,7 +25,7 @@ export function listFrames(clients: readonly SystemClient[]) {
 
 /**
  * Returns the size of each card that is more than a line, by client.id: the selected one, the other instances or members beside it,
- * and the consumers of its topics.
+ * and the consumers of its output.
  */
 export function sizeCards(
   { clients }: SystemView,
@@ -40,13 +40,26 @@ export function sizeCards(
   );
   const readers = others.filter(
     ({ role, topics }) =>
-      role === 'consumer' &&
-      selected.role !== 'consumer' &&
-      topics.some((topic) => selected.topics.includes(topic)),
+      role === 'consumer' && selected.role !== 'consumer' && topics.includes(selected.topics.at(-1) ?? ''),
   );
   const summarised = [...twins.slice(-SUMMARIES_MAX), ...readers.slice(0, SUMMARIES_MAX)];
   return new Map([
     ...summarised.map(({ clientId }): [string, CardSize] => [clientId, 'summary']),
     [selected.clientId, 'open'],
   ]);
+}
+
+/** The nodes whose connectors are emphasised: the cards that are more than a line, and the selected client's coordinator. */
+export interface Focus {
+  readonly selected: SystemNode | undefined;
+  readonly nodes: ReadonlySet<SystemNode>;
+}
+
+/** Returns the focus of a selected client. */
+export function findFocus(view: SystemView, selected: SystemClient | undefined): Focus {
+  const nodes = new Set<SystemNode>(
+    [...sizeCards(view, selected).keys()].map((id) => `client:${id}` as const),
+  );
+  if (selected?.transactionalId) nodes.add(`transaction:${selected.transactionalId}`);
+  return { selected: selected && `client:${selected.clientId}`, nodes };
 }

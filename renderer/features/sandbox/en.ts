@@ -279,6 +279,9 @@ export const sandboxEn = {
     '{reason, select, noTopic {Create the topic {topic} to continue.} unassigned {Each partition of {topic} is assigned to only one member of the group.} other {The consumer reads {topic} once it has its partitions and their committed offsets.}}',
   'status.consuming': '{subject} has received {count, plural, one {# record} other {# records}}.',
   'status.consuming.detail': 'The consumer reads {topic}. Send records to that topic with a producer.',
+  'status.rebalanced': 'The group {groupId} divided its partitions again.',
+  'status.rebalanced.detail':
+    'This is a rebalance. {to} took {partition} from {from}, and continues at the group’s committed offset.',
   'status.processed':
     'The input was read {readCount, plural, =1 {once} =2 {twice} other {# times}} and its output committed once.',
   'status.processed.detail':

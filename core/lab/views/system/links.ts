@@ -117,11 +117,13 @@ function listInputs(
   );
   const { seq = 0, moves = [] } =
     (group?.rebalance && history.rebalances.latest.get(group.groupId, at)) ?? {};
-  // A revocation is shown until the next write to its partition.
-  const revoked = moves.filter((move) => {
-    const copies = history.partitions.find(move, at)?.copies ?? [];
-    return move.from === memberClientId && countBy(copies, at) === countBy(copies, seq);
-  });
+  // A revocation is shown until the next write to its topic.
+  const written = new Set(
+    history.partitions
+      .list(at)
+      .flatMap(({ topic, copies }) => (countBy(copies, at) > countBy(copies, seq) ? topic : [])),
+  );
+  const revoked = moves.filter(({ from, topic }) => from === memberClientId && !written.has(topic));
   return [
     ...revoked.map((move): Route => ({ from: `partition:${partitionName(move)}`, to, kind: 'revoked' })),
     ...assigned.map((name): Route => ({ from: `partition:${name}`, to, kind: 'read' })),

@@ -96,9 +96,11 @@ function describeRequest(request: Request, client: SystemClient, at: Seq): Syste
     }));
   }
   if (role === 'leader') return [];
-  if (message.outcome !== 'rejected') return EPOCH_APIS.includes(api) ? [message] : [];
   const error = errorName(message.errorCode ?? 0);
-  return ERRORS[error].retriable || JOIN_ERRORS.includes(error) ? [] : [message];
+  if (error !== 'NONE' && !ERRORS[error].retriable && !JOIN_ERRORS.includes(error)) return [message];
+  if (!EPOCH_APIS.includes(api)) return [];
+  // A retriable error is not a result: the InitProducerId that aborts a transaction always gets CONCURRENT_TRANSACTIONS.
+  return [error === 'NONE' ? message : { ...message, outcome: 'sent', errorCode: undefined }];
 }
 
 function toMessage(request: Request, { clientId }: SystemClient, to: SystemNode, at: Seq) {

@@ -5,7 +5,6 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import IconButton from '../../../ui/controls/IconButton.svelte';
   import Popover from '../../../ui/overlays/Popover.svelte';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import AddConsumerDialog from './AddConsumerDialog.svelte';
@@ -47,13 +46,15 @@
 >
 <Popover label={t(`sandbox.add.${kind}.other`)} bind:isOpen={isMenuOpen} align="end">
   {#snippet trigger(props)}
-    <IconButton
+    <Button
       {...props}
+      kind="quiet"
       size="small"
-      icon={ChevronDown}
-      label={t(`sandbox.add.${kind}.other`)}
+      aria-label={t(`sandbox.add.${kind}.other`)}
       disabled={cursor.isPast}
-    />
+    >
+      <ChevronDown size={14} display="block" aria-hidden="true" />
+    </Button>
   {/snippet}
   <div>
     {#if kind === 'producer'}

@@ -32,6 +32,7 @@
       lastWrite: lastWrite?.status,
       batching: lastWrite?.batching,
       lanes: labStore.lanes.value,
+      system: labStore.system.value,
     }),
   );
   /**

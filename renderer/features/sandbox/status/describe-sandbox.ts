@@ -3,6 +3,8 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { HeldMessageView } from '#core/lab-api/views/fault-views.ts';
 import type { LabView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { SystemView } from '#core/lab-api/views/system-views.ts';
+import { formatMember } from '../../../drawings/system/message-labels.ts';
 import { findBrokerHold } from '../../faults/fault-rules.ts';
 import { classifyMember } from '../clients/member-status.ts';
 import {
@@ -46,6 +48,7 @@ export interface SandboxState {
   /** The result of `listLastingTransactions`. */
   readonly open: readonly TransactionView[];
   readonly lanes: readonly LaneView[];
+  readonly system?: SystemView | null;
 }
 
 /** Returns the open transactions that last long enough to be shown, the first to expire first. */
@@ -230,7 +233,22 @@ function describePending({ process, lastWrite, batching }: SandboxState): Status
   return batching ?? { name: 'pending', params: { count: process.pendingRecords } };
 }
 
-function describeActivity({ process, external, processes, lastWrite }: SandboxState): Status {
+/** Describes the latest rebalance of the selected client's group while the system view shows its revocation. */
+function describeRebalance({ process, system }: SandboxState): Status | undefined {
+  const group = system?.groups.find(({ groupId }) => groupId === process?.settings.consumer?.groupId);
+  const move = group?.rebalance?.moves[0];
+  if (
+    !group ||
+    !move ||
+    !system?.links.some(({ kind, to }) => kind === 'revoked' && to === `client:${move.from}`)
+  )
+    return undefined;
+  const names = { from: formatMember(system, move.from), to: formatMember(system, move.to) };
+  return { name: 'rebalanced', params: { ...move, ...names, groupId: group.groupId } };
+}
+
+function describeActivity(state: SandboxState): Status {
+  const { process, external, processes, lastWrite } = state;
   if (process === undefined) return { name: external ? 'external' : 'empty' };
   const { consumption, settings } = process;
   if (consumption) {
@@ -243,7 +261,7 @@ function describeActivity({ process, external, processes, lastWrite }: SandboxSt
       return lastWrite;
     return consumption.lag
       ? { name: 'lag', params: { lag: consumption.lag } }
-      : { name: 'consuming', params };
+      : (describeRebalance(state) ?? { name: 'consuming', params });
   }
   if (isAutomatic(process)) {
     const rates = processes

@@ -11,13 +11,19 @@
   import Scaled from '../../../ui/Scaled.svelte';
   import LessonControl from '../../course/lesson/LessonControl.svelte';
   import SandboxSystem from '../../sandbox/SandboxSystem.svelte';
+  import { useSandbox } from '../../sandbox/sandbox-store.svelte.ts';
+  import { measureSystemHeight } from '../figure/figure-size.ts';
   import { formatCaption } from '../format-caption.ts';
   import { useReplay } from '../replay/replay-store.svelte.ts';
   import StepNotes from '../replay/StepNotes.svelte';
   import Stage from './Stage.svelte';
 
+  /** The width that the system view needs with its controls, in CSS pixels before it is enlarged. */
+  const SANDBOX_WIDTH = 1140;
+
   const { features }: { readonly features: readonly Feature[] } = $props();
   const labWindow = useLabWindow();
+  const sandbox = useSandbox();
   const store = useReplay();
   const text = useText();
   const { t } = text;
@@ -40,7 +46,9 @@
 </script>
 
 {#snippet liveSandbox()}
-  <Scaled width={1080} height={440}><SandboxSystem /></Scaled>
+  <Scaled width={SANDBOX_WIDTH} height={measureSystemHeight(sandbox.client?.topics.length ?? 1)}
+    ><SandboxSystem /></Scaled
+  >
 {/snippet}
 
 <Stage
