@@ -14,7 +14,7 @@ export const DEMO_BUTTONS = [
 
 const INSPECT_TABS = ['Logs', 'Transactions', 'Groups', 'Requests', 'Doctor'];
 
-/** Values for the "Add producer" form. Omitted fields keep their defaults. */
+/** Values for the producer dialog and for the card's record. Omitted fields keep their defaults. */
 export interface ProducerFormValues {
   /** Defaults to `Transactional`. */
   readonly guarantee?: 'At most once' | 'At least once' | 'Idempotent' | 'Transactional';
@@ -22,6 +22,8 @@ export interface ProducerFormValues {
   readonly acks?: string;
   readonly transactionalId?: string;
   readonly topic?: string;
+  /** The default key is numbered, so it spreads records over the partitions. */
+  readonly key?: string;
   readonly recordCount?: number;
   readonly timeoutMs?: number;
   readonly requestTimeoutMs?: number;
@@ -29,7 +31,9 @@ export interface ProducerFormValues {
   readonly properties?: string;
 }
 
-/** Page object for a producer's card in the demo, or a process's panel in the sandbox while it is selected. */
+const CLIENT_NAME = /^(?:Producer|Consumer|Processor) ([A-Z]+),/;
+
+/** Page object for a lab process's card. In the sandbox, only the selected card has all its buttons. */
 export class ProcessCard {
   /** The producer's label, such as `A` or `B`. */
   readonly id: string;
@@ -41,7 +45,7 @@ export class ProcessCard {
   }
 
   get region(): Locator {
-    return this.#page.getByRole('region', { name: new RegExp(`^(Producer|Consumer) ${this.id},`) });
+    return this.#page.getByRole('region', { name: new RegExp(`^(Producer|Consumer|Processor) ${this.id},`) });
   }
 
   button(name: string): Locator {
@@ -163,20 +167,65 @@ export class LabPage {
     return this.page.getByRole('status', { name: 'Sandbox state' });
   }
 
-  /** The rows of the sandbox's client list. */
+  /** The sandbox's client cards, on any of its tabs. */
   get clients(): Locator {
-    return this.page.getByRole('region', { name: 'Clients' }).getByRole('listitem');
+    return this.page.locator('[data-node^="client:"]');
   }
 
-  /** Selects a lab process by its label, or an external client by its client.id. */
+  /** The card whose header is pressed. */
+  get selectedClient(): Locator {
+    return this.clients.filter({ has: this.page.locator('> [aria-pressed="true"]') });
+  }
+
+  /** Locates the card of a lab process by its label, or of an external client by its client.id. */
+  client(label: string): Locator {
+    const name = new RegExp(`^((Producer|Consumer|Processor) )?${label},`);
+    return this.clients.and(this.page.getByRole('region', { name }));
+  }
+
+  /** Selects a client, and moves the pointer away so that the card that was open closes. */
   async selectClient(label: string): Promise<void> {
-    await this.clients.getByText(label, { exact: true }).click();
+    await this.client(label).getByRole('button').first().click();
+    await this.page.mouse.move(0, 0);
   }
 
-  /** Fills in the form and waits until the new producer is running. */
-  async addProducer(values: ProducerFormValues = {}): Promise<ProcessCard> {
-    await this.button('Add producer').click();
-    const form = this.page.getByRole('dialog');
+  /** Expands "More" on the selected card. It stays expanded when another card is selected. */
+  async showOptions(): Promise<void> {
+    const more = this.selectedClient.getByRole('button', { name: 'More', exact: true });
+    if ((await more.getAttribute('aria-expanded')) === 'false') await more.click();
+  }
+
+  /** Presses a button under "More" on the selected card. */
+  async pressOption(name: string): Promise<void> {
+    await this.showOptions();
+    await this.selectedClient.getByRole('button', { name, exact: true }).click();
+  }
+
+  /** Opens the dialog that adds a client with custom settings. */
+  async openClientDialog(role: 'producer' | 'consumer' | 'processor'): Promise<Locator> {
+    await this.button(role === 'consumer' ? 'Other consumers' : 'Other producers').click();
+    await this.button(role === 'processor' ? 'Processor…' : 'Custom settings…').click();
+    return this.page.getByRole('dialog', { name: `Add a ${role}` });
+  }
+
+  /** Adds a producer, through the dialog if it has custom settings, and waits until it is running. */
+  async addProducer({ key, recordCount, ...settings }: ProducerFormValues = {}): Promise<ProcessCard> {
+    if (Object.keys(settings).length > 0) await this.#submitProducerDialog(settings);
+    else {
+      await this.button('Add producer').click();
+      await expect(this.button('Add producer')).not.toHaveAttribute('aria-busy');
+    }
+    const card = await this.#waitUntilRunning(this.selectedClient);
+    if (key !== undefined) await card.region.getByLabel('Key', { exact: true }).fill(key);
+    if (recordCount !== undefined) {
+      await this.showOptions();
+      await card.region.getByLabel('Count', { exact: true }).fill(String(recordCount));
+    }
+    return card;
+  }
+
+  async #submitProducerDialog(values: ProducerFormValues): Promise<void> {
+    const form = await this.openClientDialog('producer');
     await form.getByRole('radio', { name: values.guarantee ?? 'Transactional' }).click();
     if (values.acks !== undefined)
       await form.getByRole('radiogroup', { name: 'acks' }).getByRole('radio', { name: values.acks }).click();
@@ -193,15 +242,11 @@ export class LabPage {
       await form.getByLabel('additional producer.properties').fill(values.properties);
     await form.getByRole('button', { name: 'Start the producer' }).click();
     await expect(form).toBeHidden();
-    if (values.recordCount !== undefined)
-      await this.page.getByLabel('Count', { exact: true }).fill(String(values.recordCount));
-    return this.#waitForSelectedProducer();
   }
 
-  async #waitForSelectedProducer(): Promise<ProcessCard> {
-    const name =
-      (await this.page.getByRole('region', { name: /^Producer [A-Z]+,/ }).getAttribute('aria-label')) ?? '';
-    const card = new ProcessCard(this.page, /^Producer ([A-Z]+),/.exec(name)?.[1] ?? '');
+  async #waitUntilRunning(region: Locator): Promise<ProcessCard> {
+    const name = (await region.getAttribute('aria-label')) ?? '';
+    const card = new ProcessCard(this.page, CLIENT_NAME.exec(name)?.[1] ?? '');
     await card.expectState('running');
     return card;
   }
@@ -211,8 +256,10 @@ export class LabPage {
     const before = await this.clients.count();
     await card.button('Second instance').click();
     await expect(this.clients).toHaveCount(before + 1);
-    await this.clients.filter({ hasNotText: 'External' }).last().click();
-    return this.#waitForSelectedProducer();
+    const instances = this.page.getByRole('list').filter({ has: card.region });
+    const second = await this.#waitUntilRunning(instances.getByRole('region', { name: CLIENT_NAME }).last());
+    await this.selectClient(second.id);
+    return second;
   }
 
   get inspector(): Locator {
