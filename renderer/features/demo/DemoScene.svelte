@@ -21,7 +21,7 @@
   const { demo, labStore } = useLabWindow();
   const text = useText();
   /** Width in cells of a complete run: eleven offsets and the rejected write. */
-  const COMPLETE_RUN_CELLS = 13.62;
+  const COMPLETE_RUN_CELLS = 14.2;
   const COMPLETE_RUN_OFFSETS = 11;
   /** Layouts that fit both partitions, largest first. `minHeight` is the CSS pixels available below the narration. */
   const LAYOUTS = [
