@@ -35,6 +35,8 @@ interface PolledState
 export class Epochs {
   readonly #requests: Requests;
   readonly #byId = new TimelineMap<string, Epoch[]>();
+  /** The epoch of each ID's latest InitProducerId, and the two before it: a possible abort, and the epoch that it ended. */
+  readonly #takeovers = new TimelineMap<string, readonly Epoch[]>();
   /** The epochs whose request is not known yet. */
   readonly #unattributed = new WeakSet<Epoch>();
   /** By the fenced PID and epoch. Apart from the epochs, of which transaction.version 2 adds one per transaction. */
@@ -47,6 +49,14 @@ export class Epochs {
   /** Returns the latest epochs of a transactional ID at a position, oldest first. */
   list(transactionalId: string, at: Seq = PRESENT): readonly Epoch[] {
     return (this.#byId.get(transactionalId, at) ?? []).filter(({ seq }) => seq <= at).slice(-EPOCHS_MAX);
+  }
+
+  /** Like `list`, but also has the epochs of the latest takeover, however many transactions have followed it. */
+  listWithTakeover(transactionalId: string, at: Seq): readonly Epoch[] {
+    const latest = this.list(transactionalId, at);
+    const firstSeq = latest[0]?.seq ?? 0;
+    const takeover = this.#takeovers.get(transactionalId, at) ?? [];
+    return [...takeover.filter(({ seq }) => seq < firstSeq), ...latest];
   }
 
   /** Returns the fencing that had ended an epoch at a position, or undefined if it was not fenced or its producer is unknown. */
@@ -86,18 +96,20 @@ export class Epochs {
 
   trim(horizon: Seq): void {
     for (const epochs of this.#byId.trim(horizon)) trimList(epochs, horizon, EPOCHS_MAX);
+    this.#takeovers.trim(horizon);
   }
 
   /** Forgets every transactional ID. */
   clear(): void {
     this.#byId.clear();
+    this.#takeovers.clear();
     this.#fencings.clear();
   }
 
   #onStateChanged({ seq, atMs, data }: LabEvent<'txn.stateChanged'>): void {
     const { transactionalId, producerId, producerEpoch: epoch } = data;
     if (data.to === 'Dead') {
-      this.#byId.set(transactionalId, seq, undefined);
+      for (const map of [this.#byId, this.#takeovers]) map.set(transactionalId, seq, undefined);
       return;
     }
     const latest = this.#byId.get(transactionalId)?.at(-1);
@@ -108,7 +120,9 @@ export class Epochs {
     const cause = hasRotated ? 'producerIdRotated' : isUnknown ? 'unknown' : toEpochCause(data);
     if (cause === 'timeout') this.#recordFencing(seq, latest, 'timeout', null);
     const added: Epoch = { seq, atMs, producerId, epoch, cause, process: null };
-    this.#getOrCreate(seq, transactionalId).push(added);
+    const epochs = this.#getOrCreate(seq, transactionalId);
+    epochs.push(added);
+    if (cause === 'initTransactions') this.#takeovers.set(transactionalId, seq, epochs.slice(-3));
     this.#unattributed.add(added);
     const request = this.#requests.findOpen(data.frame);
     if (request?.arrival) this.#attribute(seq, transactionalId, request, request.arrival.producerEpoch);
@@ -152,6 +166,7 @@ export class Epochs {
     );
     if (index < 0) epochs.push(added);
     else epochs.splice(index, epochs[index]?.epoch === added.epoch ? 1 : 0, added);
+    if (added.cause === 'initTransactions') this.#takeovers.set(transactionalId, added.seq, epochs.slice(-3));
   }
 
   #recordFencing(seq: Seq, ended: Epoch | undefined, cause: Fencing['cause'], by: string | null): void {

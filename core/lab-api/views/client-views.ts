@@ -136,6 +136,4 @@ export type ExternalClientView = {
   readonly topics: readonly string[];
   /** The fencing of this client's latest epoch or, if it was not fenced, the latest fencing that this client caused. */
   readonly fencing: FencingView | null;
-  /** True if this client is the fenced producer in `fencing`, rather than the one that caused the fencing. */
-  readonly isFenced: boolean;
 };

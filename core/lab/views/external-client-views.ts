@@ -29,7 +29,6 @@ export function listExternalClients(state: LabState): readonly ExternalClientVie
         consumerClientId: consumer?.clientId ?? null,
         offsetCommit: findOffsetCommit(client, consumer ?? client),
         fencing: own ?? epochs.findFencingBy(id, at) ?? null,
-        isFenced: Boolean(own),
       };
     });
 }

@@ -26,7 +26,7 @@ export function listTransactions(
     const instances = clients.filter((client) => client.transactionalId === transactionalId);
     if (instances.length === 0 && !transaction.partitions.some(({ topic }) => names.has(topic))) return [];
     const epochs = history.epochs
-      .list(transactionalId, at)
+      .listWithTakeover(transactionalId, at)
       .filter((each) => each.producerId === producerId && each.epoch <= producerEpoch);
     return {
       transactionalId,

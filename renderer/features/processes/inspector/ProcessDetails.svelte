@@ -21,7 +21,7 @@
 
   const { id }: Props = $props();
   const labWindow = useLabWindow();
-  const { labStore, transactions } = labWindow;
+  const { labStore } = labWindow;
   const text = useText();
   const process = $derived(labStore.findProcess(id));
 </script>
@@ -36,7 +36,7 @@
   <InspectorSection>
     <div><Chip {...describeStatus(process, text.t)} /></div>
     {#if process.role !== 'consumer'}
-      <ProcessStatus {process} transactions={transactions.list.value} />
+      <ProcessStatus {process} />
     {/if}
     <KeyValueList
       rows={[

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
-  import type { ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+  import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import FencingNote from '../../../drawings/FencingNote.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -9,17 +9,10 @@
 
   /** Explains the current state of a process and what can happen next. */
 
-  interface Props {
-    readonly process: ProcessView;
-    /** The coordinator's state at the same moment as `process`. */
-    readonly transactions: readonly TransactionView[];
-  }
-
-  const { process, transactions }: Props = $props();
+  const { process }: { readonly process: ProcessView } = $props();
   const { source } = useLabWindow();
   const text = useText();
-  const transaction = $derived(transactions.find(({ processes }) => processes.includes(process.id)));
-  const status = $derived(classifyProcess(process, transaction?.epochHistory.at(-1)));
+  const status = $derived(classifyProcess(process));
 </script>
 
 <FencingNote fencing={process.fencing} />

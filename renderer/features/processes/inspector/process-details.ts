@@ -1,10 +1,5 @@
 /** The rows and status shown in the process inspector. */
-import type {
-  EpochHistoryEntry,
-  ProcessView,
-  ProducerSettings,
-  ProducerStatusView,
-} from '#core/lab-api/views/lab-views.ts';
+import type { ProcessView, ProducerSettings, ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
 import { createMarkerCauseRow } from '../../../app/inspector/common-rows.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
 import { createMonoRow, type KeyValueRow } from '../../../ui/key-value-row.ts';
@@ -81,33 +76,17 @@ type ProcessStatus =
 
 /**
  * Classifies a process for the inspector's explanation.
- *
- * @param currentEpoch The newest epoch of the process's transactional ID, if it has one.
  */
-export function classifyProcess(
-  process: ProcessView,
-  currentEpoch: EpochHistoryEntry | undefined,
-): ProcessStatus {
+export function classifyProcess(process: ProcessView): ProcessStatus {
   const { state } = process;
   const isOpen = process.openTransaction !== null;
   if (state === 'dead') return isOpen ? 'deadWithTransaction' : 'dead';
   if (state === 'fenced') return 'fatal';
   if (state === 'starting' || state === 'notStarted') return 'starting';
-  const stale = classifyStaleEpoch(process, currentEpoch);
-  if (stale !== undefined) return stale;
+  if (process.heldEpoch?.standing === 'replaced') return 'zombie';
+  if (process.heldEpoch?.standing === 'timedOut') return 'timedOut';
   if (state === 'paused') return isOpen ? 'pausedWithTransaction' : 'paused';
   return classifyRunning(process);
-}
-
-function classifyStaleEpoch(
-  { id, clientState }: ProcessView,
-  current: EpochHistoryEntry | undefined,
-): ProcessStatus | undefined {
-  if (clientState === null || current === undefined) return undefined;
-  const lag = current.producerId === clientState.producerId ? current.epoch - clientState.epoch : Infinity;
-  // A producer that bumped the epoch itself is not a zombie: it has not yet processed the response with the new epoch.
-  if (lag <= 0 || current.process === id) return undefined;
-  return lag === 1 && current.cause === 'timeout' ? 'timedOut' : 'zombie';
 }
 
 function classifyRunning({ settings, clientState, openTransaction }: ProcessView): ProcessStatus {

@@ -49,7 +49,7 @@
       />
     </p>
     {#each holders as process}
-      <ProcessStatus {process} transactions={transactions.list.value} />
+      <ProcessStatus {process} />
     {/each}
   </InspectorSection>
   <InspectorSection>

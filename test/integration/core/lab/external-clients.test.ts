@@ -33,8 +33,18 @@ test.each(['open', 'committed'])(
     const fencing = { cause: 'newInstance', fenced: '@pay-old', by: '@pay-new' };
     const shared = { role: 'producer', topics: ['pay'], transactionalId: 'pay', isConnected: true, fencing };
     expect(await list()).toMatchObject([
-      { ...shared, clientId: 'pay-old', isFenced: true, producer: old.producerIdAndEpoch },
-      { ...shared, clientId: 'pay-new', isFenced: false, software: expect.stringContaining('fencepost') },
+      {
+        ...shared,
+        clientId: 'pay-old',
+        heldEpoch: { standing: 'replaced' },
+        producer: old.producerIdAndEpoch,
+      },
+      {
+        ...shared,
+        clientId: 'pay-new',
+        heldEpoch: { standing: 'current' },
+        software: expect.stringContaining('fencepost'),
+      },
     ]);
   },
 );

@@ -6,6 +6,8 @@ import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { LabEvent } from '#core/events/event-bus.ts';
 import type { EventType } from '#core/events/events.ts';
 import { PRESENT } from '#core/history/timeline.ts';
+import { createPresentState } from '#core/lab/sources/lab-state.ts';
+import { buildSystemView } from '#core/lab/views/system/system-view.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { SequenceLab } from '../../../support/lab/sequence-lab.ts';
 
@@ -40,6 +42,17 @@ async function start(brokerCount: BrokerCount = 1, config = {}) {
 }
 
 describe('an external client above the recording rate', () => {
+  it('has one rate in the system view, to the broker, because its partitions are not recorded', async () => {
+    const { send, wait, lab } = await start();
+    await send(RECORDS);
+    await wait(1_000);
+    const { links, messages } = buildSystemView(createPresentState(lab));
+    expect(links.filter(({ rate }) => rate)).toMatchObject([
+      { from: 'client:load', to: 'broker:', rate: { unit: 'requests' } },
+    ]);
+    expect(messages).toEqual([]);
+  });
+
   it('has every request either recorded or counted, and is recorded again once it slows down', async () => {
     const { send, wait, list, count } = await start();
     await send(RECORDS);

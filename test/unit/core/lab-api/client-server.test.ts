@@ -152,6 +152,8 @@ function createProcessView(id: string): Awaited<ReturnType<LabHandlers['producer
     id,
     name: 'p',
     osPid: 1,
+    status: 'running',
+    heldEpoch: null,
     state: 'running',
     sinceMs: 0,
     startedAtMs: 0,

@@ -139,7 +139,7 @@ describe('a reopened log snapshot', () => {
     expect(listHeadlines(replay).join(' ')).toMatch(
       /B fenced A, which is now a zombie.*B fenced A, so the broker rejected/,
     );
-    expect(replay.steps.at(-1)?.scene).toMatchObject({ diagram: 'lanes' });
+    expect(replay.steps.at(-1)?.scene).toMatchObject({ diagram: 'system' });
   });
 
   test('skips and reports the invalid parts of a story', async () => {
@@ -351,9 +351,9 @@ describe("the sandbox's story", () => {
       'The epoch rose to 2 when C completed initTransactions().',
     );
     expect(replay.steps.at(-1)?.scene).toMatchObject({
-      epochs: {
-        producers: [{ clientState: { epoch: 0 } }, { clientState: { epoch: 2 } }],
-        transaction: { producerEpoch: 2 },
+      system: {
+        clients: [{ heldEpoch: null }, { heldEpoch: { epoch: 0 } }, { heldEpoch: { epoch: 2 } }],
+        transactions: [{ producerEpoch: 2 }],
       },
     });
     expect(listHeadlines(replay)).toEqual([

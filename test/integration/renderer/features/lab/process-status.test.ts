@@ -1,20 +1,14 @@
 import { expect, it } from 'vitest';
 import { errorCode } from '#core/protocol/errors.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
+import { describeStatus } from '../../../../../renderer/drawings/system/client-labels.ts';
 import { classifyProcess } from '../../../../../renderer/features/processes/inspector/process-details.ts';
-import { describeProcessState } from '../../../../../renderer/features/processes/process/producer-state-labels.ts';
 import { getBroker } from '../../../../support/lab/embedded-broker.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
 
 async function classifyAll({ calls }: SandboxLab): Promise<readonly string[]> {
-  const transactions = (await calls['transactions.list']({})).value ?? [];
-  return (await calls['producers.list']({})).value.map((process) =>
-    classifyProcess(
-      process,
-      transactions.find(({ processes }) => processes.includes(process.id))?.epochHistory.at(-1),
-    ),
-  );
+  return (await calls['producers.list']({})).value.map(classifyProcess);
 }
 
 it.each([1, 2] as const)(
@@ -57,5 +51,5 @@ it.each([
   await expect(process.command({ kind: 'commit' })).rejects.toThrow();
   await expect.poll(() => process.state).toBe('fenced');
   const { value } = await sandbox.calls['producers.list']({});
-  expect(value.map((view) => describeProcessState(view, String).glyph)).toEqual([glyph]);
+  expect(value.map((view) => describeStatus(view, String).glyph)).toEqual([glyph]);
 });

@@ -21,7 +21,13 @@ const openTransactions: LaneView['openTransactions'] = [
 ];
 const lane = { topic: 'orders', partition: 0, lastStableOffset: 3, openTransactions } as LaneView;
 const settings = { ...DEFAULT_SETTINGS, transactionalId: 'tx' };
-const fencing = { cause: 'newInstance', fenced: 'A', by: 'B' } as const;
+const heldEpoch = {
+  producerId: 7,
+  epoch: 0,
+  coordinatorEpoch: 2,
+  standing: 'replaced',
+  replacedBy: 'B',
+} as const;
 const timeoutAbort = { name: 'aborted', params: { cause: 'timeout' } } as const;
 const held = [{ frame: 1, clientId: 'pay-A', api: 'EndTxn', phase: 'request' }] as const;
 const joining = { hasJoined: false, partitions: [{}] } as unknown as ProcessView['consumption'];
@@ -61,8 +67,8 @@ function describeState(overrides: Partial<ProcessView>, state: Partial<SandboxSt
 
 it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   ['recordsLost', {}, { brokerState: 'crashed', lastWrite: { name: 'recordsLost' } }],
-  ['duplicated', { fencing }, { held, lastWrite: { name: 'duplicated' } }],
-  ['zombie', { fencing }, { open: [], lastWrite: { name: 'processed' } }],
+  ['duplicated', { heldEpoch }, { held, lastWrite: { name: 'duplicated' } }],
+  ['zombie', { heldEpoch }, { open: [], lastWrite: { name: 'processed' } }],
   ['reprocessing', {}, { lastWrite: { name: 'reprocessing' } }],
   ['brokerDown', { state: 'dead' }, { brokerState: 'crashed' }],
   ['noLeader', {}, { replication: replicate([], { rules, brokers }) }],
@@ -77,11 +83,16 @@ it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   ['held', { clientId: 'pay-A' }, { held }],
   ['overtaken', { clientId: 'pay-A' }, { held, lastWrite: { name: 'overtaken' } }],
   ['notConsuming', { consumption: joining }, { open: [] }],
-  ['zombie', { fencing }, {}],
-  ['dead', { fencing, state: 'dead' }, { open: [] }],
+  ['zombie', { heldEpoch }, {}],
+  ['dead', { heldEpoch, state: 'dead' }, { open: [] }],
   ['aborted', { state: 'dead' }, { open: [], lastWrite: timeoutAbort }],
   ['dead', { state: 'dead' }, { open: [], lastWrite: { name: 'aborted' } }],
-  ['timedOut', { fencing: { ...fencing, cause: 'timeout' } }, {}],
+  ['timedOut', { heldEpoch: { ...heldEpoch, standing: 'timedOut' } }, {}],
+  [
+    'fenced',
+    { heldEpoch, fencing: { cause: 'timeout', fenced: 'A', by: null }, fatalException: 'Fenced' },
+    {},
+  ],
 ])('ranks %s first', (name, overrides, state) => {
   expect(describeState(overrides, state)).toMatchObject({ name, params: { client: 'A' } });
 });
@@ -113,7 +124,7 @@ it.each([
   [true, 'zombie'],
   [false, 'replaced'],
 ])('reports a fenced external client with isConnected=%s as %s', (isConnected, name) => {
-  const external = { clientId: 'app', isFenced: true, fencing, isConnected } as ExternalClientView;
+  const external = { clientId: 'app', heldEpoch, isConnected } as ExternalClientView;
   expect(describeState({}, { process: undefined, external, open: [] }).name).toBe(name);
 });
 

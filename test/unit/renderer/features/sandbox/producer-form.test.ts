@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { classifyGuarantee } from '../../../../../renderer/drawings/system/guarantee.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import {
-  classifyGuarantee,
   findProblems,
   toForm,
   toSettings,

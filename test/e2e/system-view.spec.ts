@@ -1,0 +1,125 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage, ProcessCard } from './pages/lab-page.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const INPUTS = {
+  mouse: (button: Locator) => button.click(),
+  async keyboard(button: Locator) {
+    const { keyboard } = button.page();
+    await expect(button).toBeEnabled();
+    const findKey = () =>
+      button.evaluate((target) => {
+        const position = (document.activeElement ?? document.body).compareDocumentPosition(target);
+        return position === 0 ? 'Enter' : position & Node.DOCUMENT_POSITION_FOLLOWING ? 'Tab' : 'Shift+Tab';
+      });
+    for (let presses = 0; presses < 30 && (await findKey()) !== 'Enter'; presses++)
+      await keyboard.press(await findKey());
+    await expect(button).toBeFocused();
+    await keyboard.press('Enter');
+  },
+};
+
+async function openSandbox(page: Page, url: string) {
+  const ui = new LabPage(page);
+  await ui.open(url);
+  await ui.openSandbox();
+  const cell = (name: RegExp) => ui.lane('payments-0').getByRole('gridcell', { name });
+  return { ui, cell, a: new ProcessCard(page, 'A'), b: new ProcessCard(page, 'B') };
+}
+
+/** Returns a function that lists the messages which have started to travel since this call. */
+async function watchMessages(page: Page): Promise<() => Promise<string[]>> {
+  const seen = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    const { animate } = Element.prototype;
+    Element.prototype.animate = function (...args) {
+      if (this.matches('.travelling')) texts.push(this.textContent.trim());
+      return animate.apply(this, args);
+    };
+    return texts;
+  });
+  return () => seen.jsonValue();
+}
+
+for (const [input, press] of Object.entries(INPUTS)) {
+  test(`shows a kill's ABORT marker after four actions by ${input}`, async ({ page, lab }) => {
+    const isStill = input === 'keyboard';
+    await page.emulateMedia({ reducedMotion: isStill ? 'reduce' : 'no-preference' });
+    const { ui, cell, a } = await openSandbox(page, lab.url);
+    const listTravelled = await watchMessages(page);
+    const expectStill = () => expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(0);
+    await press(ui.button('Add producer'));
+    await press(a.button('Send'));
+    await expect(cell(/offset 0, open/)).toBeVisible();
+    await expect(page.getByRole('timer')).toHaveText(/times out in (10:00|9:\d\d)/);
+    await press(a.button('Kill'));
+    await a.expectState('killed');
+    await press(a.button('Restart'));
+    await expect(cell(/ABORT marker/)).toBeInViewport();
+    await expect(ui.status).toContainText('to 2 (A started as a new instance)');
+    await expect
+      .poll(async () => (await listTravelled()).filter((text) => text !== 'InitProducerId'))
+      .toEqual(isStill ? [] : ['p-1, e0', 'ABORT']);
+    await expectStill();
+  });
+
+  test(`shows a zombie's rejected write after six actions by ${input}`, async ({ page, lab }) => {
+    const { ui, cell, a, b } = await openSandbox(page, lab.url);
+    await lab.call('lab.setTransactionVersion', { transactionVersion: input === 'mouse' ? 2 : 1 });
+    await press(ui.button('Add producer'));
+    await press(a.button('Send'));
+    await expect(cell(/offset 0, open/)).toBeVisible();
+    await press(a.button('Pause'));
+    await press(a.button('Second instance'));
+    await expect(b.region).toContainText('epoch 2 current');
+    await press(a.button('Resume'));
+    await press(a.button('Send'));
+    await expect(ui.rejectedCell('payments-0')).toBeInViewport();
+    await a.expectState('zombie');
+    await expect(a.region).toContainText('epoch 0 older than 2');
+    await expect(page.getByRole('region', { name: 'Transaction coordinator' })).toContainText('epoch 2');
+    await expect(ui.status).toContainText('Restarting A would fence the newer instance.');
+    await page.emulateMedia({ colorScheme: input === 'mouse' ? 'light' : 'dark', reducedMotion: 'reduce' });
+    await expectNoViolations(page, 'zombie');
+  });
+}
+
+test.describe('in a used lab', () => {
+  test.use({ isUsed: true });
+
+  test('keeps a pressed button in place, and follows a processor and a group', { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
+    const { ui, a, b } = await openSandbox(page, lab.url);
+    await ui.selectClient('A');
+    await ui.status.hover();
+    const before = await b.button('Send').boundingBox();
+    await b.press('Send');
+    await b.expectState('in a transaction');
+    expect(await b.button('Send').boundingBox()).toEqual(before);
+    await b.press('Commit');
+    await ui.status.hover();
+    await expect(a.button('Commit')).toHaveCount(0);
+
+    for (const id of ['C', 'D']) {
+      await ui.button('Add consumer').click();
+      await expect(new ProcessCard(page, id).region).toContainText(/owns (\d|payments)/);
+    }
+    await expect(page.getByRole('region', { name: 'Group coordinator' })).toContainText('members C, D');
+
+    await ui.button('Other producers').click();
+    await ui.button('Processor…').click();
+    await ui.button('Start').click();
+    await new ProcessCard(page, 'E').expectState('in a transaction');
+    await expect(
+      page.getByRole('region', { name: 'Topic payments-out' }).getByRole('gridcell').last(),
+    ).toBeInViewport();
+    await ui.button('Add producer').click();
+    await new ProcessCard(page, 'F').press('Send');
+    await expect(page.getByRole('list', { name: 'Connections' })).toContainText(/Producer F → payments-\d/);
+  });
+});

@@ -1,0 +1,189 @@
+import { describe, expect, it } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { sleep } from '#core/base/clock.ts';
+import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
+import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import { describeLink } from '../../../../../renderer/drawings/system/message-labels.ts';
+import { describeEpochs } from '../../../../../renderer/features/sandbox/status/describe-epochs.ts';
+import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { EXTERNAL_APP, USED_TOPIC } from '../../../../support/lab/lab-user.ts';
+import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
+import { startUsedLab } from '../../../../support/lab/used-lab.ts';
+
+const { t } = createTranslator(() => 'en');
+const template = { key: 'p-{n}', value: 'v', headers: [] };
+const A = { process: 'A' };
+
+function drive(driver: ReplayLab) {
+  const { sim } = driver;
+  const call = <N extends CallName>(name: N, input: InputOf<N>): Promise<OutputOf<N>> =>
+    sim.settle((async () => (await driver.calls[name](input as never)) as never)());
+  const read = async (at?: number) =>
+    requireNonNull(await driver.calls['diagrams.system']({ at }), 'a system view');
+  const listLinks = async () => {
+    const view = await read();
+    return view.links.map((link) => describeLink(link, view, t));
+  };
+  return {
+    sim,
+    call,
+    read,
+    listLinks,
+    send: () => call('producers.send', { ...A, count: 1, template }),
+    expectLink: (text: string) => sim.waitFor(async () => expect(await listLinks()).toContain(text)),
+    expectStatuses: (...statuses: string[]) =>
+      sim.waitFor(async () => expect((await read()).clients.map(({ status }) => status)).toEqual(statuses)),
+    async explain() {
+      const view = await read();
+      return describeEpochs(view, requireNonNull(view.clients[0], 'a client'), t)
+        .map(({ phrase, rest }) => phrase + rest)
+        .join(' ');
+    },
+  };
+}
+
+/** Starts producer A, which sends one record without an explicit Begin. */
+async function openTransaction(transactionVersion: TransactionVersion) {
+  const driver = await ReplayLab.start();
+  const lab = drive(driver);
+  await lab.call('lab.setTransactionVersion', { transactionVersion });
+  await driver.user.startProducer();
+  await lab.send();
+  await lab.expectLink('Producer A → payments-0 (p-1, e0: stored)');
+  return lab;
+}
+
+it('keeps a zombie, its rejected write and the reason after hundreds of later transactions', async () => {
+  const lab = drive(await startUsedLab());
+  const view = await lab.read();
+  expect(view.clients).toMatchObject([
+    { id: 'A', status: 'zombie', heldEpoch: { epoch: 2, coordinatorEpoch: 304, replacedBy: 'B' } },
+    { id: 'B', status: 'running', heldEpoch: { epoch: 304, standing: 'current' } },
+    { clientId: EXTERNAL_APP.clientId, status: 'disconnected', settings: null },
+  ]);
+  expect(view.topics.map(({ name }) => name)).toEqual([EXTERNAL_APP.topic, USED_TOPIC]);
+  expect(await lab.listLinks()).toContain(
+    'Producer A → payments-1 (dave, e2: rejected, INVALID_PRODUCER_EPOCH)',
+  );
+  expect(await lab.explain()).toContain('4 (B started as a new instance)');
+});
+
+describe.each([1, 2] as const)('under TV%i', (version) => {
+  it('shows both a timeout and the takeover after it', async () => {
+    const lab = await openTransaction(version);
+    await lab.call('transactions.skipToTimeout', { transactionalId: 'payment-service-1' });
+    await lab.expectStatuses('timedOut');
+    await lab.expectLink('coordinator of payment-service-1 → payments-0 (ABORT: delivered)');
+    await lab.call('producers.startSecondInstance', A);
+    await lab.expectStatuses('zombie', 'running');
+    await expect(lab.call('producers.commit', A)).rejects.toThrow();
+    await lab.expectStatuses('fenced', 'running');
+    await lab.expectLink(
+      'Producer A → coordinator of payment-service-1 (EndTxn, e0: rejected, PRODUCER_FENCED)',
+    );
+    expect(await lab.explain()).toBe(
+      'A holds epoch 0. The coordinator raised the epoch to 1 (the transaction timed out), then to 2 (B started as a new instance).',
+    );
+  });
+
+  it('plays a restart in recorded order, without the writes of the killed process', async () => {
+    const lab = await openTransaction(version);
+    await lab.call('producers.kill', A);
+    await lab.expectStatuses('killed');
+    await lab.call('producers.restart', A);
+    await lab.expectStatuses('running');
+    expect((await lab.read()).messages.map(({ name }) => name)).toEqual([
+      'InitProducerId',
+      'ABORT',
+      'InitProducerId',
+    ]);
+    expect(await lab.explain()).toContain(
+      'aborted the transaction), then to 2 (A started as a new instance)',
+    );
+  });
+
+  it('shows no old epoch at any position of a commit', async () => {
+    const lab = await openTransaction(version);
+    const { seq: first } = await lab.read();
+    await lab.call('producers.commit', A);
+    const { seq: last } = await lab.read();
+    const standings = new Set<string | undefined>();
+    for (let at = first; at <= last; at++)
+      standings.add((await lab.read(at)).clients[0]?.heldEpoch?.standing);
+    expect([...standings]).toEqual(version === 1 ? ['current'] : ['current', 'renewing']);
+    expect(await lab.explain()).toBe(
+      version === 1 ? '' : 'The coordinator raised the epoch to 1 (A committed under TV2).',
+    );
+  });
+});
+
+it.each([
+  ['loseResponse', false, 'ACK lost', 'stored again'],
+  ['loseResponse', true, 'ACK lost', 'deduplicated'],
+  ['loseRequest', true, 'request lost', 'stored'],
+] as const)(
+  'follows %s and its retry with enable.idempotence=%s',
+  async (kind, isIdempotent, first, second) => {
+    const lab = drive(await ReplayLab.start());
+    const config = { 'enable.idempotence': String(isIdempotent), 'request.timeout.ms': '3000' };
+    await lab.call(
+      'producers.start',
+      createProducerSettings({ topic: USED_TOPIC, transactionalId: null, config }),
+    );
+    await lab.expectStatuses('running');
+    await lab.call('faults.add', { match: { api: 'Produce' }, action: { kind } });
+    await lab.send();
+    await lab.expectLink(`Producer A → payments-0 (p-1: ${first})`);
+    const before = await lab.read();
+    await lab.expectLink(`Producer A → payments-0 (p-1: ${first}, sent again, ${second})`);
+    expect(await lab.read(before.seq)).toEqual(before);
+  },
+);
+
+it('keeps a held request on its link after its sender has restarted', async () => {
+  const lab = await openTransaction(1);
+  await lab.call('faults.add', { match: { api: 'Produce' }, action: { kind: 'hold' } });
+  await lab.send();
+  await lab.expectLink('Producer A → payments-0 (p-2, e0: held)');
+  await lab.call('producers.kill', A);
+  await lab.call('producers.restart', A);
+  await lab.expectStatuses('running');
+  expect(await lab.listLinks()).toContain('Producer A → payments-0 (p-2, e0: held)');
+});
+
+it('shows a revoked partition until the next write', async () => {
+  const lab = await openTransaction(2);
+  const member = {
+    topic: USED_TOPIC,
+    groupId: 'billing',
+    isolation: 'read_uncommitted',
+    commitMode: 'auto',
+    output: null,
+  } as const;
+  await lab.call('consumers.start', member);
+  await lab.expectLink('payments-0 → Consumer B (p-1: delivered)');
+  const { clientId } = await lab.call('consumers.start', member);
+  await lab.expectLink('payments-1 → Consumer B (revoked)');
+  expect((await lab.read()).groups).toMatchObject([
+    {
+      generation: 2,
+      rebalance: { joined: [clientId], left: [], moves: [{ partition: 'payments-1', to: clientId }] },
+    },
+  ]);
+  await lab.send();
+  await lab.expectLink('payments-0 → Consumer B (p-2: delivered)');
+  expect((await lab.listLinks()).filter((link) => link.startsWith('payments-1'))).toEqual([
+    'payments-1 → Consumer C',
+  ]);
+});
+
+it.each([1, 20])('shows a rate instead of messages at %i transactions per second', async (perSecond) => {
+  const lab = await openTransaction(2);
+  await lab.call('producers.startAuto', { ...A, perSecond, count: 3, template: { ...template, key: 'p-1' } });
+  await lab.sim.settle(sleep(lab.sim.lab.clock, 6_500));
+  const { links, messages } = await lab.read();
+  expect(messages).toEqual([]);
+  expect(links).toMatchObject([{ to: 'partition:payments-0', rate: { unit: 'records' } }]);
+  expect((links[0]?.rate?.perSecond ?? 0) / (3 * perSecond)).toBeCloseTo(1, 1);
+});

@@ -1,0 +1,71 @@
+import { expect, it } from 'vitest';
+import type { MessageOutcome, SystemLink, SystemNode } from '#core/lab-api/views/system-views.ts';
+import type { Boxes } from '../../../../renderer/drawings/system/connector-layout.ts';
+import { drawConnectors } from '../../../../renderer/drawings/system/connector-marks.ts';
+import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
+
+const { t } = createTranslator(() => 'en');
+const BOXES: Boxes = {
+  'client:a': { left: 0, right: 100, top: 100, bottom: 140 },
+  'client:b': { left: 0, right: 100, top: 145, bottom: 185 },
+  'broker:': { left: 195, right: 505, top: 0, bottom: 30 },
+  'topic:t': { left: 200, right: 500, top: 40, bottom: 90 },
+  'partition:t-0': { left: 200, right: 500, top: 100, bottom: 200 },
+  'partition:t-1': { left: 200, right: 500, top: 300, bottom: 300 },
+};
+
+function write(
+  client: string,
+  partition: number,
+  seq: number,
+  outcome: MessageOutcome = 'delivered',
+): SystemLink {
+  const route = { from: `client:${client}`, to: `partition:t-${partition}` } as const;
+  const message = { ...route, seq, atMs: 0, name: 'Produce', outcome, key: client, recordCount: 1 };
+  return { ...route, kind: 'write', message, rate: null };
+}
+
+const draw = (...links: SystemLink[]) =>
+  drawConnectors(
+    links,
+    BOXES,
+    { selected: 'client:a', nodes: new Set<SystemNode>(['client:a', 'client:b']) },
+    t,
+  );
+
+it.each([
+  ['delivered', [['arrow', 200]]],
+  ['rejected', [['cross', 190]]],
+  ['lost', [['cross', 150]]],
+  ['held', [['bar', 150]]],
+  [
+    'responseLost',
+    [
+      ['arrow', 200],
+      ['cross', 150],
+    ],
+  ],
+] as const)('ends a message that is %s where it stopped', (outcome, ends) => {
+  const { lines } = draw(write('a', 0, 1, outcome));
+  expect(lines.map(({ end, curve }) => [end, Math.round(curve[3].x)])).toEqual(ends);
+});
+
+it('fades another instance’s rejection after a later write', () => {
+  const { lines, labels } = draw(write('b', 0, 1, 'rejected'), write('a', 0, 2));
+  expect(lines.map(({ colour }) => colour)).toEqual(['line-strong', 'text-2']);
+  expect(labels.map((label) => label.lines)).toEqual([['a']]);
+});
+
+it('keeps the labels of neighbouring connectors apart', () => {
+  const [upper, lower] = draw(write('a', 0, 1, 'held'), write('b', 0, 2, 'held')).labels;
+  expect(lower?.y).toBeGreaterThan((upper?.y ?? Number.NaN) + (upper?.height ?? 0));
+});
+
+it('adds up the rates of partitions that are drawn as their topic, and omits one that is scrolled away', () => {
+  const rate = { perSecond: 2, unit: 'records', untilMs: 0 } as const;
+  const { lines, labels } = draw(
+    ...[1, 2, 3].map((partition) => ({ ...write('a', partition, partition), rate })),
+  );
+  expect(lines).toHaveLength(1);
+  expect(labels.map((label) => label.lines)).toEqual([['4 records/s']]);
+});
