@@ -96,7 +96,18 @@ test.describe('in a used lab', () => {
   }) => {
     const { ui, a, b } = await openSandbox(page, lab.url);
     await ui.selectClient('A');
-    await ui.status.hover();
+    await expect(ui.status).toContainText('received 47 INVALID_PRODUCER_EPOCH');
+    const lastMarker = ui.lane('payments-1').getByRole('gridcell').last();
+    const lastName = await lastMarker.getAttribute('aria-label');
+    for (const width of [683, 1366]) {
+      await page.setViewportSize({ width, height: 768 });
+      await expect(page.locator('.system.stacked')).toHaveCount(width < 1000 ? 1 : 0);
+    }
+    await expect(page.getByRole('gridcell', { name: lastName ?? '' })).toBeInViewport();
+    await page.getByRole('radio', { name: '한국어' }).click();
+    await expect(page.getByText('A, 에포크 0', { exact: true })).toBeVisible();
+    await page.getByRole('radio', { name: 'EN', exact: true }).click();
+
     const before = await b.button('Send').boundingBox();
     await b.press('Send');
     await b.expectState('in a transaction');

@@ -57,9 +57,11 @@
   let hasNewMarker = $state(false);
 
   const name = $derived(partitionName(lane));
-  const scene = $derived(
-    layoutLane(lane, { size, width, t: text.t, cellCount, incoming, draws, isSelected, isLinked }),
-  );
+  const scene = $derived.by(() => {
+    // Most marks are translated on first access and then cached.
+    void text.language;
+    return layoutLane(lane, { size, width, t: text.t, cellCount, incoming, draws, isSelected, isLinked });
+  });
   const consumerNames = $derived(
     lane.consumers.map(({ isolation, deliveredCount, countedFrom, blockingLso }) =>
       text.t('lane.consumerName', {
@@ -118,6 +120,8 @@
   function onScroll(): void {
     if (!scroller) return;
     scrollLeft = scroller.scrollLeft;
+    // A resize also scrolls, before the new width is known here.
+    if (Math.abs(scroller.clientWidth - visibleWidth) > 1) return;
     const isAtEnd = scroller.scrollLeft + scroller.clientWidth >= scroller.scrollWidth - 8;
     if (isFollowing && !isAtEnd) lastFollowedEndOffset = lane.logEndOffset;
     isFollowing = isAtEnd;

@@ -6,9 +6,10 @@
   import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
+  import { imageCapture } from '../marks/image-capture.svelte.ts';
   import ClientCard from './ClientCard.svelte';
   import { qualifyGuarantee } from './guarantee.ts';
-  import { describeMessage, getMessageColour, isRoutine } from './message-labels.ts';
+  import { describeMessage, findLastSent, getMessageColour, isRoutine } from './message-labels.ts';
   import ReceivedRecords from './ReceivedRecords.svelte';
   import { type CardSize, listFrames, sizeCards } from './system-focus.ts';
 
@@ -55,6 +56,7 @@
   function formatDetail({ settings, consumption, transactionalId }: SystemClient): string {
     if (settings === null) return t('client.external');
     if (consumption) return consumption.lag ? t('lane.lag', { lag: consumption.lag }) : '';
+    if (settings.transactionsPerSecond > 0) return t('client.auto');
     return transactionalId === null ? t(`guarantee.${qualifyGuarantee(settings)}`) : '';
   }
 
@@ -81,9 +83,7 @@
 
   /** A lane names the error of a rejected write, but a coordinator's error has no other place. */
   function findFailure({ clientId }: SystemClient) {
-    const [latest] = view.links
-      .flatMap(({ from, message }) => (from === `client:${clientId}` && message) || [])
-      .sort((a, b) => b.seq - a.seq);
+    const latest = findLastSent(view, clientId);
     const isShownElsewhere = hasConnectors && (latest?.name === 'Produce' || !latest?.errorCode);
     return latest && !isRoutine(latest) && !isShownElsewhere ? latest : undefined;
   }
@@ -112,7 +112,9 @@
         </p>
         <ReceivedRecords records={listReceived(client)} />
       {/if}
-      {@render controls?.(client, size)}
+      {#if controls}
+        <div hidden={imageCapture.isActive}>{@render controls(client, size)}</div>
+      {/if}
       {#if failure}
         <p class="failure" style:color="var(--{getMessageColour(failure)})">{describeMessage(failure, t)}</p>
       {/if}
@@ -124,7 +126,7 @@
   {#each frames as { key, members, isFramed } (key)}
     <div class={['frame', { drawn: isFramed }]}>
       {#if isFramed}
-        <p class="name truncate" title={key}>{key}</p>
+        <p class="name truncate" title={key}>{key.split(' ').map(abbreviateNamePrefix).join(' ')}</p>
       {/if}
       <ul>
         {#each keyBy(members, ({ id }) => id) as [id, client] (id)}

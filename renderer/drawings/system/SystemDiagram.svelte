@@ -143,6 +143,7 @@
             {topic}
             lanes={listLanes(topic.name)}
             isOpen={isOpen(topic.name)}
+            isShared={ownTopics.length > 1}
             client={focus.selected}
             chosen={choices.get(topic.name)?.partition}
             onChoose={(partition) => choose(topic.name, { isOpen: true, partition })}

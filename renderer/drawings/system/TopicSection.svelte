@@ -13,6 +13,8 @@
     readonly topic: SystemView['topics'][number];
     readonly lanes: readonly LaneView[];
     readonly isOpen: boolean;
+    /** Whether it shares the column with another topic of the selected client, which leaves room for one log. */
+    readonly isShared: boolean;
     /** The selected client, whose partitions are emphasised. */
     readonly client: SystemNode | undefined;
     /** The partition that the user chose among many. */
@@ -30,6 +32,7 @@
     topic,
     lanes,
     isOpen,
+    isShared,
     client,
     chosen,
     onChoose,
@@ -38,7 +41,12 @@
     controls,
   }: Props = $props();
   const { t } = useText();
-  const hasTiles = $derived(isOpen && lanes.length > LANES_MAX);
+  const hasTiles = $derived(
+    isOpen &&
+      (isShared
+        ? lanes.length > 2 || lanes.filter(({ logEndOffset }) => logEndOffset > 0).length > 1
+        : lanes.length > LANES_MAX),
+  );
   const isBlocked = (lane: LaneView): boolean => lane.lastStableOffset < lane.highWatermark;
   const toNode = (lane: LaneView): SystemNode => `partition:${partitionName(lane)}`;
   /** The position of the selected client's latest message on each of its partitions. */
@@ -52,8 +60,10 @@
   const drawn = $derived.by(() => {
     if (!hasTiles) return isOpen ? lanes : [];
     // Under load, the latest partition changes too quickly to follow.
-    const rank = (lane: LaneView) =>
-      view.messages.length > 0 ? (linked.get(toNode(lane)) ?? 0) + Number(isBlocked(lane)) : 0;
+    const rank = (lane: LaneView) => {
+      const seq = linked.get(toNode(lane)) ?? 0;
+      return view.messages.length > 0 ? seq + Number(isBlocked(lane)) : Math.sign(seq);
+    };
     const ranked = lanes.toSorted(
       (a, b) => rank(b) - rank(a) || Math.sign(b.logEndOffset) - Math.sign(a.logEndOffset),
     );

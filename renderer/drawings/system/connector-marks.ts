@@ -62,15 +62,17 @@ export function drawConnectors(
   const all = layoutCurves(merged, boxes);
   const placed = all.length > LINES_MAX ? layoutCurves(focused, boxes) : all;
   const sent = focused.filter(({ from }) => from.startsWith('client:'));
+  const failures = listLatest(sent.filter(({ from }) => from === focus.selected)).filter(
+    ({ message }) => message && !isRoutine(message),
+  );
+  const markers = placed.flatMap(({ route }) =>
+    route.kind === 'marker' && focused.includes(route) ? route : [],
+  );
+  const hasRebalanced = focused.some(({ kind }) => kind === 'revoked');
   const labelled = new Set([
-    ...listLatest(sent),
-    ...listLatest(focused).filter(() => !focused.some(({ kind }) => kind === 'revoked')),
-    ...listLatest(
-      placed.flatMap(({ route }) => (route.kind === 'marker' && focused.includes(route) ? route : [])),
-    ),
-    ...listLatest(sent.filter(({ from }) => from === focus.selected)).filter(
-      ({ message }) => message && !isRoutine(message),
-    ),
+    ...(failures.length > 0 ? failures : listLatest(sent)),
+    ...(hasRebalanced ? [] : listLatest(focused).filter(({ kind }) => kind === 'read')),
+    ...listLatest(markers),
     ...focused.filter((link) => link.rate || link.kind === 'revoked' || isHeld(link)),
   ]);
   // A client's earlier messages fade, so that the picture has one event.

@@ -35,6 +35,7 @@ export const systemEn = {
   'system.left': '{members} left',
   'system.moved': '{count, plural, one {{partition} moved from {from} to {to}} other {# partitions moved}}',
   'client.external': 'external',
+  'client.auto': 'auto-send',
   'client.status.notStarted': 'not started',
   'client.status.starting': 'starting',
   'client.status.running': 'running',

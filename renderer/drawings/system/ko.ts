@@ -37,6 +37,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.left': '{members} 나감',
   'system.moved': '{count, plural, =1 {{partition}: {from}에서 {to}에게 재할당} other {파티션 #개 재할당}}',
   'client.external': '외부',
+  'client.auto': '자동 전송',
   'client.status.notStarted': '시작 전',
   'client.status.starting': '시작 중',
   'client.status.running': '실행 중',

@@ -34,6 +34,13 @@ export function isRoutine({ outcome, previousOutcome }: SystemMessage): boolean 
   return (outcome === 'sent' || outcome === 'delivered') && previousOutcome === undefined;
 }
 
+/** Returns the latest message on a client's outgoing links. */
+export function findLastSent({ links }: SystemView, clientId: string): SystemMessage | undefined {
+  return links
+    .flatMap(({ from, message }) => (from === `client:${clientId}` && message) || [])
+    .sort((a, b) => b.seq - a.seq)[0];
+}
+
 /** Returns the contents of a message, such as `o-2 +3, e0` or `EndTxn, e0`. */
 export function formatMessage({ name, key, recordCount, epoch }: SystemMessage, t: Translate): string {
   const suffix = epoch === undefined ? '' : `, e${epoch}`;

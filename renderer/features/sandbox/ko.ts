@@ -278,7 +278,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.consuming': '{subject:이/가} 레코드 {count, number}개를 받았습니다.',
   'status.consuming.detail':
     '컨슈머가 {topic} 토픽을 읽고 있습니다. 프로듀서로 이 토픽에 레코드를 보내 보세요.',
-  'status.rebalanced': '{groupId} 그룹이 파티션을 다시 나눴습니다.',
+  'status.rebalanced': '{groupId} 그룹이 파티션을 재할당했습니다.',
   'status.rebalanced.detail':
     '리밸런스입니다. {from:이/가} 읽던 {partition} 파티션을 {to:이/가} 넘겨받아 그룹의 커밋된 오프셋부터 읽습니다.',
   'status.processed':

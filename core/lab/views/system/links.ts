@@ -18,7 +18,9 @@ type Route = Pick<SystemLink, 'from' | 'to' | 'kind'>;
 
 /** The period over which rates are measured. */
 const RATE_PERIOD_MS = 5_000;
-/** A link with more messages in that period is under load. */
+/** Over less time, a few messages are a burst and not a rate. */
+const RATE_PERIOD_MIN_MS = 900;
+/** A client that writes or reads more often in `RATE_PERIOD_MS` is a load. */
 const CALM_MESSAGES_MAX = 10;
 /** As many as can travel one after another in two seconds. */
 const MESSAGES_MAX = 5;
@@ -36,15 +38,17 @@ export function connect(state: LabState, parts: Parts): Pick<SystemView, 'links'
     ...transactions.flatMap(({ transactionalId }) => listMarkers(state, transactionalId)),
   ].sort((a, b) => a.seq - b.seq);
   const byRoute = groupBy(messages, toRouteKey);
-  const listRecent = (all: readonly SystemMessage[]) =>
-    all.filter(({ atMs }) => nowMs - atMs < RATE_PERIOD_MS);
+  const flows = groupBy(
+    messages.filter(
+      ({ name, atMs }) => (name === 'Produce' || name === 'Fetch') && nowMs - atMs < RATE_PERIOD_MS,
+    ),
+    toFlowKey,
+  );
   const counted = listCountedLinks(state, clients, nowMs);
   const isUnderLoad =
     counted.length > 0 ||
     clients.some(isAutoSending) ||
-    [...byRoute.values()].some(
-      (all) => new Set(listRecent(all).map(({ seq }) => seq)).size > CALM_MESSAGES_MAX,
-    );
+    [...flows.values()].some((flow) => new Set(flow.map(({ seq }) => seq)).size > CALM_MESSAGES_MAX);
   const routes = [
     ...clients.flatMap((client) => [
       ...listOutputs(client, messages, isUnderLoad),
@@ -61,7 +65,10 @@ export function connect(state: LabState, parts: Parts): Pick<SystemView, 'links'
     return {
       ...route,
       message: all.find(isHeld) ?? all.at(-1) ?? null,
-      rate: isUnderLoad && !isSampled ? measureRate(listRecent(all), nowMs) : null,
+      rate:
+        isUnderLoad && !isSampled && route.kind !== 'request'
+          ? measureRate(all, flows.get(toFlowKey(route)))
+          : null,
     };
   });
   return { links: [...links, ...counted], messages: isUnderLoad ? [] : messages.slice(-MESSAGES_MAX) };
@@ -69,6 +76,11 @@ export function connect(state: LabState, parts: Parts): Pick<SystemView, 'links'
 
 function toRouteKey({ from, to }: Pick<Route, 'from' | 'to'>): string {
   return `${from}\n${to}`;
+}
+
+/** A flow is all that one client writes, or all that it reads. */
+function toFlowKey({ from, to }: Pick<Route, 'from' | 'to'>): string {
+  return to.startsWith('client:') ? `to ${to}` : `from ${from}`;
 }
 
 function isHeld({ outcome }: SystemMessage): boolean {
@@ -167,15 +179,23 @@ function listCountedLinks(
   });
 }
 
-/** The first message only marks the start of the period. */
-function measureRate(recent: readonly SystemMessage[], nowMs: number): SystemLink['rate'] {
-  const startMs = recent[0]?.atMs ?? nowMs;
-  const counted = recent.filter(({ atMs }) => atMs > startMs);
-  const last = counted.at(-1);
-  if (last === undefined) return null;
-  const total = counted.reduce((sum, { recordCount = 1 }) => sum + recordCount, 0);
+/** Measures a link over the period of its whole flow, so that the rates of a client's partitions add up. */
+function measureRate(
+  messages: readonly SystemMessage[],
+  flow: readonly SystemMessage[] = [],
+): SystemLink['rate'] {
+  const [first, last] = [flow[0], flow.at(-1)];
+  if (first === undefined || last === undefined) return null;
+  const periodMs = last.atMs - first.atMs;
+  // The flow's first message only marks the start of the period.
+  const total = messages.reduce(
+    (sum, { atMs, recordCount = 1 }) => sum + (atMs > first.atMs ? recordCount : 0),
+    0,
+  );
+  if (total === 0 || periodMs <= 0 || (periodMs < RATE_PERIOD_MIN_MS && flow.length <= CALM_MESSAGES_MAX))
+    return null;
   return {
-    perSecond: (total * 1000) / (nowMs - startMs),
+    perSecond: (total * 1000) / periodMs,
     unit: last.recordCount === undefined ? 'requests' : 'records',
     untilMs: last.atMs + RATE_PERIOD_MS,
   };

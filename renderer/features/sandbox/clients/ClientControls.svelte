@@ -52,7 +52,7 @@
   {@render command(isDead ? 'restart' : 'kill')}
 {/snippet}
 
-<div class="controls" data-no-image>
+<div class="controls">
   {#if draft || (process && !isOpen)}
     <div class="row">
       {#if draft}

@@ -4,7 +4,8 @@ import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { HeldMessageView } from '#core/lab-api/views/fault-views.ts';
 import type { LabView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { SystemView } from '#core/lab-api/views/system-views.ts';
-import { formatMember } from '../../../drawings/system/message-labels.ts';
+import { formatErrorLabel } from '../../../drawings/error-labels.ts';
+import { findLastSent, formatMember } from '../../../drawings/system/message-labels.ts';
 import { findBrokerHold } from '../../faults/fault-rules.ts';
 import { classifyMember } from '../clients/member-status.ts';
 import {
@@ -180,24 +181,33 @@ function describeOutage({
   return { name: 'held', params: { client, api: held.api, phase: held.phase } };
 }
 
-function describeFencing({ process, external, lastWrite }: SandboxState): Status | undefined {
+function describeFencing({ process, external, lastWrite, system }: SandboxState): Status | undefined {
   const held = (process ?? external)?.heldEpoch;
   if (process?.state === 'dead') return undefined;
   if (held?.standing === 'timedOut') return { name: 'timedOut' };
   if (held?.standing !== 'replaced') return undefined;
   const by = toProcessLabel(held.replacedBy) ?? '?';
-  const error = process?.fatalException ?? lastWrite?.params?.['error'];
+  // The latest write of the transactional ID can be the new instance's.
+  const errorCode = system && findLastSent(system, (process ?? external)?.clientId ?? '')?.errorCode;
+  const error =
+    process?.fatalException ?? (errorCode ? formatErrorLabel(errorCode) : lastWrite?.params?.['error']);
   if (error !== undefined) return { name: 'fenced', params: { by, error } };
   // Without a connection, nothing shows that an external client's process still runs.
   return { name: external?.isConnected === false ? 'replaced' : 'zombie', params: { by } };
 }
 
-function describeTransaction(transaction: TransactionView, { processes, lanes }: SandboxState): Status {
+function describeTransaction(
+  transaction: TransactionView,
+  { processes, lanes, system }: SandboxState,
+): Status {
   const owner = findOwner(transaction, processes);
   const client =
     toProcessLabel(owner?.id ?? transaction.epochHistory.at(-1)?.process ?? null) ??
     transaction.transactionalId;
-  const lane = findLane(transaction, lanes);
+  // Of many partitions, the system view draws the one that was written last.
+  const lastTarget = system && owner && findLastSent(system, owner.clientId)?.to;
+  const written = lanes.filter((each) => `partition:${partitionName(each)}` === lastTarget);
+  const lane = findLane(transaction, [...written, ...lanes]);
   if (lane === undefined) return { name: 'openEmpty', params: { client } };
   const params = { client, partition: partitionName(lane), offset: lane.lastStableOffset };
   if (owner?.state === 'dead')

@@ -29,12 +29,12 @@ const listFaults = ({ steps }: Replay) =>
 
 function listProducers({ steps }: Replay, headline: string) {
   const scene = steps.find(({ en }) => en.headline === headline)?.scene;
-  const producers = scene?.diagram === 'lanes' ? scene.epochs?.producers : [];
-  return producers?.map(({ id, state, clientState }) => `${id} ${state} ${clientState?.epoch}`);
+  const producers = scene?.diagram === 'system' ? scene.system.clients : [];
+  return producers.map(({ id, status, heldEpoch }) => `${id} ${status} ${heldEpoch?.epoch}`);
 }
 
 function expectStatesOfTheirTime(replay: Replay): void {
-  expect(listProducers(replay, 'Producer A was killed.')).toEqual(['A dead 0']);
+  expect(listProducers(replay, 'Producer A was killed.')).toEqual(['A killed 0']);
   expect(listProducers(replay, 'Producer A was paused.')).toEqual(['A paused 2']);
 }
 

@@ -178,12 +178,23 @@ it('shows a revoked partition until the next write', async () => {
   ]);
 });
 
-it.each([1, 20])('shows a rate instead of messages at %i transactions per second', async (perSecond) => {
-  const lab = await openTransaction(2);
-  await lab.call('producers.startAuto', { ...A, perSecond, count: 3, template: { ...template, key: 'p-1' } });
-  await lab.sim.settle(sleep(lab.sim.lab.clock, 6_500));
-  const { links, messages } = await lab.read();
-  expect(messages).toEqual([]);
-  expect(links).toMatchObject([{ to: 'partition:payments-0', rate: { unit: 'records' } }]);
-  expect((links[0]?.rate?.perSecond ?? 0) / (3 * perSecond)).toBeCloseTo(1, 1);
-});
+it.each([1, 20])(
+  'shows rates that add up over many partitions at %i transactions per second',
+  async (perSecond) => {
+    const lab = drive(await ReplayLab.start());
+    await lab.call('topics.create', { topic: USED_TOPIC, partitions: 24 });
+    await lab.call(
+      'producers.start',
+      createProducerSettings({
+        topic: USED_TOPIC,
+        transactionsPerSecond: perSecond,
+        recordsPerTransaction: 3,
+      }),
+    );
+    await lab.sim.settle(sleep(lab.sim.lab.clock, 6_500));
+    const { links, messages } = await lab.read();
+    expect(messages).toEqual([]);
+    const total = links.reduce((sum, { rate }) => sum + (rate?.perSecond ?? 0), 0);
+    expect(total / (3 * perSecond)).toBeCloseTo(1, 1);
+  },
+);
