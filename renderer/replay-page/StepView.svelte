@@ -81,7 +81,7 @@
   <h2>{headline}</h2>
   <p>{body}</p>
 </div>
-<div class="columns">
+<div class={['columns', { wide: replay.steps.some((each) => each.scene.diagram === 'system') }]}>
   <div class="step">
     <div class={['figure', { fixed: scene.diagram === 'sequence' }]}>
       <svelte:boundary>
@@ -202,6 +202,9 @@
       grid-template-columns: minmax(0, 1fr) 21rem;
       align-content: stretch;
       gap: 16px;
+    }
+    .wide {
+      grid-template-columns: minmax(0, 1fr) 15rem;
     }
     .reference {
       contain: size;

@@ -27,7 +27,6 @@ export class LayoutStore {
     return height > 1000 && this.width >= 1600 ? 'roomy' : 'normal';
   });
 
-  readonly laneSize = $derived(this.density === 'roomy' ? 'large' : this.density);
   readonly railWidth = $derived(this.isNarrow ? 56 : this.width <= 1360 ? 72 : 76);
 
   /** Returns the inspector's width in pixels. */

@@ -32,8 +32,9 @@ export function layoutCells(context: LaneContext): LaneCell[] {
     cells.push({
       key: `r${write.id}`,
       ...bounds,
-      y: geometry.blockY,
-      height: geometry.blockHeight,
+      y: geometry.blockY - MARKER_TIP,
+      // Includes the caption's error name, which the line under a selected cell would otherwise cross.
+      height: MARKER_TIP + geometry.blockHeight + 6,
       name: formatRejectionName(context.name, write, context.t),
       target: { kind: 'rejected', write },
       isMarker: false,

@@ -89,7 +89,7 @@ function findFold({ columns }: LaneColumns, lastStableOffset: number, count: num
 }
 
 function getGeometry(lane: LaneView, size: LaneSize): LaneGeometry {
-  if (size !== 'card') return LANE_GEOMETRY[lane.members && size === 'compact' ? 'normal' : size];
+  if (size !== 'card') return LANE_GEOMETRY[size];
   // The row is kept wherever flags come and go, so that the records do not move with each commit or fetch.
   return getCardGeometry(
     lane.lastStableOffset < lane.logEndOffset ||

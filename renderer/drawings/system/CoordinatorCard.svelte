@@ -53,8 +53,12 @@
     align-items: center;
     gap: 0 14px;
   }
+  .title {
+    align-content: start;
+    min-height: 26px;
+  }
   .state {
-    min-height: 38px;
+    min-height: 34px;
   }
   span,
   ul {
@@ -63,12 +67,13 @@
   }
   ul {
     margin-left: auto;
+    color: var(--text-1);
   }
   .state > b {
     font-size: var(--epoch-size, 1.5rem);
     line-height: 1.15;
   }
-  .minor .state {
+  .minor :is(.title, .state) {
     --epoch-size: 1em;
     min-height: 0;
   }

@@ -18,10 +18,15 @@
   const counts = $derived(consumers.map((consumer) => consumer?.deliveredCount));
   const records = $derived(
     lanes
-      .flatMap(({ batches }, index) => {
+      .flatMap(({ batches, duplicates }, index) => {
         const delivered = new Set(consumers[index]?.delivered.slice(-3));
-        return batches.flatMap(({ records: all, verdict }) =>
-          all.filter(({ offset }) => delivered.has(offset)).map((record) => ({ status: verdict, ...record })),
+        return batches.flatMap(({ records: all, verdict, baseOffset }) =>
+          all
+            .filter(({ offset }) => delivered.has(offset))
+            .map((record) => ({
+              status: duplicates?.[baseOffset] === 'certain' ? ('duplicate' as const) : verdict,
+              ...record,
+            })),
         );
       })
       .sort((a, b) => a.timestampMs - b.timestampMs),

@@ -70,10 +70,13 @@ export function drawConnectors(
   );
   const hasRebalanced = focused.some(({ kind }) => kind === 'revoked');
   const labelled = new Set([
-    ...(failures.length > 0 ? failures : listLatest(sent)),
-    ...(hasRebalanced ? [] : listLatest(focused).filter(({ kind }) => kind === 'read')),
+    ...(failures.length > 0
+      ? failures
+      : listLatest(sent).filter(({ kind }) => kind === 'request' || markers.length === 0)),
+    ...(hasRebalanced ? [] : listLatest(focused).filter(({ kind, rate }) => kind === 'read' && !rate)),
     ...listLatest(markers),
-    ...focused.filter((link) => link.rate || link.kind === 'revoked' || isHeld(link)),
+    ...focused.filter((link) => link.kind === 'revoked' || isHeld(link)),
+    ...focused.filter(({ from, to, rate }) => rate && (from === focus.selected || to === focus.selected)),
   ]);
   // A client's earlier messages fade, so that the picture has one event.
   const isDark = (link: SystemLink) =>
@@ -84,7 +87,7 @@ export function drawConnectors(
       labelled.has(route) ? drawLabelled(route, curve, t) : { lines: [drawLine(route, curve)], labels: [] },
     );
   const faint = placed
-    .filter(({ route }) => !isDark(route) && route.kind !== 'revoked')
+    .filter(({ route }) => !isDark(route) && (route.kind === 'write' || route.kind === 'read'))
     .map(({ route, curve }) => ({ ...drawLine(route, curve), colour: 'line-strong' }));
   return {
     lines: [...faint, ...marks.flatMap(({ lines }) => lines)],

@@ -20,7 +20,7 @@ export const systemEn = {
   'system.stateHint':
     'Kafka’s name for the state of the latest transaction. Empty means that this epoch has had none.',
   'system.timeLeft': 'times out in {time}',
-  'system.rise': 'epoch {epoch}: {reason}',
+  'system.rise': 'raised to {epoch}: {reason}',
   'system.rise.newInstance': '{client} started as a new instance',
   'system.rise.initTransactions': '{client} requested a new epoch',
   'system.rise.fence': '{client}’s InitProducerId aborted the transaction',

@@ -22,7 +22,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.stateHint':
     '마지막 트랜잭션의 상태를 나타내는 Kafka의 용어입니다. Empty는 이 에포크에서 아직 트랜잭션이 없었다는 뜻입니다.',
   'system.timeLeft': '{time} 뒤 타임아웃',
-  'system.rise': '에포크 {epoch}: {reason}',
+  'system.rise': '{epoch:으로/로} 올림: {reason}',
   'system.rise.newInstance': '{client:이/가} 새 인스턴스로 시작',
   'system.rise.initTransactions': '{client:이/가} 새 에포크를 요청',
   'system.rise.fence': '{client}의 InitProducerId로 트랜잭션 중단',

@@ -28,9 +28,9 @@
 >
   <KnownContent known={transactions.list.known}>
     {#if transaction}
-      <span class="space"><StateGlyph state={transaction.state} /></span>
-      <ImageMenu name="epochs" />
+      <StateGlyph state={transaction.state} />
       <div class="history" style:min-height="{historyHeight ?? 0}px">
+        <span class="menu"><ImageMenu name="epochs" /></span>
         <EpochHistory
           entries={transaction.epochHistory}
           height={historyHeight}
@@ -47,8 +47,17 @@
 </CoordinatorCard>
 
 <style>
+  .menu {
+    position: absolute;
+    right: -6px;
+    bottom: -2px;
+  }
+  .history {
+    padding-right: 20px;
+  }
   .history,
   p {
+    position: relative;
     width: 100%;
     color: var(--text-2);
   }

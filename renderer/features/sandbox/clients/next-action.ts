@@ -5,10 +5,16 @@ import type { ProcessAction } from '../../processes/lab-store.svelte.ts';
 export function findNextAction({
   state,
   heldEpoch,
+  clientState,
   availableCommands,
 }: ProcessView): ProcessAction | 'send' | undefined {
-  if (state === 'dead') return heldEpoch?.standing === 'replaced' ? 'dismiss' : 'restart';
-  if (state === 'fenced') return 'kill';
+  const isReplaced = heldEpoch?.standing === 'replaced';
+  if (state === 'dead') return isReplaced ? 'dismiss' : 'restart';
+  if (
+    state === 'fenced' ||
+    (isReplaced && state === 'running' && clientState?.transaction === 'ABORTABLE_ERROR')
+  )
+    return 'kill';
   return (['resume', 'send', 'commit', 'abort'] as const).find((action) =>
     availableCommands.includes(action),
   );

@@ -88,7 +88,7 @@
           onpointerleave={() => (sandbox.outlinedNode = undefined)}
           {@attach () => () => (sandbox.outlinedNode = undefined)}
           >{phrase}</b
-        >{`${rest} `}
+        ><TermText text="{rest} " />
       {/each}
       {warnsOfRestart ? text.t('epochs.restartFences', params) : ''}
     </p>

@@ -27,12 +27,11 @@ export function describeEpochs(
   const isInitialized = lastCause === 'newInstance' || lastCause === 'initTransactions';
   const isLatestChange = isInitialized ? state === 'Empty' : state !== 'Ongoing' && lastCause !== 'unknown';
   const latest = transaction.rises.slice(isInitialized ? 0 : -1);
-  const rises =
-    oldEpoch === undefined
-      ? isLatestChange
-        ? latest
-        : []
-      : transaction.rises.filter(({ epoch }) => epoch > oldEpoch);
+  // An old epoch needs only what ended it. The coordinator's card has the steps in between.
+  const ending = transaction.rises.filter(
+    ({ epoch, cause }) => epoch > (oldEpoch ?? 0) && cause !== 'fence' && !cause.startsWith('endTxn'),
+  );
+  const rises = oldEpoch === undefined ? (isLatestChange ? latest : []) : ending;
   const reasons = rises.map(({ epoch, cause, process }) =>
     t('epochs.rise', {
       epoch,
