@@ -1,7 +1,15 @@
 /** Native open and save dialogs, each of which starts in the folder that it last used. */
 import { stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { app, type BrowserWindow, dialog, type FileFilter, ipcMain, type SaveDialogOptions } from 'electron';
+import {
+  app,
+  type BrowserWindow,
+  dialog,
+  type FileFilter,
+  ipcMain,
+  type SaveDialogOptions,
+  shell,
+} from 'electron';
 import { readDesktopState, writeDesktopState } from './desktop-state.ts';
 import type { DesktopLabels } from './labels.ts';
 import { getCurrentLabels } from './language.ts';
@@ -86,9 +94,17 @@ export function registerDialogHandlers(window: BrowserWindow): void {
       return null;
     return choosePath(window, kind);
   });
-  ipcMain.handle('fencepost:chooseTarget', (event, name: unknown) => {
+  // The page is untrusted, so it can reveal only a file that the user chose.
+  const targets = new Set<string | null>();
+  ipcMain.on('fencepost:showInFolder', (event, target: unknown) => {
+    if (isFromPage(event, window) && typeof target === 'string' && targets.has(target))
+      shell.showItemInFolder(target);
+  });
+  ipcMain.handle('fencepost:chooseTarget', async (event, name: unknown) => {
     if (!isFromPage(event, window) || typeof name !== 'string') return null;
-    return chooseSavePath(window, name);
+    const target = await chooseSavePath(window, name);
+    targets.add(target);
+    return target;
   });
   ipcMain.handle('fencepost:saveSvg', async (event, name: unknown, svg: unknown) => {
     if (!isFromPage(event, window) || typeof name !== 'string' || typeof svg !== 'string') return;

@@ -12,6 +12,7 @@ contextBridge.exposeInMainWorld('fencepost', {
   pathOf: (file: File): string => webUtils.getPathForFile(file),
   choosePath: (kind: string): Promise<unknown> => ipcRenderer.invoke('fencepost:choosePath', kind),
   chooseTarget: (name: string): Promise<unknown> => ipcRenderer.invoke('fencepost:chooseTarget', name),
+  showInFolder: (path: string): void => ipcRenderer.send('fencepost:showInFolder', path),
   saveSvg: (name: string, svg: string): Promise<unknown> =>
     ipcRenderer.invoke('fencepost:saveSvg', name, svg),
   encrypt: (text: string): Promise<unknown> => ipcRenderer.invoke('fencepost:encrypt', text),

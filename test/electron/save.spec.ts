@@ -47,6 +47,17 @@ test('exports a snapshot to the chosen path and reopens it', {
     expect(fs.readFileSync(archivePath).subarray(0, 2).toString()).toBe('PK');
   });
 
+  await test.step('shows that file, and no other, in its folder', async () => {
+    const shown = await window.app.evaluateHandle(({ shell }) => {
+      const paths: string[] = [];
+      shell.showItemInFolder = (file) => void paths.push(file);
+      return paths;
+    });
+    await page.evaluate((other) => globalThis.window.fencepost?.showInFolder(other), desktop.folder);
+    await labPage.button('Show in folder').click();
+    await expect.poll(() => shown.jsonValue()).toEqual([archivePath]);
+  });
+
   await test.step('overwrites an existing file that the user confirmed', async () => {
     fs.writeFileSync(archivePath, 'something else, and longer than nothing');
     await exportTo(archivePath);

@@ -45,6 +45,7 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', a
         'saveSvg',
         'setLanguage',
         'setPresenting',
+        'showInFolder',
       ].sort(),
       others: [],
     });

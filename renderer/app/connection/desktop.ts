@@ -7,6 +7,8 @@ export interface DesktopApi {
   readonly choosePath: (kind: 'file' | 'directory' | 'workingFolder') => Promise<string | null>;
   /** Shows the native save dialog. Resolves with null if the user cancels. */
   readonly chooseTarget: (name: string) => Promise<string | null>;
+  /** Shows a path that `chooseTarget` returned in the file manager. Any other path is ignored. */
+  readonly showInFolder: (path: string) => void;
   /** Shows the native save dialog and writes an SVG file, whose extension it adds to `name`. */
   readonly saveSvg: (name: string, svg: string) => Promise<void>;
   /** Encrypts text to base64 with the system keychain. Resolves with null if there is no secure one. */

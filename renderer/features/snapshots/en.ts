@@ -95,6 +95,7 @@ export const snapshotsEn = {
   'snapshots.checks': 'Checks before export',
   'snapshots.verified': 'Export checks',
   'snapshots.written': 'Saved {name} ({size})',
+  'snapshots.showInFolder': 'Show in folder',
   'snapshots.writtenTo': 'Saved to {path}',
   'snapshots.downloaded': 'see your browser’s downloads',
   'snapshots.cancelled': 'Cancelled. No file was saved.',

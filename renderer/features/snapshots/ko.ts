@@ -89,6 +89,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.checks': '내보내기 전 점검',
   'snapshots.verified': '내보내기 점검 결과',
   'snapshots.written': '{name:을/를} 저장했습니다(파일 크기 {size}).',
+  'snapshots.showInFolder': '폴더에서 보기',
   'snapshots.writtenTo': '저장 위치: {path}',
   'snapshots.downloaded': '브라우저의 다운로드 폴더를 확인하세요',
   'snapshots.cancelled': '취소했습니다. 파일은 저장되지 않았습니다.',

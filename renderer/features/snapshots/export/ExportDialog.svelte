@@ -2,6 +2,7 @@
   /** Exports the selected source as a log snapshot or a web page. The export continues if the dialog is closed. */
   import Download from '@lucide/svelte/icons/download';
   import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+  import { desktop } from '../../../app/connection/desktop.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailureDetails } from '../../../i18n/format-errors.ts';
@@ -147,6 +148,10 @@
         </div>
       {/if}
     </div>
+    {#if exportedFile?.path}
+      {@const { path } = exportedFile}
+      <Button onclick={() => desktop?.showInFolder(path)}>{t('snapshots.showInFolder')}</Button>
+    {/if}
     {#if source.isLive && snapshots.run !== 'demo' && opener.savedRuns.value?.files[0] && !job.isRunning}
       <Button onclick={() => void exportSavedRun()}>{t('savedRun.export')}</Button>
     {/if}
