@@ -5,7 +5,7 @@ import { LessonPage } from '../pages/lesson-page.ts';
 import { listBrokerActions } from './broker-actions.ts';
 import { expectAgreement } from './compare.ts';
 import type { ModelAction, ModelContext } from './context.ts';
-import type { LedgerConsumer, LedgerProducer } from './ledger.ts';
+import type { LedgerGroup, LedgerProducer } from './ledger.ts';
 import { canStartProducer, listProcessActions, startBroker } from './process-actions.ts';
 
 /** Longer than a test, so that no client timeout expires on a slow machine. */
@@ -48,7 +48,7 @@ function listOnlineActions(context: ModelContext): ModelAction[] {
     })),
     ...(['read_committed', 'read_uncommitted'] as const).map((isolation) => ({
       name: `add a consumer: ${isolation}`,
-      weight: ledger.consumers.every((consumer) => consumer.isolation !== isolation) && 3,
+      weight: ledger.groups.every((group) => group.isolation !== isolation) && 3,
       run: () => addConsumer(context, isolation),
     })),
     // The ledger does not model a request that spans a switch.
@@ -123,19 +123,22 @@ async function addProducer(context: ModelContext, guarantee: LedgerProducer['gua
   context.ledger.startProducer({ label: card.id, topic, transactionalId, guarantee });
 }
 
-async function addConsumer(context: ModelContext, isolation: LedgerConsumer['isolation']): Promise<void> {
+async function addConsumer(context: ModelContext, isolation: LedgerGroup['isolation']): Promise<void> {
   const { ui, ledger, random } = context;
   const topic = ledger.producers.length > 0 ? pick(random, ledger.producers).topic : pickTopic(context);
-  const label = String.fromCharCode('A'.charCodeAt(0) + ledger.processes.length);
-  await ui.button('Add consumer').click();
-  const form = ui.page.getByRole('dialog');
+  const label = ledger.nextLabel;
+  const form = await ui.openClientDialog('consumer');
   await form.getByLabel('Input topic').fill(topic);
   await form.getByLabel('group.id').fill(`group-${label}`);
   await form.getByLabel('isolation.level').click();
   await ui.page.getByRole('option', { name: isolation }).click();
   await ui.button('Start').click();
   await expect(form).toBeHidden();
-  ledger.consumers.push({ label, topic, isolation, state: 'running', offsets: [] });
+  ledger.consumers.push({
+    label,
+    state: 'running',
+    group: { id: `group-${label}`, topic, isolation, offsets: [] },
+  });
 }
 
 async function stopBroker(context: ModelContext, button: string): Promise<void> {
@@ -143,6 +146,8 @@ async function stopBroker(context: ModelContext, button: string): Promise<void> 
   await client.disconnect();
   await ui.button(ledger.brokerCount === 1 ? button : button.replace('broker', 'all brokers')).click();
   ledger.brokerState = button === 'Stop broker' ? 'stopped' : 'crashed';
+  // A session may have expired just before the outage.
+  for (const { state, group } of ledger.consumers) if (state !== 'running') group.description = undefined;
   if (ledger.held === undefined) return;
   // The outage drops the held request.
   await startBroker(context);
@@ -155,12 +160,12 @@ async function completeHeld({ ui, ledger }: ModelContext): Promise<void> {
   const { producer, result } = ledger.held;
   await ui.selectClient(producer.label);
   await expect(ui.button('Begin')).toBeEnabled();
-  ledger.endTransaction(producer.transactionalId, result);
-  producer.transaction = 'none';
+  ledger.complete(producer, result);
   ledger.held = undefined;
 }
 
-async function switchProtocol({ ui, ledger }: ModelContext): Promise<void> {
+/** Selects the other transaction version. */
+export async function switchProtocol({ ui, ledger }: ModelContext): Promise<void> {
   ledger.transactionVersion = ledger.transactionVersion === 1 ? 2 : 1;
   await ui.chooseTransactionVersion(ledger.transactionVersion);
 }

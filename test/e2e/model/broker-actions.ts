@@ -53,5 +53,5 @@ async function operateBroker(
   const isKilled = ledger.killedBroker !== undefined;
   await expect(ui.button(`${isKilled ? 2 : 3} of 3 brokers running`)).toBeVisible();
   await expect(broker.getByText(isKilled ? 'not in ISR' : 'in ISR', { exact: true })).toBeVisible();
-  await ui.page.getByRole('tab', { name: 'Partitions' }).click();
+  await ui.page.getByRole('tab', { name: 'System' }).click();
 }

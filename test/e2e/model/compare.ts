@@ -1,18 +1,17 @@
 /** Compares the ledger, the broker as kafkajs reads it, and the page. */
 import { expect } from '@playwright/test';
-import type { ModelContext } from './context.ts';
 import {
-  type Ledger,
-  type LedgerConsumer,
-  type LedgerPartition,
-  type LedgerProducer,
-  predictFetch,
-} from './ledger.ts';
-import { readPage } from './read-page.ts';
+  checkClients,
+  checkConnectors,
+  checkCoordinators,
+  findAssignment,
+  predictCards,
+} from './compare-system.ts';
+import type { ModelContext } from './context.ts';
+import { formatName, type Ledger, type LedgerGroup, type LedgerPartition, predictFetch } from './ledger.ts';
+import { readConnectors, readPage } from './read-page.ts';
 
 const POLLING = { intervals: [50, 100, 250, 500], timeout: 60_000 };
-/** The number of latest records that a consumer's panel lists. */
-const LISTED_RECORDS_MAX = 20;
 /** NOT_LEADER_OR_FOLLOWER and NOT_ENOUGH_REPLICAS, which a producer receives or not depending on when it detects a failover. */
 const FAILOVER_ERRORS = '6|19';
 
@@ -25,44 +24,55 @@ export async function expectAgreement(
   context: ModelContext,
   topics = listUsedTopics(context.ledger),
 ): Promise<void> {
-  const { ledger } = context;
+  const { ui, ledger } = context;
   ledger.advanceConsumers();
   // During an outage, the page must keep showing the state that kafkajs last read.
   if (ledger.brokerState === 'running') await expect(() => checkBroker(context)).toPass(POLLING);
 
-  const lanes = mapByName(ledger.partitions, (partition) => predictLane(ledger, partition));
-  // The screen is first read as it is, because switching topics could hide a missed live update.
+  // The screen is first read as it is, because a change of the selection could hide a missed live update.
   await expect(async () => {
     const shown = await readSandbox(context, null);
     expect(shown.overview).toEqual(predictOverview(ledger));
-    for (const [name, lane] of Object.entries(shown.lanes)) expect(lane).toEqual(lanes[name]);
+    const lanes = mapByName(ledger.partitions, (partition) => predictLane(ledger, partition));
+    for (const lane of shown.lanes) expect(lane).toEqual(lanes[lane.name]);
+    checkCoordinators(ledger, shown.coordinators);
+    checkConnectors(ledger, await readConnectors(ui.page));
   }).toPass(POLLING);
   await expect(async () => {
     const shown = await readSandbox(context, topics);
     const opened = topics.flatMap((topic) => ledger.listPartitions(topic));
-    expect(shown.lanes).toEqual(mapByName(opened, (partition) => lanes[formatName(partition)]));
-    expect(shown.producers).toEqual(ledger.producers.map(predictProducer));
-    for (const [index, consumer] of ledger.consumers.entries())
-      checkReceived(ledger, consumer, shown.received[index] ?? []);
+    expect(shown.lanes).toEqual(opened.map((partition) => predictLane(ledger, partition)));
+    checkClients(ledger, shown.clients);
   }).toPass(POLLING);
 }
 
 /** Reads the page. With several brokers, omits a write that a failover rejected, unless the ledger expects a rejection there. */
-async function readSandbox({ ui, ledger }: ModelContext, topics: Parameters<typeof readPage>[1]) {
+async function readSandbox(context: ModelContext, topics: Parameters<typeof readPage>[1]) {
+  const { ui, ledger } = context;
+  // The session of a paused or killed consumer can expire at any time.
+  for (const consumer of ledger.brokerState === 'running' ? ledger.consumers : [])
+    if (
+      consumer.group.description?.members.some(({ label }) => label === consumer.label) &&
+      consumer.state !== 'running'
+    )
+      await checkGroup(context, consumer.group);
   const shown = await readPage(ui.page, topics);
   if (ledger.brokerCount === 1) return shown;
   for (const partition of ledger.partitions) {
-    const cells = shown.lanes[formatName(partition)]?.cells;
-    if (partition.rejectedCount === 0 && cells?.at(-1)?.match(`rejected with (${FAILOVER_ERRORS}),`))
+    const cells = shown.lanes.find(({ name }) => name === formatName(partition))?.cells;
+    if (
+      !partition.rejections.includes(partition.entries.length) &&
+      cells?.at(-1)?.match(`rejected with (${FAILOVER_ERRORS}),`)
+    )
       cells.pop();
   }
   return shown;
 }
 
 /** Returns the topics with records or consumers. */
-export function listUsedTopics({ partitions, consumers }: Ledger): string[] {
-  const used = partitions.filter(({ entries, rejectedCount }) => entries.length + rejectedCount > 0);
-  return [...new Set([...used, ...consumers].map(({ topic }) => topic))];
+export function listUsedTopics({ partitions, groups }: Ledger): string[] {
+  const used = partitions.filter(({ entries, rejections }) => entries.length + rejections.length > 0);
+  return [...new Set([...used, ...groups].map(({ topic }) => topic))];
 }
 
 function mapByName<T>(partitions: readonly LedgerPartition[], map: (partition: LedgerPartition) => T) {
@@ -70,45 +80,46 @@ function mapByName<T>(partitions: readonly LedgerPartition[], map: (partition: L
 }
 
 /** Compares kafkajs with the ledger, and copies the PIDs and epochs, which the ledger does not predict. */
-async function checkBroker({ ledger, client }: ModelContext): Promise<void> {
+async function checkBroker(context: ModelContext): Promise<void> {
+  const { ledger, client } = context;
   const fetched = await client.readPartitions(ledger.topics);
   expect(fetched, 'kafkajs matches the ledger').toMatchObject(mapByName(ledger.partitions, predictFetch));
-  for (const { label, offsets } of ledger.consumers)
-    expect(await client.readCommittedOffsets(`group-${label}`), `committed offsets of ${label}`).toEqual(
-      offsets,
+  for (const group of ledger.groups) {
+    await checkGroup(context, group);
+    expect(await client.readCommittedOffsets(group.id), `committed offsets of ${group.id}`).toEqual(
+      group.offsets,
     );
-  for (const partition of ledger.partitions) partition.epochs = fetched[formatName(partition)]?.epochs ?? [];
-  if (ledger.producers.every(({ transactionalId }) => transactionalId === null)) return;
-  const identities = await client.readCoordinator();
-  for (const producer of ledger.producers) {
-    producer.coordinator = identities.get(producer.transactionalId ?? '');
-    if (!producer.isStale) producer.identity = producer.coordinator;
   }
+  for (const partition of ledger.partitions) partition.epochs = fetched[formatName(partition)]?.epochs ?? [];
+  if (ledger.markers.size === 0 && ledger.producers.every(({ transactionalId }) => transactionalId === null))
+    return;
+  ledger.coordinators = await client.readCoordinators();
+  for (const [id, { state }] of ledger.coordinators)
+    expect(state, id).toMatch(ledger.openIds.has(id) ? 'Ongoing' : /Empty|Complete/);
+  for (const producer of ledger.producers)
+    if (!producer.isStale) producer.identity = ledger.coordinators.get(producer.transactionalId ?? '');
 }
 
-/** Ignores rows marked as received again, which depend on whether a session expired during a pause or an outage. */
-function checkReceived(
-  ledger: Ledger,
-  { topic, isolation, offsets }: LedgerConsumer,
-  rows: readonly string[],
-): void {
-  for (const { index, entries } of ledger.listPartitions(topic)) {
-    const expected = entries
-      .slice(0, offsets[index])
-      .flatMap(({ key, status }, offset) =>
-        key === null || (status === 'aborted' && isolation === 'read_committed')
-          ? []
-          : `${index} ${offset} ${key}`,
-      )
-      .reverse();
-    const shown = rows.filter((row) => row.startsWith(`${index} `) && !row.includes('redelivered'));
-    expect(shown).toEqual(rows.length < LISTED_RECORDS_MAX ? expected : expected.slice(0, shown.length));
-  }
+/** Checks that a group's polling consumers share all its partitions, and copies the assignment, which the ledger does not predict. */
+async function checkGroup({ ledger, client }: ModelContext, group: LedgerGroup): Promise<void> {
+  group.description = await client.describeGroup(group.id);
+  const { state, members } = group.description;
+  const polling = ledger
+    .listMembers(group)
+    .flatMap((member) => (ledger.isPolling(member) ? member.label : []));
+  // The others would otherwise wait ten seconds for the partitions of a paused or killed member.
+  for (const { label, memberId } of members)
+    if (polling.length > 0 && !polling.includes(label)) await client.removeMember(group.id, memberId);
+  expect(state, group.id).toMatch(/Stable|Empty/);
+  if (polling.length === 0) return;
+  expect(members.map(({ label }) => label).sort()).toEqual(polling);
+  expect(members.flatMap(({ partitions }) => partitions).sort()).toEqual(
+    ledger.listPartitions(group.topic).map(formatName),
+  );
 }
 
 function predictOverview(ledger: Ledger) {
-  const { transactionVersion, processes, producers, openIds, brokerState, held } = ledger;
-  const [oldest = '', ...others] = brokerState === 'running' ? openIds : [];
+  const { transactionVersion, producers, brokerState, held } = ledger;
   const faultCount = producers.filter(({ fault }) => fault).length;
   const outage =
     ledger.brokerCount === 1
@@ -121,24 +132,9 @@ function predictOverview(ledger: Ledger) {
   ];
   return {
     protocol: `TV${transactionVersion}`,
-    clients: processes.map((process) =>
-      expect.stringMatching(`^${process.label} .* ${predictChip(ledger, process)}$`),
-    ),
-    countdown: others.length > 0 ? `${oldest} + ${others.length}` : oldest,
+    cards: predictCards(ledger),
     banner: banner.flatMap((pattern) => (pattern ? [expect.stringMatching(pattern)] : [])),
   };
-}
-
-function predictChip(ledger: Ledger, process: LedgerProducer | LedgerConsumer): string {
-  if (process.state !== 'running' || 'guarantee' in process) return process.state;
-  const lag = ledger
-    .listPartitions(process.topic)
-    .reduce((sum, { index, entries }) => sum + entries.length - (process.offsets[index] ?? 0), 0);
-  return lag > 0 ? `lag ${lag}` : 'running';
-}
-
-function formatName({ topic, index }: LedgerPartition): string {
-  return `${topic}-${index}`;
 }
 
 function predictLane(ledger: Ledger, partition: LedgerPartition) {
@@ -146,12 +142,17 @@ function predictLane(ledger: Ledger, partition: LedgerPartition) {
   const { lastStableOffset, highWatermark, readCommitted, readUncommitted } = predictFetch(partition);
   const waiting = lastStableOffset < highWatermark ? `, waits at LSO ${lastStableOffset}` : '';
   const members = ledger.consumers
-    .filter(({ topic }) => topic === partition.topic)
+    .filter(({ group }) => group.topic === partition.topic)
     .map((consumer) => {
-      const { label, isolation, offsets } = consumer;
+      const { label, group } = consumer;
+      const { isolation, offsets } = group;
       const offset = offsets[partition.index] ?? 0;
       const progress = `committed offset ${offset}, lag ${highWatermark - offset}`;
-      if (consumer.state === 'dead') return `${name}, Consumer ${label}, not assigned, ${progress}`;
+      if (
+        consumer.state === 'dead' ||
+        (ledger.isPolling(consumer) && !findAssignment(consumer)?.includes(name))
+      )
+        return `${name}, Consumer ${label}, not assigned, ${progress}`;
       // A pause or an outage can interrupt a rebalance, so the assignment is known only while the consumer polls.
       return ledger.isPolling(consumer)
         ? `${name}, Consumer ${label}, ${isolation}, ${progress}${offset < highWatermark ? waiting : ''}`
@@ -163,13 +164,19 @@ function predictLane(ledger: Ledger, partition: LedgerPartition) {
     const details = key === null ? writer : `, key ${key}${writer}${isDuplicate ? ', duplicate' : ''}$`;
     return `offset ${offset}, ${status}${details}`;
   });
-  if (partition.rejectedCount > 0 && ledger.brokerCount > 1)
-    cells.push(`rejected with (47|${FAILOVER_ERRORS}), not appended`);
-  else if (partition.rejectedCount > 0) {
-    const earlier = partition.rejectedCount > 1 ? `, ${partition.rejectedCount - 1} more rejected` : '';
-    cells.push(`rejected with 47, not appended, 1 record, .*epoch \\d+${earlier}$`);
+  // Only the latest rejection at each offset is drawn.
+  for (const [offset, earlier] of [
+    ...new Map(partition.rejections.map((end, index) => [end, index])),
+  ].reverse()) {
+    const exact = `47, not appended, 1 record, .*epoch \\d+${earlier > 0 ? `, ${earlier} more rejected` : ''}$`;
+    cells.splice(
+      offset,
+      0,
+      `rejected with ${ledger.brokerCount > 1 ? `(47|${FAILOVER_ERRORS}), not appended` : exact}`,
+    );
   }
   return {
+    name,
     offsets: `${name}, LSO ${lastStableOffset}, HW ${highWatermark}, LEO ${highWatermark}`,
     consumers:
       members.length > 0
@@ -180,25 +187,4 @@ function predictLane(ledger: Ledger, partition: LedgerPartition) {
           ],
     cells: cells.map((pattern) => expect.stringMatching(`^${name}, ${pattern}`)),
   };
-}
-
-function predictProducer({
-  label,
-  state,
-  transactionalId,
-  transaction,
-  isStale,
-  identity,
-  coordinator,
-  fault,
-}: LedgerProducer) {
-  const name = `Producer ${label}, ${state}`;
-  const hasOpenTransaction = transaction === 'written' && !isStale;
-  if (transactionalId === null) {
-    const panel = expect.not.stringContaining('transactional.id');
-    return { name, panel, fault: fault ?? '', identities: expect.any(Array), hasOpenTransaction };
-  }
-  const identities = [identity, coordinator].map((item) => `PID ${item?.producerId}, epoch ${item?.epoch}`);
-  const panel = expect.stringMatching(`${identities[0]} .*transactional.id=${transactionalId} `);
-  return { name, panel, fault: fault ?? '', identities, hasOpenTransaction };
 }

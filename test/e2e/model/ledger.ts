@@ -14,7 +14,8 @@ export interface LedgerPartition {
   readonly topic: string;
   readonly index: number;
   readonly entries: LedgerEntry[];
-  rejectedCount: number;
+  /** The log end offset at each rejected write. */
+  readonly rejections: number[];
   /** The producer epoch at each offset, as kafkajs last read it. */
   epochs: readonly number[];
 }
@@ -22,6 +23,24 @@ export interface LedgerPartition {
 export interface ProducerIdentity {
   readonly producerId: number;
   readonly epoch: number;
+}
+
+/** The latest record of a transactional ID in `__transaction_state`, and the leader of its partition. */
+export interface CoordinatorState extends ProducerIdentity {
+  readonly state: string;
+  readonly nodeId: number;
+}
+
+/** A group as its coordinator describes it. */
+export interface GroupDescription {
+  readonly state: string;
+  readonly generation: number | undefined;
+  readonly nodeId: number;
+  readonly members: readonly {
+    readonly label: string;
+    readonly memberId: string;
+    readonly partitions: readonly string[];
+  }[];
 }
 
 /** A producer process in the sandbox. */
@@ -39,20 +58,31 @@ export interface LedgerProducer {
   isStale: boolean;
   /** The coordinator's PID and epoch when this producer was last current. */
   identity: ProducerIdentity | undefined;
-  /** The coordinator's PID and epoch, as kafkajs last read them. */
-  coordinator: ProducerIdentity | undefined;
+  /** The latest write of this OS process to each partition. */
+  readonly writes: Map<LedgerPartition, { readonly key: string; readonly outcome: string }>;
+  /** Matches the latest request to the coordinator, or an empty string if a write has followed it. */
+  request: RegExp;
 }
 
-/** A consumer process, alone in a group named after its label, that commits after every poll. */
-export interface LedgerConsumer {
-  readonly label: string;
+/** A group whose members read one topic and commit after every poll. */
+export interface LedgerGroup {
+  readonly id: string;
   readonly topic: string;
   readonly isolation: 'read_committed' | 'read_uncommitted';
-  state: 'running' | 'paused' | 'dead';
   /** The committed offset of each partition. */
   offsets: number[];
+  /** As kafkajs last read it. Undefined if it may have changed since. */
+  description?: GroupDescription | undefined;
 }
 
+/** A consumer process in the sandbox. */
+export interface LedgerConsumer {
+  readonly label: string;
+  readonly group: LedgerGroup;
+  state: 'running' | 'paused' | 'dead';
+}
+
+const NO_REQUEST = /^$/;
 const partitioner = kafkajs.Partitioners.DefaultPartitioner();
 
 /** The expected partitions, clients and faults, updated after each action. */
@@ -62,6 +92,13 @@ export class Ledger {
   /** The transactional IDs that have an open transaction, oldest first. */
   readonly openIds = new Set<string | null>();
   readonly consumers: LedgerConsumer[] = [];
+  /** By transactional ID, as kafkajs last read them. */
+  coordinators = new Map<string, CoordinatorState>();
+  /** The markers of each ID's latest transaction, and whether its producers have sent nothing since. */
+  readonly markers = new Map<
+    string | null,
+    { readonly type: string; readonly partitions: readonly string[]; areLatest: boolean }
+  >();
   transactionVersion: 1 | 2 = 2;
   brokerState: 'running' | 'stopped' | 'crashed' = 'running';
   brokerCount = 1;
@@ -76,8 +113,21 @@ export class Ledger {
     return [...this.producers, ...this.consumers].sort((a, b) => a.label.localeCompare(b.label));
   }
 
+  /** The label of the next process. */
+  get nextLabel(): string {
+    return String.fromCharCode('A'.charCodeAt(0) + this.processes.length);
+  }
+
   get topics(): string[] {
     return [...new Set(this.partitions.map(({ topic }) => topic))];
+  }
+
+  get groups(): LedgerGroup[] {
+    return [...new Set(this.consumers.map(({ group }) => group))];
+  }
+
+  listMembers(group: LedgerGroup): LedgerConsumer[] {
+    return this.consumers.filter((consumer) => consumer.group === group);
   }
 
   /** Returns a record key that has not been used. */
@@ -94,17 +144,17 @@ export class Ledger {
     return state === 'running' && this.brokerState === 'running';
   }
 
-  /** Moves the polling consumers to the last offset that their isolation level can read. */
+  /** Moves the groups with a polling member to the last offset that their isolation level can read. */
   advanceConsumers(): void {
-    for (const consumer of this.consumers.filter((candidate) => this.isPolling(candidate))) {
-      const end = consumer.isolation === 'read_committed' ? 'lastStableOffset' : 'highWatermark';
-      consumer.offsets = this.listPartitions(consumer.topic).map((partition) => predictFetch(partition)[end]);
+    for (const { group } of this.consumers.filter((candidate) => this.isPolling(candidate))) {
+      const end = group.isolation === 'read_committed' ? 'lastStableOffset' : 'highWatermark';
+      group.offsets = this.listPartitions(group.topic).map((partition) => predictFetch(partition)[end]);
     }
   }
 
   addTopic(topic: string, partitionCount: number): void {
     for (let index = 0; index < partitionCount; index++) {
-      this.partitions.push({ topic, index, entries: [], rejectedCount: 0, epochs: [] });
+      this.partitions.push({ topic, index, entries: [], rejections: [], epochs: [] });
     }
   }
 
@@ -127,7 +177,8 @@ export class Ledger {
       transaction: 'none',
       isStale: false,
       identity: undefined,
-      coordinator: undefined,
+      writes: new Map(),
+      request: transactionalId === null ? NO_REQUEST : /^\(InitProducerId.*: delivered\)$/,
     };
   }
 
@@ -140,6 +191,7 @@ export class Ledger {
 
   append(topic: string, key: string, transactionalId: string | null): void {
     const status = transactionalId === null ? 'non-transactional' : 'open';
+    this.markers.delete(transactionalId);
     if (status === 'open') this.openIds.add(transactionalId);
     this.#findPartition(topic, key).entries.push({ status, key, transactionalId });
   }
@@ -147,6 +199,7 @@ export class Ledger {
   /** Applies the send of a producer with a current epoch, which uses up its fault. */
   send(producer: LedgerProducer, key: string): void {
     const { topic, transactionalId, guarantee, fault } = producer;
+    this.#recordWrite(producer, key, predictOutcome(producer));
     producer.fault = undefined;
     if (guarantee === 'At most once' && fault === 'Lose next request') return;
     this.append(topic, key, transactionalId);
@@ -160,17 +213,45 @@ export class Ledger {
       });
   }
 
-  reject(topic: string, key: string): void {
-    this.#findPartition(topic, key).rejectedCount++;
+  /** @param producer The sender, unless it is external. */
+  reject(topic: string, key: string, producer?: LedgerProducer): void {
+    const { rejections, entries } = this.#findPartition(topic, key);
+    rejections.push(entries.length);
+    if (producer) this.#recordWrite(producer, key, 'rejected, INVALID_PRODUCER_EPOCH');
+  }
+
+  /** Applies a producer's call of `commitTransaction` or `abortTransaction`. */
+  complete(producer: LedgerProducer, result: 'commit' | 'abort'): void {
+    const { transactionalId, transaction, isStale } = producer;
+    producer.transaction = 'none';
+    if (isStale) {
+      this.failFatally(producer);
+      return;
+    }
+    this.#outdateMarkers(transactionalId);
+    this.endTransaction(transactionalId, result);
+    // An empty transaction may end without a request, and an upgrade to TV2 adds an InitProducerId.
+    producer.request =
+      transaction === 'empty' ? /: delivered\)$/ : /^\((EndTxn|InitProducerId), e\d+: delivered\)$/;
+  }
+
+  /** Applies the coordinator's rejection of a zombie's request. */
+  failFatally(producer: LedgerProducer): void {
+    producer.state = 'fenced';
+    producer.request = new RegExp(`^\\(\\w+, e${producer.identity?.epoch}: rejected, PRODUCER_FENCED\\)$`);
   }
 
   endTransaction(transactionalId: string | null, result: 'commit' | 'abort'): void {
-    this.openIds.delete(transactionalId);
-    for (const { entries } of this.partitions) {
+    if (!this.openIds.delete(transactionalId)) return;
+    const partitions: string[] = [];
+    this.markers.set(transactionalId, { type: result.toUpperCase(), partitions, areLatest: true });
+    for (const partition of this.partitions) {
+      const { entries } = partition;
       const open = entries.filter(
         (entry) => entry.status === 'open' && entry.transactionalId === transactionalId,
       );
       if (open.length === 0) continue;
+      partitions.push(formatName(partition));
       for (const entry of open) entry.status = result === 'commit' ? 'committed' : 'aborted';
       entries.push({
         status: result === 'commit' ? 'COMMIT marker' : 'ABORT marker',
@@ -178,6 +259,17 @@ export class Ledger {
         transactionalId,
       });
     }
+  }
+
+  #recordWrite(producer: LedgerProducer, key: string, outcome: string): void {
+    producer.writes.set(this.#findPartition(producer.topic, key), { key, outcome });
+    producer.request = NO_REQUEST;
+    this.#outdateMarkers(producer.transactionalId);
+  }
+
+  #outdateMarkers(transactionalId: string | null): void {
+    const markers = this.markers.get(transactionalId);
+    if (markers) markers.areLatest = false;
   }
 
   #findPartition(topic: string, key: string): LedgerPartition {
@@ -193,6 +285,18 @@ export class Ledger {
       partitioner({ topic, partitionMetadata, message: { key, value: null } })
     ] as LedgerPartition;
   }
+}
+
+function predictOutcome({ guarantee, fault }: LedgerProducer): string {
+  if (fault === undefined) return 'stored';
+  if (fault === 'Lose next request')
+    return guarantee === 'At most once' ? 'request lost' : 'request lost, sent again, stored';
+  return `ACK lost, sent again, ${guarantee === 'At least once' ? 'stored again' : 'deduplicated'}`;
+}
+
+/** Returns a name such as `orders-0`. */
+export function formatName({ topic, index }: LedgerPartition): string {
+  return `${topic}-${index}`;
 }
 
 /** Returns the offsets of a partition and the keys that each isolation level must receive. */

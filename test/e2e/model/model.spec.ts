@@ -3,11 +3,12 @@
  * run, rewinding must show the earlier pages again.
  *
  * `MODEL_SEEDS=7` replays one seed, and `MODEL_SEEDS=1-20` runs a range. `MODEL_BROKERS=3` runs the seeds on three brokers.
+ * Odd seeds start with transaction.version 1.
  */
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { test as labTest } from '../lab-fixture.ts';
 import { LabPage } from '../pages/lab-page.ts';
-import { chooseAction, listActions } from './actions.ts';
+import { chooseAction, listActions, switchProtocol } from './actions.ts';
 import { expectAgreement, listUsedTopics } from './compare.ts';
 import type { ModelAction, ModelContext } from './context.ts';
 import { Ledger } from './ledger.ts';
@@ -85,7 +86,6 @@ test('shows fencing, a kill and kafkajs transactions correctly among twelve topi
     'A: Second instance',
     'A: Resume',
     'A: Send',
-    'B: Begin',
     'B: Send',
     'B: Kill',
     'kafkajs: commit',
@@ -94,9 +94,9 @@ test('shows fencing, a kill and kafkajs transactions correctly among twelve topi
   ]);
 });
 
-test('shows consumers correctly through every fault and a broker crash', { tag: '@long' }, async ({
-  sandbox,
-}) => {
+test('shows consumers correctly through every fault, a broker crash and rebalances', {
+  tag: '@long',
+}, async ({ sandbox }) => {
   test.slow();
   await performAll(sandbox, [
     ...[
@@ -104,10 +104,11 @@ test('shows consumers correctly through every fault and a broker crash', { tag: 
       'add a consumer: read_committed',
       'add a consumer: read_uncommitted',
     ],
-    ...['A: Begin', 'A: Lose next ACK', 'A: Send', 'B: Pause', 'C: Kill', 'A: Commit, held', 'Release'],
-    ...['A: Begin', 'Stop broker', 'B: Resume', 'A: Send', 'C: Restart', 'A: Abort, held', 'Crash broker'],
+    ...['A: Lose next ACK', 'A: Send', 'B: Pause', 'C: Kill', 'A: Commit, held', 'Release'],
+    ...['Stop broker', 'B: Resume', 'A: Send', 'C: Restart', 'A: Abort, held', 'Crash broker'],
     ...['add a producer: At least once', 'D: Lose next ACK', 'D: Send'],
     ...['add a producer: At most once', 'E: Lose next request', 'E: Send', 'E: Send'],
+    ...['B: Add consumer', 'A: Send', 'B: Kill'],
   ]);
 });
 
@@ -119,9 +120,9 @@ test.describe('on three brokers', () => {
   }) => {
     test.slow();
     await performAll(sandbox, [
-      ...['add a producer: Transactional', 'add a consumer: read_committed', 'A: Begin', 'A: Send'],
+      ...['add a producer: Transactional', 'add a consumer: read_committed', 'A: Send'],
       ...['broker 1: Kill', 'A: Send', 'broker 1: Start', 'broker 2: Kill', 'A: Commit', 'broker 2: Start'],
-      ...['A: Begin', 'broker 1: Pause briefly', 'A: Send', 'broker 3: Kill', 'A: Second instance'],
+      ...['broker 1: Pause briefly', 'A: Send', 'broker 3: Kill', 'A: Second instance'],
     ]);
   });
 });
@@ -133,6 +134,7 @@ test.describe(() => {
     test(`matches the broker after random actions, seed ${seed}`, { tag: '@long' }, async ({ sandbox }) => {
       test.slow();
       const context = { ...sandbox, random: new SeededRandom(seed) };
+      if (seed % 2 === 1) await switchProtocol(context);
       for (let step = 1; step <= ACTIONS_PER_SEED; step++)
         await perform(
           context,

@@ -1,10 +1,11 @@
-/** The actions on the panel of a producer or consumer. */
+/** The actions on the card of a producer or consumer. */
 import { expect } from '@playwright/test';
 import { ProcessCard } from '../pages/lab-page.ts';
 import type { ModelAction, ModelContext } from './context.ts';
 import type { Ledger, LedgerConsumer, LedgerProducer } from './ledger.ts';
 
 const LIVE_PRODUCERS_MAX = 4;
+const CONSUMERS_MAX = 3;
 
 /** Returns whether another producer may be started. It could fence the sender of a held request. */
 export function canStartProducer({ producers, held }: Ledger): boolean {
@@ -32,7 +33,7 @@ export function listProcessActions(
       if (isProducer) ledger.startProducer(process);
       else process.state = 'running';
     }),
-    ...(isProducer ? listSendActions(context, card, process) : []),
+    ...(isProducer ? listSendActions(context, card, process) : [createJoinAction(context, process)]),
     ...(isProducer ? listTransactionActions(context, card, process) : []),
   ];
   return actions.map(({ name, weight, run }) => ({
@@ -54,20 +55,37 @@ function press(card: ProcessCard, name: string, weight: number | false, update: 
   return { name, weight, run: async () => void (await card.press(name).then(update)) };
 }
 
+/** Returns the action that adds a consumer with one click, which joins the selected consumer's group. */
+function createJoinAction({ ui, ledger }: ModelContext, { group }: LedgerConsumer): ModelAction {
+  return {
+    name: 'Add consumer',
+    weight: ledger.brokerState === 'running' && ledger.consumers.length < CONSUMERS_MAX && 3,
+    run: async () => {
+      // A new consumer reads the topic that was opened last.
+      await ui.page.getByRole('button', { name: new RegExp(`^${group.topic}:`) }).dblclick();
+      await ui.button('Add consumer').click();
+      ledger.consumers.push({ label: ledger.nextLabel, group, state: 'running' });
+    },
+  };
+}
+
 function listSendActions(context: ModelContext, card: ProcessCard, producer: LedgerProducer): ModelAction[] {
   const { state, guarantee, transaction, isStale, fault } = producer;
-  const isOpen = transaction === 'empty' || transaction === 'written';
   const expectsAcks = guarantee !== 'At most once';
   const canSend =
     state === 'running' &&
-    (isOpen || guarantee !== 'Transactional') &&
+    transaction !== 'failed' &&
     // A zombie may be fenced before it sends the request that uses up its fault.
     !(isStale && fault) &&
     // With acks=0, a record is lost or not depending on when the client detects the outage.
     (expectsAcks || context.ledger.brokerState === 'running');
   const faults = ['Lose next request', ...(expectsAcks ? (['Lose next ACK'] as const) : [])] as const;
   return [
-    { name: 'Send', weight: canSend && (isOpen || fault ? 14 : 4), run: () => send(context, card, producer) },
+    {
+      name: 'Send',
+      weight: canSend && (guarantee === 'Transactional' || fault ? 14 : 4),
+      run: () => send(context, card, producer),
+    },
     ...faults.map((name) =>
       fault === name
         ? press(card, name, 1, () => (producer.fault = undefined))
@@ -76,7 +94,7 @@ function listSendActions(context: ModelContext, card: ProcessCard, producer: Led
   ];
 }
 
-/** Sends one record. If the broker is down, the record waits in the buffer and the broker is then started. */
+/** Sends one record, which begins a transaction if necessary. If the broker is down, the record waits in the buffer and the broker is then started. */
 async function send(context: ModelContext, card: ProcessCard, producer: LedgerProducer): Promise<void> {
   const { ui, ledger } = context;
   const key = ledger.nextKey();
@@ -93,8 +111,8 @@ async function send(context: ModelContext, card: ProcessCard, producer: LedgerPr
   await ui.button('Output and details').click();
   await expect(ui.inspector).toContainText(/ABORTABLE_ERROR|FATAL_ERROR/);
   producer.transaction = 'failed';
-  if ((await ui.inspector.textContent())?.includes('FATAL_ERROR')) producer.state = 'fenced';
-  else ledger.reject(producer.topic, key);
+  if ((await ui.inspector.textContent())?.includes('FATAL_ERROR')) ledger.failFatally(producer);
+  else ledger.reject(producer.topic, key, producer);
 }
 
 function listTransactionActions(
@@ -106,16 +124,12 @@ function listTransactionActions(
   if (transactionalId === null || ledger.brokerState !== 'running') return [];
   const isRunning = state === 'running';
   const isWritten = transaction === 'written';
-  const epochLag = (producer.coordinator?.epoch ?? 0) - (producer.identity?.epoch ?? 0);
+  const epochLag = (ledger.coordinators.get(transactionalId)?.epoch ?? 0) - (producer.identity?.epoch ?? 0);
   // Two outcomes of a zombie's EndTxn depend on its own protocol version, which the ledger does not track: an empty
   // transaction may end without a request, and under TV2 a request with the previous epoch can count as a retry (KIP-890).
   const endWeight = transaction === 'empty' ? !isStale && 1 : epochLag !== 1 && 4;
   const listEndings = (button: string, result: 'commit' | 'abort', canEnd: boolean): ModelAction[] => [
-    press(card, button, isRunning && canEnd && endWeight, () => {
-      if (isStale) producer.state = 'fenced';
-      else ledger.endTransaction(transactionalId, result);
-      producer.transaction = 'none';
-    }),
+    press(card, button, isRunning && canEnd && endWeight, () => ledger.complete(producer, result)),
     {
       name: `${button}, held`,
       weight: isRunning && isWritten && !isStale && !ledger.held && 3,
@@ -124,18 +138,22 @@ function listTransactionActions(
         await expect(card.button('Hold next EndTxn')).toHaveAttribute('aria-pressed', 'true');
         await card.button(button).click();
         ledger.held = { producer, result };
+        producer.request = new RegExp(`^\\(EndTxn, e${producer.identity?.epoch}: held\\)$`);
       },
     },
   ];
   return [
-    press(card, 'Begin', isRunning && transaction === 'none' && 16, () => (producer.transaction = 'empty')),
+    press(card, 'Begin', isRunning && transaction === 'none' && 3, () => (producer.transaction = 'empty')),
     ...listEndings('Commit', 'commit', isWritten || transaction === 'empty'),
     ...listEndings('Abort', 'abort', transaction !== 'none'),
     {
       name: 'Skip to the timeout',
-      weight: state === 'dead' && !isStale && [...ledger.openIds][0] === transactionalId && 4,
+      weight: state === 'dead' && !isStale && ledger.openIds.has(transactionalId) && 4,
       run: async () => {
-        await ui.button('Skip to the timeout').click();
+        await ui.page
+          .getByRole('region', { name: `Transaction coordinator, ${transactionalId}` })
+          .getByRole('button', { name: 'Skip to the timeout' })
+          .click();
         ledger.fence(transactionalId);
       },
     },

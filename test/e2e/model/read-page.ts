@@ -1,78 +1,110 @@
 import type { Page } from '@playwright/test';
 
+/** The state that the sandbox shows. */
+export type ShownPage = Awaited<ReturnType<typeof readPage>>;
+
 /**
- * Returns the state that the sandbox shows. Unless `topics` is null, selects each of them and every process in turn.
+ * Returns the state that the sandbox shows. Unless `topics` is null, selects every process and opens each topic in turn.
  *
  * Dispatches DOM events, because Playwright's input actions are too slow to repeat that often after every action.
  */
 export function readPage(page: Page, topics: readonly string[] | null) {
   return page.evaluate(async (topics) => {
-    const find = (selector: string) => document.querySelector(selector);
-    const findAll = (selector: string, root: ParentNode = document) => [...root.querySelectorAll(selector)];
+    const findAll = (selector: string, root: ParentNode = document) => [
+      ...root.querySelectorAll<HTMLElement>(selector),
+    ];
     const listNames = (selector: string, root?: ParentNode) =>
       findAll(selector, root).map((element) => element.ariaLabel);
-    const readText = (element: Element | null) => element?.textContent?.replace(/\s+/g, ' ').trim() ?? '';
-    const dispatch = async (target: Element | null | undefined, event: Event) => {
-      target?.dispatchEvent(event);
-      // Svelte updates the DOM in a microtask.
-      await Promise.resolve();
-    };
-    const readLanes = () =>
-      findAll('main [role="grid"]').map((grid) => [
-        grid.ariaLabel,
-        {
-          offsets: readText(document.getElementById(grid.getAttribute('aria-describedby') ?? '')),
-          consumers: listNames(`[role="img"][aria-label^="${grid.ariaLabel}, "]`),
-          cells: listNames('[role="gridcell"]', grid),
-        },
-      ]);
-    const selectTopic = async (topic: string) => {
-      const select = find('[aria-label="Views"] [role="combobox"]');
-      await dispatch(select, new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
-      const option = findAll('[data-select-item]').find((item) => readText(item) === topic);
-      await dispatch(option, new PointerEvent('pointerup', { bubbles: true }));
-    };
-    const readReceived = () =>
-      findAll('main table:has(caption) tbody tr').map((row) =>
-        findAll('td', row).slice(0, 3).map(readText).join(' '),
-      );
-    const readProducer = async () => {
-      const details = findAll('main button').find((button) => readText(button) === 'Output and details');
-      await dispatch(details, new MouseEvent('click', { bubbles: true }));
-      const panel = find('main section[aria-label^="Producer "]');
+    const readText = (element: Element) => element.textContent.replace(/\s+/g, ' ').trim();
+    const listTexts = (selector: string, root?: ParentNode) => findAll(selector, root).map(readText);
+    // Awaiting the result lets Svelte update the DOM, which it does in a microtask.
+    const click = async (selector: string, root: ParentNode, text = '') =>
+      findAll(selector, root)
+        .find((element) => readText(element).startsWith(text))
+        ?.click();
+    const readLanes = (root?: ParentNode) =>
+      findAll('main [role="grid"]', root).map((grid) => ({
+        name: grid.ariaLabel ?? '',
+        offsets: listTexts(`[id="${grid.getAttribute('aria-describedby')}"]`).join(),
+        consumers: listNames(`[role="img"][aria-label^="${grid.ariaLabel}, "]`),
+        cells: listNames('[role="gridcell"]', grid),
+      }));
+    const readCoordinators = () =>
+      findAll('[data-node^="transaction:"], [data-node^="group:"]').map((card) => ({
+        node: card.dataset['node'] ?? '',
+        state: listTexts('.title span, div > :is(b, span)', card)
+          .join(' · ')
+          .replace(/ in \d+:\d\d/, ''),
+        changes: listTexts('li', card),
+      }));
+    const readClient = async (card: Element) => {
+      await click('.header', card);
+      await click('[aria-expanded="false"]', card, 'More');
+      await click('button', card, 'Output and details');
       return {
-        name: panel?.ariaLabel,
-        panel: readText(panel),
-        fault: readText(find('[aria-label="Faults"] [aria-pressed="true"]')),
+        frame: listTexts('.name', card.closest('.frame') ?? card).join(),
+        lines: listTexts(':scope > p:not(.failure)', card),
+        fault: listTexts('[aria-label="Faults"] [aria-pressed="true"]', card).join(),
+        coordinators: readCoordinators(),
+        links: listTexts('[aria-label="Connections"] li').sort(),
+        latestKeys: listTexts(':scope > ul .truncate', card),
+        received: findAll('aside table:has(caption) tbody tr').map((row) =>
+          listTexts('td', row).slice(0, 3).join(' '),
+        ),
         // The inspector lists the producer's PID and epoch, then the coordinator's.
-        identities: findAll('aside dd')
-          .map(readText)
-          .filter((text) => text.startsWith('PID ')),
+        identities: listTexts('aside dd').filter((text) => text.startsWith('PID ')),
         hasOpenTransaction:
-          find('aside :is(.inTransaction, .pausedWithTransaction, .deadWithTransaction)') !== null,
+          findAll('aside :is(.inTransaction, .pausedWithTransaction, .deadWithTransaction)').length > 0,
       };
     };
 
-    const rows = findAll('[aria-label="Clients"] li button').filter(
-      (row) => !readText(row).includes('External'),
-    );
+    const cards = findAll('[data-node^="client:"]:not([data-node="client:kafkajs"])');
+    const clients: Record<string, Awaited<ReturnType<typeof readClient>>> = {};
+    for (const card of topics === null ? [] : cards)
+      clients[listTexts('.header b', card).join()] = await readClient(card);
     const lanes = topics === null ? readLanes() : [];
-    for (const topic of topics ?? []) lanes.push(...(await selectTopic(topic).then(readLanes)));
-    const producers = [];
-    const received = [];
-    for (const row of topics === null ? [] : rows) {
-      await dispatch(row, new MouseEvent('click', { bubbles: true }));
-      if (readText(row).includes('Consumer')) received.push(readReceived());
-      else producers.push(await readProducer());
+    for (const section of (topics ?? []).flatMap((topic) => findAll(`[aria-label="Topic ${topic}"]`))) {
+      await click('header > [aria-expanded="false"]', section);
+      lanes.push(...readLanes(section));
     }
     const overview = {
-      protocol: findAll('[role="radio"][aria-checked="true"]')
-        .map(readText)
-        .find((text) => text.startsWith('TV')),
-      clients: rows.map(readText),
-      countdown: readText(find('[role="timer"] span')),
-      banner: findAll('[aria-label="Active faults"] p').map(readText),
+      protocol: listTexts('[role="radio"][aria-checked="true"]').find((text) => text.startsWith('TV')),
+      // An open card has its epoch below the header.
+      cards: cards
+        .map((card) =>
+          listTexts('.header b, .status', card).concat(listTexts('.detail, .epoch b', card).join('')),
+        )
+        .sort(),
+      banner: listTexts('[aria-label="Active faults"] p'),
     };
-    return { overview, lanes: Object.fromEntries(lanes), producers, received };
+    return { overview, lanes, clients, coordinators: topics === null ? readCoordinators() : [] };
   }, topics);
+}
+
+/** Returns the drawn connectors, with the nodes on whose edges they start and end. An end that touches no node is empty. */
+export function readConnectors(page: Page) {
+  return page.evaluate(() => {
+    const nodes = [...document.querySelectorAll<HTMLElement>('[data-node]')];
+    const findNode = (path: SVGPathElement, length: number) => {
+      const { x, y } = path.getPointAtLength(length).matrixTransform(path.getScreenCTM() ?? undefined);
+      const node = nodes.find((each) => {
+        const { left, right, top, bottom } = each.getBoundingClientRect();
+        return [left, right].some((edge) => Math.abs(edge - x) <= 1) && top - 1 <= y && y <= bottom + 1;
+      });
+      return node?.ariaLabel?.match(/^(Producer|Consumer) \w+/)?.[0] ?? node?.dataset['node'] ?? '';
+    };
+    // Each curve is followed by the mark at its end.
+    const connectors = [
+      ...document.querySelectorAll<SVGPathElement>('.system .layer path:nth-of-type(odd)'),
+    ].map((path) => ({
+      from: findNode(path, 0),
+      to: findNode(path, path.getTotalLength()),
+      isArrow: path.nextElementSibling?.matches('.arrow'),
+    }));
+    return {
+      connectors,
+      selected: document.querySelector('[data-node].selected b')?.textContent,
+      isScrolled: [...document.querySelectorAll('[data-scroller]')].some(({ scrollTop }) => scrollTop > 0),
+    };
+  });
 }

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
-import kafkajs, { type Cluster, type Kafka, type Producer } from 'kafkajs';
-import type { ProducerIdentity } from './ledger.ts';
+import kafkajs, { type Cluster, type GroupDescriptions, type Kafka, type Producer } from 'kafkajs';
+import type { CoordinatorState, GroupDescription } from './ledger.ts';
 
 interface FetchedRecord {
   readonly offset: string;
@@ -11,6 +11,7 @@ interface FetchedRecord {
 
 interface FetchedPartition {
   readonly partition: number;
+  readonly leader: number;
   readonly highWatermark: string;
   readonly lastStableOffset: string;
   readonly messages: readonly FetchedRecord[];
@@ -19,6 +20,12 @@ interface FetchedPartition {
 
 interface FetchResponse {
   readonly responses: readonly { readonly topicName: string; readonly partitions: FetchedPartition[] }[];
+}
+
+/** Methods of kafkajs's Broker that its declarations omit. */
+interface GroupCoordinator {
+  describeGroups(request: { groupIds: string[] }): Promise<GroupDescriptions>;
+  leaveGroup(request: { groupId: string; memberId: string }): Promise<unknown>;
 }
 
 // The public consumer hides markers and the LSO and needs a group, so this uses the classes underneath it.
@@ -33,6 +40,16 @@ const ConsumerBatch: new (
 
 const READ_UNCOMMITTED = 0;
 const READ_COMMITTED = 1;
+/** By their ID in Kafka's TransactionState. */
+const TRANSACTION_STATES = [
+  'Empty',
+  'Ongoing',
+  'PrepareCommit',
+  'PrepareAbort',
+  'CompleteCommit',
+  'CompleteAbort',
+];
+const GROUP_METADATA_KEY = 2;
 
 /** Reads from and writes to the lab's brokers through kafkajs, which shares no code with this project. */
 export class ReferenceClient {
@@ -50,6 +67,8 @@ export class ReferenceClient {
     this.#kafka = new kafkajs.Kafka({ ...options, logLevel: kafkajs.logLevel.NOTHING });
     this.#cluster = new KafkaCluster({
       ...options,
+      // A client without an ID has no card, so the system view does not show its frequent reads as load.
+      clientId: '',
       logger: this.#kafka.logger(),
       socketFactory: createSocketFactory(),
       allowAutoTopicCreation: false,
@@ -93,18 +112,48 @@ export class ReferenceClient {
     );
   }
 
-  /** Returns the latest PID and epoch of each transactional ID. @see Kafka's TransactionLogKey and TransactionLogValue */
-  async readCoordinator(): Promise<Map<string, ProducerIdentity>> {
-    const partitions = await this.#fetch(['__transaction_state'], READ_UNCOMMITTED);
-    const identities = new Map<string, ProducerIdentity>();
-    for (const { key, value } of [...partitions.values()].flatMap(({ messages }) => messages)) {
-      if (value === null) continue;
-      identities.set(key.toString('utf8', 4), {
-        producerId: Number(value.readBigInt64BE(2)),
-        epoch: value.readInt16BE(10),
-      });
-    }
-    return identities;
+  /** Returns the latest state of each transactional ID. @see Kafka's TransactionLogKey and TransactionLogValue */
+  async readCoordinators(): Promise<Map<string, CoordinatorState>> {
+    return new Map(
+      (await this.#readRecords('__transaction_state')).map(({ key, value, nodeId }) => [
+        key.toString('utf8', 4),
+        {
+          producerId: Number(value.readBigInt64BE(2)),
+          epoch: value.readInt16BE(10),
+          state: TRANSACTION_STATES[value.readInt8(16)] ?? 'unknown',
+          nodeId,
+        },
+      ]),
+    );
+  }
+
+  /** Describes a group of lab processes. DescribeGroups lacks the generation, which is read from its latest GroupMetadataValue. */
+  async describeGroup(groupId: string): Promise<GroupDescription> {
+    const coordinator = await this.#cluster.findGroupCoordinator({ groupId });
+    const [group] = (
+      await (coordinator as unknown as GroupCoordinator).describeGroups({ groupIds: [groupId] })
+    ).groups;
+    const stored = (await this.#readRecords('__consumer_offsets')).findLast(
+      ({ key }) => key.readInt16BE(0) === GROUP_METADATA_KEY && key.toString('utf8', 4) === groupId,
+    );
+    return {
+      state: group?.state ?? 'Dead',
+      generation: stored?.value.readInt32BE(4 + stored.value.readInt16BE(2)),
+      nodeId: stored?.nodeId ?? -1,
+      members: (group?.members ?? []).map(({ clientId, memberId, memberAssignment }) => ({
+        label: clientId.split('-').at(-1) ?? '',
+        memberId,
+        partitions: Object.entries(
+          kafkajs.AssignerProtocol.MemberAssignment.decode(memberAssignment)?.assignment ?? {},
+        ).flatMap(([topic, indexes]) => indexes.map((index) => `${topic}-${index}`)),
+      })),
+    };
+  }
+
+  /** Removes a member from its group, as the expiry of its session would. */
+  async removeMember(groupId: string, memberId: string): Promise<void> {
+    const coordinator = await this.#cluster.findGroupCoordinator({ groupId });
+    await (coordinator as unknown as GroupCoordinator).leaveGroup({ groupId, memberId });
   }
 
   /** Returns a group's committed offsets in partition order. The group must read only one topic. */
@@ -125,6 +174,13 @@ export class ReferenceClient {
     await Promise.all([this.#cluster, ...this.#producers.splice(0)].map((client) => client.disconnect()));
   }
 
+  /** Returns the records of an internal topic, without tombstones. */
+  async #readRecords(topic: string) {
+    return [...(await this.#fetch([topic], READ_UNCOMMITTED)).values()].flatMap(({ messages, leader }) =>
+      messages.flatMap(({ key, value }) => (value === null ? [] : { key, value, nodeId: leader })),
+    );
+  }
+
   async #fetch(names: string[], isolationLevel: number): Promise<Map<string, FetchedPartition>> {
     await this.#cluster.connect();
     await this.#cluster.addMultipleTargetTopics(names);
@@ -143,7 +199,7 @@ export class ReferenceClient {
       }));
       const { responses }: FetchResponse = await broker.fetch({ isolationLevel, maxWaitTime: 0, topics });
       for (const { topicName, partitions } of responses)
-        for (const data of partitions) fetched.set(`${topicName}-${data.partition}`, data);
+        for (const data of partitions) fetched.set(`${topicName}-${data.partition}`, { ...data, leader });
     }
     return fetched;
   }

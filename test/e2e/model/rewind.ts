@@ -3,20 +3,22 @@ import { expect, type Page, test } from '@playwright/test';
 import type { ServerMessage, WindowMessage } from '#core/lab-api/transport.ts';
 import type { SeededRandom } from '#core/sim/seeded-random.ts';
 import type { LabPage } from '../pages/lab-page.ts';
-import { readPage } from './read-page.ts';
+import { readPage, type ShownPage } from './read-page.ts';
 
 const POSITIONS_PER_RUN = 10;
-const READ_VIEWS = ['lanes.list', 'producers.list'];
-
-type Shown = Awaited<ReturnType<typeof readPage>>;
+const READ_VIEWS = ['lanes.list', 'producers.list', 'diagrams.system'];
 
 /**
  * The pages of one run, each with its position. A live page reloads a view up to a second after an event, so its position is that of
  * its latest event or of one of the views that it has loaded.
  */
 export class PageHistory {
-  readonly #pages: { positions: readonly number[]; step: string; topics: readonly string[]; shown: Shown }[] =
-    [];
+  readonly #pages: {
+    positions: readonly number[];
+    step: string;
+    topics: readonly string[];
+    shown: ShownPage;
+  }[] = [];
   /** By the name of a view, or `events`. */
   readonly #positions = new Map<string, number>();
 
@@ -65,16 +67,11 @@ export class PageHistory {
           let attempt = 0;
           await expect(async () => {
             await ui.rewindTo(positions[attempt++ % positions.length] ?? 0);
-            expect(omitCountdown(await readPage(ui.page, topics))).toEqual(omitCountdown(shown));
+            expect(await readPage(ui.page, topics)).toEqual(shown);
           }).toPass({ timeout: 30_000 });
         });
       }
     }
     await ui.button('Back to live').click();
   }
-}
-
-/** The countdown appears after a delay, whereas the clock of a position stops at its last event. */
-function omitCountdown(shown: Shown): Shown {
-  return { ...shown, overview: { ...shown.overview, countdown: '' } };
 }
