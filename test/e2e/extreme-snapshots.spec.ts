@@ -3,6 +3,8 @@ import { rmSync } from 'node:fs';
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
+import { FIGURE_DIAGRAMS } from '#core/lab-api/views/story-views.ts';
+import { createCrowdedEntries } from '../support/snapshot/crowd-archive.ts';
 import { writeEntries } from '../support/snapshot/edit-archive.ts';
 import { exaggerateArchive } from '../support/snapshot/exaggerate-archive.ts';
 import { createFuzzedEntries, listSeeds } from '../support/snapshot/fuzzed-snapshots.ts';
@@ -19,7 +21,7 @@ const STALL_MS_MAX = 5_000;
 const REJECTED_SHARE_MAX = 0.1;
 const SEED_TIMEOUT_MS = 90_000;
 /** The number of steps that draws every diagram of a generated story. */
-const STEP_COUNT = 5;
+const STEP_COUNT = FIGURE_DIAGRAMS.length;
 const FIGURE_ITEMS = 'figure :is([role="gridcell"], button)';
 const ROWS = 'main tbody tr[aria-rowindex]';
 /** The elements to click in each tab of Inspect, in order. */
@@ -116,4 +118,16 @@ test('shows snapshots with extreme values in every view', { tag: '@long' }, asyn
   for (const seed of SEEDS)
     await test.step(`seed ${seed}`, () => showSeed(seed), { timeout: SEED_TIMEOUT_MS });
   expect(rejectedCount).toBeLessThanOrEqual(SEEDS.length * REJECTED_SHARE_MAX);
+});
+
+test('draws the system view of a crowded snapshot', { tag: '@long' }, async ({ page, lab }) => {
+  const probe = await PageProbe.install(page);
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  const path = test.info().outputPath('crowded.fence');
+  writeEntries(path, await createCrowdedEntries());
+  await page.locator('input[type="file"]').setInputFiles(path);
+  await expect(ui.clients).toHaveCount(100);
+  await probe.settle();
+  expect((await probe.takeReport()).problems).toEqual([]);
 });

@@ -36,6 +36,9 @@ export function createPastState(cluster: RecordedCluster, at: Seq): LabState {
     topicId: recorded.findTopic(topic, at)?.id ?? '',
     ...state,
   });
+  // The view of each consumer reads these.
+  const partitions = new Map<string, ClusterPartition[]>();
+  let groups: GroupView[] | undefined;
   const metadata: LabState['metadata'] = {
     transactionVersion: () =>
       (recorded.transactionVersion.at(at) as TransactionVersion | undefined) ??
@@ -44,18 +47,25 @@ export function createPastState(cluster: RecordedCluster, at: Seq): LabState {
       const state = recorded.findPartition(topicPartition, at);
       return state && toClusterPartition(topicPartition.topic, state);
     },
-    partitions: (topic) =>
-      recorded.listPartitions(topic, at).map((state) => toClusterPartition(topic, state)),
+    partitions(topic) {
+      const listed =
+        partitions.get(topic) ??
+        recorded.listPartitions(topic, at).map((state) => toClusterPartition(topic, state));
+      partitions.set(topic, listed);
+      return listed;
+    },
     transactions: () => recorded.transactionalIds.values(at),
     transaction: (id) => recorded.transactionalIds.get(id, at),
     coordinatorPartition: (id) =>
       recorded.transactionalIds.get(id, at)?.coordinatorPartition ??
       cluster.metadata.coordinatorPartition(id),
-    groups: () =>
-      recorded.groups
+    groups() {
+      groups ??= recorded.groups
         .values(at)
         .map((group) => addLag(group, metadata))
-        .sort((a, b) => a.groupId.localeCompare(b.groupId)),
+        .sort((a, b) => a.groupId.localeCompare(b.groupId));
+      return groups;
+    },
   };
   const listTopics = () => recorded.listTopics(at).filter(({ isInternal }) => !isInternal);
   return {

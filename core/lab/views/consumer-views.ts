@@ -42,8 +42,15 @@ export function toConsumptionView(
 ): ConsumptionView | undefined {
   const { consumer } = process.settings;
   if (consumer === undefined) return undefined;
-  const groups = metadata.groups();
-  const partitions = metadata.partitions(consumer.topic).map((log) => toProgress(process, log, groups));
+  const group = metadata.groups().find(({ groupId }) => groupId === consumer.groupId);
+  const offsets = new Map(
+    group?.partitions.filter(({ topic }) => topic === consumer.topic).map((each) => [each.partition, each]),
+  );
+  const assigned = new Map(process.member?.assignment.map((each) => [each.partition, each]));
+  const partitions = metadata.partitions(consumer.topic).map((log) => {
+    const { partition } = log.topicPartition;
+    return toProgress(process, log, offsets.get(partition), assigned.get(partition));
+  });
   const lags = partitions.flatMap(({ lag }) => lag ?? []);
   const lag = lags.length === 0 ? null : lags.reduce((sum, value) => sum + value);
   const { count: receivedCount, records } = process.consumption;
@@ -58,16 +65,16 @@ export function listLaneMembers(
   { history, at }: LabState,
 ): readonly LaneMemberView[] {
   const { topic, partition } = log.topicPartition;
-  const own = history.processes.list(at).flatMap((process): LaneMemberView[] => {
+  const subscribers = history.processes.list(at).filter(({ settings }) => settings.consumer?.topic === topic);
+  const own = subscribers.slice(0, LANE_MEMBERS_MAX).flatMap((process): LaneMemberView[] => {
     const { consumer } = process.settings;
-    if (consumer?.topic !== topic) return [];
+    if (consumer === undefined) return [];
     const { role, groupId, isolation } = consumer;
     const delivered = process.consumption.offsets.list(partition, fromOffset, at, log.logEndOffset);
-    const progress = toProgress(process, log, groups);
-    const owner = findOwner(
-      groups.find((group) => group.groupId === groupId),
-      log,
-    );
+    const group = groups.find((each) => each.groupId === groupId);
+    const assigned = process.member?.assignment.find((each) => each.partition === partition);
+    const progress = toProgress(process, log, findOffsets(group, log), assigned);
+    const owner = findOwner(group, log);
     return [
       {
         ...progress,
@@ -97,14 +104,12 @@ export function listLaneMembers(
 }
 
 function toProgress(
-  { settings: { consumer }, member }: Process,
+  { settings: { consumer } }: Process,
   log: ClusterPartition,
-  groups: readonly GroupView[],
+  offsets: GroupPartitionView | undefined,
+  assigned: Pick<PartitionProgress, 'position'> | undefined,
 ): PartitionProgress {
   const { partition } = log.topicPartition;
-  const group = groups.find(({ groupId }) => groupId === consumer?.groupId);
-  const offsets = findOffsets(group, log);
-  const assigned = member?.assignment.find((entry) => entry.partition === partition);
   const position = assigned?.position ?? null;
   const isBlocked =
     consumer?.isolation === 'read_committed' &&

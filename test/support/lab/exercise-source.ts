@@ -188,6 +188,7 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
     sample(exercise.listResults('story.read').flatMap((story) => story?.steps ?? [])).map(
       ({ seq, figure }) => ({ source, at: seq, figure }),
     ),
+  'diagrams.system': forSource,
   'diagrams.sequence': ({ source }) =>
     [[], ['unknown']].map((clientIds) => ({ source, clientIds, topics: [] })),
   'diagrams.producer': ({ source }) => [{ source, clientIds: [], topics: [] }],

@@ -31,6 +31,8 @@ export async function readWindow(calls: LabHandlers, ref: SourceRef) {
     externalClients: (await calls['clients.external'](ref)).value,
     faults: (await calls['faults.list'](ref)).value,
     lanes: (await calls['lanes.list']({ ...ref, topics: [], recordsMax: 12 })).value,
+    // As in the other views, the position at which it was read is not compared.
+    system: { ...(await calls['diagrams.system'](ref)), seq: undefined },
     rejectedWithoutLane: await calls['rejectedWrites.withoutLane'](ref),
     partitions,
     pages: await mapInTurn(

@@ -183,6 +183,11 @@ function createStoryOfAllDiagrams(random: Random, lines: readonly TimelineLine[]
   const appended = lines.flatMap((line) => (line.type === 'log.appended' ? line.data.topic : []));
   const topics = [...new Set(appended.filter(isUserTopic))];
   const transactionalId = lines.findLast((line) => line.type === 'txn.stateChanged')?.data.transactionalId;
+  const clientIds = lines.flatMap((line) =>
+    line.type === 'frame.received' && (line.data.transactionalId ?? line.data.groupId)
+      ? (line.data.clientId ?? [])
+      : [],
+  );
   const positions = FIGURE_DIAGRAMS.map(() => pick(random, lines.slice(lines.length >> 1)).seq);
   const text = { headline: 'Step', body: '' };
   const steps = FIGURE_DIAGRAMS.map((diagram, index) => ({
@@ -190,7 +195,12 @@ function createStoryOfAllDiagrams(random: Random, lines: readonly TimelineLine[]
     narration: original?.steps.length
       ? pick(random, original.steps).narration
       : { kind: 'text' as const, en: text, ko: text },
-    figure: { diagram, panels: [{ clientIds: [], topics: topics.slice(-2) }], transactionalId },
+    // Only a selected client has an open card, coordinators and labelled connectors.
+    figure: {
+      diagram,
+      panels: [{ clientIds: diagram === 'system' ? clientIds.slice(0, 1) : [], topics: topics.slice(-2) }],
+      transactionalId,
+    },
   }));
   return createStory(pick(random, ['demo', 'sandbox', 'lesson'] as const), steps);
 }

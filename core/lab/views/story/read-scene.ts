@@ -70,7 +70,9 @@ export async function readScene(
     case 'system': {
       const [panel] = figure.panels;
       if (panel === undefined || source.state === undefined) return { diagram: 'lanes', atMs, panels: [] };
-      const system = buildSystemView(source.state, panel);
+      const view = buildSystemView(source.state, panel);
+      // A figure opens all its topics.
+      const system = { ...view, topics: view.topics.slice(0, LANES_MAX) };
       return { diagram, atMs, omits, system, lanes: await readLanes(panel), clientId: panel.clientIds[0] };
     }
     case 'fencing':

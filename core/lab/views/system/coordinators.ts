@@ -13,7 +13,9 @@ import type {
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { LabState } from '../../sources/lab-state.ts';
 
-/** Returns the clients' transactional IDs, and any other with an open transaction in the topics. */
+const OTHER_TRANSACTIONS_MAX = 128;
+
+/** Returns the clients' transactional IDs, and of the others with an open transaction in the topics, the first to expire. */
 export function listTransactions(
   labState: LabState,
   clients: readonly SystemClient[],
@@ -21,10 +23,19 @@ export function listTransactions(
 ): SystemTransaction[] {
   const { history, metadata, at } = labState;
   const names = new Set(topics.map(({ name }) => name));
-  return metadata.transactions().flatMap((transaction) => {
+  const ownIds = new Set(clients.map(({ transactionalId }) => transactionalId));
+  const own = [...ownIds].flatMap((id) => (id === null ? undefined : metadata.transaction(id)) ?? []);
+  const others = metadata
+    .transactions()
+    .filter(
+      ({ transactionalId, partitions }) =>
+        !ownIds.has(transactionalId) && partitions.some(({ topic }) => names.has(topic)),
+    )
+    .sort((a, b) => a.startedAtMs + a.timeoutMs - (b.startedAtMs + b.timeoutMs))
+    .slice(0, OTHER_TRANSACTIONS_MAX);
+  return [...own, ...others].map((transaction) => {
     const { transactionalId, state, producerId, producerEpoch, startedAtMs, timeoutMs } = transaction;
     const instances = clients.filter((client) => client.transactionalId === transactionalId);
-    if (instances.length === 0 && !transaction.partitions.some(({ topic }) => names.has(topic))) return [];
     const epochs = history.epochs
       .listWithTakeover(transactionalId, at)
       .filter((each) => each.producerId === producerId && each.epoch <= producerEpoch);

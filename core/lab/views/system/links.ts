@@ -11,7 +11,7 @@ import type {
 } from '#core/lab-api/views/system-views.ts';
 import type { LabState } from '../../sources/lab-state.ts';
 import { listDeliveries, listReportedRequests } from './client-reports.ts';
-import { listMarkers, listRequests } from './recorded-requests.ts';
+import { listMarkers, listRequests, NODE_LINKS_MAX } from './recorded-requests.ts';
 
 type Parts = Omit<SystemView, 'seq' | 'links' | 'messages'>;
 type Route = Pick<SystemLink, 'from' | 'to' | 'kind'>;
@@ -131,14 +131,18 @@ function listInputs(
     (group?.rebalance && history.rebalances.latest.get(group.groupId, at)) ?? {};
   // A revocation is shown until the next write to its topic.
   const written = new Set(
-    history.partitions
-      .list(at)
-      .flatMap(({ topic, copies }) => (countBy(copies, at) > countBy(copies, seq) ? topic : [])),
+    (moves.length > 0 ? history.partitions.list(at) : []).flatMap(({ topic, copies }) =>
+      countBy(copies, at) > countBy(copies, seq) ? topic : [],
+    ),
   );
   const revoked = moves.filter(({ from, topic }) => from === memberClientId && !written.has(topic));
   return [
-    ...revoked.map((move): Route => ({ from: `partition:${partitionName(move)}`, to, kind: 'revoked' })),
-    ...assigned.map((name): Route => ({ from: `partition:${name}`, to, kind: 'read' })),
+    ...revoked
+      .slice(0, NODE_LINKS_MAX)
+      .map((move): Route => ({ from: `partition:${partitionName(move)}`, to, kind: 'revoked' })),
+    ...assigned
+      .slice(0, NODE_LINKS_MAX)
+      .map((name): Route => ({ from: `partition:${name}`, to, kind: 'read' })),
   ];
 }
 

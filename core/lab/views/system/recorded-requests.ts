@@ -11,6 +11,8 @@ import { findBrokerRole } from '../diagrams/participants.ts';
 
 /** The number of each client's latest requests that are read. */
 const REQUESTS_MAX = 64;
+/** Bounds the messages and links of one client or coordinator. A request or an assignment can have thousands of partitions. */
+export const NODE_LINKS_MAX = 256;
 /** Other requests to a coordinator are drawn only if they fail. */
 const EPOCH_APIS = ['InitProducerId', 'EndTxn'];
 /** Errors that are a step of joining a group. */
@@ -18,9 +20,12 @@ const JOIN_ERRORS = ['MEMBER_ID_REQUIRED', 'REBALANCE_IN_PROGRESS'];
 
 /** Returns the latest requests of each client's current OS process, and any that are held, newest first. */
 export function listRequests({ history, at }: LabState, clients: readonly SystemClient[]): SystemMessage[] {
-  const senders = new Map<string | null, { readonly client: SystemClient; room: number }>();
+  const senders = new Map<
+    string | null,
+    { readonly client: SystemClient; room: number; messageRoom: number }
+  >();
   for (const client of clients) {
-    const sender = { client, room: REQUESTS_MAX };
+    const sender = { client, room: REQUESTS_MAX, messageRoom: NODE_LINKS_MAX };
     senders.set(client.clientId, sender).set(client.memberClientId, sender);
   }
   const messages: SystemMessage[] = [];
@@ -30,15 +35,23 @@ export function listRequests({ history, at }: LabState, clients: readonly System
     if (entry.kind !== 'requestReceived') continue;
     const { request } = entry;
     const sender = senders.get(request.clientId);
-    if (sender === undefined || (sender.room-- <= 0 && getBrokerOutcome(request, at) !== 'held')) continue;
+    if (sender === undefined) continue;
+    const isHeld = getBrokerOutcome(request, at) === 'held';
+    // Later traffic does not displace a held request.
+    const room = sender.messageRoom + (isHeld ? REQUESTS_MAX : 0);
+    if (room <= 0 || (sender.room-- <= 0 && !isHeld)) continue;
     // A topic that was deleted and created again is another log.
     const isCurrent = ({ sent }: Attempt) =>
       (history.partitions.find(sent, at)?.createdSeq ?? 0) < request.seq;
-    messages.push(
-      ...(request.attempts.length > 0
-        ? request.attempts.filter(isCurrent).map((attempt) => toWrite(attempt, sender.client, at))
-        : describeRequest(request, sender.client, at)),
-    );
+    const added =
+      request.attempts.length > 0
+        ? request.attempts
+            .filter(isCurrent)
+            .slice(0, room)
+            .map((attempt) => toWrite(attempt, sender.client, at))
+        : describeRequest(request, sender.client, at).slice(0, room);
+    sender.messageRoom -= added.length;
+    messages.push(...added);
   }
   return messages;
 }
@@ -50,6 +63,7 @@ export function listMarkers({ history, at }: LabState, transactionalId: string):
     .filter(
       ({ append, partition }) => append.marker !== '' && history.partitions.find(append, at) === partition,
     )
+    .slice(-NODE_LINKS_MAX)
     .map(({ seq, atMs, append }) => ({
       seq,
       atMs,

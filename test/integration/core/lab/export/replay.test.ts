@@ -21,11 +21,32 @@ const listHeadlines = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
 const listLastLanes = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
   listLanes(steps.at(-1)?.scene).map(partitionName);
 
-/** Returns the views that the Inspect area and the lanes show at a position. */
+/** Returns the views that the Inspect area and the sandbox show at a position. */
 async function readViews({ calls }: ReplayLab, ref: Parameters<typeof readWindow>[1]) {
-  const { partitions, pages, lanes, transactions, transactionRecords, groups, lags, processes, requests } =
-    await readWindow(calls, ref);
-  return { partitions, pages, lanes, transactions, transactionRecords, groups, lags, processes, requests };
+  const {
+    partitions,
+    pages,
+    lanes,
+    transactions,
+    transactionRecords,
+    groups,
+    lags,
+    processes,
+    requests,
+    system,
+  } = await readWindow(calls, ref);
+  return {
+    partitions,
+    pages,
+    lanes,
+    transactions,
+    transactionRecords,
+    groups,
+    lags,
+    processes,
+    requests,
+    system,
+  };
 }
 
 async function startSandbox() {
@@ -71,11 +92,12 @@ describe('a reopened log snapshot', () => {
   test('replays a random sandbox run, including its groups', async () => {
     const driver = await ReplayLab.exploreSandbox(1);
     const at = (await driver.expectSameWhenReopened()).steps.at(-1)?.seq;
-    const { groups, lags } = await readViews(driver, { at });
+    const { groups, lags, system } = await readViews(driver, { at });
     expect(groups).not.toEqual([]);
     expect(await readViews(driver, { ...(await driver.open(await driver.export())), at })).toMatchObject({
       groups,
       lags,
+      system,
     });
   });
 

@@ -1,12 +1,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, assert, beforeAll, describe, expect, it } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../support/lab/exercise-source.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
+import { createCrowdedEntries } from '../../../../support/snapshot/crowd-archive.ts';
 import {
   type Entries,
   getLines,
@@ -65,7 +66,7 @@ it.each(ORIGINALS)('reads everything in the older snapshot %s', async (path) => 
   const result = await exerciseSource(client, path);
   expect(listSkipped(result)).toEqual([]);
   expect(result.responses.map(({ call }) => call)).toEqual(
-    expect.arrayContaining(['requests.read', 'logs.record', 'snapshots.export']),
+    expect.arrayContaining(['diagrams.system', 'requests.read', 'logs.record', 'snapshots.export']),
   );
 });
 
@@ -167,6 +168,23 @@ describe('a snapshot with invalid contents', () => {
     const { openFailure } = await exerciseEdited((entries) => editManifest(entries, { createdAtMs: 1e300 }));
     expect(openFailure?.message).toContain('(createdAtMs)');
   });
+});
+
+it('bounds the system view of a snapshot with thousands of partitions, groups and transactions', async () => {
+  const path = join(folder, 'crowded.fence');
+  writeEntries(path, await createCrowdedEntries());
+  const { archiveId: source, checks } = await client.call('snapshots.open', { path, upload: null });
+  expect(checks.filter(({ check }) => check === 'itemsSkipped')).toEqual([]);
+  const scene = await client.call('story.scene', {
+    source,
+    figure: { diagram: 'system', panels: [{ clientIds: [], topics: [] }] },
+  });
+  await client.call('opened.close', { id: source });
+  assert(scene.diagram === 'system');
+  const { clients, topics, transactions, links } = scene.system;
+  expect(clients).toHaveLength(100);
+  expect(links.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['read', 'write']));
+  for (const { length } of [topics, transactions, links]) expect.soft(length).toBeLessThan(600);
 });
 
 it.each(SEEDS)('handles every call on the mutated snapshot of seed %i', async (seed) => {
