@@ -46,7 +46,8 @@ export async function buildReplayPage() {
   const style = takeOutput('replay.css');
   // Either sequence would change where the HTML parser ends the script.
   const script = takeOutput('replay.js').replaceAll(/<(?=!--|\/script)/gi, '\\x3C');
-  const messages = gzipSync(JSON.stringify(await selectMessages(script))).toString('base64');
+  const messages = await selectMessages(script);
+  const resources = gzipSync(JSON.stringify({ messages, style })).toString('base64');
   const policy = [
     "default-src 'none'",
     `script-src ${toHashSource(script)}`,
@@ -66,12 +67,11 @@ export async function buildReplayPage() {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>Fencepost</title>
 <link rel="icon" href="data:,">
-<style>${style}</style>
 </head>
 <body>
 <noscript><p>Open this file in a browser with JavaScript enabled.</p><p lang="ko">JavaScript를 켠 브라우저에서 이 파일을 여세요.</p></noscript>
 <script type="application/json" id="replay"></script>
-<script type="application/gzip" id="messages">${messages}</script>
+<script type="application/gzip" id="resources">${resources}</script>
 <script>${script}</script>
 </body>
 </html>

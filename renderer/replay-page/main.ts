@@ -9,9 +9,11 @@ function readElement(id: string): string {
   return document.getElementById(id)?.textContent ?? '';
 }
 
-const compressed = Uint8Array.from(atob(readElement('messages')), (byte) => byte.charCodeAt(0));
+const compressed = Uint8Array.from(atob(readElement('resources')), (byte) => byte.charCodeAt(0));
 const json = new Response(compressed).body?.pipeThrough(new DecompressionStream('gzip'));
-void new Response(json).json().then((messages) => {
+void new Response(json).json().then(({ messages, style }) => {
+  // The page's policy allows this style sheet by its hash.
+  document.head.append(Object.assign(document.createElement('style'), { textContent: style }));
   mount(ReplayPage, {
     target: document.body,
     props: { replay: JSON.parse(readElement('replay')), messages },
