@@ -21,6 +21,8 @@
     readonly isTransactional?: boolean;
     /** Shown after the name. */
     readonly detail?: string | undefined;
+    /** Wraps a header that does not fit instead of truncating its detail, which moves the content below. */
+    readonly wrapsHeader?: boolean;
     readonly isOneLine?: boolean;
     readonly isSelected?: boolean;
     /** Makes the header a button. */
@@ -33,6 +35,7 @@
     node,
     isTransactional = true,
     detail = '',
+    wrapsHeader = false,
     isOneLine = false,
     isSelected = false,
     onSelect,
@@ -46,14 +49,17 @@
 
 {#snippet header()}
   <b class="truncate" title={name}>{name}</b>
-  <span class="detail truncate">{isOneLine && client.heldEpoch ? epoch : detail}</span>
+  <span class="detail truncate" title={detail}>{isOneLine && client.heldEpoch ? epoch : detail}</span>
   <span class="status" style:color="var(--{GLYPH_COLOURS[glyph]})"
     ><Glyph name={glyph} size={11} />{label}</span
   >
 {/snippet}
 
 <section
-  class={[classifyEpoch(client), { absent: isAbsent(client), selected: isSelected, open: !isOneLine }]}
+  class={[
+    classifyEpoch(client),
+    { absent: isAbsent(client), selected: isSelected, open: !isOneLine, wraps: wrapsHeader },
+  ]}
   aria-label="{name}, {label}"
   data-node={node}
 >
@@ -134,6 +140,17 @@
     gap: 4px;
     font-size: var(--fs-dense);
     font-weight: var(--fw-strong);
+  }
+  .wraps .header {
+    flex-wrap: wrap;
+    row-gap: 0;
+    padding-block: 5px;
+  }
+  .wraps .detail {
+    flex-basis: auto;
+  }
+  .wraps .status {
+    flex-shrink: 1;
   }
   .epoch {
     display: flex;

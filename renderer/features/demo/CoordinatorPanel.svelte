@@ -23,7 +23,7 @@
 
 <CoordinatorCard
   title={t('figure.coordinator')}
-  identity={[transactionalId]}
+  identity={[transactionalId, ...(transaction ? [t('process.pid', { pid: transaction.producerId })] : [])]}
   counter={t('process.epoch', { epoch: transaction?.producerEpoch ?? t('process.noValue') })}
 >
   <KnownContent known={transactions.list.known}>

@@ -36,6 +36,7 @@
       : osPid === null
         ? ''
         : t('process.osProcess', { osPid })}
+    wrapsHeader
     isSelected={selection.current?.kind === 'process' && selection.current.process === id}
     onSelect={() => selection.select({ kind: 'process', process: id })}
   >

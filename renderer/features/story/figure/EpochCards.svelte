@@ -23,9 +23,12 @@
 
 {#snippet producer(process: ProcessView | undefined, id: string | undefined)}
   {#if process}
-    <ClientCard client={process}><TransactionOutcome {process} /></ClientCard>
+    <ClientCard client={process} wrapsHeader={!isStage}><TransactionOutcome {process} /></ClientCard>
   {:else if id}
-    <ClientCard client={{ id, role: 'producer', status: 'notStarted', heldEpoch: null }} />
+    <ClientCard
+      client={{ id, role: 'producer', status: 'notStarted', heldEpoch: null }}
+      wrapsHeader={!isStage}
+    />
   {:else}
     <div></div>
   {/if}
@@ -64,7 +67,7 @@
   @container (max-width: 560px) {
     .cards {
       --epoch-size: var(--fs-title);
-      grid-template-columns: minmax(0, 1fr);
+      grid-template-columns: minmax(0, 1fr) 16px minmax(0, 1fr) 16px minmax(0, 1fr);
       padding-inline: 4px;
     }
   }
