@@ -144,7 +144,7 @@
   }
   .clients + .panel {
     margin-top: 6px;
-    border: solid var(--line);
-    border-width: 1px 0 0 1px;
+    /* Unlike a border, this leaves the panel the size of its exported image. */
+    box-shadow: -1px -1px var(--line);
   }
 </style>

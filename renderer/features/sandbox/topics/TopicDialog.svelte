@@ -67,7 +67,7 @@
           ...(replication && { replication }),
         });
       // Otherwise Add producer could still offer the previous topic.
-      await labStore.sandboxTopics.reload();
+      await Promise.all([labStore.sandboxTopics.reload(), labStore.system.reload()]);
       sandbox.selectedTopicName = name;
       onClose();
     } catch (error) {
