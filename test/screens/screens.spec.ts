@@ -88,21 +88,37 @@ async function giveDemo({ page, guide, choose, draw }: Part): Promise<void> {
   expect(await guide.runCommand()).toContain('committed exactly once');
 }
 
+async function killAndFence({ page, guide, choose, draw }: Part): Promise<void> {
+  const producers = guide.find('region', 'Producers');
+  const a = producers.getByRole('region', { name: / A,/ });
+  async function openTransaction(): Promise<void> {
+    await guide.press('Send');
+    await expect(page.getByRole('region', { name: 'read_committed' })).toContainText('LSO');
+  }
+
+  // Otherwise the picture would catch a message on its way.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await guide.goTo('Sandbox');
+  await producers.getByText(guide.label('Add'), { exact: true }).click();
+  await openTransaction();
+  await guide.press('Kill', 'Restart');
+  await expect(page.getByRole('gridcell', { name: /ABORT/ })).toBeVisible();
+  await openTransaction();
+  await guide.press('Second instance');
+  await expect(a).toContainText(choose('zombie', '좀비'));
+  await guide.find('button', 'Send', a).click();
+  await expect(page.getByRole('gridcell', { name: choose('rejected', '거부') })).toBeVisible();
+  await draw('sandbox');
+  await guide.press('More');
+  await expect(a.getByRole('button', { name: 'ACK' })).toBeEnabled();
+}
+
 async function killLeader({ page, guide, choose, draw }: Part): Promise<void> {
-  const dialog = page.getByRole('dialog');
   const diagram = page.getByRole('figure');
   await guide.goTo('Sandbox');
-  await guide.press('1 broker');
-  await Promise.all([page.waitForEvent('load'), guide.find('button', 'Restart', dialog).click()]);
-  await guide.press('Add topic');
-  await dialog.getByLabel(choose('name', '이름'), { exact: true }).fill('payments');
-  await dialog.getByLabel(choose('partitions', '파티션')).fill('1');
-  await guide.press('Create topic', 'Add producer');
-  await guide.find('radio', 'At least once').click();
-  await dialog.getByRole('radiogroup', { name: 'acks' }).getByRole('radio', { name: '1' }).click();
-  await guide.press('Start the producer');
-
-  await guide.find('tab', 'Replicas').click();
+  await guide.press('Things to try');
+  await guide.find('button', 'Lose an acknowledged record', page.getByRole('dialog')).click();
+  await expect(guide.find('tab', 'Replicas')).toHaveAttribute('aria-selected', 'true');
   await guide.press('Send');
   await expect(diagram.getByText('HW = LEO 1')).toHaveCount(3);
   await guide.press('Hold replication');
@@ -148,7 +164,7 @@ async function testApplication({ page, guide, choose, draw }: Part): Promise<voi
   await guide.goTo('Sandbox');
   await runClient(code, async (send) => {
     await send('order-1');
-    await guide.find('region', 'Clients').getByText('payments', { exact: true }).click();
+    await guide.find('button', 'More', new LabPage(page).client('payments')).click();
     await loseNextAck();
     await send('order-2');
     await guide.find('tab', 'Sequence').click();
@@ -216,6 +232,7 @@ const PARTS = {
   Study: study,
   'Solve a challenge': solveChallenge,
   'Give the demo': giveDemo,
+  'Use the sandbox': killAndFence,
   'Kill a leader': killLeader,
   'Test your application': testApplication,
   'Search for faults': searchForFaults,
