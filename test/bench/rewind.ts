@@ -79,7 +79,7 @@ try {
         );
       }
       for (const { id } of producers) await callLab(socketUrl, 'producers.stopAuto', { process: id });
-      for (const name of ['Partitions', 'Sequence', 'Batches']) {
+      for (const name of ['System', 'Sequence', 'Batches']) {
         await page.getByRole('tab', { name }).click();
         await reportMoves(page, `Sandbox, ${name}`);
       }

@@ -116,7 +116,11 @@ async function timeKill(page: Page): Promise<number> {
     });
   }, { capture: true, once: true })))`);
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toHaveCount(0, WAIT);
-  await page.getByRole('button', { name: 'Kill', exact: true }).click();
+  // The selected producer's consumers can also have a Kill button.
+  await page
+    .getByRole('region', { name: /^Producer [A-Z]+,/ })
+    .getByRole('button', { name: 'Kill', exact: true })
+    .click();
   return page.evaluate('killMs');
 }
 

@@ -18,7 +18,7 @@ import { measurePageCpu, startWatching } from './window/page-watch.ts';
 import { formatLoadAverage, formatMs, print } from './window/report.ts';
 import { createSandboxLoad, TOPIC } from './window/sandbox-load.ts';
 
-const TABS = ['Partitions', 'Sequence', 'Batches'];
+const TABS = ['System', 'Sequence', 'Batches'];
 
 const { values: args } = parseArgs({
   options: {

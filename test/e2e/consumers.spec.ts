@@ -15,7 +15,7 @@ async function startProcessing(page: Page, url: string) {
   };
   const outputs = (status: string) =>
     page.getByRole('gridcell', { name: new RegExp(`^payments-out-\\d, offset \\d+, ${status},`) });
-  await press('Add producer', 'Start the producer', 'Send', 'Add processor', 'Start');
+  await press('Other producers', 'Idempotent', 'Send', 'Other producers', 'Processor…', 'Start');
   await expect(ui.button('Commit')).toBeEnabled();
   await expect(outputs('open')).toHaveCount(1);
   return { ui, actions, press, outputs };
@@ -28,13 +28,14 @@ test('a killed processor delivers each output once, in at most 10 actions', { ta
   const { ui, actions, press, outputs } = await startProcessing(page, lab.url);
   await press('Kill', 'Restart', 'Commit');
   await expect(ui.status).toContainText('The input was read twice and its output committed once');
-  await press('Add consumer', 'Start');
+  await press('Add consumer');
   expect(actions.length).toBeLessThanOrEqual(10);
   await expect(outputs('aborted')).toHaveCount(1);
   await expect(outputs('committed')).toHaveCount(1);
   await expect(
     page.getByRole('img', { name: 'Consumer C, read_committed, committed offset 4, lag 0' }),
   ).toBeAttached();
+  await ui.pressOption('Output and details');
   await expect(page.getByRole('table', { name: 'Received 1 record,' })).toContainText('done ');
   await expectNoViolations(page, 'consumer');
 });
@@ -44,7 +45,7 @@ test('a paused processor blocks a consumer until a second instance fences it', {
   lab,
 }) => {
   const { ui, press, outputs } = await startProcessing(page, lab.url);
-  await press('Pause', 'Add consumer', 'Start');
+  await press('Pause', 'Add consumer');
   await expect(page.getByRole('img', { name: 'committed offset 0, lag 1, waits at LSO 0' })).toBeAttached();
   await ui.selectClient('B');
   await press('Second instance');
@@ -53,7 +54,8 @@ test('a paused processor blocks a consumer until a second instance fences it', {
   await expect(outputs('committed')).toHaveCount(1);
   await ui.selectClient('B');
   await press('Resume');
-  await expect(page.getByRole('region', { name: 'Processor B, fenced' })).toContainText('D fenced B');
+  await expect(ui.client('B')).toHaveAccessibleName('Processor B, fenced');
+  await expect(ui.status).toContainText('D fenced B');
   await ui.selectClient('C');
-  await expect(page.getByRole('table', { name: 'Received 1 record,' })).toBeVisible();
+  await expect(ui.client('C')).toContainText('· 1 received');
 });

@@ -35,7 +35,7 @@ test('kill: the transaction stays open until the restart aborts it', async ({ pa
   await expect(narration).toContainText(
     'A holds PID 0, epoch 3. The read_committed consumer is now at offset 8.',
   );
-  await expect(page.getByRole('region', { name: 'Coordinator' })).toContainText(/epoch 3\s+PID 0/);
+  await expect(page.getByRole('region', { name: 'Coordinator' })).toContainText(/PID 0\s+epoch 3/);
   await expect(new ProcessCard(page, 'A').region).toContainText('last transaction aborted');
 
   await page.reload();
@@ -125,7 +125,10 @@ test('fits 1280x720 and follows a remote, in both languages, under a protocol ch
   await expect(page.getByRole('heading', { level: 1 })).toContainText('좀비');
 
   await page.setViewportSize({ width: 1024, height: 768 });
-  const header = page.getByRole('region', { name: /^프로듀서 A,/ }).locator('header');
+  const header = page
+    .getByRole('region', { name: /^프로듀서 A,/ })
+    .getByRole('button')
+    .first();
   const isCovered = (number: Element) => {
     const { right, top, height } = number.getBoundingClientRect();
     return (

@@ -22,7 +22,7 @@ export interface ExternalProducer {
 
 type Connect = (options: ExternalProducerOptions) => Promise<ExternalProducer>;
 
-/** Opens the sandbox. The returned `start` connects a producer and selects it in the client list. */
+/** Opens the sandbox. The returned `start` connects a producer and opens its card. */
 async function openSandbox(page: Page, url: string, connect: Connect) {
   const ui = new LabPage(page);
   await ui.open(url);
@@ -39,6 +39,7 @@ async function openSandbox(page: Page, url: string, connect: Connect) {
       const producer = await connect({ bootstrap: String(bootstrap), clientId, requestTimeoutMs });
       producers.push(producer);
       await ui.selectClient(clientId);
+      await ui.showOptions();
       return producer;
     },
     async inject(fault: string) {
@@ -61,7 +62,7 @@ export function defineExternalClientTests(software: string, connect: Connect): v
 
   test('a retry after a lost ACK is stored once, at the acknowledged offset', async ({ page, sandbox }) => {
     const producer = await sandbox.start('pay', 5_000);
-    await expect(page.getByRole('region', { name: 'pay', exact: true })).toContainText(software);
+    await expect(sandbox.ui.client('pay')).toContainText(software);
     await sandbox.inject('Lose next ACK');
     const offset = await producer.send('k');
     await producer.commit();
@@ -98,7 +99,7 @@ export function defineExternalClientTests(software: string, connect: Connect): v
     await expect(zombie.send('late')).rejects.toThrow(/epoch/i);
     await expect(sandbox.cell(`offset ${aborted}, aborted, key old, pay-old`)).toBeVisible();
     await expect(sandbox.cell(`offset ${committed}, committed, key new, pay-new`)).toBeVisible();
-    await expect(ui.clients).toHaveText([/pay-old.*fenced/s, /pay-new.*\bconnected/s]);
+    await expect(ui.clients).toHaveText([/pay-old.*zombie/s, /pay-new.*\bconnected/s]);
     await ui.selectClient('pay-old');
     await expect(ui.status).toContainText('pay-new fenced pay-old');
     await expectNoViolations(page, 'external client');

@@ -11,7 +11,8 @@ test('adds, applies, releases and clears faults', { tag: '@long' }, async ({ pag
   await ui.open(lab.url);
   await ui.openSandbox();
   const producer = await ui.addProducer();
-  for (const name of ['Hold next EndTxn', 'Kill', 'Restart', 'Begin']) await producer.press(name);
+  await ui.showOptions();
+  for (const name of ['Hold next EndTxn', 'Kill', 'Restart']) await producer.press(name);
   await expect(ui.button('Hold next EndTxn')).toHaveAttribute('aria-pressed', 'true');
   for (const name of ['Send', 'Commit', 'Lose next ACK']) await producer.press(name);
   await expect(banner).toContainText(/The EndTxn request from .* is held/);
@@ -46,8 +47,8 @@ test('keeps every area usable after a crash, and commits after the restart', { t
   await ui.open(lab.url);
   await ui.openSandbox();
   const producer = await ui.addProducer();
-  for (const name of ['Begin', 'Send']) await producer.press(name);
-  await expect(page.getByRole('gridcell', { name: /o-1/ })).toBeVisible();
+  await producer.press('Send');
+  await expect(page.getByRole('gridcell', { name: /p-1/ })).toBeVisible();
   await ui.button('Crash broker').click();
   await expect(page.getByRole('banner')).toContainText('Broker crashed');
   await page.reload();

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
+import kafkajs from 'kafkajs';
 import sharp from 'sharp';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
@@ -55,26 +56,23 @@ test('saves and copies diagrams as they are on screen, with the parts that are s
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await ui.open(lab.url);
   await ui.openSandbox();
-  const producer = await ui.addProducer({ guarantee: 'Idempotent', recordCount: 60 });
-  await page.getByLabel('Key', { exact: true }).fill('<a>&주문');
+  const producer = await ui.addProducer({ guarantee: 'Idempotent', key: '<a>&주문', recordCount: 60 });
   await producer.press('Send');
 
-  await test.step('a lane includes the records that are not rendered', async () => {
-    await expect(diagram.getByText('item-60').first()).toBeVisible();
-    await expect(diagram.getByText('item-1', { exact: true })).toHaveCount(0);
-    const svg = await saveSvg(diagram);
-    expect(new Set(svg.match(/>item-\d+</g)).size).toBe(60);
-    expect(svg).not.toMatch(/foreignObject|var\(--|<a>/);
-    // librsvg rejects malformed XML.
-    expect((await sharp(Buffer.from(svg)).metadata()).width).toBeGreaterThan(3000);
-    await expect(diagram.getByText('item-60').first()).toBeInViewport();
-  });
+  await expect(diagram.getByRole('gridcell', { name: 'offset 59,' })).toBeInViewport();
 
-  for (const tab of ['Batches', 'Sequence']) {
+  // A diagram that starts between two pixels is rounded differently from its image.
+  await ui.status.evaluate(({ style }) => style.setProperty('height', '80px'));
+  for (const tab of ['System', 'Batches', 'Sequence']) {
     await test.step(`the SVG of ${tab} matches the screen`, async () => {
       await page.getByRole('tab', { name: tab }).click();
       await expect(diagram).toContainText('주문');
-      const svg = await saveSvg(diagram);
+      const svg = await saveSvg(page.getByRole('region', { name: 'Views' }));
+      expect(svg).not.toMatch(/foreignObject|var\(--|<a>/);
+      // In an image, a client's card shrinks by the height of its controls.
+      await diagram
+        .locator('[data-node] > :has(> .controls)')
+        .evaluateAll((all) => all.map(({ style }) => style.setProperty('display', 'none')));
       const controls = diagram.locator('[data-no-image], .link');
       await controls.evaluateAll((all) => all.map(({ style }) => style.setProperty('opacity', '0')));
       await page.keyboard.press('Escape');
@@ -96,6 +94,30 @@ test('saves and copies diagrams as they are on screen, with the parts that are s
       .toMatch(/^sequenceDiagram\n.+P0->>P1: Produce: #60;a#62;#38;주문=/s);
     await diagram.getByRole('button', { name: 'Copy or save as image' }).click();
     await expectNoViolations(page, 'image menu');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('outside the system view, a lane includes the records that are not rendered', async () => {
+    await ui.goTo('Demo');
+    await ui.step('Start producer A').click();
+    await expect(ui.step('Kill A')).toBeEnabled();
+    const client = new kafkajs.Kafka({
+      brokers: [await ui.readBootstrap()],
+      connectionTimeout: 30_000,
+      logLevel: kafkajs.logLevel.NOTHING,
+    }).producer();
+    const messages = Array.from({ length: 60 }, (_, i) => ({ key: `k${i + 1}`, value: '', partition: 0 }));
+    await client.connect();
+    await client.send({ topic: 'demo-orders', messages });
+    await client.disconnect();
+    const lanes = page.getByRole('region', { name: 'demo-orders', exact: true });
+    await expect(lanes.getByText('k60').first()).toBeVisible();
+    await expect(lanes.getByText('k1', { exact: true })).toHaveCount(0);
+    const svg = await saveSvg(lanes);
+    expect(new Set(svg.match(/>k\d+</g)).size).toBe(60);
+    // librsvg rejects malformed XML.
+    expect((await sharp(Buffer.from(svg)).metadata()).width).toBeGreaterThan(3000);
+    await expect(lanes.getByText('k60').first()).toBeInViewport();
   });
   expect(violations).toEqual([]);
 });

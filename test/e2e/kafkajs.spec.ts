@@ -14,10 +14,10 @@ test.describe('kafkajs', { tag: '@long' }, () => {
       connectionTimeout: 30_000,
     }).admin();
     await admin.createTopics({ topics: [{ topic: 'orders' }] });
-    await page.getByRole('combobox', { name: 'Topic' }).click();
+    await expect(ui.lane('orders-0')).toBeAttached();
     await admin.createTopics({ topics: [{ topic: 'audit' }] });
     await admin.disconnect();
-    await expect(page.getByRole('option', { name: 'audit' })).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Topic audit' })).toBeVisible();
     await expect(ui.lane('orders-0')).toBeAttached();
   });
 

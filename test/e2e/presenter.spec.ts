@@ -31,7 +31,7 @@ for (const [path, buttons] of Object.entries(PATHS)) {
       if (name !== buttons.at(-1)) await ui.step(name).click();
     }
     const a = page.getByRole('region', { name: 'Producer A' });
-    await expect(a).toContainText(path === 'pause' ? /epoch 1.*fenced.*aborted/s : /epoch 4.*committed/s);
+    await expect(a).toContainText(path === 'pause' ? /fenced.*epoch 1.*aborted/s : /epoch 4.*committed/s);
     await expect(page.getByRole('region', { name: 'Coordinator' })).toContainText('epoch 4');
     await expect(page.getByRole('img', { name: /epoch differs/ })).toHaveCount(path === 'pause' ? 1 : 0);
     await expectNoViolations(page, 'dark');
@@ -78,7 +78,7 @@ test('allows improvising, survives a reload and closes with Esc', { tag: '@long'
   await expect(presenter.main).not.toContainText('zombie');
   await ui.step('Start producer B').click();
   await expect(presenter.headline).toContainText('zombie');
-  await expect(presenter.main).toContainText('running as a zombie');
+  await expect(presenter.main.getByRole('region', { name: 'Producer A, zombie' })).toBeVisible();
 
   await page.reload();
   await expect(presenter.headline).toContainText('zombie');
@@ -126,13 +126,13 @@ test('presents the sandbox while its controls stay available', { tag: '@long' },
   await ui.button('Present').click();
   await expect(presenter.headline).toHaveText('Nothing has happened yet.');
   const a = await ui.addProducer();
-  await a.press('Begin');
   await a.press('Send');
   await expect(presenter.main.getByRole('gridcell', { name: /open/ }).first()).toBeVisible();
   await a.press('Kill');
   await expect(presenter.headline).toHaveText('Producer A was killed.');
   await presenter.press('PageUp');
-  await expect(a.button('Kill')).toBeDisabled();
+  await a.expectState('in a transaction');
+  await expect(a.region.getByRole('button')).toHaveCount(0);
   await presenter.press('PageDown');
   await expect(a.button('Restart')).toBeEnabled();
 });

@@ -28,7 +28,7 @@ test("the sandbox's producer diagram has a table", { tag: '@long' }, async ({ pa
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();
-  await (await ui.addProducer({ guarantee: 'Idempotent', recordCount: 1 })).press('Send');
+  await (await ui.addProducer({ guarantee: 'Idempotent' })).press('Send');
   await page.getByRole('tab', { name: 'Batches' }).click();
   const diagram = page.getByRole('figure', { name: 'Producer diagram' });
   await expect(diagram).toBeVisible();

@@ -25,8 +25,7 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
   await expect(ui.inspector).toContainText('47 INVALID_PRODUCER_EPOCH');
 
   await ui.openSandbox();
-  await ui.button('Add producer').click();
-  await dialog.getByRole('radio', { name: 'Transactional' }).click();
+  await ui.openClientDialog('producer');
   await dialog.getByLabel('transactional.id', { exact: true }).fill('demo-order-service');
   await expect(dialog).toContainText('Using it fences its current producer');
   await expect(ui.button('Start the producer')).toBeDisabled();
@@ -36,14 +35,13 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
   await ui.button('Cancel').click();
 
   const producer = await ui.addProducer();
-  await producer.press('Begin');
   await producer.press('Send');
   await expect(ui.status).toContainText('blocks the LSO');
+  await ui.showOptions();
   await expect(ui.button('Lose next ACK')).toBeDisabled();
   await expect(page.getByRole('button', { name: /^Skip/ })).toBeDisabled();
   await expectNoViolations(page, 'sandbox');
   await producer.press('Commit');
   await ui.button('Add consumer').click();
-  await dialog.getByRole('button', { name: /^Start/ }).click();
   await expect(ui.status).toContainText('1 record');
 });

@@ -17,6 +17,7 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
 
   /** Creates a topic and a producer, replicates one record and sends another to the leader alone. Returns the leader's row. */
   async function writeToLeader(topic: string, acks: string) {
+    await page.getByRole('tab', { name: 'System' }).click();
     await ui.button('Add topic').click();
     await dialog.getByLabel('name', { exact: true }).fill(topic);
     await dialog.getByLabel('partitions').fill('1');
@@ -29,6 +30,7 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
       acks,
       requestTimeoutMs: 30_000,
     });
+    await replicasTab.click();
     await producer.press('Send');
     await expect(diagram.getByText('HW = LEO 1')).toHaveCount(3);
     await hold.click();
@@ -45,11 +47,10 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await ui.open(lab.url);
   await ui.openSandbox();
-  await replicasTab.click();
-  await ui.button('Switch to three brokers').click();
+  await expect(replicasTab).toBeHidden();
+  await ui.button('1 broker').click();
   await Promise.all([page.waitForEvent('load'), dialog.getByRole('button', { name: 'Restart' }).click()]);
   await ui.openSandbox();
-  await replicasTab.click();
 
   let leader = await writeToLeader('acks-one', '1');
   await expect(getRow('Producer')).toContainText('2 records acknowledged');
@@ -93,14 +94,14 @@ test.describe('on three brokers', () => {
     const diagram = page.getByRole('figure', { name: 'Replica diagram' });
     await ui.open(lab.url);
     await ui.openSandbox();
-    await page.getByRole('tab', { name: 'Replicas' }).click();
     await ui.button('Add topic').click();
     await page.getByRole('dialog').getByLabel('name', { exact: true }).fill('pay');
     await page.getByRole('dialog').getByLabel('partitions').fill('1');
     await ui.button('Create topic').click();
     const producer = await ui.addProducer({ topic: 'pay' });
+    await page.getByRole('tab', { name: 'Replicas' }).click();
     for (const end of ['Commit', 'Abort', 'Commit'])
-      for (const action of ['Begin', 'Send', end]) await producer.press(action);
+      for (const action of ['Send', end]) await producer.press(action);
     const marker = diagram.getByRole('button', { name: /^COMMIT, offset 5: replicated/ }).first();
     await marker.click();
     await expect(ui.inspector).toContainText('pay-0 @5');
@@ -111,10 +112,10 @@ test.describe('on three brokers', () => {
       await expect(label).toBeInViewport({ ratio: 1 });
 
     // The marker is written after PrepareCommit is replicated, and then reaches only the leader.
-    for (const action of ['Begin', 'Send']) await producer.press(action);
+    await producer.press('Send');
     await ui.button('Hold marker').click();
     await producer.press('Commit');
-    await expect(producer.button('Begin')).toBeEnabled();
+    await producer.expectState('running');
     await ui.button('Hold replication').click();
     await ui.button('Hold marker').click();
     const leader = diagram.getByRole('listitem').filter({ hasText: 'LEO 8' });
@@ -138,7 +139,7 @@ test.describe('on three brokers', () => {
     await ui.open(lab.url);
     await expect(ui.button('3 of 3 brokers running')).toBeVisible();
     await ui.openSandbox();
-    const producer = await ui.addProducer({ guarantee: 'Idempotent' });
+    const producer = await ui.addProducer({ guarantee: 'Idempotent', key: 'o-1' });
     await page.getByRole('tab', { name: 'Replicas' }).click();
     const diagram = page.getByRole('figure', { name: 'Replica diagram' });
     const leader = diagram.getByRole('listitem').filter({ has: page.getByText('Leader', { exact: true }) });

@@ -13,8 +13,8 @@ async function commitAndPause(page: Page, url: string): Promise<LabPage> {
   const ui = new LabPage(page);
   await ui.open(url);
   await ui.openSandbox();
-  const producer = await ui.addProducer({ recordCount: 1 });
-  for (const name of ['Begin', 'Send']) await producer.press(name);
+  const producer = await ui.addProducer();
+  await producer.press('Send');
   await expect(findCells(page, /offset 0, open/)).toBeVisible();
   await producer.press('Commit');
   await expect(findCells(page, /offset 0, committed/)).toBeVisible();
@@ -37,16 +37,15 @@ test('shows one earlier instant in every area, and disables commands there', asy
   await stepBackTo(ui, /transactional records at offset 0/);
   await expect(findCells(page, /offset/)).toHaveCount(1);
   await expect(findCells(page, /offset 0, open/)).toBeVisible();
-  await expect(ui.clients).toContainText('running');
-  const commands = page
-    .getByRole('region', { name: /^Producer A, running/ })
-    .getByRole('button', { disabled: false });
-  await expect(commands).toHaveCount(0);
+  await expect(ui.clients).toHaveAccessibleName('Producer A, in a transaction');
+  await ui.showOptions();
+  const enabled = ui.clients.getByRole('button', { disabled: false });
+  await expect(enabled).toHaveText([/^Producer A/, 'More', 'Output and details']);
   for (const name of ['Add producer', 'Crash broker']) await expect(ui.button(name)).toBeDisabled();
   await expect(page.getByRole('radio', { name: 'TV1' })).toBeDisabled();
   await page.keyboard.press('n');
-  await expect(page.getByRole('dialog')).toBeHidden();
   await expectNoViolations(page, 'sandbox in the past');
+  expect((await lab.call('producers.list', {})).value, 'N adds no producer').toHaveLength(1);
 
   await ui.goTo('Transactions');
   await expect(page.getByRole('row', { name: /payment-service.*Ongoing/ })).toHaveCount(2);

@@ -105,23 +105,26 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
 
   test('an open transaction blocks the LSO, and a restart releases it', async ({ page, ui }) => {
     await ui.click(ui.suggestion('Block and unblock the LSO'));
-    await ui.follow('Begin', 'Send');
+    await ui.follow('Send');
     await expect(ui.status).toContainText('blocks the LSO');
     await ui.follow('Kill');
     await expect(ui.status).toContainText('A was killed. Its transaction is still open.');
-    await expect(page.getByRole('timer')).toContainText('until the transaction times out');
+    await expect(page.getByRole('timer')).toContainText('times out in');
     await ui.follow('Restart');
     await expect(ui.status).toContainText(
       'The new instance aborted the open transaction, unblocking the LSO',
     );
     await expect(ui.cells(/ABORT marker/)).toBeVisible();
     await expect(ui.guide).toContainText('Done.');
-    await expect(page.getByRole('tabpanel').getByRole('listitem')).toHaveText(['aborted', 'ABORT marker']);
+    await expect(page.getByRole('region', { name: 'read_committed' })).toContainText('0 records');
+    await expect(page.getByRole('region', { name: 'read_uncommitted' }).getByRole('listitem')).toHaveText([
+      /aborted/,
+    ]);
   });
 
   test('a second instance fences a zombie', async ({ ui }) => {
     await ui.click(ui.suggestion('Fence a zombie'));
-    await ui.follow('Begin', 'Send');
+    await ui.follow('Send');
     await expect(ui.status).toContainText('blocks the LSO');
     await ui.follow('Pause', 'Second instance');
     await expect(ui.status).toContainText('B fenced A, which is now a zombie');
@@ -129,7 +132,7 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
     await expect(ui.status).toContainText('B fenced A, so the broker rejected its request');
     await expect(ui.rejectedCell('payments')).toBeVisible();
     await expect(ui.guide).toContainText('Done.');
-    await expect(ui.page.getByText('already aborted, and restarting it would fence')).toBeVisible();
+    await expect(ui.status).toContainText('Restarting A would fence');
   });
 
   test('a killed processor commits its output once, also after an early commit', async ({ ui }) => {
@@ -141,7 +144,7 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
     await expect(ui.status).toContainText('The input was read twice and its output committed once');
     await expect(ui.guide).toContainText('Done.');
 
-    await ui.click('Add processor');
+    await ui.click('Other producers', 'Processor…');
     await ui.page.getByRole('dialog').getByRole('textbox').first().fill('orders');
     await expect(ui.page.getByRole('dialog').getByRole('textbox').last()).toHaveValue('orders-out');
   });
@@ -184,12 +187,12 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
       await expectNoViolations(page, 'empty');
       await activate(ui.suggestion('Block and unblock the LSO'));
-      for (const name of ['Begin', 'Send']) await activate(ui.button(name));
+      await activate(ui.button('Send'));
       await expect(ui.status).toContainText('blocks the LSO');
       await expectNoViolations(page, 'open transaction');
       await activate(ui.button('Commit'));
       await expect(ui.status).toContainText('A committed its transaction');
-      await activate(page.getByRole('tab', { name: 'Partitions' }));
+      await activate(page.getByRole('tab', { name: 'System' }));
       for (const name of ['Sequence', 'Batches']) {
         await page.keyboard.press('ArrowRight');
         await expect(page.getByRole('tabpanel', { name })).toContainText('item-1');

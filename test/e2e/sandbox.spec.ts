@@ -3,9 +3,9 @@ import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-/** Returns the OS process ID shown on a card. */
+/** Returns the OS process ID shown in the inspector. */
 async function parseOsPid(text: string | null): Promise<number> {
-  return Number(/OS process (\d+)/.exec(text ?? '')?.[1]);
+  return Number(/OS process\D*(\d+)/.exec(text ?? '')?.[1]);
 }
 
 function isAlive(osPid: number): boolean {
@@ -26,7 +26,8 @@ test.describe('the sandbox', () => {
     await ui.open(lab.url);
     await ui.openSandbox();
     const first = await ui.addProducer({ name: 'billing', transactionalId: 'billing-1' });
-    await first.press('Begin');
+    await ui.pressOption('Begin');
+    await expect(ui.status).toContainText('has begun a transaction locally');
     await first.press('Send');
     const lane = ui.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
@@ -35,17 +36,17 @@ test.describe('the sandbox', () => {
     await first.expectState('paused');
     const second = await ui.startSecondInstance(first);
     await expect(lane.getByRole('gridcell', { name: /offset \d+, aborted/ }).first()).toBeVisible();
-    await second.press('Begin');
     await second.press('Send');
     await second.press('Commit');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, committed/ }).first()).toBeVisible();
 
     await ui.selectClient(first.id);
     await first.press('Resume');
-    await first.expectState('running');
+    await first.expectState('zombie');
     await first.press('Commit');
     await first.expectState('fenced');
-    await expect(page.getByRole('list', { name: 'Output of process A' })).toContainText('PRODUCER_FENCED');
+    await ui.pressOption('Output and details');
+    await expect(ui.inspector).toContainText('PRODUCER_FENCED');
     await ui.selectClient(second.id);
     await second.expectState('running');
   });
@@ -58,24 +59,26 @@ test.describe('the sandbox', () => {
     await ui.open(lab.url);
     await ui.openSandbox();
     const card = await ui.addProducer({ transactionalId: 'billing-1' });
-    await card.press('Begin');
     await card.press('Send');
     await expect(ui.status).toContainText('blocks the LSO');
-    const osPid = await parseOsPid(await card.region.textContent());
+    await ui.pressOption('Output and details');
+    const osPid = await parseOsPid(await ui.inspector.textContent());
     expect(isAlive(osPid)).toBe(true);
 
     await card.press('Kill');
-    await card.expectState('dead');
-    await expect(card.region).toContainText('killed by SIGKILL');
+    await card.expectState('killed');
+    await expect(ui.inspector).toContainText('killed by SIGKILL');
     expect(isAlive(osPid)).toBe(false);
     const lane = ui.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
-    await expect(page.getByRole('timer')).toContainText('billing-1');
+    const coordinator = page.getByRole('region', { name: 'Transaction coordinator, billing-1' });
+    await expect(coordinator.getByRole('timer')).toBeVisible();
     await card.button('Restart').click();
     await expect(lane.getByRole('gridcell', { name: /ABORT marker/ }).first()).toBeVisible();
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ })).toHaveCount(0);
-    await expect(card.region).toContainText(/PID 0.*transactional.id=billing-1/s);
+    await expect(card.region).toContainText(/epoch 2\s+current/);
+    await expect(coordinator).toContainText(/PID 0\s+epoch 2/);
     await lane.getByRole('gridcell', { name: /ABORT marker/ }).click();
     await expect(ui.inspector).toContainText('A fenced its previous instance');
   });
@@ -88,7 +91,8 @@ test.describe('the sandbox', () => {
     await ui.openSandbox();
     await expect(page.getByRole('list', { name: 'Things to try' })).toBeVisible();
     const card = await ui.addProducer();
-    for (const action of ['Begin', 'Send', 'Flush', 'Kill', 'Remove']) await card.press(action);
+    await ui.showOptions();
+    for (const action of ['Send', 'Flush', 'Kill', 'Remove']) await card.press(action);
     await page.reload();
     await ui.button('Skip to the timeout').click();
     const marker = ui.lane('payments-0').getByRole('gridcell', { name: /ABORT marker/ });
@@ -131,7 +135,7 @@ test.describe('the sandbox', () => {
     await ui.open(lab.url);
     await ui.openSandbox();
     const card = await ui.addProducer();
-    await card.press('Auto-send');
+    await ui.pressOption('Auto-send');
     await card.press('Kill during the next transaction');
     await expect(ui.status).toContainText('Its transaction is still open');
     await card.press('Restart');
@@ -145,7 +149,6 @@ test.describe('the sandbox', () => {
     await ui.open(lab.url);
     await ui.openSandbox();
     await ui.addProducer();
-    await expect(page.getByText(/retention.bytes: 16/)).toBeVisible();
     await ui.button('Add topic').click();
     const name = page.getByRole('dialog').getByLabel('name');
     await name.fill('payments');
@@ -153,9 +156,10 @@ test.describe('the sandbox', () => {
     await expect(name).toHaveAccessibleDescription(/already exists/);
     await ui.button('Cancel').click();
     await ui.button('Edit topic').click();
+    await expect(page.getByRole('dialog')).toContainText('retention.bytes: 16');
     await page.getByRole('dialog').getByLabel('partitions').fill('6');
     await ui.button('Add partitions').click();
-    await page.getByRole('button', { name: 'payments-5 LSO' }).click();
+    await page.getByRole('button', { name: 'payments-5' }).click();
     await expect(ui.lane('payments-5')).toBeAttached();
     await ui.button('Edit topic').click();
     await ui.button('Delete topic…').click();
@@ -169,10 +173,10 @@ test.describe('the sandbox', () => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
-    await ui.button('Add producer').click();
-    const form = page.getByRole('dialog');
+    const form = await ui.openClientDialog('producer');
     await expect(form).toContainText('The configuration is valid.');
     await expectNoViolations(page, 'producer dialog');
+    await form.getByRole('radio', { name: 'Idempotent' }).click();
     await form.getByRole('radio', { name: '1', exact: true }).click();
     await expect(form).toContainText('Idempotence requires acks=all');
     await form.getByRole('radio', { name: 'false' }).click();

@@ -10,9 +10,9 @@ test('draws a lost ACK and a held EndTxn, and opens their marks', { tag: '@long'
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await ui.open(lab.url);
   await ui.openSandbox();
-  const producer = await ui.addProducer({ recordCount: 1 });
+  const producer = await ui.addProducer();
+  await ui.showOptions();
   await page.getByRole('tab', { name: 'Sequence' }).click();
-  await producer.press('Begin');
   await producer.press('Lose next ACK');
   await producer.press('Send');
   await expect(mark('ACK lost')).toBeVisible();

@@ -49,7 +49,7 @@ test('continues from a snapshot in the sandbox and returns to the lab', { tag: '
   await ui.button('Continue on a copy').click();
 
   await expect(ui.status).toContainText('Producer A is not running');
-  await expect(page.getByText('until the transaction times out')).toBeVisible();
+  await expect(page.getByRole('timer')).toContainText('times out in');
   await banner.getByRole('button', { name: 'Description' }).click();
   await expect(dialog).toContainText('Why does the consumer wait?');
   await page.keyboard.press('Escape');

@@ -27,9 +27,11 @@ for (const [example, api] of [
       stdio: 'ignore',
     });
     try {
-      const rows = ui.clients.filter({ hasText: 'billing' });
-      await expect(rows).toHaveText([/consumer-.* → producer-.*Application/s]);
-      await rows.click();
+      await ui.selectClient('producer-billing');
+      await ui.showOptions();
+      await expect(ui.clients.filter({ hasText: 'billing' })).toHaveText([
+        /producer-billing.*consumer-billing/s,
+      ]);
       await expect(page.getByText(String(application.pid), { exact: true })).toBeVisible();
       await ui.button('Hold next offset commit').click();
       await expect(page.getByText(/The next offset commit from \S+ will be held/)).toBeVisible();

@@ -209,7 +209,7 @@ function findClippedElements(page: Page): Promise<readonly string[]> {
     const found: string[] = [];
     for (const element of document.querySelectorAll('button, h1, h2, [role="tab"], [role="radio"], label')) {
       const box = element.getBoundingClientRect();
-      if (box.width === 0 || box.height === 0) continue;
+      if (box.width === 0 || box.height === 0 || element.matches('.sr-only')) continue;
       const style = getComputedStyle(element);
       const isClipped = element.scrollWidth > element.clientWidth + 1 && style.overflow !== 'visible';
       if (isClipped && style.textOverflow !== 'ellipsis') found.push(`cut: ${element.textContent?.trim()}`);

@@ -6,7 +6,7 @@ test('copies a diagram as PNG and saves it as SVG', { tag: '@long' }, async ({ d
   const window = await desktop.start();
   const { app, page, labPage } = window;
   const choose = async (item: string): Promise<void> => {
-    await page.getByRole('tabpanel').getByRole('button', { name: 'Copy or save as image' }).press('Enter');
+    await page.getByRole('button', { name: 'Copy or save as image' }).press('Enter');
     await page.getByRole('button', { name: item }).press('Enter');
   };
   await labPage.openSandbox();

@@ -30,8 +30,8 @@ test('the broker and producers outlive a page that crashes or hangs', { tag: '@l
   const { labPage } = window;
   await window.stubMessageBoxes();
   await labPage.openSandbox();
-  const producer = await labPage.addProducer({ guarantee: 'Idempotent', topic: 'orders' });
-  await producer.press('Auto-send');
+  await labPage.addProducer({ guarantee: 'Idempotent', topic: 'orders', key: 'o-1' });
+  await labPage.pressOption('Auto-send');
   const readLog = () => fs.readFileSync(desktop.path('data', 'orders-0', '00000000000000000000.log'));
   await expect(() => expect(readLog().length).toBeGreaterThan(0)).toPass();
   const before = readLog();

@@ -98,7 +98,7 @@ test('exports a snapshot, quits, and reopens with its data and the snapshot', as
   const callLab = await connectToLab(first.ui.page);
   await first.ui.openSandbox();
   const producer = await first.ui.addProducer({ recordCount: 3 });
-  for (const action of ['Begin', 'Send', 'Commit']) await producer.press(action);
+  for (const action of ['Send', 'Commit']) await producer.press(action);
   const findCommitted = (ui: LabPage) =>
     ui.page
       .getByRole('grid', { name: /^payments-/ })
