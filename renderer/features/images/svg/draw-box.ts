@@ -107,12 +107,17 @@ function drawBorder(box: Box, style: CSSStyleDeclaration): string {
         bottom: `M${x} ${y + height - half}h${width}`,
         left: `M${x + half} ${y}v${height}`,
       }[edge.side];
-      return tag('path', { d, ...toStroke(edge) });
+      const length = edge.side === 'top' || edge.side === 'bottom' ? width : height;
+      return tag('path', { d, ...toStroke(edge, length) });
     });
   return (frame ? drawOutline(box, style, toStroke(frame), frame.width / 2) : '') + lines.join('');
 }
 
-function toStroke({ colour, width, kind }: Edge): Attributes {
-  const dashes = kind === 'dashed' ? `${3 * width} ${2 * width}` : kind === 'dotted' ? width : undefined;
+/** Like Chromium, adjusts the gaps of a straight line of `length` pixels so that it ends with a whole dash. */
+function toStroke({ colour, width, kind }: Edge, length = 0): Attributes {
+  const dash = 3 * width;
+  const gapCount = Math.round((length - dash) / (5 * width));
+  const gap = gapCount > 0 ? (length - dash) / gapCount - dash : 2 * width;
+  const dashes = kind === 'dashed' ? `${dash} ${gap.toFixed(3)}` : kind === 'dotted' ? width : undefined;
   return { fill: 'none', ...toPaint('stroke', colour), 'stroke-width': width, 'stroke-dasharray': dashes };
 }
