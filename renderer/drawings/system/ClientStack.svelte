@@ -91,17 +91,21 @@
 
 {#snippet card(client: SystemClient)}
   {@const size = getSize(client)}
+  {@const hasDetailLine = size !== 'line' && client.role === 'producer' && client.transactionalId === null}
   <li onpointerdown={({ pointerType }) => onSelect && pointerType === 'mouse' && pinAbove(client)}>
     <ClientCard
       {client}
       node="client:{client.clientId}"
-      detail={formatDetail(client)}
+      detail={hasDetailLine ? '' : formatDetail(client)}
       isTransactional={client.transactionalId !== null}
       isOneLine={size === 'line'}
       isSelected={client === selected}
       onSelect={onSelect && (() => onSelect(client))}
     >
       {@const failure = findFailure(client)}
+      {#if hasDetailLine}
+        <p>{formatDetail(client)}</p>
+      {/if}
       {#if client.groupId !== null}
         <p class="truncate">{formatAssignment(client)}</p>
       {/if}

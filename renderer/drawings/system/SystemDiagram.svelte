@@ -157,7 +157,12 @@
       </div>
     </div>
   </section>
-  {@render clientColumn('consumers', consumers, unread)}
+  <!-- A narrow picture needs the room for its logs. -->
+  {@render clientColumn(
+    'consumers',
+    consumers,
+    controls || isStacked || width >= WIDTH_MIN.withControls ? unread : undefined,
+  )}
   {#if root && !isStacked}
     <Connectors
       {root}
@@ -201,8 +206,9 @@
   .picture .producers {
     flex-basis: 15rem;
   }
-  .picture .consumers {
-    flex-basis: 11.5rem;
+  /* Room for the connector of a marker. */
+  .picture:not(.stacked, :has(.consumers)) {
+    padding-right: calc(var(--link-width) - 20px);
   }
   .broker {
     flex: 1;

@@ -12,9 +12,10 @@ const LANES_WIDTH = 700;
 const DIAGRAM_WIDTH = 880;
 const DIAGRAM_HEIGHT = 340;
 const FENCING_HEIGHT = 260;
-const SYSTEM_WIDTH = 1000;
-const COORDINATOR_HEIGHT = 200;
-const TOPIC_HEIGHT = 220;
+const THREE_COLUMNS_WIDTH = 1080;
+const COORDINATOR_HEIGHT = 170;
+const TOPIC_HEIGHT = 80;
+const LOG_HEIGHT = 125;
 const EPOCHS_HEIGHT = 132;
 const TITLE_HEIGHT = 18;
 const PROCESSES_HEIGHT = 30;
@@ -35,8 +36,15 @@ export function measureScene(
   isCompared = false,
 ): { readonly width: number; readonly height: number } {
   if (scene.diagram === 'fencing') return { width: LANES_WIDTH, height: FENCING_HEIGHT };
-  if (scene.diagram === 'system')
-    return { width: SYSTEM_WIDTH, height: measureSystemHeight(scene.system.topics.length) };
+  if (scene.diagram === 'system') {
+    const { clients, topics } = scene.system;
+    const hasConsumers = clients.some(({ role }) => role === 'consumer');
+    const logCount = scene.lanes.filter(({ logEndOffset }) => logEndOffset > 0).length;
+    return {
+      width: hasConsumers ? THREE_COLUMNS_WIDTH : DIAGRAM_WIDTH,
+      height: measureSystemHeight(topics.length, logCount),
+    };
+  }
   if (scene.diagram === 'lanes') {
     const heights = scene.panels.flatMap(({ title, view }) => [
       title && !hasInsetTitles(scene) ? TITLE_HEIGHT : 0,
@@ -56,9 +64,9 @@ export function measureScene(
   return { width: Math.max(DIAGRAM_WIDTH, measurePanels(scene)), height: DIAGRAM_HEIGHT };
 }
 
-/** Returns the height of a system view with a number of open topics. */
-export function measureSystemHeight(topicCount: number): number {
-  return COORDINATOR_HEIGHT + Math.max(1, topicCount) * TOPIC_HEIGHT;
+/** Returns the height of a system view with a number of open topics, and of partitions with records in them. */
+export function measureSystemHeight(topicCount: number, logCount: number): number {
+  return COORDINATOR_HEIGHT + topicCount * TOPIC_HEIGHT + Math.max(1, logCount) * LOG_HEIGHT;
 }
 
 /** Returns the number of cells in the longest lane, so that all lanes of a scene share one scale. */

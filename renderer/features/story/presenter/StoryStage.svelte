@@ -20,6 +20,8 @@
 
   /** The width that the system view needs with its controls, in CSS pixels before it is enlarged. */
   const SANDBOX_WIDTH = 1140;
+  /** The partitions of a default topic. Room for both keeps the buttons in place when the second gets a record. */
+  const SANDBOX_LOGS = 2;
 
   const { features }: { readonly features: readonly Feature[] } = $props();
   const labWindow = useLabWindow();
@@ -36,6 +38,8 @@
     if (!store.story.isLoaded || steps.length > 0) return { headline: '', body: '' };
     return { headline: t('presenter.empty'), body: isSandbox ? t('presenter.empty.sandbox') : '' };
   });
+  /** Without its controls, the sandbox is the last step's figure, which is enlarged further. */
+  let showsControls = $state(true);
   const lesson = $derived(labWindow.presented === 'lesson' ? labWindow.course.lesson : null);
   const lessonText = $derived(lesson?.view.text[text.language]);
   const paragraphs = $derived([
@@ -46,7 +50,7 @@
 </script>
 
 {#snippet liveSandbox()}
-  <Scaled width={SANDBOX_WIDTH} height={measureSystemHeight(sandbox.client?.topics.length ?? 1)}
+  <Scaled width={SANDBOX_WIDTH} height={measureSystemHeight(sandbox.client?.topics.length ?? 1, SANDBOX_LOGS)}
     ><SandboxSystem /></Scaled
   >
 {/snippet}
@@ -57,7 +61,7 @@
   sentence={body}
   scene={shown?.scene}
   highlightAfterSeq={shown?.previousSeq ?? null}
-  figure={isSandbox && !labWindow.cursor.isPast ? liveSandbox : undefined}
+  figure={isSandbox && showsControls && !labWindow.cursor.isPast ? liveSandbox : undefined}
 >
   <Button icon={ChevronLeft} disabled={index <= 0} onclick={() => void store.show(index - 1)}
     >{t('presenter.back')}</Button
@@ -73,6 +77,11 @@
   >
     {t('presenter.next')}
   </Button>
+  {#if isSandbox}
+    <Button kind="quiet" isPressed={showsControls} onclick={() => (showsControls = !showsControls)}
+      >{t('presenter.controls')}</Button
+    >
+  {/if}
   {#if lesson}
     <span>{lessonText?.title}</span>
     <LessonControl {lesson} />

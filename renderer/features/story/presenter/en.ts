@@ -5,6 +5,7 @@ export const presenterEn = {
   'presenter.back': 'Back',
   'presenter.next': 'Next',
   'presenter.details': 'Details',
+  'presenter.controls': 'Controls',
   'presenter.copyImage': 'Copy image',
   'presenter.selectHint': 'Select a record or a request in the picture to inspect it.',
   'presenter.exit': 'Exit',

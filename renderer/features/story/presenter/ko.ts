@@ -7,6 +7,7 @@ export const presenterKo: Record<keyof typeof presenterEn, string> = {
   'presenter.back': '이전',
   'presenter.next': '다음',
   'presenter.details': '자세히',
+  'presenter.controls': '조작 패널',
   'presenter.copyImage': '이미지 복사',
   'presenter.selectHint': '그림에서 레코드나 요청을 선택하면 자세한 내용이 나옵니다.',
   'presenter.exit': '나가기',
