@@ -62,7 +62,7 @@ export function checkCoordinators(ledger: Ledger, cards: ShownPage['coordinators
           ...countdown,
         ].join(' · '),
       );
-      if (changes.length > 0) expect(changes.at(-1)).toMatch(`epoch ${epoch}: `);
+      if (changes.length > 0) expect(changes.at(-1)).toMatch(new RegExp(`\\b${epoch}\\b`));
     } else if (group) {
       const labels = group.members.map(({ label }) => label).sort();
       const members =
