@@ -50,6 +50,14 @@ export interface Gap extends Stamp {
   readonly topics: readonly string[];
 }
 
+/** The difference between two consecutive settled states of a group. Members are named by client.id. */
+export interface Rebalance {
+  readonly seq: Seq;
+  readonly joined: readonly string[];
+  readonly left: readonly string[];
+  readonly moves: readonly (TopicPartition & { readonly from: string; readonly to: string })[];
+}
+
 type EntryFields = {
   /** A request arrived. For an API that is recorded only on completion, this directly precedes its next entry. */
   requestReceived: { readonly request: Request };
@@ -112,6 +120,12 @@ type EntryFields = {
     /** True if it takes effect only when its transaction commits. */
     readonly isPending: boolean;
     readonly request: Request | undefined;
+  };
+  groupRebalanced: {
+    readonly groupId: string;
+    readonly rebalance: Rebalance;
+    /** The first member that joined or, if none did, left. */
+    readonly process: string | null;
   };
 
   processChanged: {

@@ -53,7 +53,7 @@ export class History {
   readonly externalClients: ExternalClients;
   readonly processes = new Processes();
   readonly deliveries = new Deliveries();
-  readonly rebalances = new Rebalances();
+  readonly rebalances: Rebalances;
   readonly faults = new Faults();
   readonly gaps: Gaps;
   /** In dependency order. */
@@ -81,6 +81,7 @@ export class History {
     this.brokers = new Brokers(add);
     this.cluster = new ClusterState(this.producerIds);
     this.externalClients = new ExternalClients(this.clients);
+    this.rebalances = new Rebalances(add, this.clients);
     this.gaps = new Gaps(add);
     this.#handlers = [
       this.clients,

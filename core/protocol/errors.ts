@@ -757,7 +757,7 @@ export const ERRORS = {
     exception: 'ProducerFencedException',
     description:
       "The producer's epoch has ended, usually because a newer producer took over its transactional.id or the transaction timed out.",
-    hint: 'Close this producer; its epoch can never be used again.',
+    hint: 'Close this producer or kill its process; its epoch can never be used again.',
   },
   RESOURCE_NOT_FOUND: {
     code: 91,

@@ -79,6 +79,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
     await press(a.button('Send'));
     await expect(ui.rejectedCell('payments-0')).toBeInViewport();
     await a.expectState('zombie');
+    await expect(a.region.locator(':focus:enabled')).toHaveCount(1);
     await expect(a.region).toContainText('epoch 0 older than 2');
     await expect(page.getByRole('region', { name: 'Transaction coordinator' })).toContainText('epoch 2');
     await expect(ui.status).toContainText('Restarting A would fence the newer instance.');
@@ -111,6 +112,7 @@ test.describe('in a used lab', () => {
     const before = await b.button('Send').boundingBox();
     await b.press('Send');
     await b.expectState('in a transaction');
+    await b.press('More');
     expect(await b.button('Send').boundingBox()).toEqual(before);
     await b.press('Commit');
     await ui.status.hover();

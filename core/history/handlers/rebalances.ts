@@ -1,15 +1,9 @@
-import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
 import type { GroupState } from '#core/events/cluster-fields.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { AddEntry, Rebalance } from '../entry.ts';
 import { type Seq, TimelineMap } from '../timeline.ts';
-
-/** The difference between two consecutive settled states of a group. Members are named by client.id. */
-export interface Rebalance {
-  readonly seq: Seq;
-  readonly joined: readonly string[];
-  readonly left: readonly string[];
-  readonly moves: readonly (TopicPartition & { readonly from: string; readonly to: string })[];
-}
+import type { Clients } from './clients.ts';
 
 type Members = GroupState['members'];
 
@@ -25,9 +19,20 @@ export class Rebalances {
   /** The latest completed rebalance, by group ID. */
   readonly latest = new TimelineMap<string, Rebalance>();
   readonly #settled = new Map<string, Members>();
+  readonly #add: AddEntry;
+  readonly #clients: Clients;
 
-  handle({ seq, type, data }: AnyEvent): void {
-    if (type === 'group.stateChanged') this.generations.set(data.groupId, seq, data.generation);
+  constructor(add: AddEntry, clients: Clients) {
+    this.#add = add;
+    this.#clients = clients;
+  }
+
+  handle({ seq, atMs, type, data }: AnyEvent): void {
+    if (type === 'group.stateChanged') {
+      this.generations.set(data.groupId, seq, data.generation);
+      // A new group is first described after its first member has begun to join.
+      if (data.from === 'Empty' && !this.#settled.has(data.groupId)) this.#settled.set(data.groupId, []);
+    }
     if (type !== 'group.described') return;
     const { groupId, state } = data;
     if (state === undefined) {
@@ -36,8 +41,11 @@ export class Rebalances {
     } else if (isSettled(state)) {
       const changes = compareMembers(this.#settled.get(groupId) ?? state.members, state.members);
       this.#settled.set(groupId, state.members);
-      if (Object.values(changes).some(({ length }) => length > 0))
-        this.latest.set(groupId, seq, { seq, ...changes });
+      if (Object.values(changes).every(({ length }) => length === 0)) return;
+      const rebalance = { seq, ...changes };
+      const process = this.#clients.findProcessId(changes.joined[0] ?? changes.left[0] ?? null);
+      this.latest.set(groupId, seq, rebalance);
+      this.#add({ kind: 'groupRebalanced', seq, atMs, groupId, rebalance, process });
     }
   }
 

@@ -30,7 +30,7 @@ export const OUTCOME_MOMENTS = [
   ...['overtaken', 'lateApplied', 'lateIgnored', 'lateRejected'],
 ] as const;
 
-/** The changes of a process, an epoch, a request or a broker that a story narrates. `routine` summarises many writes. */
+/** The changes of a process, an epoch, a request, a group or a broker that a story narrates. `routine` summarises many writes. */
 export const CHANGE_MOMENTS = [
   'process',
   'zombie',
@@ -38,6 +38,8 @@ export const CHANGE_MOMENTS = [
   'fault',
   'broker',
   'leader',
+  'rebalance',
+  'endedBlocked',
   'routine',
 ] as const;
 

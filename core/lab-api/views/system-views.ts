@@ -20,7 +20,7 @@ export type SystemClient = ClientSummary & {
   /** Null for an external client. */
   readonly settings: ProducerSettings | null;
   /** Null for a producer, and for an external client, whose application the lab cannot observe. */
-  readonly consumption: Pick<ConsumptionView, 'receivedCount' | 'records' | 'lag'> | null;
+  readonly consumption: Pick<ConsumptionView, 'receivedCount' | 'records'> | null;
 };
 
 /** An epoch bump. Its cause is `initTransactions` instead of `newInstance` if a producer may have renewed its own epoch (KIP-360). */
@@ -35,7 +35,7 @@ export type SystemTransaction = Pick<
 > & {
   /** The coordinator's broker; null if it is unknown or there is none. */
   readonly nodeId: number | null;
-  /** The latest bump, and those of the latest takeover while a client has an epoch from before it. Oldest first. */
+  /** The latest bump, and those of each takeover that replaced a client. Oldest first. */
   readonly rises: readonly EpochRise[];
 };
 
@@ -59,7 +59,7 @@ export type SystemGroup = {
 /**
  * The result of a message at a position.
  * - `sent`: no result is known.
- * - `held`, `lost`: the broker has not handled the request. `responseHeld`, `responseLost`: it has, but the client has no response.
+ * - `held`, `delayed`, `lost`: the broker has not handled the request. `responseHeld`, `responseLost`: it has, but the client has no response.
  * - `duplicated`, `deduplicated`: the leader already had the batch, and did or did not append it again.
  */
 export type MessageOutcome =
@@ -67,6 +67,7 @@ export type MessageOutcome =
   | 'delivered'
   | 'rejected'
   | 'held'
+  | 'delayed'
   | 'lost'
   | 'responseHeld'
   | 'responseLost'

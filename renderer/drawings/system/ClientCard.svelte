@@ -49,7 +49,10 @@
 
 {#snippet header()}
   <b class="truncate" title={name}>{name}</b>
-  <span class="detail truncate" title={detail}>{isOneLine && client.heldEpoch ? epoch : detail}</span>
+  {#if isOneLine && client.heldEpoch}
+    <span class="held">{epoch}</span>
+  {/if}
+  <span class="detail truncate" title={detail}>{detail}</span>
   <span class="status" style:color="var(--{GLYPH_COLOURS[glyph]})"
     ><Glyph name={glyph} size={11} />{label}</span
   >
@@ -112,7 +115,7 @@
   .header {
     display: flex;
     align-items: center;
-    gap: 6px;
+    gap: 4px;
     min-height: 32px;
     margin-inline: -10px;
     padding: 0 10px;
@@ -130,6 +133,10 @@
   }
   .detail {
     flex: 1;
+  }
+  .held,
+  .detail {
+    white-space: nowrap;
     color: var(--text-3);
     font-size: var(--fs-dense);
   }

@@ -55,7 +55,7 @@
 
   function formatDetail({ settings, consumption, transactionalId }: SystemClient): string {
     if (settings === null) return t('client.external');
-    if (consumption) return consumption.lag ? t('lane.lag', { lag: consumption.lag }) : '';
+    if (consumption) return '';
     if (settings.transactionsPerSecond > 0) return t('client.auto');
     return transactionalId === null ? t(`guarantee.${qualifyGuarantee(settings)}`) : '';
   }
@@ -104,7 +104,10 @@
     >
       {@const failure = findFailure(client)}
       {#if hasDetailLine}
-        <p>{formatDetail(client)}</p>
+        <p class="detail">{formatDetail(client)}</p>
+      {/if}
+      {#if client.memberClientId !== client.clientId}
+        <p class="truncate">{t('client.external.consumer', { clientId: client.memberClientId })}</p>
       {/if}
       {#if client.groupId !== null}
         <p class="truncate">{formatAssignment(client)}</p>
@@ -115,6 +118,9 @@
           · {t('client.received', { count: client.consumption.receivedCount })}
         </p>
         <ReceivedRecords records={listReceived(client)} />
+      {/if}
+      {#if client.settings === null && size === 'open'}
+        <p class="faint">{t('client.external.shared')}</p>
       {/if}
       {#if controls}
         <div hidden={imageCapture.isActive}>{@render controls(client, size)}</div>
@@ -162,6 +168,9 @@
   }
   p + .faint {
     margin-top: -6px;
+  }
+  .detail {
+    color: var(--text-2);
   }
   .name {
     padding: 3px 2px;

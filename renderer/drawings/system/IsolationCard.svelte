@@ -1,9 +1,10 @@
 <script lang="ts">
-  /** The records of a topic that the lab's built-in consumer with one isolation level has received. */
+  /** The records of a topic that a new consumer with one isolation level would receive. */
   import type { ConsumerView, LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import TermText from '../../ui/terms/TermText.svelte';
   import ReceivedRecords from './ReceivedRecords.svelte';
+  import { listReadable } from './readable-records.ts';
 
   interface Props {
     readonly isolation: ConsumerView['isolation'];
@@ -12,24 +13,9 @@
 
   const { isolation, lanes }: Props = $props();
   const { t } = useText();
-  const consumers = $derived(
-    lanes.map((lane) => lane.consumers.find((each) => each.isolation === isolation)),
-  );
-  const counts = $derived(consumers.map((consumer) => consumer?.deliveredCount));
+  const readable = $derived(lanes.map((lane) => listReadable(lane, isolation)));
   const records = $derived(
-    lanes
-      .flatMap(({ batches, duplicates }, index) => {
-        const delivered = new Set(consumers[index]?.delivered.slice(-3));
-        return batches.flatMap(({ records: all, verdict, baseOffset }) =>
-          all
-            .filter(({ offset }) => delivered.has(offset))
-            .map((record) => ({
-              status: duplicates?.[baseOffset] === 'certain' ? ('duplicate' as const) : verdict,
-              ...record,
-            })),
-        );
-      })
-      .sort((a, b) => a.timestampMs - b.timestampMs),
+    readable.flatMap((each) => each.records).sort((a, b) => a.timestampMs - b.timestampMs),
   );
 </script>
 
@@ -39,12 +25,10 @@
     <ReceivedRecords {records} />
   {/if}
   <p>
-    {counts.every((count) => typeof count === 'number')
-      ? t(consumers.some((each) => each?.countedFrom) ? 'system.recordsMin' : 'message.records', {
-          count: counts.reduce((sum, count) => sum + count, 0),
-        })
-      : t('known.unknown')}
-    {#if consumers.some((each) => typeof each?.blockingLso === 'number')}
+    {t(readable.every(({ isExact }) => isExact) ? 'message.records' : 'system.recordsMin', {
+      count: readable.reduce((sum, { count }) => sum + count, 0),
+    })}
+    {#if isolation === 'read_committed' && lanes.some((lane) => lane.lastStableOffset < lane.highWatermark)}
       · <span>{t('system.waits')}</span>
     {/if}
   </p>

@@ -13,6 +13,7 @@
   } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
+  import { useLayers } from '../figure-layers.ts';
   import ClientStack from './ClientStack.svelte';
   import Connectors from './Connectors.svelte';
   import Coordinators from './Coordinators.svelte';
@@ -53,6 +54,7 @@
   const WIDTH_MIN = { picture: 860, withControls: 1000 };
 
   const { view, lanes, clientId, openTopics, nowMs, blockingId, outlined, lane, controls }: Props = $props();
+  const draws = useLayers();
   const { t } = useText();
   let root: HTMLElement | undefined = $state();
   let width = $state(WIDTH_MIN.withControls);
@@ -74,11 +76,10 @@
   const listLanes = (name: string | undefined) => lanes.filter(({ topic }) => topic === name);
   const producers = $derived(view.clients.filter(({ role }) => role !== 'consumer'));
   const consumers = $derived(view.clients.filter(({ role }) => role === 'consumer'));
-  /** The last open topic, if no consumer reads it and the lab's own two have read all its partitions. */
+  /** The last open topic, if no consumer reads it and all its lanes are loaded. */
   const unread = $derived.by(() => {
     const topic = topics.findLast(({ name }) => isOpen(name));
-    const observed = listLanes(topic?.name).filter((each) => each.consumers.length > 0);
-    if (topic?.partitionCount !== observed.length) return undefined;
+    if (!draws('consumers') || topic?.partitionCount !== listLanes(topic?.name).length) return undefined;
     return consumers.some((client) => client.topics.includes(topic.name)) ? undefined : topic.name;
   });
   const focus = $derived(findFocus(view, selected));
@@ -204,7 +205,7 @@
     margin-left: calc(var(--link-width) - 20px);
   }
   .picture .producers {
-    flex-basis: 15rem;
+    flex-basis: 16rem;
   }
   /* Room for the connector of a marker. */
   .picture:not(.stacked, :has(.consumers)) {

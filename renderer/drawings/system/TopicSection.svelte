@@ -77,39 +77,37 @@
 </script>
 
 <section aria-label={t('system.topic', { name: topic.name })}>
-  <div data-node="topic:{topic.name}">
-    <header>
-      <button type="button" class="truncate" aria-expanded={isOpen} onclick={onToggle}>
-        <svg viewBox="0 0 8 8" aria-hidden="true"><path d={isOpen ? 'M0 2h8L4 7z' : 'M2 0v8l5-4z'} /></svg>
-        {t('system.partitions', { name: topic.name, count: topic.partitionCount })}
-      </button>
-      {#if !isOpen && lanes.some(isBlocked)}
-        <span class="blocked"><Glyph name="open" size={10} /> {t('process.transactionOpen')}</span>
-      {/if}
-      {#if isOpen}
-        {@render controls?.(topic.name)}
-      {/if}
-    </header>
-    {#if hasTiles}
-      <div class="tiles">
-        {#each keyBy(lanes, partitionName) as [key, lane] (key)}
-          <button
-            type="button"
-            class={{ linked: linked.has(toNode(lane)), filled: lane.logEndOffset > 0 }}
-            aria-label={formatOffsets(lane)}
-            title={formatOffsets(lane)}
-            aria-pressed={drawn.includes(lane)}
-            onclick={() => onChoose(lane.partition)}
-          >
-            {#if isBlocked(lane)}
-              <Glyph name="open" size={9} />
-            {/if}
-            {lane.partition}
-          </button>
-        {/each}
-      </div>
+  <header data-node="topic:{topic.name}">
+    <button type="button" class="truncate" aria-expanded={isOpen} onclick={onToggle}>
+      <svg viewBox="0 0 8 8" aria-hidden="true"><path d={isOpen ? 'M0 2h8L4 7z' : 'M2 0v8l5-4z'} /></svg>
+      {t('system.partitions', { name: topic.name, count: topic.partitionCount })}
+    </button>
+    {#if !isOpen && lanes.some(isBlocked)}
+      <span class="blocked"><Glyph name="open" size={10} /> {t('process.transactionOpen')}</span>
     {/if}
-  </div>
+    {#if isOpen}
+      {@render controls?.(topic.name)}
+    {/if}
+  </header>
+  {#if hasTiles}
+    <div class="tiles">
+      {#each keyBy(lanes, partitionName) as [key, lane] (key)}
+        <button
+          type="button"
+          class={{ linked: linked.has(toNode(lane)), filled: lane.logEndOffset > 0 }}
+          aria-label={formatOffsets(lane)}
+          title={formatOffsets(lane)}
+          aria-pressed={drawn.includes(lane)}
+          onclick={() => onChoose(lane.partition)}
+        >
+          {#if isBlocked(lane)}
+            <Glyph name="open" size={9} />
+          {/if}
+          {lane.partition}
+        </button>
+      {/each}
+    </div>
+  {/if}
   {#each keyBy(drawn, partitionName) as [key, lane] (key)}
     <div
       class={['partition', { empty: lane.logEndOffset === 0 && lane.rejectedWrites.length === 0 }]}

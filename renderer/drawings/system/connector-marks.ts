@@ -46,6 +46,7 @@ export const STOPS: { readonly [Outcome in MessageOutcome]?: readonly [number, C
   rejected: [0.93, 'cross'],
   lost: [0.5, 'cross'],
   held: [0.5, 'bar'],
+  delayed: [0.5, 'bar'],
 };
 
 /** Returns the marks of the visible links. Of those in focus, the latest messages, faults and rates have labels. */
@@ -136,7 +137,7 @@ function drawLabelled(link: SystemLink, curve: Curve, t: Translate) {
   const response = [message?.outcome, message?.previousOutcome].find(
     (outcome) => outcome === 'responseLost' || outcome === 'responseHeld',
   );
-  const stopsMidway = response !== undefined || message?.outcome === 'lost' || message?.outcome === 'held';
+  const stopsMidway = response !== undefined || line.curve[3].x === x;
   const isAbove = stopsMidway || Math.abs(curve[3].y - curve[0].y) < FLAT_RISE_MAX;
   const top = isAbove ? y - height - CLEARANCE : y - height / 2;
   const labels: ConnectorLabel[] = [

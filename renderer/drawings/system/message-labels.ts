@@ -11,11 +11,15 @@ import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { getErrorName } from '../error-labels.ts';
 import { formatClientName } from './client-labels.ts';
 
+/** A longer key would push the epoch out of a connector's label. */
+const KEY_LENGTH_MAX = 8;
+
 const OUTCOME_COLOURS: Readonly<Record<MessageOutcome, string>> = {
   sent: 'text-2',
   delivered: 'text-2',
   rejected: 'status-rejected',
   held: 'status-open',
+  delayed: 'status-open',
   lost: 'status-aborted',
   responseHeld: 'text-2',
   responseLost: 'text-2',
@@ -46,7 +50,8 @@ export function formatMessage({ name, key, recordCount, epoch }: SystemMessage, 
   const suffix = epoch === undefined ? '' : `, e${epoch}`;
   if (recordCount === undefined) return name + suffix;
   if (!key) return t('message.records', { count: recordCount }) + suffix;
-  return `${key}${recordCount > 1 ? ` +${recordCount - 1}` : ''}${suffix}`;
+  const shortKey = key.length > KEY_LENGTH_MAX ? `${[...key].slice(0, KEY_LENGTH_MAX - 1).join('')}…` : key;
+  return `${shortKey}${recordCount > 1 ? ` +${recordCount - 1}` : ''}${suffix}`;
 }
 
 /** Returns the outcome of a message, or by default of its own attempt. */
@@ -70,7 +75,7 @@ export function formatRate({ perSecond, unit }: NonNullable<SystemLink['rate']>,
 /** Returns the short name of a group member: its process label, or else its client.id. */
 export function formatMember({ clients }: SystemView, clientId: string): string {
   const client = clients.find(({ memberClientId }) => memberClientId === clientId);
-  return client ? toProcessLabel(client.id) : clientId;
+  return client?.settings ? toProcessLabel(client.id) : clientId;
 }
 
 /** Returns the text alternative of a link. */

@@ -167,6 +167,7 @@ export const sandboxEn = {
   'sandbox.empty.broker': 'No topics yet. The first client creates one.',
   'sandbox.empty.consumers': 'No consumers yet.',
   'sandbox.status': 'Sandbox state',
+  'sandbox.awaitsSession': 'Its partitions are reassigned when its session times out (session.timeout.ms).',
   'epochs.held': '{client} holds epoch {epoch}',
   'epochs.coordinator': 'The coordinator',
   'epochs.rose': ' raised the epoch to {rises}.',
@@ -184,7 +185,7 @@ export const sandboxEn = {
   'status.ready': '{subject} is ready to send to {topic}.',
   'status.ready.detail': 'Press Send. To see what a network failure does, first choose a fault under More.',
   'status.readyToBegin': '{subject} is ready to begin a transaction.',
-  'status.readyToBegin.detail': 'Send begins one. Then commit it, abort it, or kill the producer.',
+  'status.readyToBegin.detail': 'Send begins a transaction. Then commit it, abort it, or kill the producer.',
   'status.begun': '{subject} has begun a transaction locally.',
   'status.begun.detail':
     'beginTransaction() sends no request. The coordinator opens the transaction when the first record is sent.',
@@ -230,15 +231,18 @@ export const sandboxEn = {
   'status.open': 'The open transaction of {client} blocks the LSO.',
   'status.open.detail':
     'read_committed consumers wait at offset {offset} of {partition} until the transaction ends.',
+  'status.openLater': 'The transaction of {client} is open.',
+  'status.openLater.detail':
+    'read_committed consumers already wait before its records, at offset {offset} of {partition}.',
   'status.openEmpty': 'The transaction of {client} is open.',
   'status.openEmpty.detail': 'The transaction has no records in the sandbox’s topics.',
   'status.killedOpen':
     '{subject} {end, select, exit {exited} other {was killed}}. Its transaction is still open.',
   'status.killedOpen.detail':
-    'The LSO of {partition} stays at {offset} until the transaction times out or you restart {client}.',
+    'The LSO of {partition} cannot pass {offset} until the transaction times out or you restart {client}.',
   'status.pausedOpen': '{subject} is paused. Its transaction is still open.',
   'status.pausedOpen.detail':
-    'The LSO of {partition} stays at {offset}. Resume {client}, or start a second instance to fence it.',
+    'The LSO of {partition} cannot pass {offset}. Resume {client}, or start a second instance to fence it.',
   'status.committed': '{subject} committed its transaction, unblocking the LSO.',
   'status.committed.detail':
     'The COMMIT marker is at offset {offset} of {partition}. read_committed consumers receive the records.',
@@ -255,10 +259,10 @@ export const sandboxEn = {
   'status.zombie': '{by} fenced {client}, which is now a zombie.',
   'status.zombie.detail': 'The broker will reject the next Send or Commit from {client}.',
   'status.fenced': '{by} fenced {client}, so the broker rejected its request.',
-  'status.fenced.detail': '{client} used its old epoch and received {error}. Nothing was written.',
+  'status.fenced.detail': '{client} received {error} for its old epoch.',
   'status.timedOut': 'The transaction of {client} timed out and was aborted.',
   'status.timedOut.detail':
-    '{client} can no longer commit the transaction. Press Abort or, after a fatal error, kill and restart {client}.',
+    '{client} can no longer commit the transaction.{state, select, running { Press Abort.} paused { Resume it, or start a second instance.} fenced { Kill and restart it.} other {}}',
   'status.paused': '{subject} is paused.',
   'status.paused.detail':
     'The client sends no requests until you resume it, as in a long garbage collection pause.',

@@ -167,11 +167,12 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'sandbox.empty.broker': '아직 토픽이 없습니다. 첫 클라이언트를 추가하면 만들어집니다.',
   'sandbox.empty.consumers': '아직 컨슈머가 없습니다.',
   'sandbox.status': '샌드박스 상태',
+  'sandbox.awaitsSession': '파티션은 세션이 만료되면(session.timeout.ms) 재할당됩니다.',
   'epochs.held': '{client}의 에포크는 {epoch}입니다',
   'epochs.coordinator': '코디네이터',
-  'epochs.rose': '가 에포크를 올렸습니다: {rises}.',
-  'epochs.rise': '{epoch}({reason})',
-  'epochs.then': ', 이어서 ',
+  'epochs.rose': '가 에포크를 {rises}.',
+  'epochs.rise': '{epoch:으로/로} 올렸습니다({reason})',
+  'epochs.then': '. 이어서 ',
   'epochs.restartFences': '{client:을/를} 재시작하면 새 인스턴스가 펜싱됩니다.',
 
   'status.empty': '프로듀서를 추가하고 레코드를 보내 보세요.',
@@ -231,15 +232,18 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.open': '{client}의 열린 트랜잭션이 LSO를 막고 있습니다.',
   'status.open.detail':
     '트랜잭션이 끝날 때까지 read_committed 컨슈머는 {partition}의 오프셋 {offset}에서 기다립니다.',
+  'status.openLater': '{client}의 트랜잭션이 열려 있습니다.',
+  'status.openLater.detail':
+    'read_committed 컨슈머는 그보다 앞인 {partition}의 오프셋 {offset}에서 이미 기다리고 있습니다.',
   'status.openEmpty': '{client}의 트랜잭션이 열려 있습니다.',
   'status.openEmpty.detail': '샌드박스 토픽에는 이 트랜잭션의 레코드가 없습니다.',
   'status.killedOpen':
     '{subject:은/는} {end, select, exit {종료} other {강제 종료}}되었지만 트랜잭션은 아직 열려 있습니다.',
   'status.killedOpen.detail':
-    '타임아웃되거나 {client:을/를} 재시작할 때까지 {partition}의 LSO는 {offset}에 머뭅니다.',
+    '타임아웃되거나 {client:을/를} 재시작할 때까지 {partition}의 LSO는 {offset:을/를} 넘지 못합니다.',
   'status.pausedOpen': '{subject:은/는} 일시 정지되었고 트랜잭션은 아직 열려 있습니다.',
   'status.pausedOpen.detail':
-    '{partition}의 LSO는 {offset}에 머뭅니다. {client:을/를} 재개하거나 같은 ID의 새 프로듀서로 펜싱해 보세요.',
+    '{partition}의 LSO는 {offset:을/를} 넘지 못합니다. {client:을/를} 재개하거나 같은 ID의 새 프로듀서로 펜싱해 보세요.',
   'status.committed': '{subject:이/가} 트랜잭션을 커밋해 더 이상 LSO를 막지 않습니다.',
   'status.committed.detail':
     'COMMIT 마커는 {partition}의 오프셋 {offset}에 있습니다. read_committed 컨슈머가 레코드를 받습니다.',
@@ -255,11 +259,10 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.zombie': '{by:이/가} {client:을/를} 펜싱했습니다. {client:은/는} 이제 좀비입니다.',
   'status.zombie.detail': '{client:이/가} 전송하거나 커밋하면 거부됩니다.',
   'status.fenced': '{by:이/가} {client:을/를} 펜싱해 브로커가 요청을 거부했습니다.',
-  'status.fenced.detail':
-    '{client:은/는} 이전 에포크를 사용해 {error} 오류를 받았습니다. 아무것도 기록되지 않았습니다.',
+  'status.fenced.detail': '{client:은/는} 이전 에포크를 사용해 {error} 오류를 받았습니다.',
   'status.timedOut': '{client}의 트랜잭션이 타임아웃되어 중단되었습니다.',
   'status.timedOut.detail':
-    '이 트랜잭션은 커밋할 수 없습니다. “중단”을 누르세요. 치명적 오류가 났다면 {client:을/를} 강제 종료하고 재시작하세요.',
+    '이 트랜잭션은 커밋할 수 없습니다.{state, select, running { “중단”을 누르세요.} paused { {client:을/를} 재개하거나 같은 ID의 새 프로듀서를 시작해 보세요.} fenced { {client:을/를} 강제 종료하고 재시작하세요.} other {}}',
   'status.paused': '{subject:이/가} 일시 정지되었습니다.',
   'status.paused.detail': '긴 GC로 멈췄을 때처럼 클라이언트는 재개할 때까지 요청을 보내지 않습니다.',
   'status.fatal': '{subject}에 치명적 오류가 발생했습니다.',

@@ -1,4 +1,5 @@
 import { createContext } from 'svelte';
+import { SvelteSet } from 'svelte/reactivity';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type { ConsumerSettings, ExternalClientView } from '#core/lab-api/views/client-views.ts';
@@ -25,8 +26,8 @@ export function createClientScope(clientId: string, consumerClientId?: string | 
 /** The sandbox's selection, unsent records and open dialogs, which are kept while another area is shown. */
 export class SandboxStore {
   tab: (typeof TABS)[number] = $state('system');
-  /** Whether the open card shows its faults and settings. */
-  showsOptions = $state(false);
+  /** The client.id of each card that shows its faults and settings while it is open. */
+  readonly expanded = new SvelteSet<string>();
   /** Whether a client is being started without a dialog. */
   isAdding = $state(false);
   /** The card under the pointer, whose phrase in the status message is highlighted. */

@@ -18,6 +18,11 @@ export const storyEn = {
     '{leader, plural, =-1 {{partition} has no leader} other {Broker {leader} became the leader of {partition}}}.',
   'story.leader.detail':
     'The leader epoch is {leaderEpoch} and the ISR is [{isr}].{isUnclean, select, true { The election was unclean, so acknowledged records may be lost.} other {}}',
+  'story.rebalance': '{subject} {change, select, joined {joined} other {left}} the group {groupId}.',
+  'story.rebalance.detail':
+    '{count, plural, =0 {The group assigns each partition to at most one member.} one {This rebalance moved # partition. Its new owner continues at the committed offset.} other {This rebalance moved # partitions. Their new owners continue at the committed offsets.}}',
+  'story.endedBlocked.detail':
+    'Its marker is at offset {offset} of {partition}, but another open transaction still blocks read_committed consumers.',
   'story.routine':
     '{isCounted, select, true {{transactions, plural, =0 {{records, number} more records were stored in} one {# more transaction was committed to} other {# more transactions were committed to}} {topic}} other {The writes to {topic} continued}}.',
   'story.routine.detail':

@@ -32,10 +32,12 @@ export function formatNarration(
     case 'fault':
     case 'broker':
     case 'leader':
+    case 'rebalance':
     case 'routine':
       return { headline: t(`story.${name}`, params), body: t(`story.${name}.detail`, params) };
-    // The sandbox's own explanations of these refer to its controls.
+    // The sandbox's own explanations of these refer to its controls or its notes.
     case 'zombie':
+    case 'endedBlocked':
     case 'rejected':
     case 'reprocessing':
     case 'overtaken':

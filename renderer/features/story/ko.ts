@@ -20,6 +20,12 @@ export const storyKo: Record<keyof typeof storyEn, string> = {
     '{leader, plural, =-1 {{partition}에 리더가 없습니다} other {{leader}번 브로커가 {partition}의 리더가 되었습니다}}.',
   'story.leader.detail':
     '리더 에포크는 {leaderEpoch}, ISR은 [{isr}]입니다.{isUnclean, select, true { 언클린 리더 선출이므로 ACK를 받은 레코드가 유실될 수 있습니다.} other {}}',
+  'story.rebalance':
+    '{subject:이/가} {groupId} {change, select, joined {그룹에 참여했습니다} other {그룹에서 나갔습니다}}.',
+  'story.rebalance.detail':
+    '{count, plural, =0 {그룹은 각 파티션을 한 멤버에게만 할당합니다.} other {리밸런스로 파티션 #개가 재할당되었습니다. 새로 할당받은 멤버는 커밋된 오프셋부터 읽습니다.}}',
+  'story.endedBlocked.detail':
+    '마커는 {partition}의 오프셋 {offset}에 있지만, 다른 열린 트랜잭션이 아직 read_committed 컨슈머를 막고 있습니다.',
   'story.routine':
     '{topic}에 {isCounted, select, true {{transactions, plural, =0 {레코드 {records, number}개가 더 저장되었습니다} other {트랜잭션 #개가 더 커밋되었습니다}}} other {쓰기가 계속되었습니다}}.',
   'story.routine.detail':

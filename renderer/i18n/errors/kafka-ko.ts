@@ -283,7 +283,7 @@ const ERRORS_KO: { readonly [Name in ErrorName]: readonly [description: string, 
   ],
   PRODUCER_FENCED: [
     '프로듀서의 에포크가 끝났습니다. 대개 새 프로듀서가 transactional.id를 넘겨받았거나 트랜잭션이 타임아웃된 경우입니다.',
-    '이 프로듀서를 닫으세요. 그 에포크는 다시 쓸 수 없습니다.',
+    '이 프로듀서를 닫거나 프로세스를 강제 종료하세요. 그 에포크는 다시 쓸 수 없습니다.',
   ],
   RESOURCE_NOT_FOUND: ['해당 자원이 없습니다.', '이름을 확인하세요.'],
   DUPLICATE_RESOURCE: ['요청에 같은 리소스가 중복되었습니다.', '중복된 리소스를 요청에서 제거하세요.'],

@@ -20,10 +20,10 @@ function formatProcess(process: Process): string {
   return `${'group' in process ? 'Consumer' : 'Producer'} ${process.label}`;
 }
 
-/** Returns the name, the status and the epoch, guarantee or lag on each card, in order of name. */
+/** Returns the name, the status and the epoch or guarantee on each card, in order of name. */
 export function predictCards(ledger: Ledger): string[][] {
   return ledger.processes
-    .map((process) => [formatProcess(process), predictStatus(process), predictDetail(ledger, process)])
+    .map((process) => [formatProcess(process), predictStatus(process), predictDetail(process)])
     .sort();
 }
 
@@ -34,12 +34,9 @@ function predictStatus(process: Process): string {
   return process.transaction === 'none' ? 'running' : 'in a transaction';
 }
 
-function predictDetail(ledger: Ledger, process: Process): string {
-  if (!('group' in process)) return process.identity ? `epoch ${process.identity.epoch}` : process.guarantee;
-  const lag = ledger
-    .listPartitions(process.group.topic)
-    .reduce((sum, { index, entries }) => sum + entries.length - (process.group.offsets[index] ?? 0), 0);
-  return lag > 0 ? `lag ${lag}` : '';
+function predictDetail(process: Process): string {
+  if ('group' in process) return '';
+  return process.identity ? `epoch ${process.identity.epoch}` : process.guarantee;
 }
 
 /** Compares coordinators' cards with the state that kafkajs last read. */
@@ -111,7 +108,7 @@ function predictCoordinators(ledger: Ledger, process: Process): string[] {
 function predictProducer(ledger: Ledger, producer: LedgerProducer) {
   const { state, transactionalId, transaction, isStale, identity, fault = '' } = producer;
   const hasOpenTransaction = transaction === 'written' && !isStale;
-  if (transactionalId === null) return { frame: '', lines: [], fault, hasOpenTransaction };
+  if (transactionalId === null) return { frame: '', lines: [producer.guarantee], fault, hasOpenTransaction };
   const coordinator = ledger.coordinators.get(transactionalId);
   const current = state === 'dead' ? 'last held' : 'current';
   return {

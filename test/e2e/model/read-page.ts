@@ -72,7 +72,7 @@ export function readPage(page: Page, topics: readonly string[] | null) {
       // An open card has its epoch below the header.
       cards: cards
         .map((card) =>
-          listTexts('.header b, .status', card).concat(listTexts('.detail, .epoch b', card).join('')),
+          listTexts('.header b, .status', card).concat(listTexts('.held, .detail, .epoch b', card).join('')),
         )
         .sort(),
       banner: listTexts('[aria-label="Active faults"] p'),

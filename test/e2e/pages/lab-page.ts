@@ -189,7 +189,7 @@ export class LabPage {
     await this.page.mouse.move(0, 0);
   }
 
-  /** Expands "More" on the selected card. It stays expanded when another card is selected. */
+  /** Expands "More" on the selected card. */
   async showOptions(): Promise<void> {
     const more = this.selectedClient.getByRole('button', { name: 'More', exact: true });
     if ((await more.getAttribute('aria-expanded')) === 'false') await more.click();

@@ -151,6 +151,10 @@ function findCause(history: History, entry: Entry): Cause | undefined {
       return entry.change === undefined || entry.change === 'failed'
         ? undefined
         : { entry, process: entry.process };
+    case 'groupRebalanced':
+      return entry.process === null || isExternalProcess(entry.process)
+        ? undefined
+        : { entry, process: entry.process };
     case 'transactionChanged': {
       const { producerId, producerEpoch, cause, to } = entry.change;
       const isNewInstance = cause === 'fence' ? to.startsWith('Prepare') : cause === 'initProducerId';

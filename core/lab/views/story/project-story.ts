@@ -133,12 +133,28 @@ function narrate(moment: ChosenMoment): MomentNarration | undefined {
       const isOpen = last?.process === entry.process && getTransactionStatus(last, seq) === 'open';
       return create('process', { change: entry.change ?? '', hasOpenTransaction: String(isOpen) });
     }
+    case 'groupRebalanced': {
+      const { joined, moves } = entry.rebalance;
+      return create('rebalance', {
+        groupId: entry.groupId,
+        change: joined.length > 0 ? 'joined' : 'left',
+        count: moves.length,
+      });
+    }
     case 'transactionChanged': {
       const { producerId, producerEpoch: epoch, transactionalId } = entry.change;
       const by = toProcessLabel(history.epochs.findFencing(producerId, epoch - 1)?.by ?? null) ?? '?';
       return create('zombie', { by, transactionalId, epoch, oldEpoch: epoch - 1 });
     }
   }
+  return narrateRequest(moment, create);
+}
+
+function narrateRequest(
+  moment: Moment,
+  create: (name: MomentNarration['name'], values: NarrationValues) => MomentNarration,
+): MomentNarration | undefined {
+  const { history, entry, process, seq } = moment;
   if (entry.kind === 'faultApplied') {
     const { request, fault } = entry;
     // The outcome of the write describes a lost Produce request or ACK more precisely.
@@ -151,6 +167,8 @@ function narrate(moment: ChosenMoment): MomentNarration | undefined {
   if (outcome === null) return undefined;
   const by = outcome.name === 'rejected' && isEpochError(outcome.errorCode) ? findFencer(moment) : null;
   const { name, ...values } = outcome;
+  if ((name === 'committed' || name === 'aborted') && isStillBlocked(moment))
+    return create('endedBlocked', { ...values, end: name });
   // The outcome counts only the latest request, whereas a step shows all of a client's consecutive writes.
   if (name === 'stored' && moment.isRoutine)
     return create(name, {
@@ -158,6 +176,15 @@ function narrate(moment: ChosenMoment): MomentNarration | undefined {
       count: moment.copies.reduce((sum, { append }) => sum + append.recordCount, 0),
     });
   return by === null ? create(name, values) : create('fenced', { ...values, by: toProcessLabel(by) });
+}
+
+/** Returns true if another open transaction keeps the LSO below one of a moment's markers. */
+function isStillBlocked({ history, copies, seq }: Moment): boolean {
+  return copies.some(({ append }) =>
+    history.cluster
+      .findPartition(append, seq)
+      ?.openTransactions.some(({ firstOffset }) => firstOffset < append.baseOffset),
+  );
 }
 
 /** Describes a rejection or an abort whose client has no outcome yet, as when another client's request ends the moment. */

@@ -94,16 +94,23 @@ function findLeader({ metadata }: LabState, partition: TopicPartition): number |
 
 /** Under transaction.version 2 every transaction adds an epoch, which must not displace the takeover that made a zombie. */
 function selectRises(epochs: readonly Epoch[], instances: readonly SystemClient[]): Epoch[] {
-  const hasZombie = instances.some(({ heldEpoch }) => heldEpoch?.standing === 'replaced');
-  const last = epochs.length - 1;
-  const takeover = epochs.findLastIndex(({ cause }) => cause === 'initTransactions');
-  const showsTakeover = hasZombie || takeover === last;
-  return epochs
-    .filter(({ cause }, index) => {
-      const isItsAbort = index === takeover - 1 && (cause === 'fence' || cause === 'timeout');
-      return index === last || (showsTakeover && (index === takeover || isItsAbort));
-    })
-    .filter(({ epoch }) => epoch > 0);
+  const takeovers = instances.map(({ heldEpoch: held }) =>
+    held?.standing === 'replaced'
+      ? epochs.find(
+          ({ epoch, cause, process }) =>
+            epoch > held.epoch && cause === 'initTransactions' && process === held.replacedBy,
+        )
+      : undefined,
+  );
+  const selected = new Set([...takeovers, epochs.at(-1)]);
+  return epochs.filter((each, index) => {
+    const next = epochs[index + 1];
+    const isAbort = each.cause === 'fence' || each.cause === 'timeout';
+    return (
+      each.epoch > 0 &&
+      (selected.has(each) || (isAbort && next?.cause === 'initTransactions' && selected.has(next)))
+    );
+  });
 }
 
 function toRise(

@@ -20,8 +20,8 @@ type Route = Pick<SystemLink, 'from' | 'to' | 'kind'>;
 const RATE_PERIOD_MS = 5_000;
 /** Over less time, a few messages are a burst and not a rate. */
 const RATE_PERIOD_MIN_MS = 900;
-/** A client that writes or reads more often in `RATE_PERIOD_MS` is a load. */
-const CALM_MESSAGES_MAX = 10;
+/** The view is under load if one client writes or reads more often than this in `RATE_PERIOD_MS`. */
+const LOAD_THRESHOLD = 10;
 /** As many as can travel one after another in two seconds. */
 const MESSAGES_MAX = 5;
 
@@ -48,10 +48,10 @@ export function connect(state: LabState, parts: Parts): Pick<SystemView, 'links'
   const isUnderLoad =
     counted.length > 0 ||
     clients.some(isAutoSending) ||
-    [...flows.values()].some((flow) => new Set(flow.map(({ seq }) => seq)).size > CALM_MESSAGES_MAX);
+    [...flows.values()].some((flow) => new Set(flow.map(({ seq }) => seq)).size > LOAD_THRESHOLD);
   const routes = [
     ...clients.flatMap((client) => [
-      ...listOutputs(client, messages, isUnderLoad),
+      ...listOutputs(client, messages, isUnderLoad && flows.has(`from client:${client.clientId}`)),
       ...listInputs(state, client, parts, messages),
     ]),
     ...listMarkerRoutes(parts, messages),
@@ -196,7 +196,7 @@ function measureRate(
     (sum, { atMs, recordCount = 1 }) => sum + (atMs > first.atMs ? recordCount : 0),
     0,
   );
-  if (total === 0 || periodMs <= 0 || (periodMs < RATE_PERIOD_MIN_MS && flow.length <= CALM_MESSAGES_MAX))
+  if (total === 0 || periodMs <= 0 || (periodMs < RATE_PERIOD_MIN_MS && flow.length <= LOAD_THRESHOLD))
     return null;
   return {
     perSecond: (total * 1000) / periodMs,

@@ -22,24 +22,24 @@ const JOIN_ERRORS = ['MEMBER_ID_REQUIRED', 'REBALANCE_IN_PROGRESS'];
 export function listRequests({ history, at }: LabState, clients: readonly SystemClient[]): SystemMessage[] {
   const senders = new Map<
     string | null,
-    { readonly client: SystemClient; room: number; messageRoom: number }
+    { readonly client: SystemClient; requestsLeft: number; messagesLeft: number }
   >();
   for (const client of clients) {
-    const sender = { client, room: REQUESTS_MAX, messageRoom: NODE_LINKS_MAX };
+    const sender = { client, requestsLeft: REQUESTS_MAX, messagesLeft: NODE_LINKS_MAX };
     senders.set(client.clientId, sender).set(client.memberClientId, sender);
   }
   const messages: SystemMessage[] = [];
   for (const entry of history.listEntries(at).toReversed()) {
     if (entry.kind === 'processReplaced')
-      for (const sender of senders.values()) if (sender.client.id === entry.process) sender.room = 0;
+      for (const sender of senders.values()) if (sender.client.id === entry.process) sender.requestsLeft = 0;
     if (entry.kind !== 'requestReceived') continue;
     const { request } = entry;
     const sender = senders.get(request.clientId);
     if (sender === undefined) continue;
     const isHeld = getBrokerOutcome(request, at) === 'held';
     // Later traffic does not displace a held request.
-    const room = sender.messageRoom + (isHeld ? REQUESTS_MAX : 0);
-    if (room <= 0 || (sender.room-- <= 0 && !isHeld)) continue;
+    const limit = sender.messagesLeft + (isHeld ? REQUESTS_MAX : 0);
+    if (limit <= 0 || (sender.requestsLeft-- <= 0 && !isHeld)) continue;
     // A topic that was deleted and created again is another log.
     const isCurrent = ({ sent }: Attempt) =>
       (history.partitions.find(sent, at)?.createdSeq ?? 0) < request.seq;
@@ -47,10 +47,10 @@ export function listRequests({ history, at }: LabState, clients: readonly System
       request.attempts.length > 0
         ? request.attempts
             .filter(isCurrent)
-            .slice(0, room)
+            .slice(0, limit)
             .map((attempt) => toWrite(attempt, sender.client, at))
-        : describeRequest(request, sender.client, at).slice(0, room);
-    sender.messageRoom -= added.length;
+        : describeRequest(request, sender.client, at).slice(0, limit);
+    sender.messagesLeft -= added.length;
     messages.push(...added);
   }
   return messages;
@@ -143,7 +143,12 @@ function findResult(
     const evidence = findDuplicateEvidence(copy, at);
     return { outcome: evidence && evidence !== 'sameContent' ? 'duplicated' : 'delivered' };
   }
-  if (errorCode === undefined) return { outcome: 'sent' };
+  if (errorCode === undefined) {
+    const isDelayed =
+      getBrokerOutcome(request, at) === 'handling' &&
+      sliceBy(faults, at).some(({ action, phase }) => action === 'delay' && phase === 'request');
+    return { outcome: isDelayed ? 'delayed' : 'sent' };
+  }
   if (attempt === undefined) return { outcome: 'delivered' };
   return { outcome: attempt.baseOffset === undefined ? 'sent' : 'deduplicated' };
 }

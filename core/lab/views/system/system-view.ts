@@ -88,7 +88,6 @@ function toLabClient({
       ? {
           receivedCount: consumption.receivedCount,
           records: consumption.records.slice(-CARD_RECORDS_MAX),
-          lag: consumption.lag,
         }
       : null,
   };

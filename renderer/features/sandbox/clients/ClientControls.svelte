@@ -21,12 +21,23 @@
   const draft = $derived(process?.role === 'producer' ? sandbox.getDraft(process) : undefined);
   const records = $derived(draft && parseDraft(draft));
   const isSelected = $derived(sandbox.clientId === client.clientId);
+  const isExpanded = $derived(sandbox.expanded.has(client.clientId));
   const isTransactional = $derived(client.transactionalId !== null);
   /** While auto-send runs the transactions, the user cannot. */
   const isManual = $derived(!isTransactional || !process?.settings.transactionsPerSecond);
   const next = $derived(process && isSelected ? findNextAction(process) : undefined);
   const getHighlighted = useHighlight();
   setHighlight(() => (isSelected ? getHighlighted?.() : undefined));
+  let focused: HTMLElement | undefined;
+
+  // A button that its own action disables, such as Commit, would leave the keyboard focus on the page's body.
+  $effect(() => {
+    void process;
+    if (!focused?.matches(':disabled')) return;
+    if (document.activeElement === focused || document.activeElement === document.body)
+      focused.closest('section')?.querySelector('button')?.focus({ preventScroll: true });
+    focused = undefined;
+  });
 
   function send(): void {
     sandbox.selectClient(client);
@@ -52,7 +63,7 @@
   {@render command(isDead ? 'restart' : 'kill')}
 {/snippet}
 
-<div class="controls">
+<div class="controls" onfocusin={({ target }) => (focused = target as HTMLElement)}>
   {#if draft || (process && !isOpen)}
     <div class="row">
       {#if draft}
@@ -115,8 +126,8 @@
         size="small"
         kind="quiet"
         title={t('sandbox.more.hint')}
-        aria-expanded={sandbox.showsOptions}
-        onclick={() => (sandbox.showsOptions = !sandbox.showsOptions)}
+        aria-expanded={isExpanded}
+        onclick={() => sandbox.expanded[isExpanded ? 'delete' : 'add'](client.clientId)}
         >{t('sandbox.more')}</Button
       >
     </div>
@@ -128,7 +139,7 @@
         {/if}
       </div>
     {/if}
-    {#if sandbox.showsOptions}
+    {#if isExpanded}
       <ClientOptions {client} />
     {/if}
     {#if typeof records === 'string'}

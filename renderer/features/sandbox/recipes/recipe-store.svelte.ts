@@ -33,8 +33,8 @@ export class RecipeStore {
 
   /** Whether the sandbox shows the controls that the next step needs. */
   get isShown(): boolean {
-    const { clientId, tab, showsOptions } = this.#sandbox;
-    if (this.#isFaultNext && !showsOptions) return false;
+    const { clientId, tab, expanded } = this.#sandbox;
+    if (this.#isFaultNext && !expanded.has(clientId ?? '')) return false;
     return clientId === this.clientId && (this.active?.recipe.tab !== 'replicas' || tab === 'replicas');
   }
 
@@ -79,7 +79,8 @@ export class RecipeStore {
     if (this.active === null || this.clientId === undefined) return;
     this.#sandbox.selectClient({ clientId: this.clientId });
     this.#sandbox.tab = this.active.recipe.tab ?? 'system';
-    this.#sandbox.showsOptions = this.active.recipe.needs === 'faults' && !this.active.recipe.tab;
+    if (this.active.recipe.needs === 'faults' && !this.active.recipe.tab)
+      this.#sandbox.expanded.add(this.clientId);
   }
 
   /** Ends the guidance. The recipe's clients and topics stay. */

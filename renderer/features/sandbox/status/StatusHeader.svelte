@@ -61,6 +61,12 @@
     sandbox.process?.heldEpoch?.standing === 'replaced' &&
       (status.name === 'fenced' || status.name === 'dead'),
   );
+  const awaitsSession = $derived(
+    (status.name === 'dead' || status.name === 'paused') &&
+      labStore.system.value?.links.some(
+        ({ kind, to }) => kind === 'read' && to === `client:${sandbox.clientId}`,
+      ),
+  );
 
   $effect(() => {
     if (sandbox.clientId !== undefined) untrack(() => void sandbox.lastWrite.reload());
@@ -80,6 +86,7 @@
         <b>{text.t(`status.${status.note.name}`, status.note.params)}</b>
       {/if}
       <TermText text={detail} />
+      {awaitsSession ? text.t('sandbox.awaitsSession') : ''}
       {#each epochs as { node, isStale, phrase, rest } (node)}
         <b
           class={['phrase', { stale: isStale, pointed: sandbox.pointedNode === node }]}

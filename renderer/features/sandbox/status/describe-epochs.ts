@@ -1,5 +1,11 @@
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { SystemClient, SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
+import type {
+  EpochRise,
+  SystemClient,
+  SystemNode,
+  SystemTransaction,
+  SystemView,
+} from '#core/lab-api/views/system-views.ts';
 import { classifyEpoch } from '../../../drawings/system/client-labels.ts';
 import type { Translate } from '../../../i18n/use-text.svelte.ts';
 
@@ -21,17 +27,10 @@ export function describeEpochs(
     ({ transactionalId }) => transactionalId === client.transactionalId,
   );
   if (transaction === undefined) return [];
-  const { transactionalId, state } = transaction;
+  const { transactionalId } = transaction;
   const oldEpoch = classifyEpoch(client) === 'stale' ? client.heldEpoch?.epoch : undefined;
-  const lastCause = transaction.rises.at(-1)?.cause;
-  const isInitialized = lastCause === 'newInstance' || lastCause === 'initTransactions';
-  const isLatestChange = isInitialized ? state === 'Empty' : state !== 'Ongoing' && lastCause !== 'unknown';
-  const latest = transaction.rises.slice(isInitialized ? 0 : -1);
-  // An old epoch needs only what ended it. The coordinator's card has the steps in between.
-  const ending = transaction.rises.filter(
-    ({ epoch, cause }) => epoch > (oldEpoch ?? 0) && cause !== 'fence' && !cause.startsWith('endTxn'),
-  );
-  const rises = oldEpoch === undefined ? (isLatestChange ? latest : []) : ending;
+  const rises =
+    oldEpoch === undefined ? listLatestRises(transaction) : listEndingRises(transaction, oldEpoch);
   const reasons = rises.map(({ epoch, cause, process }) =>
     t('epochs.rise', {
       epoch,
@@ -53,4 +52,21 @@ export function describeEpochs(
     },
   ];
   return sentences.filter((sentence) => sentence !== false);
+}
+
+/** Returns the rises of an ID's latest change: none, the end of a transaction, or an initialization with the abort before it. */
+function listLatestRises({ rises, state }: SystemTransaction): readonly EpochRise[] {
+  const cause = rises.at(-1)?.cause;
+  if (cause !== 'newInstance' && cause !== 'initTransactions')
+    return state === 'Ongoing' || cause === 'unknown' ? [] : rises.slice(-1);
+  const before = rises.at(-2)?.cause;
+  return state === 'Empty' ? rises.slice(before === 'fence' || before === 'timeout' ? -2 : -1) : [];
+}
+
+/** Returns the timeout or the takeover that ended an epoch, or both. The coordinator's card has the other steps. */
+function listEndingRises({ rises }: SystemTransaction, oldEpoch: number): readonly EpochRise[] {
+  const later = rises.filter(
+    ({ epoch, cause }) => epoch > oldEpoch && cause !== 'fence' && !cause.startsWith('endTxn'),
+  );
+  return later.slice(0, later[0]?.cause === 'timeout' ? 2 : 1);
 }

@@ -114,7 +114,7 @@ function addAbsentBroker(activity: Status, { replication }: SandboxState): Statu
 
 /**
  * Returns the open transactions that rank above the selected client's last action: its own and, for a consumer, those that
- * block its input. `blocking` is the first that has records in a topic of that client.
+ * block its input. `blocking` is the first that holds the LSO in a topic of that client.
  */
 function classifyOpenTransactions({ open, process, external, lanes }: SandboxState): {
   readonly leading: readonly TransactionView[];
@@ -125,7 +125,10 @@ function classifyOpenTransactions({ open, process, external, lanes }: SandboxSta
   const ownId = (process?.settings ?? external)?.transactionalId;
   const topics = external?.topics ?? [process?.settings.topic, process?.settings.consumer?.topic];
   const clientLanes = lanes.filter(({ topic }) => topics.includes(topic));
-  const isBlocking = (transaction: TransactionView) => findLane(transaction, clientLanes) !== undefined;
+  const isBlocking = ({ producerId }: TransactionView) =>
+    clientLanes.some(({ openTransactions, lastStableOffset }) =>
+      openTransactions.some((each) => each.producerId === producerId && each.firstOffset <= lastStableOffset),
+    );
   const own = open.filter(({ transactionalId }) => transactionalId === ownId);
   const blocking = open.filter(isBlocking);
   return { leading: client.role === 'producer' ? own : [...own, ...blocking], blocking: blocking[0] };
@@ -184,7 +187,8 @@ function describeOutage({
 function describeFencing({ process, external, lastWrite, system }: SandboxState): Status | undefined {
   const held = (process ?? external)?.heldEpoch;
   if (process?.state === 'dead') return undefined;
-  if (held?.standing === 'timedOut') return { name: 'timedOut' };
+  if (held?.standing === 'timedOut')
+    return { name: 'timedOut', params: { state: process?.state ?? 'external' } };
   if (held?.standing !== 'replaced') return undefined;
   const by = toProcessLabel(held.replacedBy) ?? '?';
   // The latest write of the transactional ID can be the new instance's.
@@ -209,13 +213,19 @@ function describeTransaction(
   const written = lanes.filter((each) => `partition:${partitionName(each)}` === lastTarget);
   const lane = findLane(transaction, [...written, ...lanes]);
   if (lane === undefined) return { name: 'openEmpty', params: { client } };
-  const params = { client, partition: partitionName(lane), offset: lane.lastStableOffset };
+  const offset =
+    lane.openTransactions.find(({ producerId }) => producerId === transaction.producerId)?.firstOffset ?? 0;
+  const params = { client, partition: partitionName(lane), offset };
   if (owner?.state === 'dead')
     return {
       name: 'killedOpen',
       params: { ...params, end: owner.exit?.signal === null ? 'exit' : 'signal' },
     };
-  return { name: owner?.state === 'paused' ? 'pausedOpen' : 'open', params };
+  if (owner?.state === 'paused') return { name: 'pausedOpen', params };
+  return {
+    name: offset > lane.lastStableOffset ? 'openLater' : 'open',
+    params: { ...params, offset: lane.lastStableOffset },
+  };
 }
 
 function describeStopped({ process, lastWrite, open }: SandboxState): Status | undefined {

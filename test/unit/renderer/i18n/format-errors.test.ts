@@ -87,12 +87,12 @@ describe('localised error messages', () => {
     expect(formatFailure(failure, english)).toEqual({
       title:
         "90 PRODUCER_FENCED: The producer's epoch has ended, usually because a newer producer took over its transactional.id or the transaction timed out.",
-      text: 'Close this producer; its epoch can never be used again.',
+      text: 'Close this producer or kill its process; its epoch can never be used again.',
     });
     expect(formatFailure(failure, korean)).toEqual({
       title:
         '90 PRODUCER_FENCED: 프로듀서의 에포크가 끝났습니다. 대개 새 프로듀서가 transactional.id를 넘겨받았거나 트랜잭션이 타임아웃된 경우입니다.',
-      text: '이 프로듀서를 닫으세요. 그 에포크는 다시 쓸 수 없습니다.',
+      text: '이 프로듀서를 닫거나 프로세스를 강제 종료하세요. 그 에포크는 다시 쓸 수 없습니다.',
     });
     expect(formatErrorCode(47, korean)).toBe(
       '프로듀서의 에포크가 파티션 또는 코디네이터의 현재 에포크와 다릅니다.',

@@ -4,6 +4,7 @@ import { sleep } from '#core/base/clock.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { describeLink } from '../../../../../renderer/drawings/system/message-labels.ts';
+import { listReadable } from '../../../../../renderer/drawings/system/readable-records.ts';
 import { describeEpochs } from '../../../../../renderer/features/sandbox/status/describe-epochs.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { EXTERNAL_APP, USED_TOPIC } from '../../../../support/lab/lab-user.ts';
@@ -13,6 +14,13 @@ import { startUsedLab } from '../../../../support/lab/used-lab.ts';
 
 const { t } = createTranslator(() => 'en');
 const template = { key: 'p-{n}', value: 'v', headers: [] };
+const member = {
+  topic: USED_TOPIC,
+  groupId: 'billing',
+  isolation: 'read_uncommitted',
+  commitMode: 'auto',
+  output: null,
+} as const;
 const A = { process: 'A' };
 
 function drive(driver: ReplayLab) {
@@ -26,6 +34,7 @@ function drive(driver: ReplayLab) {
     return view.links.map((link) => describeLink(link, view, t));
   };
   return {
+    driver,
     sim,
     call,
     read,
@@ -154,13 +163,6 @@ it('keeps a held request on its link after its sender has restarted', async () =
 
 it('shows a revoked partition until the next write', async () => {
   const lab = await openTransaction(2);
-  const member = {
-    topic: USED_TOPIC,
-    groupId: 'billing',
-    isolation: 'read_uncommitted',
-    commitMode: 'auto',
-    output: null,
-  } as const;
   await lab.call('consumers.start', member);
   await lab.expectLink('payments-0 → Consumer B (p-1: delivered)');
   const { clientId } = await lab.call('consumers.start', member);
@@ -196,5 +198,64 @@ it.each([1, 20])(
     expect(messages).toEqual([]);
     const total = links.reduce((sum, { rate }) => sum + (rate?.perSecond ?? 0), 0);
     expect(total / (3 * perSecond)).toBeCloseTo(1, 1);
+  },
+);
+
+it('explains a zombie by the instance that replaced it, not by a later one', async () => {
+  const lab = await openTransaction(2);
+  await lab.call('producers.startSecondInstance', A);
+  await lab.expectStatuses('zombie', 'running');
+  await lab.call('producers.startSecondInstance', A);
+  await lab.expectStatuses('zombie', 'zombie', 'running');
+  expect(await lab.explain()).toBe(
+    'A holds epoch 0. The coordinator raised the epoch to 2 (B started as a new instance).',
+  );
+});
+
+it('narrates a commit that an earlier transaction still blocks, and each rebalance', async () => {
+  const lab = await openTransaction(2);
+  const { driver } = lab;
+  const process = await driver.user.startProducer('other');
+  await lab.call('producers.send', { process, count: 1, template });
+  await lab.call('producers.commit', { process });
+  for (const label of ['C', 'D']) {
+    await lab.call('consumers.start', member);
+    await lab.expectLink(`payments-1 → Consumer ${label}`);
+  }
+  driver.live = { subject: 'sandbox' };
+  const { steps } = await driver.expectSameWhenReopened();
+  expect(steps.slice(2).map(({ en }) => en.headline)).toEqual([
+    'The transaction of B was committed.',
+    'Consumer C joined the group billing.',
+    'Consumer D joined the group billing.',
+  ]);
+  expect(steps.at(-1)?.scene).toMatchObject({ system: { groups: [{ generation: 2 }] } });
+});
+
+it.each([200, 2])(
+  'counts what a consumer would receive at every position, from a lane of %i offsets',
+  async (recordsMax) => {
+    const lab = await openTransaction(2);
+    const readLane = async (at?: number) =>
+      requireNonNull(
+        (await lab.call('lanes.list', { at, topics: [USED_TOPIC], recordsMax })).value[0],
+        'a lane',
+      );
+    await lab.call('producers.commit', A);
+    await lab.sim.waitFor(async () =>
+      expect((await readLane()).consumers).toMatchObject([{ position: 2 }, { position: 2 }]),
+    );
+    const { seq: first } = await lab.read();
+    await lab.send();
+    await lab.call('producers.commit', A);
+    const { seq: last } = await lab.read();
+    const counts = new Set<string>();
+    for (let at = first; at <= last; at++) {
+      const lane = await readLane(at);
+      const [committed, all] = [listReadable(lane, 'read_committed'), listReadable(lane, 'read_uncommitted')];
+      expect([committed.isExact, all.isExact]).toEqual([true, true]);
+      counts.add(`LEO ${lane.logEndOffset}: ${committed.count} of ${all.count}`);
+    }
+    expect([...counts]).toEqual(['LEO 2: 1 of 1', 'LEO 3: 1 of 2', 'LEO 4: 2 of 2']);
   },
 );

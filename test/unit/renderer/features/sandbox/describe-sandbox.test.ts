@@ -165,3 +165,12 @@ it.each([
 ])('reports that the owner of an open transaction ended by %s', (end, exit) => {
   expect(describeState({ state: 'dead', exit }, {})).toMatchObject({ name: 'killedOpen', params: { end } });
 });
+
+it('does not blame a transaction for an LSO that an earlier one holds', () => {
+  const lanes = [{ ...lane, lastStableOffset: 1 }];
+  expect(describeState({}, { lanes })).toMatchObject({ name: 'openLater', params: { offset: 1 } });
+  expect(describeState({ state: 'dead' }, { lanes })).toMatchObject({
+    name: 'killedOpen',
+    params: { offset: 3 },
+  });
+});

@@ -1,0 +1,40 @@
+import { determineVisibility } from '#core/lab-api/record-visibility.ts';
+import type { ConsumerView, LaneView } from '#core/lab-api/views/lab-views.ts';
+
+/**
+ * Returns the records of a lane that a new consumer would receive, and their number in the whole log. For the part before the lane
+ * it uses the count of the lab's built-in consumer. Without that, `count` is only a minimum and `isExact` is false.
+ */
+export function listReadable(lane: LaneView, isolation: ConsumerView['isolation']) {
+  const batches = lane.batches.filter(
+    ({ marker, isNonMarkerControl }) => marker === null && !isNonMarkerControl,
+  );
+  const records = batches.flatMap((batch) =>
+    batch.records
+      .filter(({ offset }) =>
+        isolation === 'read_committed'
+          ? determineVisibility(batch, offset, lane) === 'both'
+          : offset < lane.highWatermark,
+      )
+      .map((record) => ({
+        status: lane.duplicates?.[batch.baseOffset] === 'certain' ? ('duplicate' as const) : batch.verdict,
+        ...record,
+      })),
+  );
+  const endOffset = isolation === 'read_committed' ? lane.lastStableOffset : lane.highWatermark;
+  const isLoadedFrom = (offset: number) =>
+    offset >= endOffset ||
+    (lane.fromOffset <= offset &&
+      batches.every((batch) => batch.lastOffset < offset || batch.records.length === batch.recordCount));
+  if (isLoadedFrom(lane.logStartOffset)) return { records, count: records.length, isExact: true };
+  const consumer = lane.consumers.find((each) => each.isolation === isolation);
+  // Its count includes records that have been deleted since.
+  if (typeof consumer?.deliveredCount !== 'number' || lane.logStartOffset > 0)
+    return { records, count: records.length, isExact: false };
+  const { deliveredCount, position, countedFrom } = consumer;
+  return {
+    records,
+    count: deliveredCount + records.filter(({ offset }) => offset >= position).length,
+    isExact: countedFrom === null && isLoadedFrom(position),
+  };
+}
