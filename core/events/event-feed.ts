@@ -28,6 +28,8 @@ export type EventBatch = {
   /** The number of high-rate events dropped since the previous batch. */
   readonly dropped: number;
   readonly resync: boolean;
+  /** Set if every event is one that `FeedOptions.defers` selects. */
+  readonly isIdle?: true;
   readonly events: readonly FeedEvent[];
 };
 
@@ -114,8 +116,11 @@ export class EventFeed {
 
   #flush(): void {
     this.#nextFlush = undefined;
-    const events = this.#queue.splice(0, BATCH_EVENTS_MAX) as unknown as readonly FeedEvent[];
-    const batch = { dropped: this.#dropped, resync: this.#resync, events };
+    const { defers } = this.#options;
+    const taken = this.#queue.splice(0, BATCH_EVENTS_MAX);
+    const isIdle = defers && this.#dropped === 0 && !this.#resync && taken.every(defers);
+    const events = taken as unknown as readonly FeedEvent[];
+    const batch = { dropped: this.#dropped, resync: this.#resync, events, ...(isIdle && { isIdle }) };
     this.#dropped = 0;
     this.#resync = false;
     this.#unacknowledged++;

@@ -24,8 +24,8 @@ export function withProps<Props extends object>(component: Component<Props>, pro
 }
 
 type Prefix<Type> = Type extends `${infer Category}.${string}` ? Category : never;
-/** The first part of an event type, such as `log` for `log.appended`. */
-type EventCategory = Prefix<LabEventBatch['events'][number]['type']>;
+/** The first part of an event type, such as `log` for `log.appended`. A batch of only heartbeats, empty fetches and metadata requests is `idle`. */
+type EventCategory = Prefix<LabEventBatch['events'][number]['type']> | 'idle';
 type SelectedByKind = { [Item in SelectedItem as Item['kind']]: Item };
 type InspectorPanels = {
   readonly [Kind in keyof SelectedByKind]?: (selected: SelectedByKind[Kind]) => Content;
@@ -143,7 +143,9 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
       await Promise.all(features.map((feature) => feature.onLoaded?.(isFirstLoad)));
     },
     onEvents(batch) {
-      const categories = new Set(batch.events.map(({ type }) => type.slice(0, type.indexOf('.'))));
+      const categories = new Set(
+        batch.isIdle ? ['idle'] : batch.events.map(({ type }) => type.slice(0, type.indexOf('.'))),
+      );
       // The types of dropped events are unknown, so assume that they included log and produce events.
       if (batch.dropped > 0) categories.add('log').add('produce');
       // With replicas, the high watermark and the leader change independently of appends.

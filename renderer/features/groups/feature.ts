@@ -27,7 +27,7 @@ export const createGroupsFeature: FeatureFactory = ({ session, source }, { t }) 
         },
 
         followsSource: true,
-        invalidatedBy: ['group', 'log', 'topic', 'frame'],
+        invalidatedBy: ['group', 'log', 'topic', 'frame', 'idle'],
       },
     ],
   };

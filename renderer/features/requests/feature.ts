@@ -29,7 +29,7 @@ export const createRequestsFeature: FeatureFactory = ({ session, source }, { t }
         area: 'requests',
         followsSource: true,
         get invalidatedBy() {
-          return store.isChanging ? (['frame', 'fault'] as const) : [];
+          return store.isChanging ? (['frame', 'idle', 'fault'] as const) : [];
         },
       },
     ],

@@ -38,6 +38,17 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
         invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'group', 'topic'],
       },
     ],
+    onEvents({ isIdle }) {
+      // An empty Fetch can be the first sign of an external client's topic.
+      if (
+        !isIdle ||
+        labWindow.cursor.isPast ||
+        !sandbox.externalClients.value.some(({ isConnected }) => isConnected)
+      )
+        return;
+      sandbox.externalClients.invalidate();
+      labWindow.labStore.system.invalidate();
+    },
     onLoaded(isFirstLoad) {
       if (isFirstLoad) recipes.startPending();
     },

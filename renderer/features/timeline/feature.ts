@@ -9,7 +9,9 @@ export const createTimelineFeature: FeatureFactory = ({ timeline, slider, cursor
     const seq = findSelectedItem(timeline.items, selection.current)?.seq ?? 0;
     if (seq > (cursor.target ?? Infinity)) selection.clear();
   },
-  onEvents: () => timeline.invalidate(),
+  onEvents({ isIdle }) {
+    if (!isIdle) timeline.invalidate();
+  },
   shortcuts: [
     { description: 'keys.momentBefore', keys: { '[': () => slider.back() }, isRepeatable: true },
     { description: 'keys.momentAfter', keys: { ']': () => slider.next() }, isRepeatable: true },

@@ -18,7 +18,8 @@ export const createReplayFeature: FeatureFactory = (labWindow) => {
     screenOverride: () => (replay.isScreenShown ? { component: ReplayScreen } : undefined),
     cursorFollowers: () => (replay.isActive ? [replay.shown] : []),
     onSourceChanged: () => replay.clear(),
-    onEvents() {
+    onEvents({ isIdle }) {
+      if (isIdle) return;
       if (replay.isActive && labWindow.source.isLive) replay.story.invalidate();
     },
     shortcuts: [stepKeys],

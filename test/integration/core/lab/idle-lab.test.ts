@@ -26,11 +26,13 @@ test('idle clients wake the window at most every two seconds, and do not delay o
   const names = listEvents().map(({ type, data }) => (type === 'frame.exchanged' ? data.api : type));
   expect(new Set(names)).toEqual(new Set(['Fetch', 'Heartbeat', 'Metadata']));
   expect(batches.length).toBeLessThanOrEqual(10);
+  expect(batches.filter(({ isIdle }) => !isIdle)).toEqual([]);
 
   for (const topic of ['a', 'b', 'c']) {
     await sim.settle(sleep(clock, 600));
     await sim.settle(client.call('topics.create', { topic, partitions: 1 }));
     await sim.settle(sleep(clock, 50));
     expect(listEvents().findLast(({ type }) => type === 'topic.created')?.data).toMatchObject({ topic });
+    expect(batches.at(-1)?.isIdle).toBeUndefined();
   }
 });
