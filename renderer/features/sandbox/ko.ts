@@ -262,7 +262,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.fenced.detail': '{client:은/는} 이전 에포크를 사용해 {error} 오류를 받았습니다.',
   'status.timedOut': '{client}의 트랜잭션이 타임아웃되어 중단되었습니다.',
   'status.timedOut.detail':
-    '이 트랜잭션은 커밋할 수 없습니다.{state, select, running { “중단”을 누르세요.} paused { {client:을/를} 재개하거나 같은 ID의 새 프로듀서를 시작해 보세요.} fenced { {client:을/를} 강제 종료하고 재시작하세요.} other {}}',
+    '{client:은/는} 이 트랜잭션을 커밋할 수 없습니다.{state, select, running { “중단”을 누르세요.} paused { 재개하거나 같은 ID의 새 프로듀서를 시작해 보세요.} fenced { 강제 종료하고 재시작하세요.} other {}}',
   'status.paused': '{subject:이/가} 일시 정지되었습니다.',
   'status.paused.detail': '긴 GC로 멈췄을 때처럼 클라이언트는 재개할 때까지 요청을 보내지 않습니다.',
   'status.fatal': '{subject}에 치명적 오류가 발생했습니다.',

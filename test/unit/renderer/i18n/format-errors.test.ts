@@ -46,7 +46,7 @@ describe('localised error messages', () => {
     const { failure } = createCommandError('A', structuredClone(describeFailure(error)));
     expect(formatFailure(failure, korean)).toEqual({
       title: expect.stringContaining('A: 90 PRODUCER_FENCED: 프로듀서의 에포크가 끝났습니다'),
-      text: expect.stringContaining('이 프로듀서를 닫으세요.'),
+      text: expect.stringContaining('이 프로듀서를 닫거나 프로세스를 강제 종료하세요.'),
     });
   });
 

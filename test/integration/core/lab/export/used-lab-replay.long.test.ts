@@ -29,7 +29,9 @@ const listFaults = ({ steps }: Replay) =>
 
 function listProducers({ steps }: Replay, headline: string) {
   const scene = steps.find(({ en }) => en.headline === headline)?.scene;
-  const producers = scene?.diagram === 'system' ? scene.system.clients : [];
+  // The stories of version 0.3.0 have epoch cards above lanes.
+  const cards = scene?.diagram === 'lanes' ? scene.epochs?.producers : undefined;
+  const producers = scene?.diagram === 'system' ? scene.system.clients : (cards ?? []);
   return producers.map(({ id, status, heldEpoch }) => `${id} ${status} ${heldEpoch?.epoch}`);
 }
 
