@@ -12,6 +12,7 @@ import {
   optional,
   preview,
   struct,
+  time,
 } from '#core/events/event-fields.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber } from './common-schemas.ts';
 import { DEMO_TEXT } from './demo-text.ts';
@@ -54,6 +55,7 @@ export const FIGURE: Field<FigureSpec> = struct({
     PANELS_MAX,
   ),
   omits: optional(list(oneOf(...FIGURE_LAYERS), FIGURE_LAYERS.length)),
+  atMs: optional(time),
   transactionalId: optional(name),
   showsProducers: optional(flag),
   tables: optional(list(struct({ name, rows: list(name, TABLE_ROWS_MAX) }), TABLES_MAX)),

@@ -125,6 +125,8 @@ export type FigureSpec = {
   /** Empty for a step that has only text. */
   readonly panels: readonly FigurePanel[];
   readonly omits?: readonly FigureLayer[] | undefined;
+  /** The time of the step (epoch ms). By default that of the event at its position, which a filtered export may not contain. */
+  readonly atMs?: number | undefined;
   /** For `fencing` and `lanes`: the ID whose producers and coordinator are drawn. */
   readonly transactionalId?: string | undefined;
   readonly incoming?: PendingBatch | undefined;

@@ -69,7 +69,7 @@ export async function projectStory(
     steps.push({
       seq: moment.seq,
       narration: { ...narration, values },
-      figure: chooseFigure(moment, narration, topic),
+      figure: { ...chooseFigure(moment, narration, topic), atMs: moment.history.timeAt(moment.seq) },
     });
   }
   return createStory('sandbox', steps, isPartial || histories.some(({ isComplete }) => !isComplete));

@@ -43,7 +43,7 @@ export async function readScene(
   const source = await getSource();
   const history = (await source.readRecording())?.history;
   if (history === undefined) throw labError('NO_HISTORY', labMessage('lab.noDiagram'));
-  const atMs = history.timeAt(source.at) ?? 0;
+  const atMs = figure.atMs ?? history.timeAt(source.at) ?? 0;
   const toScope = ({ clientIds, topics, at = source.at }: FigurePanel): DiagramScope => ({
     source: RECORDED_SOURCE,
     clientIds,
