@@ -20,7 +20,14 @@ describe('a sandbox producer', () => {
     const started = await client.call('producers.start', createProducerSettings());
     expect(started).toMatchObject({ id: 'A', state: 'starting' });
     const ready = await waitForProcess(client, 'A', (view) => view.state === 'running');
-    expect(ready?.availableCommands).toEqual(['pause', 'kill', 'close', 'startSecondInstance', 'begin']);
+    expect(ready?.availableCommands).toEqual([
+      'pause',
+      'kill',
+      'close',
+      'startSecondInstance',
+      'begin',
+      'send',
+    ]);
 
     const begun = await client.call('producers.begin', { process: 'A' });
     expect(begun.clientState?.transaction).toBe('IN_TRANSACTION');
