@@ -1,6 +1,6 @@
 /**
  * Measures a built checkout in Electron with the sandbox shown: the CPU use of every OS process with six idle clients and at one
- * transaction per second, and the response time of Kill beside `kafka-producer-perf-test`. Linux only.
+ * transaction per second, and the response time of Kill while `kafka-producer-perf-test` runs. Linux only.
  *
  *   npx tsx test/bench/sandbox-cpu.ts [--checkout DIR] [--kafka-libs DIR] [--seconds 20]
  *
@@ -146,7 +146,7 @@ async function measureKill(page: Page, callLab: CallLab, process: string, kafkaL
     const records = (await countOffsets(callLab, LOAD_TOPIC)) - recordsBefore;
     const rate = Math.round((1000 * records) / (performance.now() - startMs));
     print(
-      `Kill beside ${rate} records/s: median ${formatMs(quantile(timesMs, 0.5))} (${timesMs.map(Math.round).join(', ')})`,
+      `Kill at ${rate} records/s: median ${formatMs(quantile(timesMs, 0.5))} (${timesMs.map(Math.round).join(', ')})`,
     );
   } finally {
     load.kill('SIGKILL');

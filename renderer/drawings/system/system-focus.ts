@@ -5,7 +5,7 @@ import type { SystemClient, SystemNode, SystemView } from '#core/lab-api/views/s
 /** `open` has all controls, `summary` the epoch or the received records and the main controls, and `line` only a header. */
 export type CardSize = 'open' | 'summary' | 'line';
 
-/** The number of cards in a column that are summarised beside the selected one. */
+/** The number of cards in a column that are summarised in addition to the selected one. */
 const SUMMARIES_MAX = 2;
 
 /** Returns the property that a client shares with the others in its frame, or an empty string if it has no frame. */

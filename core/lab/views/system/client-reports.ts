@@ -40,16 +40,13 @@ export function listReportedRequests({ history, at }: LabState, client: SystemCl
   const writes = sliceBy(accumulator?.sends ?? [], at)
     .slice(-REPORTS_MAX)
     .map(({ seq, atMs, sent, batch }): SystemMessage => {
-      const state = batch.progress.at(at)?.state;
+      const { state, error } = batch.progress.at(at) ?? {};
       // Batches and rejections are reported separately, in either order.
       const rejected =
         state === 'failed'
           ? history.rejections
               .list(sent, at)
-              .findLast(
-                (write) =>
-                  write.process === id && errorName(write.errorCode) === batch.progress.at(at)?.error,
-              )
+              .findLast((write) => write.process === id && errorName(write.errorCode) === error)
           : undefined;
       return {
         seq,

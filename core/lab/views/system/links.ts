@@ -129,13 +129,14 @@ function listInputs(
   );
   const { seq = 0, moves = [] } =
     (group?.rebalance && history.rebalances.latest.get(group.groupId, at)) ?? {};
+  const lost = moves.filter(({ from }) => from === memberClientId);
   // A revocation is shown until the next write to its topic.
   const written = new Set(
-    (moves.length > 0 ? history.partitions.list(at) : []).flatMap(({ topic, copies }) =>
+    (lost.length > 0 ? history.partitions.list(at) : []).flatMap(({ topic, copies }) =>
       countBy(copies, at) > countBy(copies, seq) ? topic : [],
     ),
   );
-  const revoked = moves.filter(({ from, topic }) => from === memberClientId && !written.has(topic));
+  const revoked = lost.filter(({ topic }) => !written.has(topic));
   return [
     ...revoked
       .slice(0, NODE_LINKS_MAX)

@@ -131,7 +131,8 @@ function findResult(
 ): Pick<SystemMessage, 'outcome' | 'errorCode'> {
   const { completed, faults } = request;
   if (isDiscarded(request, 'request', at)) return { outcome: 'lost' };
-  if (getBrokerOutcome(request, at) === 'held')
+  const brokerOutcome = getBrokerOutcome(request, at);
+  if (brokerOutcome === 'held')
     return { outcome: sliceBy(faults, at).at(-1)?.phase === 'response' ? 'responseHeld' : 'held' };
   const errorCode =
     completed && isBy(completed, at) ? findErrorCode(completed.data, attempt?.sent) : undefined;
@@ -145,7 +146,7 @@ function findResult(
   }
   if (errorCode === undefined) {
     const isDelayed =
-      getBrokerOutcome(request, at) === 'handling' &&
+      brokerOutcome === 'handling' &&
       sliceBy(faults, at).some(({ action, phase }) => action === 'delay' && phase === 'request');
     return { outcome: isDelayed ? 'delayed' : 'sent' };
   }
