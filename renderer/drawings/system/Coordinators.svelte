@@ -3,7 +3,6 @@
   import type { Snippet } from 'svelte';
   import { joinFirst } from '#core/base/join-first.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
-  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type {
     SystemClient,
     SystemGroup,
@@ -13,6 +12,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import StateGlyph from '../glyphs/StateGlyph.svelte';
   import CoordinatorCard from './CoordinatorCard.svelte';
+  import { formatRiseReason } from './client-labels.ts';
   import { formatMember } from './message-labels.ts';
 
   interface Props {
@@ -53,11 +53,8 @@
 
   /** The countdown of an open transaction takes their place. */
   function listRises({ rises, state }: SystemTransaction): string[] {
-    return (state === 'Ongoing' ? [] : rises.slice(-RISES_MAX)).map(({ epoch, cause, process }) =>
-      t('system.rise', {
-        epoch,
-        reason: t(`system.rise.${cause}`, { client: toProcessLabel(process) ?? '?' }),
-      }),
+    return (state === 'Ongoing' ? [] : rises.slice(-RISES_MAX)).map((rise) =>
+      t('system.rise', { epoch: rise.epoch, reason: formatRiseReason(rise, t) }),
     );
   }
 

@@ -1,6 +1,7 @@
 /** The names, statuses and epoch comparisons on clients' cards. */
 import { isExternalProcess, toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ClientStatus, ClientSummary } from '#core/lab-api/views/client-views.ts';
+import type { EpochRise } from '#core/lab-api/views/system-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import type { GlyphName } from '../glyphs/glyph-name.ts';
 
@@ -65,4 +66,9 @@ export function formatEpochComparison(client: ClientSummary, t: Translate): stri
   if (standing === 'current') return t(isAbsent(client) ? 'client.epoch.last' : 'client.epoch.current');
   if (standing === 'renewing' && !isAbsent(client)) return t('client.epoch.renewing', { coordinatorEpoch });
   return t(epoch < coordinatorEpoch ? 'client.epoch.older' : 'client.epoch.otherPid', { coordinatorEpoch });
+}
+
+/** Returns the reason for an epoch bump, such as `B started as a new instance`. */
+export function formatRiseReason({ cause, process }: EpochRise, t: Translate): string {
+  return t(`system.rise.${cause}`, { client: toProcessLabel(process) ?? '?' });
 }

@@ -6,7 +6,7 @@ import type {
   SystemTransaction,
   SystemView,
 } from '#core/lab-api/views/system-views.ts';
-import { classifyEpoch } from '../../../drawings/system/client-labels.ts';
+import { classifyEpoch, formatRiseReason } from '../../../drawings/system/client-labels.ts';
 import type { Translate } from '../../../i18n/use-text.svelte.ts';
 
 /** A sentence that begins with a phrase about a card. */
@@ -31,11 +31,8 @@ export function describeEpochs(
   const oldEpoch = classifyEpoch(client) === 'stale' ? client.heldEpoch?.epoch : undefined;
   const rises =
     oldEpoch === undefined ? listLatestRises(transaction) : listEndingRises(transaction, oldEpoch);
-  const reasons = rises.map(({ epoch, cause, process }) =>
-    t('epochs.rise', {
-      epoch,
-      reason: t(`system.rise.${cause}`, { client: toProcessLabel(process) ?? '?' }),
-    }),
+  const reasons = rises.map((rise) =>
+    t('epochs.rise', { epoch: rise.epoch, reason: formatRiseReason(rise, t) }),
   );
   const sentences: (EpochSentence | false)[] = [
     oldEpoch !== undefined && {
