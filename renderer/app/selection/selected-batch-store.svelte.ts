@@ -2,6 +2,7 @@ import { untrack } from 'svelte';
 import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { BatchTransactionView } from '#core/inspect/views/transaction-views.ts';
+import type { OffsetSpan } from '#core/lab-api/views/disk-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { LogsStore } from '../../features/logs/logs-store.svelte.ts';
 import { isLoadedAround } from '../../features/logs/paging/batch-slices.ts';
@@ -11,7 +12,7 @@ import type { TransactionsStore } from '../../features/transactions/transactions
 import type { LabSession } from '../connection/lab-session.svelte.ts';
 import { createAdaptiveView, type LiveView } from '../connection/live-view.svelte.ts';
 import type { SelectedItem, SelectionStore } from './selection-store.svelte.ts';
-import { isInTransaction, type TransactionExtent, toExtent } from './transaction-extent.ts';
+import { isInTransaction, toExtent } from './transaction-extent.ts';
 
 /** Number of records to load on each side of the selected record in a large batch. */
 const CONTEXT_RECORDS = 30;
@@ -135,7 +136,7 @@ export class SelectedBatchStore {
   });
 
   /** The selected batch's transaction in its partition, marker included. Null if there is none or it is unknown. */
-  readonly extent: TransactionExtent | null = $derived.by(
+  readonly extent: OffsetSpan | null = $derived.by(
     () => this.transaction.value && toExtent(this.transaction.value),
   );
 

@@ -1,23 +1,17 @@
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { BatchTransactionView } from '#core/inspect/views/transaction-views.ts';
+import type { OffsetSpan } from '#core/lab-api/views/disk-views.ts';
 
-/** The inclusive offsets of a transaction in one partition, from its first remaining record to its marker. */
-export interface TransactionExtent {
-  readonly firstOffset: number;
-  readonly lastOffset: number;
-  readonly status: 'open' | 'committed' | 'aborted';
-}
-
-/** Returns a transaction's extent, or null if the search did not find its ends. */
+/** Returns a transaction's offsets from its first remaining record to its marker, or null if the search did not find its ends. */
 export function toExtent({
   segments,
   marker,
   status,
   completeness,
-}: BatchTransactionView): TransactionExtent | null {
+}: BatchTransactionView): OffsetSpan | null {
   const lastOffset = marker?.offset ?? segments.at(-1)?.lastOffset;
   if (lastOffset === undefined || status === null || completeness === 'limited') return null;
-  return { firstOffset: segments[0]?.firstOffset ?? lastOffset, lastOffset, status };
+  return { kind: status, firstOffset: segments[0]?.firstOffset ?? lastOffset, lastOffset };
 }
 
 /**

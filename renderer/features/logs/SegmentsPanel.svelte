@@ -32,7 +32,7 @@
       batches.filter((batch) => inspected.isLinked(partition, batch)).map(({ baseOffset }) => baseOffset),
     ),
   );
-  const spans = $derived(inspected.extent ? [{ ...inspected.extent, kind: inspected.extent.status }] : []);
+  const spans = $derived(inspected.extent ? [inspected.extent] : []);
   const anchor = $derived(`${partitionName(partition)} ${selectedOffset}`);
   /** The offset to which the user has moved the map. It applies until the partition or the selection changes. */
   let revealed = $state.raw<{ readonly anchor: string; readonly offset: number }>();

@@ -81,8 +81,7 @@ export class RecipeStore {
     if (this.active === null || this.clientId === undefined) return;
     this.#sandbox.selectClient({ clientId: this.clientId });
     this.#sandbox.tab = this.active.recipe.tab ?? 'system';
-    const { id, needs, tab } = this.active.recipe;
-    if (id === 'compaction' || (needs === 'faults' && !tab)) this.#sandbox.expanded.add(this.clientId);
+    if (this.active.recipe.expandsCard) this.#sandbox.expanded.add(this.clientId);
   }
 
   /** Ends the guidance. The recipe's clients and topics stay. */

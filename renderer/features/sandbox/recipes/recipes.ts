@@ -82,6 +82,8 @@ export interface Recipe extends Partial<Pick<ProducerSettings, 'config' | 'templ
   readonly topicConfigs?: LogConfigs;
   /** The tab that shows the outcome. Defaults to `system`. `replicas` needs three brokers. */
   readonly tab?: 'batches' | 'replicas';
+  /** Whether a step uses a control that only the client's expanded card has. */
+  readonly expandsCard?: boolean;
   /** A capability that a remote cluster lacks. */
   readonly needs?: LabView['capabilities'][number];
   readonly findStep: (state: RecipeState) => RecipeStep;
@@ -96,18 +98,21 @@ export const RECIPES: readonly Recipe[] = [
     id: 'duplicate',
     config: GUARANTEES.atLeastOnce,
     needs: 'faults',
+    expandsCard: true,
     findStep: (state) => findFaultStep(state, 'loseResponse', 'duplicated'),
   },
   {
     id: 'idempotence',
     config: GUARANTEES.idempotent,
     needs: 'faults',
+    expandsCard: true,
     findStep: (state) => findFaultStep(state, 'loseResponse', 'deduplicated'),
   },
   {
     id: 'loss',
     config: GUARANTEES.atMostOnce,
     needs: 'faults',
+    expandsCard: true,
     findStep: (state) => findFaultStep(state, 'loseRequest', 'recordsLost'),
   },
   {
@@ -136,6 +141,7 @@ export const RECIPES: readonly Recipe[] = [
     // With the default ratio, a second clean-up would often be skipped.
     topicConfigs: { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0' },
     needs: 'control',
+    expandsCard: true,
     findStep: findCompactionStep,
   },
 ];

@@ -116,6 +116,23 @@ describe('rolling and cleaning on request', () => {
     expect(results.map(({ compaction }) => compaction?.hasRun)).toEqual([true, false]);
   });
 
+  test('moves the batches of a lane when compaction merges segments and removes nothing', async () => {
+    const { sim, lab, send, roll, clean, elapse } = await start(COMPACT);
+    const calls = createLabHandlers(lab);
+    const listSegments = async () => {
+      await elapse(1000);
+      const lanes = Promise.resolve(calls['lanes.list']({ topics: ['orders'], recordsMax: 8 }));
+      return (await sim.settle(lanes)).value[0]?.batches.map(({ segment }) => segment);
+    };
+    for (const key of 'ab') {
+      await send(key);
+      roll();
+    }
+    expect(await listSegments()).toEqual([0, 1]);
+    await clean();
+    expect(await listSegments()).toEqual([0, 0]);
+  });
+
   test('skips a paused follower, and rejects a paused leader', async () => {
     const { sim, control, send, roll, clean, elapse, listOffsets } = await start(COMPACT, 3);
     await send('aa');

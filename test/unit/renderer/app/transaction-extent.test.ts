@@ -17,7 +17,7 @@ const createBatch = (offset: number, producerId = 7, producerEpoch = 1) =>
   transactionalBatch(offset, { producerId, producerEpoch, verdict: 'aborted' });
 
 it('extends from the first record to the marker, as far as they exist', () => {
-  expect(toExtent(ABORTED)).toEqual({ firstOffset: 4, lastOffset: 9, status: 'aborted' });
+  expect(toExtent(ABORTED)).toEqual({ firstOffset: 4, lastOffset: 9, kind: 'aborted' });
   expect(toExtent({ ...ABORTED, segments: [] })?.firstOffset).toBe(9);
   expect(toExtent({ ...ABORTED, status: 'open', marker: null })?.lastOffset).toBe(6);
   expect(toExtent({ ...ABORTED, completeness: 'limited' })).toBeNull();
