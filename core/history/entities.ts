@@ -118,6 +118,8 @@ export interface Placement {
   /** The `Replica`, which is only compared. */
   readonly replica: object;
   readonly seq: Seq;
+  /** True if compaction had removed the copy from the leader before this replica could fetch it. */
+  readonly isCompacted?: boolean;
   removedSeq?: Seq;
 }
 

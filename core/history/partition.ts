@@ -58,7 +58,7 @@ export class Replica {
 
   /** Returns its copies at a position, in offset order. */
   read(at: Seq): Copy[] {
-    return this.#placements.filter((placement) => isPlaced(placement, at)).map(({ copy }) => copy);
+    return this.#placements.filter((each) => isPlaced(each, at) && !each.isCompacted).map(({ copy }) => copy);
   }
 
   /** Returns the copies that its latest truncation before a position removed. */
@@ -108,8 +108,8 @@ export class Replica {
     return undefined;
   }
 
-  store(seq: Seq, copy: Copy): void {
-    const placement = { copy, replica: this, seq };
+  store(seq: Seq, copy: Copy, origin?: Pick<Placement, 'isCompacted'>): void {
+    const placement = { copy, replica: this, seq, ...origin };
     copy.placements.push(placement);
     this.#placements.push(placement);
     this.#log.push(placement);

@@ -176,6 +176,11 @@ export class Partitions {
     // The response to a fetch can arrive after the leader has changed.
     const copy = onLeader && isFetched(onLeader) ? onLeader : partition.copies.findLast(isFetched);
     replica.truncate(seq, data.baseOffset);
+    // A fetch skips the offsets that the leader has compacted. They are not lost if this replica becomes the leader.
+    const fetchOffset = replica.getOffsets(seq).logEndOffset ?? data.baseOffset;
+    if (fetchOffset < data.baseOffset)
+      for (const skipped of partition.leader.latest?.readRange(fetchOffset, data.baseOffset) ?? [])
+        replica.store(seq, skipped, { isCompacted: true });
     if (copy !== undefined) replica.store(seq, copy);
     replica.setOffsets(seq, { logEndOffset: data.lastOffset + 1 });
   }

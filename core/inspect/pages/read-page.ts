@@ -75,6 +75,20 @@ export function readBatchRange(
   return readRange(reader, { ...limits, ...offsets }, task);
 }
 
+/** Like `readBatchRange`, but if the range has offset gaps, it returns as many earlier records in their place. */
+export async function readBatchTail(
+  reader: PartitionReader,
+  offsets: Pick<ScanRange, 'fromOffset' | 'untilOffset'>,
+  task: YieldingTask,
+): Promise<readonly BatchView[]> {
+  const views = await readBatchRange(reader, offsets, task);
+  const recordsMax = offsets.untilOffset - offsets.fromOffset + 1;
+  const count = views.reduce((sum, { recordCount }) => sum + recordCount, 0);
+  if (count >= recordsMax || offsets.fromOffset <= reader.logStartOffset) return views;
+  const page = { fromOffset: offsets.untilOffset, direction: 'down', recordsMax } as const;
+  return (await readBatchPage(reader, page, task)).toReversed();
+}
+
 async function readRange(
   reader: PartitionReader,
   range: ScanRange,

@@ -1,6 +1,6 @@
 import type { Clock } from '#core/base/clock.ts';
 import { Task } from '#core/base/task.ts';
-import { readBatchRange } from '#core/inspect/pages/read-page.ts';
+import { readBatchTail } from '#core/inspect/pages/read-page.ts';
 import { findStart } from '#core/inspect/pages/transaction-outcome.ts';
 import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
@@ -39,7 +39,7 @@ export class LaneViews {
     this.#cache.delete(topic);
   }
 
-  /** Returns a lane that covers the last `recordsMax` offsets of a partition. */
+  /** Returns a lane that covers the last `recordsMax` records of a partition. */
   async read(log: ClusterPartition, recordsMax: number, state = this.#source.getState()): Promise<LaneView> {
     const { logs, history, at } = state;
     const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - recordsMax);
@@ -89,7 +89,7 @@ export class LaneViews {
     const task = new Task({ clock: this.#source.clock });
     const batches = logs
       .openPartition(log.topicPartition)
-      .then((reader) => readBatchRange(reader, { fromOffset, untilOffset: logEndOffset - 1 }, task))
+      .then((reader) => readBatchTail(reader, { fromOffset, untilOffset: logEndOffset - 1 }, task))
       // DeleteRecords can move the log start offset into the middle of a batch.
       .then((views) => views.map((batch) => clipBatch(batch, logStartOffset)));
     cache.set(partition, { key, batches });

@@ -18,11 +18,13 @@ export function drawOffsets(context: LaneContext): MarkGroup[] {
   const labelInterval = Math.max(1, Math.ceil(widest / cellWidth));
   return columns.columns
     .filter((_, index) => index % labelInterval === 0)
-    .map(({ first }) => {
+    .map(({ first, last, isFold }) => {
       const style = { size: LABEL_FONT_SIZE, fill: 'text-3' };
-      const width = measureText(String(first), style);
+      const labels = last > first && !isFold ? [`${first}..${last}`, `${first}..`] : [];
+      const label = labels.find((each) => measureText(each, style) < cellWidth) ?? String(first);
+      const width = measureText(label, style);
       const x = Math.max(0, columns.getCentreX(first) - width / 2);
-      return { key: `o${first}`, x, width, marks: [drawText(String(first), [x, geometry.offsetY], style)] };
+      return { key: `o${first}`, x, width, marks: [drawText(label, [x, geometry.offsetY], style)] };
     });
 }
 

@@ -29,17 +29,21 @@ export class RecordedLog {
   readonly #isSameLeader: boolean;
 
   constructor(partition: Partition | undefined, { segments }: PartitionState, at: Seq) {
-    const [round, latest] = [partition?.findCompaction(at), partition?.findCompaction(PRESENT)];
-    const [end = 0, latestEnd = 0] = [round, latest].map(
-      (each) => each?.effect?.segments.at(-1)?.nextOffset ?? each?.endOffset,
+    const leader = partition?.leader.at(at);
+    this.#isSameLeader = leader === undefined || leader === partition?.leader.latest;
+    const round = partition?.findCompaction(at);
+    // Another leader may have fetched its log from any replica, after that had compacted it.
+    const latest = this.#isSameLeader
+      ? [partition?.findCompaction(PRESENT)]
+      : (partition?.compactions.values(PRESENT) ?? []);
+    const [end = 0, ...latestEnds] = [round, ...latest].map(
+      (each) => each?.effect?.segments.at(-1)?.nextOffset ?? each?.endOffset ?? 0,
     );
-    this.rewrittenEnd = round === latest ? 0 : Math.max(end, latestEnd);
+    this.rewrittenEnd = this.#isSameLeader && round === latest[0] ? 0 : Math.max(end, ...latestEnds);
     this.#partition = partition;
     this.#segments = segments;
     this.#compactedEnd = end;
     this.#listedFrom = round?.effect?.fromOffset ?? end;
-    const leader = partition?.leader.at(at);
-    this.#isSameLeader = leader === undefined || leader === partition?.leader.latest;
     const copies = partition?.read(at) ?? [];
     const firstIntact = findFirstIndex(copies, ({ append }) => append.baseOffset >= end);
     const compacted = new Map(copies.slice(0, firstIntact).map((copy) => [copy.append.baseOffset, copy]));

@@ -191,3 +191,32 @@ test.each(['pause', 'crash'] as const)(
     await recorder.expectSamePast();
   },
 );
+
+test('reports no loss if the new leader fetched a log that was already compacted', async () => {
+  const recorder = await Recorder.start(3);
+  const { calls, sim } = recorder.driver;
+  const findPartition = () => requireNonNull(sim.lab.cluster.metadata.partition(ORDERS), 'the partition');
+  const [leader = 0, follower = 0] = findPartition().replicas;
+  await recorder.step(calls['broker.crash']({ nodeId: follower }));
+  await recorder.write('a a A');
+  await recorder.endAndRoll('commit');
+  expect(await recorder.clean()).toBe('A');
+  await recorder.step(calls['broker.start']({ nodeId: follower }));
+  await sim.waitFor(() => expect(findPartition().isr).toHaveLength(3));
+  await recorder.step(calls['broker.crash']({ nodeId: leader }));
+  expect(findPartition().leader).toBe(follower);
+  const { clientId } = requireNonNull(sim.lab.processes.all()[0], 'the producer');
+  expect(await calls['diagrams.outcome']({ clientId })).toMatchObject({ name: 'committed' });
+  const scope = { clientIds: [], topics: ['orders'], partition: 0 };
+  const { brokers = [] } = (await calls['diagrams.replicas'](scope)) ?? {};
+  expect(brokers.map(({ cells }) => cells[0]?.offset)).toEqual([2, 2, 2]);
+  expect((await calls['diagrams.sequence'](scope)).logs[0]?.cells[0]?.offset).toBe(2);
+  await recorder.expectSamePast();
+});
+
+test('shows the records before a gap that is longer than the lane', async () => {
+  const recorder = await Recorder.start(1);
+  await recorder.write(`a ${'b'.repeat(40)} ${'b'.repeat(40)}`);
+  await recorder.endAndRoll('commit');
+  expect(await recorder.clean()).toBe('ab');
+});
