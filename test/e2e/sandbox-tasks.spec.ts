@@ -172,6 +172,8 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
       } else {
         await ui.click('Add producer', 'Send', 'Roll segment');
         await expect(ui.status).toContainText('rolled a new segment at offset 1');
+        await ui.click('Roll segment');
+        await expect(ui.page.getByText(/active segment.* is empty/)).toBeVisible();
         await ui.click('Send');
         await expect(ui.cells()).toHaveCount(2);
         await ui.click('Abort');

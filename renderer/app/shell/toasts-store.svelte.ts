@@ -15,8 +15,8 @@ export class ToastsStore {
 
   /** Shows a failed command's message and hint. */
   addFailure(failure: LabFailure): void {
-    // Schema validation errors have no hint and are meant for API developers, so show a generic message.
-    if (failure.code === 'BAD_INPUT' && failure.hint === null)
+    // Schema validation errors are not translated and are meant for API developers, so show a generic message.
+    if (failure.code === 'BAD_INPUT' && failure.localizable.message.key === 'verbatim')
       this.add({ glyph: 'fails', title: '', titleKey: 'toast.badInput' });
     else this.add({ glyph: 'fails', title: '', failure });
   }

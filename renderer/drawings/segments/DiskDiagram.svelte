@@ -22,6 +22,10 @@
   const markedOffset = $derived(file?.batchOffset ?? (fetch?.offset || undefined));
   let focusOffset = $derived(markedOffset ?? (cleanup?.before ?? log).spans[0]?.lastOffset ?? 0);
 
+  function select(offset: number): void {
+    onSelect({ kind: 'batch', topic, partition, baseOffset: offset, offset });
+  }
+
   /** Returns the records from the fetch offset that the consumer did or did not return. */
   function listFetched(isReturned: boolean) {
     return log.batches
@@ -33,6 +37,7 @@
   }
 </script>
 
+<!-- A batch's details describe the log after a cleanup, so the earlier log has none. -->
 {#snippet map(shown: SegmentedLog)}
   <SegmentMap
     partition={partitionName(disk)}
@@ -40,7 +45,7 @@
     {focusOffset}
     selectedOffset={markedOffset}
     openFile={file?.name}
-    onSelect={(offset) => onSelect({ kind: 'batch', topic, partition, baseOffset: offset, offset })}
+    onSelect={shown === log ? select : undefined}
     onReveal={(offset) => (focusOffset = offset)}
   />
 {/snippet}

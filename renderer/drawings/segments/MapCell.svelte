@@ -9,7 +9,7 @@
     readonly isSelected: boolean;
     /** Whether it is another batch of the selected transaction. */
     readonly isLinked: boolean;
-    readonly onSelect: () => void;
+    readonly onSelect: (() => void) | undefined;
   }
 
   const { cell, isSelected, isLinked, onSelect }: Props = $props();
@@ -28,6 +28,7 @@
       title={cell.name}
       aria-label={cell.name}
       aria-current={isSelected}
+      aria-disabled={onSelect === undefined}
       onclick={onSelect}
     >
       {#if isMarker(cell)}
@@ -68,6 +69,9 @@
     border: 1px solid var(--tone, var(--line-strong));
     border-radius: var(--r-1);
     background: var(--tint);
+  }
+  [aria-disabled="true"] {
+    cursor: default;
   }
   b {
     display: flex;

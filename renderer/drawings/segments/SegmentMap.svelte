@@ -25,7 +25,8 @@
     /** The name of the open file. */
     readonly openFile: string | undefined;
     readonly corruptions?: readonly CorruptionView[];
-    readonly onSelect: (baseOffset: number) => void;
+    /** Without it, batches cannot be selected. */
+    readonly onSelect: ((baseOffset: number) => void) | undefined;
     /** Called with an offset that is not drawn, to move the map there. */
     readonly onReveal: (offset: number) => void;
     readonly onCorruption?: (corruption: CorruptionView) => void;
@@ -53,7 +54,7 @@
   );
 
   function select(cell: PlacedCell): void {
-    if (cell.kind === 'batch') onSelect(cell.firstOffset);
+    if (cell.kind === 'batch') onSelect?.(cell.firstOffset);
     else if (cell.kind === 'corruption') onCorruption?.(cell.corruption);
     else onReveal(cell.lastOffset < focusOffset ? cell.lastOffset : cell.firstOffset);
   }
@@ -105,7 +106,7 @@
             {cell}
             isSelected={cell.kind === 'batch' && cell.firstOffset === selectedOffset}
             isLinked={cell.kind === 'batch' && linkedOffsets?.has(cell.firstOffset) === true}
-            onSelect={() => select(cell)}
+            onSelect={onSelect || cell.kind !== 'batch' ? () => select(cell) : undefined}
           />
         {/each}
       </div>

@@ -27,7 +27,7 @@ export const segmentsEn = {
   'disk.column.bytes': 'bytes (hex)',
   'disk.column.position': 'position in batch',
   'disk.consumer': 'Consumer',
-  'disk.fetch': 'Fetch request: from offset {offset}',
+  'disk.fetch': 'Fetches from offset {offset} to the end',
   'disk.aborted': 'Response: PID {producerId} aborted from offset {firstOffset}',
   'disk.returns': 'returns',
   'disk.restarted': 'Broker, after a restart',

@@ -29,7 +29,7 @@ export const segmentsKo: Record<keyof typeof segmentsEn, string> = {
   'disk.column.bytes': '바이트(16진수)',
   'disk.column.position': '배치 내 위치',
   'disk.consumer': '컨슈머',
-  'disk.fetch': 'Fetch 요청: 오프셋 {offset}부터',
+  'disk.fetch': '오프셋 {offset}부터 끝까지 Fetch',
   'disk.aborted': '응답: PID {producerId}, 오프셋 {firstOffset}부터 중단됨',
   'disk.returns': '반환',
   'disk.restarted': '재시작한 브로커',

@@ -20,7 +20,7 @@ export const logsEn = {
     '{records, plural, one {# record} other {# records}}, {markers, plural, one {# marker} other {# markers}}{held, select, none {} other {; offsets {held} are blocked by the LSO}}',
   'logs.summaryOffsets':
     'log offsets {offsets}{held, select, none {} other {; offsets {held} are blocked by the LSO}}',
-  'logs.removed': 'unknown: removed from the log after this position',
+  'logs.removed': 'unknown: no longer in the log, and not recorded',
   'logs.noRecord':
     'no readable record at {count, plural, one {this offset} other {these offsets}}; press Enter for details',
   'logs.older': 'Load older',
@@ -279,7 +279,7 @@ export const logsEn = {
   'offsetSummary.cause.commit-marker': 'COMMIT marker',
   'offsetSummary.cause.abort-marker': 'ABORT marker',
   'offsetSummary.cause.other-control': 'control record',
-  'offsetSummary.cause.compacted': 'compacted: its key has a newer record',
+  'offsetSummary.cause.compacted': 'removed by compaction',
   'offsetSummary.cause.compacted-aborted': 'aborted, compacted away',
   'offsetSummary.cause.compacted-marker': 'marker, compacted away',
   'offsetSummary.cause.deleted': 'deleted by DeleteRecords or retention',

@@ -20,7 +20,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.summary':
     '레코드 {records, number}개, 마커 {markers, number}개{held, select, none {} other {, LSO에 막힌 오프셋 {held}}}',
   'logs.summaryOffsets': '오프셋 {offsets}{held, select, none {} other {, LSO에 막힌 오프셋 {held}}}',
-  'logs.removed': '알 수 없음: 이 시점 이후 로그에서 제거됨',
+  'logs.removed': '알 수 없음: 지금은 로그에 없고 기록도 남아 있지 않음',
   'logs.noRecord': '{count, plural, other {읽을 수 있는 레코드가 없는 오프셋}}. Enter로 원인 보기',
   'logs.older': '이전 레코드 보기',
   'logs.hexView': '헥스 뷰',
@@ -276,7 +276,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'offsetSummary.cause.commit-marker': 'COMMIT 마커',
   'offsetSummary.cause.abort-marker': 'ABORT 마커',
   'offsetSummary.cause.other-control': '컨트롤 레코드',
-  'offsetSummary.cause.compacted': '같은 키의 새 레코드가 있어 컴팩션됨',
+  'offsetSummary.cause.compacted': '컴팩션으로 제거됨',
   'offsetSummary.cause.compacted-aborted': '중단된 뒤 컴팩션으로 제거됨',
   'offsetSummary.cause.compacted-marker': '컴팩션으로 제거된 마커',
   'offsetSummary.cause.deleted': 'DeleteRecords나 보존 정책으로 삭제됨',

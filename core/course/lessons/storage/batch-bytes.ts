@@ -18,7 +18,7 @@ const en = {
     'To detect retries and zombies, the broker keeps each producer’s PID, epoch and latest sequence numbers in memory. A transactional producer has written o-1. Look at what reaches the disk.',
   steps: {
     batch: [
-      'Every batch names its producer',
+      'An idempotent producer’s batch carries its PID',
       'A batch starts with a header of 61 bytes. That of o-2 has PID {pid}, epoch 0 and sequence number 1. In attributes, the bit 0x10 means transactional. No field records whether it was committed.',
     ],
     marker: [
@@ -40,7 +40,7 @@ const en = {
   },
   experiment: [
     'Does the broker need its snapshots?',
-    'A clean shutdown writes one more snapshot. Try that, or delete them all while the broker is down.',
+    'A clean shutdown writes one more snapshot. Try that, or delete them all while the broker is down: it then writes them again.',
   ],
   control: 'The broker',
   options: { crash: 'Crashes', clean: 'Shuts down', deleted: 'Crashes and loses its snapshots' },
@@ -59,7 +59,7 @@ const ko: typeof en = {
     '브로커는 재전송과 좀비를 가려내려고 프로듀서마다 PID, 에포크, 최근 시퀀스 번호를 메모리에 보관합니다. 트랜잭션 프로듀서가 o-1을 썼습니다. 디스크에는 무엇이 남는지 살펴봅니다.',
   steps: {
     batch: [
-      '모든 배치에 프로듀서 정보가 들어 있습니다',
+      '멱등성 프로듀서의 배치에는 PID가 들어 있습니다',
       '배치는 61바이트 헤더로 시작합니다. o-2의 헤더에는 PID {pid}, 에포크 0, 시퀀스 번호 1이 있습니다. attributes의 0x10 비트는 트랜잭션 배치라는 뜻입니다. 커밋 여부를 나타내는 필드는 없습니다.',
     ],
     marker: [
@@ -81,7 +81,7 @@ const ko: typeof en = {
   },
   experiment: [
     '스냅샷이 꼭 있어야 할까요?',
-    '정상 종료하면 스냅샷을 하나 더 씁니다. 정상 종료해 보거나, 브로커가 꺼진 동안 스냅샷을 모두 지워 보세요.',
+    '정상 종료하면 스냅샷을 하나 더 씁니다. 정상 종료해 보거나, 브로커가 꺼진 동안 스냅샷을 모두 지워 보세요. 시작할 때 다시 만들어집니다.',
   ],
   control: '브로커',
   options: { crash: '강제 종료', clean: '정상 종료', deleted: '강제 종료 후 스냅샷 삭제' },

@@ -28,7 +28,7 @@ const en = {
     ],
     later: [
       'Later passes remove the tombstone and the unused markers',
-      'After two more rolls and passes, bob is gone. A tombstone stays for delete.retention.ms, which is 0 here. So does a marker, from the first pass that finds it without records. The marker at 7 is next.',
+      'After two more rolls, writes and passes, bob is gone. A tombstone stays for delete.retention.ms, which is 0 here. So does a marker, from the first pass that finds it without records. The marker at 7 is next.',
     ],
   },
   prediction: {
@@ -68,7 +68,7 @@ const ko: typeof en = {
     ],
     later: [
       '툼스톤과 쓸모없어진 마커는 이후의 컴팩션에서 지워집니다',
-      '롤링과 컴팩션을 두 번 더 하자 bob이 사라졌습니다. 툼스톤은 delete.retention.ms(여기서는 0) 동안 남습니다. 마커도 레코드가 없음을 클리너가 확인한 때부터 그만큼 남습니다. 다음 차례는 7번 마커입니다.',
+      '롤링, 쓰기, 컴팩션을 두 번 더 하자 bob이 사라졌습니다. 툼스톤은 delete.retention.ms(여기서는 0) 동안 남습니다. 마커도 레코드가 없음을 클리너가 확인한 때부터 그만큼 남습니다. 다음 차례는 7번 마커입니다.',
     ],
   },
   prediction: {

@@ -2,6 +2,7 @@
 
 import type { Snippet } from 'svelte';
 import { formatId } from '#core/lab-api/format-message.ts';
+import { isTombstone } from '../../../drawings/record-facts.ts';
 import { formatRecordPart } from '../../../i18n/format-record.ts';
 import { formatOffsets } from '../../../i18n/format-units.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
@@ -73,7 +74,8 @@ export function listRecordColumns(
   const formatPart = (row: DataRow, part: 'key' | 'value'): string => {
     const record = getRowRecord(row);
     const content = record && formatRecordPart(record, part, text);
-    return truncate(content ?? '', (isInternal ? DECODED_CHARS_MAX : CHARS_MAX)[part]);
+    const absent = record && isTombstone(record) ? text.t('stored.value.tombstone') : '';
+    return truncate(content ?? absent, (isInternal ? DECODED_CHARS_MAX : CHARS_MAX)[part]);
   };
   const formatValue = (row: DataRow): string =>
     row.batch.marker === null

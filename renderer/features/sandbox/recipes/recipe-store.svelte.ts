@@ -100,7 +100,7 @@ export class RecipeStore {
     const { labStore, session, selection } = this.#labWindow;
     const defaults = this.#sandbox.suggestSettings(recipe.isTransactional ? 'transactional' : 'idempotent');
     // A recipe gets its own topic, where earlier records cannot be mistaken for its result.
-    const topic = this.#sandbox.topic ? labStore.suggestName(recipe.id) : defaults.topic;
+    const topic = this.#sandbox.topic ? labStore.suggestName(recipe.topic ?? recipe.id) : defaults.topic;
     const settings = {
       ...defaults,
       topic,

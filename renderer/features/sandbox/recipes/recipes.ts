@@ -77,6 +77,8 @@ export interface Recipe extends Partial<Pick<ProducerSettings, 'config' | 'templ
   readonly isTransactional?: boolean;
   /** Whether a processor reads the producer's topic. The processor is then the recipe's process. */
   readonly hasProcessor?: boolean;
+  /** The name of its topic in a sandbox that already has one. Defaults to `id`. */
+  readonly topic?: string;
   /** Defaults to 1. */
   readonly partitionCount?: number;
   readonly topicConfigs?: LogConfigs;
@@ -134,12 +136,17 @@ export const RECIPES: readonly Recipe[] = [
     needs: 'faults',
     findStep: findFailoverStep,
   },
-  { id: 'segments', isTransactional: true, needs: 'control', findStep: findSegmentsStep },
+  { id: 'segments', topic: 'transfers', isTransactional: true, needs: 'control', findStep: findSegmentsStep },
   {
     id: 'compaction',
+    topic: 'profiles',
     template: { key: 'alice', value: 'v{n}', headers: [] },
-    // With the default ratio, a second clean-up would often be skipped.
-    topicConfigs: { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0' },
+    // With the defaults, a second clean-up would often be skipped, and the tombstone would stay for a day.
+    topicConfigs: {
+      'cleanup.policy': 'compact',
+      'min.cleanable.dirty.ratio': '0',
+      'delete.retention.ms': '0',
+    },
     needs: 'control',
     expandsCard: true,
     findStep: findCompactionStep,

@@ -91,6 +91,7 @@
         {#if status.note}
           <b>{text.t(`status.${status.note.name}`, status.note.params)}</b>
         {/if}
+        {status.name === 'rejected' && status.meaning ? text.format(status.meaning) : ''}
         <TermText text={detail} />
         {abortIndex}
         {awaitsSession ? text.t('sandbox.awaitsSession') : ''}
