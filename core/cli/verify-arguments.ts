@@ -51,8 +51,10 @@ export function parseSearchOptions(args: VerifyArguments): Omit<VerifyOptions, '
   const commands = { send, read, reset, check };
   for (const [option, command] of Object.entries(commands))
     if (command?.trim() === '') throw new UsageError(`--${option}: expected a command`);
-  if (send !== undefined && !send.includes('{id}'))
-    throw new UsageError('--send: the command must contain {id}, which identifies each input in the output');
+  if (send !== undefined && !/\{(id|uuid)\}/.test(send))
+    throw new UsageError(
+      '--send: the command must contain {id} or {uuid}, which identifies each input in the output',
+    );
   const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || totalmem());
   const jobs = Math.min(Math.ceil(memoryBytes / DEFAULT_JOBS.bytesEach), DEFAULT_JOBS.max);
   return {

@@ -46,14 +46,14 @@ function addApplicationOptions(verify: Command): void {
     .addOption(
       new Option(
         '--send <command>',
-        'instead of a topic: submits one {id}, and exits with 0 if it was accepted',
+        'instead of a topic: submits one {id} or {uuid}, and exits with 0 if it was accepted',
       )
         .argParser(rejectRepetition)
         .conflicts(['input', 'key', 'value', 'records']),
     )
     .option(
       '--key <template>',
-      'key of each input record; {id} is a unique word, {n} a unique number',
+      'key of each input record; {id} is a unique word, {uuid} the same ID as a UUID, {n} a unique number',
       '{id}',
     )
     .option('--value <template>', 'value of each input record', '{id}')
@@ -66,7 +66,11 @@ function addApplicationOptions(verify: Command): void {
     )
     .optionsGroup('Output:')
     .option('--output <topic[:partitions]>', 'a topic that it writes; can be repeated', collect)
-    .option('--read <command>', 'prints one line with the {id} for each stored row', rejectRepetition)
+    .option(
+      '--read <command>',
+      'prints one line with the {id} or {uuid} for each stored row',
+      rejectRepetition,
+    )
     .option('--reset <command>', 'runs before each trial, to empty a database', rejectRepetition)
     .option(
       '--dead-letter <topic[:partitions]>',

@@ -162,9 +162,9 @@ export const verifyMessage = defineMessages({
   'verify.error.severalIds':
     '--read printed several input IDs on one line. Print one line for each stored row.',
   'verify.error.noIdInRows':
-    '--read printed no input ID, only lines such as "{line}". Select the column that stores {id}.',
+    '--read printed no input ID, only lines such as "{line}". Select the column that stores {id} or {uuid}.',
   'verify.error.noIdInOutput':
-    'The output contains no input ID. Put {id} into the part of the --send request that the application publishes.',
+    'The output contains no input ID. Put {id} or {uuid} into the part of the --send request that the application publishes.',
   'verify.error.noRows':
     'The application received its input (records: {count}), but --read printed nothing within {seconds} s. Check that both use the same database, and the format of the input.',
   'verify.error.noOutput':
@@ -184,7 +184,7 @@ export const verifyMessage = defineMessages({
   'verify.error.disagree':
     "The runs without faults wrote different output (records: {counts}), or output that cannot be matched to the input. Copy the input's ID to the output and keep any state in {tmp}, or judge it with --check.",
   'verify.error.unproven':
-    'The output has no input IDs, and no comparison noticed an input that a control run wrote twice. Put {id} into a field that the application copies to its output, or judge it with --check.',
+    'The output has no input IDs, and no comparison noticed an input that a control run wrote twice. Put {id} or {uuid} into a field that the application copies to its output, or judge it with --check.',
   'verify.error.withoutFault':
     'The application behaved differently from its clean runs, although no fault had been injected. Check it for state that outlives a run.',
   'verify.error.flood':
@@ -369,9 +369,9 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.error.severalIds':
     '--read가 한 줄에 여러 입력 ID를 출력했습니다. 저장된 행마다 한 줄씩 출력하세요.',
   'verify.error.noIdInRows':
-    '--read의 출력에 입력 ID가 없습니다(예: "{line}"). {id} 값이 저장된 열을 조회하세요.',
+    '--read의 출력에 입력 ID가 없습니다(예: "{line}"). {id} 또는 {uuid} 값이 저장된 열을 조회하세요.',
   'verify.error.noIdInOutput':
-    '출력에 입력 ID가 없습니다. --send 요청 중 애플리케이션이 발행하는 부분에 {id} 자리표시자를 넣으세요.',
+    '출력에 입력 ID가 없습니다. --send 요청 중 애플리케이션이 발행하는 부분에 {id} 또는 {uuid} 자리표시자를 넣으세요.',
   'verify.error.noRows':
     '애플리케이션이 입력 {count}개를 받았지만 {seconds}초 동안 --read가 아무것도 출력하지 않았습니다. 같은 데이터베이스를 쓰는지, 입력 형식이 맞는지 확인하세요.',
   'verify.error.noOutput':
@@ -391,7 +391,7 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.error.disagree':
     '장애 없는 실행들의 출력이 서로 다르거나(레코드 수: {counts}) 입력과 대응시킬 수 없습니다. 입력의 ID를 출력에 넣고 상태를 {tmp} 안에 두거나, --check로 직접 판정하세요.',
   'verify.error.unproven':
-    '출력에 입력 ID가 없고, 대조 실행에서 두 번 넣은 입력을 어떤 비교로도 찾아내지 못했습니다. 애플리케이션이 출력으로 복사하는 필드에 {id} 자리표시자를 넣거나 --check로 직접 판정하세요.',
+    '출력에 입력 ID가 없고, 대조 실행에서 두 번 넣은 입력을 어떤 비교로도 찾아내지 못했습니다. 애플리케이션이 출력으로 복사하는 필드에 {id} 또는 {uuid} 자리표시자를 넣거나 --check로 직접 판정하세요.',
   'verify.error.withoutFault':
     '장애를 주입하지 않았는데도 애플리케이션이 장애 없는 실행과 다르게 동작했습니다. 실행이 끝난 뒤에도 남는 상태가 있는지 확인하세요.',
   'verify.error.flood':

@@ -65,7 +65,7 @@ async function proveExpectation(
   if (exact !== undefined) return exact;
   const hasIds = runs.some((each) => listHandledIds(each).size > 0);
   if (send !== undefined && !hasIds)
-    throw new MessageError(verifyMessage('verify.error.noIdInOutput', { id: '{id}' }));
+    throw new MessageError(verifyMessage('verify.error.noIdInOutput', { id: '{id}', uuid: '{uuid}' }));
   // A command's input and rows differ between runs, so only IDs can match them.
   const guesses = send === undefined && read === undefined ? guessExpectations(runs) : [];
   const counts = runs.map(({ output }) => output.length).join(', ');
@@ -73,6 +73,7 @@ async function proveExpectation(
     throw new MessageError(verifyMessage('verify.error.disagree', { counts, tmp: '{tmp}' }));
   const control = await run('control', { isBatched: false, first: runs[0] });
   const proven = guesses.find((guess) => noticesRepetition(guess, control));
-  if (proven === undefined) throw new MessageError(verifyMessage('verify.error.unproven', { id: '{id}' }));
+  if (proven === undefined)
+    throw new MessageError(verifyMessage('verify.error.unproven', { id: '{id}', uuid: '{uuid}' }));
   return proven;
 }

@@ -5,13 +5,15 @@ import { groupBy } from '#core/base/group-by.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { integerBetween } from '#core/lab-api/common-schemas.ts';
 import { GUARANTEES } from '#core/lab-api/views/verify-views.ts';
+import type { UserCommands } from './trial/user-commands.ts';
+import { fillPlaceholders } from './verify-host.ts';
 
 /** These limits keep a whole trial within the recorded history. `records` counts all input topics together. */
 export const WORKLOAD_LIMITS = { records: 500, partitions: 32, topics: 8 } as const;
 /** A partition needs a record before the faults, one during them and one after them. */
 export const RECORDS_MIN = 3;
-/** An ID is short enough to be shown in full in a diagram's record. */
-const ID_PATTERN = /rec\d{3,4}x/gi;
+/** Matches the IDs of inputs 1 to 9999, as words or as UUIDs. A database may print a UUID without its hyphens. */
+const ID_PATTERN = /rec\d{3,4}x|0000(\d{4})-?fe9c-?4e05-?8000-?00000000\1/gi;
 
 /** The schema of a topic's name and partition count. */
 export const TOPIC = v.object({
@@ -21,7 +23,7 @@ export const TOPIC = v.object({
 const TOPICS = v.pipe(v.array(TOPIC), v.maxLength(WORKLOAD_LIMITS.topics));
 const DATA = v.nullable(v.union([v.string(), v.strictObject({ base64: v.pipe(v.string(), v.base64()) })]));
 
-/** The schema of a record template. Text may contain `{id}` and `{n}`. With a `topic`, it is used only for that input topic. */
+/** The schema of a record template. Text may contain `{id}`, `{uuid}` and `{n}`. With a `topic`, it is used only for that input topic. */
 export const RECORD_TEMPLATE = v.strictObject({
   topic: v.optional(v.string()),
   key: v.optional(DATA, null),
@@ -64,9 +66,24 @@ export function getLastStep({ inputs }: Pick<Workload, 'inputs'>): number {
   return 2 + Math.max(inputs.length, 1);
 }
 
-/** Returns the ID of the nth input, from 1. */
+/** Returns the ID of the nth input, from 1. It is short enough to be shown in full in a diagram's record. */
 export function formatInputId(n: number): string {
   return `rec${String(n).padStart(3, '0')}x`;
+}
+
+/** Returns an input ID in the form of a version 4 UUID. Its number is at both ends, because logs and diagrams abbreviate UUIDs. */
+export function toInputUuid(id: string): string {
+  const digits = id.replaceAll(/\D/g, '');
+  return `${digits.padStart(8, '0')}-fe9c-4e05-8000-${digits.padStart(12, '0')}`;
+}
+
+/** Returns an input ID for a message. If the input contains `{uuid}`, the UUID follows, so that the user can search for it. */
+export function describeInputId(
+  id: string,
+  { workload, commands }: { readonly workload: Workload; readonly commands: UserCommands },
+): string {
+  const hasUuid = (commands.send ?? JSON.stringify(workload.templates)).includes('{uuid}');
+  return hasUuid ? `${id} (${toInputUuid(id)})` : id;
 }
 
 /** Returns the templates that apply to an input topic. */
@@ -102,7 +119,7 @@ function createTopicInput(
     const id = formatInputId(n);
     const fill = (data: typeof template.value) =>
       typeof data === 'string'
-        ? Buffer.from(data.replaceAll('{id}', id).replaceAll('{n}', String(n)))
+        ? Buffer.from(fillPlaceholders(data, { id, uuid: toInputUuid(id), n: String(n) }))
         : data && Buffer.from(data.base64, 'base64');
     const key = fill(template.key);
     const route = key?.toString('latin1') ?? id;
@@ -122,7 +139,7 @@ function createTopicInput(
   return records;
 }
 
-/** Returns the distinct input IDs in a record's key and value, in any letter case. */
+/** Returns the distinct input IDs in a record's key and value, in any letter case. A UUID is returned as its word. */
 export function findInputIds({
   key,
   value,
@@ -130,5 +147,8 @@ export function findInputIds({
   readonly key: string | null;
   readonly value: string;
 }): string[] {
-  return [...new Set(`${key} ${value}`.match(ID_PATTERN)?.map((id) => id.toLowerCase()))];
+  const ids = Array.from(`${key} ${value}`.matchAll(ID_PATTERN), ([match, uuidNumber]) =>
+    uuidNumber === undefined ? match.toLowerCase() : formatInputId(Number(uuidNumber)),
+  );
+  return [...new Set(ids)];
 }

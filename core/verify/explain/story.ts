@@ -9,6 +9,7 @@ import { violationMessage } from '#core/lab-api/violation-messages.ts';
 import { isRow } from '../observation.ts';
 import { POINT_APIS } from '../plan.ts';
 import type { InjectedFault } from '../trial/schedule-runner.ts';
+import { describeInputId } from '../workload.ts';
 import { findError, type RecordTrail } from './record-trail.ts';
 
 /** The errors that only make a client wait for a coordinator, as it does without faults. */
@@ -137,13 +138,14 @@ function* listOutputLines({ finding, sends, writes, observations }: RecordTrail)
 }
 
 function describeResult({ trial, finding }: RecordTrail): Message {
-  const { anomaly, id, ids, outputs, isMissing, quietMs, rejection } = finding;
+  const { anomaly, ids, outputs, isMissing, quietMs, rejection } = finding;
   const seconds = Math.round(quietMs / 1000);
   if (rejection !== undefined) return violationMessage('verify.story.rejected', { line: rejection, seconds });
   if (anomaly === 'stuck')
     return violationMessage('verify.story.stuck', { instance: trial.current.clientId, seconds });
-  if (id === null)
+  if (finding.id === null)
     return violationMessage(isMissing ? 'verify.story.less' : 'verify.story.more', { seconds });
+  const id = describeInputId(finding.id, trial.context);
   if (anomaly === 'reordered' || anomaly === 'aborted-read')
     return violationMessage(`verify.story.${anomaly}`, { id });
   const places = trial.context.workload.outputs.map(({ name: topic }) => {

@@ -128,6 +128,7 @@ function findMissingOutput(trial: Trial, first: CleanRun | undefined): Message |
     return verifyMessage('verify.error.noIdInRows', {
       line: rows.output[0]?.value.slice(0, 100) ?? '',
       id: '{id}',
+      uuid: '{uuid}',
     });
   const empty = workload.outputs.find(({ name }) => !topics.output.some(({ topic }) => topic === name))?.name;
   if (empty === undefined && rows?.output.length !== 0) return undefined;

@@ -3,7 +3,7 @@ import type { Mutable } from '#core/base/mutable.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { SubmittedInput } from '../observation.ts';
-import { formatInputId, getLastStep, type Workload } from '../workload.ts';
+import { formatInputId, getLastStep, toInputUuid, type Workload } from '../workload.ts';
 import type { TrialInput } from './ends.ts';
 import type { Instance } from './instance.ts';
 import type { CommandRunner } from './user-commands.ts';
@@ -108,7 +108,7 @@ export class CommandInput implements TrialInput {
     const input: Mutable<SubmittedInput> = { id, step: this.#step, outcome: 'indeterminate' };
     this.submitted.push(input);
     bus.publish('command.observed', { kind: 'sent', id, clientId });
-    const { failure } = await this.#runner.run('send', { ...placeholders, id });
+    const { failure } = await this.#runner.run('send', { ...placeholders, id, uuid: toInputUuid(id) });
     bus.publish('command.observed', { kind: failure ? 'failed' : 'accepted', id, clientId });
     if (failure !== undefined) {
       this.#failure = failure;

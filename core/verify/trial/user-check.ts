@@ -2,6 +2,7 @@ import { MessageError } from '#core/base/message.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { RecordLocation } from '#core/lab-api/views/verify-views.ts';
+import { toInputUuid } from '../workload.ts';
 import type { Trial } from './trial.ts';
 
 /**
@@ -13,10 +14,11 @@ export async function runUserCheck(trial: Trial): Promise<string | null> {
   const { context, directory, commands, current } = trial;
   if (context.commands.check === undefined) return null;
   const { inputs, output, deadLetters } = trial.observation;
+  const sendsWords = context.commands.send?.includes('{id}');
   const files = {
     [`${directory}/input.jsonl`]: inputs
       .filter(({ outcome }) => outcome === 'accepted')
-      .map(({ id, record }) => formatLine(record ?? { key: null, value: id })),
+      .map(({ id, record }) => formatLine(record ?? { key: null, value: sendsWords ? id : toInputUuid(id) })),
     [`${directory}/output.jsonl`]: [...output, ...deadLetters].map(formatLine),
   };
   for (const [path, lines] of Object.entries(files)) context.host.platform.disk.replace(path, lines.join(''));

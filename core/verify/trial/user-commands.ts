@@ -48,7 +48,7 @@ export class CommandRunner {
    */
   async run(
     option: CommandOption,
-    values: Placeholders & { readonly id?: string },
+    values: Placeholders & { readonly id?: string; readonly uuid?: string },
     args: readonly string[] = [],
   ): Promise<CommandResult> {
     const lines = { stdout: [] as string[], stderr: [] as string[] };

@@ -31,7 +31,14 @@
     options: '--settle 10 --brokers 3',
   };
   /** These are message parameters, because braces are part of the message syntax. */
-  const PLACEHOLDERS = { id: '{id}', n: '{n}', bootstrap: '{bootstrap}', port: '{port}', tmp: '{tmp}' };
+  const PLACEHOLDERS = {
+    id: '{id}',
+    uuid: '{uuid}',
+    n: '{n}',
+    bootstrap: '{bootstrap}',
+    port: '{port}',
+    tmp: '{tmp}',
+  };
 
   const verify = useVerify();
   const { t } = useText();

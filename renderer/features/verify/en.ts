@@ -70,12 +70,12 @@ export const verifyEn = {
   'verify.hint.outputs': 'Name and partition count. Separate several topics with commas.',
   'verify.hint.deadLetters': 'A record in these topics counts as handled.',
   'verify.hint.send':
-    'Submits one {id}, and exits with 0 if it was accepted. {port} is a free port; pass it to the application too.',
-  'verify.hint.read': 'Prints one line with the {id} for each stored row.',
+    'Submits one {id} or {uuid}, and exits with 0 if it was accepted. {port} is a free port; pass it to the application too.',
+  'verify.hint.read': 'Prints one line with the {id} or {uuid} for each stored row.',
   'verify.hint.reset':
     'Empties the database before each trial. Not needed if it is in {tmp}, the trial’s own folder.',
   'verify.hint.key': '{id} becomes a unique word.',
-  'verify.hint.value': '{id} becomes a unique word, and {n} a unique number.',
+  'verify.hint.value': '{id} becomes a unique word, {uuid} the same ID as a UUID, and {n} a unique number.',
   'verify.hint.options': 'Any options of fencepost verify.',
   'verify.commandLine': 'Equivalent command line',
   'verify.commandLine.about': 'Run it in the working folder.',

@@ -71,12 +71,13 @@ export const verifyKo: Record<keyof typeof verifyEn, string> = {
   'verify.hint.outputs': '이름과 파티션 수입니다. 여러 개면 쉼표로 구분합니다.',
   'verify.hint.deadLetters': '이 토픽에 들어간 레코드는 처리된 것으로 봅니다.',
   'verify.hint.send':
-    '{id} 하나를 보내고, 접수되면 상태 0으로 끝나야 합니다. {port} 자리에는 빈 포트가 들어가므로 실행 명령에도 적으세요.',
-  'verify.hint.read': '저장된 행마다 {id} 값이 든 줄을 하나씩 출력해야 합니다.',
+    '{id} 또는 {uuid} 하나를 보내고, 접수되면 상태 0으로 끝나야 합니다. {port} 자리에는 빈 포트가 들어가므로 실행 명령에도 적으세요.',
+  'verify.hint.read': '저장된 행마다 {id} 또는 {uuid} 값이 든 줄을 하나씩 출력해야 합니다.',
   'verify.hint.reset':
     '시도할 때마다 먼저 데이터베이스를 비웁니다. 시도별 폴더인 {tmp} 안에 저장한다면 필요 없습니다.',
   'verify.hint.key': '{id} 자리에는 고유한 단어가 들어갑니다.',
-  'verify.hint.value': '{id} 자리에는 고유한 단어가, {n} 자리에는 고유한 숫자가 들어갑니다.',
+  'verify.hint.value':
+    '{id} 자리에는 고유한 단어가, {uuid} 자리에는 같은 ID의 UUID가, {n} 자리에는 고유한 숫자가 들어갑니다.',
   'verify.hint.options': 'fencepost verify의 옵션을 그대로 적습니다.',
   'verify.commandLine': '같은 탐색을 실행하는 명령줄',
   'verify.commandLine.about': '작업 폴더에서 실행하세요.',

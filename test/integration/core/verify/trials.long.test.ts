@@ -129,6 +129,20 @@ describe.concurrent('a trial', () => {
     );
   });
 
+  test('follows a UUID from --send to the output, and names it in the story', async (context) => {
+    const shape = { ...SERVICE, commands: { send: SEND.replace('{id}', '{uuid}') } };
+    const { explanation, trial } = await runTrial(
+      context,
+      findService('outbox'),
+      shape,
+      'kill after Produce',
+    );
+    const duplicate = trial.observation.output.find(
+      ({ offset }) => offset === explanation?.outputs[0]?.offset,
+    );
+    expect(explanation?.story.at(-1)?.text.text).toContain(`x (${duplicate?.value}) has more output`);
+  });
+
   test('does not take late output within --settle for a loss', async (context) => {
     const command = await findConsumer(context, 'KafkaJS', 'outbox');
     const { status } = await runTrial(context, command, RELAY, 'kill before Produce', {
