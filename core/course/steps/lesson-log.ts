@@ -172,8 +172,9 @@ export class LessonLog {
   }
 }
 
-/** Returns a field's value, with the offset or the marker type for which it stands. */
+/** Returns a field's value, with the marker type for which it stands, or the sum that turns a relative offset into an offset. */
 function formatField({ value, description: { params } }: ByteField): string {
-  if ('offset' in params) return `${value} → offset ${params['offset']}`;
+  const { offset } = params;
+  if (offset !== undefined) return `${value} (${Number(offset) - Number(value)} + ${value} = ${offset})`;
   return 'name' in params ? `${value} → ${params['name']}` : value;
 }
