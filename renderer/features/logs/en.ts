@@ -279,7 +279,7 @@ export const logsEn = {
   'offsetSummary.cause.commit-marker': 'COMMIT marker',
   'offsetSummary.cause.abort-marker': 'ABORT marker',
   'offsetSummary.cause.other-control': 'control record',
-  'offsetSummary.cause.compacted': 'removed by compaction',
+  'offsetSummary.cause.compacted': 'compacted away',
   'offsetSummary.cause.compacted-aborted': 'aborted, compacted away',
   'offsetSummary.cause.compacted-marker': 'marker, compacted away',
   'offsetSummary.cause.deleted': 'deleted by DeleteRecords or retention',
