@@ -5,6 +5,7 @@ import { describeError } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { formatCommandLine } from '#core/host/command-line.ts';
+import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
 import { DEFAULT_SETTLE_SECONDS, type VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { assertSafeOutputPath, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
@@ -145,7 +146,7 @@ function createProgressPrinter(line: ProgressLine): (report: VerifyReport) => vo
 }
 
 function formatProgress({ trialDetails, violations, remainingMs }: VerifyReport): string {
-  const singles = trialDetails.filter(({ purpose }) => purpose === 'single');
+  const singles = listDecisiveTrials(trialDetails).filter(({ purpose }) => purpose === 'single');
   const pairs = trialDetails.filter(({ purpose, durationMs }) => purpose === 'pair' && durationMs !== null);
   if (pairs.length > 0)
     return `${pluralize(pairs.length, 'pair')} of faults; trying more until the budget ends`;
@@ -191,7 +192,7 @@ function printReport(
         `The last output of instance-${applicationOutput[0].instance}:`,
         ...applicationOutput.map(({ text }) => text),
       ].join('\n  '),
-    existsSync(page) && `Report: ${page}`,
+    existsSync(page) ? `Report: ${page}` : report.notes.find(({ key }) => key === 'verify.note.noPage')?.text,
     formatLastLine(report),
   ];
   for (const section of sections) if (section) printLine(`\n${section}`);

@@ -6,9 +6,9 @@ export const verifyMessage = defineMessages({
   'verify.summary.running': 'Searching for a fault that breaks the guarantee.',
   'verify.summary.passed': 'No violation in {trials} trials.',
   'verify.summary.confirmingLoss':
-    'A record is missing after this fault: {schedule}. Waiting up to {seconds} s for late output to confirm the loss.',
+    '{schedule}: a record is missing. Waiting up to {seconds} s for late output to confirm the loss.',
   'verify.summary.confirmingCheck':
-    'Your check rejects the output after this fault: {schedule}. Waiting up to {seconds} s for late output.',
+    '{schedule}: your check rejects the output. Waiting up to {seconds} s for late output.',
   'verify.summary.stopped': 'The search was stopped before it finished.',
   'verify.summary.untried':
     'The budget ended before {count} of {total} single faults. A full search needs about {seconds} s: omit --budget, raise it, or divide the search with --shard.',
@@ -86,6 +86,9 @@ export const verifyMessage = defineMessages({
     'Not reached. The application sent this request in every run without faults, but not in this trial.',
   'verify.note.notApplicable':
     'Not applicable. The application does not always send this request, or had no transaction, session or identifiable process at that point.',
+  'verify.note.noPage': 'The report page was not written. {reason}',
+  'verify.note.retried':
+    'Attempts that were repeated because the fault was not reached or the trial could not run: {count}.',
   'verify.note.trial': '{schedule}: {note}',
   'verify.note.snapshot': '{trial} See {snapshot}.',
   'verify.notTried.budget': '{count} of {total} single faults, because the search ended first.',
@@ -145,6 +148,8 @@ export const verifyMessage = defineMessages({
     'A second instance took no input within {seconds} s while the first was alive. Check its output; it may wait for a lock or a port.',
   'verify.error.noConnection':
     'The application did not connect within {seconds} s. Make it read KAFKA_BOOTSTRAP_SERVERS, or give its fixed port with --port.',
+  'verify.error.noFaultPoint':
+    'The application sent no records, offsets or transactions to the trial’s broker, so no fault can affect it. Check that all its clients use KAFKA_BOOTSTRAP_SERVERS.',
   'verify.error.noRead':
     'The application connected but did not read {topic}. Check the name of the input topic.',
   'verify.error.readsElsewhere':
@@ -185,8 +190,6 @@ export const verifyMessage = defineMessages({
     "The runs without faults wrote different output (records: {counts}), or output that cannot be matched to the input. Copy the input's ID to the output and keep any state in {tmp}, or judge it with --check.",
   'verify.error.unproven':
     'The output has no input IDs, and no comparison noticed an input that a control run wrote twice. Put {id} or {uuid} into a field that the application copies to its output, or judge it with --check.',
-  'verify.error.withoutFault':
-    'The application behaved differently from its clean runs, although no fault had been injected. Check it for state that outlives a run.',
   'verify.error.flood':
     'The application wrote more than {records} records or {mebibytes} MiB. Check it for a loop, or use fewer input records.',
   'verify.error.endless':
@@ -211,9 +214,9 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.summary.running': '전송 보장을 깨는 장애를 찾고 있습니다.',
   'verify.summary.passed': '{trials}번 시도하는 동안 위반을 찾지 못했습니다.',
   'verify.summary.confirmingLoss':
-    '다음 장애 후 레코드가 보이지 않습니다: {schedule}. 출력이 늦게 도착할 수 있으므로 최대 {seconds}초 기다려 유실인지 확인합니다.',
+    '{schedule}: 레코드가 보이지 않습니다. 출력이 늦게 도착할 수 있으므로 최대 {seconds}초 기다려 유실인지 확인합니다.',
   'verify.summary.confirmingCheck':
-    '다음 장애 후의 출력이 사용자 검사를 통과하지 못했습니다: {schedule}. 늦게 도착하는 출력을 최대 {seconds}초 기다립니다.',
+    '{schedule}: 출력이 사용자 검사를 통과하지 못했습니다. 늦게 도착하는 출력을 최대 {seconds}초 기다립니다.',
   'verify.summary.stopped': '탐색을 끝내기 전에 중지했습니다.',
   'verify.summary.untried':
     '시간이 부족해 단일 장애 {total}개 중 {count}개를 시도하지 못했습니다. 전체 탐색에는 약 {seconds}초가 필요합니다. --budget을 빼거나 늘리세요. --shard로 나누어 실행할 수도 있습니다.',
@@ -290,6 +293,8 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
     '도달하지 못했습니다. 장애 없는 실행에서는 매번 보낸 요청인데 이 시도에서는 보내지 않았습니다.',
   'verify.note.notApplicable':
     '해당 없음. 항상 보내는 요청이 아니거나, 그 시점에 트랜잭션, 세션 또는 식별할 수 있는 프로세스가 없었습니다.',
+  'verify.note.noPage': '보고서 페이지를 만들지 못했습니다. {reason}',
+  'verify.note.retried': '장애 지점에 도달하지 못했거나 실행하지 못해 반복한 시도: {count}번.',
   'verify.note.trial': '{schedule}: {note}',
   'verify.note.snapshot': '{trial} {snapshot} 파일을 참고하세요.',
   'verify.notTried.budget': '탐색이 먼저 끝나 남은 단일 장애 {count}개(전체 {total}개).',
@@ -352,6 +357,8 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
     '첫 인스턴스가 살아 있는 동안 두 번째 인스턴스가 {seconds}초 안에 입력을 받지 않았습니다. 출력을 살펴보세요. 잠금이나 포트를 기다리고 있을 수 있습니다.',
   'verify.error.noConnection':
     '애플리케이션이 {seconds}초 안에 연결하지 않았습니다. KAFKA_BOOTSTRAP_SERVERS를 읽게 하거나 고정 포트를 --port로 지정하세요.',
+  'verify.error.noFaultPoint':
+    '애플리케이션이 이 시도의 브로커에 레코드, 오프셋, 트랜잭션을 전혀 보내지 않아 장애를 주입할 수 없습니다. 모든 클라이언트가 KAFKA_BOOTSTRAP_SERVERS를 쓰는지 확인하세요.',
   'verify.error.noRead':
     '애플리케이션이 연결했지만 {topic} 토픽을 읽지 않았습니다. 입력 토픽 이름을 확인하세요.',
   'verify.error.readsElsewhere':
@@ -392,8 +399,6 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
     '장애 없는 실행들의 출력이 서로 다르거나(레코드 수: {counts}) 입력과 대응시킬 수 없습니다. 입력의 ID를 출력에 넣고 상태를 {tmp} 안에 두거나, --check로 직접 판정하세요.',
   'verify.error.unproven':
     '출력에 입력 ID가 없고, 대조 실행에서 두 번 넣은 입력을 어떤 비교로도 찾아내지 못했습니다. 애플리케이션이 출력으로 복사하는 필드에 {id} 또는 {uuid} 자리표시자를 넣거나 --check로 직접 판정하세요.',
-  'verify.error.withoutFault':
-    '장애를 주입하지 않았는데도 애플리케이션이 장애 없는 실행과 다르게 동작했습니다. 실행이 끝난 뒤에도 남는 상태가 있는지 확인하세요.',
   'verify.error.flood':
     '애플리케이션이 레코드 {records}개 또는 {mebibytes} MiB 넘게 기록했습니다. 무한 반복이 없는지 확인하거나 입력 레코드를 줄이세요.',
   'verify.error.endless':

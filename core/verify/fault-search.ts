@@ -2,6 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Mutable } from '#core/base/mutable.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { shrinkSchedule } from '#core/checks/schedules.ts';
+import { isRetriable } from '#core/lab-api/trial-attempts.ts';
 import type {
   Explanation,
   Schedule,
@@ -9,14 +10,15 @@ import type {
   TrialView,
   ViolationView,
 } from '#core/lab-api/views/verify-views.ts';
+import type { TrialVerdict } from './run-schedule.ts';
 import { Semaphore } from './semaphore.ts';
 
 const REPLAYS = 3;
+/** The most attempts at one schedule. */
+const ATTEMPTS_MAX = 3;
 
-/** The result of running one schedule. A failed trial has an explanation. */
-export type TrialResult = Pick<TrialView, 'status' | 'note' | 'snapshot'> & {
-  readonly explanation?: Explanation | undefined;
-};
+/** A trial's verdict and the name of its log snapshot. */
+export type TrialResult = TrialVerdict & Pick<TrialView, 'snapshot'>;
 
 /** The dependencies of a `FaultSearch`. */
 export interface FaultSearchOptions {
@@ -32,15 +34,19 @@ type Failure = Pick<TrialView, 'id' | 'schedule'> & { readonly explanation: Expl
 
 /** Runs schedules concurrently. The first failure of each kind is shrunk and replayed, and later ones are grouped with it. */
 export class FaultSearch {
-  trials: readonly Mutable<TrialView>[] = [];
+  readonly #trials: Mutable<TrialView>[] = [];
   readonly #violations = new Map<string, Mutable<ViolationView>>();
   readonly #options: FaultSearchOptions;
   /** Keeps the trials that wait for capacity in order. */
   readonly #admission = new Semaphore(1);
-  #lastId = 0;
 
   constructor(options: FaultSearchOptions) {
     this.#options = options;
+  }
+
+  /** Every attempt, in the order of its ID. None is ever removed. */
+  get trials(): readonly TrialView[] {
+    return this.#trials;
   }
 
   get violations(): readonly ViolationView[] {
@@ -53,26 +59,31 @@ export class FaultSearch {
   }
 
   /** Adds a pending trial. */
-  plan(purpose: TrialPurpose, schedule: Schedule): Mutable<TrialView> {
+  plan(purpose: TrialPurpose, schedule: Schedule, retryOf: number | null = null): Mutable<TrialView> {
     const trial: TrialView = {
-      id: ++this.#lastId,
+      id: this.#trials.length + 1,
       purpose,
       schedule,
+      retryOf,
       status: 'pending',
       anomaly: null,
       note: null,
       durationMs: null,
       snapshot: null,
     };
-    this.trials = [...this.trials, trial];
+    this.#trials.push(trial);
     return trial;
   }
 
-  /** Repeats a trial that had no result under a new ID. It keeps its status if the repetition is cancelled. */
-  planAgain(trial: TrialView): Mutable<TrialView> {
-    this.trials = this.trials.filter((each) => each !== trial);
-    const { purpose, schedule, status, note } = trial;
-    return Object.assign(this.plan(purpose, schedule), { status, note });
+  /** Adds another attempt for each trial of a purpose that a retry can clear, unless it has one or has had too many. */
+  planRetries(purpose: TrialPurpose): Mutable<TrialView>[] {
+    const trials = this.#trials.filter((trial) => trial.purpose === purpose);
+    return trials.filter(isRetriable).flatMap(({ id, schedule }) => {
+      const attempts = trials.filter((trial) => trial.schedule === schedule);
+      return attempts.at(-1)?.id === id && attempts.length < ATTEMPTS_MAX
+        ? this.plan(purpose, schedule, id)
+        : [];
+    });
   }
 
   /** Runs planned trials in order, at most `jobs` at a time. After an error, it waits for the running ones and then throws it. */
@@ -97,19 +108,18 @@ export class FaultSearch {
     const release = await this.#admission.acquire(trial.purpose === 'shrink' || trial.purpose === 'replay');
     await waitForCapacity(trial, () => this.trials.filter(({ status }) => status === 'running').length);
     const startedMs = clock.monotonicMs();
-    const previous = trial.status === 'pending' ? 'notTried' : trial.status;
     trial.status = 'running';
     release();
     onChange();
     try {
-      const { explanation, ...result } = await runTrial(trial);
+      const { explanation, isWithoutFault, ...result } = await runTrial(trial);
       Object.assign(trial, result, {
         anomaly: explanation?.anomaly ?? null,
         durationMs: Math.round(clock.monotonicMs() - startedMs),
       });
-      return explanation && { id: trial.id, schedule: trial.schedule, explanation };
+      return explanation && { id: trial.id, schedule: isWithoutFault ? [] : trial.schedule, explanation };
     } catch (error) {
-      trial.status = previous;
+      Object.assign(trial, { status: 'notTried', anomaly: null, note: null });
       if (error instanceof TaskCancelledError) return undefined;
       throw error;
     } finally {

@@ -4,6 +4,7 @@ import { groupBy } from '#core/base/group-by.ts';
 import { type Message, translateMessage } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
+import { isJudged } from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule, verifyMessage, verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
 import type { ReplayReport, ReportSection } from '#core/lab-api/views/replay-views.ts';
 import {
@@ -13,7 +14,6 @@ import {
   type ViolationView,
 } from '#core/lab-api/views/verify-views.ts';
 import { violationMessagesKo } from '#core/lab-api/violation-messages.ts';
-import { isJudged } from './report.ts';
 import { COMMAND_OPTIONS, type UserCommands } from './trial/user-commands.ts';
 
 const TEMPLATES = { en: {}, ko: { ...verifyMessagesKo, ...violationMessagesKo } };
@@ -201,12 +201,13 @@ export function formatJUnit(report: VerifyReport): string {
 }
 
 function toTestCase(
-  { id, purpose, schedule, status, anomaly, note, durationMs }: TrialView,
+  { id, purpose, schedule, retryOf, status, anomaly, note, durationMs }: TrialView,
   { violations }: VerifyReport,
 ) {
   const violation = violations.find(({ trialIds }) => trialIds.includes(id));
   const problem = status === 'failed' ? 'failure' : 'skipped';
-  const prefix = purpose === 'single' || purpose === 'pair' ? '' : `${purpose} (trial ${id}): `;
+  const role = retryOf === null ? purpose : 'retry';
+  const prefix = role === 'single' || role === 'pair' ? '' : `${role} (trial ${id}): `;
   return {
     name: prefix + describeSchedule(schedule).text,
     durationMs: durationMs ?? 0,

@@ -2,6 +2,7 @@
 import { groupBy } from '#core/base/group-by.ts';
 import type { Message } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { findBlockingTrial, isJudged, isUnjudged, listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type {
   ApplicationLine,
@@ -34,12 +35,12 @@ export interface SearchState
   readonly allowsRestart: boolean;
 }
 
-/** Returns the report for the current state of a search. */
+/** Returns the report for the current state of a search. Its result depends only on the attempts and on what they cover. */
 export function createReport(state: SearchState): VerifyReport {
   const { trialDetails, violations, seed, elapsedMs, baseline, isRunning } = state;
   const remainingMs = estimateRemainingMs(state);
   const { result, summary } = decide(state, remainingMs);
-  const blocker = baseline ? listRequired(trialDetails).find(isUnjudged) : trialDetails.findLast(isUnjudged);
+  const blocker = findBlockingTrial(trialDetails);
   return {
     result,
     summary: isRunning ? summary : addCaveats(summary, state),
@@ -56,21 +57,6 @@ export function createReport(state: SearchState): VerifyReport {
       .filter(({ purpose, status }) => purpose !== 'pair' || status !== 'notTried')
       .map((trial) => ({ ...trial })),
   };
-}
-
-/** Returns whether a trial has a verdict. */
-export function isJudged({ status }: TrialView): boolean {
-  return status === 'passed' || status === 'failed' || status === 'restarted';
-}
-
-/** Returns whether a trial ran without a verdict, although its fault applies. */
-export function isUnjudged({ status }: TrialView): boolean {
-  return status === 'inconclusive' || status === 'notReached';
-}
-
-/** Returns the trials that a pass needs. */
-function listRequired(trials: readonly TrialView[]): readonly TrialView[] {
-  return trials.filter(({ purpose }) => purpose === 'single' || purpose === 'replay');
 }
 
 function decide(state: SearchState, remainingMs: number | null): Pick<VerifyReport, 'result' | 'summary'> {
@@ -96,19 +82,19 @@ function decide(state: SearchState, remainingMs: number | null): Pick<VerifyRepo
 function findDoubt(state: SearchState, remainingMs: number | null): Message | undefined {
   const { obstacle, trialDetails, plan, elapsedMs, allowsRestart } = state;
   if (obstacle !== undefined) return obstacle;
-  const required = listRequired(trialDetails);
-  const total = required.length;
+  const decisive = listDecisiveTrials(trialDetails);
+  const total = decisive.length;
   if (
     plan === undefined &&
-    !required.some(({ status }) => status !== 'notReached' && status !== 'notApplicable')
+    decisive.every(({ status }) => status === 'notReached' || status === 'notApplicable')
   )
     return verifyMessage('verify.summary.notReplayed');
-  const untried = count(required, 'notTried');
+  const untried = count(decisive, 'notTried');
   if (untried > 0) {
     const seconds = Math.ceil((elapsedMs + (remainingMs ?? 0)) / 10_000) * 10;
     return verifyMessage('verify.summary.untried', { count: untried, total, seconds });
   }
-  const unjudged = required.filter(isUnjudged);
+  const unjudged = decisive.filter(isUnjudged);
   if (unjudged[0] !== undefined)
     return verifyMessage('verify.summary.unjudged', {
       count: unjudged.length,
@@ -158,15 +144,17 @@ function* listNotTried(
   { trialDetails, plan, shard, commands }: SearchState,
   baseline: Baseline,
 ): Iterable<Message> {
-  const required = listRequired(trialDetails);
-  yield* required.filter((trial) => isUnjudged(trial) || trial.status === 'notApplicable').map(describeTrial);
+  const decisive = listDecisiveTrials(trialDetails);
+  yield* decisive
+    .filter((trial) => isUnjudged(trial) || (trial.status === 'notApplicable' && trial.purpose !== 'pair'))
+    .map(describeTrial);
   const unread = describeUnread(baseline);
   if (unread !== undefined) yield unread;
   if (plan === undefined) {
     yield verifyMessage('verify.notTried.replay');
     return;
   }
-  const singles = required.filter(({ purpose }) => purpose === 'single');
+  const singles = decisive.filter(({ purpose }) => purpose === 'single');
   const untried = count(singles, 'notTried');
   if (untried > 0) yield verifyMessage('verify.notTried.budget', { count: untried, total: singles.length });
   for (const [reason, cells] of groupBy(plan.omitted, (cell) => cell.reason))
@@ -198,6 +186,8 @@ function* listNotes({ trialDetails, settleMs }: SearchState, baseline: Baseline)
     yield verifyMessage('verify.note.dropped', { count: dropped });
   yield verifyMessage('verify.note.settle', { seconds: settleMs / 1000 });
   yield verifyMessage('verify.note.timers');
+  const retries = trialDetails.filter(({ retryOf, durationMs }) => retryOf !== null && durationMs !== null);
+  if (retries.length > 0) yield verifyMessage('verify.note.retried', { count: retries.length });
   yield* trialDetails.filter(({ status }) => status === 'restarted').map(describeTrial);
 }
 

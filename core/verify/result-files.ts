@@ -1,7 +1,8 @@
 import { requireNonNull } from '#core/base/assert.ts';
+import { findBlockingTrial, isUnjudged } from '#core/lab-api/trial-attempts.ts';
 import type { TrialView, VerifyReport } from '#core/lab-api/views/verify-views.ts';
-import type { TrialResult } from './fault-search.ts';
 import { describePage, type PageOptions } from './format-report.ts';
+import type { TrialVerdict } from './run-schedule.ts';
 import type { Trial } from './trial/trial.ts';
 import { saveTrial, writeReportPage } from './trial-snapshot.ts';
 import type { VerifyHost } from './verify-host.ts';
@@ -29,31 +30,49 @@ export class ResultFiles {
   /** Saves a trial if the results may need it. Returns its name if it will be in the output directory. */
   async saveTrial(
     trial: Trial,
-    { id, schedule }: TrialView,
-    { status, explanation }: Omit<TrialResult, 'snapshot'>,
+    { id, purpose, schedule }: TrialView,
+    { status, explanation, isWithoutFault }: TrialVerdict,
   ): Promise<string | null> {
-    const isKept = this.#options.keepsTrials || status === 'restarted';
-    if (isKept || status === 'failed' || id === 1)
-      await saveTrial(trial, this.#getPath(id), { schedule, explanation, language: this.#options.language });
+    const { keepsTrials, language } = this.#options;
+    const isKept = keepsTrials || status === 'restarted' || isUnjudged({ status, purpose });
+    if (!isKept && status !== 'failed' && id !== 1) return null;
+    try {
+      await saveTrial(trial, this.#getPath(id), {
+        schedule: isWithoutFault ? [] : schedule,
+        explanation,
+        language,
+      });
+    } catch (error) {
+      // A trial can be inconclusive because its cluster failed, which must not end the search.
+      if (status === 'inconclusive') return null;
+      throw error;
+    }
     return isKept ? getSnapshotName(id) : null;
   }
 
-  /** The page shows the first violation, or else the first forced restart, or else the first clean run. */
-  async write(report: VerifyReport): Promise<void> {
+  /** Replaces the earlier results in the output directory with the log snapshots that a report names. */
+  writeSnapshots(report: VerifyReport): void {
     const { disk } = this.#host.platform;
     const { outDirectory, keepsTrials } = this.#options;
     const copy = (id: number, name: string) =>
       disk.replace(`${outDirectory}/${name}`, disk.readFile(this.#getPath(id)));
-    const restarted = report.trialDetails.filter(({ status }) => status === 'restarted');
     this.#removeEarlierResults(report);
     for (const { snapshot, trialIds } of report.violations)
       copy(requireNonNull(trialIds[0], 'trial'), snapshot);
-    if (!keepsTrials) for (const { id } of restarted) copy(id, getSnapshotName(id));
-    const snapshot = this.#getPath(report.violations[0]?.trialIds[0] ?? restarted[0]?.id ?? 1);
-    if (!disk.exists(snapshot)) return;
+    if (keepsTrials) return;
+    for (const { id, snapshot } of report.trialDetails) if (snapshot !== null) copy(id, snapshot);
+  }
+
+  /** Writes the page, which shows the first violation, or else the trial that prevents a pass, or else the first clean run. */
+  async writePage(report: VerifyReport): Promise<void> {
+    const { violations, trialDetails } = report;
+    const snapshot = [violations[0]?.trialIds[0] ?? findBlockingTrial(trialDetails)?.id ?? 1, 1]
+      .map((id) => this.#getPath(id))
+      .find((path) => this.#host.platform.disk.exists(path));
+    if (snapshot === undefined) return;
     await writeReportPage(this.#host, describePage(report, this.#options), {
       snapshot,
-      path: `${outDirectory}/${REPORT_PAGE}`,
+      path: `${this.#options.outDirectory}/${REPORT_PAGE}`,
     });
   }
 

@@ -5,21 +5,20 @@ import { describeError, type Message, MessageError } from '#core/base/message.ts
 import type { Mutable } from '#core/base/mutable.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
+import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { ApplicationLine, Schedule, TrialView, VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { type Baseline, type CleanRunner, learnBaseline } from './baseline.ts';
-import { explain } from './explain/explain.ts';
 import { FaultSearch, type TrialResult } from './fault-search.ts';
 import type { ReportLanguage } from './format-report.ts';
 import { adaptSchedule, isInShard, type Plan, planFaults, planPairs, type Shard } from './plan.ts';
-import { createReport, isUnjudged } from './report.ts';
+import { createReport } from './report.ts';
 import { ResultFiles } from './result-files.ts';
+import { runSchedule, type TrialVerdict } from './run-schedule.ts';
 import { Semaphore } from './semaphore.ts';
 import { type CleanRun, runClean } from './trial/clean-run.ts';
-import { Judge, type LossReporter } from './trial/judge.ts';
-import { ScheduleRunner } from './trial/schedule-runner.ts';
 import { type Trial, type TrialContext, withTrial } from './trial/trial.ts';
 import type { UserCommands } from './trial/user-commands.ts';
 import { SetupError, type VerifyHost } from './verify-host.ts';
@@ -28,8 +27,6 @@ import { SetupError, type VerifyHost } from './verify-host.ts';
 const ADMISSION_INTERVAL_MS = 150;
 /** All brokers share this process. Above this load, their responses would be late enough to disturb the application. */
 const EVENT_LOOP_LOAD_MAX = 0.75;
-/** The number of times that a single fault without a result is tried again. */
-const RETRIES = 2;
 
 /** The settings of a search. */
 export interface VerifyOptions extends Pick<TrialContext, 'workload' | 'commands' | 'port' | 'settleMs'> {
@@ -50,14 +47,12 @@ export interface VerifyOptions extends Pick<TrialContext, 'workload' | 'commands
   readonly outDirectory: string;
   /** The language of the report page and of the titles of the log snapshots. Defaults to English. */
   readonly language?: ReportLanguage | undefined;
-  /** Saves every trial's log snapshot, not only those of violations and forced restarts. */
+  /** Saves every trial's log snapshot, not only those of violations, forced restarts and trials without a verdict. */
   readonly keepsTrials: boolean;
   /** Stops the search, which then resolves with what it has found. */
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((report: VerifyReport) => void) | undefined;
 }
-
-type Verdict = Omit<TrialResult, 'snapshot'>;
 
 /**
  * Searches for faults under which the host's application breaks a guarantee, and writes the report page and the log snapshots.
@@ -120,8 +115,14 @@ class Verification {
     }
     if (this.#isStopped) this.#obstacle = verifyMessage('verify.summary.stopped');
     const report = this.#createReport(false);
-    await this.#files.write(report);
-    return report;
+    this.#files.writeSnapshots(report);
+    try {
+      await this.#files.writePage(report);
+      return report;
+    } catch (error) {
+      const note = verifyMessage('verify.note.noPage', { reason: describeError(error) });
+      return { ...report, notes: [...report.notes, note] };
+    }
   }
 
   readonly #runClean: CleanRunner = async (purpose, options) => {
@@ -154,12 +155,10 @@ class Verification {
       singles.map((fault) => search.plan('single', [fault])),
       this.#jobs,
     );
-    for (let round = 0; round < RETRIES && !this.#isOver; round++) {
-      const unjudged = search.trials.filter((trial) => trial.purpose === 'single' && isUnjudged(trial));
-      await search.runAll(
-        unjudged.map((trial) => search.planAgain(trial)),
-        this.#jobs,
-      );
+    while (!this.#isOver) {
+      const retries = search.planRetries('single');
+      if (retries.length === 0) break;
+      await search.runAll(retries, this.#jobs);
     }
     if (this.#options.budgetMs !== undefined) await search.runAll(this.#planPairs(plan), this.#jobs);
   }
@@ -171,13 +170,15 @@ class Verification {
 
   *#planPairs({ faults }: Plan): Iterable<TrialView> {
     const { seed, shard } = this.#options;
-    const unusable = this.#search.trials.flatMap(({ status, schedule }) =>
+    const unusable = listDecisiveTrials(this.#search.trials).flatMap(({ status, schedule }) =>
       status === 'passed' ? [] : schedule,
     );
     const usable = faults.filter((fault) => !unusable.includes(fault));
     for (const pair of planPairs(usable, new SeededRandom(seed))) {
       if (this.#isOver) return;
-      if (isInShard(pair, shard)) yield this.#search.plan('pair', pair);
+      if (!isInShard(pair, shard)) continue;
+      yield* this.#search.planRetries('pair');
+      yield this.#search.plan('pair', pair);
     }
   }
 
@@ -197,13 +198,22 @@ class Verification {
   #runFaults(view: Mutable<TrialView>): Promise<TrialResult> {
     const isExempt = () => view.anomaly !== null || this.#options.replay !== undefined;
     const isCancelled = () => this.#isStopped || (this.#isBudgetSpent && !isExempt());
-    return this.#runTrial(view, isCancelled, (trial) => this.#judge(trial, view));
+    return this.#runTrial(view, isCancelled, (trial) =>
+      runSchedule(trial, requireNonNull(this.#baseline, 'baseline'), view.schedule, {
+        allowsRestart: this.#options.allowsRestart,
+        isKnown: (explanation) => this.#search.isKnown(explanation),
+        onSuspicion: (suspicion) => {
+          Object.assign(view, suspicion);
+          this.#reportProgress();
+        },
+      }),
+    );
   }
 
   async #runTrial(
     view: TrialView,
     isCancelled: () => boolean,
-    judge: (trial: Trial) => Promise<Verdict>,
+    judge: (trial: Trial) => Promise<TrialVerdict>,
   ): Promise<TrialResult> {
     const { id, purpose } = view;
     if (isCancelled()) throw new TaskCancelledError();
@@ -215,7 +225,7 @@ class Verification {
       isCancelled,
     };
     return withTrial({ ...this.#options, ...context }, async (trial) => {
-      const verdict = await judge(trial).catch((error: unknown): Verdict => {
+      const verdict = await judge(trial).catch((error: unknown): TrialVerdict => {
         if (!isInconclusive(error)) throw error;
         const instance = trial.instances.findLast(({ exitStatus }) => exitStatus) ?? trial.findCurrent();
         this.#lastLines.set(id, instance?.lastLines ?? []);
@@ -224,36 +234,6 @@ class Verification {
       await trial.stopApplication();
       return { ...verdict, snapshot: await this.#files.saveTrial(trial, view, verdict) };
     });
-  }
-
-  async #judge(trial: Trial, view: Mutable<TrialView>): Promise<Verdict> {
-    const baseline = requireNonNull(this.#baseline, 'baseline');
-    const { injected, missed } = await new ScheduleRunner(trial, baseline).run(view.schedule);
-    const show = (suspicion: Pick<TrialView, 'anomaly' | 'note'>): void => {
-      Object.assign(view, suspicion);
-      this.#reportProgress();
-    };
-    const reporter: LossReporter = {
-      suspect: async (finding) => {
-        const explanation = await explain(trial, baseline, injected, finding);
-        const values = { schedule: describeSchedule(view.schedule), seconds: this.#options.settleMs / 1000 };
-        const key = finding.rejection === undefined ? 'confirmingLoss' : 'confirmingCheck';
-        show({ anomaly: finding.anomaly, note: verifyMessage(`verify.summary.${key}`, values) });
-        return () => this.#search.isKnown(explanation);
-      },
-      withdraw: () => show({ anomaly: null, note: null }),
-    };
-    const { finding, restart } = await new Judge(trial, baseline, reporter, injected.length).decide();
-    if (injected.length === 0 && (finding ?? restart) !== undefined)
-      throw new MessageError(verifyMessage('verify.error.withoutFault'));
-    if (finding !== undefined)
-      return {
-        status: 'failed',
-        note: restart ?? null,
-        explanation: await explain(trial, baseline, injected, finding),
-      };
-    if (restart !== undefined) return { status: 'restarted', note: restart };
-    return { status: missed ?? 'passed', note: missed ? verifyMessage(`verify.note.${missed}`) : null };
   }
 
   #reportProgress(): void {

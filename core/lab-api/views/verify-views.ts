@@ -96,13 +96,15 @@ export type TrialView = {
   readonly id: number;
   readonly purpose: TrialPurpose;
   readonly schedule: Schedule;
+  /** The ID of the attempt without a verdict that this trial repeats. */
+  readonly retryOf: number | null;
   readonly status: TrialStatus;
   /** While it runs, the loss that it is waiting to confirm. */
   readonly anomaly: Anomaly | null;
   /** The reason for any status but `passed` and `failed`. */
   readonly note: Message | null;
   readonly durationMs: number | null;
-  /** The name of its log snapshot in the output directory, if every trial is kept or it was `restarted`. */
+  /** The name of its log snapshot in the output directory, if every trial is kept, or it had a forced restart or no verdict. */
   readonly snapshot: string | null;
 };
 
@@ -132,6 +134,7 @@ export type Explanation = {
 
 /** The failed trials that have one anomaly and one cause. */
 export type ViolationView = Explanation & {
+  /** Empty if the violation occurred without a fault. */
   readonly schedule: Schedule;
   readonly reproduced: { readonly times: number; readonly of: number };
   /** The first is the explained trial. */

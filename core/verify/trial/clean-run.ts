@@ -60,7 +60,7 @@ export async function runClean(trial: Trial, { isBatched, first }: CleanRunOptio
   await trial.release(lastStep, isBatched ? 1 : lastStep);
   await trial.waitForEvidence(() => trial.quietMs > getFinalWaitMs(trial, first, earlierCount));
   requireInput(trial);
-  const problem = trial.input.findEndError() ?? findMissingOutput(trial, first);
+  const problem = trial.input.findEndError() ?? findMissingOutput(trial, first) ?? findMissingTraffic(trial);
   if (problem !== undefined) throw new MessageError(problem);
   const rejection = context.repeatsInput ? null : await runUserCheck(trial);
   if (rejection !== null)
@@ -150,6 +150,14 @@ function findMissingOutput(trial: Trial, first: CleanRun | undefined): Message |
   if (empty === undefined) return verifyMessage('verify.error.noRows', seen);
   if (!trial.activity.hasConnected) return verifyMessage('verify.error.noConnection', seen);
   return verifyMessage(`verify.error.${trial.isConfirmed ? 'noOutput' : 'noProgress'}`, seen);
+}
+
+/** With `--send` and `--read`, an application that uses another broker has complete output, but is out of reach of the faults. */
+function findMissingTraffic({ traffic, instances, current, nowMs }: Trial): Message | undefined {
+  if (traffic.points.length > 0) return undefined;
+  return instances.some((each) => traffic.getActivity(each).hasConnected)
+    ? verifyMessage('verify.error.noFaultPoint')
+    : verifyMessage('verify.error.noConnection', { seconds: Math.round((nowMs - current.startedMs) / 1000) });
 }
 
 /** A process that outlives its command, as in a container or a build daemon, would make every kill a false one. */

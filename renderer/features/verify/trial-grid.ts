@@ -23,6 +23,8 @@ export interface GridTrial {
   /** Divides a column into two cells. */
   readonly phase?: Phase | undefined;
   readonly status: (typeof STATUSES)[number];
+  /** True if another attempt at the same fault counts instead. */
+  readonly isSuperseded?: boolean;
   /** The translated name of a failed trial's anomaly, or of the one that a running trial is confirming. */
   readonly anomaly?: string | undefined;
 }
@@ -36,6 +38,8 @@ export function listCellTrials(
     .filter((trial) => trial.row === row && trial.column === column && trial.phase === phase)
     .sort(
       (a, b) =>
-        STATUSES.indexOf(a.status) - STATUSES.indexOf(b.status) || Number(!a.anomaly) - Number(!b.anomaly),
+        Number(a.isSuperseded ?? false) - Number(b.isSuperseded ?? false) ||
+        STATUSES.indexOf(a.status) - STATUSES.indexOf(b.status) ||
+        Number(!a.anomaly) - Number(!b.anomaly),
     );
 }

@@ -1,3 +1,4 @@
+import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
 import type { SearchFault, TrialView } from '#core/lab-api/views/verify-views.ts';
 import type { Translate, Translator } from '../../i18n/use-text.svelte.ts';
@@ -37,6 +38,7 @@ const APIS = [
 /** Places the trials that have faults in the grid. A pair is in the column of its first fault. */
 export function toGridTrials(trials: readonly TrialView[], t: Translate): readonly GridTrial[] {
   const rank = ({ row }: GridTrial) => (APIS.includes(row) ? APIS.indexOf(row) : APIS.length);
+  const decisiveIds = new Set(listDecisiveTrials(trials).map(({ id }) => id));
   const placed = trials.flatMap(({ id, schedule: [fault, second], status, anomaly }) => {
     if (fault === undefined) return [];
     return {
@@ -45,6 +47,7 @@ export function toGridTrials(trials: readonly TrialView[], t: Translate): readon
       column: t(`trials.column.${COLUMNS[fault.kind]}`),
       phase: second ? undefined : fault.phase,
       status,
+      isSuperseded: !decisiveIds.has(id),
       anomaly:
         anomaly !== null && (status === 'failed' || status === 'running')
           ? t('trials.result', { status, anomaly: t(`trials.anomaly.${anomaly}`) })

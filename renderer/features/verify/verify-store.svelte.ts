@@ -1,6 +1,7 @@
 import { createContext, untrack } from 'svelte';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { OutputOf } from '#core/lab-api/contract.ts';
+import { findBlockingTrial } from '#core/lab-api/trial-attempts.ts';
 import type {
   ApplicationSettings,
   ResetCommand,
@@ -9,7 +10,6 @@ import type {
 } from '#core/lab-api/verify-contract.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type { Scene } from '#core/lab-api/views/story-views.ts';
-import type { TrialStatus } from '#core/lab-api/views/verify-views.ts';
 import type { Area } from '../../app/areas.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { toLabFailure } from '../../app/connection/lab-session.svelte.ts';
@@ -18,7 +18,6 @@ import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import { FormStore } from './form-store.svelte.ts';
 
 const POLL_INTERVAL_MS = 400;
-const OBSTACLES: readonly TrialStatus[] = ['inconclusive', 'notReached', 'restarted'];
 const LAB_AREAS: readonly Area[] = ['course', 'demo', 'sandbox'];
 
 /** The parts of a trial that its story does not draw. */
@@ -75,7 +74,7 @@ export class VerifyStore {
   /** The trial that the user chose, or else the one that explains the first violation or an inconclusive result. */
   readonly trial = $derived.by(() => {
     const isInconclusive = this.search.value?.report?.result === 'inconclusive';
-    const obstacle = this.trials.find(({ status }) => isInconclusive && OBSTACLES.includes(status));
+    const obstacle = isInconclusive ? findBlockingTrial(this.trials) : undefined;
     const wanted = this.#chosenId ?? this.violations[0]?.trialIds[0] ?? obstacle?.id;
     return this.trials.find(({ id }) => id === wanted);
   });

@@ -2,11 +2,9 @@
 import type { TestContext } from 'vitest';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { type Baseline, learnBaseline } from '#core/verify/baseline.ts';
-import { explain } from '#core/verify/explain/explain.ts';
+import { runSchedule } from '#core/verify/run-schedule.ts';
 import { Semaphore } from '#core/verify/semaphore.ts';
 import { runClean } from '#core/verify/trial/clean-run.ts';
-import { Judge } from '#core/verify/trial/judge.ts';
-import { ScheduleRunner } from '#core/verify/trial/schedule-runner.ts';
 import { type Trial, type TrialContext, withTrial } from '#core/verify/trial/trial.ts';
 import type { UserCommands } from '#core/verify/trial/user-commands.ts';
 import type { Workload } from '#core/verify/workload.ts';
@@ -71,18 +69,12 @@ export async function runTrial(
     isCancelled: () => signal.aborted,
   };
   return withApplication(command, context, async (trial) => {
-    const { injected, missed } = await new ScheduleRunner(trial, baseline).run([toFault(fault, step)]);
-    const suspect = async () => {
-      onSuspect?.(trial);
-      return () => false;
-    };
-    const { finding, restart } = await new Judge(trial, baseline, { suspect, withdraw() {} }, 1).decide();
-    return {
-      status: finding ? 'failed' : restart ? 'restarted' : (missed ?? 'passed'),
-      explanation: finding && (await explain(trial, baseline, injected, finding)),
-      baseline,
-      trial,
-    };
+    const verdict = await runSchedule(trial, baseline, [toFault(fault, step)], {
+      allowsRestart: false,
+      isKnown: () => false,
+      onSuspicion: ({ anomaly }) => anomaly && onSuspect?.(trial),
+    });
+    return { ...verdict, baseline, trial };
   });
 }
 

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { formatCommandLine } from '#core/host/command-line.ts';
-import { findConsumer } from '../../../support/verify/applications.ts';
+import { findConsumer, READ_ROWS } from '../../../support/verify/applications.ts';
 import { createDirectory, runSearch, SEARCH_TIMEOUT } from '../../../support/verify/run-search.ts';
-import { toFault } from '../../../support/verify/workload.ts';
+import { toFault, WORKLOAD } from '../../../support/verify/workload.ts';
 
 const replay = [toFault('kill before OffsetCommit')];
 
@@ -32,6 +32,28 @@ describe.concurrent('a search', SEARCH_TIMEOUT, () => {
       result: 'inconclusive',
       summary: { key: `verify.error.${key}` },
     });
+  });
+
+  test('reports a loss in a trial whose fault was not reached as a violation without a fault', async (context) => {
+    context.skip(process.platform === 'win32', 'needs a POSIX shell');
+    const { violations } = await runSearch(context, await findConsumer(context, 'KafkaJS', 'sink'), {
+      workload: { ...WORKLOAD, outputs: [] },
+      commands: { read: `${READ_ROWS} | awk '{trial} != 4 || !/rec002x/'` },
+      replay: [toFault('kill before EndTxn')],
+      settleMs: 10_000,
+      jobs: 1,
+    });
+    expect(violations).toMatchObject([{ anomaly: 'lost', schedule: [] }]);
+    expect(violations[0]?.story[0]?.text.key).toBe('verify.story.noFault');
+  });
+
+  test('gives no verdict for a service that never connects, although there is no page to draw', async (context) => {
+    context.skip(process.platform === 'win32', 'needs a POSIX shell');
+    const report = await runSearch(context, ['sleep', '600'], {
+      workload: { ...WORKLOAD, inputs: [], outputs: [] },
+      commands: { send: 'echo {id} >> "{tmp}/rows"', read: READ_ROWS },
+    });
+    expect(report).toMatchObject({ result: 'inconclusive', summary: { key: 'verify.error.noConnection' } });
   });
 
   test.for(['KafkaJS', 'librdkafka'] as const)("lets the user's check judge %s", async (client, context) => {

@@ -2,6 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { verbatim } from '#core/base/message.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
+import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { Explanation, SearchFault } from '#core/lab-api/views/verify-views.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { FaultSearch } from '#core/verify/fault-search.ts';
@@ -64,4 +65,17 @@ test('replays a failure before the faults that are waiting for capacity', async 
     faults.length,
   );
   expect(purposes.join(' ')).toBe('single single replay replay replay single single');
+});
+
+test('keeps every attempt, and repeats a fault that is not reached twice but a crash loop never', async () => {
+  const note = verifyMessage('verify.error.keepsExiting', { count: 10, status: 1 });
+  const search = new FaultSearch({
+    clock: new SimClock(),
+    onChange: () => undefined,
+    waitForCapacity: async () => undefined,
+    runTrial: async ({ id }) => ({ status: id === 1 ? 'inconclusive' : 'notReached', note, snapshot: null }),
+  });
+  let trials = toSchedule('kill', 'zombie').map((fault) => search.plan('single', [fault]));
+  for (; trials.length > 0; trials = search.planRetries('single')) await search.runAll(trials, 1);
+  expect(search.trials.map(({ retryOf }) => retryOf)).toEqual([null, null, 2, 3]);
 });

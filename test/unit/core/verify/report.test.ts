@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { verbatim } from '#core/base/message.ts';
+import { type Message, verbatim } from '#core/base/message.ts';
+import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { TrialPurpose, TrialStatus } from '#core/lab-api/views/verify-views.ts';
 import type { Baseline } from '#core/verify/baseline.ts';
 import { createReport, type SearchState } from '#core/verify/report.ts';
@@ -36,6 +37,7 @@ function report(trials: string, state: Partial<SearchState> = {}) {
       purpose,
       status,
       schedule: [toFault('kill before Produce')],
+      retryOf: null,
       anomaly: null,
       note: verbatim('Reason.'),
       durationMs: status === 'notTried' ? null : 1_000,
@@ -64,7 +66,8 @@ function report(trials: string, state: Partial<SearchState> = {}) {
 test.each<[string, Partial<SearchState>, string, RegExp]>([
   ['passed passed', {}, 'passed', /^No violation in 2 trials\.$/],
   ['passed notApplicable', {}, 'passed', /in 1 trials/],
-  ['passed pair:notTried pair:inconclusive', {}, 'passed', /^No violation/],
+  ['passed pair:notTried pair:notReached', {}, 'passed', /^No violation/],
+  ['passed pair:inconclusive', {}, 'inconclusive', /^1 of 2 faults had no result/],
   [
     'passed notTried notTried',
     {},
@@ -92,6 +95,36 @@ test.each<[string, Partial<SearchState>, string, RegExp]>([
   ],
 ])('the trials "%s" with %j are %s', (trials, state, result, summary) => {
   expect(report(trials, state)).toMatchObject({ result, summary: { text: expect.stringMatching(summary) } });
+});
+
+const EXIT = { count: 10, status: 1, option: 'check', seconds: 60 };
+
+test.each<[string, Message, string]>([
+  ['notReached passed', verifyMessage('verify.note.notReached'), 'passed'],
+  ['notReached notTried', verifyMessage('verify.note.notReached'), 'inconclusive'],
+  ['notReached restarted', verifyMessage('verify.note.notReached'), 'inconclusive'],
+  ['inconclusive inconclusive passed', verifyMessage('verify.error.secondNotReady', EXIT), 'passed'],
+  ['pair:inconclusive pair:passed', verbatim('REQUEST_TIMED_OUT'), 'passed'],
+  ['inconclusive passed', verifyMessage('verify.error.keepsExiting', EXIT), 'inconclusive'],
+  ['inconclusive passed', verifyMessage('verify.error.unfinished'), 'inconclusive'],
+  ['inconclusive passed', verifyMessage('verify.error.differs'), 'inconclusive'],
+  [
+    'inconclusive passed',
+    verifyMessage('verify.error.check', { reason: verifyMessage('verify.command.timedOut', EXIT) }),
+    'passed',
+  ],
+  [
+    'inconclusive passed',
+    verifyMessage('verify.error.check', { reason: verifyMessage('verify.command.failedSilently', EXIT) }),
+    'inconclusive',
+  ],
+])('decides the attempts "%s" at one fault by their reason (%#)', (attempts, note, result) => {
+  const trialDetails = report(attempts).trialDetails.map((trial, index) => ({
+    ...trial,
+    note,
+    retryOf: index || null,
+  }));
+  expect(report(attempts, { trialDetails })).toMatchObject({ result, trialDetails });
 });
 
 test('names unread partitions in the summary of a pass', () => {

@@ -1,0 +1,74 @@
+import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
+import type { Explanation, Schedule, TrialView } from '#core/lab-api/views/verify-views.ts';
+import { violationMessage } from '#core/lab-api/violation-messages.ts';
+import type { Baseline } from './baseline.ts';
+import { explain } from './explain/explain.ts';
+import { Judge, type LossReporter } from './trial/judge.ts';
+import { ScheduleRunner } from './trial/schedule-runner.ts';
+import type { Trial } from './trial/trial.ts';
+
+/** The result of running one schedule. */
+export interface TrialVerdict extends Pick<TrialView, 'status' | 'note'> {
+  /** Set for a failed trial. */
+  readonly explanation?: Explanation | undefined;
+  /** True if the trial failed although none of its faults had begun. */
+  readonly isWithoutFault?: boolean;
+}
+
+/** The search's part in a trial. */
+export interface ScheduleOptions {
+  readonly allowsRestart: boolean;
+  /** Receives a loss that awaits confirmation, and nulls if the output arrives after all. */
+  readonly onSuspicion: (suspicion: Pick<TrialView, 'anomaly' | 'note'>) => void;
+  /** Returns whether another trial has confirmed the same violation, which ends the wait for late output. */
+  readonly isKnown: (explanation: Explanation) => boolean;
+}
+
+/**
+ * Injects the faults of a schedule, judges the output and explains any violation.
+ * @throws {MessageError} If the trial is inconclusive.
+ */
+export async function runSchedule(
+  trial: Trial,
+  baseline: Baseline,
+  schedule: Schedule,
+  { allowsRestart, onSuspicion, isKnown }: ScheduleOptions,
+): Promise<TrialVerdict> {
+  const { bus } = trial.lab;
+  const startSeq = bus.seq;
+  // A fault that proves to be not applicable may already have paused or killed the application.
+  let hasBegun = false;
+  const unsubscribe = bus.subscribe(({ type }) => {
+    hasBegun ||= type === 'fault.applied';
+  });
+  const { injected, missed } = await new ScheduleRunner(trial, baseline).run(schedule).finally(unsubscribe);
+  const isUndisturbed = injected.length === 0 && !hasBegun;
+  const reporter: LossReporter = {
+    async suspect(finding) {
+      const explanation = await explain(trial, baseline, injected, finding);
+      const values = {
+        schedule: describeSchedule(isUndisturbed ? [] : schedule),
+        seconds: trial.context.settleMs / 1000,
+      };
+      const key = finding.rejection === undefined ? 'confirmingLoss' : 'confirmingCheck';
+      onSuspicion({ anomaly: finding.anomaly, note: verifyMessage(`verify.summary.${key}`, values) });
+      return () => isKnown(explanation);
+    },
+    withdraw: () => onSuspicion({ anomaly: null, note: null }),
+  };
+  const { finding, restart } = await new Judge(trial, baseline, reporter, injected.length).decide();
+  if (finding !== undefined) {
+    const explanation = await explain(trial, baseline, injected, finding);
+    const preface = isUndisturbed ? [{ seq: startSeq, text: violationMessage('verify.story.noFault') }] : [];
+    return {
+      status: 'failed',
+      note: restart ?? null,
+      explanation: { ...explanation, story: [...preface, ...explanation.story] },
+      isWithoutFault: isUndisturbed,
+    };
+  }
+  // An allowed restart counts as a pass, which a fault that was not reached must not get.
+  if (restart !== undefined && !(allowsRestart && missed === 'notReached'))
+    return { status: 'restarted', note: restart };
+  return { status: missed ?? 'passed', note: missed ? verifyMessage(`verify.note.${missed}`) : null };
+}
