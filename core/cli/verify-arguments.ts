@@ -33,11 +33,16 @@ export interface VerifyArguments
         string
       >
     >,
-    Readonly<Partial<Record<'count' | 'records' | 'budget' | 'jobs' | 'replay' | 'out' | 'junit', string>>>,
+    Readonly<
+      Partial<
+        Record<'count' | 'records' | 'budget' | 'jobs' | 'replay' | 'out' | 'junit' | 'database', string>
+      >
+    >,
     Readonly<Partial<Record<'input' | 'output' | 'deadLetter', readonly string[]>>> {
   readonly guarantee: Guarantee;
   readonly language: ReportLanguage;
   readonly allowRestart: boolean;
+  readonly failFast: boolean;
   readonly keepTrials: boolean;
   readonly json: boolean;
 }
@@ -66,6 +71,7 @@ export function parseSearchOptions(args: VerifyArguments): Omit<VerifyOptions, '
     shard: { index, count },
     port: parsePortOption('--port', args.port),
     allowsRestart: args.allowRestart,
+    failsFast: args.failFast,
     keepsTrials: args.keepTrials,
     language: args.language,
   };

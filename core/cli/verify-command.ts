@@ -5,15 +5,15 @@ import { describeError } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { formatCommandLine } from '#core/host/command-line.ts';
+import { listReplayOptions } from '#core/lab-api/replay-options.ts';
 import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
-import { DEFAULT_SETTLE_SECONDS, type VerifyReport } from '#core/lab-api/views/verify-views.ts';
+import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { assertSafeOutputPath, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { formatCoverage, formatJUnit, formatViolation } from '#core/verify/format-report.ts';
 import { needsSignals } from '#core/verify/plan.ts';
 import { describeRestarts } from '#core/verify/report.ts';
 import { REPORT_PAGE } from '#core/verify/result-files.ts';
-import { COMMAND_OPTIONS } from '#core/verify/trial/user-commands.ts';
 import { readTrial } from '#core/verify/trial-snapshot.ts';
 import { type VerifyOptions, verifyApplication } from '#core/verify/verify-application.ts';
 import { SetupError, type VerifyHost } from '#core/verify/verify-host.ts';
@@ -167,11 +167,7 @@ function printReport(
   args: VerifyArguments,
 ): void {
   const { violations, applicationOutput } = report;
-  const options = [
-    ...(args.port === '0' ? [] : ['--port', args.port]),
-    ...(args.settle === String(DEFAULT_SETTLE_SECONDS) ? [] : ['--settle', args.settle]),
-    ...COMMAND_OPTIONS.flatMap((option) => (args[option] === undefined ? [] : [`--${option}`, args[option]])),
-  ];
+  const options = listReplayOptions((name) => args[name === 'allow-restart' ? 'allowRestart' : name]);
   const page = join(out, REPORT_PAGE);
   const sections = [
     formatCoverage(report),

@@ -100,6 +100,7 @@ function addSearchOptions(verify: Command): void {
       '--budget <seconds>',
       'stop after this time, and try pairs of faults until then (default: all single faults)',
     )
+    .option('--fail-fast', 'stop once the first violation is confirmed and replayed', false)
     .option('--jobs <count>', 'the most trials to run at once (default: as many as the load allows)')
     .option('--shard <i/n>', 'run only the i-th of n parts of the trials', '1/1')
     .option('--seed <number>', 'selects the pairs of faults', '1')

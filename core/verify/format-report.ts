@@ -4,17 +4,13 @@ import { groupBy } from '#core/base/group-by.ts';
 import { type Message, translateMessage } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
+import { listReplayOptions } from '#core/lab-api/replay-options.ts';
 import { isJudged } from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule, verifyMessage, verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
 import type { ReplayReport, ReportSection } from '#core/lab-api/views/replay-views.ts';
-import {
-  DEFAULT_SETTLE_SECONDS,
-  type TrialView,
-  type VerifyReport,
-  type ViolationView,
-} from '#core/lab-api/views/verify-views.ts';
+import type { TrialView, VerifyReport, ViolationView } from '#core/lab-api/views/verify-views.ts';
 import { violationMessagesKo } from '#core/lab-api/violation-messages.ts';
-import { COMMAND_OPTIONS, type UserCommands } from './trial/user-commands.ts';
+import type { UserCommands } from './trial/user-commands.ts';
 
 const TEMPLATES = { en: {}, ko: { ...verifyMessagesKo, ...violationMessagesKo } };
 
@@ -27,6 +23,9 @@ export interface PageOptions {
   readonly commands: UserCommands;
   readonly port: number;
   readonly settleMs: number;
+  readonly allowsRestart: boolean;
+  /** The page does not reveal this address. */
+  readonly database?: object | undefined;
   /** Defaults to English. */
   readonly language?: ReportLanguage | undefined;
 }
@@ -114,17 +113,16 @@ function describeOther(violation: ViolationView): Message {
 
 function formatReplayTemplate(
   { snapshot }: ViolationView,
-  { commands, port, settleMs }: PageOptions,
+  { commands, port, settleMs, allowsRestart, database }: PageOptions,
 ): string {
-  return [
-    `fencepost verify --replay ${snapshot}`,
-    ...(port === 0 ? [] : [`--port ${port}`]),
-    ...(settleMs === DEFAULT_SETTLE_SECONDS * 1000 ? [] : [`--settle ${settleMs / 1000}`]),
-    ...COMMAND_OPTIONS.flatMap((option) =>
-      commands[option] === undefined ? [] : `--${option} "<${option} command>"`,
-    ),
-    '-- <application command>',
-  ].join(' ');
+  const options = listReplayOptions((name) => {
+    if (name === 'port') return String(port);
+    if (name === 'settle') return String(settleMs / 1000);
+    if (name === 'allow-restart') return allowsRestart;
+    if (name === 'database') return database && '<host:port>';
+    return commands[name] && `"<${name} command>"`;
+  });
+  return ['fencepost verify --replay', snapshot, ...options, '-- <application command>'].join(' ');
 }
 
 /** Returns a violation's schedule, the story of one record, and the cause. */

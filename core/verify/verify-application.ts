@@ -37,6 +37,8 @@ export interface VerifyOptions extends Pick<TrialContext, 'workload' | 'commands
    * finish. Without it, the search ends after the single faults.
    */
   readonly budgetMs?: number | undefined;
+  /** Cancels the other faults at the first confirmed violation, which is still shrunk and replayed. */
+  readonly failsFast?: boolean | undefined;
   /** The most trials to run at once. Fewer run while the machine is busy. */
   readonly jobs: number;
   readonly shard: Shard;
@@ -129,14 +131,10 @@ class Verification {
     const view = this.#search.plan(purpose, []);
     let run: CleanRun | undefined;
     await this.#search.run(view, () =>
-      this.#runTrial(
-        view,
-        () => this.#isStopped,
-        async (trial) => {
-          run = await runClean(trial, options);
-          return { status: 'passed', note: null };
-        },
-      ),
+      this.#runTrial(view, async (trial) => {
+        run = await runClean(trial, options);
+        return { status: 'passed', note: null };
+      }),
     );
     if (run !== undefined) return run;
     throw view.note === null ? new TaskCancelledError() : new MessageError(view.note);
@@ -183,22 +181,29 @@ class Verification {
   }
 
   /** Trials mostly wait, so another starts whenever no instance is waiting to start and the brokers have time to spare. */
-  async #waitForCapacity({ schedule }: TrialView, countRunning: () => number): Promise<void> {
+  async #waitForCapacity(view: TrialView, countRunning: () => number): Promise<void> {
     const hasCapacity = () =>
       countRunning() < this.#jobs &&
       !this.#gate.isFull &&
       this.#host.measureLoad().eventLoop < EVENT_LOOP_LOAD_MAX;
-    while (countRunning() > 0 && !(schedule.length > 0 && this.#isBudgetSpent)) {
+    while (countRunning() > 0 && !this.#isCancelled(view)) {
       await sleep(this.#host.platform.clock, ADMISSION_INTERVAL_MS);
       if (hasCapacity()) return;
     }
   }
 
-  /** The budget ends a trial unless it is the requested replay, or is confirming a loss. */
+  /** The budget ends a trial unless it is a clean run or the requested replay, or is confirming a loss. */
+  #isCancelled({ purpose, anomaly }: TrialView): boolean {
+    const { replay, failsFast } = this.#options;
+    if (this.#isStopped) return true;
+    if (purpose === 'clean' || purpose === 'control' || replay !== undefined) return false;
+    const isExploring = purpose === 'single' || purpose === 'pair';
+    if (failsFast && isExploring && this.#search.violations.length > 0) return true;
+    return this.#isBudgetSpent && anomaly === null;
+  }
+
   #runFaults(view: Mutable<TrialView>): Promise<TrialResult> {
-    const isExempt = () => view.anomaly !== null || this.#options.replay !== undefined;
-    const isCancelled = () => this.#isStopped || (this.#isBudgetSpent && !isExempt());
-    return this.#runTrial(view, isCancelled, (trial) =>
+    return this.#runTrial(view, (trial) =>
       runSchedule(trial, requireNonNull(this.#baseline, 'baseline'), view.schedule, {
         allowsRestart: this.#options.allowsRestart,
         isKnown: (explanation) => this.#search.isKnown(explanation),
@@ -210,12 +215,9 @@ class Verification {
     );
   }
 
-  async #runTrial(
-    view: TrialView,
-    isCancelled: () => boolean,
-    judge: (trial: Trial) => Promise<TrialVerdict>,
-  ): Promise<TrialResult> {
+  async #runTrial(view: TrialView, judge: (trial: Trial) => Promise<TrialVerdict>): Promise<TrialResult> {
     const { id, purpose } = view;
+    const isCancelled = () => this.#isCancelled(view);
     if (isCancelled()) throw new TaskCancelledError();
     const context = {
       host: this.#host,

@@ -1,5 +1,6 @@
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { listReplayOptions } from '#core/lab-api/replay-options.ts';
 import { type ApplicationSettings, SHAPE_FIELDS, splitTopicList } from '#core/lab-api/verify-contract.ts';
 
 const QUOTED = /"[^"]*"|'[^']*'/g;
@@ -7,9 +8,7 @@ const ARGUMENT = /(?:"[^"]*"|'[^']*'|\S)+/g;
 const SHELL_OPERATOR = /^(&&?|\|\|?|;|<|\d?>.*)$/;
 const TOPIC_OPTIONS = { inputs: '--input', outputs: '--output', deadLetters: '--dead-letter' };
 const NOT_SEARCH_OPTIONS = ['--', '--help', '-h'];
-const OPTIONS_WITHOUT_VALUE = ['--allow-restart', '--keep-trials', '--json'];
-/** The options that a replay needs again, because a log snapshot does not supply them. */
-const UNSTORED_OPTIONS = ['--port', '--settle', '--send', '--read', '--reset', '--check'];
+const OPTIONS_WITHOUT_VALUE = ['--allow-restart', '--keep-trials', '--json', '--fail-fast'];
 
 /**
  * Splits a command line at unquoted spaces. A backslash is an ordinary character, because Windows paths contain it.
@@ -59,8 +58,8 @@ export function findOption(options: readonly string[], name: string): string | u
 
 /** Returns those of a search's options that `--replay` needs again. */
 export function toReplayOptions(options: readonly string[]): readonly string[] {
-  return UNSTORED_OPTIONS.flatMap((name) => {
-    const value = findOption(options, name);
-    return value === undefined ? [] : [name, value];
+  return listReplayOptions((name) => {
+    const option = `--${name}`;
+    return OPTIONS_WITHOUT_VALUE.includes(option) ? options.includes(option) : findOption(options, option);
   });
 }

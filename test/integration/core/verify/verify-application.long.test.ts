@@ -47,6 +47,20 @@ describe.concurrent('a search', SEARCH_TIMEOUT, () => {
     expect(violations[0]?.story[0]?.text.key).toBe('verify.story.noFault');
   });
 
+  test('tries no further fault after a violation if it is to fail fast', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'sink');
+    const { violations, trialDetails } = await runSearch(context, command, {
+      workload: { ...WORKLOAD, outputs: [] },
+      commands: { read: READ_ROWS },
+      failsFast: true,
+      settleMs: 5_000,
+      jobs: 1,
+    });
+    const statuses = trialDetails.flatMap(({ purpose, status }) => (purpose === 'single' ? status : []));
+    expect(violations).toMatchObject([{ reproduced: { of: 3 } }]);
+    expect(new Set(statuses.slice(statuses.indexOf('failed') + 1))).toEqual(new Set(['notTried']));
+  });
+
   test('gives no verdict for a service that never connects, although there is no page to draw', async (context) => {
     context.skip(process.platform === 'win32', 'needs a POSIX shell');
     const report = await runSearch(context, ['sleep', '600'], {

@@ -32,7 +32,13 @@ const REPORT: VerifyReport = {
   elapsedMs: 0,
   remainingMs: null,
 };
-const OPTIONS = { commands: { read: 'psql postgres://user:secret@db' }, port: 0, settleMs: 5000 };
+const OPTIONS = {
+  commands: { read: 'psql postgres://user:secret@db' },
+  port: 0,
+  settleMs: 5000,
+  allowsRestart: true,
+  database: { host: 'secret', port: 5432 },
+};
 
 test('gives the cause, the fix and the replay command without the commands of the user', () => {
   const page = describePage(REPORT, OPTIONS);
@@ -40,7 +46,7 @@ test('gives the cause, the fix and the replay command without the commands of th
     expect.stringContaining('Restart with SIGTERM'),
     VIOLATION.cause?.text,
     VIOLATION.fix?.text,
-    'fencepost verify --replay failure-1.fence --settle 5 --read "<read command>" -- <application command>',
+    'fencepost verify --replay failure-1.fence --settle 5 --allow-restart --database <host:port> --read "<read command>" -- <application command>',
     'instance-2: stored rec002x',
     expect.stringMatching(/^failure-2\.fence: .*unique key/),
     REPORT.notTried[0]?.text,

@@ -64,12 +64,27 @@ test.each([
   ['--settle 5 10', '10'],
   ['--settle=5 10', '10'],
   ['--allow-restart yes', 'yes'],
+  ['--fail-fast yes', 'yes'],
   ['--help', '--help'],
 ])('rejects the options %s, which would not search the command in the form', (options, word) => {
   expect(() => toSearchOptions({ ...FILLED, options })).toThrow(`"${word}" is not a search option`);
 });
 
 test('repeats the commands and the wait for a replay, but not the workload', () => {
-  const options = toSearchOptions({ ...FILLED, shape: 'sink', options: '--settle=5 --budget 9' });
-  expect(toReplayOptions(options)).toEqual(['--settle', '5', '--read', 'list', '--reset', 'clear']);
+  const options = toSearchOptions({
+    ...FILLED,
+    shape: 'sink',
+    options: '--settle=5 --allow-restart --fail-fast --database db:5432 --budget 9',
+  });
+  expect(toReplayOptions(options)).toEqual([
+    '--settle',
+    '5',
+    '--allow-restart',
+    '--database',
+    'db:5432',
+    '--read',
+    'list',
+    '--reset',
+    'clear',
+  ]);
 });
