@@ -10,6 +10,7 @@ import type {
   TrialView,
   ViolationView,
 } from '#core/lab-api/views/verify-views.ts';
+import { findRoot, groupViolations, type Symptom } from './group-violations.ts';
 import type { TrialVerdict } from './run-schedule.ts';
 import { Semaphore } from './semaphore.ts';
 
@@ -32,10 +33,10 @@ export interface FaultSearchOptions {
 
 type Failure = Pick<TrialView, 'id' | 'schedule'> & { readonly explanation: Explanation };
 
-/** Runs schedules concurrently. The first failure of each kind is shrunk and replayed, and later ones are grouped with it. */
+/** Runs schedules concurrently. The failure that explains a violation is shrunk and replayed, and the others are grouped with it. */
 export class FaultSearch {
   readonly #trials: Mutable<TrialView>[] = [];
-  readonly #violations = new Map<string, Mutable<ViolationView>>();
+  readonly #symptoms = new Map<string, Mutable<Symptom>>();
   readonly #options: FaultSearchOptions;
   /** Keeps the trials that wait for capacity in order. */
   readonly #admission = new Semaphore(1);
@@ -50,12 +51,12 @@ export class FaultSearch {
   }
 
   get violations(): readonly ViolationView[] {
-    return [...this.#violations.values()];
+    return groupViolations([...this.#symptoms.values()]);
   }
 
   /** Returns whether a violation with the same anomaly and cause has been found. */
   isKnown(explanation: Explanation): boolean {
-    return this.#violations.has(toKey(explanation));
+    return this.#symptoms.has(toKey(explanation));
   }
 
   /** Adds a pending trial. */
@@ -130,21 +131,20 @@ export class FaultSearch {
   async #investigate(found: Failure, replays: boolean): Promise<void> {
     const { anomaly } = found.explanation;
     const key = toKey(found.explanation);
-    const known = this.#violations.get(key);
+    const known = this.#symptoms.get(key);
     if (known !== undefined) {
       known.trialIds = [...known.trialIds, found.id];
       return;
     }
     const runs = replays ? 0 : 1;
-    const violation = {
+    const symptom = {
       ...found.explanation,
       schedule: found.schedule,
       reproduced: { times: runs, of: runs },
       trialIds: [found.id],
-      snapshot: `failure-${this.#violations.size + 1}.fence`,
     };
-    this.#violations.set(key, violation);
-    if (!replays) return;
+    this.#symptoms.set(key, symptom);
+    if (!replays || findRoot(symptom, [...this.#symptoms.values()]) !== symptom) return;
     const reproduce = async (trial: TrialView) => {
       const failure = await this.run(trial);
       return failure?.explanation.anomaly === anomaly ? failure : undefined;
@@ -152,13 +152,12 @@ export class FaultSearch {
     const { id, schedule, explanation } = await shrinkSchedule(found, (smaller) =>
       reproduce(this.plan('shrink', smaller)),
     );
-    Object.assign(violation, explanation, { schedule, trialIds: [...new Set([id, ...violation.trialIds])] });
+    Object.assign(symptom, explanation, { schedule, trialIds: [...new Set([id, ...symptom.trialIds])] });
     const replay = async (): Promise<void> => {
       const trial = this.plan('replay', schedule);
       const failure = await reproduce(trial);
-      const { times, of } = violation.reproduced;
-      if (trial.status !== 'notTried')
-        violation.reproduced = { times: times + (failure ? 1 : 0), of: of + 1 };
+      const { times, of } = symptom.reproduced;
+      if (trial.status !== 'notTried') symptom.reproduced = { times: times + (failure ? 1 : 0), of: of + 1 };
     };
     await runConcurrently(REPLAYS, replay);
   }

@@ -132,7 +132,7 @@ export type Explanation = {
   readonly applicationOutput: readonly ApplicationLine[];
 };
 
-/** The failed trials that have one anomaly and one cause. */
+/** The failed trials that show one mistake, explained by the one whose fix covers the others. */
 export type ViolationView = Explanation & {
   /** Empty if the violation occurred without a fault. */
   readonly schedule: Schedule;
