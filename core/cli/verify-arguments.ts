@@ -44,6 +44,7 @@ export interface VerifyArguments
   readonly allowRestart: boolean;
   readonly failFast: boolean;
   readonly keepTrials: boolean;
+  readonly verbose: boolean;
   readonly json: boolean;
 }
 

@@ -10,7 +10,7 @@ import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
 import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { assertSafeOutputPath, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
-import { formatCoverage, formatJUnit, formatViolation } from '#core/verify/format-report.ts';
+import { formatCoverage, formatJUnit, formatSummary, formatViolation } from '#core/verify/format-report.ts';
 import { needsSignals } from '#core/verify/plan.ts';
 import { describeRestarts } from '#core/verify/report.ts';
 import { REPORT_PAGE } from '#core/verify/result-files.ts';
@@ -170,7 +170,7 @@ function printReport(
   const options = listReplayOptions((name) => args[name === 'allow-restart' ? 'allowRestart' : name]);
   const page = join(out, REPORT_PAGE);
   const sections = [
-    formatCoverage(report),
+    args.verbose && formatCoverage(report),
     ...violations.map((violation) => {
       const words = [
         'fencepost',
@@ -189,14 +189,15 @@ function printReport(
         ...applicationOutput.map(({ text }) => text),
       ].join('\n  '),
     existsSync(page) ? `Report: ${page}` : report.notes.find(({ key }) => key === 'verify.note.noPage')?.text,
-    formatLastLine(report),
+    formatResult(report),
   ];
   for (const section of sections) if (section) printLine(`\n${section}`);
 }
 
 /** The reason for an inconclusive result follows on stderr. */
-function formatLastLine({ result, summary, violations, trials, trialDetails }: VerifyReport): string {
-  if (result === 'passed') return summary.text;
+function formatResult(report: VerifyReport): string {
+  const { result, violations, trials, trialDetails } = report;
+  if (result === 'passed') return formatSummary(report);
   if (result !== 'failed') return `No verdict in ${pluralize(trials, 'trial')}.`;
   const verdict = pluralize(violations.length, 'distinct violation');
   return `${verdict} in ${pluralize(trials, 'trial')}. ${describeRestarts(trialDetails)?.text ?? ''}`.trimEnd();

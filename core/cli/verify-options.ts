@@ -129,6 +129,7 @@ function addSearchOptions(verify: Command): void {
     )
     .option('--keep-trials', 'save a .fence file for every trial', false)
     .option('--junit <file>', 'write the trials as JUnit XML')
+    .option('--verbose', 'also print every fault that was tried or left out, and how the search ran', false)
     .option('--json', 'print one JSON object instead of text', false);
 }
 

@@ -4,7 +4,7 @@ import type { Schedule, ScheduledFault } from './views/verify-views.ts';
 /** The text of a fault search's report, except for its violations. */
 export const verifyMessage = defineMessages({
   'verify.summary.running': 'Searching for a fault that breaks the guarantee.',
-  'verify.summary.passed': 'No violation in {trials} trials.',
+  'verify.summary.passed': 'No violation in {trials} trials. Checked: {guarantee}.',
   'verify.summary.confirmingLoss':
     '{schedule}: a record is missing. Waiting up to {seconds} s for late output to confirm the loss.',
   'verify.summary.confirmingCheck':
@@ -13,6 +13,8 @@ export const verifyMessage = defineMessages({
   'verify.summary.untried':
     'The budget ended before {count} of {total} single faults. A full search needs about {seconds} s: omit --budget, raise it, or divide the search with --shard.',
   'verify.summary.unjudged': '{count} of {total} faults had no result. The first: {first}',
+  'verify.summary.noFault':
+    'No fault was injected, because all were left out or not applicable. --verbose gives the reasons.',
   'verify.summary.stalled':
     'The application stopped working without exiting, and nothing would restart it in production. Make it exit on errors that it cannot handle or, if a health check restarts it, pass --allow-restart.',
   'verify.summary.notReplayed':
@@ -20,6 +22,27 @@ export const verifyMessage = defineMessages({
   'verify.summary.restarts': 'Trials that finished only after a forced restart: {count}.',
   'verify.summary.unread': 'The application never reads {partitions}, so that input was not checked.',
   'verify.sentences': '{first} {second}',
+  'verify.checked.exactly-once': 'exactly-once delivery',
+  'verify.checked.at-least-once': 'at-least-once delivery',
+  'verify.checked.at-most-once': 'at-most-once delivery',
+  'verify.checked.check': 'only your --check command',
+  'verify.risk.replay': 'Only the replayed trial ran. Run a full search to try the other faults.',
+  'verify.risk.shard': 'Only shard {index} of {count} ran. The other shards must pass too.',
+  'verify.risk.emptyShard': 'No fault was injected, because none in this shard applies.',
+  'verify.risk.signals':
+    'The application was never paused or stopped with SIGTERM, which Windows cannot do. Run the search in WSL to try both.',
+  'verify.risk.database':
+    'The database never failed, so an ignored database error would go unnoticed. Pass --database HOST:PORT and connect the application to {database}. For a file such as SQLite’s, test a failed write yourself.',
+  'verify.risk.anyDatabase':
+    'The database never failed. If the application has one, pass --database HOST:PORT and connect the application to {database}.',
+  'verify.risk.at-least-once':
+    'Duplicates were not checked, because at-least-once allows them. Consumers of the output must tolerate them.',
+  'verify.risk.at-most-once': 'Lost records were not checked, because at-most-once allows them.',
+  'verify.risk.oneBroker': 'There was one broker, so no leader or coordinator moved. Try --brokers 3.',
+  'verify.risk.pairs':
+    'No trial had a second fault during its recovery. A --budget spends its remaining time on pairs of faults.',
+  'verify.page.risks': 'Untested risks',
+  'verify.page.cleanRun': 'The requests of a run without injected faults',
   'verify.page.passed': 'No violation was found.',
   'verify.page.inconclusive': 'The search is inconclusive.',
   'verify.page.result': 'Result',
@@ -104,8 +127,6 @@ export const verifyMessage = defineMessages({
   'verify.notTried.external':
     'Effects outside Kafka, such as database writes, were not observed. --read can print them.',
   'verify.notTried.unread': 'Effects outside Kafka that --read does not print were not observed.',
-  'verify.notTried.betweenStatements':
-    'Faults occur only at Kafka requests, not between two database statements and not in the database.',
   'verify.omitted.signals': 'Windows cannot pause a process or stop it with SIGTERM.',
   'verify.omitted.inputTransactions': 'Aborted input matters only for exactly-once with an input topic.',
   'verify.omitted.leaders': 'Leader changes need --brokers 3.',
@@ -212,7 +233,7 @@ export const verifyMessage = defineMessages({
 /** The Korean templates. They are in core because a trial's log snapshot stores its story in both languages. */
 export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.summary.running': '전송 보장을 깨는 장애를 찾고 있습니다.',
-  'verify.summary.passed': '{trials}번 시도하는 동안 위반을 찾지 못했습니다.',
+  'verify.summary.passed': '{trials}번 시도하는 동안 위반을 찾지 못했습니다. 검사 기준: {guarantee}.',
   'verify.summary.confirmingLoss':
     '{schedule}: 레코드가 보이지 않습니다. 출력이 늦게 도착할 수 있으므로 최대 {seconds}초 기다려 유실인지 확인합니다.',
   'verify.summary.confirmingCheck':
@@ -221,6 +242,8 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.summary.untried':
     '시간이 부족해 단일 장애 {total}개 중 {count}개를 시도하지 못했습니다. 전체 탐색에는 약 {seconds}초가 필요합니다. --budget을 빼거나 늘리세요. --shard로 나누어 실행할 수도 있습니다.',
   'verify.summary.unjudged': '장애 {total}개 중 {count}개는 판정하지 못했습니다. 첫 번째: {first}',
+  'verify.summary.noFault':
+    '모든 장애가 제외되었거나 적용되지 않아 아무 장애도 주입하지 못했습니다. --verbose로 이유를 확인하세요.',
   'verify.summary.stalled':
     '애플리케이션이 종료하지 않은 채 멈췄습니다. 운영 환경에서는 이런 프로세스가 재시작되지 않습니다. 처리할 수 없는 오류가 나면 종료하게 하세요. 헬스 체크로 재시작한다면 --allow-restart를 지정하세요.',
   'verify.summary.notReplayed':
@@ -228,6 +251,28 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.summary.restarts': '강제로 재시작한 뒤에야 끝난 시도: {count}번.',
   'verify.summary.unread': '애플리케이션이 {partitions} 파티션을 읽지 않아서 그 입력은 검사하지 못했습니다.',
   'verify.sentences': '{first} {second}',
+  'verify.checked.exactly-once': '정확히 한 번 전송',
+  'verify.checked.at-least-once': '적어도 한 번 전송',
+  'verify.checked.at-most-once': '최대 한 번 전송',
+  'verify.checked.check': '사용자 검사(--check)',
+  'verify.risk.replay': '저장된 시도만 재현했습니다. 다른 장애도 시도하려면 전체 탐색을 실행하세요.',
+  'verify.risk.shard': '샤드 {count}개 중 {index}번만 실행했습니다. 나머지 샤드도 통과해야 합니다.',
+  'verify.risk.emptyShard': '이 샤드에는 적용할 수 있는 장애가 없어 아무 장애도 주입하지 않았습니다.',
+  'verify.risk.signals':
+    'Windows에서는 일시 정지와 SIGTERM 종료를 시도할 수 없습니다. 시도하려면 WSL에서 탐색하세요.',
+  'verify.risk.database':
+    '데이터베이스 장애는 일으키지 않았으므로 저장 오류를 무시하는 버그는 드러나지 않습니다. --database HOST:PORT를 지정하고 애플리케이션을 {database} 주소에 연결하세요. SQLite처럼 파일에 저장한다면 쓰기 실패를 직접 테스트하세요.',
+  'verify.risk.anyDatabase':
+    '데이터베이스 장애는 일으키지 않았습니다. 데이터베이스를 쓴다면 --database HOST:PORT를 지정하고 애플리케이션을 {database} 주소에 연결하세요.',
+  'verify.risk.at-least-once':
+    '적어도 한 번 전송은 중복을 허용하므로 중복은 검사하지 않았습니다. 출력을 읽는 쪽에서 중복을 처리해야 합니다.',
+  'verify.risk.at-most-once': '최대 한 번 전송은 유실을 허용하므로 유실은 검사하지 않았습니다.',
+  'verify.risk.oneBroker':
+    '브로커가 하나여서 리더와 코디네이터가 바뀌는 상황은 없었습니다. --brokers 3으로 시도해 보세요.',
+  'verify.risk.pairs':
+    '복구 중에 장애가 또 일어나는 상황은 시도하지 않았습니다. --budget을 지정하면 남는 시간에 장애 쌍을 시도합니다.',
+  'verify.page.risks': '확인하지 못한 위험',
+  'verify.page.cleanRun': '장애를 주입하지 않은 실행에서 보낸 요청',
   'verify.page.passed': '위반을 찾지 못했습니다.',
   'verify.page.inconclusive': '판정할 수 없습니다.',
   'verify.page.result': '결과',
@@ -310,8 +355,6 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.notTried.external':
     '데이터베이스 쓰기처럼 Kafka 밖에서 일어나는 일은 관찰하지 않았습니다. --read로 관찰할 수 있습니다.',
   'verify.notTried.unread': 'Kafka 밖에서 일어나는 일 중 --read가 출력하지 않는 것은 관찰하지 않았습니다.',
-  'verify.notTried.betweenStatements':
-    '장애는 Kafka 요청에서만 일으킵니다. SQL 문 사이나 데이터베이스의 장애는 시도하지 않습니다.',
   'verify.omitted.signals': 'Windows에서는 프로세스를 일시 정지하거나 SIGTERM으로 종료할 수 없습니다.',
   'verify.omitted.inputTransactions':
     '중단된 입력은 입력 토픽이 있고 정확히 한 번 전송을 검사할 때만 의미가 있습니다.',

@@ -54,6 +54,7 @@ function listSections(report: VerifyReport, options: PageOptions, language: Repo
   const section = (
     name:
       | 'result'
+      | 'risks'
       | 'fault'
       | 'cause'
       | 'fix'
@@ -77,7 +78,11 @@ function listSections(report: VerifyReport, options: PageOptions, language: Repo
   );
   const findings =
     violation === undefined
-      ? [section('result', 'text', [report.summary]), section('lastLines', 'log', output)]
+      ? [
+          section('result', 'text', [report.summary]),
+          section('risks', 'list', report.risks),
+          section('lastLines', 'log', output),
+        ]
       : [
           section('fault', 'text', [describeOccurrence(violation)]),
           section('cause', 'text', [violation.cause ?? verifyMessage('verify.page.noCause')]),
@@ -139,6 +144,13 @@ export function formatViolation(violation: ViolationView): string {
     ...(fix ? [`  Fix:    ${fix.text}`] : []),
     `  Lesson: "${LESSONS.find(({ id }) => id === lesson)?.text.en.title ?? lesson}", in the Fencepost course`,
   ].join('\n');
+}
+
+/** Returns the summary and, for a pass, the risks that it leaves untested. */
+export function formatSummary({ summary, risks }: VerifyReport): string {
+  if (risks.length === 0) return summary.text;
+  const lines = [`${verifyMessage('verify.page.risks').text}:`, ...risks.map(({ text }) => text)];
+  return `${summary.text}\n${lines.join('\n  - ')}`;
 }
 
 /** Returns what was tried, what was not, and the notes. */

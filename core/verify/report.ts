@@ -1,7 +1,6 @@
 /** Summarises the trials of a search, including everything that it did not try. */
 import { groupBy } from '#core/base/group-by.ts';
 import type { Message } from '#core/base/message.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
 import { findBlockingTrial, isJudged, isUnjudged, listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type {
@@ -11,26 +10,25 @@ import type {
   VerifyReport,
 } from '#core/lab-api/views/verify-views.ts';
 import type { Baseline } from './baseline.ts';
-import type { Plan, Shard } from './plan.ts';
-import { listHandledIds } from './trial/clean-run.ts';
-import type { UserCommands } from './trial/user-commands.ts';
+import {
+  type Coverage,
+  describeDropped,
+  describeUnread,
+  describeUntestedDatabase,
+  listRisks,
+} from './risks.ts';
 
 /** The facts from which a report is derived. */
-export interface SearchState
-  extends Pick<VerifyReport, 'trialDetails' | 'violations' | 'seed' | 'elapsedMs'> {
+export interface SearchState extends Coverage, Pick<VerifyReport, 'violations' | 'seed' | 'elapsedMs'> {
   readonly isRunning: boolean;
   /** The reason why the search ended early, if it did. */
   readonly obstacle: Message | undefined;
   /** Undefined until the clean runs agree. */
   readonly baseline: Baseline | undefined;
-  /** Undefined before the baseline, and for a replay. */
-  readonly plan: Plan | undefined;
   /** The time that single faults have been running, and the most that can run at once. */
   readonly pace: { readonly elapsedMs: number; readonly jobs: number };
   /** The last lines of the application in the trials that were inconclusive, by trial ID. */
   readonly lastLines: ReadonlyMap<number, readonly ApplicationLine[]>;
-  readonly commands: UserCommands;
-  readonly shard: Shard;
   readonly settleMs: number;
   readonly allowsRestart: boolean;
 }
@@ -43,9 +41,10 @@ export function createReport(state: SearchState): VerifyReport {
   const blocker = findBlockingTrial(trialDetails);
   return {
     result,
-    summary: isRunning ? summary : addCaveats(summary, state),
+    summary: isRunning ? summary : joinSentences(summary, describeRestarts(trialDetails)),
     trials: trialDetails.filter(isJudged).length,
     violations: violations.map((violation) => ({ ...violation })),
+    risks: result === 'passed' && baseline ? listRisks(state, baseline) : [],
     notTried: baseline === undefined ? [] : [...listNotTried(state, baseline)],
     notes: baseline === undefined ? [] : [...listNotes(state, baseline)],
     applicationOutput: (result === 'inconclusive' && blocker && state.lastLines.get(blocker.id)) || [],
@@ -60,7 +59,7 @@ export function createReport(state: SearchState): VerifyReport {
 }
 
 function decide(state: SearchState, remainingMs: number | null): Pick<VerifyReport, 'result' | 'summary'> {
-  const { isRunning, violations, trialDetails } = state;
+  const { isRunning, violations, trialDetails, commands, workload } = state;
   const [violation] = violations;
   if (isRunning) {
     const suspicion = trialDetails.find(
@@ -75,12 +74,15 @@ function decide(state: SearchState, remainingMs: number | null): Pick<VerifyRepo
   const doubt = findDoubt(state, remainingMs);
   if (doubt !== undefined) return { result: 'inconclusive', summary: doubt };
   const trials = trialDetails.filter(isJudged).length;
-  return { result: 'passed', summary: verifyMessage('verify.summary.passed', { trials }) };
+  const guarantee = verifyMessage(
+    `verify.checked.${commands.check === undefined ? workload.guarantee : 'check'}`,
+  );
+  return { result: 'passed', summary: verifyMessage('verify.summary.passed', { trials, guarantee }) };
 }
 
 /** Returns the reason why a search without a violation is not a pass, if there is one. */
 function findDoubt(state: SearchState, remainingMs: number | null): Message | undefined {
-  const { obstacle, trialDetails, plan, elapsedMs, allowsRestart } = state;
+  const { obstacle, trialDetails, plan, elapsedMs, allowsRestart, shard } = state;
   if (obstacle !== undefined) return obstacle;
   const decisive = listDecisiveTrials(trialDetails);
   const total = decisive.length;
@@ -101,34 +103,22 @@ function findDoubt(state: SearchState, remainingMs: number | null): Message | un
       total,
       first: describeTrial(unjudged[0]),
     });
-  if (count(trialDetails, 'restarted') > 0 && !allowsRestart) return verifyMessage('verify.summary.stalled');
+  const restarted = decisive.find(({ status }) => status === 'restarted');
+  if (restarted !== undefined && !allowsRestart)
+    return joinSentences(describeTrial(restarted), verifyMessage('verify.summary.stalled'));
+  // One of several shards can be empty.
+  if (shard.count === 1 && !decisive.some(isJudged)) return verifyMessage('verify.summary.noFault');
   return undefined;
 }
 
-/** Appends the facts that a reader of only the last line must not miss. */
-function addCaveats(summary: Message, { trialDetails, baseline, violations }: SearchState): Message {
-  const caveats = [
-    describeRestarts(trialDetails),
-    violations.length === 0 && baseline && describeUnread(baseline),
-  ];
-  return caveats.reduce<Message>(
-    (first, second) => (second ? verifyMessage('verify.sentences', { first, second }) : first),
-    summary,
-  );
+function joinSentences(first: Message, second: Message | undefined): Message {
+  return second === undefined ? first : verifyMessage('verify.sentences', { first, second });
 }
 
 /** Returns a sentence about the trials that finished only after a forced restart, if there are any. */
 export function describeRestarts(trials: readonly TrialView[]): Message | undefined {
   const restarts = count(trials, 'restarted');
   return restarts === 0 ? undefined : verifyMessage('verify.summary.restarts', { count: restarts });
-}
-
-function describeUnread({ inputs, partitions }: Baseline): Message | undefined {
-  const written = new Set(inputs.flatMap(({ record }) => (record ? partitionName(record) : [])));
-  const unread = [...written].filter((name) => !partitions.includes(name));
-  return unread.length === 0
-    ? undefined
-    : verifyMessage('verify.summary.unread', { partitions: unread.join(', ') });
 }
 
 /** Extrapolates from the single faults that have ended or, before the first, from the clean runs. */
@@ -140,16 +130,14 @@ function estimateRemainingMs({ trialDetails, pace }: SearchState): number | null
   return Math.round((singles.length - done) * (done === 0 ? cleanMs : pace.elapsedMs / done));
 }
 
-function* listNotTried(
-  { trialDetails, plan, shard, commands }: SearchState,
-  baseline: Baseline,
-): Iterable<Message> {
+function* listNotTried(state: SearchState, baseline: Baseline): Iterable<Message> {
+  const { trialDetails, plan, shard, commands } = state;
   const decisive = listDecisiveTrials(trialDetails);
   yield* decisive
     .filter((trial) => isUnjudged(trial) || (trial.status === 'notApplicable' && trial.purpose !== 'pair'))
     .map(describeTrial);
   const unread = describeUnread(baseline);
-  if (unread !== undefined) yield unread;
+  if (unread) yield unread;
   if (plan === undefined) {
     yield verifyMessage('verify.notTried.replay');
     return;
@@ -170,20 +158,17 @@ function* listNotTried(
   if (shard.count > 1) yield verifyMessage('verify.notTried.shard', shard);
   yield verifyMessage('verify.notTried.lateRequest');
   yield verifyMessage(commands.read === undefined ? 'verify.notTried.external' : 'verify.notTried.unread');
-  if ((commands.read ?? commands.send) !== undefined)
-    yield verifyMessage('verify.notTried.betweenStatements');
+  const database = describeUntestedDatabase(state);
+  if (database) yield database;
 }
 
 function* listNotes({ trialDetails, settleMs }: SearchState, baseline: Baseline): Iterable<Message> {
-  const { expectation, inputs, output, partitions } = baseline;
+  const { expectation, inputs, output } = baseline;
   const accepted = inputs.filter(({ outcome }) => outcome === 'accepted');
-  const handled = listHandledIds(baseline);
-  const read = accepted.filter(({ record }) => !record || partitions.includes(partitionName(record)));
-  const dropped = read.filter(({ id }) => !handled.has(id)).length;
+  const dropped = describeDropped(baseline);
   yield verifyMessage(`verify.matching.${expectation?.matching ?? 'check'}`);
   yield verifyMessage('verify.note.baseline', { inputs: accepted.length, outputs: output.length });
-  if (expectation?.matching === 'id' && dropped > 0)
-    yield verifyMessage('verify.note.dropped', { count: dropped });
+  if (dropped) yield dropped;
   yield verifyMessage('verify.note.settle', { seconds: settleMs / 1000 });
   yield verifyMessage('verify.note.timers');
   const retries = trialDetails.filter(({ retryOf, durationMs }) => retryOf !== null && durationMs !== null);

@@ -39,7 +39,8 @@ export async function saveTrial(
     topics: listFigureTopics(trial, explanation?.input?.id),
   };
   const faults = describeSchedule(schedule);
-  const lines = explanation?.story ?? [{ seq: trial.endSeq ?? lab.history.last, text: faults }];
+  const caption = schedule.length > 0 ? faults : verifyMessage('verify.page.cleanRun');
+  const lines = explanation?.story ?? [{ seq: trial.endSeq ?? lab.history.last, text: caption }];
   const conclusion = [explanation?.cause, explanation?.fix].flatMap((message) => message ?? []);
   const steps = lines.map(
     ({ seq, text }, index): StoryStep => ({

@@ -91,7 +91,7 @@
 
 <svelte:window onkeydown={onKeyDown} />
 
-<div class="page prose">
+<div class={['page prose', { report }]}>
   <header>
     <h1>{title}</h1>
     <div class="button-row">
@@ -192,6 +192,14 @@
     flex: 1;
     flex-direction: column;
     gap: 10px;
+  }
+  /* The result of a search outranks the caption of a step. */
+  .report h1 {
+    font-size: var(--fs-headline);
+  }
+  .report main {
+    --fs-title: var(--fs-lead);
+    --fs-headline: var(--fs-lead);
   }
   footer {
     padding-bottom: 8px;

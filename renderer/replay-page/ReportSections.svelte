@@ -6,18 +6,27 @@
   const log = $derived(sections.find(({ kind }) => kind === 'log'));
 </script>
 
+{#snippet list(lines: readonly string[])}
+  <ul>
+    {#each lines as line}
+      <li>{line}</li>
+    {/each}
+  </ul>
+{/snippet}
+
 <div class="report">
   <div class="findings">
     {#each sections as { heading, kind, lines }, i (i)}
       {#if kind === 'details'}
         <details>
           <summary>{heading}</summary>
-          <ul>
-            {#each lines as line}
-              <li>{line}</li>
-            {/each}
-          </ul>
+          {@render list(lines)}
         </details>
+      {:else if kind === 'list'}
+        <section>
+          <h2>{heading}</h2>
+          {@render list(lines)}
+        </section>
       {:else if kind !== 'log'}
         <section>
           <h2>{heading}</h2>

@@ -9,10 +9,10 @@ export type ReplayStep = {
   readonly scene: Scene;
 };
 
-/** A part of a report: paragraphs, a shell command, lines that a process printed, or a list that is shown on request. */
+/** A part of a report: paragraphs, a list, a shell command, lines that a process printed, or a list that is shown on request. */
 export type ReportSection = {
   readonly heading: string;
-  readonly kind: 'text' | 'command' | 'log' | 'details';
+  readonly kind: 'text' | 'list' | 'command' | 'log' | 'details';
   readonly lines: readonly string[];
 };
 

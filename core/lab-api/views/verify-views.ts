@@ -153,6 +153,8 @@ export type VerifyReport = {
   /** Every planned and finished trial. */
   readonly trialDetails: readonly TrialView[];
   readonly violations: readonly ViolationView[];
+  /** For a pass, every limit of its scope, then the two or three most important risks that it leaves untested. Otherwise empty. */
+  readonly risks: readonly Message[];
   readonly notTried: readonly Message[];
   /** How the output was checked, which timers were shortened, and where a live application was restarted. */
   readonly notes: readonly Message[];

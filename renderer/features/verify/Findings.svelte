@@ -63,7 +63,7 @@
 {/if}
 {#each verify.isRunning ? [] : LIMITS as list (list)}
   {#if report[list].length > 0}
-    <details open={list === 'notTried' && !violation}>
+    <details>
       <summary>{t(`verify.${list}`)}</summary>
       <ul class="prose">
         {#each report[list] as message, i (i)}

@@ -16,6 +16,9 @@
   import VerifyHeader from './VerifyHeader.svelte';
   import { useVerify } from './verify-store.svelte.ts';
 
+  /** A line must not break at the hyphens of a command-line option. */
+  const OPTION = /(--[a-z-]+)/;
+
   const { search, onSave }: { readonly search: SearchView; readonly onSave: () => void } = $props();
   const labWindow = useLabWindow();
   const verify = useVerify();
@@ -101,9 +104,22 @@
     <Button kind="primary" onclick={() => verify.start(target)}>{t('verify.again')}</Button>
   {/if}
 </VerifyHeader>
-{#if report && (grid.length > 0 || verify.violations.length > 0)}
+{#if report && (grid.length > 0 || report.risks.length > 0 || verify.violations.length > 0)}
   <div class="columns">
     <div class="summary">
+      {#if report.risks.length > 0}
+        <Panel title={t('verify.risks')} isPadded>
+          <ul class="risks prose">
+            {#each report.risks as risk, i (i)}
+              <li>
+                {#each text.format(risk).split(OPTION) as part, j (j)}
+                  <span class={{ option: OPTION.test(part) }}>{part}</span>
+                {/each}
+              </li>
+            {/each}
+          </ul>
+        </Panel>
+      {/if}
       {#if grid.length > 0}
         <Panel title={t('trials.title')} subtitle={t('trials.about')} isPadded>
           <TrialGrid
@@ -138,6 +154,17 @@
     grid-auto-rows: max-content;
     gap: var(--gutter);
     overflow-y: auto;
+  }
+  .risks {
+    display: grid;
+    gap: 6px;
+    padding-left: 18px;
+    list-style: disc;
+    overflow-wrap: anywhere;
+    user-select: text;
+  }
+  .option {
+    white-space: nowrap;
   }
   .output {
     display: flex;

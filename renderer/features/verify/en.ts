@@ -120,6 +120,7 @@ export const verifyEn = {
   'verify.fix': 'Fix:',
   'verify.lesson': 'Open the lesson',
   'verify.replay': 'To repeat only this trial, save and extract the results, then run:',
+  'verify.risks': 'Untested risks',
   'verify.notTried': 'Not tried',
   'verify.notes': 'How the search ran',
   'verify.selected': 'Selected trial',

@@ -121,6 +121,7 @@ export const verifyKo: Record<keyof typeof verifyEn, string> = {
   'verify.fix': '해결:',
   'verify.lesson': '관련 레슨 열기',
   'verify.replay': '이 시도만 반복하려면 결과를 저장해 압축을 풀고 다음을 실행하세요.',
+  'verify.risks': '확인하지 못한 위험',
   'verify.notTried': '시도하지 않은 것',
   'verify.notes': '탐색 방법',
   'verify.selected': '선택한 시도',

@@ -8,7 +8,7 @@ const ARGUMENT = /(?:"[^"]*"|'[^']*'|\S)+/g;
 const SHELL_OPERATOR = /^(&&?|\|\|?|;|<|\d?>.*)$/;
 const TOPIC_OPTIONS = { inputs: '--input', outputs: '--output', deadLetters: '--dead-letter' };
 const NOT_SEARCH_OPTIONS = ['--', '--help', '-h'];
-const OPTIONS_WITHOUT_VALUE = ['--allow-restart', '--keep-trials', '--json', '--fail-fast'];
+const OPTIONS_WITHOUT_VALUE = ['--allow-restart', '--keep-trials', '--json', '--fail-fast', '--verbose'];
 
 /**
  * Splits a command line at unquoted spaces. A backslash is an ordinary character, because Windows paths contain it.

@@ -34,7 +34,7 @@ describe.concurrent('fencepost verify', SEARCH_TIMEOUT, () => {
       );
       const [last, other] = status === 0 ? [result.out, result.err] : [result.err, result.out];
       expect(result.status).toBe(status);
-      expect(last).toMatch(/only after a forced restart: 1\.\n$/);
+      expect(last).toMatch(/only after a forced restart: 1\.\n(Untested risks:\n( {2}- .+\n)+)?$/);
       expect(other).not.toContain('forced restart: 1');
       expect(fs.readdirSync(out)).toEqual(['report.html', expect.stringMatching(/^trial-\d+\.fence$/)]);
     },
@@ -50,6 +50,7 @@ describe.concurrent('fencepost verify', SEARCH_TIMEOUT, () => {
         OLD_FAILURE,
         '--out',
         `${out}/${mode}`,
+        ...(mode === 'transactional' ? ['--verbose'] : []),
         '--junit',
         `${out}/${mode}.xml`,
         '--',
@@ -59,9 +60,12 @@ describe.concurrent('fencepost verify', SEARCH_TIMEOUT, () => {
     fs.writeFileSync(`${out}/transactional/failure-1.fence`, '');
     const [faulty, fixed] = await Promise.all([replay('at-least-once'), replay('transactional')]);
     expect(faulty).toMatchObject({ status: 1, out: expect.stringMatching(/DUPLICATE.+Cause.+--replay/s) });
+    expect(faulty.out).not.toContain('Not tried');
     expect(fixed).toMatchObject({
       status: 0,
-      out: expect.stringMatching(/Not tried.+No violation in \d+ trials/s),
+      out: expect.stringMatching(
+        /Not tried.+No violation in \d+ trials.+exactly-once.+Only the replayed trial/s,
+      ),
     });
     expect(fs.readdirSync(`${out}/transactional`)).toEqual(['report.html']);
     expect(fs.readFileSync(`${out}/at-least-once.xml`, 'utf8')).toContain('<failure message="duplicate">');

@@ -27,6 +27,7 @@ const REPORT: VerifyReport = {
   violations: [VIOLATION, { ...VIOLATION, snapshot: 'failure-2.fence' }],
   notTried: [verifyMessage('verify.notTried.replay')],
   notes: [],
+  risks: [],
   applicationOutput: [],
   seed: 1,
   elapsedMs: 0,
@@ -52,6 +53,16 @@ test('gives the cause, the fix and the replay command without the commands of th
     REPORT.notTried[0]?.text,
   ]);
   expect(JSON.stringify(page)).not.toContain('secret');
+});
+
+test('shows the risks of a pass, and the plan only on request', () => {
+  const risks = [verifyMessage('verify.risk.oneBroker')];
+  const { en } = describePage({ ...REPORT, result: 'passed', violations: [], risks }, OPTIONS);
+  expect(en.sections).toMatchObject([
+    { heading: 'Result' },
+    { kind: 'list', lines: [risks[0]?.text] },
+    { kind: 'details' },
+  ]);
 });
 
 test('opens in the requested language', () => {

@@ -4,7 +4,7 @@ import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { TrialPurpose, TrialStatus } from '#core/lab-api/views/verify-views.ts';
 import type { Baseline } from '#core/verify/baseline.ts';
 import { createReport, type SearchState } from '#core/verify/report.ts';
-import { toFault } from '../../../support/verify/workload.ts';
+import { toFault, WORKLOAD } from '../../../support/verify/workload.ts';
 
 const BASELINE: Baseline = {
   inputs: [0, 1].map((partition) => ({
@@ -55,6 +55,7 @@ function report(trials: string, state: Partial<SearchState> = {}) {
     plan: { faults: [], omitted: [] },
     pace: { elapsedMs: 20_000, jobs: 2 },
     lastLines: new Map([[2, [{ instance: 1, text: 'out of memory' }]]]),
+    workload: WORKLOAD,
     commands: {},
     shard: { index: 1, count: 1 },
     settleMs: 60_000,
@@ -64,7 +65,9 @@ function report(trials: string, state: Partial<SearchState> = {}) {
 }
 
 test.each<[string, Partial<SearchState>, string, RegExp]>([
-  ['passed passed', {}, 'passed', /^No violation in 2 trials\.$/],
+  ['passed passed', {}, 'passed', /^No violation in 2 trials\. Checked: exactly-once delivery\.$/],
+  ['passed', { commands: { check: 'sh' } }, 'passed', /Checked: only your --check/],
+  ['clean:passed notApplicable', {}, 'inconclusive', /^No fault was injected/],
   ['passed notApplicable', {}, 'passed', /in 1 trials/],
   ['passed pair:notTried pair:notReached', {}, 'passed', /^No violation/],
   ['passed pair:inconclusive', {}, 'inconclusive', /^1 of 2 faults had no result/],
@@ -81,7 +84,7 @@ test.each<[string, Partial<SearchState>, string, RegExp]>([
     /^1 of 2 faults had no result\. The first: Kill before.+Reason/,
   ],
   ['passed notReached', {}, 'inconclusive', /^1 of 2 faults had no result/],
-  ['passed restarted', {}, 'inconclusive', /--allow-restart.+forced restart: 1\.$/],
+  ['passed restarted', {}, 'inconclusive', /See trial-2\.fence.+--allow-restart.+forced restart: 1\.$/],
   ['passed pair:restarted', {}, 'inconclusive', /forced restart: 1\.$/],
   ['passed restarted', { allowsRestart: true }, 'passed', /^No violation.+forced restart: 1\.$/],
   ['restarted notReached', { allowsRestart: true }, 'inconclusive', /had no result/],
@@ -127,9 +130,34 @@ test.each<[string, Message, string]>([
   expect(report(attempts, { trialDetails })).toMatchObject({ result, trialDetails });
 });
 
-test('names unread partitions in the summary of a pass', () => {
-  const { result, summary } = report('passed', { baseline: { ...BASELINE, partitions: ['orders-0'] } });
-  expect([result, summary.text]).toEqual(['passed', expect.stringContaining('never reads orders-1')]);
+test.each<[Partial<SearchState>, string[]]>([
+  [{}, ['outside Kafka', 'one broker', 'second fault']],
+  [{ commands: { read: 'cat' } }, ['database never failed', 'does not print', 'one broker']],
+  [
+    { commands: { read: 'cat' }, database: { host: 'db', port: 5432 } },
+    ['does not print', 'one broker', 'second fault'],
+  ],
+  [
+    { commands: { send: 'curl' }, workload: { ...WORKLOAD, guarantee: 'at-least-once' } },
+    ['If the application has one', 'Duplicates', 'outside Kafka'],
+  ],
+  [
+    { shard: { index: 1, count: 2 }, trialDetails: [] },
+    ['shard', 'No fault was injected', 'outside Kafka', 'one broker'],
+  ],
+  [{ plan: undefined }, ['Only the replayed', 'outside Kafka']],
+  [
+    {
+      commands: { read: 'cat' },
+      shard: { index: 2, count: 3 },
+      baseline: { ...BASELINE, partitions: ['orders-0'], expectation: { matching: 'id', check: () => [] } },
+    },
+    ['shard 2 of 3', 'never reads orders-1', 'database never failed', 'even without faults: 1'],
+  ],
+])('a pass names every limit of its scope, then its main risks (%#)', (state, expected) => {
+  expect(report('passed', state).risks.map(({ text }) => text)).toEqual(
+    expected.map((text) => expect.stringContaining(text)),
+  );
 });
 
 test('does not describe the input of an unread partition as filtered out', () => {

@@ -1,0 +1,88 @@
+/** Selects what a pass leaves untested for one application. The report's `notTried` has the details of the plan. */
+import type { Message } from '#core/base/message.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { isJudged, listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
+import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import type { TrialView } from '#core/lab-api/views/verify-views.ts';
+import type { Baseline } from './baseline.ts';
+import type { Plan, Shard } from './plan.ts';
+import { listHandledIds } from './trial/clean-run.ts';
+import type { UserCommands } from './trial/user-commands.ts';
+import type { Workload } from './workload.ts';
+
+/** The number of risks shown, alone and beside limits of scope. A longer list would not be read. */
+const RISKS_SHOWN = { alone: 3, besideLimits: 2 };
+
+/** The settings and trials that determine what a search has covered. */
+export interface Coverage {
+  readonly trialDetails: readonly TrialView[];
+  /** Undefined before the baseline, and for a replay. */
+  readonly plan: Plan | undefined;
+  readonly workload: Pick<Workload, 'guarantee' | 'brokerCount'>;
+  readonly commands: UserCommands;
+  /** Set if the database is behind a proxy that can fail. */
+  readonly database?: object | undefined;
+  readonly shard: Shard;
+}
+
+/** A condition that returns its message if it holds. */
+type Rule = (coverage: Coverage, baseline: Baseline) => Message | false;
+
+/** The parts of a full search that did not run. All that apply are shown. */
+const SCOPE_LIMITS: readonly Rule[] = [
+  ({ plan }) => plan === undefined && verifyMessage('verify.risk.replay'),
+  ({ plan, shard }) => plan !== undefined && shard.count > 1 && verifyMessage('verify.risk.shard', shard),
+  ({ trialDetails }) =>
+    !listDecisiveTrials(trialDetails).some(isJudged) && verifyMessage('verify.risk.emptyShard'),
+  (_, baseline) => describeUnread(baseline),
+  ({ plan }) =>
+    (plan?.omitted ?? []).some(({ reason }) => reason === 'signals') && verifyMessage('verify.risk.signals'),
+];
+
+/** The risks that remain after a full search, from the most likely to hide a bug to the least. */
+const RISKS: readonly Rule[] = [
+  describeUntestedDatabase,
+  (_, baseline) => describeDropped(baseline),
+  ({ workload: { guarantee }, commands }) =>
+    guarantee !== 'exactly-once' && commands.check === undefined && verifyMessage(`verify.risk.${guarantee}`),
+  ({ commands }) => verifyMessage(`verify.notTried.${commands.read === undefined ? 'external' : 'unread'}`),
+  ({ workload, plan }) =>
+    plan !== undefined && workload.brokerCount === 1 && verifyMessage('verify.risk.oneBroker'),
+  ({ plan, trialDetails }) =>
+    plan !== undefined &&
+    !trialDetails.some((trial) => trial.purpose === 'pair' && isJudged(trial)) &&
+    verifyMessage('verify.risk.pairs'),
+];
+
+/** Returns every limit of a search's scope, then its most important risks. */
+export function listRisks(coverage: Coverage, baseline: Baseline): readonly Message[] {
+  const apply = (rules: readonly Rule[]) => rules.flatMap((rule) => rule(coverage, baseline) || []);
+  const limits = apply(SCOPE_LIMITS);
+  return [...limits, ...apply(RISKS).slice(0, RISKS_SHOWN[limits.length > 0 ? 'besideLimits' : 'alone'])];
+}
+
+/** Returns a message if the application has or may have a database that no fault could reach. */
+export function describeUntestedDatabase({ commands: { read, send }, database }: Coverage): Message | false {
+  if (database !== undefined || (read ?? send) === undefined) return false;
+  return verifyMessage(`verify.risk.${read === undefined ? 'anyDatabase' : 'database'}`, {
+    database: '{database}',
+  });
+}
+
+/** Returns a message if there are input partitions that the application never read. */
+export function describeUnread({ inputs, partitions }: Baseline): Message | false {
+  const written = new Set(inputs.flatMap(({ record }) => (record ? partitionName(record) : [])));
+  const unread = [...written].filter((name) => !partitions.includes(name));
+  return unread.length > 0 && verifyMessage('verify.summary.unread', { partitions: unread.join(', ') });
+}
+
+/** Returns a message if the application took inputs that had no output even without faults. */
+export function describeDropped(baseline: Baseline): Message | false {
+  const { expectation, inputs, partitions } = baseline;
+  const handled = listHandledIds(baseline);
+  const { length: count } = inputs.filter(
+    ({ id, outcome, record }) =>
+      outcome === 'accepted' && !handled.has(id) && (!record || partitions.includes(partitionName(record))),
+  );
+  return expectation?.matching === 'id' && count > 0 && verifyMessage('verify.note.dropped', { count });
+}
