@@ -13,6 +13,7 @@ export const NODE_ENTRIES = {
   example: 'core/host/example-process.ts',
   producer: 'core/host/producer-process.ts',
   watchdog: 'core/host/watchdog-process.ts',
+  login: 'core/host/login-path-process.ts',
   scan: 'core/host/scan-process.ts',
 };
 

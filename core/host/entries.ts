@@ -18,6 +18,7 @@ const SOURCES = {
   example: 'example-process.ts',
   producer: 'producer-process.ts',
   watchdog: 'watchdog-process.ts',
+  login: 'login-path-process.ts',
   scan: 'scan-process.ts',
   cli: join('..', 'cli', 'main.ts'),
 } as const;

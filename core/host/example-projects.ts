@@ -7,6 +7,7 @@ import { describeDiskError } from '#core/base/disk-error.ts';
 import type { ExampleProject } from '#core/lab-api/course-outline.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { resolveUserEnvironment } from './login-path.ts';
 
 const JAVA_VERSION_MIN = 17;
 const JAVA_TIMEOUT_MS = 20_000;
@@ -41,13 +42,14 @@ export async function saveExample(
   }
 }
 
-/** Returns whether the `java` on the PATH is recent enough for the examples. */
-export function hasJava(): Promise<boolean> {
+/** Returns whether the `java` on the user's PATH is recent enough for the examples. */
+export async function hasJava(): Promise<boolean> {
+  const env = await resolveUserEnvironment();
   return new Promise((resolve) => {
     execFile(
       'java',
       ['-version'],
-      { timeout: JAVA_TIMEOUT_MS, windowsHide: true },
+      { env, timeout: JAVA_TIMEOUT_MS, windowsHide: true },
       (_error, _stdout, stderr) => resolve(Number(/version "(\d+)/.exec(stderr)?.[1]) >= JAVA_VERSION_MIN),
     );
   });

@@ -13,6 +13,7 @@ import {
 } from '#core/platform/node/temporary-directory.ts';
 import { formatCommandLine } from './command-line.ts';
 import { resolveChildProgram } from './entries.ts';
+import { resolveUserEnvironment } from './login-path.ts';
 
 /** The time in which a stopped search must write its report and exit. */
 const STOP_TIMEOUT_MS = 20_000;
@@ -43,7 +44,7 @@ async function runSearch({ args, directory, signal, onReport }: SearchRun): Prom
     execPath: process.execPath,
     execArgv: [...execArgv],
     // Under npm, the command would change to INIT_CWD.
-    env: { ...process.env, INIT_CWD: directory, ELECTRON_RUN_AS_NODE: '1' },
+    env: { ...(await resolveUserEnvironment()), INIT_CWD: directory, ELECTRON_RUN_AS_NODE: '1' },
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });
   let last: SearchUpdate | undefined;

@@ -259,7 +259,7 @@ export const labContract = {
   'lessons.run': command(
     object({ lesson: picklist(LESSON_IDS), choice: pipe(string(), maxLength(100)) }),
   ).returns<LessonRunView>(),
-  /** Returns whether Java 17 or newer is on the lab's PATH, and the user's home directory. */
+  /** Returns whether Java 17 or newer is on the user's PATH, and the user's home directory. */
   'lessons.describeComputer': query(noInput).returns<{
     readonly hasJava: boolean;
     readonly homeDirectory: string;

@@ -47,6 +47,8 @@ export class PackagedApp {
     if (process.getuid?.() === 0) options.push('--no-sandbox');
     // The application must not need an installed Node. On Windows it needs taskkill.
     const PATH = process.platform === 'win32' ? `${process.env['SystemRoot']}\\System32` : home;
+    fs.mkdirSync(home, { recursive: true });
+    for (const profile of ['.profile', '.zlogin']) fs.writeFileSync(path.join(home, profile), 'PATH=$HOME');
     this.process = spawn(executable, [...options, ...args], {
       env: { ...process.env, ...createUserEnvironment(home), XAUTHORITY, PATH },
       stdio: ['ignore', 'ignore', 'pipe'],

@@ -24,11 +24,13 @@ async function launchIdleApplication({ onTestFinished }: TestContext) {
 }
 
 /** Starts a search whose process never exits. */
-function startStuckSearch(signal: AbortSignal) {
+async function startStuckSearch(signal: AbortSignal) {
   const child = Object.assign(new EventEmitter(), { send: vi.fn(), kill: vi.fn() });
   const fork = stubBuiltin(childProcess, 'fork').mockReturnValue(child);
   const host = createSearchHost();
-  return { host, child, fork, ended: host.run({ args: [], directory: '.', signal, onReport: vi.fn() }) };
+  const ended = host.run({ args: [], directory: '.', signal, onReport: vi.fn() });
+  await vi.waitFor(() => expect(fork).toHaveBeenCalled());
+  return { host, child, fork, ended };
 }
 
 test('kills an application on Windows if taskkill fails', async (context) => {
@@ -51,14 +53,14 @@ test('reports an application that cannot be killed', async (context) => {
   await expect(application.exited).rejects.toThrow(`OS process ${application.osPid} is still running`);
 });
 
-test("runs a search on the examples' executable, not on Electron's macOS helper", () => {
-  const { host, fork } = startStuckSearch(new AbortController().signal);
+test("runs a search on the examples' executable, not on Electron's macOS helper", async () => {
+  const { host, fork } = await startStuckSearch(new AbortController().signal);
   expect(fork.mock.lastCall?.[2]).toMatchObject({ execPath: host.exampleCommand[0] });
 });
 
 test('ends a stopped search whose process cannot be killed', async () => {
   vi.useFakeTimers();
-  const { child, ended } = startStuckSearch(AbortSignal.abort());
+  const { child, ended } = await startStuckSearch(AbortSignal.abort());
   vi.runAllTimers();
   await expect(ended).rejects.toThrow('without a result (SIGKILL)');
   expect(child.kill).toHaveBeenCalledWith('SIGKILL');
