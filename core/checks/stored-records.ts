@@ -10,6 +10,7 @@ export interface StoredRecord extends TopicPartition {
   readonly key: string | null;
   /** Empty for a tombstone. */
   readonly value: string;
+  readonly isTombstone?: boolean;
   readonly producerEpoch: number;
   /** True outside a transaction, or if the producer's next marker is COMMIT. */
   isCommitted: boolean;
@@ -39,6 +40,7 @@ export function readStoredRecords(
       offset: baseOffset + offsetDelta,
       key: key?.toString('latin1') ?? null,
       value: value?.toString('latin1') ?? '',
+      isTombstone: value === null,
       producerEpoch,
       isCommitted: !isTransactional,
     }));

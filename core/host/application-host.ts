@@ -1,9 +1,11 @@
-import { type SpawnOptions, spawn } from 'node:child_process';
+import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import crossSpawn from 'cross-spawn';
+import which from 'which';
 import { MessageError } from '#core/base/message.ts';
 import type { Network } from '#core/base/network.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
@@ -21,11 +23,13 @@ import {
 import {
   type ApplicationLaunch,
   type ApplicationProcess,
+  COMMAND_OUTPUT_LIMITS,
   fillPlaceholders,
+  type LineListener,
   SetupError,
   type VerifyHost,
 } from '#core/verify/verify-host.ts';
-import { formatCommandLine, isBatchFile } from './command-line.ts';
+import { formatCommandLine } from './command-line.ts';
 import { describeInstallation } from './installation.ts';
 import { splitLines } from './line-splitter.ts';
 import { createLoadMeter } from './load-meter.ts';
@@ -108,9 +112,12 @@ export class ApplicationHost implements VerifyHost {
     });
   }
 
-  launch({ placeholders, directory, onLine }: ApplicationLaunch): Promise<ApplicationProcess> {
+  async launch({ placeholders, directory, onLine }: ApplicationLaunch): Promise<ApplicationProcess> {
     const { bootstrap } = placeholders;
     const [program = '', ...args] = this.#command.map((word) => fillPlaceholders(word, placeholders));
+    // cross-spawn would pass a missing program to cmd.exe, which starts and then fails like an application.
+    if (process.platform === 'win32' && (await which(program, { nothrow: true })) === null)
+      throw new SetupError(verifyMessage('verify.error.notFound', { program }));
     const { ELECTRON_RUN_AS_NODE, JAVA_TOOL_OPTIONS = '', ...inherited } = process.env;
     const env = {
       PYTHONUNBUFFERED: '1',
@@ -125,11 +132,7 @@ export class ApplicationHost implements VerifyHost {
       // Its optimising compiler would take much of a short run's CPU time; spring-boot:run turns it off too.
       JAVA_TOOL_OPTIONS: `-XX:TieredStopAtLevel=1 ${JAVA_TOOL_OPTIONS} -Djava.io.tmpdir="${directory}"`,
     };
-    return this.#spawn(program, args, { env }, onLine).catch((error: unknown) => {
-      if (process.platform !== 'win32' || !isBatchFile(program)) throw error;
-      // Commands such as npm and mvn are batch files, which only a shell can find and run.
-      return this.#spawn(formatCommandLine([program, ...args]), [], { env, shell: true }, onLine);
-    });
+    return this.#spawn(program, args, { env }, onLine);
   }
 
   runShell(...[command, args, onLine]: Parameters<VerifyHost['runShell']>): Promise<ApplicationProcess> {
@@ -148,12 +151,14 @@ export class ApplicationHost implements VerifyHost {
     program: string,
     args: readonly string[],
     { isBrief = false, ...options }: SpawnOptions & { readonly isBrief?: boolean },
-    onLine: Parameters<VerifyHost['runShell']>[2],
+    onLine: LineListener,
   ): Promise<ApplicationProcess> {
     await this.#watchdog.ensureStarted();
     const tagPath = `${this.#root}/${++this.#spawnCount}`;
+    // On Windows, cross-spawn runs batch files such as npm and mvn, but takes a shell's exit status 1 for a missing program.
+    const start = options.shell ? spawn : crossSpawn;
     // Some applications run until their standard input ends. A brief command must not wait for it, as at a password prompt.
-    const child = spawn(program, args, {
+    const child = start(program, args, {
       ...options,
       env: { ...(options.env ?? process.env), [PROCESS_TAG]: createProcessTag(tagPath) },
       stdio: [isBrief ? 'ignore' : 'pipe', 'pipe', 'pipe'],
@@ -170,14 +175,7 @@ export class ApplicationHost implements VerifyHost {
       );
     }
     this.#watchdog.watch(-osPid);
-    for (const name of ['stdout', 'stderr'] as const) {
-      const stream = child[name];
-      splitLines(stream, (line) => onLine(stripVTControlCharacters(line).trimEnd(), name));
-      stream?.on('data', () => {
-        stream.pause();
-        setTimeout(() => stream.resume(), READ_PAUSE_MS);
-      });
-    }
+    readOutput(child, onLine, isBrief ? COMMAND_OUTPUT_LIMITS.characters : undefined);
     let hasExited = false;
     let giveUp = (): void => undefined;
     const exited: ApplicationProcess['exited'] = new Promise((resolve, reject) => {
@@ -206,5 +204,20 @@ export class ApplicationHost implements VerifyHost {
         else signalTaggedProcesses(tagPath, name, osPid);
       },
     };
+  }
+}
+
+function readOutput(child: ChildProcess, onLine: LineListener, lineCharactersMax: number | undefined): void {
+  for (const name of ['stdout', 'stderr'] as const) {
+    const stream = child[name];
+    splitLines(
+      stream,
+      (line, isTruncated) => onLine(stripVTControlCharacters(line).trimEnd(), name, isTruncated),
+      lineCharactersMax,
+    );
+    stream?.on('data', () => {
+      stream.pause();
+      setTimeout(() => stream.resume(), READ_PAUSE_MS);
+    });
   }
 }

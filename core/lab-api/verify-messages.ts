@@ -150,7 +150,7 @@ export const verifyMessage = defineMessages({
   'verify.command.failedSilently': '--{option} exited with status {status} and printed nothing.',
   'verify.command.timedOut': '--{option} did not end within {seconds} s.',
   'verify.command.flood':
-    '--{option} printed more than {lines} lines. Make it print only what concerns this trial.',
+    '--{option} printed more than {lines} lines or {characters} characters. Make it print only what concerns this trial.',
   'verify.command.notRunnable': 'The shell cannot run --{option}: "{line}". Check its name and PATH.',
   'verify.error.notFound':
     'The command "{program}" was not found. Check its name and PATH, and pass its arguments as separate words.',
@@ -379,7 +379,7 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
     '--{option} 명령이 아무것도 출력하지 않고 상태 {status}(으)로 종료했습니다.',
   'verify.command.timedOut': '--{option} 명령이 {seconds}초 안에 끝나지 않았습니다.',
   'verify.command.flood':
-    '--{option} 명령이 {lines}줄 넘게 출력했습니다. 이 시도와 관련된 내용만 출력하게 하세요.',
+    '--{option} 명령이 {lines}줄 또는 {characters}자 넘게 출력했습니다. 이 시도와 관련된 내용만 출력하게 하세요.',
   'verify.command.notRunnable':
     '셸이 --{option} 명령을 실행할 수 없습니다: "{line}". 이름과 PATH를 확인하세요.',
   'verify.error.notFound':

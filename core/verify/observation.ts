@@ -20,7 +20,10 @@ export interface SubmittedInput {
 }
 
 /** A committed record or a row. The offset of a row is its line number, from 0. */
-export type OutputRecord = Pick<StoredRecord, 'topic' | 'partition' | 'offset' | 'key' | 'value'>;
+export type OutputRecord = Pick<
+  StoredRecord,
+  'topic' | 'partition' | 'offset' | 'key' | 'value' | 'isTombstone'
+>;
 
 /** Everything on which a verdict about a run depends. */
 export interface Observation {

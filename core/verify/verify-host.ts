@@ -7,6 +7,12 @@ import type { SocketOwnerLookup } from '#core/lab/clients/identify-clients.ts';
 import type { Lab, LabOptions } from '#core/lab/lab.ts';
 import type { TemporaryDirectory } from '#core/lab/runs/temporary-lab.ts';
 
+/** The most that one run of a shell command may print, on both streams together. */
+export const COMMAND_OUTPUT_LIMITS = { lines: 20_000, characters: 8_000_000 };
+
+/** Receives a line of a shell command. It is truncated only if it exceeds `COMMAND_OUTPUT_LIMITS` by itself. */
+export type LineListener = (line: string, stream: 'stdout' | 'stderr', isTruncated: boolean) => void;
+
 /** One run of the application or of another command of the user, with the processes that it starts. */
 export interface ApplicationProcess {
   readonly osPid: number;
@@ -57,11 +63,7 @@ export interface VerifyHost {
   /** @throws {SetupError} If the application cannot be started. */
   launch(launch: ApplicationLaunch): Promise<ApplicationProcess>;
   /** Starts a command line in the system's shell. `args` are quoted and appended. */
-  runShell(
-    command: string,
-    args: readonly string[],
-    onLine: (line: string, stream: 'stdout' | 'stderr') => void,
-  ): Promise<ApplicationProcess>;
+  runShell(command: string, args: readonly string[], onLine: LineListener): Promise<ApplicationProcess>;
 }
 
 /** A mistake in how the search was invoked, which no other trial could avoid. */

@@ -1,5 +1,6 @@
 import { MessageError } from '#core/base/message.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
+import { LINE_CHARACTERS_MAX } from '#core/lab/clients/producers/launcher.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { RecordLocation } from '#core/lab-api/views/verify-views.ts';
 import { toInputUuid } from '../workload.ts';
@@ -19,7 +20,9 @@ export async function runUserCheck(trial: Trial): Promise<string | null> {
     [`${directory}/input.jsonl`]: inputs
       .filter(({ outcome }) => outcome === 'accepted')
       .map(({ id, record }) => formatLine(record ?? { key: null, value: sendsWords ? id : toInputUuid(id) })),
-    [`${directory}/output.jsonl`]: [...output, ...deadLetters].map(formatLine),
+    [`${directory}/output.jsonl`]: [...output, ...deadLetters].map((record) =>
+      formatLine(record.isTombstone ? { ...record, value: null } : record),
+    ),
   };
   for (const [path, lines] of Object.entries(files)) context.host.platform.disk.replace(path, lines.join(''));
   const { exitCode, stdout, stderr, failure } = await commands.run(
@@ -28,7 +31,7 @@ export async function runUserCheck(trial: Trial): Promise<string | null> {
     Object.keys(files),
   );
   if (failure === undefined) return null;
-  if (exitCode === 1) return stdout[0] ?? stderr[0] ?? '';
+  if (exitCode === 1) return (stdout[0] ?? stderr[0] ?? '').slice(0, LINE_CHARACTERS_MAX);
   throw new MessageError(verifyMessage('verify.error.check', { reason: failure }));
 }
 

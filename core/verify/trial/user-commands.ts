@@ -1,8 +1,15 @@
 import type { Cancel } from '#core/base/clock.ts';
 import { type Message, MessageError } from '#core/base/message.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
+import { LINE_CHARACTERS_MAX } from '#core/lab/clients/producers/launcher.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
-import { fillPlaceholders, type Placeholders, SetupError, type VerifyHost } from '../verify-host.ts';
+import {
+  COMMAND_OUTPUT_LIMITS,
+  fillPlaceholders,
+  type Placeholders,
+  SetupError,
+  type VerifyHost,
+} from '../verify-host.ts';
 
 /** The options whose value is a shell command. A log snapshot stores which of them were given, but never a command. */
 export const COMMAND_OPTIONS = ['send', 'read', 'reset', 'check'] as const;
@@ -12,7 +19,6 @@ export type UserCommands = { readonly [Option in CommandOption]?: string | undef
 
 /** The statuses with which a POSIX shell reports that it cannot execute or find a program. */
 const NOT_RUNNABLE: readonly unknown[] = [126, 127];
-const OUTPUT_LINES_MAX = 20_000;
 const ERROR_LINES_MAX = 3;
 
 /** The result of one run of a command. */
@@ -52,11 +58,15 @@ export class CommandRunner {
     args: readonly string[] = [],
   ): Promise<CommandResult> {
     const lines = { stdout: [] as string[], stderr: [] as string[] };
-    const limit = { lineCount: 0, hasTimedOut: false };
+    const limit = { isExceeded: false, hasTimedOut: false };
+    const remaining = { ...COMMAND_OUTPUT_LIMITS };
     let kill: Cancel = () => undefined;
     const command = fillPlaceholders(this.#commands[option] ?? '', values);
-    const child = await this.#host.runShell(command, args, (line, stream) => {
-      if (++limit.lineCount > OUTPUT_LINES_MAX) kill();
+    const child = await this.#host.runShell(command, args, (line, stream, isTruncated) => {
+      remaining.lines--;
+      remaining.characters -= line.length;
+      limit.isExceeded ||= isTruncated || remaining.lines < 0 || remaining.characters < 0;
+      if (limit.isExceeded) kill();
       else if (line !== '') lines[stream].push(line);
     });
     kill = () => child.signal('SIGKILL');
@@ -71,10 +81,10 @@ export class CommandRunner {
       this.#running.delete(kill);
     });
     if (this.#isClosed) throw new TaskCancelledError();
-    if (limit.lineCount > OUTPUT_LINES_MAX)
-      throw new MessageError(verifyMessage('verify.command.flood', { option, lines: OUTPUT_LINES_MAX }));
+    if (limit.isExceeded)
+      throw new MessageError(verifyMessage('verify.command.flood', { option, ...COMMAND_OUTPUT_LIMITS }));
     const stderr = lines.stderr.slice(0, ERROR_LINES_MAX);
-    const line = stderr.join(' ') || (lines.stdout[0] ?? '');
+    const line = (stderr.join(' ') || (lines.stdout[0] ?? '')).slice(0, LINE_CHARACTERS_MAX);
     if (NOT_RUNNABLE.includes(exitCode))
       throw new SetupError(verifyMessage('verify.command.notRunnable', { option, line }));
     const status = exitCode ?? String(signal);

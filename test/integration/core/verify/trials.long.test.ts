@@ -1,9 +1,11 @@
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { TaskCancelledError } from '#core/base/task.ts';
+import { formatCommandLine } from '#core/host/command-line.ts';
 import type { Anomaly } from '#core/lab-api/views/verify-views.ts';
 import type { Cause } from '#core/lab-api/violation-messages.ts';
 import { Semaphore } from '#core/verify/semaphore.ts';
+import { runClean } from '#core/verify/trial/clean-run.ts';
 import {
   type Client,
   findConsumer,
@@ -141,6 +143,21 @@ describe.concurrent('a trial', () => {
       ({ offset }) => offset === explanation?.outputs[0]?.offset,
     );
     expect(explanation?.story.at(-1)?.text.text).toContain(`x (${duplicate?.value}) has more output`);
+  });
+
+  test('gives --check a tombstone as null, and an empty value as text', async (context) => {
+    const templates = [null, ''].map((value) => ({ key: '{id}', value, headers: {} }));
+    const check = formatCommandLine([process.execPath, '-e', '0']);
+    const command = await findConsumer(context, 'KafkaJS', 'at-least-once');
+    const lines = await withApplication(
+      command,
+      { workload: { templates }, commands: { check } },
+      async (trial) => {
+        await runClean(trial, { isBatched: true, first: undefined });
+        return fs.readFileSync(`${trial.directory}/output.jsonl`, 'utf8').split('\n', 2);
+      },
+    );
+    expect(lines.map((line) => JSON.parse(line).value)).toEqual([null, '']);
   });
 
   test('does not take late output within --settle for a loss', async (context) => {
