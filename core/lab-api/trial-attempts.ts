@@ -43,6 +43,7 @@ const ORIGINS: Record<Reason, 'machine' | 'application' | 'setup'> = {
   'verify.error.aborts': 'application',
   'verify.error.remembers': 'application',
   'verify.error.disagree': 'application',
+  'verify.error.missingWithoutFault': 'application',
   'verify.error.notFound': 'setup',
   'verify.error.notStarted': 'setup',
   'verify.error.port': 'setup',

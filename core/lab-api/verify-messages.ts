@@ -207,6 +207,8 @@ export const verifyMessage = defineMessages({
     'The application wrote to {others}, but nothing to {output}. Check the name of the output topic. If its records went to a dead-letter topic, check the format of the input.',
   'verify.error.remembers':
     'The first run without faults had output in {output}, but a later one had none. The application probably remembers the input IDs. Clear its state with --reset, or keep it in {tmp}.',
+  'verify.error.missingWithoutFault':
+    'Even without a fault, one run has no output for {count} of {total} inputs: {ids} (records in each run: {counts}). Check whether the application drops records, such as the rest of a batch after an error. If it omits or combines inputs on purpose, judge it with --check.',
   'verify.error.disagree':
     "The runs without faults wrote different output (records: {counts}), or output that cannot be matched to the input. Copy the input's ID to the output and keep any state in {tmp}, or judge it with --check.",
   'verify.error.unproven':
@@ -438,6 +440,8 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
     '애플리케이션이 {others} 토픽에는 기록했지만 {output} 토픽에는 기록하지 않았습니다. 출력 토픽 이름을 확인하세요. 데드 레터 토픽으로 갔다면 입력 형식을 확인하세요.',
   'verify.error.remembers':
     '장애 없는 첫 실행에서는 {output}에 출력이 있었지만 다음 실행에서는 없었습니다. 애플리케이션이 입력 ID를 기억하는 것으로 보입니다. --reset으로 상태를 지우거나 상태를 {tmp} 안에 두세요.',
+  'verify.error.missingWithoutFault':
+    '장애가 없는데도 한 실행에서 입력 {total}개 중 {count}개의 출력이 없습니다: {ids}(실행별 레코드 수: {counts}). 오류가 난 배치의 나머지를 건너뛰는 등 레코드를 버리는 코드가 있는지 확인하세요. 입력을 일부러 거르거나 합친다면 --check로 직접 판정하세요.',
   'verify.error.disagree':
     '장애 없는 실행들의 출력이 서로 다르거나(레코드 수: {counts}) 입력과 대응시킬 수 없습니다. 입력의 ID를 출력에 넣고 상태를 {tmp} 안에 두거나, --check로 직접 판정하세요.',
   'verify.error.unproven':

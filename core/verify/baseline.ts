@@ -2,6 +2,7 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { MessageError } from '#core/base/message.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import { describeDisagreement } from './disagreement.ts';
 import { type Expectation, guessExpectations, learnIdExpectation, noticesRepetition } from './expectation.ts';
 import { toPointKey } from './plan.ts';
 import { type CleanRun, type CleanRunOptions, listHandledIds } from './trial/clean-run.ts';
@@ -68,9 +69,7 @@ async function proveExpectation(
     throw new MessageError(verifyMessage('verify.error.noIdInOutput', { id: '{id}', uuid: '{uuid}' }));
   // A command's input and rows differ between runs, so only IDs can match them.
   const guesses = send === undefined && read === undefined ? guessExpectations(runs) : [];
-  const counts = runs.map(({ output }) => output.length).join(', ');
-  if (guesses.length === 0)
-    throw new MessageError(verifyMessage('verify.error.disagree', { counts, tmp: '{tmp}' }));
+  if (guesses.length === 0) throw new MessageError(describeDisagreement(runs));
   const control = await run('control', { isBatched: false, first: runs[0] });
   const proven = guesses.find((guess) => noticesRepetition(guess, control));
   if (proven === undefined)
