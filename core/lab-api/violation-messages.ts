@@ -55,6 +55,10 @@ export const violationMessage = defineMessages({
     'The consumer fetches with read_uncommitted, so it receives aborted records.',
   'verify.fix.readUncommitted': 'Set isolation.level=read_committed.',
   'verify.spring.readUncommitted': 'set spring.kafka.consumer.isolation-level=read_committed.',
+  'verify.cause.ignoresAborts':
+    "The consumer fetches with read_committed, and the Fetch response listed the record's transaction as aborted. The client must discard such records, but did not.",
+  'verify.fix.ignoresAborts':
+    'Use a client library, or a version of it, that discards aborted records. If no producer writes your input in transactions, leave these faults out with --skip aborted-input --skip open-input.',
   'verify.cause.swallowedFencing':
     'After the broker rejected its producer, the application neither exited nor initialised a new one.',
   'verify.fix.swallowedFencing':
@@ -230,6 +234,10 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.cause.readUncommitted': '컨슈머가 read_uncommitted로 읽기 때문에 중단된 레코드도 받습니다.',
   'verify.fix.readUncommitted': 'isolation.level=read_committed로 설정하세요.',
   'verify.spring.readUncommitted': 'spring.kafka.consumer.isolation-level=read_committed로 설정하세요.',
+  'verify.cause.ignoresAborts':
+    '컨슈머는 read_committed로 읽었고, Fetch 응답에도 이 레코드의 트랜잭션이 중단되었다고 표시되어 있었습니다. 이런 레코드는 클라이언트가 걸러야 하는데 거르지 않았습니다.',
+  'verify.fix.ignoresAborts':
+    '중단된 레코드를 걸러 내는 클라이언트 라이브러리나 버전을 사용하세요. 입력 토픽에 트랜잭션으로 쓰는 프로듀서가 없다면 --skip aborted-input --skip open-input으로 이 장애를 제외하세요.',
   'verify.cause.swallowedFencing':
     '브로커가 프로듀서를 거부했는데도 애플리케이션이 종료하지도, 새 프로듀서를 초기화하지도 않았습니다.',
   'verify.fix.swallowedFencing':

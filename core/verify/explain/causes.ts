@@ -1,5 +1,5 @@
 /** Finds the mistake behind a violation. A rule names a cause only if the recorded requests and command results prove it. */
-import { partitionName } from '#core/base/topic-partition.ts';
+import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
 import { getFate } from '#core/history/batch.ts';
 import type { Attempt, Request } from '#core/history/entities.ts';
 import { PRESENT } from '#core/history/timeline.ts';
@@ -15,7 +15,7 @@ const TRANSACTION_APIS = ['AddPartitionsToTxn', 'AddOffsetsToTxn', 'TxnOffsetCom
 
 /** Returns the cause of a trail's finding, if there is evidence for one. */
 export function findCause(trail: RecordTrail): Cause | undefined {
-  const { trial, finding, requests, rows, input } = trail;
+  const { trial, finding, rows, input } = trail;
   if (finding.rejection !== undefined) return undefined;
   if (finding.anomaly === 'stuck') return 'swallowedFencing';
   // Several causes rest on the absence of a request.
@@ -26,9 +26,7 @@ export function findCause(trail: RecordTrail): Cause | undefined {
     case 'lost':
       return findClientLoss(trail) ?? (input?.record ? findSkipCause(trail) : findUnsentCause(trail));
     case 'aborted-read':
-      return requests.some(({ completed }) => completed?.data.fetched?.isReadCommitted === false)
-        ? 'readUncommitted'
-        : undefined;
+      return findAbortedReadCause(trail);
     case 'reordered':
       return isOvertakenRetry(trail) ? 'noIdempotence' : undefined;
     case 'partial':
@@ -36,6 +34,21 @@ export function findCause(trail: RecordTrail): Cause | undefined {
     default:
       return undefined;
   }
+}
+
+/** Even under read_committed, a broker returns aborted records. It lists their transactions, and the client discards them (KIP-98). */
+function findAbortedReadCause({ trial, requests, reads, input }: RecordTrail): Cause | undefined {
+  if (requests.some(({ completed }) => completed?.data.fetched?.isReadCommitted === false))
+    return 'readUncommitted';
+  const record = input?.record;
+  const fetches = requests.filter(({ completed }) => reads.some(({ seq }) => seq === completed?.seq));
+  if (record === undefined || fetches.length === 0) return undefined;
+  const listings = trial.traffic.listedAborts.filter(
+    (each) => isSamePartition(each, record) && each.firstOffset <= record.offset,
+  );
+  return fetches.every(({ frame }) => listings.some((each) => each.frame === frame))
+    ? 'ignoresAborts'
+    : undefined;
 }
 
 /** Returns whether the late record is a client's own retry without a producer ID. After any other error, the application resent it. */

@@ -21,6 +21,7 @@ import { tellStory } from './story.ts';
 const OUTPUT_LINES = { beforeFault: 5, afterFault: 35 };
 const LESSONS_BY_CAUSE: Record<Cause, LessonId> = {
   readUncommitted: 'read-committed',
+  ignoresAborts: 'read-committed',
   swallowedFencing: 'transaction-timeout',
   separateOutputs: 'atomic-writes',
   dualWrite: 'kafka-and-database',

@@ -79,6 +79,8 @@ export class Traffic {
   readonly starts: ReadPosition[] = [];
   /** The input that Fetch responses delivered, from the requested offset. `toOffset` is exclusive. */
   readonly deliveries: (ReadPosition & { readonly toOffset: number })[] = [];
+  /** The aborted transactions of the input that Fetch responses listed. */
+  readonly listedAborts: (TopicPartition & { readonly frame: number; readonly firstOffset: number })[] = [];
   /** The record batches of Produce requests, by frame, up to the limit on a trial's writes. The logs lack those that failed. */
   readonly sentBatches = new Map<number, readonly Buffer[]>();
   /** The client ID of the instance that began each transactional ID's latest transaction. */
@@ -169,9 +171,21 @@ export class Traffic {
     }
   }
 
-  #onCompleted({ api, clientId, response }: CompletedExchange): void {
+  #keepAborts(frame: number, { responses = [] }: Partial<ResponseData<typeof Fetch>>): void {
+    for (const each of responses) {
+      const topic = findTopicName(each, createTopicResolver(this.#lab.cluster));
+      if (topic === undefined || !this.#isInput(topic)) continue;
+      for (const { partitionIndex: partition, abortedTransactions } of each.partitions)
+        for (const { firstOffset } of abortedTransactions ?? [])
+          this.listedAborts.push({ frame, topic, partition, firstOffset });
+    }
+  }
+
+  #onCompleted({ api, clientId, response, frame }: CompletedExchange): void {
     const activity = this.#activities.get(clientId);
-    if (activity === undefined || api !== OffsetFetch || response === null) return;
+    if (activity === undefined || response === null) return;
+    if (api.name === 'Fetch') this.#keepAborts(frame, response);
+    if (api !== OffsetFetch) return;
     const { topics = [], groups = [] } = response as Partial<ResponseData<typeof OffsetFetch>>;
     activity.isBlocked = [...topics, ...groups.flatMap((group) => group.topics ?? [])].some(
       ({ partitions }) =>

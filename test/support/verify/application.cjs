@@ -1,9 +1,15 @@
 /** A KafkaJS consumer of `orders` and `refunds`. Its arguments are one of `HANDLERS` and the trial's folder. */
 const fs = require('node:fs');
 const { setTimeout: sleep } = require('node:timers/promises');
-const { Kafka, logLevel } = require('kafkajs');
 
 const [mode, directory] = process.argv.slice(2);
+if (mode === 'ignores-aborts') {
+  // KafkaJS has no option that turns its filter off under read_committed.
+  const filter = require.resolve('kafkajs/src/consumer/filterAbortedMessages');
+  require.cache[filter] = { loaded: true, exports: ({ messages }) => messages };
+}
+const { Kafka, logLevel } = require('kafkajs');
+
 const kafka = new Kafka({
   brokers: process.env.KAFKA_BOOTSTRAP_SERVERS.split(','),
   logLevel: logLevel.NOTHING,
@@ -87,6 +93,7 @@ const HANDLERS = {
   transactional: transact,
   'random-id': transact,
   'read-uncommitted': transact,
+  'ignores-aborts': transact,
   'ignores-offsets': transact,
   'offsets-outside': (messages, next) => transact(messages).then(() => commit(next)),
   'offset-behind': (messages, next) => transact(messages, toPrevious(next)),

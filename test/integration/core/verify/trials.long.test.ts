@@ -41,6 +41,7 @@ const MISTAKES: Record<Cause, Mistake> = {
   noUniqueKey: ['duplicate', 'sink', 'kill before OffsetCommit', SINK],
   commitBeforeStore: ['lost', 'sink-commits-first', 'kill after OffsetCommit', SINK],
   readUncommitted: ['aborted-read', 'read-uncommitted', 'aborted-input', TRANSACTIONAL],
+  ignoresAborts: ['aborted-read', 'ignores-aborts', 'aborted-input', TRANSACTIONAL],
   offsetsOutside: ['duplicate', 'offsets-outside', 'kill before OffsetCommit', TRANSACTIONAL],
   offsetBehind: ['duplicate', 'offset-behind', 'kill after EndTxn', TRANSACTIONAL],
   unfencedZombie: ['duplicate', 'random-id', 'zombie before Produce', TRANSACTIONAL],
