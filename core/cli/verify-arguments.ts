@@ -3,7 +3,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import * as v from 'valibot';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
-import type { Guarantee } from '#core/lab-api/views/verify-views.ts';
+import { parseAddress } from '#core/client/network/cluster.ts';
+import type { Guarantee, SearchFault } from '#core/lab-api/views/verify-views.ts';
 import { tryParseJson } from '#core/snapshot/archive/text-entry.ts';
 import type { ReportLanguage } from '#core/verify/format-report.ts';
 import type { UserCommands } from '#core/verify/trial/user-commands.ts';
@@ -39,6 +40,7 @@ export interface VerifyArguments
       >
     >,
     Readonly<Partial<Record<'input' | 'output' | 'deadLetter', readonly string[]>>> {
+  readonly skip?: readonly SearchFault[];
   readonly guarantee: Guarantee;
   readonly language: ReportLanguage;
   readonly allowRestart: boolean;
@@ -65,6 +67,8 @@ export function parseSearchOptions(args: VerifyArguments): Omit<VerifyOptions, '
   const jobs = Math.min(Math.ceil(memoryBytes / DEFAULT_JOBS.bytesEach), DEFAULT_JOBS.max);
   return {
     commands,
+    database: args.database === undefined ? undefined : parseDatabase(args.database),
+    skipped: args.skip ?? [],
     budgetMs: budget === undefined ? undefined : 1000 * parseInteger('--budget', budget, 1, 86_400),
     settleMs: 1000 * parseInteger('--settle', args.settle, 1, 3_600),
     jobs: parseInteger('--jobs', args.jobs ?? String(jobs), 1, 64),
@@ -123,6 +127,13 @@ export function accessFile<T>(option: string, operation: () => T): T {
   } catch (error) {
     throw isDiskError(error) ? new UsageError(`${option}: ${describeDiskError(error).text}`) : error;
   }
+}
+
+/** The error does not repeat the value, because a connection URL can contain a password. */
+function parseDatabase(text: string): VerifyOptions['database'] {
+  const address = /[\s/@]/.test(text) ? undefined : parseAddress(text);
+  if (address?.port) return address;
+  throw new UsageError('--database: expected HOST:PORT, such as localhost:5432');
 }
 
 function parseTopics(

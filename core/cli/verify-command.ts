@@ -10,8 +10,8 @@ import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
 import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { assertSafeOutputPath, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
+import { needs } from '#core/verify/faults/fault-table.ts';
 import { formatCoverage, formatJUnit, formatSummary, formatViolation } from '#core/verify/format-report.ts';
-import { needsSignals } from '#core/verify/plan.ts';
 import { describeRestarts } from '#core/verify/report.ts';
 import { REPORT_PAGE } from '#core/verify/result-files.ts';
 import { readTrial } from '#core/verify/trial-snapshot.ts';
@@ -95,7 +95,9 @@ async function loadReplay(
     );
   if (args.send !== undefined && !options.includes('send'))
     throw new UsageError(`${path} takes its input from a topic. Omit --send.`);
-  if (!host.hasSignals && schedule.some(({ kind }) => needsSignals(kind)))
+  if (args.database === undefined && needs('database', ...schedule))
+    throw new UsageError(`${path} needs --database again, because a file never supplies an address.`);
+  if (!host.hasSignals && needs('signals', ...schedule))
     throw new CommandError(
       `${path} pauses or terminates the application, which Windows cannot do. Replay it in WSL.`,
       EXIT_INCONCLUSIVE,

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { DEFAULT_SETTLE_SECONDS, GUARANTEES } from '#core/lab-api/views/verify-views.ts';
+import { DEFAULT_SETTLE_SECONDS, GUARANTEES, SEARCH_FAULTS } from '#core/lab-api/views/verify-views.ts';
 import { UsageError } from './command.ts';
 import type { VerifyArguments } from './verify-arguments.ts';
 
@@ -73,6 +73,11 @@ function addApplicationOptions(verify: Command): void {
     )
     .option('--reset <command>', 'runs before each trial, to empty a database', rejectRepetition)
     .option(
+      '--database <host:port>',
+      'lets this database fail; give the application {database} or {database-port} in its place',
+      rejectRepetition,
+    )
+    .option(
       '--dead-letter <topic[:partitions]>',
       'a topic whose records count as handled; can be repeated',
       collect,
@@ -103,7 +108,8 @@ function addSearchOptions(verify: Command): void {
     .option('--fail-fast', 'stop once the first violation is confirmed and replayed', false)
     .option('--jobs <count>', 'the most trials to run at once (default: as many as the load allows)')
     .option('--shard <i/n>', 'run only the i-th of n parts of the trials', '1/1')
-    .option('--seed <number>', 'selects the pairs of faults', '1')
+    .option('--skip <fault>', 'leave out a fault, such as aborted-input; can be repeated', collectFault)
+    .option('--seed <number>', 'selects the moments in a backlog and the pairs of faults', '1')
     .option('--port <port>', 'a fixed broker port, which runs one trial at a time', '0')
     .addOption(new Option('--brokers <count>', 'number of brokers').choices(['1', '3']).default('1'))
     .addOption(
@@ -142,6 +148,11 @@ function rejectStrayArgument(command: readonly string[]): void {
 
 function collect(value: string, previous: readonly string[] = []): readonly string[] {
   return [...previous, value];
+}
+
+function collectFault(value: string, previous?: readonly string[]): readonly string[] {
+  if (SEARCH_FAULTS.some((kind) => kind === value)) return collect(value, previous);
+  throw new InvalidArgumentError(`The faults are ${SEARCH_FAULTS.toSorted().join(', ')}.`);
 }
 
 /** A second command would silently replace the first, and leave part of the application unchecked. */

@@ -10,7 +10,13 @@ export type FaultKind =
   | 'hold-then-kill'
   /** SIGKILL, and a new instance after the transaction has timed out. */
   | 'kill-then-timeout'
-  /** SIGTERM, and a new instance. */
+  /** SIGKILL while it works through a backlog. */
+  | 'kill-in-backlog'
+  /** SIGTERM at a request, and a new instance. */
+  | 'terminate'
+  /** SIGTERM while it works through a backlog. */
+  | 'terminate-in-backlog'
+  /** SIGTERM while it is idle, and a new instance. */
   | 'restart'
   /** A pause of any length. */
   | 'pause'
@@ -55,6 +61,14 @@ export type FaultKind =
   | 'isolate-broker'
   | 'full-disk'
   | 'preferred-election'
+  // Faults at the application's database.
+  /** All connections fail until the application gives up. */
+  | 'database-outage'
+  /** SIGKILL while its statements are held and it can commit offsets or report success. */
+  | 'hold-database-then-kill'
+  /** A statement takes effect, but its connection closes. */
+  | 'lose-database-response'
+  | 'kill-between-statements'
   // Transactions in the input.
   | 'aborted-input'
   | 'open-input';

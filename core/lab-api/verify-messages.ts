@@ -31,6 +31,13 @@ export const verifyMessage = defineMessages({
   'verify.risk.emptyShard': 'No fault was injected, because none in this shard applies.',
   'verify.risk.signals':
     'The application was never paused or stopped with SIGTERM, which Windows cannot do. Run the search in WSL to try both.',
+  'verify.risk.skipped': '--skip left out these faults: {kinds}.',
+  'verify.risk.longOutage':
+    'An application that skips a record only after its database has been down for more than {seconds} s can still pass. A higher --settle lengthens the outage.',
+  'verify.risk.noBacklog':
+    'The application was never kept busy, because the output of further records could not be counted by ID. Raise --count to fill its buffers.',
+  'verify.risk.laterStatements':
+    'Only the first {count} round trips to the database had faults, and one input takes more.',
   'verify.risk.database':
     'The database never failed, so an ignored database error would go unnoticed. Pass --database HOST:PORT and connect the application to {database}. For a file such as SQLite’s, test a failed write yourself.',
   'verify.risk.anyDatabase':
@@ -75,6 +82,15 @@ export const verifyMessage = defineMessages({
   'verify.fault.transaction-timeout': 'Let the transaction time out {when}',
   'verify.fault.lasting-error': 'Fail {request} with a non-retriable error until the application gives up',
   'verify.fault.restart': 'Restart with SIGTERM',
+  'verify.fault.terminate': 'Send SIGTERM {when}',
+  'verify.fault.terminate-in-backlog': 'Send SIGTERM during a backlog (moment {nth})',
+  'verify.fault.kill-in-backlog': 'Kill during a backlog (moment {nth})',
+  'verify.fault.database-outage':
+    'Make the database unreachable from round trip {nth} until the application gives up',
+  'verify.fault.hold-database-then-kill':
+    'Hold the requests to the database from round trip {nth}, then kill',
+  'verify.fault.lose-database-response': 'Lose the database’s response in round trip {nth}',
+  'verify.fault.kill-between-statements': 'Kill after round trip {nth} to the database',
   'verify.fault.hold-response': 'Hold the response to {request} for up to 32 s',
   'verify.fault.lose-response': 'Lose the response to {request}',
   'verify.fault.rebalance': 'Add a second instance {when}, and later stop one of the two',
@@ -130,6 +146,8 @@ export const verifyMessage = defineMessages({
   'verify.omitted.signals': 'Windows cannot pause a process or stop it with SIGTERM.',
   'verify.omitted.inputTransactions': 'Aborted input matters only for exactly-once with an input topic.',
   'verify.omitted.leaders': 'Leader changes need --brokers 3.',
+  'verify.omitted.skipped': '--skip leaves these faults out.',
+  'verify.omitted.noDatabase': 'The database can fail only with --database.',
   'verify.omitted.noGroup': 'The application joins no consumer group.',
   'verify.omitted.noTransaction': 'A transaction can time out only at the requests that belong to it.',
   'verify.omitted.wholeTransaction':
@@ -183,6 +201,12 @@ export const verifyMessage = defineMessages({
     '{reason} Check that the database is running, and that the command also works before the application has created its tables.',
   'verify.error.readFails':
     'The output could not be read. {reason} Check the command, and that the database is running.',
+  'verify.error.databaseUnreachable':
+    'The database at {host}:{port} accepts no connection ({code}). Start it, or correct --database.',
+  'verify.error.bypassesProxy':
+    'The application processed its input without using the database proxy, so its database cannot be made to fail. Pass it {address} or {port} in place of the real address.',
+  'verify.error.weakAcks':
+    'The application writes {topic} with acks=1 or acks=0, so a leader failure can lose records, although this trial lost none. Set acks=all, or accept the risk with --skip lose-leader.',
   'verify.error.staleRows':
     '--read printed {id} before it was submitted, so rows of an earlier trial are left. Delete them with --reset, or keep the database in {tmp}.',
   'verify.error.severalIds':
@@ -262,6 +286,13 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.risk.emptyShard': '이 샤드에는 적용할 수 있는 장애가 없어 아무 장애도 주입하지 않았습니다.',
   'verify.risk.signals':
     'Windows에서는 일시 정지와 SIGTERM 종료를 시도할 수 없습니다. 시도하려면 WSL에서 탐색하세요.',
+  'verify.risk.skipped': '--skip으로 제외한 장애: {kinds}.',
+  'verify.risk.longOutage':
+    '데이터베이스 장애가 {seconds}초 넘게 이어져야 레코드를 건너뛰는 애플리케이션은 통과할 수 있습니다. --settle을 늘리면 장애도 길어집니다.',
+  'verify.risk.noBacklog':
+    '추가 레코드의 출력을 ID별로 셀 수 없어서 애플리케이션에 입력을 계속 공급하지 못했습니다. 버퍼가 차도록 --count를 늘리세요.',
+  'verify.risk.laterStatements':
+    '입력 하나를 처리하는 데이터베이스 왕복 중 처음 {count}번에만 장애를 일으켰습니다.',
   'verify.risk.database':
     '데이터베이스 장애는 일으키지 않았으므로 저장 오류를 무시하는 버그는 드러나지 않습니다. --database HOST:PORT를 지정하고 애플리케이션을 {database} 주소에 연결하세요. SQLite처럼 파일에 저장한다면 쓰기 실패를 직접 테스트하세요.',
   'verify.risk.anyDatabase':
@@ -307,6 +338,13 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.fault.transaction-timeout': '{when} 트랜잭션 타임아웃',
   'verify.fault.lasting-error': '애플리케이션이 포기할 때까지 {request} 요청에 재시도할 수 없는 오류 반환',
   'verify.fault.restart': 'SIGTERM으로 재시작',
+  'verify.fault.terminate': '{when} SIGTERM 전송',
+  'verify.fault.terminate-in-backlog': '밀린 입력을 처리하는 중에 SIGTERM 전송({nth}번째 시점)',
+  'verify.fault.kill-in-backlog': '밀린 입력을 처리하는 중에 강제 종료({nth}번째 시점)',
+  'verify.fault.database-outage': '{nth}번째 왕복부터 애플리케이션이 포기할 때까지 데이터베이스 연결 차단',
+  'verify.fault.hold-database-then-kill': '{nth}번째 왕복부터 데이터베이스 요청을 보류한 뒤 강제 종료',
+  'verify.fault.lose-database-response': '{nth}번째 왕복에서 데이터베이스의 응답 유실',
+  'verify.fault.kill-between-statements': '데이터베이스와의 {nth}번째 왕복 직후 강제 종료',
   'verify.fault.hold-response': '{request} 응답을 최대 32초 보류',
   'verify.fault.lose-response': '{request} 응답 유실',
   'verify.fault.rebalance': '{when} 두 번째 인스턴스를 추가하고 나중에 둘 중 하나를 종료',
@@ -361,6 +399,8 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.omitted.inputTransactions':
     '중단된 입력은 입력 토픽이 있고 정확히 한 번 전송을 검사할 때만 의미가 있습니다.',
   'verify.omitted.leaders': '리더를 바꾸려면 --brokers 3 옵션이 필요합니다.',
+  'verify.omitted.skipped': '--skip으로 제외한 장애입니다.',
+  'verify.omitted.noDatabase': '데이터베이스 장애를 일으키려면 --database 옵션이 필요합니다.',
   'verify.omitted.noGroup': '애플리케이션이 컨슈머 그룹에 참여하지 않습니다.',
   'verify.omitted.noTransaction': '트랜잭션 타임아웃은 그 트랜잭션에 속한 요청에서만 일으킬 수 있습니다.',
   'verify.omitted.wholeTransaction':
@@ -416,6 +456,12 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
     '{reason} 데이터베이스가 실행 중인지, 애플리케이션이 테이블을 만들기 전에도 명령이 동작하는지 확인하세요.',
   'verify.error.readFails':
     '출력을 읽을 수 없습니다. {reason} 명령이 맞는지, 데이터베이스가 실행 중인지 확인하세요.',
+  'verify.error.databaseUnreachable':
+    '{host}:{port}의 데이터베이스에 연결할 수 없습니다({code}). 데이터베이스를 시작하거나 --database 값을 고치세요.',
+  'verify.error.bypassesProxy':
+    '애플리케이션이 데이터베이스 프록시를 거치지 않고 입력을 처리해서 데이터베이스 장애를 일으킬 수 없습니다. 실제 주소 대신 {address} 또는 {port} 값을 넘기세요.',
+  'verify.error.weakAcks':
+    '애플리케이션이 {topic} 토픽에 acks=1 또는 acks=0으로 씁니다. 이번 시도에서는 유실이 없었지만 리더 장애가 나면 레코드를 잃을 수 있습니다. acks=all로 설정하거나, 위험을 감수하려면 --skip lose-leader를 지정하세요.',
   'verify.error.staleRows':
     '아직 보내지 않은 {id} ID를 --read가 출력했습니다. 이전 시도의 행이 남아 있습니다. --reset으로 지우거나 데이터베이스를 {tmp} 안에 두세요.',
   'verify.error.severalIds':
@@ -478,10 +524,11 @@ export function describeFault({
   const request = topic === undefined ? (api ?? '') : `${api} (${topic})`;
   let fault = verifyMessage(`verify.fault.${kind}`, {
     request,
+    nth,
     when: verifyMessage(`verify.phase.${phase}`, { request }),
   });
   if (input !== undefined) fault = verifyMessage('verify.schedule.input', { fault, input });
-  if (nth > 1) fault = verifyMessage('verify.schedule.second', { fault });
+  if (nth > 1 && api !== undefined) fault = verifyMessage('verify.schedule.second', { fault });
   return step === 1 ? verifyMessage('verify.schedule.start', { fault }) : fault;
 }
 

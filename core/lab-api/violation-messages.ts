@@ -141,7 +141,7 @@ export const violationMessage = defineMessages({
   'verify.spring.commitBeforeAck':
     'wait for the result with send(…).get() and let its exception leave the listener.',
   'verify.librdkafka.commitBeforeAck':
-    'if offsets are committed automatically, set enable.auto.offset.store=false and store each offset only when its record is done.',
+    'call flush() until it returns 0, because it also returns at its timeout. If offsets are committed automatically, set enable.auto.offset.store=false and store each offset only when its record is done.',
   'verify.cause.earlyCommit':
     'The application committed a later offset, although it had not committed any output for the record.',
   'verify.fix.earlyCommit':
@@ -157,6 +157,35 @@ export const violationMessage = defineMessages({
   'verify.spring.commitBeforeStore': 'store the row before the listener returns or calls acknowledge().',
   'verify.librdkafka.commitBeforeStore':
     'if offsets are committed automatically, set enable.auto.offset.store=false and store each offset only when its record is done.',
+  'verify.cause.commitOnShutdown':
+    'After SIGTERM, the application committed an offset past a record that it had fetched but not finished.',
+  'verify.fix.commitOnShutdown':
+    'Commit only the offsets of finished records. On shutdown, finish the fetched records first, or exit without committing them.',
+  'verify.librdkafka.commitOnShutdown':
+    'commit() without offsets, and close() with automatic commits, cover every record that was returned. Set enable.auto.offset.store=false and store each offset only when its record is done.',
+  'verify.cause.skippedRedelivery':
+    'An instance was interrupted after it had fetched the record. The next one fetched it again, and committed a later offset without writing its output.',
+  'verify.fix.skippedRedelivery':
+    'If the application remembers the IDs that it has seen, store the ID and the output in one database transaction. If the output is in Kafka, store the ID only after its ACK, which delivers at least once.',
+  'verify.spring.skippedRedelivery': 'make both database writes in one @Transactional method.',
+  'verify.cause.commitAfterDatabaseFailure':
+    'The database was unreachable after the application had fetched the record. It committed a later offset, and never wrote the output.',
+  'verify.fix.commitAfterDatabaseFailure':
+    'After a database error, retry until the record is stored, exit without committing, or write it to a dead-letter topic. Leaving out one commit is not enough, because the next commit covers the record too.',
+  'verify.spring.commitAfterDatabaseFailure':
+    'let the exception leave the listener, and declare a DefaultErrorHandler bean with new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS).',
+  'verify.cause.commitAfterLostResponse':
+    'A database connection closed before its response. The application then committed a later offset, and never wrote the output.',
+  'verify.fix.commitAfterLostResponse':
+    'Make all writes for a record in one database transaction. After an error, repeat that transaction until it succeeds, or exit without committing.',
+  'verify.cause.repeatedStatement':
+    'A response of the database was lost. The application received the input only once, but stored it a second time.',
+  'verify.fix.repeatedStatement':
+    'A statement that failed may have taken effect. Give the ID a unique key, and ignore a conflict (INSERT … ON CONFLICT DO NOTHING).',
+  'verify.cause.acceptedAfterDatabaseFailure':
+    'A database connection failed during the request, and its output was never written, but --send reported success.',
+  'verify.fix.acceptedAfterDatabaseFailure':
+    'Report success only after the database transaction has committed, and respond with an error otherwise.',
   'verify.cause.acceptedBeforeAck':
     '--send reported success before the broker had acknowledged the record, and the record was never stored.',
   'verify.fix.acceptedBeforeAck':
@@ -317,7 +346,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.spring.commitBeforeAck':
     'send(…).get()으로 결과를 기다리고, 그 예외를 잡지 말고 리스너 밖으로 던지세요.',
   'verify.librdkafka.commitBeforeAck':
-    '자동 커밋을 쓴다면 enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
+    'flush()는 타임아웃에도 반환되므로 0을 반환할 때까지 호출하세요. 오프셋을 자동으로 커밋한다면 enable.auto.offset.store=false로 설정하고 처리를 끝낸 레코드의 오프셋만 저장하세요.',
   'verify.cause.earlyCommit':
     '레코드의 출력을 커밋하지 않았는데 애플리케이션이 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.earlyCommit':
@@ -333,6 +362,35 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.spring.commitBeforeStore': '리스너가 반환하거나 acknowledge()를 호출하기 전에 행을 저장하세요.',
   'verify.librdkafka.commitBeforeStore':
     '자동 커밋을 쓴다면 enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
+  'verify.cause.commitOnShutdown':
+    'SIGTERM을 받은 애플리케이션이, 가져오기만 하고 처리를 끝내지 않은 레코드 뒤의 오프셋을 커밋했습니다.',
+  'verify.fix.commitOnShutdown':
+    '처리를 끝낸 레코드의 오프셋만 커밋하세요. 종료할 때는 가져온 레코드를 마저 처리하거나 커밋하지 않고 끝내세요.',
+  'verify.librdkafka.commitOnShutdown':
+    '오프셋 없이 호출한 commit()과 자동 커밋 상태의 close()는 반환된 레코드를 모두 커밋합니다. enable.auto.offset.store=false로 설정하고 처리를 끝낸 레코드의 오프셋만 저장하세요.',
+  'verify.cause.skippedRedelivery':
+    '레코드를 가져온 인스턴스가 도중에 멈췄습니다. 다음 인스턴스는 그 레코드를 다시 가져왔지만 출력을 쓰지 않고 그 뒤의 오프셋을 커밋했습니다.',
+  'verify.fix.skippedRedelivery':
+    '처리한 ID를 기억해 중복을 거른다면 ID와 출력을 하나의 데이터베이스 트랜잭션으로 저장하세요. 출력이 Kafka라면 ACK를 받은 뒤에 ID를 저장하세요. 이 경우 적어도 한 번 전송이 됩니다.',
+  'verify.spring.skippedRedelivery': '두 데이터베이스 쓰기를 하나의 @Transactional 메서드에서 실행하세요.',
+  'verify.cause.commitAfterDatabaseFailure':
+    '레코드를 가져온 뒤 데이터베이스에 연결할 수 없었습니다. 애플리케이션은 출력을 쓰지 못한 채 그 뒤의 오프셋을 커밋했습니다.',
+  'verify.fix.commitAfterDatabaseFailure':
+    '데이터베이스 오류가 나면 저장될 때까지 재시도하거나, 커밋하지 않고 종료하거나, 데드 레터 토픽에 쓰세요. 커밋을 한 번 건너뛰어도 다음 커밋이 그 레코드까지 포함합니다.',
+  'verify.spring.commitAfterDatabaseFailure':
+    '예외가 리스너 밖으로 전파되게 하고, new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS)를 쓰는 DefaultErrorHandler 빈을 선언하세요.',
+  'verify.cause.commitAfterLostResponse':
+    '응답을 받기 전에 데이터베이스 연결이 끊겼습니다. 그 뒤 애플리케이션은 출력을 쓰지 않고 그 뒤의 오프셋을 커밋했습니다.',
+  'verify.fix.commitAfterLostResponse':
+    '한 레코드의 쓰기를 모두 하나의 데이터베이스 트랜잭션에 넣으세요. 오류가 나면 성공할 때까지 그 트랜잭션을 다시 실행하거나 커밋하지 않고 종료하세요.',
+  'verify.cause.repeatedStatement':
+    '데이터베이스의 응답이 유실되었습니다. 애플리케이션은 입력을 한 번만 받았지만 두 번 저장했습니다.',
+  'verify.fix.repeatedStatement':
+    '실패한 SQL 문도 반영되었을 수 있습니다. ID에 유니크 키를 걸고 충돌은 무시하세요(INSERT … ON CONFLICT DO NOTHING).',
+  'verify.cause.acceptedAfterDatabaseFailure':
+    '요청을 처리하는 중에 데이터베이스 연결이 실패해 출력이 기록되지 않았는데 --send는 성공을 보고했습니다.',
+  'verify.fix.acceptedAfterDatabaseFailure':
+    '데이터베이스 트랜잭션이 커밋된 뒤에만 성공으로 응답하고, 그렇지 않으면 오류로 응답하세요.',
   'verify.cause.acceptedBeforeAck':
     '브로커가 레코드의 ACK를 보내기 전에 --send가 성공을 보고했고, 레코드는 끝내 저장되지 않았습니다.',
   'verify.fix.acceptedBeforeAck':

@@ -25,6 +25,7 @@ export function learnIdExpectation(runs: readonly Observation[]): Expectation | 
  * so use one only if `noticesRepetition`.
  */
 export function guessExpectations(runs: readonly Observation[]): Expectation[] {
+  if (new Set(runs.map(({ inputs }) => inputs.length)).size > 1) return [];
   return [expectContents, expectTotals].flatMap((create) => learn(runs, create) ?? []);
 }
 
@@ -33,11 +34,29 @@ export function noticesRepetition(expectation: Expectation, control: Observation
   return expectation.check(control, 'exactly-once')?.some(({ anomaly }) => anomaly === 'duplicate') ?? false;
 }
 
+/** Returns whether each input of a run has as much output, in each topic, as some input of a model run. */
+export function hasFamiliarOutput(run: Observation, model: Observation): boolean {
+  const listShapes = ({ inputs, output, deadLetters }: Observation) => {
+    const byId = groupBy(attribute([...output, ...deadLetters]), ({ id }) => id);
+    return inputs.map(({ id }) =>
+      (byId.get(id) ?? [])
+        .map(({ topic }) => topic)
+        .sort()
+        .join(),
+    );
+  };
+  const known = new Set(listShapes(model));
+  return listShapes(run).every((shape) => known.has(shape));
+}
+
 function learn(
   runs: readonly Observation[],
   create: (clean: Observation) => Expectation | undefined,
 ): Expectation | undefined {
-  const expectations = runs.map(create);
+  // Only a run with a backlog shows the output for those records.
+  const countRecords = ({ inputs }: Observation) => inputs.filter(({ record }) => record).length;
+  const recordsMax = Math.max(...runs.map(countRecords));
+  const expectations = runs.filter((run) => countRecords(run) === recordsMax).map(create);
   const agree = expectations.every((each) =>
     runs.every((run) => each?.check(run, 'exactly-once')?.length === 0),
   );

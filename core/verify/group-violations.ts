@@ -13,6 +13,10 @@ const GENERAL_CAUSES: { readonly [Symptom in Cause]?: readonly Cause[] } = {
   commitAfterFailedSend: ['earlyCommit'],
   earlyCommit: ['commitBeforeAck'],
   acceptedAfterFailedSend: ['acceptedBeforeAck'],
+  // One that commits what it has only buffered also does so when it shuts down, or loses a connection.
+  commitOnShutdown: ['commitBeforeStore', 'earlyCommit'],
+  commitAfterLostResponse: ['commitAfterDatabaseFailure', 'skippedRedelivery', 'commitBeforeStore'],
+  repeatedStatement: ['noUniqueKey'],
   noRewindAfterBrokerAbort: ['noRewind'],
 };
 

@@ -14,68 +14,61 @@ import {
   SEARCH_FAULTS,
   type SearchFault,
 } from '#core/lab-api/views/verify-views.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
+import type { Baseline } from './baseline.ts';
+import {
+  POINT_APIS,
+  READ_APIS,
+  REGISTRATION_APIS,
+  ROUND_TRIPS_MAX,
+  START_APIS,
+  toPointKey,
+  WRITE_APIS,
+} from './fault-points.ts';
+import { FAULTS, hasTrait, needs, releasesInput } from './faults/fault-table.ts';
 import type { Workload } from './workload.ts';
 
-/** The requests that store records, offsets or the outcome of a transaction. */
-export const WRITE_APIS = ['Produce', 'OffsetCommit', 'EndTxn', 'TxnOffsetCommit'];
-/** The requests that add a partition to a transaction before the write to it. */
-const REGISTRATION_APIS = ['AddOffsetsToTxn', 'AddPartitionsToTxn'];
-const START_APIS = ['InitProducerId', 'SyncGroup', 'OffsetFetch'];
-const READ_APIS = ['Fetch', 'OffsetFetch'];
-/** The requests at which faults are injected, most productive first. The others carry no records, offsets or transactions. */
-export const POINT_APIS = [...WRITE_APIS, 'Fetch', ...REGISTRATION_APIS, ...START_APIS];
-
-/** The faults that do not have both phases. Those with one have a counterpart with its own name; those with none need no request. */
-const PHASES_BY_KIND: { readonly [Kind in SearchFault]?: readonly Phase[] } = {
-  'lose-request': ['before'],
-  'lose-response': ['after'],
-  'delay-request': ['before'],
-  'hold-response': ['after'],
-  'retriable-error': ['before'],
-  'error-after-write': ['after'],
-  restart: [],
-  'aborted-input': [],
-  'open-input': [],
-};
-const SIGNAL_KINDS: readonly SearchFault[] = ['restart', 'zombie', 'transaction-timeout', 'session-timeout'];
-const REJECTING_KINDS: readonly SearchFault[] = ['fatal-error', 'lasting-error', 'repeated-error'];
-/** The faults that last until a client's timeout or its last retry. */
-const SLOW_KINDS: readonly SearchFault[] = ['hold-response', 'repeated-error', 'lasting-error'];
-const START_KINDS: readonly SearchFault[] = ['kill', 'zombie', 'lose-response', 'retriable-error'];
-/** The faults that are also tried in the middle of a step, and before the group has committed any offset. */
-const REPEATED_KINDS: readonly SearchFault[] = ['fatal-error', 'kill', 'zombie'];
+/** The number of trials of each fault in a backlog. Each draws its moment from its own part of the backlog. */
+const BACKLOG_MOMENTS = 4;
 
 /** The facts about the application and the machine that decide which faults apply. */
-export interface PlanSettings extends Pick<Workload, 'guarantee' | 'brokerCount' | 'inputs'> {
-  readonly points: readonly FaultPoint[];
-  readonly hasGroup: boolean;
+export interface PlanSettings
+  extends Pick<Workload, 'guarantee' | 'brokerCount' | 'inputs'>,
+    Pick<Baseline, 'points' | 'hasGroup' | 'weakAckTopics' | 'roundTrips'> {
   readonly hasSignals: boolean;
+  readonly skipped: readonly SearchFault[];
+  readonly seed: number;
 }
 
 type Cell = ScheduledFault & { readonly api: string };
 
 /** The reasons to leave a fault out, in order of precedence. The message `verify.omitted.<name>` states each. */
 const OMISSIONS = {
-  signals: ({ kind }, { hasSignals }) => needsSignals(kind) && !hasSignals,
+  skipped: ({ kind }, { skipped }) => skipped.includes(kind),
+  signals: (cell, { hasSignals }) => needs('signals', cell) && !hasSignals,
+  noDatabase: (cell, { roundTrips }) => needs('database', cell) && roundTrips.length === 0,
   inputTransactions: (cell, { guarantee, inputs }) =>
-    isInputFault(cell) && (guarantee !== 'exactly-once' || inputs.length === 0),
-  leaders: ({ kind }, { brokerCount }) => kind === 'lose-leader' && brokerCount === 1,
-  noGroup: ({ kind }, { hasGroup }) => (kind === 'rebalance' || kind === 'session-timeout') && !hasGroup,
+    needs('inputTransactions', cell) && (guarantee !== 'exactly-once' || inputs.length === 0),
+  leaders: (cell, { brokerCount, weakAckTopics }) =>
+    needs('replicas', cell) && brokerCount === 1 && !weakAckTopics.includes(cell.topic ?? ''),
+  noGroup: (cell, { hasGroup }) => needs('group', cell) && !hasGroup,
   noTransaction: (cell, { points }) =>
-    (cell.kind === 'transaction-timeout' || cell.kind === 'kill-then-timeout') &&
-    !(isInTransaction(cell) && points.some(({ api }) => api === 'EndTxn')),
+    needs('transaction', cell) && !(isInTransaction(cell) && points.some(({ api }) => api === 'EndTxn')),
   wholeTransaction: ({ kind, api }) => kind === 'kill-then-timeout' && api !== 'EndTxn',
   heldOutput: ({ kind, api, phase }) => kind === 'hold-then-kill' && (api !== 'Produce' || phase === 'after'),
   replicated: ({ kind, api, phase }) => kind === 'lose-leader' && (api !== 'Produce' || phase === 'before'),
-  read: ({ kind, api, phase }) =>
-    READ_APIS.includes(api) &&
-    (phase === 'before' || ['error-after-write', 'hold-response', ...REJECTING_KINDS].includes(kind)),
-  start: ({ kind, api, phase }) =>
-    START_APIS.includes(api) && (!START_KINDS.includes(kind) || (kind === 'kill' && phase === 'before')),
-  rejectedAfterWrite: ({ kind, phase }) => REJECTING_KINDS.includes(kind) && phase === 'after',
-  registration: ({ kind, api, phase }) =>
-    REGISTRATION_APIS.includes(api) &&
-    (SLOW_KINDS.includes(kind) || (phase === 'after' && PHASES_BY_KIND[kind] === undefined)),
+  read: (cell) =>
+    READ_APIS.includes(cell.api) &&
+    (cell.phase === 'before' ||
+      hasTrait('rejecting', cell) ||
+      ['error-after-write', 'hold-response'].includes(cell.kind)),
+  start: (cell) =>
+    START_APIS.includes(cell.api) &&
+    (!hasTrait('atStart', cell) || (cell.kind === 'kill' && cell.phase === 'before')),
+  rejectedAfterWrite: (cell) => hasTrait('rejecting', cell) && cell.phase === 'after',
+  registration: (cell) =>
+    REGISTRATION_APIS.includes(cell.api) &&
+    (hasTrait('slow', cell) || (cell.phase === 'after' && hasBothPhases(cell))),
 } satisfies Record<string, (cell: Cell, settings: PlanSettings) => boolean>;
 
 export type OmissionReason = keyof typeof OMISSIONS;
@@ -96,7 +89,8 @@ export interface Shard {
 /** Returns every single fault, or the reason why it is left out. */
 export function planFaults(settings: PlanSettings): Plan {
   const reasons = Object.keys(OMISSIONS) as OmissionReason[];
-  const cells = SEARCH_FAULTS.flatMap((kind) => listPlaces(kind, settings)).map((fault) => ({
+  const random = new SeededRandom(settings.seed);
+  const cells = SEARCH_FAULTS.flatMap((kind) => listPlaces(kind, settings, random)).map((fault) => ({
     fault,
     reason: reasons.find((name) => OMISSIONS[name]({ ...fault, api: fault.api ?? '' }, settings)),
   }));
@@ -104,31 +98,72 @@ export function planFaults(settings: PlanSettings): Plan {
   const main = faults.filter(isMain);
   // Each kind is tried once before any is tried again, and slow faults start early so that they do not end the search alone.
   const firsts = main.filter(({ kind }, index) => main[index - 1]?.kind !== kind);
-  const slow = main.filter(({ kind }) => SLOW_KINDS.includes(kind));
+  const slow = main.filter((fault) => hasTrait('slow', fault));
   return {
     faults: [...new Set([...firsts, ...faults.filter(({ kind }) => kind === 'kill'), ...slow, ...faults])],
     omitted: cells.flatMap(({ fault, reason }) => (reason === undefined ? [] : { fault, reason })),
   };
 }
 
+function listPlaces(kind: SearchFault, settings: PlanSettings, random: Random): ScheduledFault[] {
+  const { inputs, roundTrips, points } = settings;
+  const definition = FAULTS[kind];
+  const inEachStep = (listNumbers: (roundTripCount: number) => readonly number[]) =>
+    (inputs.length > 1 ? inputs.map(({ name }) => name) : [undefined]).flatMap((input, index) =>
+      listNumbers(Math.min(roundTrips[index] ?? 1, ROUND_TRIPS_MAX)).map((nth) => ({
+        kind,
+        step: 2 + index,
+        ...(input && { input }),
+        nth,
+      })),
+    );
+  const countTo = (length: number) => Array.from({ length }, (_, index) => index + 1);
+  switch (definition.at) {
+    case 'request':
+      return listRequests(kind, definition.phases, points);
+    case 'idle':
+      return [{ kind, step: 2, nth: 1 }];
+    case 'input':
+      return inEachStep(() => [1]);
+    case 'backlog':
+      return inEachStep(() => countTo(BACKLOG_MOMENTS)).map((fault) => ({
+        ...fault,
+        moment: (fault.nth - random.nextFloat()) / BACKLOG_MOMENTS,
+      }));
+    case 'database':
+      // A service can reject a request at its first statement, and still lose one that it has accepted and processes later.
+      return inEachStep((count) =>
+        countTo(count).filter((nth) => nth === 1 || (nth === count && inputs.length === 0)),
+      );
+    case 'roundTrip':
+      return inEachStep(countTo);
+  }
+}
+
 /** Returns a fault in each phase of the first request of each kind, and at the later requests where it is repeated. */
-function listPlaces(kind: SearchFault, { points, inputs }: PlanSettings): ScheduledFault[] {
-  if (kind === 'restart') return [{ kind, step: 2, nth: 1 }];
-  const phases = PHASES_BY_KIND[kind] ?? PHASES;
-  if (phases.length === 0)
-    return (inputs.length > 1 ? inputs.map(({ name }) => name) : [undefined]).map((input, index) => ({
-      kind,
-      step: 2 + index,
-      ...(input && { input }),
-      nth: 1,
-    }));
+function listRequests(
+  kind: SearchFault,
+  phases: readonly Phase[],
+  points: readonly FaultPoint[],
+): ScheduledFault[] {
   return POINT_APIS.flatMap((api) => points.filter((point) => point.api === api))
     .flatMap((point) => phases.map((phase) => ({ kind, phase, ...point })))
-    .filter(({ api = '', phase, ...point }) =>
+    .filter(({ api = '', phase, ...fault }) =>
       START_APIS.includes(api)
-        ? point.nth === 1
-        : isMain(point) || (REPEATED_KINDS.includes(kind) && phase === 'before' && WRITE_APIS.includes(api)),
-    );
+        ? fault.nth === 1
+        : isMain(fault) || (hasTrait('repeated', fault) && phase === 'before' && WRITE_APIS.includes(api)),
+    )
+    .flatMap((fault) => (needsSecondTrial(fault) ? [fault, { ...fault, nth: 2 }] : fault));
+}
+
+/** Only a kill right after an automatic commit shows that it covered buffered records, and one commit can find the buffer empty. */
+function needsSecondTrial({ kind, phase, api }: ScheduledFault): boolean {
+  return kind === 'kill' && phase === 'after' && api === 'OffsetCommit';
+}
+
+function hasBothPhases({ kind }: ScheduledFault): boolean {
+  const definition = FAULTS[kind];
+  return definition.at === 'request' && definition.phases.length === PHASES.length;
 }
 
 function isMain({ step, nth }: FaultPoint): boolean {
@@ -143,17 +178,20 @@ function isInTransaction({ api, phase }: Cell): boolean {
 
 /** Yields pairs of the main single faults in random order. The second fault hits the recovery from the first. */
 export function* planPairs(faults: readonly ScheduledFault[], random: Random): Generator<Schedule, void> {
-  const candidates = faults.filter((fault) => isMain(fault) && !SLOW_KINDS.includes(fault.kind));
+  const candidates = faults.filter(
+    (fault) =>
+      isMain(fault) &&
+      !hasTrait('slow', fault) &&
+      (!releasesInput(fault) || FAULTS[fault.kind].at === 'input'),
+  );
   for (const [first, second] of drawPairs(candidates, random)) {
     if (
-      isInputFault(second) ||
+      releasesInput(second) ||
       first.step !== second.step ||
-      [first, second].every(({ kind }) => kind === 'crash-broker' || kind === 'lose-leader')
+      [first, second].every((fault) => hasTrait('crashesBroker', fault))
     )
       continue;
-    // These end only when their step has been processed, which would leave no request for the second fault.
-    const usesStep = ['zombie', 'rebalance', 'restart'].includes(first.kind);
-    yield [usesStep ? { ...first, step: 1, input: undefined } : first, second];
+    yield [hasTrait('usesStep', first) ? { ...first, step: 1, input: undefined } : first, second];
   }
 }
 
@@ -161,21 +199,6 @@ export function* planPairs(faults: readonly ScheduledFault[], random: Random): G
 export function isInShard(schedule: Schedule, { index, count }: Shard): boolean {
   const key = schedule.map(({ kind, phase, ...point }) => [kind, phase, toPointKey(point)]).join();
   return coordinatorPartition(key, count) === index - 1;
-}
-
-/** Returns a string that is equal for equal points. */
-export function toPointKey({ api, topic, step, nth }: FaultPoint): string {
-  return [api, topic, step, nth].join();
-}
-
-/** Returns whether a fault needs POSIX signals. */
-export function needsSignals(kind: SearchFault): boolean {
-  return SIGNAL_KINDS.includes(kind);
-}
-
-/** Returns whether a fault adds a transaction to the input. */
-export function isInputFault({ kind }: ScheduledFault): boolean {
-  return kind === 'aborted-input' || kind === 'open-input';
 }
 
 /** Moves faults at OffsetCommit to TxnOffsetCommit if the application now commits in its transaction, so that a fix can be replayed. */

@@ -29,7 +29,6 @@ export interface SearchState extends Coverage, Pick<VerifyReport, 'violations' |
   readonly pace: { readonly elapsedMs: number; readonly jobs: number };
   /** The last lines of the application in the trials that were inconclusive, by trial ID. */
   readonly lastLines: ReadonlyMap<number, readonly ApplicationLine[]>;
-  readonly settleMs: number;
   readonly allowsRestart: boolean;
 }
 

@@ -5,6 +5,8 @@ import { isJudged, listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { TrialView } from '#core/lab-api/views/verify-views.ts';
 import type { Baseline } from './baseline.ts';
+import { ROUND_TRIPS_MAX } from './fault-points.ts';
+import { getOutageMs } from './faults/database-faults.ts';
 import type { Plan, Shard } from './plan.ts';
 import { listHandledIds } from './trial/clean-run.ts';
 import type { UserCommands } from './trial/user-commands.ts';
@@ -23,6 +25,7 @@ export interface Coverage {
   /** Set if the database is behind a proxy that can fail. */
   readonly database?: object | undefined;
   readonly shard: Shard;
+  readonly settleMs: number;
 }
 
 /** A condition that returns its message if it holds. */
@@ -34,6 +37,7 @@ const SCOPE_LIMITS: readonly Rule[] = [
   ({ plan, shard }) => plan !== undefined && shard.count > 1 && verifyMessage('verify.risk.shard', shard),
   ({ trialDetails }) =>
     !listDecisiveTrials(trialDetails).some(isJudged) && verifyMessage('verify.risk.emptyShard'),
+  describeSkipped,
   (_, baseline) => describeUnread(baseline),
   ({ plan }) =>
     (plan?.omitted ?? []).some(({ reason }) => reason === 'signals') && verifyMessage('verify.risk.signals'),
@@ -42,7 +46,14 @@ const SCOPE_LIMITS: readonly Rule[] = [
 /** The risks that remain after a full search, from the most likely to hide a bug to the least. */
 const RISKS: readonly Rule[] = [
   describeUntestedDatabase,
+  ({ trialDetails, settleMs }) =>
+    trialDetails.some(({ schedule }) => schedule[0]?.kind === 'database-outage') &&
+    verifyMessage('verify.risk.longOutage', { seconds: getOutageMs(settleMs) / 1000 }),
   (_, baseline) => describeDropped(baseline),
+  (_, { backlog }) => backlog.count === 0 && verifyMessage('verify.risk.noBacklog'),
+  (_, { roundTrips }) =>
+    roundTrips.some((count) => count > ROUND_TRIPS_MAX) &&
+    verifyMessage('verify.risk.laterStatements', { count: ROUND_TRIPS_MAX }),
   ({ workload: { guarantee }, commands }) =>
     guarantee !== 'exactly-once' && commands.check === undefined && verifyMessage(`verify.risk.${guarantee}`),
   ({ commands }) => verifyMessage(`verify.notTried.${commands.read === undefined ? 'external' : 'unread'}`),
@@ -59,6 +70,13 @@ export function listRisks(coverage: Coverage, baseline: Baseline): readonly Mess
   const apply = (rules: readonly Rule[]) => rules.flatMap((rule) => rule(coverage, baseline) || []);
   const limits = apply(SCOPE_LIMITS);
   return [...limits, ...apply(RISKS).slice(0, RISKS_SHOWN[limits.length > 0 ? 'besideLimits' : 'alone'])];
+}
+
+function describeSkipped({ plan }: Coverage): Message | false {
+  const kinds = new Set(
+    plan?.omitted.flatMap(({ fault, reason }) => (reason === 'skipped' ? fault.kind : [])),
+  );
+  return kinds.size > 0 && verifyMessage('verify.risk.skipped', { kinds: [...kinds].join(', ') });
 }
 
 /** Returns a message if the application has or may have a database that no fault could reach. */

@@ -1,8 +1,11 @@
+import { MessageError } from '#core/base/message.ts';
+import { isForbidden } from '#core/checks/check-delivery.ts';
 import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { Explanation, Schedule, TrialView } from '#core/lab-api/views/verify-views.ts';
 import { violationMessage } from '#core/lab-api/violation-messages.ts';
 import type { Baseline } from './baseline.ts';
 import { explain } from './explain/explain.ts';
+import { needs } from './faults/fault-table.ts';
 import { Judge, type LossReporter } from './trial/judge.ts';
 import { ScheduleRunner } from './trial/schedule-runner.ts';
 import type { Trial } from './trial/trial.ts';
@@ -18,6 +21,7 @@ export interface TrialVerdict extends Pick<TrialView, 'status' | 'note'> {
 /** The search's part in a trial. */
 export interface ScheduleOptions {
   readonly allowsRestart: boolean;
+  readonly allowsWeakAcks: boolean;
   /** Receives a loss that awaits confirmation, and nulls if the output arrives after all. */
   readonly onSuspicion: (suspicion: Pick<TrialView, 'anomaly' | 'note'>) => void;
   /** Returns whether another trial has confirmed the same violation, which ends the wait for late output. */
@@ -32,7 +36,7 @@ export async function runSchedule(
   trial: Trial,
   baseline: Baseline,
   schedule: Schedule,
-  { allowsRestart, onSuspicion, isKnown }: ScheduleOptions,
+  { allowsRestart, allowsWeakAcks, onSuspicion, isKnown }: ScheduleOptions,
 ): Promise<TrialVerdict> {
   const { bus } = trial.lab;
   const startSeq = bus.seq;
@@ -56,7 +60,12 @@ export async function runSchedule(
     },
     withdraw: () => onSuspicion({ anomaly: null, note: null }),
   };
-  const { finding, restart } = await new Judge(trial, baseline, reporter, injected.length).decide();
+  const { finding, restart } = await new Judge(
+    trial,
+    baseline,
+    reporter,
+    injected.map(({ fault }) => fault),
+  ).decide();
   if (finding !== undefined) {
     const explanation = await explain(trial, baseline, injected, finding);
     const preface = isUndisturbed ? [{ seq: startSeq, text: violationMessage('verify.story.noFault') }] : [];
@@ -67,8 +76,25 @@ export async function runSchedule(
       isWithoutFault: isUndisturbed,
     };
   }
+  if (!allowsWeakAcks) rejectWeakAcks(trial, baseline, schedule);
   // An allowed restart counts as a pass, which a fault that was not reached must not get.
   if (restart !== undefined && !(allowsRestart && missed === 'notReached'))
     return { status: 'restarted', note: restart };
   return { status: missed ?? 'passed', note: missed ? verifyMessage(`verify.note.${missed}`) : null };
+}
+
+/**
+ * Without acks=all, only luck keeps a record when its leader fails.
+ * @throws {MessageError} If this trial had that luck, or wrote such a topic that no trial of `lose-leader` covers.
+ */
+function rejectWeakAcks({ traffic, context }: Trial, baseline: Baseline, schedule: Schedule): void {
+  const { outputs, deadLetters, guarantee } = context.workload;
+  const carriers = [...[...outputs, ...deadLetters].map(({ name }) => name), ...traffic.otherTopics];
+  const topic = carriers.find(
+    (name) =>
+      traffic.weakAckTopics.has(name) &&
+      (needs('replicas', ...schedule) || !baseline.weakAckTopics.includes(name)),
+  );
+  if (topic !== undefined && isForbidden('lost', guarantee))
+    throw new MessageError(verifyMessage('verify.error.weakAcks', { topic }));
 }

@@ -3,7 +3,8 @@ import * as v from 'valibot';
 import { getOwn } from '#core/base/get-own.ts';
 import { integerBetween } from '#core/lab-api/common-schemas.ts';
 import { PHASES, SEARCH_FAULTS } from '#core/lab-api/views/verify-views.ts';
-import { POINT_APIS } from './plan.ts';
+import { POINT_APIS, ROUND_TRIPS_MAX } from './fault-points.ts';
+import { FAULTS } from './faults/fault-table.ts';
 import { COMMAND_OPTIONS } from './trial/user-commands.ts';
 import { getLastStep, listTemplates, WORKLOAD, WORKLOAD_LIMITS } from './workload.ts';
 
@@ -23,7 +24,8 @@ const STORED_TRIAL = v.pipe(
           topic: v.optional(v.string()),
           input: v.optional(v.string()),
           step: integerBetween(1, WORKLOAD_LIMITS.topics + 1),
-          nth: integerBetween(1, 2),
+          nth: integerBetween(1, ROUND_TRIPS_MAX),
+          moment: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
         }),
       ),
       v.maxLength(FAULTS_MAX),
@@ -35,7 +37,10 @@ const STORED_TRIAL = v.pipe(
       options.includes('send') === (workload.inputs.length === 0) &&
       workload.inputs.length * workload.count <= WORKLOAD_LIMITS.records &&
       workload.inputs.every(({ name }) => listTemplates(workload, name).length > 0) &&
-      schedule.every(({ step }) => step < getLastStep(workload)),
+      schedule.every(
+        ({ kind, api, step }) =>
+          step < getLastStep(workload) && (FAULTS[kind].at === 'request') === (api !== undefined),
+      ),
   ),
 );
 export type StoredTrial = v.InferOutput<typeof STORED_TRIAL>;

@@ -7,11 +7,18 @@ import { TaskCancelledError } from '#core/base/task.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
-import type { ApplicationLine, Schedule, TrialView, VerifyReport } from '#core/lab-api/views/verify-views.ts';
+import type {
+  ApplicationLine,
+  Schedule,
+  SearchFault,
+  TrialView,
+  VerifyReport,
+} from '#core/lab-api/views/verify-views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { type Baseline, type CleanRunner, learnBaseline } from './baseline.ts';
 import { FaultSearch, type TrialResult } from './fault-search.ts';
+import { needs } from './faults/fault-table.ts';
 import type { ReportLanguage } from './format-report.ts';
 import { adaptSchedule, isInShard, type Plan, planFaults, planPairs, type Shard } from './plan.ts';
 import { createReport } from './report.ts';
@@ -20,7 +27,6 @@ import { runSchedule, type TrialVerdict } from './run-schedule.ts';
 import { Semaphore } from './semaphore.ts';
 import { type CleanRun, runClean } from './trial/clean-run.ts';
 import { type Trial, type TrialContext, withTrial } from './trial/trial.ts';
-import type { UserCommands } from './trial/user-commands.ts';
 import { SetupError, type VerifyHost } from './verify-host.ts';
 
 /** Trials start this far apart, so that the load that one causes is measured before the next. */
@@ -29,7 +35,8 @@ const ADMISSION_INTERVAL_MS = 150;
 const EVENT_LOOP_LOAD_MAX = 0.75;
 
 /** The settings of a search. */
-export interface VerifyOptions extends Pick<TrialContext, 'workload' | 'commands' | 'port' | 'settleMs'> {
+export interface VerifyOptions
+  extends Pick<TrialContext, 'workload' | 'commands' | 'database' | 'port' | 'settleMs'> {
   /** Runs only this schedule, after the clean runs. */
   readonly replay?: Schedule | undefined;
   /**
@@ -41,6 +48,8 @@ export interface VerifyOptions extends Pick<TrialContext, 'workload' | 'commands
   readonly failsFast?: boolean | undefined;
   /** The most trials to run at once. Fewer run while the machine is busy. */
   readonly jobs: number;
+  /** The faults to leave out. */
+  readonly skipped: readonly SearchFault[];
   readonly shard: Shard;
   readonly seed: number;
   /** Accepts trials that finish only after a live application was restarted. */
@@ -80,7 +89,7 @@ class Verification {
   constructor(host: VerifyHost, options: VerifyOptions) {
     this.#host = host;
     this.#options = options;
-    this.#jobs = options.port === 0 && !isStateShared(options.commands) ? options.jobs : 1;
+    this.#jobs = options.port === 0 && !isStateShared(options) ? options.jobs : 1;
     this.#gate = new Semaphore(host.cores);
     this.#startedMs = this.#nowMs;
     this.#files = new ResultFiles(host, options);
@@ -108,7 +117,7 @@ class Verification {
 
   async run(): Promise<VerifyReport> {
     try {
-      this.#baseline = await learnBaseline(this.#runClean, this.#options.commands, this.#jobs > 1);
+      this.#baseline = await learnBaseline(this.#runClean, this.#options, this.#jobs > 1);
       if (!this.#baseline.canRunConcurrently) this.#jobs = 1;
       await this.#tryFaults(this.#baseline);
     } catch (error) {
@@ -142,11 +151,10 @@ class Verification {
 
   async #tryFaults(baseline: Baseline): Promise<void> {
     const search = this.#search;
-    const { workload, shard, replay } = this.#options;
+    const { workload, shard, replay, skipped, seed } = this.#options;
     if (replay !== undefined)
       return search.runAll([search.plan('replay', adaptSchedule(replay, baseline.points))], 1);
-    const { points, hasGroup } = baseline;
-    const plan = planFaults({ ...workload, points, hasGroup, hasSignals: this.#host.hasSignals });
+    const plan = planFaults({ ...baseline, ...workload, skipped, seed, hasSignals: this.#host.hasSignals });
     this.#plan = { ...plan, startedMs: this.#nowMs };
     const singles = plan.faults.filter((fault) => isInShard([fault], shard));
     await search.runAll(
@@ -206,6 +214,7 @@ class Verification {
     return this.#runTrial(view, (trial) =>
       runSchedule(trial, requireNonNull(this.#baseline, 'baseline'), view.schedule, {
         allowsRestart: this.#options.allowsRestart,
+        allowsWeakAcks: this.#options.skipped.includes('lose-leader'),
         isKnown: (explanation) => this.#search.isKnown(explanation),
         onSuspicion: (suspicion) => {
           Object.assign(view, suspicion);
@@ -223,6 +232,7 @@ class Verification {
       host: this.#host,
       gate: this.#gate,
       id,
+      needsReplicas: needs('replicas', ...view.schedule),
       repeatsInput: purpose === 'control',
       isCancelled,
     };
@@ -271,10 +281,11 @@ function isInconclusive(error: unknown): boolean {
 }
 
 /** Returns whether concurrent trials would use the same database or service, because a command does not tell them apart. */
-function isStateShared({ send, read, reset }: UserCommands): boolean {
+function isStateShared({ commands: { send, read, reset }, database }: VerifyOptions): boolean {
   const isShared = (command: string | undefined, separator: RegExp) =>
     command !== undefined && !separator.test(command);
   return (
+    (database !== undefined && (read ?? reset) === undefined) ||
     [read, reset].some((command) => isShared(command, /\{(tmp|trial)\}/)) ||
     isShared(send, /\{(tmp|trial|port|bootstrap)\}/)
   );

@@ -22,12 +22,15 @@ export interface ApplicationProcess {
   signal(name: 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT'): void;
 }
 
-/** The values of `{bootstrap}`, `{tmp}`, `{trial}` and `{port}` in the user's commands. */
-export type Placeholders = Readonly<Record<'bootstrap' | 'tmp' | 'trial' | 'port', string>>;
+/** The values of the placeholders, such as `{tmp}`, in the user's commands. */
+export type Placeholders = Readonly<
+  Record<'bootstrap' | 'tmp' | 'trial' | 'port', string> &
+    Partial<Record<'database' | 'database-port', string>>
+>;
 
 /** Replaces the placeholders in a command or one of its arguments, and leaves any other braces. */
 export function fillPlaceholders(text: string, values: { readonly [name: string]: string }): string {
-  return text.replaceAll(/\{(\w+)\}/g, (match, name: string) => getOwn(values, name) ?? match);
+  return text.replaceAll(/\{([\w-]+)\}/g, (match, name: string) => getOwn(values, name) ?? match);
 }
 
 /** The environment of one run of the application. */

@@ -10,6 +10,8 @@ import { fillPlaceholders } from './verify-host.ts';
 
 /** These limits keep a whole trial within the recorded history. `records` counts all input topics together. */
 export const WORKLOAD_LIMITS = { records: 500, partitions: 32, topics: 8 } as const;
+/** The most records in the backlogs of all input topics together. */
+const BACKLOG_MAX = 120;
 /** A partition needs a record before the faults, one during them and one after them. */
 export const RECORDS_MIN = 3;
 /** Matches the IDs of inputs 1 to 9999, as words or as UUIDs. A database may print a UUID without its hyphens. */
@@ -56,6 +58,8 @@ export interface InputRecord extends TopicPartition {
   readonly headers: readonly { readonly key: string; readonly value: Buffer | null }[];
   /** True for an additional record that is written only by a fault, in a transaction that aborts. */
   readonly isAborted: boolean;
+  /** Its number in the backlog, from 1: the additional records that keep the application busy. 0 for any other record. */
+  readonly backlogNumber: number;
 }
 
 /**
@@ -64,6 +68,11 @@ export interface InputRecord extends TopicPartition {
  */
 export function getLastStep({ inputs }: Pick<Workload, 'inputs'>): number {
   return 2 + Math.max(inputs.length, 1);
+}
+
+/** Returns the most inputs that one step's backlog can have. */
+export function getBacklogMax({ inputs }: Pick<Workload, 'inputs'>): number {
+  return Math.floor(BACKLOG_MAX / Math.max(inputs.length, 1));
 }
 
 /** Returns the ID of the nth input, from 1. It is short enough to be shown in full in a diagram's record. */
@@ -96,26 +105,38 @@ export function listTemplates(
 
 /** Returns the records of the input topics. Each partition's first record is in step 1 and its last in the last step. */
 export function createInput(workload: Workload): InputRecord[] {
-  const records: InputRecord[] = [];
-  for (const [index, topic] of workload.inputs.entries())
-    records.push(...createTopicInput(workload, topic, { step: 2 + index, firstNumber: records.length + 1 }));
-  return records;
+  const { inputs, count } = workload;
+  const countOwn = (topics: typeof inputs) =>
+    topics.reduce((sum, topic) => sum + count + countUsedPartitions(workload, topic), 0);
+  return inputs.flatMap((topic, index) =>
+    createTopicInput(workload, topic, {
+      step: 2 + index,
+      firstNumber: countOwn(inputs.slice(0, index)) + 1,
+      backlogBase: countOwn(inputs) + index * getBacklogMax(workload),
+    }),
+  );
+}
+
+/** With few records, fewer partitions are used, so that each has a record in every step. */
+function countUsedPartitions({ count }: Workload, { partitions }: Workload['inputs'][number]): number {
+  return Math.min(partitions, Math.floor(count / RECORDS_MIN));
 }
 
 /** Equal keys share a partition. */
 function createTopicInput(
   workload: Workload,
   topic: Workload['inputs'][number],
-  { step, firstNumber }: { readonly step: number; readonly firstNumber: number },
+  { step, firstNumber, backlogBase }: Readonly<Record<'step' | 'firstNumber' | 'backlogBase', number>>,
 ): InputRecord[] {
   const { count } = workload;
   const templates = listTemplates(workload, topic.name);
-  // With few records, fewer partitions are used, so that each has a record in every step.
-  const partitionCount = Math.min(topic.partitions, Math.floor(count / RECORDS_MIN));
+  const partitionCount = countUsedPartitions(workload, topic);
   const partitions = new Map<string, number>();
-  const records = Array.from({ length: count + partitionCount }, (_, index) => {
+  const records = Array.from({ length: count + partitionCount + getBacklogMax(workload) }, (_, index) => {
     const template = requireNonNull(templates[index % templates.length], 'template');
-    const n = firstNumber + index;
+    const backlogNumber = Math.max(0, index + 1 - count - partitionCount);
+    const isAborted = index >= count && backlogNumber === 0;
+    const n = backlogNumber > 0 ? backlogBase + backlogNumber : firstNumber + index;
     const id = formatInputId(n);
     const fill = (data: typeof template.value) =>
       typeof data === 'string'
@@ -130,7 +151,7 @@ function createTopicInput(
       value: fill(data),
     }));
     const value = fill(template.value);
-    return { id, step, topic: topic.name, partition, key, value, headers, isAborted: index >= count };
+    return { id, step, topic: topic.name, partition, key, value, headers, isAborted, backlogNumber };
   });
   for (const group of groupBy(records.slice(0, count), ({ partition }) => partition).values()) {
     requireNonNull(group[0], 'first record').step = 1;

@@ -41,6 +41,6 @@ export function parseAddress(address: string): Omit<Node, 'id'> | undefined {
 }
 
 /** Formats a node's address as `host:port`, with an IPv6 host in brackets. */
-export function formatAddress({ host, port }: Node): string {
+export function formatAddress({ host, port }: Omit<Node, 'id'>): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

@@ -23,10 +23,17 @@ export type Anomaly = (typeof ANOMALIES)[number];
 
 /** The faults of a search, most productive first. */
 export const SEARCH_FAULTS = [
-  'hold-then-kill',
   'aborted-input',
   'kill',
   'fatal-error',
+  'terminate-in-backlog',
+  'kill-in-backlog',
+  'hold-database-then-kill',
+  'database-outage',
+  'hold-then-kill',
+  'kill-between-statements',
+  'lose-database-response',
+  'terminate',
   'zombie',
   'transaction-timeout',
   'lasting-error',
@@ -61,12 +68,17 @@ export type FaultPoint = {
   readonly api?: string | undefined;
   /** The topic of a Produce request. */
   readonly topic?: string | undefined;
-  /** The number of the matching request, from 1. */
+  /** The number of the matching request, database round trip or moment in a backlog, from 1. */
   readonly nth: number;
 };
 
 /** A fault and its place. It has a phase if it has an API. */
-export type ScheduledFault = FaultPoint & { readonly kind: SearchFault; readonly phase?: Phase | undefined };
+export type ScheduledFault = FaultPoint & {
+  readonly kind: SearchFault;
+  readonly phase?: Phase | undefined;
+  /** How late in a backlog it occurs, from 0 to 1. */
+  readonly moment?: number | undefined;
+};
 
 /** The faults of one trial. Each becomes active when the previous one has ended. */
 export type Schedule = readonly ScheduledFault[];

@@ -5,8 +5,9 @@ import type { Attempt, Request } from '#core/history/entities.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { Cause } from '#core/lab-api/violation-messages.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
-import { WRITE_APIS } from '../plan.ts';
+import { WRITE_APIS } from '../fault-points.ts';
 import { FENCING_ERRORS } from '../trial/traffic.ts';
+import { findInputIds } from '../workload.ts';
 import { type Commit, findError, type RecordTrail } from './record-trail.ts';
 
 /** An application that failed this often at one record was retrying it. */
@@ -65,8 +66,8 @@ function isOvertakenRetry({ writes }: RecordTrail): boolean {
 }
 
 function findDuplicateCause(trail: RecordTrail): Cause | undefined {
-  const { trial, requests, writes, reads, rows } = trail;
-  if (rows.count > rows.expected) return reads.length > 1 ? 'noUniqueKey' : undefined;
+  const { trial, requests, writes, rows } = trail;
+  if (rows.count > rows.expected) return findRowCause(trail);
   const committed = writes.filter(({ isCommitted }) => isCommitted).map(({ copy }) => copy);
   const [first, last] = [committed[0], committed.at(-1)];
   if (first === undefined || last === undefined) return undefined;
@@ -89,6 +90,17 @@ function findDuplicateCause(trail: RecordTrail): Cause | undefined {
   return hasTwoIds && writers.some((writer) => trial.traffic.getActivity(writer).omitsGeneration)
     ? 'unfencedZombie'
     : 'stalePosition';
+}
+
+function findRowCause({ trial, reads }: RecordTrail): Cause | undefined {
+  if (reads.length > 1) return 'noUniqueKey';
+  const isResponseLost = trial.database?.failures.some((failure) => failure.isResponseLost);
+  return reads.length === 1 && isResponseLost ? 'repeatedStatement' : undefined;
+}
+
+/** Returns the first failure of a database connection in a range of positions, whose end is exclusive. */
+function findDatabaseFailure({ trial }: RecordTrail, fromSeq: number, toSeq: number) {
+  return trial.database?.failures.find(({ seq }) => fromSeq <= seq && seq < toSeq);
 }
 
 /** Returns the cause if the producer regarded the record as stored. */
@@ -153,12 +165,42 @@ function findCommitCause(trail: RecordTrail, commit: Commit): Cause | undefined 
   if (observations.length > rows.count) return undefined;
 
   const send = trail.sends.findLast((each) => each.clientId === clientId);
+  const unhandled =
+    send === undefined || rows.count < rows.expected
+      ? findUnhandledCause(trail, reads, commitSeq)
+      : undefined;
+  if (unhandled !== undefined) return unhandled;
   if (send === undefined || send.seq > commitSeq)
     return rows.count < rows.expected ? 'commitBeforeStore' : 'earlyCommit';
   const isAnswered = send.completed !== undefined && send.completed.seq < commitSeq;
   if (isAnswered && findError(send)) return 'commitAfterFailedSend';
   if (!isAnswered || send.completed?.data.responseSize === -1) return 'commitBeforeAck';
   return rows.count < rows.expected ? 'commitBeforeStore' : 'earlyCommit';
+}
+
+/** Returns the event after which an instance committed a record that it had not written. `reads` are its deliveries to that instance. */
+function findUnhandledCause(
+  trail: RecordTrail,
+  reads: RecordTrail['reads'],
+  commitSeq: number,
+): Cause | undefined {
+  const { trial } = trail;
+  const [read] = reads;
+  const instance = trial.instances.find(({ clientId }) => clientId === read?.clientId);
+  if (read === undefined || instance === undefined) return undefined;
+  const failure = findDatabaseFailure(trail, read.seq, commitSeq);
+  if (failure?.isResponseLost) return 'commitAfterLostResponse';
+  if (failure)
+    return reads.length >= RETRIED_ATTEMPTS_MIN ? 'skippedAfterRetries' : 'commitAfterDatabaseFailure';
+  if ((instance.terminatedSeq ?? Infinity) < commitSeq) return 'commitOnShutdown';
+  // An instance that was itself interrupted may only have buffered the record.
+  const hadTime = (instance.endSeq ?? Infinity) >= (trial.restartSeq ?? Infinity);
+  const isUndisturbed =
+    hadTime &&
+    !trail.requests.some(
+      (each) => each.clientId === read.clientId && WRITE_APIS.includes(each.api) && findError(each),
+    );
+  return isUndisturbed && trail.reads[0] !== read ? 'skippedRedelivery' : undefined;
 }
 
 /** Returns whether a request aborts its transaction, or fails so that the transaction cannot commit. */
@@ -171,12 +213,18 @@ function abandonsTransaction(request: Request): boolean {
 }
 
 /** Returns the reason why a service did not publish an input that it took from a command. */
-function findUnsentCause({ input, sends, observations, rows, writes }: RecordTrail): Cause | undefined {
+function findUnsentCause(trail: RecordTrail): Cause | undefined {
+  const { trial, input, sends, observations, rows, writes } = trail;
   if (input === undefined || writes.some(({ isCommitted }) => isCommitted)) return undefined;
   const accepted = observations.find(({ observation }) => observation.kind === 'accepted');
   if (rows.count > 0) return 'dualWrite';
   if (accepted === undefined) return undefined;
+  // The record reached a topic that is no output, so it was lost further on.
+  if (trial.topics.records.some((record) => record.isCommitted && findInputIds(record).includes(input.id)))
+    return undefined;
   const send = sends.at(-1);
+  if (send === undefined && findDatabaseFailure(trail, observations[0]?.seq ?? 0, accepted.seq))
+    return 'acceptedAfterDatabaseFailure';
   const isAnswered =
     send?.completed !== undefined &&
     send.completed.seq < accepted.seq &&

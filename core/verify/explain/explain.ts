@@ -11,7 +11,7 @@ import type {
 import { type Cause, describeFix, violationMessage } from '#core/lab-api/violation-messages.ts';
 import type { Baseline } from '../baseline.ts';
 import { isRow } from '../observation.ts';
-import type { Finding } from '../trial/judge.ts';
+import type { Finding } from '../trial/evidence.ts';
 import type { InjectedFault } from '../trial/schedule-runner.ts';
 import type { Trial } from '../trial/trial.ts';
 import { findCause } from './causes.ts';
@@ -41,6 +41,12 @@ const LESSONS_BY_CAUSE: Record<Cause, LessonId> = {
   commitAfterFailedSend: 'lost-records',
   commitBeforeAck: 'lost-records',
   commitBeforeStore: 'kafka-and-database',
+  commitOnShutdown: 'consumer-groups',
+  skippedRedelivery: 'kafka-and-database',
+  commitAfterDatabaseFailure: 'kafka-and-database',
+  commitAfterLostResponse: 'kafka-and-database',
+  repeatedStatement: 'kafka-and-database',
+  acceptedAfterDatabaseFailure: 'kafka-and-database',
   earlyCommit: 'lost-records',
   acceptedBeforeAck: 'lost-records',
   acceptedAfterFailedSend: 'lost-records',

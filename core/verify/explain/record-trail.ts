@@ -9,7 +9,7 @@ import { type ErrorName, errorName } from '#core/protocol/errors.ts';
 import { iterateBatches, readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import type { Baseline } from '../baseline.ts';
 import { isRow, type SubmittedInput } from '../observation.ts';
-import type { Finding } from '../trial/judge.ts';
+import type { Finding } from '../trial/evidence.ts';
 import type { ReadPosition } from '../trial/traffic.ts';
 import type { Trial } from '../trial/trial.ts';
 import { findInputIds } from '../workload.ts';
@@ -75,9 +75,7 @@ export async function collectTrail(
       decision?.isCommit === false && rest.process !== null ? { ...rest, decision } : [],
     ),
     input,
-    reads: traffic.deliveries.filter(
-      (each) => record && isHere(each) && each.offset <= record.offset && record.offset < each.toOffset,
-    ),
+    reads: record ? traffic.listDeliveries(record) : [],
     starts: traffic.starts.filter(isHere),
     sends: await listSends(trial, requests, finding.id),
     writes: listWrites(trial, copies, finding),

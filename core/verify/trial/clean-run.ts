@@ -28,14 +28,28 @@ export interface CleanRun extends Observation {
   readonly patienceMs: number;
   /** True if it commits its offsets, or its input is a command. */
   readonly confirmsInput: boolean;
+  /** The time that it took for each input, including the time to observe the output. */
+  readonly recordMs: number;
+  /** For each step with faults, the round trips to the database for one input. Empty without `--database`. */
+  readonly roundTrips: readonly number[];
+  /** The topics that it wrote without acks=all. */
+  readonly weakAckTopics: readonly string[];
   readonly hasGroup: boolean;
   readonly hasCrashed: boolean;
+}
+
+/** The additional input that keeps the application busy in each step with faults. */
+export interface Backlog extends Pick<CleanRun, 'recordMs'> {
+  /** 0 if its output could not be judged. */
+  readonly count: number;
 }
 
 /** The differences between the runs without faults. */
 export interface CleanRunOptions {
   /** Releases all input at once, which shows whether the output depends on how the input arrives. */
   readonly isBatched: boolean;
+  /** Adds a backlog. Unless the run is batched, it arrives no faster than the application works. */
+  readonly backlog?: Backlog;
   /** The first run, whose output this one waits for. */
   readonly first: CleanRun | undefined;
 }
@@ -44,24 +58,28 @@ export interface CleanRunOptions {
  * Runs the application to the end of its input.
  * @throws {MessageError} If the application does not work even without faults.
  */
-export async function runClean(trial: Trial, { isBatched, first }: CleanRunOptions): Promise<CleanRun> {
-  const { topics, traffic, context, instances } = trial;
+export async function runClean(trial: Trial, options: CleanRunOptions): Promise<CleanRun> {
+  const { isBatched, first, backlog } = options;
+  const { topics, traffic, context, instances, database } = trial;
   const lastStep = getLastStep(context.workload);
-  const outputCounts: number[] = [];
+  const steps: StepMeasures[] = [];
+  if (first === undefined) await database?.probe();
   await trial.start();
   await trial.waitUntilReading(first?.partitions.length);
-  for (let step = isBatched ? lastStep : 1; step < lastStep; step++) {
-    await trial.release(step);
-    await trial.waitUntil(() => trial.quietMs > getStepWaitMs(trial));
-    requireInput(trial);
-    outputCounts.push(trial.outputCount);
-  }
+  for (let step = isBatched ? lastStep : 1; step < lastStep; step++)
+    steps.push(await runStep(trial, step, backlog));
   const earlierCount = trial.outputCount;
-  await trial.release(lastStep, isBatched ? 1 : lastStep);
-  await trial.waitForEvidence(() => trial.quietMs > getFinalWaitMs(trial, first, earlierCount));
+  const getPace = measurePace(trial);
+  await trial.release(lastStep, { backlogCount: backlog?.count ?? 0 });
+  await trial.waitForEvidence(() => trial.quietMs > getFinalWaitMs(trial, options, earlierCount));
+  const faultSteps = steps.slice(1);
   requireInput(trial);
   const problem = trial.input.findEndError() ?? findMissingOutput(trial, first) ?? findMissingTraffic(trial);
   if (problem !== undefined) throw new MessageError(problem);
+  if (database && first === undefined && faultSteps.every(({ roundTrips }) => roundTrips === 0))
+    throw new MessageError(
+      verifyMessage('verify.error.bypassesProxy', { address: '{database}', port: '{database-port}' }),
+    );
   const rejection = context.repeatsInput ? null : await runUserCheck(trial);
   if (rejection !== null)
     throw new MessageError(verifyMessage('verify.error.checkRejectsClean', { line: rejection }));
@@ -71,7 +89,10 @@ export async function runClean(trial: Trial, { isBatched, first }: CleanRunOptio
     records: topics.records.filter(({ isCommitted }) => isCommitted),
     points: traffic.points,
     partitions: [...traffic.positions.keys()],
-    outputCounts,
+    outputCounts: steps.map(({ outputCount }) => outputCount),
+    recordMs: isBatched ? getPace() : Math.max(...faultSteps.map(({ recordMs }) => recordMs)),
+    roundTrips: database ? faultSteps.map(({ roundTrips }) => roundTrips) : [],
+    weakAckTopics: [...traffic.weakAckTopics],
     patienceMs: Math.max(
       PATIENCE_MS,
       trial.longestPauseMs > PATIENCE_MS ? FLUSH_WAIT_MS : 0,
@@ -81,6 +102,44 @@ export async function runClean(trial: Trial, { isBatched, first }: CleanRunOptio
     hasGroup: instances.some((each) => traffic.getActivity(each).sessionTimeoutMs > 0),
     hasCrashed: instances.some(({ exitStatus }) => Boolean(exitStatus)),
   };
+}
+
+type StepMeasures = Readonly<Record<'outputCount' | 'recordMs' | 'roundTrips', number>>;
+
+/** With a database, the first input arrives alone, as it does in the trials that count its round trips. */
+async function runStep(trial: Trial, step: number, backlog: Backlog | undefined): Promise<StepMeasures> {
+  const { database, input } = trial;
+  const waitForEnd = () => trial.waitUntil(() => trial.quietMs > getStepWaitMs(trial));
+  const earlier = { roundTrips: database?.roundTrips ?? 0, outputCount: trial.outputCount };
+  const countRoundTrips = () => (database?.roundTrips ?? 0) - earlier.roundTrips;
+  if (database && step > 1) {
+    trial.feed(step, 0);
+    await trial.waitUntil(() => input.submitted.some((each) => each.step === step), PATIENCE_MS);
+    trial.resetQuiet();
+    await waitForEnd();
+  }
+  const ofFirstInput = trial.outputCount > earlier.outputCount ? countRoundTrips() : 0;
+  const getPace = measurePace(trial);
+  await trial.release(step);
+  await waitForEnd();
+  requireInput(trial);
+  const measures = {
+    outputCount: trial.outputCount,
+    recordMs: getPace(),
+    roundTrips: ofFirstInput || countRoundTrips(),
+  };
+  for (let backlogCount = 1; step > 1 && backlog && backlogCount <= backlog.count; backlogCount++) {
+    await trial.release(step, { backlogCount });
+    await trial.wait(backlog.recordMs);
+  }
+  return measures;
+}
+
+/** Returns a function that gives the time from now to the latest output, for each input that was submitted since. */
+function measurePace(trial: Trial): () => number {
+  const { nowMs, input } = trial;
+  const earlierCount = input.assigned.length;
+  return () => Math.max(1, (trial.outputMs - nowMs) / Math.max(1, input.assigned.length - earlierCount));
 }
 
 /** Returns the input IDs in the output and the dead letters. */
@@ -101,12 +160,14 @@ function getStepWaitMs(trial: Trial): number {
 }
 
 /** Returns the time without progress that ends the run. It is below `--settle` only if there is evidence that the output is complete. */
-function getFinalWaitMs(trial: Trial, first: CleanRun | undefined, earlierCount: number): number {
+function getFinalWaitMs(trial: Trial, { first, backlog }: CleanRunOptions, earlierCount: number): number {
   const idCount = listHandledIds(trial.observation).size;
   const isConfirmed = trial.isConfirmed && trial.openTransactions.length === 0;
   const isLikeFirst = first !== undefined && idCount > 0 && idCount >= listHandledIds(first).size;
-  if (hasAllIds(trial) || (isLikeFirst && trial.input.isDelivered))
+  if (hasAllIds(trial) || (isLikeFirst && trial.input.isDelivered && !backlog))
     return isConfirmed ? SETTLE_MS.last : PATIENCE_MS;
+  // Nothing shows how much of a backlog an application filters out.
+  if (isLikeFirst && trial.input.isDelivered) return first.patienceMs;
   if (idCount === 0 && trial.outputCount > earlierCount)
     return isConfirmed ? Math.max(SETTLE_MS.unmatched, 1.5 * trial.longestPauseMs) : FLUSH_WAIT_MS;
   return trial.context.settleMs;

@@ -20,11 +20,13 @@ export class CommandInput implements TrialInput {
   readonly #lab: Lab;
   readonly #runner: CommandRunner;
   readonly #workload: Workload;
-  readonly #ready = new Set<Instance>();
+  readonly #ready = new Set<string>();
   /** A command to a paused instance must not keep input from its successor. */
   readonly #busy = new Set<Instance>();
   #step = 1;
+  #releasedStep = 0;
   #dueCount = 0;
+  #current: Instance | undefined;
   /** The reason why the latest failed command failed. */
   #failure: Message | undefined;
   #failureCount = 0;
@@ -51,10 +53,22 @@ export class CommandInput implements TrialInput {
     return this.#dueCount === 0;
   }
 
-  async release(firstStep: number, step: number): Promise<void> {
+  async release(step: number, backlogCount: number): Promise<void> {
     const counts = [1, this.#workload.count - 2, 1];
+    this.#dueCount += counts
+      .slice(this.#releasedStep, step)
+      .reduce((sum, count) => sum + count, backlogCount);
     this.#step = step;
-    this.#dueCount += counts.slice(firstStep - 1, step).reduce((sum, count) => sum + count, 0);
+    this.#releasedStep = step;
+  }
+
+  feed(step: number): void {
+    this.#step = step;
+    this.#dueCount ||= 1;
+  }
+
+  countDeliveries(): number {
+    return 1;
   }
 
   isReleased(id: string): boolean {
@@ -63,7 +77,8 @@ export class CommandInput implements TrialInput {
 
   poll(current: Instance): void {
     if (this.#error !== undefined) throw this.#error;
-    const isDue = this.#dueCount > 0 || (this.submitted.length > 0 && !this.#ready.has(current));
+    this.#current = current;
+    const isDue = this.#dueCount > 0 || (this.submitted.length > 0 && !this.isReady(current));
     if (!isDue || current.state !== 'running' || this.#busy.has(current)) return;
     if (this.#lab.clock.monotonicMs() < this.#nextMs) return;
     this.#busy.add(current);
@@ -74,8 +89,8 @@ export class CommandInput implements TrialInput {
       .finally(() => this.#busy.delete(current));
   }
 
-  isReady(instance: Instance): boolean {
-    return this.#ready.has(instance);
+  isReady({ clientId }: Pick<Instance, 'clientId'>): boolean {
+    return this.#ready.has(clientId);
   }
 
   isConfirmed({ outcome }: SubmittedInput): boolean {
@@ -116,9 +131,12 @@ export class CommandInput implements TrialInput {
       return;
     }
     input.outcome = 'accepted';
-    this.#ready.add(instance);
+    this.#ready.add(clientId);
     this.#failureCount = 0;
     // A command that began before its step was released does not show that the application is past that step.
     if (input.step === this.#step) this.#dueCount = Math.max(this.#dueCount - 1, 0);
+    // Waiting for the next poll would leave the application idle for most of a backlog.
+    if (this.#dueCount > 0 && instance === this.#current && instance.state === 'running')
+      await this.#send(instance);
   }
 }

@@ -16,8 +16,12 @@ export interface TrialInput {
   readonly last: readonly SubmittedInput[] | undefined;
   /** True if the application has received everything that was released. */
   readonly isDelivered: boolean;
-  /** Releases the input of the steps from `firstStep` to `step`. */
-  release(firstStep: number, step: number): Promise<void>;
+  /** Releases the remaining input up to a step, including the first `backlogCount` inputs of each backlog. */
+  release(step: number, backlogCount: number): Promise<void>;
+  /** Releases only the next of a step's inputs, without waiting. A failure rejects the next `release`. */
+  feed(step: number, backlogCount: number): void;
+  /** Returns how often an input has been delivered to an instance. */
+  countDeliveries(input: SubmittedInput): number;
   /** Writes a step's additional records in a transaction, and returns the function that aborts it. Only a topic has this. */
   writeUncommitted?(step: number): Promise<() => Promise<void>>;
   /** Returns whether the application can have received an ID in this trial. */
@@ -25,11 +29,11 @@ export interface TrialInput {
   /** Continues to submit released input. @throws {MessageError} If that cannot work. */
   poll(current: Instance): void;
   /** Returns whether an instance has begun to take input. */
-  isReady(instance: Instance): boolean;
+  isReady(instance: Pick<Instance, 'clientId'>): boolean;
   /** Returns whether the application has confirmed an input, by committing its offset or accepting it, so that it never gets it again. */
   isConfirmed(input: SubmittedInput): boolean;
   /** Returns whether an instance began to read after an input that nothing makes it return to. */
-  isPassedOver(input: SubmittedInput, instance: Instance): boolean;
+  isPassedOver(input: SubmittedInput, instance: Pick<Instance, 'clientId'>): boolean;
   /** Returns an error if the application has taken no input at all. */
   findStartError(current: Instance): Message | undefined;
   /** Returns an error if the application, at the end of a run without faults, has left part of its input. */

@@ -15,11 +15,15 @@ export class Instance {
   readonly clientId: string;
   /** Monotonic time. */
   readonly startedMs: number;
+  /** The values for the commands that address this instance. They reach the database directly. */
   readonly placeholders: Placeholders;
   readonly lastLines: ApplicationLine[] = [];
   state: 'running' | 'paused' | 'dead' = 'running';
   /** The exit code or signal, if it ended by itself. */
   exitStatus: number | string | undefined;
+  /** The positions of the history at which it was sent SIGTERM, and at which it ended. */
+  terminatedSeq: number | undefined;
+  endSeq: number | undefined;
   readonly #lab: Lab;
   readonly #processId: string;
   #process: ApplicationProcess | undefined;
@@ -36,9 +40,9 @@ export class Instance {
   }
 
   /** @throws {MessageError} If the command cannot be started. */
-  async launch(host: VerifyHost, directory: string): Promise<void> {
+  async launch(host: VerifyHost, directory: string, placeholders: Placeholders): Promise<void> {
     const { bus, platform } = this.#lab;
-    const { clientId, placeholders } = this;
+    const { clientId } = this;
     platform.disk.makeDirectory(directory);
     this.#process = await host.launch({
       placeholders,
@@ -71,6 +75,7 @@ export class Instance {
   /** Sends SIGTERM, without waiting for the exit. */
   terminate(): void {
     this.#isStopping = true;
+    this.terminatedSeq = this.#lab.bus.seq;
     this.#process?.signal('SIGTERM');
   }
 
@@ -95,6 +100,7 @@ export class Instance {
     if (this.state === 'dead') return;
     this.state = state;
     this.#lab.bus.publish('process.stateChanged', { process: this.#processId, state, exitCode, signal });
+    if (state === 'dead') this.endSeq = this.#lab.bus.seq;
   }
 
   #print(text: string): void {

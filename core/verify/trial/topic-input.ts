@@ -24,6 +24,10 @@ export class TopicInput implements TrialInput {
   readonly #names: readonly string[];
   readonly #lastStep: number;
   readonly #producers: KafkaProducer[] = [];
+  /** Each step has its own producer, which no earlier fault has left in a backoff. */
+  readonly #stepProducers = new Map<number, KafkaProducer>();
+  #pending: InputRecord[];
+  #sending: Promise<unknown> = Promise.resolve();
   #releasedStep = 0;
 
   /** @param repeatsOne Writes one record twice, for a control run. */
@@ -39,6 +43,7 @@ export class TopicInput implements TrialInput {
     this.#topics = topics;
     this.#traffic = traffic;
     this.#records = records.flatMap((record) => (record === repeated ? [record, record] : record));
+    this.#pending = this.#records.filter(({ isAborted }) => !isAborted).sort((a, b) => a.step - b.step);
     this.#names = workload.inputs.map(({ name }) => name);
     this.#lastStep = getLastStep(workload);
   }
@@ -59,12 +64,22 @@ export class TopicInput implements TrialInput {
     return this.assigned.every(({ record }) => (positions.get(partitionName(record)) ?? 0) > record.offset);
   }
 
-  async release(firstStep: number, step: number): Promise<void> {
-    const due = this.#records.filter(
-      (each) => !each.isAborted && firstStep <= each.step && each.step <= step,
-    );
-    await this.#send(this.#createProducer({}), due);
+  async release(step: number, backlogCount: number): Promise<void> {
+    const isDue = (each: InputRecord) => each.step <= step && each.backlogNumber <= backlogCount;
+    this.#enqueue(step, this.#pending.filter(isDue));
+    // A backlog that was not used must not follow a later step.
+    this.#pending = this.#pending.filter((each) => !isDue(each) && each.step >= step);
+    await this.#sending;
     this.#releasedStep = step;
+  }
+
+  feed(step: number, backlogCount: number): void {
+    const index = this.#pending.findIndex((each) => each.step === step && each.backlogNumber <= backlogCount);
+    if (index >= 0) this.#enqueue(step, this.#pending.splice(index, 1));
+  }
+
+  countDeliveries({ record }: SubmittedInput): number {
+    return record === undefined ? 0 : this.#traffic.listDeliveries(record).length;
   }
 
   async writeUncommitted(step: number): Promise<() => Promise<void>> {
@@ -86,10 +101,10 @@ export class TopicInput implements TrialInput {
   }
 
   poll(): void {
-    // `release` writes everything at once.
+    // The producers send by themselves.
   }
 
-  isReady(instance: Instance): boolean {
+  isReady(instance: Pick<Instance, 'clientId'>): boolean {
     return this.#traffic.getActivity(instance).requested.size > 0;
   }
 
@@ -97,7 +112,7 @@ export class TopicInput implements TrialInput {
     return record !== undefined && this.#topics.isConsumed(record);
   }
 
-  isPassedOver({ record }: SubmittedInput, instance: Instance): boolean {
+  isPassedOver({ record }: SubmittedInput, instance: Pick<Instance, 'clientId'>): boolean {
     if (record === undefined || this.#topics.findCommittedOffset(record) !== undefined) return false;
     return (
       (this.#traffic.getActivity(instance).lowestOffsets.get(partitionName(record)) ?? 0) > record.offset
@@ -145,8 +160,17 @@ export class TopicInput implements TrialInput {
     return producer;
   }
 
+  /** Sends in turn, so that `submitted` has the order of the log. */
+  #enqueue(step: number, records: readonly InputRecord[]): void {
+    const producer = this.#stepProducers.get(step) ?? this.#createProducer({});
+    this.#stepProducers.set(step, producer);
+    this.#sending = this.#sending.then(() => this.#send(producer, records));
+    // `release` reports the failure.
+    this.#sending.catch(() => undefined);
+  }
+
   async #send(producer: KafkaProducer, records: readonly InputRecord[]): Promise<void> {
-    const sends = records.map(async ({ id, step, isAborted, headers, ...record }) => {
+    const sends = records.map(async ({ id, step, isAborted, backlogNumber: _, headers, ...record }) => {
       const { offset } = await producer.send({ ...record, headers });
       return {
         id,

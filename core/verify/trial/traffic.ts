@@ -1,11 +1,16 @@
 import { sleep } from '#core/base/clock.ts';
-import { parsePartitionName, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import {
+  isSamePartition,
+  parsePartitionName,
+  partitionName,
+  type TopicPartition,
+} from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import { findErrorCode } from '#core/history/request.ts';
 import { SEED_CLIENT_ID } from '#core/lab/clients/lab-clients.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { createTopicResolver, requireCapability } from '#core/lab/sources/cluster.ts';
-import type { FaultPoint } from '#core/lab-api/views/verify-views.ts';
+import type { FaultPoint, RecordLocation } from '#core/lab-api/views/verify-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { type ErrorName, errorCode, errorName } from '#core/protocol/errors.ts';
 import { type CompletedExchange, type Exchange, PASS } from '#core/protocol/interceptor.ts';
@@ -15,7 +20,7 @@ import { LATEST_TIMESTAMP, type ListOffsets } from '#core/protocol/messages/02-l
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
 import { findTopicName } from '#core/protocol/request-resources.ts';
 import type { RequestData, ResponseData } from '#core/protocol/schema/api.ts';
-import { POINT_APIS } from '../plan.ts';
+import { POINT_APIS } from '../fault-points.ts';
 import { getLastStep, type Workload } from '../workload.ts';
 import type { ConnectionOwners } from './connection-owners.ts';
 import type { Instance } from './instance.ts';
@@ -73,6 +78,8 @@ export class Traffic {
   readonly points: FaultPoint[] = [];
   /** The input partitions that the application has requested, by name, and the offset up to which it has received each. */
   readonly positions = new Map<string, number>();
+  /** The topics that it has written without acks=all. */
+  readonly weakAckTopics = new Set<string>();
   /** The other topics that it has requested. */
   readonly otherTopics = new Set<string>();
   /** The offsets at which an instance began to read a partition, or skipped ahead in it. */
@@ -123,6 +130,14 @@ export class Traffic {
     return activity;
   }
 
+  /** Returns the Fetch responses that delivered an input record. */
+  listDeliveries(record: RecordLocation): readonly ReadPosition[] {
+    return this.deliveries.filter(
+      (each) =>
+        isSamePartition(each, record) && each.offset <= record.offset && record.offset < each.toOffset,
+    );
+  }
+
   #onArrival({ api, clientId, request, frame }: Exchange): void {
     const activity = this.#activities.get(clientId);
     if (activity === undefined || clientId === null) return;
@@ -130,7 +145,7 @@ export class Traffic {
     if (api.name === 'JoinGroup') activity.sessionTimeoutMs = Number(request['sessionTimeoutMs']);
     if (api.name === 'ConsumerGroupHeartbeat') activity.sessionTimeoutMs = CONSUMER_SESSION_TIMEOUT_MS;
     if (api.name === 'TxnOffsetCommit' && request['generationId'] === -1) activity.omitsGeneration = true;
-    if (api.name === 'Produce') this.#keepBatches(frame, request as RequestData<typeof Produce>);
+    if (api.name === 'Produce') this.#onProduce(frame, request as RequestData<typeof Produce>);
     if (api.name === 'Fetch') this.#onFetch(clientId, activity, request as RequestData<typeof Fetch>);
     if (api.name !== 'ListOffsets') return;
     for (const { name: topic, partitions } of (request as RequestData<typeof ListOffsets>).topics)
@@ -138,7 +153,11 @@ export class Traffic {
         if (timestamp === LATEST_TIMESTAMP) activity.latestLookups.add(partitionName({ topic, partition }));
   }
 
-  #keepBatches(frame: number, { topicData }: RequestData<typeof Produce>): void {
+  #onProduce(frame: number, { topicData, acks }: RequestData<typeof Produce>): void {
+    for (const each of acks === -1 ? [] : topicData) {
+      const topic = findTopicName(each, createTopicResolver(this.#lab.cluster));
+      if (topic !== undefined) this.weakAckTopics.add(topic);
+    }
     const batches = topicData.flatMap(({ partitionData }) =>
       partitionData.flatMap(({ records }) => records ?? []),
     );

@@ -32,8 +32,8 @@ export class TrialTopics implements TrialOutput {
     this.#workload = workload;
   }
 
-  async create(): Promise<void> {
-    const { inputs, outputs, deadLetters, brokerCount } = this.#workload;
+  async create(brokerCount: Workload['brokerCount']): Promise<void> {
+    const { inputs, outputs, deadLetters } = this.#workload;
     for (const { name, partitions } of [...inputs, ...outputs, ...deadLetters]) {
       const replicas = assignReplicas(partitions, brokerCount, brokerCount);
       await this.#cluster.admin.createTopic({ name, partitions, replicas, overrides: {} });

@@ -1,7 +1,8 @@
 import { requireNonNull } from '#core/base/assert.ts';
-import { type Cancel, repeat, sleep } from '#core/base/clock.ts';
+import { type Cancel, repeat } from '#core/base/clock.ts';
 import { MessageError } from '#core/base/message.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
+import { formatAddress } from '#core/client/network/cluster.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { CLUSTER_CONFIG } from '#core/lab/runs/temporary-lab.ts';
 import { type BrokerControl, requireCapability } from '#core/lab/sources/cluster.ts';
@@ -15,6 +16,7 @@ import { findInputIds, type Workload } from '../workload.ts';
 import { CommandInput } from './command-input.ts';
 import { CommandOutput } from './command-output.ts';
 import { ConnectionOwners } from './connection-owners.ts';
+import { type DatabaseAddress, DatabaseProxy } from './database-proxy.ts';
 import { START_TIMEOUT_MS, type TrialInput, type TrialOutput } from './ends.ts';
 import { Instance } from './instance.ts';
 import { TopicInput, UPSTREAM_ID } from './topic-input.ts';
@@ -52,6 +54,10 @@ export interface TrialContext {
   readonly host: VerifyHost;
   readonly workload: Workload;
   readonly commands: UserCommands;
+  /** The database to which the application connects through a proxy. */
+  readonly database?: DatabaseAddress | undefined;
+  /** Runs three brokers even if the workload has one. The application still gets one address. */
+  readonly needsReplicas?: boolean;
   /** The longest time for which the application may delay an output. */
   readonly settleMs: number;
   /**
@@ -70,7 +76,8 @@ export interface TrialContext {
 /** Runs `use` on a new cluster, then kills the application and deletes the cluster's data. */
 export async function withTrial<T>(context: TrialContext, use: (trial: Trial) => Promise<T>): Promise<T> {
   const { host, port, workload } = context;
-  const { brokerCount, transactionVersion } = workload;
+  const { transactionVersion } = workload;
+  const brokerCount = context.needsReplicas ? 3 : workload.brokerCount;
   const home = host.createDirectory();
   let trial: Trial | undefined;
   const owners = new ConnectionOwners(host, () => trial?.findCurrent());
@@ -80,7 +87,8 @@ export async function withTrial<T>(context: TrialContext, use: (trial: Trial) =>
       owners.network,
     );
     trial = new Trial(context, lab, home.path, owners);
-    await trial.topics.create();
+    await trial.topics.create(brokerCount);
+    await trial.database?.listen();
     return await use(trial);
   } finally {
     await trial?.close();
@@ -104,25 +112,30 @@ export class Trial {
   readonly input: TrialInput;
   /** Undefined without `--read`. */
   readonly rows: CommandOutput | undefined;
+  /** Undefined without `--database`. */
+  readonly database: DatabaseProxy | undefined;
   readonly instances: Instance[] = [];
   /** The longest time for which the application made no progress and then continued. */
   longestPauseMs = 0;
+  /** The monotonic time at which the output last changed. */
+  outputMs = 0;
   /** The position of the history before the restart of a stalled application, which is not a fault. */
   restartSeq: number | undefined;
   /** The position of the history before the final kill, which is not a fault. */
   endSeq: number | undefined;
   readonly #outputs: readonly TrialOutput[];
   readonly #startedMs: number;
-  #progress = '';
+  #progress = { outputCount: 0, confirmedCount: 0 };
   #progressMs: number;
   /** An observation of the output that began before this time is not good enough. */
   #staleMs = 0;
   #hasNewInput = false;
   #releasePermit: Cancel | undefined;
+  #endPause: (() => void) | undefined;
   #poll: Promise<void> | undefined;
 
   constructor(context: TrialContext, lab: Lab, directory: string, owners: ConnectionOwners) {
-    const { host, workload, commands, settleMs, repeatsInput } = context;
+    const { host, workload, commands, settleMs, repeatsInput, database } = context;
     const commandTimeoutMs = Math.max(settleMs, COMMAND_TIMEOUT_MS_MIN);
     this.context = context;
     this.lab = lab;
@@ -131,6 +144,7 @@ export class Trial {
     this.control = requireCapability(lab.cluster, 'control');
     this.topics = new TrialTopics(lab.cluster, workload);
     this.traffic = new Traffic(lab, workload, owners);
+    this.database = database && new DatabaseProxy(host.platform, database, () => lab.bus.seq);
     this.commands = new CommandRunner(host, commands, commandTimeoutMs);
     this.input =
       commands.send === undefined
@@ -241,7 +255,8 @@ export class Trial {
       isBeside && commands.read === undefined && commands.send === undefined ? instance.number : 1;
     this.instances.push(instance);
     this.#hasNewInput = false;
-    await instance.launch(host, this.#getTemporaryDirectory(machine));
+    const proxy = this.database && toDatabasePlaceholders({ host: '127.0.0.1', port: this.database.port });
+    await instance.launch(host, this.#getTemporaryDirectory(machine), { ...instance.placeholders, ...proxy });
     this.resetQuiet();
     return instance;
   }
@@ -264,13 +279,20 @@ export class Trial {
     }
   }
 
-  /** Releases the input of the steps from `firstStep` to `step`. */
-  async release(step: number, firstStep = step): Promise<void> {
+  /** @see TrialInput.release */
+  async release(step: number, { backlogCount = 0 } = {}): Promise<void> {
     this.traffic.step = step;
     this.resetQuiet();
-    await this.input.release(firstStep, step);
+    await this.input.release(step, backlogCount);
     this.#hasNewInput = true;
     this.resetQuiet();
+  }
+
+  /** @see TrialInput.feed */
+  feed(step: number, backlogCount: number): void {
+    this.traffic.step = step;
+    this.input.feed(step, backlogCount);
+    this.#hasNewInput = true;
   }
 
   resetQuiet(): void {
@@ -292,6 +314,11 @@ export class Trial {
       if (condition()) return true;
     } while (this.nowMs < deadlineMs);
     return false;
+  }
+
+  /** Makes the waiting callers check their conditions now. */
+  wake(): void {
+    this.#endPause?.();
   }
 
   /** Waits until a condition holds, and still does once the output has been observed again. A verdict must not rest on an old read. */
@@ -346,6 +373,7 @@ export class Trial {
     try {
       await this.stopApplication();
     } finally {
+      await this.database?.close();
       await this.lab.cluster.close('crash');
       await this.lab.stop();
     }
@@ -356,8 +384,10 @@ export class Trial {
   }
 
   async #createPlaceholders(): Promise<Placeholders> {
+    const { workload, database } = this.context;
     return {
-      bootstrap: this.lab.cluster.bootstrap,
+      ...(database && toDatabasePlaceholders(database)),
+      bootstrap: this.lab.cluster.bootstrap.split(',', workload.brokerCount).join(),
       tmp: this.#getTemporaryDirectory(1),
       trial: String(this.context.id),
       port: String(await this.context.host.findFreePort()),
@@ -367,13 +397,17 @@ export class Trial {
   #throwIfEnded(): void {
     const { isCancelled, settleMs } = this.context;
     if (this.endSeq !== undefined || isCancelled()) throw new TaskCancelledError();
+    if (this.database?.error) throw this.database.error;
     const timeoutMs = TRIAL_TIMEOUT.baseMs + TRIAL_TIMEOUT.settles * settleMs;
-    if (this.nowMs - this.#startedMs > timeoutMs)
+    if (this.nowMs - this.#startedMs - (this.database?.outageMs ?? 0) > timeoutMs)
       throw new MessageError(verifyMessage('verify.error.endless', { seconds: timeoutMs / 1000 }));
   }
 
   async #supervise(): Promise<void> {
-    await sleep(this.lab.clock, POLL_MS);
+    await new Promise<void>((resolve) => {
+      this.#endPause = resolve;
+      this.lab.clock.schedule(POLL_MS, resolve);
+    });
     this.#throwIfEnded();
     if (!this.#isComputing) this.#releasePermit?.();
     if (this.instances.every(({ state }) => state === 'dead')) await this.#restart();
@@ -405,13 +439,14 @@ export class Trial {
     const intervalMs = this.isStarting ? max : Math.min(Math.max(this.quietMs / 2, min), max);
     for (const output of this.#outputs)
       await output.refresh(Math.max(this.#staleMs, this.nowMs - intervalMs));
-    const progress = [
-      this.outputCount,
-      input.submitted.filter((each) => input.isConfirmed(each)).length,
-    ].join();
-    if (progress !== this.#progress) this.longestPauseMs = Math.max(this.longestPauseMs, this.quietMs);
-    if (progress !== this.#progress || this.isStarting) this.resetQuiet();
-    this.#progress = progress;
+    const { outputCount } = this;
+    const confirmedCount = input.submitted.filter((each) => input.isConfirmed(each)).length;
+    const hasOutput = outputCount !== this.#progress.outputCount;
+    const hasProgress = hasOutput || confirmedCount !== this.#progress.confirmedCount;
+    if (hasOutput) this.outputMs = this.nowMs;
+    if (hasProgress) this.longestPauseMs = Math.max(this.longestPauseMs, this.quietMs);
+    if (hasProgress || this.isStarting) this.resetQuiet();
+    this.#progress = { outputCount, confirmedCount };
   }
 
   async #restart(): Promise<void> {
@@ -440,4 +475,8 @@ export class Trial {
     );
     this.expireSessions(instance);
   }
+}
+
+function toDatabasePlaceholders(address: DatabaseAddress): Partial<Placeholders> {
+  return { database: formatAddress(address), 'database-port': String(address.port) };
 }

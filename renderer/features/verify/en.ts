@@ -24,6 +24,8 @@ export const verifyEn = {
   'trials.about': 'at each request that the application sends',
   'trials.row.pair': 'Two faults',
   'trials.row.noRequest': 'Between requests',
+  'trials.row.backlog': 'In a backlog',
+  'trials.row.database': 'Database',
   'trials.column.kill': 'Kill',
   'trials.column.pause': 'Second instance',
   'trials.column.network': 'Lose or delay',

@@ -26,6 +26,8 @@ export const verifyKo: Record<keyof typeof verifyEn, string> = {
   'trials.about': '애플리케이션이 보내는 요청별',
   'trials.row.pair': '장애 두 개',
   'trials.row.noRequest': '요청 사이',
+  'trials.row.backlog': '밀린 입력 처리 중',
+  'trials.row.database': '데이터베이스',
   'trials.column.kill': '강제 종료',
   'trials.column.pause': '두 번째 인스턴스',
   'trials.column.network': '유실, 지연',

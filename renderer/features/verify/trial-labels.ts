@@ -10,6 +10,13 @@ const COLUMNS = {
   restart: 'kill',
   kill: 'kill',
   'kill-then-timeout': 'kill',
+  'kill-in-backlog': 'kill',
+  terminate: 'kill',
+  'terminate-in-backlog': 'kill',
+  'hold-database-then-kill': 'kill',
+  'kill-between-statements': 'kill',
+  'database-outage': 'network',
+  'lose-database-response': 'network',
   zombie: 'pause',
   rebalance: 'pause',
   'hold-response': 'network',
@@ -29,6 +36,16 @@ const COLUMNS = {
   'open-input': 'input',
 } as const satisfies Record<SearchFault, string>;
 
+/** The rows of the faults that have a place other than a Kafka request. */
+const ROWS: { readonly [Kind in SearchFault]?: 'backlog' | 'database' } = {
+  'kill-in-backlog': 'backlog',
+  'terminate-in-backlog': 'backlog',
+  'database-outage': 'database',
+  'hold-database-then-kill': 'database',
+  'kill-between-statements': 'database',
+  'lose-database-response': 'database',
+};
+
 /** The order of the rows, which is that of a consume-transform-produce loop. Other rows follow. */
 const APIS = [
   ...['InitProducerId', 'JoinGroup', 'SyncGroup', 'OffsetFetch', 'Fetch', 'AddPartitionsToTxn', 'Produce'],
@@ -43,7 +60,7 @@ export function toGridTrials(trials: readonly TrialView[], t: Translate): readon
     if (fault === undefined) return [];
     return {
       id,
-      row: second ? t('trials.row.pair') : (fault.api ?? t('trials.row.noRequest')),
+      row: second ? t('trials.row.pair') : (fault.api ?? t(`trials.row.${ROWS[fault.kind] ?? 'noRequest'}`)),
       column: t(`trials.column.${COLUMNS[fault.kind]}`),
       phase: second ? undefined : fault.phase,
       status,

@@ -1,6 +1,7 @@
 /** A KafkaJS consumer of `orders` and `refunds`. Its arguments are one of `HANDLERS` and the trial's folder. */
 const fs = require('node:fs');
 const { setTimeout: sleep } = require('node:timers/promises');
+const insert = require('./insert.cjs');
 
 const [mode, directory] = process.argv.slice(2);
 if (mode === 'ignores-aborts') {
@@ -28,12 +29,16 @@ let transactionalId = mode === 'random-id' ? `billing-${process.pid}` : 'billing
 const transactionTimeout = mode === 'abandons-transaction' ? 20_000 : 60_000;
 const isRestarted = fs.existsSync(`${directory}/started`);
 let transactional;
+let isStopping = false;
+let latest;
 let sending = Promise.resolve();
 let total = Number(readLines('total').at(-1) ?? 0);
 
 const send = (messages, topic = 'invoices') => plain.send({ topic, messages });
 const commit = (next) => consumer.commitOffsets([next]);
 const append = async (file, line) => fs.appendFileSync(`${directory}/${file}`, `${line}\n`);
+const store = (key, isUnique) => insert(`${directory}/rows`, key, isUnique);
+const retry = (write) => write().catch(() => sleep(200).then(() => retry(write)));
 const ignore = () => undefined;
 
 function readLines(file) {
@@ -118,6 +123,7 @@ const HANDLERS = {
 
   'at-least-once': atLeastOnce,
   'single-instance': atLeastOnce,
+  'slow-relay': (messages, next) => sleep(20).then(() => atLeastOnce(messages, next)),
   'at-most-once': atMostOnce,
   'loses-refunds': (messages, next) => (next.topic === 'refunds' ? atMostOnce : atLeastOnce)(messages, next),
   'starts-at-latest': (messages) => send(messages),
@@ -131,7 +137,13 @@ const HANDLERS = {
   },
   'reuses-sequence': (messages, next) => HANDLERS['ignores-failure'](messages, next),
   'does-not-wait': (messages, next) => Promise.race([send(messages), sleep(3_000)]).then(() => commit(next)),
+  'waits-ten-seconds': (messages, next) =>
+    Promise.race([send(messages), sleep(10_000)]).then(() => commit(next)),
   'acks-1': (messages, next) => plain.send({ topic: 'invoices', messages, acks: 1 }).then(() => commit(next)),
+  'weak-dead-letter': (messages, next) =>
+    send(messages)
+      .catch(() => plain.send({ topic: 'rejected', messages, acks: 1 }))
+      .then(() => commit(next)),
   'tries-three-times': (messages, next) =>
     send(messages)
       .catch(() => send(messages))
@@ -151,6 +163,28 @@ const HANDLERS = {
   'sink-with-unique-key': ([{ key }], next) =>
     readLines('rows').includes(String(key)) ? commit(next) : HANDLERS.sink([{ key }], next),
   'sink-forgets': (messages, next) => HANDLERS['sink-with-unique-key'](messages, next),
+  async 'skips-when-stopping'(messages, next) {
+    if (!isStopping) return atLeastOnce(messages, next);
+    await commit(next);
+    process.exit(0);
+  },
+  async 'commits-on-timer'([{ key }], next) {
+    latest = next;
+    setTimeout(append, 1_000, 'rows', key);
+    // The commit comes long after the step's own records are stored.
+    if (next.offset === '2') setTimeout(() => commit(latest), 3_000);
+  },
+
+  'retries-database': ([{ key }], next) => retry(() => store(key)).then(() => commit(next)),
+  'repeats-insert': ([{ key }], next) => retry(() => store(key, false)).then(() => commit(next)),
+  'crashes-then-swallows': ([{ key }], next) =>
+    store(key)
+      .catch(isRestarted ? ignore : undefined)
+      .then(() => commit(next)),
+  async 'marks-then-stores'([{ key }], next) {
+    if (await retry(() => insert(`${directory}/seen`, key))) await store(key);
+    await commit(next);
+  },
 
   encodes: ([{ key }], next) => atLeastOnce([{ value: key.toString('hex') }], next),
   async 'ignores-repeats'(messages, next) {
@@ -192,5 +226,9 @@ async function main() {
   if (mode === 'outbox' && isRestarted) await sweepOutbox();
 }
 
+if (mode === 'skips-when-stopping')
+  process.on('SIGTERM', () => {
+    isStopping = true;
+  });
 consumer.on(consumer.events.CRASH, ({ payload }) => fail(payload.error));
 main().catch(fail);

@@ -34,6 +34,7 @@ export async function runSearch(
     jobs: 2,
     port: 0,
     seed: 1,
+    skipped: [],
     shard: { index: 1, count: 1 },
     keepsTrials: false,
     signal: context.signal,

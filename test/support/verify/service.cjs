@@ -2,6 +2,7 @@
 const fs = require('node:fs');
 const http = require('node:http');
 const { Kafka, logLevel } = require('kafkajs');
+const insert = require('./insert.cjs');
 
 const [mode, directory, port] = process.argv.slice(2);
 const brokers = process.env.KAFKA_BOOTSTRAP_SERVERS.split(',');
@@ -25,6 +26,16 @@ const HANDLERS = {
     fs.appendFileSync(`${directory}/rows`, `${id}\n`);
     return send(id);
   },
+  'swallows-database-error': (id) =>
+    insert(`${directory}/rows`, id).then(
+      () => send(id),
+      () => undefined,
+    ),
+  async 'timer-outbox'(id) {
+    fs.writeFileSync(`${outbox}/${id}`, '');
+    await send(id);
+    fs.rmSync(`${outbox}/${id}`, { force: true });
+  },
   outbox(id) {
     fs.writeFileSync(`${outbox}/${id}`, '');
     return flushOutbox();
@@ -34,7 +45,8 @@ const HANDLERS = {
 async function main() {
   fs.mkdirSync(outbox, { recursive: true });
   await producer.connect();
-  await flushOutbox();
+  if (mode !== 'timer-outbox') await flushOutbox();
+  else if (fs.readdirSync(outbox).length > 0) setTimeout(flushOutbox, 8_000);
   const server = http.createServer(({ url }, response) =>
     HANDLERS[mode](url.slice(1)).then(
       () => response.end(),

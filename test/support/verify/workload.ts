@@ -2,8 +2,8 @@
 import type { Phase, ScheduledFault, SearchFault } from '#core/lab-api/views/verify-views.ts';
 import type { Workload } from '#core/verify/workload.ts';
 
-/** A fault such as `kill before EndTxn`. */
-export type FaultName = SearchFault | `${SearchFault} ${Phase} ${string}`;
+/** A fault such as `kill before EndTxn`, or one without a request and its `nth`. */
+export type FaultName = SearchFault | `${SearchFault} ${Phase} ${string}` | `${SearchFault} ${number}`;
 
 /** Step 2 has two records, so that a later offset can pass the first. */
 export const WORKLOAD: Workload = {
@@ -25,5 +25,5 @@ export function toTopics(...names: string[]): Workload['inputs'] {
 /** Returns a fault at the first matching request of a step. */
 export function toFault(name: FaultName, step = 2): ScheduledFault {
   const [kind, phase, api] = name.split(' ') as [SearchFault, Phase?, string?];
-  return { kind, phase, api, step, nth: 1 };
+  return api === undefined ? { kind, step, nth: Number(phase ?? 1) } : { kind, phase, api, step, nth: 1 };
 }

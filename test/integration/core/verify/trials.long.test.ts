@@ -19,13 +19,13 @@ import { type FaultName, toTopics } from '../../../support/verify/workload.ts';
 const RELAY: Shape = {};
 const TRANSACTIONAL: Shape = {};
 const TWO_OUTPUTS: Shape = { workload: { outputs: toTopics('invoices', 'audit') } };
-const REPLICATED: Shape = { workload: { brokerCount: 3 } };
 const SINK: Shape = { workload: { outputs: [] }, commands: { read: READ_ROWS } };
 const SERVICE: Shape = { workload: { inputs: [] }, commands: { send: SEND } };
 const STORING_SERVICE: Shape = {
   workload: { inputs: [], guarantee: 'at-least-once' },
   commands: { send: SEND, read: READ_ROWS },
 };
+const DATABASE: Shape = { ...SINK, hasDatabase: true };
 const AT_LEAST_ONCE = { guarantee: 'at-least-once' } as const;
 /** Only for an application that really loses a record, where a short wait cannot change the result. */
 const SHORT_SETTLE = { settleMs: 1_000 };
@@ -36,7 +36,18 @@ type Mistake = readonly [anomaly: Anomaly, mode: string, fault: FaultName, shape
 const MISTAKES: Record<Cause, Mistake> = {
   swallowedFencing: ['stuck', 'swallows-fencing', 'zombie before Produce', TRANSACTIONAL],
   skippedAfterRetries: ['lost', 'tries-three-times', 'lasting-error before Produce', RELAY],
-  weakAcks: ['lost', 'acks-1', 'lose-leader after Produce', REPLICATED],
+  commitAfterDatabaseFailure: ['lost', 'crashes-then-swallows', 'database-outage', DATABASE],
+  acceptedAfterDatabaseFailure: [
+    'lost',
+    'swallows-database-error',
+    'database-outage',
+    { ...SERVICE, hasDatabase: true },
+  ],
+  commitAfterLostResponse: ['lost', 'marks-then-stores', 'lose-database-response', DATABASE],
+  skippedRedelivery: ['lost', 'marks-then-stores', 'kill-between-statements', DATABASE],
+  repeatedStatement: ['duplicate', 'repeats-insert', 'lose-database-response', DATABASE],
+  commitOnShutdown: ['lost', 'skips-when-stopping', 'terminate before Produce', RELAY],
+  weakAcks: ['lost', 'acks-1', 'lose-leader after Produce', RELAY],
   separateOutputs: ['partial', 'two-transactions', 'kill after EndTxn', TWO_OUTPUTS],
   noUniqueKey: ['duplicate', 'sink', 'kill before OffsetCommit', SINK],
   commitBeforeStore: ['lost', 'sink-commits-first', 'kill after OffsetCommit', SINK],
@@ -101,6 +112,51 @@ describe.concurrent('a trial', () => {
   ] as const)('passes %s in mode %s under %s', async ([client, mode, fault, shape, workload], context) => {
     const command = await findConsumer(context, client, mode);
     expect((await runTrial(context, command, shape, fault, { workload })).status).toBe('passed');
+  });
+
+  test('keeps input flowing until a periodic commit', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'commits-on-timer');
+    const { explanation } = await runTrial(
+      context,
+      command,
+      { ...SINK, isBusy: true },
+      'kill after OffsetCommit',
+      SHORT_SETTLE,
+    );
+    expect(explanation?.cause?.key).toBe('verify.cause.commitBeforeStore');
+  });
+
+  test('waits for a duplicate that a timer sends after a kill', async (context) => {
+    const { explanation } = await runTrial(
+      context,
+      findService('timer-outbox'),
+      SERVICE,
+      'kill after Produce',
+    );
+    expect(explanation?.cause?.key).toBe('verify.cause.resent');
+  });
+
+  test('holds the output for longer than the application waits for it', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'waits-ten-seconds');
+    const { explanation } = await runTrial(context, command, RELAY, 'hold-then-kill before Produce', {
+      settleMs: 20_000,
+    });
+    expect(explanation?.cause?.key).toBe('verify.cause.commitBeforeAck');
+  });
+
+  test('has no verdict on acks=1 that appears only after a fault', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'weak-dead-letter');
+    const workload = { deadLetters: toTopics('rejected') };
+    await expect(
+      runTrial(context, command, RELAY, 'fatal-error before Produce', { workload }),
+    ).rejects.toThrow('writes rejected with acks=1');
+  });
+
+  test('has no verdict if the application bypasses the database proxy', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'sink');
+    await expect(runTrial(context, command, { ...DATABASE }, 'database-outage')).rejects.toThrow(
+      'without using the database proxy',
+    );
   });
 
   test('waits for the timeout of a transaction that a live application has abandoned', async (context) => {

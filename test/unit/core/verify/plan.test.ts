@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { PHASES, type ScheduledFault, SEARCH_FAULTS } from '#core/lab-api/views/verify-views.ts';
-import { adaptSchedule, isInShard, type PlanSettings, POINT_APIS, planFaults } from '#core/verify/plan.ts';
+import { POINT_APIS } from '#core/verify/fault-points.ts';
+import { FAULTS } from '#core/verify/faults/fault-table.ts';
+import { adaptSchedule, isInShard, type PlanSettings, planFaults } from '#core/verify/plan.ts';
 import { toFault, toTopics, WORKLOAD } from '../../../support/verify/workload.ts';
 
 const toPoints = (apis: readonly string[], step = 2) => apis.map((api) => ({ api, step, nth: 1 }));
@@ -9,6 +11,10 @@ const SETTINGS: PlanSettings = {
   points: toPoints(POINT_APIS),
   hasGroup: true,
   hasSignals: true,
+  weakAckTopics: [],
+  roundTrips: [1, 1],
+  skipped: [],
+  seed: 1,
 };
 
 /** The faults whose two phases have different names. */
@@ -17,7 +23,6 @@ const COUNTERPARTS: Record<string, string> = {
   'hold-response': 'delay-request',
   'error-after-write': 'retriable-error',
 };
-const WITHOUT_REQUEST = ['restart', 'aborted-input', 'open-input'];
 
 const format = ({ kind, phase, api }: ScheduledFault) => [kind, phase, api].join(' ').trim();
 const listFaults = (settings: Partial<PlanSettings>) =>
@@ -35,15 +40,16 @@ test.each<Partial<PlanSettings>>([
     format({ ...fault, kind: (COUNTERPARTS[fault.kind] ?? fault.kind) as ScheduledFault['kind'] }),
   );
   const expected = SEARCH_FAULTS.filter((kind) => !(kind in COUNTERPARTS)).flatMap((kind) =>
-    WITHOUT_REQUEST.includes(kind)
-      ? kind
+    FAULTS[kind].at !== 'request'
+      ? Array<string>(FAULTS[kind].at === 'backlog' ? 4 : 1).fill(kind)
       : settings.points.flatMap(({ api }) => PHASES.map((phase) => `${kind} ${phase} ${api}`)),
   );
-  expect(cells.sort()).toEqual(expected.sort());
+  const repeated = expected.filter((name) => name === 'kill after OffsetCommit');
+  expect(cells.sort()).toEqual([...expected, ...repeated].sort());
 });
 
 test.each(['Produce', 'OffsetCommit', 'TxnOffsetCommit', 'EndTxn'])('omits no basic fault at %s', (api) => {
-  const both = ['kill', 'zombie', 'rebalance', 'session-timeout', 'crash-broker'];
+  const both = ['kill', 'terminate', 'zombie', 'rebalance', 'session-timeout', 'crash-broker'];
   expect(listFaults({})).toEqual(
     expect.arrayContaining([
       ...both.flatMap((kind) => PHASES.map((phase) => `${kind} ${phase} ${api}`)),
@@ -63,6 +69,8 @@ test('expires the transaction before each of its requests', () => {
 test.each([
   ['zombie', 'signals', { hasSignals: false }],
   ['aborted-input', 'inputTransactions', { guarantee: 'at-least-once' }],
+  ['kill', 'skipped', { skipped: ['kill'] }],
+  ['database-outage', 'noDatabase', { roundTrips: [] }],
   ['rebalance', 'noGroup', { hasGroup: false }],
   ['transaction-timeout', 'noTransaction', { points: toPoints(['Produce', 'OffsetCommit']) }],
 ] as const)('omits %s for the reason %s', (kind, reason, settings) => {
@@ -82,6 +90,31 @@ test('plans the same faults for each input topic, and one restart', () => {
       .sort(),
   );
   expect(first).toEqual([...second, 'restart'].sort());
+});
+
+test('plans the loss of a leader on one broker only for a topic without acks=all', () => {
+  const points = ['invoices', 'audit'].map((topic) => ({ api: 'Produce', topic, step: 2, nth: 1 }));
+  const { faults } = planFaults({ ...SETTINGS, points, weakAckTopics: ['audit'] });
+  expect(faults.filter(({ kind }) => kind === 'lose-leader')).toMatchObject([{ topic: 'audit' }]);
+});
+
+test.each([
+  [3, 3],
+  [500, 20],
+])('kills after the first of %i round trips, in %i trials', (roundTrips, count) => {
+  expect(
+    listFaults({ roundTrips: [roundTrips] }).filter((name) => name === 'kill-between-statements'),
+  ).toHaveLength(count);
+});
+
+test('draws one moment from each quarter of a backlog, by seed', () => {
+  const draw = (seed: number) =>
+    planFaults({ ...SETTINGS, seed }).faults.flatMap(({ kind, moment = -1 }) =>
+      kind === 'kill-in-backlog' ? moment : [],
+    );
+  expect(draw(1).map((moment) => Math.ceil(4 * moment))).toEqual([1, 2, 3, 4]);
+  expect(draw(1)).toEqual(draw(1));
+  expect(draw(1)).not.toEqual(draw(2));
 });
 
 test('gives each fault to exactly one shard', () => {

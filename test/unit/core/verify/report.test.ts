@@ -21,6 +21,10 @@ const BASELINE: Baseline = {
   outputCounts: [],
   patienceMs: 0,
   confirmsInput: true,
+  recordMs: 1,
+  backlog: { count: 120, recordMs: 1 },
+  roundTrips: [],
+  weakAckTopics: [],
   hasGroup: true,
   hasCrashed: false,
   expectation: undefined,
@@ -157,6 +161,16 @@ test.each<[Partial<SearchState>, string[]]>([
 ])('a pass names every limit of its scope, then its main risks (%#)', (state, expected) => {
   expect(report('passed', state).risks.map(({ text }) => text)).toEqual(
     expected.map((text) => expect.stringContaining(text)),
+  );
+});
+
+test('names skipped faults, a missing backlog and untried round trips', () => {
+  const plan = { faults: [], omitted: [{ fault: toFault('aborted-input'), reason: 'skipped' }] } as const;
+  const baseline = { ...BASELINE, backlog: { count: 0, recordMs: 1 }, roundTrips: [21] };
+  expect(report('passed', { plan, baseline }).risks.map(({ text }) => text)).toEqual(
+    ['faults: aborted-input', 'never kept busy', 'first 20 round trips'].map((text) =>
+      expect.stringContaining(text),
+    ),
   );
 });
 
