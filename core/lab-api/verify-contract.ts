@@ -6,6 +6,7 @@ import {
   null_,
   nullable,
   object,
+  optional,
   picklist,
   pipe,
   string,
@@ -47,6 +48,8 @@ const application = object({
   send: field,
   read: field,
   reset: field,
+  /** `HOST:PORT`, or empty. Forms that version 0.3.0 saved do not have it. */
+  database: optional(field, ''),
   guarantee: picklist(GUARANTEES),
   key: field,
   value: field,
@@ -84,19 +87,20 @@ export const DEFAULT_APPLICATION: Readonly<ApplicationSettings> = {
   send: '',
   read: '',
   reset: '',
+  database: '',
   guarantee: 'exactly-once',
   key: '{id}',
   value: '{"id":"{id}","amount":{n}}',
   options: '',
 };
 
-/** The settings of the examples. A few short records keep their diagrams small. */
+/** The settings of the examples. A few short records keep their diagrams small, and they never delay an output. */
 export const EXAMPLE_APPLICATION: Readonly<ApplicationSettings> = {
   ...DEFAULT_APPLICATION,
   inputs: 'orders:1',
   outputs: 'invoices:1',
   value: '{n}',
-  options: '--count 3',
+  options: '--count 3 --settle 10',
 };
 
 const PROJECT_PROCESSOR = { ...DEFAULT_APPLICATION, command: 'java -jar target/app.jar', value: '{id}' };

@@ -213,7 +213,8 @@ async function testApplication({ page, guide, choose, draw }: Part): Promise<voi
 async function searchForFaults({ page, guide, draw }: Part): Promise<void> {
   test.setTimeout(SEARCH_TIMEOUT_MS);
   await guide.goTo('Verify');
-  for (const label of ['Command', 'Working folder']) await expect(guide.find('textbox', label)).toBeEmpty();
+  for (const label of ['Command', 'Working folder', 'Database'])
+    await expect(guide.find('textbox', label)).toBeEmpty();
   await expect(guide.find('button', 'Start search')).toBeEnabled();
   await guide.press('Run the faulty example');
   await expect(guide.find('region', 'Cause')).toContainText('OffsetCommit', { timeout: SEARCH_TIMEOUT_MS });

@@ -27,6 +27,7 @@
     send: 'curl -sf -d {id} localhost:{port}/orders',
     read: 'psql -At -c "select order_id from invoices"',
     reset: 'psql -c "drop table if exists invoices"',
+    database: 'localhost:5432',
     deadLetters: 'orders.dlt',
     options: '--settle 10 --brokers 3',
   };
@@ -36,6 +37,7 @@
     uuid: '{uuid}',
     n: '{n}',
     bootstrap: '{bootstrap}',
+    database: '{database}',
     port: '{port}',
     tmp: '{tmp}',
   };
@@ -105,6 +107,7 @@
     {#each shapeFields.filter((name) => !RARE_FIELDS.includes(name)) as name (name)}
       {@render field(name)}
     {/each}
+    {@render field('database')}
     <Select
       label={t('member.guarantee')}
       options={GUARANTEES.map((value) => ({ value, label: t(`verify.guarantee.${value}`) }))}

@@ -53,7 +53,7 @@ export const verifyEn = {
   'verify.shape.service': 'Takes requests and produces',
   'verify.shape.storingService': 'Takes requests and stores',
   'verify.flow':
-    '{shape, select, service {requests} other {{inputs}}} → {shape, select, sink {stored rows} other {{outputs}}}',
+    '{shape, select, service {requests} storingService {requests} other {{inputs}}} → {shape, select, sink {stored rows} storingService {stored rows} other {{outputs}}}',
   'verify.more': 'More options',
   'verify.field.command': 'Command',
   'verify.field.directory': 'Working folder',
@@ -63,6 +63,7 @@ export const verifyEn = {
   'verify.field.send': 'Send command',
   'verify.field.read': 'Read command',
   'verify.field.reset': 'Reset command',
+  'verify.field.database': 'Database',
   'verify.field.key': 'Key of an input record',
   'verify.field.value': 'Value of an input record',
   'verify.field.options': 'Other options',
@@ -76,6 +77,8 @@ export const verifyEn = {
   'verify.hint.read': 'Prints one line with the {id} or {uuid} for each stored row.',
   'verify.hint.reset':
     'Empties the database before each trial. Not needed if it is in {tmp}, the trial’s own folder.',
+  'verify.hint.database':
+    'Optional HOST:PORT, to try database faults too. Write {database} for this address in Command.',
   'verify.hint.key': '{id} becomes a unique word.',
   'verify.hint.value': '{id} becomes a unique word, {uuid} the same ID as a UUID, and {n} a unique number.',
   'verify.hint.options': 'Any options of fencepost verify.',

@@ -54,7 +54,7 @@ export const verifyKo: Record<keyof typeof verifyEn, string> = {
   'verify.shape.service': '요청을 받아 쓰기',
   'verify.shape.storingService': '요청을 받아 저장하기',
   'verify.flow':
-    '{shape, select, service {요청} other {{inputs}}} → {shape, select, sink {저장된 행} other {{outputs}}}',
+    '{shape, select, service {요청} storingService {요청} other {{inputs}}} → {shape, select, sink {저장된 행} storingService {저장된 행} other {{outputs}}}',
   'verify.more': '추가 옵션',
   'verify.field.command': '실행 명령',
   'verify.field.directory': '작업 폴더',
@@ -64,6 +64,7 @@ export const verifyKo: Record<keyof typeof verifyEn, string> = {
   'verify.field.send': '전송 명령',
   'verify.field.read': '조회 명령',
   'verify.field.reset': '초기화 명령',
+  'verify.field.database': '데이터베이스',
   'verify.field.key': '입력 레코드의 키',
   'verify.field.value': '입력 레코드의 값',
   'verify.field.options': '그 밖의 옵션',
@@ -77,6 +78,8 @@ export const verifyKo: Record<keyof typeof verifyEn, string> = {
   'verify.hint.read': '저장된 행마다 {id} 또는 {uuid} 값이 든 줄을 하나씩 출력해야 합니다.',
   'verify.hint.reset':
     '시도할 때마다 먼저 데이터베이스를 비웁니다. 시도별 폴더인 {tmp} 안에 저장한다면 필요 없습니다.',
+  'verify.hint.database':
+    'HOST:PORT를 적으면 데이터베이스 장애도 시도합니다(선택). 실행 명령에는 이 주소 대신 {database} 자리표시자를 쓰세요.',
   'verify.hint.key': '{id} 자리에는 고유한 단어가 들어갑니다.',
   'verify.hint.value':
     '{id} 자리에는 고유한 단어가, {uuid} 자리에는 같은 ID의 UUID가, {n} 자리에는 고유한 숫자가 들어갑니다.',

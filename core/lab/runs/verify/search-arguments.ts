@@ -32,6 +32,8 @@ export function toSearchOptions(settings: ApplicationSettings): readonly string[
       return splitTopicList(value).flatMap((topic) => [TOPIC_OPTIONS[name], topic]);
     return value.trim() === '' ? [] : [`--${name}`, value];
   });
+  const database = settings.database.trim();
+  if (database !== '') fields.push('--database', database);
   return [...fields, '--guarantee', settings.guarantee, ...splitOptions(settings.options)];
 }
 

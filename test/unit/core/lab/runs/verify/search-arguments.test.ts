@@ -1,3 +1,4 @@
+import { parse } from 'valibot';
 import { expect, test } from 'vitest';
 import {
   findOption,
@@ -5,7 +6,7 @@ import {
   toReplayOptions,
   toSearchOptions,
 } from '#core/lab/runs/verify/search-arguments.ts';
-import { DEFAULT_APPLICATION } from '#core/lab-api/verify-contract.ts';
+import { DEFAULT_APPLICATION, SAVED_FORM, SHAPES } from '#core/lab-api/verify-contract.ts';
 
 test.each([
   ['  node   app.js ', ['node', 'app.js']],
@@ -87,4 +88,15 @@ test('repeats the commands and the wait for a replay, but not the workload', () 
     '--reset',
     'clear',
   ]);
+});
+
+test.each(SHAPES)('passes the database of a %s', (shape) => {
+  expect(findOption(toSearchOptions({ ...FILLED, shape, database: ' db:5432 ' }), '--database')).toBe(
+    'db:5432',
+  );
+});
+
+test('loads a form that was saved without a database field', () => {
+  const { database: _, ...application } = FILLED;
+  expect(parse(SAVED_FORM, { application, allowedReset: null }).application).toEqual(FILLED);
 });
