@@ -4,6 +4,7 @@ import { verbatim } from '#core/base/message.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { Explanation, SearchFault } from '#core/lab-api/views/verify-views.ts';
+import { violationMessage } from '#core/lab-api/violation-messages.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { FaultSearch } from '#core/verify/fault-search.ts';
 
@@ -78,4 +79,26 @@ test('keeps every attempt, and repeats a fault that is not reached twice but a c
   let trials = toSchedule('kill', 'zombie').map((fault) => search.plan('single', [fault]));
   for (; trials.length > 0; trials = search.planRetries('single')) await search.runAll(trials, 1);
   expect(search.trials.map(({ retryOf }) => retryOf)).toEqual([null, null, 2, 3]);
+});
+
+test('replaces a violation with a later one whose fix covers it, and does not replay its symptoms', async () => {
+  const causes = ['earlyCommit', 'commitBeforeAck', 'commitAfterFailedSend'] as const;
+  const search = new FaultSearch({
+    clock: new SimClock(),
+    onChange: () => undefined,
+    waitForCapacity: async () => undefined,
+    async runTrial({ id }) {
+      const cause = violationMessage(`verify.cause.${causes[id - 1] ?? causes[0]}`);
+      return { status: 'failed', explanation: { ...LOSS, cause }, note: null, snapshot: null };
+    },
+  });
+  const faults = toSchedule('kill', 'hold-then-kill', 'fatal-error');
+  await search.runAll(
+    faults.map((fault) => search.plan('single', [fault])),
+    1,
+  );
+  expect(search.violations).toMatchObject([
+    { schedule: [faults[1]], trialIds: [2, 1, 3], reproduced: { of: 3 }, snapshot: 'failure-1.fence' },
+  ]);
+  expect(search.trials.filter(({ schedule }) => schedule[0] === faults[2])).toHaveLength(1);
 });
