@@ -161,12 +161,18 @@ class Verification {
       singles.map((fault) => search.plan('single', [fault])),
       this.#jobs,
     );
+    await this.#retry('single');
+    if (this.#options.budgetMs === undefined) return;
+    await search.runAll(this.#planPairs(plan), this.#jobs);
+    await this.#retry('pair');
+  }
+
+  async #retry(purpose: 'single' | 'pair'): Promise<void> {
     while (!this.#isOver) {
-      const retries = search.planRetries('single');
-      if (retries.length === 0) break;
-      await search.runAll(retries, this.#jobs);
+      const retries = this.#search.planRetries(purpose);
+      if (retries.length === 0) return;
+      await this.#search.runAll(retries, this.#jobs);
     }
-    if (this.#options.budgetMs !== undefined) await search.runAll(this.#planPairs(plan), this.#jobs);
   }
 
   /** True once further trials are pointless. After a violation, most would only repeat it. */
