@@ -132,7 +132,7 @@ export class FaultSearch {
     const { anomaly } = found.explanation;
     const key = toKey(found.explanation);
     const known = this.#symptoms.get(key);
-    if (known !== undefined) {
+    if (known !== undefined && (dependsOnTiming(found) || !dependsOnTiming(known))) {
       known.trialIds = [...known.trialIds, found.id];
       return;
     }
@@ -141,7 +141,7 @@ export class FaultSearch {
       ...found.explanation,
       schedule: found.schedule,
       reproduced: { times: runs, of: runs },
-      trialIds: [found.id],
+      trialIds: [found.id, ...(known?.trialIds ?? [])],
     };
     this.#symptoms.set(key, symptom);
     if (!replays || findRoot(symptom, [...this.#symptoms.values()]) !== symptom) return;
@@ -161,6 +161,11 @@ export class FaultSearch {
     };
     await runConcurrently(REPLAYS, replay);
   }
+}
+
+/** A moment in a backlog rarely falls on the same statement twice, so its replay proves little about a fix. */
+function dependsOnTiming({ schedule }: Pick<Failure, 'schedule'>): boolean {
+  return schedule.some(({ moment }) => moment !== undefined);
 }
 
 function toKey({ anomaly, cause }: Explanation): string {

@@ -72,11 +72,11 @@ export async function runClean(trial: Trial, options: CleanRunOptions): Promise<
   const getPace = measurePace(trial);
   await trial.release(lastStep, { backlogCount: backlog?.count ?? 0 });
   await trial.waitForEvidence(() => trial.quietMs > getFinalWaitMs(trial, options, earlierCount));
-  const faultSteps = steps.slice(1);
   requireInput(trial);
   const problem = trial.input.findEndError() ?? findMissingOutput(trial, first) ?? findMissingTraffic(trial);
   if (problem !== undefined) throw new MessageError(problem);
-  if (database && first === undefined && faultSteps.every(({ roundTrips }) => roundTrips === 0))
+  const roundTrips = database ? listRoundTrips(steps, database.roundTrips) : [];
+  if (database && first === undefined && !roundTrips.some(Boolean))
     throw new MessageError(
       verifyMessage('verify.error.bypassesProxy', { address: '{database}', port: '{database-port}' }),
     );
@@ -90,8 +90,8 @@ export async function runClean(trial: Trial, options: CleanRunOptions): Promise<
     points: traffic.points,
     partitions: [...traffic.positions.keys()],
     outputCounts: steps.map(({ outputCount }) => outputCount),
-    recordMs: isBatched ? getPace() : Math.max(...faultSteps.map(({ recordMs }) => recordMs)),
-    roundTrips: database ? faultSteps.map(({ roundTrips }) => roundTrips) : [],
+    recordMs: isBatched ? getPace() : Math.max(...steps.slice(1).map(({ recordMs }) => recordMs)),
+    roundTrips,
     weakAckTopics: [...traffic.weakAckTopics],
     patienceMs: Math.max(
       PATIENCE_MS,
@@ -104,7 +104,13 @@ export async function runClean(trial: Trial, options: CleanRunOptions): Promise<
   };
 }
 
-type StepMeasures = Readonly<Record<'outputCount' | 'recordMs' | 'roundTrips', number>>;
+type StepMeasures = Readonly<Record<'outputCount' | 'recordMs' | 'roundTrips' | 'earlierRoundTrips', number>>;
+
+/** An application that writes on a long timer may use its database only after the steps with faults have ended. */
+function listRoundTrips([, ...steps]: readonly StepMeasures[], total: number): readonly number[] {
+  const isLate = steps.every(({ roundTrips }) => roundTrips === 0);
+  return steps.map(({ roundTrips, earlierRoundTrips }) => (isLate ? total - earlierRoundTrips : roundTrips));
+}
 
 /** With a database, the first input arrives alone, as it does in the trials that count its round trips. */
 async function runStep(trial: Trial, step: number, backlog: Backlog | undefined): Promise<StepMeasures> {
@@ -126,6 +132,7 @@ async function runStep(trial: Trial, step: number, backlog: Backlog | undefined)
   const measures = {
     outputCount: trial.outputCount,
     recordMs: getPace(),
+    earlierRoundTrips: earlier.roundTrips,
     roundTrips: ofFirstInput || countRoundTrips(),
   };
   for (let backlogCount = 1; step > 1 && backlog && backlogCount <= backlog.count; backlogCount++) {

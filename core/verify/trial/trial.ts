@@ -458,7 +458,7 @@ export class Trial {
     );
     if (this.instances.length > 1 && !hasWorked)
       throw new MessageError(verifyMessage('verify.error.exited', { status: exitStatus }));
-    if (this.instances.length >= INSTANCES_MAX)
+    if (this.instances.filter((each) => each.exitStatus !== 0).length >= INSTANCES_MAX)
       throw new MessageError(
         verifyMessage('verify.error.keepsExiting', { count: INSTANCES_MAX, status: exitStatus }),
       );
