@@ -62,10 +62,16 @@ export type FaultKind =
   | 'full-disk'
   | 'preferred-election'
   // Faults at the application's database.
-  /** All connections fail until the application gives up. */
+  /** All connections fail for longer than the application's retries last. */
   | 'database-outage'
+  /** All connections fail for a moment. */
+  | 'brief-database-outage'
+  /** SIGKILL while one statement is held and others can overtake it. */
+  | 'hold-statement-then-kill'
   /** SIGKILL while its statements are held and it can commit offsets or report success. */
   | 'hold-database-then-kill'
+  /** A connection closes before its statement reaches the database. */
+  | 'lose-database-request'
   /** A statement takes effect, but its connection closes. */
   | 'lose-database-response'
   | 'kill-between-statements'

@@ -85,8 +85,12 @@ export const verifyMessage = defineMessages({
   'verify.fault.terminate': 'Send SIGTERM {when}',
   'verify.fault.terminate-in-backlog': 'Send SIGTERM during a backlog (moment {nth})',
   'verify.fault.kill-in-backlog': 'Kill during a backlog (moment {nth})',
-  'verify.fault.database-outage':
-    'Make the database unreachable from round trip {nth} until the application gives up',
+  'verify.fault.database-outage': 'Make the database unreachable for a long time, from round trip {nth}',
+  'verify.fault.brief-database-outage':
+    'Make the database unreachable for a moment, from round trip {nth} of a batch',
+  'verify.fault.hold-statement-then-kill':
+    'Hold round trip {nth} to the database while other connections proceed, then kill',
+  'verify.fault.lose-database-request': 'Lose the request to the database in round trip {nth}',
   'verify.fault.hold-database-then-kill':
     'Hold the requests to the database from round trip {nth}, then kill',
   'verify.fault.lose-database-response': 'Lose the database’s response in round trip {nth}',
@@ -341,7 +345,11 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.fault.terminate': '{when} SIGTERM 전송',
   'verify.fault.terminate-in-backlog': '밀린 입력을 처리하는 중에 SIGTERM 전송({nth}번째 시점)',
   'verify.fault.kill-in-backlog': '밀린 입력을 처리하는 중에 강제 종료({nth}번째 시점)',
-  'verify.fault.database-outage': '{nth}번째 왕복부터 애플리케이션이 포기할 때까지 데이터베이스 연결 차단',
+  'verify.fault.database-outage': '{nth}번째 왕복부터 데이터베이스 연결을 오래 차단',
+  'verify.fault.brief-database-outage': '배치의 {nth}번째 왕복부터 데이터베이스 연결을 잠시 차단',
+  'verify.fault.hold-statement-then-kill':
+    '다른 연결은 그대로 두고 데이터베이스와의 {nth}번째 왕복만 보류한 뒤 강제 종료',
+  'verify.fault.lose-database-request': '{nth}번째 왕복에서 데이터베이스로 가는 요청 유실',
   'verify.fault.hold-database-then-kill': '{nth}번째 왕복부터 데이터베이스 요청을 보류한 뒤 강제 종료',
   'verify.fault.lose-database-response': '{nth}번째 왕복에서 데이터베이스의 응답 유실',
   'verify.fault.kill-between-statements': '데이터베이스와의 {nth}번째 왕복 직후 강제 종료',

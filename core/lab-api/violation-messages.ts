@@ -153,7 +153,7 @@ export const violationMessage = defineMessages({
   'verify.cause.commitBeforeStore':
     'The application committed a later offset, although --read never showed a row for the record.',
   'verify.fix.commitBeforeStore':
-    'Store the row and commit the database transaction first, and commit the offset after that. Give the ID a unique key, because the record can then arrive twice.',
+    'Store the row and commit the database transaction first, and commit the offset after that. With several workers, also wait for the partition’s earlier records. Give the ID a unique key, because the record can then arrive twice.',
   'verify.spring.commitBeforeStore': 'store the row before the listener returns or calls acknowledge().',
   'verify.librdkafka.commitBeforeStore':
     'if offsets are committed automatically, set enable.auto.offset.store=false and store each offset only when its record is done.',
@@ -171,7 +171,7 @@ export const violationMessage = defineMessages({
   'verify.cause.commitAfterDatabaseFailure':
     'The database was unreachable after the application had fetched the record. It committed a later offset, and never wrote the output.',
   'verify.fix.commitAfterDatabaseFailure':
-    'After a database error, retry until the record is stored, exit without committing, or write it to a dead-letter topic. Leaving out one commit is not enough, because the next commit covers the record too.',
+    'After a database error, retry until the record is stored, exit without committing, or write it to a dead-letter topic. Leaving out one commit is not enough, because the next commit covers the record too. To retry a batch by seeking, rewind each of its partitions.',
   'verify.spring.commitAfterDatabaseFailure':
     'let the exception leave the listener, and declare a DefaultErrorHandler bean with new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS).',
   'verify.cause.commitAfterLostResponse':
@@ -189,7 +189,7 @@ export const violationMessage = defineMessages({
   'verify.cause.acceptedBeforeAck':
     '--send reported success before the broker had acknowledged the record, and the record was never stored.',
   'verify.fix.acceptedBeforeAck':
-    'Report success only after the ACK. If the request also changes a database, store the record in an outbox in the same transaction, and send it from there until it is acknowledged.',
+    'Report success only after the ACK, or after storing the record in an outbox in the request’s database transaction. An outbox must keep sending a record, and mark or delete it only after its ACK.',
   'verify.spring.acceptedBeforeAck': 'wait for send(…).get() before you respond.',
   'verify.librdkafka.acceptedBeforeAck':
     'wait for the delivery report, and check its error, before you respond.',
@@ -358,7 +358,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.cause.commitBeforeStore':
     '--read 출력에 레코드의 행이 나타나지 않았는데 애플리케이션이 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.commitBeforeStore':
-    '행을 저장하고 데이터베이스 트랜잭션을 커밋한 다음에 오프셋을 커밋하세요. 그러면 레코드가 두 번 올 수 있으므로 ID에 유니크 키를 거세요.',
+    '행을 저장하고 데이터베이스 트랜잭션을 커밋한 다음에 오프셋을 커밋하세요. 워커가 여럿이면 같은 파티션의 앞선 레코드도 끝나야 합니다. 그러면 레코드가 두 번 올 수 있으므로 ID에 유니크 키를 거세요.',
   'verify.spring.commitBeforeStore': '리스너가 반환하거나 acknowledge()를 호출하기 전에 행을 저장하세요.',
   'verify.librdkafka.commitBeforeStore':
     '자동 커밋을 쓴다면 enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
@@ -376,7 +376,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.cause.commitAfterDatabaseFailure':
     '레코드를 가져온 뒤 데이터베이스에 연결할 수 없었습니다. 애플리케이션은 출력을 쓰지 못한 채 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.commitAfterDatabaseFailure':
-    '데이터베이스 오류가 나면 저장될 때까지 재시도하거나, 커밋하지 않고 종료하거나, 데드 레터 토픽에 쓰세요. 커밋을 한 번 건너뛰어도 다음 커밋이 그 레코드까지 포함합니다.',
+    '데이터베이스 오류가 나면 저장될 때까지 재시도하거나, 커밋하지 않고 종료하거나, 데드 레터 토픽에 쓰세요. 커밋을 한 번 건너뛰어도 다음 커밋이 그 레코드까지 포함합니다. seek로 배치를 재시도한다면 배치의 모든 파티션을 되감으세요.',
   'verify.spring.commitAfterDatabaseFailure':
     '예외가 리스너 밖으로 전파되게 하고, new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS)를 쓰는 DefaultErrorHandler 빈을 선언하세요.',
   'verify.cause.commitAfterLostResponse':
@@ -394,7 +394,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.cause.acceptedBeforeAck':
     '브로커가 레코드의 ACK를 보내기 전에 --send가 성공을 보고했고, 레코드는 끝내 저장되지 않았습니다.',
   'verify.fix.acceptedBeforeAck':
-    'ACK를 받은 뒤에만 성공으로 응답하세요. 요청이 데이터베이스도 바꾼다면 같은 트랜잭션으로 레코드를 아웃박스에 저장하고, ACK를 받을 때까지 거기서 꺼내 보내세요.',
+    'ACK를 받았거나 요청의 데이터베이스 트랜잭션으로 레코드를 아웃박스에 저장한 뒤에만 성공으로 응답하세요. 아웃박스의 레코드는 ACK를 받을 때까지 다시 보내고, 그 뒤에만 전송 완료로 표시하거나 지우세요.',
   'verify.spring.acceptedBeforeAck': '응답하기 전에 send(…).get()을 기다리세요.',
   'verify.librdkafka.acceptedBeforeAck':
     '응답하기 전에 전송 결과 콜백(delivery report)을 기다려 오류를 확인하세요.',

@@ -94,7 +94,7 @@ function findDuplicateCause(trail: RecordTrail): Cause | undefined {
 
 function findRowCause({ trial, reads }: RecordTrail): Cause | undefined {
   if (reads.length > 1) return 'noUniqueKey';
-  const isResponseLost = trial.database?.failures.some((failure) => failure.isResponseLost);
+  const isResponseLost = trial.database?.failures.some(({ lost }) => lost === 'response');
   return reads.length === 1 && isResponseLost ? 'repeatedStatement' : undefined;
 }
 
@@ -189,7 +189,8 @@ function findUnhandledCause(
   const instance = trial.instances.find(({ clientId }) => clientId === read?.clientId);
   if (read === undefined || instance === undefined) return undefined;
   const failure = findDatabaseFailure(trail, read.seq, commitSeq);
-  if (failure?.isResponseLost) return 'commitAfterLostResponse';
+  // After a single failure, the application may also have retried, and taken its own first attempt for a duplicate.
+  if (failure && failure.lost !== 'outage') return 'commitAfterLostResponse';
   if (failure)
     return reads.length >= RETRIED_ATTEMPTS_MIN ? 'skippedAfterRetries' : 'commitAfterDatabaseFailure';
   if ((instance.terminatedSeq ?? Infinity) < commitSeq) return 'commitOnShutdown';

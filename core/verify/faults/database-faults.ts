@@ -1,25 +1,26 @@
-/** The faults between the application and its database. Each begins with a single record, so that `nth` counts that record's round trips. */
+/** The faults between the application and its database. */
 import { requireNonNull } from '#core/base/assert.ts';
-import type { DatabaseProxy, ProxyRule } from '../trial/database-proxy.ts';
-import { type Injection, REPEAT_MS } from './injection.ts';
+import type { ProxyRule } from '../trial/database-proxy.ts';
+import { DELAY_MS, type Injection, REPEAT_MS } from './injection.ts';
 
 /** Lets a timeout that equals `--settle` fire. */
 const MARGIN_MS = 5_000;
 /** Exceeds the ten deliveries after which Spring Kafka skips a record. */
 const DELIVERIES_MAX = 11;
 
-/** Returns the time for which an outage lasts at least, if the application neither gives up nor exits. */
+/** Returns the time for which an outage lasts at least, unless the application keeps exiting. */
 export function getOutageMs(settleMs: number): number {
   return Math.max(settleMs, REPEAT_MS) + MARGIN_MS;
 }
 
 /**
- * Refuses all connections until the application keeps exiting, gives up, or seems to retry for ever. A framework that retries by fetching the
- * record again may wait for its connection pool each time, so each of the first deliveries renews the outage.
+ * Refuses all connections until the application keeps exiting or seems to retry for ever. A committed offset does not end the outage,
+ * because the record may be waiting in a retry topic. A framework that retries by fetching the record again may wait for its connection
+ * pool each time, so each of the first deliveries renews the outage.
  */
 export function takeDatabaseDown(injection: Injection): Promise<void> {
-  const { trial, baseline, step } = injection;
-  return atRoundTrip(injection, { phase: 'request', action: 'refuse' }, async (database) => {
+  const { trial, step } = injection;
+  return atRoundTrip(injection, { phase: 'request', action: 'refuse' }, async () => {
     let renewal = { deliveries: 0, atMs: trial.nowMs };
     await trial.waitUntil(() => {
       const { nowMs, input, context } = trial;
@@ -28,11 +29,15 @@ export function takeDatabaseDown(injection: Injection): Promise<void> {
         Math.max(0, ...step.inputs.map((each) => input.countDeliveries(each))),
       );
       if (deliveries > renewal.deliveries) renewal = { deliveries, atMs: nowMs };
-      // A closed connection can crash an instance whose successor then skips records.
-      const keepsExiting = trial.instances[injection.instance.number]?.state === 'dead';
-      const hasGivenUp = trial.isConfirmed && nowMs - database.lastRefusedMs > baseline.patienceMs;
-      return keepsExiting || hasGivenUp || nowMs - renewal.atMs > getOutageMs(context.settleMs);
+      return keepsExiting(injection) || nowMs - renewal.atMs > getOutageMs(context.settleMs);
     });
+  });
+}
+
+/** Refuses all connections for a moment, while the application has a batch of records. */
+export function interruptDatabase(injection: Injection): Promise<void> {
+  return atRoundTrip(injection, { phase: 'request', action: 'refuse', isBatch: true }, async () => {
+    await injection.trial.waitUntil(() => keepsExiting(injection), DELAY_MS);
   });
 }
 
@@ -48,6 +53,23 @@ export function holdDatabaseThenKill(injection: Injection): Promise<void> {
   });
 }
 
+/** Like `holdDatabaseThenKill`, but holds one statement, as a row lock would, so that other workers can overtake it. */
+export function holdStatementThenKill(injection: Injection): Promise<void> {
+  const { trial, step } = injection;
+  return atRoundTrip(injection, { phase: 'request', action: 'holdOne' }, async () => {
+    await trial.release(step.number);
+    const held = step.inputs.slice(0, 1);
+    await step.flowUntil(
+      () => held.some((each) => trial.input.isConfirmed(each)) || injection.instance.state === 'dead',
+    );
+    await injection.instance.kill();
+  });
+}
+
+export function loseDatabaseRequest(injection: Injection): Promise<void> {
+  return atRoundTrip(injection, { phase: 'request', action: 'disconnect' });
+}
+
 export function loseDatabaseResponse(injection: Injection): Promise<void> {
   return atRoundTrip(injection, { phase: 'response', action: 'disconnect' });
 }
@@ -57,24 +79,33 @@ export function killBetweenStatements(injection: Injection): Promise<void> {
   return atRoundTrip(injection, { phase: 'response', action: 'hold' }, () => injection.instance.kill());
 }
 
+/** One exit does not count, because a closed connection can crash an instance whose successor then skips records. */
+function keepsExiting({ trial, instance }: Injection): boolean {
+  return trial.instances.some(({ number, state }) => number > instance.number && state === 'dead');
+}
+
 /** Feeds the application until a rule applies, and removes the rule when `run` has ended. */
 async function atRoundTrip(
   injection: Injection,
-  rule: Pick<ProxyRule, 'phase' | 'action'>,
-  run?: (database: DatabaseProxy) => Promise<void>,
+  { isBatch = false, ...rule }: Pick<ProxyRule, 'phase' | 'action'> & { readonly isBatch?: boolean },
+  run?: () => Promise<void>,
 ): Promise<void> {
   const { trial, baseline, step, fault } = injection;
   const database = requireNonNull(trial.database, 'the database proxy');
-  const isFed = () => step.inputs.length > 0 && trial.input.isDelivered;
   database.setRule({ ...rule, nth: fault.nth, onApplied: () => injection.begin() });
-  trial.feed(step.number, baseline.backlog.count);
-  // One record is enough, unless the application filters it out or waits for a batch.
-  await trial.waitUntil(() => injection.hasBegun || (isFed() && trial.isConfirmed), baseline.patienceMs);
+  if (!isBatch) {
+    // With a single record, `nth` counts its round trips. It is enough, unless the application filters it out or waits for more.
+    trial.feed(step.number, baseline.backlog.count);
+    await trial.waitUntil(
+      () => injection.hasBegun || (step.inputs.length > 0 && trial.isConfirmed),
+      baseline.patienceMs,
+    );
+  }
   if (!injection.hasBegun) {
     await trial.release(step.number);
     await step.flowUntil(() => injection.hasBegun);
   }
-  if (injection.hasBegun) await run?.(database);
+  if (injection.hasBegun) await run?.();
   else if (fault.nth > 1) injection.abandon();
   database.removeRule();
 }

@@ -17,7 +17,10 @@ import {
 } from './broker-faults.ts';
 import {
   holdDatabaseThenKill,
+  holdStatementThenKill,
+  interruptDatabase,
   killBetweenStatements,
+  loseDatabaseRequest,
   loseDatabaseResponse,
   takeDatabaseDown,
 } from './database-faults.ts';
@@ -67,7 +70,7 @@ export type FaultDefinition = {
       readonly run: FaultAction | null;
     })
   | {
-      /** `database`: when a record first needs it. `roundTrip`: at each of its responses. Except for `idle`, `run` releases the input. */
+      /** `database`: when a record first needs it. `roundTrip`: at each of that record's round trips. Except for `idle`, `run` releases the input. */
       readonly at: 'idle' | 'input' | 'backlog' | 'database' | 'roundTrip';
       readonly run: FaultAction;
     }
@@ -146,7 +149,10 @@ export const FAULTS: Readonly<Record<SearchFault, FaultDefinition>> = {
   'open-input': { at: 'input', needs: ['inputTransactions'], run: keepInputOpen },
 
   'database-outage': { at: 'database', needs: ['database'], traits: ['slow'], run: takeDatabaseDown },
+  'brief-database-outage': { at: 'database', needs: ['database'], run: interruptDatabase },
+  'hold-statement-then-kill': { at: 'database', needs: ['database'], run: holdStatementThenKill },
   'hold-database-then-kill': { at: 'database', needs: ['database'], run: holdDatabaseThenKill },
+  'lose-database-request': { at: 'roundTrip', needs: ['database'], run: loseDatabaseRequest },
   'lose-database-response': { at: 'roundTrip', needs: ['database'], run: loseDatabaseResponse },
   'kill-between-statements': { at: 'roundTrip', needs: ['database'], run: killBetweenStatements },
 };

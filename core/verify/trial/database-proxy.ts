@@ -18,17 +18,18 @@ export interface ProxyRule {
   /**
    * - `disconnect`: closes that one connection.
    * - `hold`: forwards nothing more in that direction, on any connection.
+   * - `holdOne`: forwards nothing more on that one connection.
    * - `refuse`: closes all connections, and each new one.
    */
-  readonly action: 'disconnect' | 'hold' | 'refuse';
+  readonly action: 'disconnect' | 'hold' | 'holdOne' | 'refuse';
   readonly onApplied: () => void;
 }
 
 /** A connection that failed for the application, at a position of the trial's history. */
 export interface DatabaseFailure {
   readonly seq: number;
-  /** True if the database had handled the request. */
-  readonly isResponseLost: boolean;
+  /** The message that was not forwarded, or `outage` if all connections failed. */
+  readonly lost: ProxyRule['phase'] | 'outage';
 }
 
 interface Link {
@@ -36,7 +37,7 @@ interface Link {
   server?: NetworkSocket;
   awaitsResponse: boolean;
   /** Set once bytes were dropped, after which the connection can only close. */
-  brokenAt?: ProxyRule['phase'];
+  lost?: DatabaseFailure['lost'];
 }
 
 /**
@@ -48,8 +49,6 @@ export class DatabaseProxy {
   /** The number of responses so far. */
   roundTrips = 0;
   readonly failures: DatabaseFailure[] = [];
-  /** The monotonic time at which a connection was last refused. */
-  lastRefusedMs = 0;
   /** Set if the database itself was unreachable, which is no fault of the application. */
   error: Error | undefined;
   readonly #network: Network;
@@ -99,7 +98,7 @@ export class DatabaseProxy {
   removeRule(): void {
     this.#rule = undefined;
     if (this.#outage) this.#outage.toMs ??= this.#clock.monotonicMs();
-    for (const link of this.#links) if (link.brokenAt) this.#destroy(link);
+    for (const link of this.#links) if (link.lost) this.#destroy(link);
   }
 
   async close(): Promise<void> {
@@ -113,8 +112,7 @@ export class DatabaseProxy {
     client.onClose(() => {
       this.#links.delete(link);
       link.server?.destroy();
-      if (link.brokenAt)
-        this.failures.push({ seq: this.#getSeq(), isResponseLost: link.brokenAt === 'response' });
+      if (link.lost) this.failures.push({ seq: this.#getSeq(), lost: link.lost });
     });
     if (this.#outage !== undefined && this.#outage.toMs === undefined) this.#refuse(link);
     else
@@ -152,7 +150,7 @@ export class DatabaseProxy {
       to.onDrain(() => from.resume());
       from.onBytes((chunk) => {
         this.#applyRule(link, phase);
-        if (link.brokenAt === undefined && !to.write([Buffer.from(chunk)])) from.pause();
+        if (link.lost === undefined && !to.write([Buffer.from(chunk)])) from.pause();
       });
     }
   }
@@ -160,22 +158,22 @@ export class DatabaseProxy {
   #applyRule(link: Link, phase: ProxyRule['phase']): void {
     const rule = this.#rule;
     // A greeting, a notification or the rest of a long response is no round trip.
-    if (link.brokenAt || (phase === 'response' && !link.awaitsResponse)) return;
+    if (link.lost || (phase === 'response' && !link.awaitsResponse)) return;
     const isDue = rule?.phase === phase && this.roundTrips >= rule.afterRoundTrips;
     link.awaitsResponse = phase === 'request';
     if (phase === 'response') this.roundTrips++;
     if (!isDue) return;
-    link.brokenAt = phase;
+    link.lost = phase;
     rule.onApplied();
     if (rule.action === 'disconnect') this.removeRule();
+    if (rule.action === 'holdOne') this.#rule = undefined;
     if (rule.action !== 'refuse') return;
     this.#outage = { fromMs: this.#clock.monotonicMs() };
     for (const each of this.#links) this.#refuse(each);
   }
 
   #refuse(link: Link): void {
-    link.brokenAt = 'request';
-    this.lastRefusedMs = this.#clock.monotonicMs();
+    link.lost = 'outage';
     this.#clock.schedule(REFUSAL_DELAY_MS, () => this.#destroy(link));
   }
 

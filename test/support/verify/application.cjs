@@ -176,6 +176,20 @@ const HANDLERS = {
   },
 
   'retries-database': ([{ key }], next) => retry(() => store(key)).then(() => commit(next)),
+  'worker-pool': async ([{ key }], next) => void store(key).then(() => commit(next)),
+  'swallows-second-error': ([{ key }], next) =>
+    insert(`${directory}/seen`, key)
+      .then(() => store(key).catch(ignore))
+      .then(() => commit(next)),
+  'retries-once-later': ([{ key }], next) =>
+    store(key)
+      .catch(
+        () =>
+          void sleep(10_000)
+            .then(() => store(key))
+            .catch(ignore),
+      )
+      .then(() => commit(next)),
   'repeats-insert': ([{ key }], next) => retry(() => store(key, false)).then(() => commit(next)),
   'crashes-then-swallows': ([{ key }], next) =>
     store(key)

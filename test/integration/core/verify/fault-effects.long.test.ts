@@ -48,10 +48,13 @@ const EFFECTS: Record<SearchFault, Effect> = {
   'lose-leader': ['after Produce', 'at-least-once', 'released output new-leader broker-started'],
   'aborted-input': ['1', 'at-least-once', 'open-input ABORT input'],
   'open-input': ['1', 'at-least-once', 'open-input input ABORT'],
-  'database-outage': ['1', 'retries-database', 'database-failed database-failed row'],
-  'hold-database-then-kill': ['1', 'retries-database', 'SIGKILL started row row'],
-  'lose-database-response': ['1', 'retries-database', 'database-response-lost'],
-  'kill-between-statements': ['1', 'retries-database', 'database-response-lost started'],
+  'database-outage': ['1', 'retries-database', `${'database-outage '.repeat(20)}row`],
+  'brief-database-outage': ['1', 'retries-database', 'database-outage row'],
+  'hold-database-then-kill': ['1', 'retries-database', 'database-request started row'],
+  'hold-statement-then-kill': ['1', 'retries-database', 'input input database-request started'],
+  'lose-database-request': ['1', 'retries-database', 'database-request row'],
+  'lose-database-response': ['1', 'retries-database', 'database-response'],
+  'kill-between-statements': ['1', 'retries-database', 'database-response started'],
 };
 
 function describeEvent({ type, data }: AnyEvent): string | undefined {
@@ -94,8 +97,7 @@ function recordWords({ lab, traffic, database }: Trial): readonly string[] {
     if (traffic.step === 1) return;
     if (event.type === 'fault.applied') appliedMs = Math.min(appliedMs, event.atMs);
     if (event.atMs > appliedMs + 1_000) words.push('late');
-    for (const { isResponseLost } of database?.failures.splice(0) ?? [])
-      words.push(isResponseLost ? 'database-response-lost' : 'database-failed');
+    for (const { lost } of database?.failures.splice(0) ?? []) words.push(`database-${lost}`);
     words.push(describeEvent(event) ?? '');
   });
   return words;

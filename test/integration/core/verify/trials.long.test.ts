@@ -40,7 +40,7 @@ const MISTAKES: Record<Cause, Mistake> = {
   acceptedAfterDatabaseFailure: [
     'lost',
     'swallows-database-error',
-    'database-outage',
+    'lose-database-request',
     { ...SERVICE, hasDatabase: true },
   ],
   commitAfterLostResponse: ['lost', 'marks-then-stores', 'lose-database-response', DATABASE],
@@ -112,6 +112,17 @@ describe.concurrent('a trial', () => {
   ] as const)('passes %s in mode %s under %s', async ([client, mode, fault, shape, workload], context) => {
     const command = await findConsumer(context, client, mode);
     expect((await runTrial(context, command, shape, fault, { workload })).status).toBe('passed');
+  });
+
+  test.for([
+    ['retries-once-later', 'database-outage'],
+    ['worker-pool', 'hold-statement-then-kill'],
+    ['swallows-second-error', 'lose-database-request 2'],
+  ] as const)('finds the loss of %s under %s', async ([mode, fault], context) => {
+    const command = await findConsumer(context, 'KafkaJS', mode);
+    expect((await runTrial(context, command, DATABASE, fault, SHORT_SETTLE)).explanation?.anomaly).toBe(
+      'lost',
+    );
   });
 
   test('keeps input flowing until a periodic commit', async (context) => {
