@@ -40,6 +40,8 @@ const LOG_INTERVAL_MS = 30_000;
 /** Runs the search and returns the exit status. Status 1 always means a violation, never a failure of the search itself. */
 export function runVerify(command: readonly string[], args: VerifyArguments): Promise<number> {
   const search = parseSearchOptions(args);
+  if (args.database === undefined && command.some((word) => /\{database(-port)?\}/.test(word)))
+    throw new UsageError('{database} and {database-port} need --database HOST:PORT');
   const out = args.out ?? (args.replay === undefined ? DEFAULT_OUT : join(DEFAULT_OUT, 'replay'));
   return runStoppably(async (signal) => {
     const host = new ApplicationHost(command);

@@ -152,7 +152,9 @@ function collect(value: string, previous: readonly string[] = []): readonly stri
 
 function collectFault(value: string, previous?: readonly string[]): readonly string[] {
   if (SEARCH_FAULTS.some((kind) => kind === value)) return collect(value, previous);
-  throw new InvalidArgumentError(`The faults are ${SEARCH_FAULTS.toSorted().join(', ')}.`);
+  throw new InvalidArgumentError(
+    `Give --skip once for each of these to leave out: ${SEARCH_FAULTS.toSorted().join(', ')}.`,
+  );
 }
 
 /** A second command would silently replace the first, and leave part of the application unchecked. */

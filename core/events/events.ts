@@ -787,6 +787,10 @@ const DIRECT_EVENTS = {
     },
     "A fault search observed something outside Kafka, through one of the user's commands.",
   ),
+  'database.changed': event(
+    { change: oneOf('down', 'up', 'requestLost', 'responseLost', 'requestHeld', 'responseHeld') },
+    "A fault search disturbed or restored the connections to the application's database.",
+  ),
   'process.signalled': event({ process: name, text: name }, 'The lab paused or killed a process.'),
   'producer.accumulatorChanged': event(
     {

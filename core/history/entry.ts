@@ -149,6 +149,7 @@ type EntryFields = {
   processPrinted: { readonly process: string; readonly text: string };
   /** A fault search submitted an input, or saw a stored row, outside Kafka. */
   commandObserved: { readonly observation: EventPayload<'command.observed'> };
+  databaseChanged: EventPayload<'database.changed'>;
   brokerChanged: {
     /** Undefined if there is one broker. */
     readonly nodeId: number | undefined;

@@ -174,6 +174,8 @@ export const violationMessage = defineMessages({
     'After a database error, retry until the record is stored, exit without committing, or write it to a dead-letter topic. Leaving out one commit is not enough, because the next commit covers the record too. To retry a batch by seeking, rewind each of its partitions.',
   'verify.spring.commitAfterDatabaseFailure':
     'let the exception leave the listener, and declare a DefaultErrorHandler bean with new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS).',
+  'verify.librdkafka.commitAfterDatabaseFailure':
+    'automatic commits, also in close(), cover a failed record unless you set enable.auto.offset.store=false and store each offset yourself.',
   'verify.cause.commitAfterLostResponse':
     'A database connection closed before its response. The application then committed a later offset, and never wrote the output.',
   'verify.fix.commitAfterLostResponse':
@@ -379,6 +381,8 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
     '데이터베이스 오류가 나면 저장될 때까지 재시도하거나, 커밋하지 않고 종료하거나, 데드 레터 토픽에 쓰세요. 커밋을 한 번 건너뛰어도 다음 커밋이 그 레코드까지 포함합니다. seek로 배치를 재시도한다면 배치의 모든 파티션을 되감으세요.',
   'verify.spring.commitAfterDatabaseFailure':
     '예외가 리스너 밖으로 전파되게 하고, new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS)를 쓰는 DefaultErrorHandler 빈을 선언하세요.',
+  'verify.librdkafka.commitAfterDatabaseFailure':
+    'enable.auto.offset.store=false로 설정하고 오프셋을 직접 저장하지 않으면 자동 커밋과 close()가 실패한 레코드까지 커밋합니다.',
   'verify.cause.commitAfterLostResponse':
     '응답을 받기 전에 데이터베이스 연결이 끊겼습니다. 그 뒤 애플리케이션은 출력을 쓰지 않고 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.commitAfterLostResponse':

@@ -15,6 +15,8 @@ import type { TrialVerdict } from './run-schedule.ts';
 import { Semaphore } from './semaphore.ts';
 
 const REPLAYS = 3;
+/** The most failures of one kind that are replayed. */
+const CANDIDATES_MAX = 3;
 /** The most attempts at one schedule. */
 const ATTEMPTS_MAX = 3;
 
@@ -33,10 +35,18 @@ export interface FaultSearchOptions {
 
 type Failure = Pick<TrialView, 'id' | 'schedule'> & { readonly explanation: Explanation };
 
+/** The failures of one kind, and the search for one of them that can be reproduced. */
+interface Inquiry {
+  readonly symptom: Mutable<Symptom>;
+  readonly candidates: Failure[];
+  replayedCount: number;
+  isReplaying: boolean;
+}
+
 /** Runs schedules concurrently. The failure that explains a violation is shrunk and replayed, and the others are grouped with it. */
 export class FaultSearch {
   readonly #trials: Mutable<TrialView>[] = [];
-  readonly #symptoms = new Map<string, Mutable<Symptom>>();
+  readonly #inquiries = new Map<string, Inquiry>();
   readonly #options: FaultSearchOptions;
   /** Keeps the trials that wait for capacity in order. */
   readonly #admission = new Semaphore(1);
@@ -51,12 +61,16 @@ export class FaultSearch {
   }
 
   get violations(): readonly ViolationView[] {
-    return groupViolations([...this.#symptoms.values()]);
+    return groupViolations(this.#symptoms);
+  }
+
+  get #symptoms(): readonly Symptom[] {
+    return [...this.#inquiries.values()].map(({ symptom }) => symptom);
   }
 
   /** Returns whether a violation with the same anomaly and cause has been found. */
   isKnown(explanation: Explanation): boolean {
-    return this.#symptoms.has(toKey(explanation));
+    return this.#inquiries.has(toKey(explanation));
   }
 
   /** Adds a pending trial. */
@@ -128,44 +142,57 @@ export class FaultSearch {
     }
   }
 
+  /** A failure can come from a race, whose replay proves little about a fix. Another failure of the same kind is then tried. */
   async #investigate(found: Failure, replays: boolean): Promise<void> {
-    const { anomaly } = found.explanation;
-    const key = toKey(found.explanation);
-    const known = this.#symptoms.get(key);
-    if (known !== undefined && (dependsOnTiming(found) || !dependsOnTiming(known))) {
-      known.trialIds = [...known.trialIds, found.id];
-      return;
+    const inquiry = this.#record(found, replays ? 0 : 1);
+    const { symptom, candidates } = inquiry;
+    if (!replays || inquiry.isReplaying) return;
+    inquiry.isReplaying = true;
+    // The list can grow meanwhile.
+    for (; inquiry.replayedCount < candidates.length; inquiry.replayedCount++) {
+      if (symptom.reproduced.times > REPLAYS / 2 || findRoot(symptom, this.#symptoms) !== symptom) break;
+      const { id, explanation, ...replayed } = await this.#replay(
+        candidates[inquiry.replayedCount] as Failure,
+      );
+      if (inquiry.replayedCount === 0 || replayed.reproduced.times > symptom.reproduced.times)
+        Object.assign(symptom, explanation, replayed, { trialIds: [...new Set([id, ...symptom.trialIds])] });
     }
-    const runs = replays ? 0 : 1;
-    const symptom = {
-      ...found.explanation,
-      schedule: found.schedule,
-      reproduced: { times: runs, of: runs },
-      trialIds: [found.id, ...(known?.trialIds ?? [])],
+    inquiry.isReplaying = false;
+    this.#options.onChange();
+  }
+
+  /** @param runs 1 if the failure is itself a replay, and otherwise 0. */
+  #record(found: Failure, runs: number): Inquiry {
+    const { id, schedule, explanation } = found;
+    const inquiry: Inquiry = this.#inquiries.get(toKey(explanation)) ?? {
+      symptom: { ...explanation, schedule, reproduced: { times: runs, of: runs }, trialIds: [] },
+      candidates: [],
+      replayedCount: 0,
+      isReplaying: false,
     };
-    this.#symptoms.set(key, symptom);
-    if (!replays || findRoot(symptom, [...this.#symptoms.values()]) !== symptom) return;
+    const { symptom, candidates } = inquiry;
+    this.#inquiries.set(toKey(explanation), inquiry);
+    symptom.trialIds = [...symptom.trialIds, id];
+    const isAtRandomMoment = schedule.some(({ moment }) => moment !== undefined);
+    if (candidates.length < (isAtRandomMoment ? 1 : CANDIDATES_MAX)) candidates.push(found);
+    return inquiry;
+  }
+
+  /** Shrinks a failure's schedule, and counts how often it fails again. */
+  async #replay(found: Failure): Promise<Failure & Pick<Symptom, 'reproduced'>> {
     const reproduce = async (trial: TrialView) => {
       const failure = await this.run(trial);
-      return failure?.explanation.anomaly === anomaly ? failure : undefined;
+      return failure?.explanation.anomaly === found.explanation.anomaly ? failure : undefined;
     };
-    const { id, schedule, explanation } = await shrinkSchedule(found, (smaller) =>
-      reproduce(this.plan('shrink', smaller)),
-    );
-    Object.assign(symptom, explanation, { schedule, trialIds: [...new Set([id, ...symptom.trialIds])] });
-    const replay = async (): Promise<void> => {
-      const trial = this.plan('replay', schedule);
-      const failure = await reproduce(trial);
-      const { times, of } = symptom.reproduced;
-      if (trial.status !== 'notTried') symptom.reproduced = { times: times + (failure ? 1 : 0), of: of + 1 };
-    };
-    await runConcurrently(REPLAYS, replay);
+    const smallest = await shrinkSchedule(found, (smaller) => reproduce(this.plan('shrink', smaller)));
+    const reproduced = { times: 0, of: 0 };
+    await runConcurrently(REPLAYS, async () => {
+      const trial = this.plan('replay', smallest.schedule);
+      if (await reproduce(trial)) reproduced.times++;
+      if (trial.status !== 'notTried') reproduced.of++;
+    });
+    return { ...smallest, reproduced };
   }
-}
-
-/** A moment in a backlog rarely falls on the same statement twice, so its replay proves little about a fix. */
-function dependsOnTiming({ schedule }: Pick<Failure, 'schedule'>): boolean {
-  return schedule.some(({ moment }) => moment !== undefined);
 }
 
 function toKey({ anomaly, cause }: Explanation): string {

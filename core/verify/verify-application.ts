@@ -131,6 +131,8 @@ class Verification {
       await this.#files.writePage(report);
       return report;
     } catch (error) {
+      // An application that never worked can leave nothing to draw.
+      if (this.#baseline === undefined) return report;
       const note = verifyMessage('verify.note.noPage', { reason: describeError(error) });
       return { ...report, notes: [...report.notes, note] };
     }

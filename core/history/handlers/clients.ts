@@ -80,6 +80,7 @@ export class Clients {
     else if (type === 'process.output') this.#add({ kind: 'processPrinted', seq, atMs, ...data });
     else if (type === 'command.observed')
       this.#add({ kind: 'commandObserved', seq, atMs, observation: data });
+    else if (type === 'database.changed') this.#add({ kind: 'databaseChanged', seq, atMs, ...data });
     else if (type === 'frame.exchanged') this.#onExchanged(event);
     else if (type === 'producer.batchSent') this.#onBatchSent(event);
     else if (type === 'producer.batchRetried' || type === 'producer.batchCompleted') this.#endAttempt(event);

@@ -145,6 +145,8 @@ type ItemFields = {
     /** Whether these inputs already had a row. */
     readonly isRepeated: boolean;
   };
+  /** A fault of its database proxy. */
+  database: EventPayload<'database.changed'>;
   broker: {
     readonly change: 'stopped' | 'crashed' | 'started' | 'paused' | 'resumed';
     /** Set if there are several brokers. */

@@ -23,14 +23,15 @@ export function tellStory(trail: RecordTrail, faults: readonly InjectedFault[]):
   const { trial, finding, writes, observations } = trail;
   const faultSeq = faults[0]?.seq ?? 0;
   const lines = [
-    ...faults.map(({ fault, seq }) => ({
-      seq,
-      text: violationMessage('verify.story.fault', { fault: describeFault(fault) }),
-    })),
     ...listProcessLines(trail),
     ...listErrorLines(trail, faultSeq),
     ...listInputLines(trail),
     ...listOutputLines(trail),
+    // A fault without an event of its own has the position of the event before it.
+    ...faults.map(({ fault, seq }) => ({
+      seq,
+      text: violationMessage('verify.story.fault', { fault: describeFault(fault) }),
+    })),
   ].sort((a, b) => a.seq - b.seq);
   const lastWrite = writes.findLast(({ isCommitted }) => isCommitted)?.copy;
   const surplusSeq = Math.max(

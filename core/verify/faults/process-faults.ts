@@ -20,7 +20,7 @@ export function kill({ instance }: Injection): Promise<void> {
 /** Kills the instance once it confirms input whose output is held. It may do so after a timeout of its own, so this waits for `--settle`. */
 export async function killOnceConfirmed({ trial, baseline, step, instance }: Injection): Promise<void> {
   await trial.waitUntil(
-    () => instance.state === 'dead' || step.inputs.some((each) => trial.input.isConfirmed(each)),
+    () => instance.state === 'dead' || step.isPartlyConfirmed,
     Math.max(baseline.patienceMs, trial.context.settleMs),
   );
   await instance.kill();

@@ -1,6 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import { MessageError } from '#core/base/message.ts';
 import type { Listener, Network, NetworkSocket } from '#core/base/network.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 
 const CONNECT_TIMEOUT_MS = 10_000;
@@ -53,22 +54,21 @@ export class DatabaseProxy {
   error: Error | undefined;
   readonly #network: Network;
   readonly #clock: Clock;
-  readonly #getSeq: () => number;
+  readonly #bus: EventBus;
   readonly #links = new Set<Link>();
   #listener: Listener | undefined;
   #rule: (ProxyRule & { readonly afterRoundTrips: number }) | undefined;
   #outage: { readonly fromMs: number; toMs?: number } | undefined;
 
-  /** @param getSeq Returns the present position of the trial's history. */
   constructor(
     { network, clock }: { network: Network; clock: Clock },
     address: DatabaseAddress,
-    getSeq: () => number,
+    bus: EventBus,
   ) {
     this.address = address;
     this.#network = network;
     this.#clock = clock;
-    this.#getSeq = getSeq;
+    this.#bus = bus;
   }
 
   /** The proxy's own port, or 0 before `listen`. */
@@ -97,7 +97,10 @@ export class DatabaseProxy {
   /** Ends the fault, and closes the connections that it has broken. */
   removeRule(): void {
     this.#rule = undefined;
-    if (this.#outage) this.#outage.toMs ??= this.#clock.monotonicMs();
+    if (this.#outage && this.#outage.toMs === undefined) {
+      this.#outage.toMs = this.#clock.monotonicMs();
+      this.#bus.publish('database.changed', { change: 'up' });
+    }
     for (const link of this.#links) if (link.lost) this.#destroy(link);
   }
 
@@ -109,11 +112,7 @@ export class DatabaseProxy {
   #accept(client: NetworkSocket): void {
     const link: Link = { client, awaitsResponse: false };
     this.#links.add(link);
-    client.onClose(() => {
-      this.#links.delete(link);
-      link.server?.destroy();
-      if (link.lost) this.failures.push({ seq: this.#getSeq(), lost: link.lost });
-    });
+    client.onClose(() => this.#destroy(link));
     if (this.#outage !== undefined && this.#outage.toMs === undefined) this.#refuse(link);
     else
       this.#connect().then(
@@ -164,6 +163,11 @@ export class DatabaseProxy {
     if (phase === 'response') this.roundTrips++;
     if (!isDue) return;
     link.lost = phase;
+    const change =
+      rule.action === 'refuse'
+        ? 'down'
+        : (`${phase}${rule.action === 'disconnect' ? 'Lost' : 'Held'}` as const);
+    this.#bus.publish('database.changed', { change });
     rule.onApplied();
     if (rule.action === 'disconnect') this.removeRule();
     if (rule.action === 'holdOne') this.#rule = undefined;
@@ -177,8 +181,10 @@ export class DatabaseProxy {
     this.#clock.schedule(REFUSAL_DELAY_MS, () => this.#destroy(link));
   }
 
-  #destroy({ client, server }: Link): void {
-    client.destroy();
-    server?.destroy();
+  /** Records a failure at once, because the application's reaction can arrive before the socket's close event. */
+  #destroy(link: Link): void {
+    if (this.#links.delete(link) && link.lost) this.failures.push({ seq: this.#bus.seq, lost: link.lost });
+    link.client.destroy();
+    link.server?.destroy();
   }
 }

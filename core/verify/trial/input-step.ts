@@ -25,6 +25,11 @@ export class InputStep {
     return this.trial.input.submitted.filter(({ step }) => step === this.number);
   }
 
+  /** True once the application has confirmed any of them. */
+  get isPartlyConfirmed(): boolean {
+    return this.inputs.some((each) => this.trial.input.isConfirmed(each));
+  }
+
   /** True if there is as much output as at its end without faults. */
   get hasOutput(): boolean {
     const { input, outputCount } = this.trial;
@@ -46,9 +51,9 @@ export class InputStep {
   /**
    * Keeps the application busy until a condition holds, or it has been idle for its usual pause. The backlog is spread over that
    * time, so that a periodic request, such as an automatic commit, finds records in the application's buffers.
-   * @param periods The number of such requests to wait for.
    */
-  async flowUntil(condition: () => boolean, periods = 1): Promise<void> {
+  async flowUntil(condition: () => boolean): Promise<void> {
+    if (condition()) return;
     const { trial, number } = this;
     const { patienceMs, backlog } = this.baseline;
     const startMs = trial.nowMs + FLOW_DELAY_MS;
@@ -56,7 +61,7 @@ export class InputStep {
     let fedCount = 0;
     await trial.waitUntil(() => {
       if (condition()) return true;
-      const dueCount = Math.min(total, Math.ceil(((trial.nowMs - startMs) / (periods * patienceMs)) * total));
+      const dueCount = Math.min(total, Math.ceil(((trial.nowMs - startMs) / patienceMs) * total));
       for (; fedCount < dueCount; fedCount++) trial.feed(number, backlog.count);
       return trial.quietMs > patienceMs;
     });

@@ -100,7 +100,10 @@ async function waitForRequest(injection: Injection, { toAction }: RequestTrigger
   });
   const isRegular = baseline.regularPoints.has(toPointKey(fault));
   const isOver = () => !isRegular && step.hasOutput && trial.isConfirmed && trial.quietMs > DELAY_MS;
-  await step.flowUntil(() => injection.hasBegun || isOver(), fault.nth).finally(unsubscribe);
+  // The backlog lasts for one period of an automatic commit, so it is saved for the period before the fault.
+  if (fault.nth > 1)
+    await trial.waitUntil(() => injection.hasBegun || step.isPartlyConfirmed, baseline.patienceMs);
+  await step.flowUntil(() => injection.hasBegun || isOver()).finally(unsubscribe);
   if (!injection.hasBegun && !isRegular) injection.abandon();
   return injection.hasBegun;
 }

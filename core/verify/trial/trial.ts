@@ -24,7 +24,8 @@ import { type Activity, Traffic } from './traffic.ts';
 import { TrialTopics } from './trial-topics.ts';
 import { CommandRunner, type UserCommands } from './user-commands.ts';
 
-const POLL_MS = 50;
+/** The interval at which a waiting trial checks its conditions. */
+export const POLL_MS = 50;
 /** A cancelled trial kills its commands, because nothing supervises it while it waits for `--reset` or `--check`. */
 const CANCEL_POLL_MS = 500;
 /** An instance that has not connected after this time, on a machine that is not busy, is taken to be waiting, not computing. */
@@ -144,7 +145,7 @@ export class Trial {
     this.control = requireCapability(lab.cluster, 'control');
     this.topics = new TrialTopics(lab.cluster, workload);
     this.traffic = new Traffic(lab, workload, owners);
-    this.database = database && new DatabaseProxy(host.platform, database, () => lab.bus.seq);
+    this.database = database && new DatabaseProxy(host.platform, database, lab.bus);
     this.commands = new CommandRunner(host, commands, commandTimeoutMs);
     this.input =
       commands.send === undefined

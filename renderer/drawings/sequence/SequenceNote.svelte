@@ -30,7 +30,7 @@
   class:client={'client' in item}
   class:leader={'producers' in item}
   class:band={isBand(item)}
-  class:outside={item.kind === 'rowsRead'}
+  class:outside={item.kind === 'rowsRead' || item.kind === 'database'}
   style:--tone={label.glyph && `var(--${GLYPH_COLOURS[label.isFailure ? 'fails' : label.glyph]})`}
 >
   <b class="title">

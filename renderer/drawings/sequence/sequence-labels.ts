@@ -149,6 +149,11 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
     case 'submitted':
     case 'rowsRead':
       return describeOutside(item, t);
+    case 'database':
+      return {
+        title: t(`sequence.database.${item.change}`),
+        glyph: item.change === 'up' ? 'plain' : 'fails',
+      };
     default:
       return describeNotice(item, t);
   }

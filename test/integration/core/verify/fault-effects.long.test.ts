@@ -49,12 +49,12 @@ const EFFECTS: Record<SearchFault, Effect> = {
   'aborted-input': ['1', 'at-least-once', 'open-input ABORT input'],
   'open-input': ['1', 'at-least-once', 'open-input input ABORT'],
   'database-outage': ['1', 'retries-database', `${'database-outage '.repeat(20)}row`],
-  'brief-database-outage': ['1', 'retries-database', 'database-outage row'],
-  'hold-database-then-kill': ['1', 'retries-database', 'database-request started row'],
-  'hold-statement-then-kill': ['1', 'retries-database', 'input input database-request started'],
-  'lose-database-request': ['1', 'retries-database', 'database-request row'],
-  'lose-database-response': ['1', 'retries-database', 'database-response'],
-  'kill-between-statements': ['1', 'retries-database', 'database-response started'],
+  'brief-database-outage': ['1', 'retries-database', 'down database-outage up row'],
+  'hold-database-then-kill': ['1', 'retries-database', 'requestHeld SIGKILL started row'],
+  'hold-statement-then-kill': ['1', 'retries-database', 'requestHeld input SIGKILL started'],
+  'lose-database-request': ['1', 'retries-database', 'requestLost database-request row'],
+  'lose-database-response': ['1', 'retries-database', 'responseLost database-response'],
+  'kill-between-statements': ['1', 'retries-database', 'responseHeld SIGKILL started'],
 };
 
 function describeEvent({ type, data }: AnyEvent): string | undefined {
@@ -75,6 +75,8 @@ function describeEvent({ type, data }: AnyEvent): string | undefined {
       return data.to;
     case 'txn.stateChanged':
       return data.cause;
+    case 'database.changed':
+      return data.change;
     case 'command.observed':
       return 'row';
     case 'frame.exchanged':

@@ -103,18 +103,23 @@ test('replaces a violation with a later one whose fix covers it, and does not re
   expect(search.trials.filter(({ schedule }) => schedule[0] === faults[2])).toHaveLength(1);
 });
 
-test('explains a violation with a fault that does not depend on timing, if there is one', async () => {
+test('explains a violation with another failure if the first cannot be reproduced', async () => {
+  const [racy, exact] = [toSchedule('terminate'), toSchedule('kill')];
   const search = new FaultSearch({
     clock: new SimClock(),
     onChange: () => undefined,
     waitForCapacity: async () => undefined,
-    runTrial: async () => ({ status: 'failed', explanation: LOSS, note: null, snapshot: null }),
+    async runTrial({ purpose, schedule }) {
+      const explanation = purpose === 'single' || schedule === exact ? LOSS : undefined;
+      return { status: explanation ? 'failed' : 'passed', explanation, note: null, snapshot: null };
+    },
   });
-  const timed = [{ kind: 'kill-in-backlog', step: 2, nth: 1, moment: 0.5 }] as const;
-  const exact = toSchedule('kill-between-statements');
   await search.runAll(
-    [timed, exact, timed].map((schedule) => search.plan('single', schedule)),
+    [racy, exact, racy].map((schedule) => search.plan('single', schedule)),
     1,
   );
-  expect(search.violations).toMatchObject([{ schedule: exact, trialIds: [2, 1, 3], reproduced: { of: 3 } }]);
+  expect(search.violations).toMatchObject([
+    { schedule: exact, trialIds: [2, 1, 3], reproduced: { times: 3, of: 3 } },
+  ]);
+  expect(search.trials).toHaveLength(9);
 });

@@ -54,6 +54,7 @@ function isNotable(item: SequenceItem): boolean {
         'sendFailed',
         'submitted',
         'rowsRead',
+        'database',
         'broker',
         'leaderChanged',
         'isrChanged',

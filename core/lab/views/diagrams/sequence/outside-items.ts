@@ -5,7 +5,7 @@ const IDS_MAX = 4;
 
 type Observed = Entry<'commandObserved'>;
 
-/** Adds the rows for what a fault search observed outside Kafka, through the user's commands. */
+/** Adds the rows for what a fault search observed outside Kafka, through the user's commands and the database proxy. */
 export class OutsideItems {
   readonly #items: SequenceItem[];
   readonly #storedIds = new Set<string>();
@@ -30,6 +30,10 @@ export class OutsideItems {
         this.#items.push(item);
       }
     }
+  }
+
+  addDatabase({ seq, atMs, change }: Entry<'databaseChanged'>): void {
+    this.#items.push({ kind: 'database', seq, atMs, change });
   }
 
   /** Consecutive rows share an item. */

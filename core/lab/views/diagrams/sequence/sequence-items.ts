@@ -39,6 +39,7 @@ export class SequenceItems {
     else if (entry.kind === 'processChanged') this.#addProcessChange(entry);
     else if (entry.kind === 'brokerChanged') this.#addBrokerChange(entry);
     else if (entry.kind === 'leadershipChanged') this.#addLeaderChange(entry);
+    else if (entry.kind === 'databaseChanged') this.#outside.addDatabase(entry);
     else if (entry.kind === 'commandObserved')
       this.#outside.add(entry, findClient(this.#scope.participants, entry.observation.clientId));
   }
