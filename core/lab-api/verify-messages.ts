@@ -252,7 +252,7 @@ export const verifyMessage = defineMessages({
   'verify.error.differs':
     'The output differs from the runs without faults in a way that proves no anomaly. Judge it with --check.',
   'verify.error.diverted':
-    'A record is missing from the output but is stored in {topic}. If that topic keeps the records that failed, name it with --dead-letter.',
+    'A record is missing from the output but is stored in {topic}. If that topic keeps the records that failed, name it with --dead-letter. If it is a retry topic, the record may be lost: give --dead-letter another name, even an unused one, to check that.',
   'verify.error.check': 'A check must exit with status 0 or 1. {reason}',
   'verify.error.checkRejectsClean':
     'The check rejects a run without faults, so fix the check or the application first: "{line}"',
@@ -511,7 +511,7 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.error.differs':
     '출력이 장애 없는 실행과 다르지만 위반이라고 단정할 수 없습니다. --check로 직접 판정하세요.',
   'verify.error.diverted':
-    '출력에 없는 레코드가 {topic} 토픽에 저장되어 있습니다. 실패한 레코드를 보관하는 토픽이라면 --dead-letter로 지정하세요.',
+    '출력에 없는 레코드가 {topic} 토픽에 저장되어 있습니다. 실패한 레코드를 보관하는 토픽이라면 --dead-letter로 지정하세요. 재시도 토픽이라면 유실일 수 있으니, 쓰지 않는 이름이라도 다른 토픽을 --dead-letter로 지정해 확인하세요.',
   'verify.error.check': '사용자 검사는 상태 0 또는 1로 끝나야 합니다. {reason}',
   'verify.error.checkRejectsClean':
     '장애 없는 실행이 사용자 검사를 통과하지 못했습니다. 검사나 애플리케이션을 먼저 고치세요: "{line}"',

@@ -174,7 +174,8 @@ export class FaultSearch {
     this.#inquiries.set(toKey(explanation), inquiry);
     symptom.trialIds = [...symptom.trialIds, id];
     const isAtRandomMoment = schedule.some(({ moment }) => moment !== undefined);
-    if (candidates.length < (isAtRandomMoment ? 1 : CANDIDATES_MAX)) candidates.push(found);
+    // The last place is kept for a fault at a request or a statement.
+    if (candidates.length < CANDIDATES_MAX - Number(isAtRandomMoment)) candidates.push(found);
     return inquiry;
   }
 
