@@ -150,11 +150,13 @@ export class FaultSearch {
     inquiry.isReplaying = true;
     // The list can grow meanwhile.
     for (; inquiry.replayedCount < candidates.length; inquiry.replayedCount++) {
-      if (symptom.reproduced.times > REPLAYS / 2 || findRoot(symptom, this.#symptoms) !== symptom) break;
-      const { id, explanation, ...replayed } = await this.#replay(
-        candidates[inquiry.replayedCount] as Failure,
-      );
-      if (inquiry.replayedCount === 0 || replayed.reproduced.times > symptom.reproduced.times)
+      const candidate = candidates[inquiry.replayedCount] as Failure;
+      // A fault at a request has a shorter story than one in a backlog.
+      const isSimpler = isAtRandomMoment(symptom) && !isAtRandomMoment(candidate);
+      if (findRoot(symptom, this.#symptoms) !== symptom) break;
+      if (isReproducible(symptom) && !isSimpler) continue;
+      const { id, explanation, ...replayed } = await this.#replay(candidate);
+      if (inquiry.replayedCount === 0 || isReproducible(replayed))
         Object.assign(symptom, explanation, replayed, { trialIds: [...new Set([id, ...symptom.trialIds])] });
     }
     inquiry.isReplaying = false;
@@ -173,9 +175,8 @@ export class FaultSearch {
     const { symptom, candidates } = inquiry;
     this.#inquiries.set(toKey(explanation), inquiry);
     symptom.trialIds = [...symptom.trialIds, id];
-    const isAtRandomMoment = schedule.some(({ moment }) => moment !== undefined);
     // The last place is kept for a fault at a request or a statement.
-    if (candidates.length < CANDIDATES_MAX - Number(isAtRandomMoment)) candidates.push(found);
+    if (candidates.length < CANDIDATES_MAX - Number(isAtRandomMoment(found))) candidates.push(found);
     return inquiry;
   }
 
@@ -194,6 +195,14 @@ export class FaultSearch {
     });
     return { ...smallest, reproduced };
   }
+}
+
+function isAtRandomMoment({ schedule }: Pick<Symptom, 'schedule'>): boolean {
+  return schedule.some(({ moment }) => moment !== undefined);
+}
+
+function isReproducible({ reproduced }: Pick<Symptom, 'reproduced'>): boolean {
+  return reproduced.times > REPLAYS / 2;
 }
 
 function toKey({ anomaly, cause }: Explanation): string {

@@ -23,8 +23,7 @@ let installation: Promise<string> | undefined;
 
 /** Returns the command of a consumer. Skips the test if it needs Python, and that cannot install confluent-kafka. */
 export async function findConsumer({ skip }: TestContext, client: Client, mode: string): Promise<string[]> {
-  if (client === 'KafkaJS')
-    return [process.execPath, locate('application.cjs'), mode, '{tmp}', '{database-port}'];
+  if (client === 'KafkaJS') return [process.execPath, locate('application.cjs'), mode, '{tmp}'];
   installation ??= installConfluentKafka();
   const packages = await installation.catch(() => skip(`${PYTHON} cannot install ${CONFLUENT_KAFKA}`));
   return [PYTHON, locate('application.py'), packages, mode, '{tmp}'];
@@ -32,7 +31,7 @@ export async function findConsumer({ skip }: TestContext, client: Client, mode: 
 
 /** Returns the command of the service. */
 export function findService(mode: string): string[] {
-  return [process.execPath, locate('service.cjs'), mode, '{tmp}', '{port}', '{database-port}'];
+  return [process.execPath, locate('service.cjs'), mode, '{tmp}', '{port}'];
 }
 
 function locate(name: string): string {

@@ -43,7 +43,7 @@ export async function withApplication<T>(
   }: Omit<Partial<TrialContext>, 'workload'> & Pick<Shape, 'workload' | 'hasDatabase'>,
   use: (trial: Trial) => Promise<T>,
 ): Promise<T> {
-  const host = new ApplicationHost(command);
+  const host = new ApplicationHost(hasDatabase ? [...command, '{database-port}'] : command);
   const database = hasDatabase ? await startDatabase() : undefined;
   const defaults = { commands: {}, settleMs: 60_000, port: 0, id: 1, repeatsInput: false };
   return withTrial(

@@ -103,19 +103,22 @@ test('replaces a violation with a later one whose fix covers it, and does not re
   expect(search.trials.filter(({ schedule }) => schedule[0] === faults[2])).toHaveLength(1);
 });
 
-test('explains a violation with another failure if the first cannot be reproduced', async () => {
-  const [racy, exact] = [toSchedule('terminate'), toSchedule('kill')];
+test.each([
+  ['cannot be reproduced', toSchedule('terminate')],
+  ['is in a backlog', [{ kind: 'kill-in-backlog', step: 2, nth: 1, moment: 0.5 }]],
+] as const)('explains a violation with another failure if the first %s', async (_, first) => {
+  const exact = toSchedule('kill');
   const search = new FaultSearch({
     clock: new SimClock(),
     onChange: () => undefined,
     waitForCapacity: async () => undefined,
     async runTrial({ purpose, schedule }) {
-      const explanation = purpose === 'single' || schedule === exact ? LOSS : undefined;
+      const explanation = purpose === 'single' || schedule[0]?.kind !== 'terminate' ? LOSS : undefined;
       return { status: explanation ? 'failed' : 'passed', explanation, note: null, snapshot: null };
     },
   });
   await search.runAll(
-    [racy, exact, racy].map((schedule) => search.plan('single', schedule)),
+    [first, exact, first].map((schedule) => search.plan('single', schedule)),
     1,
   );
   expect(search.violations).toMatchObject([
