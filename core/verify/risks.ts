@@ -12,8 +12,8 @@ import { listHandledIds } from './trial/clean-run.ts';
 import type { UserCommands } from './trial/user-commands.ts';
 import type { Workload } from './workload.ts';
 
-/** The number of risks shown, alone and beside limits of scope. A longer list would not be read. */
-const RISKS_SHOWN = { alone: 3, besideLimits: 2 };
+/** The number of risks shown, without and with limits of scope. A longer list would not be read. */
+const RISKS_SHOWN = { withoutLimits: 3, withLimits: 2 };
 
 /** The settings and trials that determine what a search has covered. */
 export interface Coverage {
@@ -69,7 +69,10 @@ const RISKS: readonly Rule[] = [
 export function listRisks(coverage: Coverage, baseline: Baseline): readonly Message[] {
   const apply = (rules: readonly Rule[]) => rules.flatMap((rule) => rule(coverage, baseline) || []);
   const limits = apply(SCOPE_LIMITS);
-  return [...limits, ...apply(RISKS).slice(0, RISKS_SHOWN[limits.length > 0 ? 'besideLimits' : 'alone'])];
+  return [
+    ...limits,
+    ...apply(RISKS).slice(0, RISKS_SHOWN[limits.length > 0 ? 'withLimits' : 'withoutLimits']),
+  ];
 }
 
 function describeSkipped({ plan }: Coverage): Message | false {

@@ -14,13 +14,13 @@ export function getOutageMs(settleMs: number): number {
 }
 
 /**
- * Refuses all connections until the application keeps exiting or seems to retry for ever. A committed offset does not end the outage,
+ * Rejects all connections until the application keeps exiting or seems to retry for ever. A committed offset does not end the outage,
  * because the record may be waiting in a retry topic. A framework that retries by fetching the record again may wait for its connection
  * pool each time, so each of the first deliveries renews the outage.
  */
 export function takeDatabaseDown(injection: Injection): Promise<void> {
   const { trial, step } = injection;
-  return atRoundTrip(injection, { phase: 'request', action: 'refuse' }, async () => {
+  return atRoundTrip(injection, { phase: 'request', action: 'reject' }, async () => {
     let renewal = { deliveries: 0, atMs: trial.nowMs };
     await trial.waitUntil(() => {
       const { nowMs, input, context } = trial;
@@ -34,9 +34,9 @@ export function takeDatabaseDown(injection: Injection): Promise<void> {
   });
 }
 
-/** Refuses all connections for a moment, while the application has a batch of records. */
+/** Rejects all connections for a moment, while the application has a batch of records. */
 export function interruptDatabase(injection: Injection): Promise<void> {
-  return atRoundTrip(injection, { phase: 'request', action: 'refuse', isBatch: true }, async () => {
+  return atRoundTrip(injection, { phase: 'request', action: 'reject', isBatch: true }, async () => {
     await injection.trial.waitUntil(() => keepsExiting(injection), DELAY_MS);
   });
 }

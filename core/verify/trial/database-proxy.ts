@@ -6,7 +6,7 @@ import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 
 const CONNECT_TIMEOUT_MS = 10_000;
 /** Slows down an application that reconnects in a busy loop, which would use up the machine's ports. */
-const REFUSAL_DELAY_MS = 20;
+const REJECTION_DELAY_MS = 20;
 
 /** The value of `--database`. */
 export type DatabaseAddress = { readonly host: string; readonly port: number };
@@ -20,9 +20,9 @@ export interface ProxyRule {
    * - `disconnect`: closes that one connection.
    * - `hold`: forwards nothing more in that direction, on any connection.
    * - `holdOne`: forwards nothing more on that one connection.
-   * - `refuse`: closes all connections, and each new one.
+   * - `reject`: closes all connections, and each new one.
    */
-  readonly action: 'disconnect' | 'hold' | 'holdOne' | 'refuse';
+  readonly action: 'disconnect' | 'hold' | 'holdOne' | 'reject';
   readonly onApplied: () => void;
 }
 
@@ -113,7 +113,7 @@ export class DatabaseProxy {
     const link: Link = { client, awaitsResponse: false };
     this.#links.add(link);
     client.onClose(() => this.#destroy(link));
-    if (this.#outage !== undefined && this.#outage.toMs === undefined) this.#refuse(link);
+    if (this.#outage !== undefined && this.#outage.toMs === undefined) this.#reject(link);
     else
       this.#connect().then(
         (server) => this.#join(link, server),
@@ -164,21 +164,21 @@ export class DatabaseProxy {
     if (!isDue) return;
     link.lost = phase;
     const change =
-      rule.action === 'refuse'
+      rule.action === 'reject'
         ? 'down'
         : (`${phase}${rule.action === 'disconnect' ? 'Lost' : 'Held'}` as const);
     this.#bus.publish('database.changed', { change });
     rule.onApplied();
     if (rule.action === 'disconnect') this.removeRule();
     if (rule.action === 'holdOne') this.#rule = undefined;
-    if (rule.action !== 'refuse') return;
+    if (rule.action !== 'reject') return;
     this.#outage = { fromMs: this.#clock.monotonicMs() };
-    for (const each of this.#links) this.#refuse(each);
+    for (const each of this.#links) this.#reject(each);
   }
 
-  #refuse(link: Link): void {
+  #reject(link: Link): void {
     link.lost = 'outage';
-    this.#clock.schedule(REFUSAL_DELAY_MS, () => this.#destroy(link));
+    this.#clock.schedule(REJECTION_DELAY_MS, () => this.#destroy(link));
   }
 
   /** Records a failure at once, because the application's reaction can arrive before the socket's close event. */

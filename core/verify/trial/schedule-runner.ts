@@ -55,7 +55,7 @@ export class ScheduleRunner {
       const step = new InputStep(trial, this.#baseline, number);
       const faults = schedule.filter((fault) => fault.step === number);
       trial.resetQuiet();
-      await Promise.all([this.#injectBesideInput(step, faults), this.#release(step, faults)]);
+      await Promise.all([this.#injectDuringStep(step, faults), this.#release(step, faults)]);
       await step.waitForEnd(this.#injected.length > 0);
     }
     await trial.release(lastStep);
@@ -68,7 +68,7 @@ export class ScheduleRunner {
     await this.#trial.release(step.number);
   }
 
-  async #injectBesideInput(step: InputStep, faults: Schedule): Promise<void> {
+  async #injectDuringStep(step: InputStep, faults: Schedule): Promise<void> {
     for (const fault of faults.filter((each) => !releasesInput(each))) {
       await this.#inject(step, fault);
       this.#injector.clear();
