@@ -29,6 +29,7 @@ const CHECKS = new Map<string, () => Promise<Result>>([
     () => (isInstalled('tshark', '--version') ? runScript('frames-in-tshark') : skip('install tshark')),
   ],
   ['examples', () => runExamples('examples-on-kafka')],
+  ['advice', () => runExamples('advice-on-kafka')],
   ['searches', () => runExamples('examples-in-verify')],
   ['snapshots', () => runScript('snapshots-on-kafka')],
   ['security', () => runScript('security-on-kafka')],
