@@ -12,7 +12,7 @@ const en = {
   title: 'Automatic commits and slow listeners',
   question: 'What if one record takes minutes to process?',
   intro:
-    'A and B run the most common consumer: a loop that calls poll() and passes each record to a listener, here one that stores an invoice. The topic has one partition, so B is a spare. A has just stored o-1. Its code never commits, and the group has no committed offset yet.',
+    'A and B run the most common consumer: a loop that calls poll() and passes each record to a listener, here one that stores an invoice. The topic has one partition, so B is a spare. A has just stored o-1. Its code has no commit call, and o-1 is not committed yet.',
   steps: {
     commit: [
       'A later poll() commits the offset automatically',
@@ -24,11 +24,15 @@ const en = {
     ],
     leave: [
       'After 5 minutes without a poll(), A leaves the group',
-      'That limit is max.poll.interval.ms. It catches a consumer that is alive but stuck. B takes over at the committed offset, so it receives o-2 too and stores an invoice.',
+      'That limit is max.poll.interval.ms. It catches a consumer that is alive but stuck. B takes over at the committed offset, so it receives o-2 too. It runs the same listener, and needs six minutes as well.',
+    ],
+    rejoin: [
+      'A stores its invoice, but can no longer commit',
+      'Leaving the group does not interrupt the listener. But A has lost the partition, so the committed offset stays at 1. Its next poll() starts to join the group again.',
     ],
     finish: [
-      'A finishes as well, so o-2 is billed twice',
-      'Leaving the group does not interrupt the listener. B has committed o-2 meanwhile, and A no longer can: commitSync() would throw CommitFailedException. Its next poll() joins the group again.',
+      'B exceeds the limit too, so o-2 is billed again and again',
+      'B left the group before it stored the second invoice, and A is already working on the third. They keep taking turns, and the committed offset never passes o-2.',
     ],
   },
   prediction: {
@@ -43,6 +47,7 @@ const en = {
   options: { none: 'None', limit: 'A higher limit', thread: 'A worker thread' },
   labels: {
     busy: 'still working on o-2',
+    received: 'received o-2 again',
     left: 'no poll() for 5 minutes',
     stored: 'stored {id}',
     killed: 'killed while a thread had o-2',
@@ -50,10 +55,14 @@ const en = {
   },
   outcome:
     'o-2 has {invoices, plural, =0 {no invoice} one {one invoice} other {# invoices}}, and the committed offset is {offset}.',
-  verdicts: { correct: 'Billed once', duplicate: '{id} is billed twice', missing: '{id} is never billed' },
+  verdicts: {
+    correct: 'Billed once',
+    duplicate: '{id} is billed repeatedly',
+    missing: '{id} is never billed',
+  },
   takeaway: [
     'Finish each poll’s records within max.poll.interval.ms',
-    'Lower max.poll.records, 500 by default, or raise the limit. If other threads do the work, or a transaction commits the offsets, set enable.auto.commit=false and commit only finished records. Spring sets it to false, but commits once the listener has returned. So a void @Async method can still lose its record, unless you use AckMode.MANUAL and acknowledge after the work.',
+    'If the records are only too slow together, lower max.poll.records, 500 by default. If one record can exceed the limit, as here, raise the limit. A worker thread is no substitute: poll() then commits records that are not finished.',
   ],
   table: [
     ['', 'Frozen or dead process', 'Slow listener'],
@@ -67,7 +76,7 @@ const ko: typeof en = {
   title: '자동 커밋과 느린 리스너',
   question: '레코드 하나를 처리하는 데 몇 분이 걸리면 어떻게 될까요?',
   intro:
-    'A와 B는 가장 흔한 형태의 컨슈머입니다. poll()로 받은 레코드를 리스너에 넘기고, 리스너는 청구서를 저장합니다. 파티션이 하나뿐이라 B는 대기 중입니다. A는 방금 o-1을 저장했습니다. 코드에는 커밋 호출이 없고, 커밋된 오프셋도 아직 없습니다.',
+    'A와 B는 가장 흔한 형태의 컨슈머입니다. poll()로 받은 레코드를 리스너에 넘기고, 리스너는 청구서를 저장합니다. 파티션이 하나뿐이라 B는 대기 중입니다. A는 방금 o-1을 저장했습니다. 코드에는 커밋 호출이 없고, o-1의 오프셋은 아직 커밋되지 않았습니다.',
   steps: {
     commit: [
       '이후의 poll()이 오프셋을 자동으로 커밋합니다',
@@ -79,11 +88,15 @@ const ko: typeof en = {
     ],
     leave: [
       '5분 동안 poll()하지 않으면 A가 스스로 그룹을 떠납니다',
-      '이 한도가 max.poll.interval.ms이며, 살아 있지만 진행이 없는 컨슈머를 걸러 냅니다. B는 커밋된 오프셋부터 이어받으므로 o-2를 또 받아 청구서를 저장합니다.',
+      '이 한도가 max.poll.interval.ms이며, 살아 있지만 진행이 없는 컨슈머를 걸러 냅니다. B는 커밋된 오프셋부터 이어받으므로 o-2를 또 받습니다. 같은 리스너를 실행하므로 B도 6분이 걸립니다.',
+    ],
+    rejoin: [
+      'A는 청구서를 저장하지만 커밋하지 못합니다',
+      '그룹을 떠나도 리스너는 중단되지 않습니다. 하지만 A는 이미 파티션을 잃었으므로 커밋된 오프셋은 1 그대로입니다. A는 다음 poll()에서 그룹에 다시 참여를 요청합니다.',
     ],
     finish: [
-      'A도 처리를 끝내서 o-2가 두 번 청구됩니다',
-      '그룹을 떠나도 리스너는 중단되지 않습니다. 그사이 B가 o-2를 커밋했습니다. A는 더 이상 커밋할 수 없고, commitSync()를 호출하면 CommitFailedException이 발생합니다. 다음 poll()에서 그룹에 다시 들어옵니다.',
+      'B도 한도를 넘겨서 o-2가 계속 중복 청구됩니다',
+      'B도 그룹을 떠난 뒤에야 두 번째 청구서를 저장했고, A는 벌써 세 번째 청구서를 만들고 있습니다. 둘이 번갈아 같은 일을 반복할 뿐, 커밋된 오프셋은 o-2를 넘어가지 못합니다.',
     ],
   },
   prediction: {
@@ -98,6 +111,7 @@ const ko: typeof en = {
   options: { none: '없음', limit: '한도 늘리기', thread: '워커 스레드' },
   labels: {
     busy: '아직 o-2 처리 중',
+    received: 'o-2를 또 받음',
     left: '5분 동안 poll() 없음',
     stored: '{id} 저장',
     killed: '스레드가 o-2를 처리하던 중 종료',
@@ -107,7 +121,7 @@ const ko: typeof en = {
   verdicts: { correct: '한 번만 청구', duplicate: '{id} 중복 청구', missing: '{id} 청구 누락' },
   takeaway: [
     'poll()로 받은 레코드는 max.poll.interval.ms 안에 끝내세요',
-    'max.poll.records(기본값 500)를 줄이거나 한도를 늘리세요. 다른 스레드가 처리하거나 트랜잭션으로 오프셋을 커밋한다면 enable.auto.commit=false로 설정하고 끝난 레코드만 커밋합니다. Spring은 이미 false로 설정하지만 리스너가 반환한 레코드를 커밋하므로, void @Async 메서드에 넘긴 레코드는 여전히 유실될 수 있습니다. AckMode.MANUAL을 쓰고 처리가 끝난 뒤에 acknowledge()를 호출하세요.',
+    '여러 레코드의 처리 시간을 합쳐서 한도를 넘는다면 max.poll.records(기본값 500)를 줄이세요. 이 레슨처럼 레코드 하나만으로도 넘는다면 한도를 늘려야 합니다. 워커 스레드에 넘기기만 하면 poll()이 아직 끝나지 않은 레코드까지 커밋합니다.',
   ],
   table: [
     ['', '멈추거나 죽은 프로세스', '느린 리스너'],
@@ -117,14 +131,14 @@ const ko: typeof en = {
   ],
 };
 
-/** Gives a consumer with automatic commits a record that takes six minutes, beside a spare member. */
+/** Gives two consumers with automatic commits a record that takes either of them six minutes. */
 export const slowListener: Lesson = {
   id: 'slow-listener',
   claims: [],
   figure: { diagram: 'system', omits: ['consumers', 'lag'] },
   control: { options: ['none', 'limit', 'thread'], initial: 'none' },
   prediction: { step: 'leave', answer: 1 },
-  expected: { invoices: 2 },
+  expected: { invoices: 2, offset: 1 },
   text: { en, ko },
   code: [{ snippet: 'slowListener', marked: ['max.poll'] }],
   judge: ({ anomaly }) => String(anomaly),
@@ -137,8 +151,6 @@ export const slowListener: Lesson = {
     const first = await ConsumerProgram.start(context, { consumerConfig });
     const second = await ConsumerProgram.start(context, { consumerConfig });
     const invoices: string[] = [];
-    const store = async (program: ConsumerProgram) =>
-      invoices.push(...(await program.receive()).map(({ key }) => key));
     const note = ({ process }: ConsumerProgram, label: string, values = {}): FigureProgram => ({
       clientId: process.clientId,
       note: context.label(label, values),
@@ -151,47 +163,69 @@ export const slowListener: Lesson = {
 
     await rebalance(context, first, second);
     await addOrders(context, 0, 'o-1');
-    await store(first);
+    invoices.push(...(await first.receive()).map(({ key }) => key));
     await show('intro', [], [note(first, 'stored', { id: 'o-1' })]);
     await commitByPolling(context, first, 1);
     await show('commit', ['OffsetCommit'], []);
     await addOrders(context, 0, 'o-2');
     await first.receive();
-    let result = note(first, 'stored', { id: 'o-2' });
+    const stored = (program: ConsumerProgram) => note(program, 'stored', { id: 'o-2' });
+    let notes = [stored(first)];
     if (choice === 'thread') {
       await commitByPolling(context, first, 2);
       await first.process.kill();
       await first.expireSession();
       await rebalance(context, second);
-      result = note(first, 'killed');
+      notes = [note(first, 'killed'), note(second, 'resumed', { offset: getCommittedOffset(context) })];
     } else {
       await workWithHeartbeats(context, first, MINUTE_MS);
       await show('slow', ['Heartbeat'], [note(first, 'busy')]);
-      await first.work(4 * MINUTE_MS);
-      if (choice === 'none') {
-        await first.waitUntilRemoved();
-        await store(second);
-        await show('leave', ['LeaveGroup'], [note(first, 'left'), note(second, 'stored', { id: 'o-2' })]);
-      }
-      await workWithHeartbeats(context, choice === 'none' ? second : first, MINUTE_MS);
-      invoices.push('o-2');
-      await commitByPolling(context, choice === 'none' ? second : first, 2, 0);
     }
-    const offset = getCommittedOffset(context);
+    if (choice === 'limit') {
+      await workWithHeartbeats(context, first, 5 * MINUTE_MS);
+      invoices.push('o-2');
+      await commitByPolling(context, first, 2, 0);
+    }
+    if (choice === 'none') {
+      await exceedLimit(first, second);
+      await show('leave', ['LeaveGroup'], [note(first, 'left'), note(second, 'received')]);
+      await finishLate(context, first, second);
+      invoices.push('o-2');
+      await show('rejoin', ['JoinGroup'], [stored(first), note(second, 'busy')]);
+      await exceedLimit(second, first);
+      await finishLate(context, second, first);
+      invoices.push('o-2');
+      notes = [note(first, 'received'), stored(second)];
+    }
     const orders = ['o-1', 'o-2'];
-    await show(
-      'finish',
-      [],
-      [result, ...(choice === 'thread' ? [note(second, 'resumed', { offset })] : [])],
-      orders,
-    );
+    await show('finish', [], notes, orders);
     return {
-      offset,
+      offset: getCommittedOffset(context),
       invoices: invoices.filter((id) => id === 'o-2').length,
       ...findAnomaly(compareRows(invoices, orders)),
     };
   },
 };
+
+/** Skips from the first to the fifth minute of a listener's work, when its record passes to the other program. */
+async function exceedLimit(slow: ConsumerProgram, successor: ConsumerProgram): Promise<void> {
+  await slow.work(4 * MINUTE_MS);
+  await slow.waitUntilRemoved();
+  await successor.receive();
+}
+
+/** Skips the listener's sixth minute, which is its successor's first, and polls until it has requested to join again. */
+async function finishLate(
+  context: LessonContext,
+  slow: ConsumerProgram,
+  successor: ConsumerProgram,
+): Promise<void> {
+  await workWithHeartbeats(context, successor, MINUTE_MS);
+  await context.eventually(async () => {
+    await slow.call({ name: 'poll' });
+    return slow.isMember;
+  }, 'The consumer did not join again.');
+}
 
 /** Polls, after the interval of automatic commits, until the group has an offset. */
 async function commitByPolling(

@@ -94,7 +94,7 @@ const OUTCOMES: Record<LessonId, Record<string, string | RegExp>> = {
     short: "Only A received o-3, and A's commit was accepted.",
   },
   'slow-listener': {
-    none: 'o-2 has 2 invoices, and the committed offset is 2.',
+    none: 'o-2 has 2 invoices, and the committed offset is 1.',
     limit: 'o-2 has one invoice, and the committed offset is 2.',
     thread: 'o-2 has no invoice, and the committed offset is 2.',
   },
