@@ -13,6 +13,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 
 /** The short snippets of the course. A lesson shows the body of one method. */
@@ -123,10 +124,11 @@ class Snippets {
     consumerProps.put("isolation.level", "read_committed");
   }
 
-  void zombieProducer(Producer<String, String> producer) {
+  void zombieProducer(Producer<String, String> producer, List<ProducerRecord<String, String>> orders) {
     try {
+      for (var order : orders) producer.send(order);
       producer.commitTransaction();
-    } catch (ProducerFencedException error) {
+    } catch (InvalidProducerEpochException | ProducerFencedException error) {
       producer.close(); // a fenced producer cannot even abort
       throw error;
     }
@@ -157,10 +159,9 @@ class Snippets {
     producer.send(new ProducerRecord<>("balances", "bob", null)); // a tombstone
   }
 
-  void consumerGroups(Properties props, Consumer<String, String> consumer) {
+  void consumerGroups(Properties props) {
     props.put("group.id", "billing"); // the same for all instances
     props.put("session.timeout.ms", 45000); // the default
-    consumer.subscribe(List.of("orders"));
   }
 
   void slowListener(Properties props) {

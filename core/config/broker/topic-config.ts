@@ -99,7 +99,8 @@ export const TOPIC_CONFIG = defineConfig({
     type: 'long',
     default: LONG_MAX,
     min: 1,
-    about: 'Maximum time a record may stay uncompacted.',
+    about:
+      'Age at which a record in a closed segment is due for compaction. It also limits segment.ms, but without a write the active segment stays uncompacted.',
   },
   'max.message.bytes': {
     type: 'int',
@@ -198,7 +199,7 @@ export const TOPIC_CONFIG = defineConfig({
     type: 'long',
     default: '604800000',
     min: 1,
-    about: 'Age at which a new segment is rolled.',
+    about: 'Age of the active segment after which the next write rolls it. Age is checked only at a write.',
   },
   'unclean.leader.election.enable': {
     type: 'boolean',

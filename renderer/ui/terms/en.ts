@@ -97,7 +97,7 @@ export const termsEn = {
   'term.producerSnapshot':
     'Producer snapshot: a .snapshot file with the epoch and latest sequence numbers of each PID in a partition, so that a restart need not read the whole log.',
   'term.compaction':
-    'Compaction: retaining only the latest record for each key. The remaining records keep their offsets.',
+    'Compaction: retaining only the latest record for each key in the closed segments. The remaining records keep their offsets.',
   'term.tombstone': 'Tombstone: a record with a null value. In a compacted topic, it deletes its key.',
   'term.crc': 'Cyclic redundancy check (CRC): the checksum that detects corruption in a batch.',
 };

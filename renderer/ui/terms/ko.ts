@@ -97,7 +97,7 @@ export const termsKo: Record<keyof typeof termsEn, string> = {
   'term.producerSnapshot':
     '프로듀서 스냅샷: 파티션의 PID별 에포크와 최근 시퀀스 번호를 담은 .snapshot 파일입니다. 덕분에 재시작할 때 로그 전체를 읽지 않아도 됩니다.',
   'term.compaction':
-    '컴팩션: 키마다 최신 레코드만 남기는 정리 방식입니다. 남은 레코드의 오프셋은 바뀌지 않습니다.',
+    '컴팩션: 닫힌 세그먼트에서 키마다 최신 레코드만 남기는 정리 방식입니다. 남은 레코드의 오프셋은 바뀌지 않습니다.',
   'term.tombstone': '툼스톤: 값이 null인 레코드입니다. 컴팩션 토픽에서는 해당 키의 삭제를 뜻합니다.',
   'term.crc': 'CRC(순환 중복 검사): 배치의 손상을 감지하는 체크섬입니다.',
 };

@@ -40,7 +40,7 @@ const en = {
   verdicts: { correct: 'No order is delivered twice', duplicated: 'An order is delivered twice' },
   takeaway: [
     'A fenced producer must stop',
-    'Close it. While its replacement runs, do not start another with the same transactional.id: the two would keep fencing each other. An automatic restart is safe if each running instance has its own ID.',
+    'Java reports fencing with one of two exceptions, so catch both and close the producer. While its replacement runs, do not start another with the same transactional.id: that would fence the replacement.',
   ],
 } satisfies LessonText;
 
@@ -75,7 +75,7 @@ const ko: typeof en = {
   verdicts: { correct: '중복 전달 없음', duplicated: '주문이 중복 전달됨' },
   takeaway: [
     '펜싱된 프로듀서는 종료해야 합니다',
-    '작업을 넘겨받은 B가 실행 중일 때 같은 transactional.id로 다시 시작하면 둘이 번갈아 서로를 펜싱합니다. 실행 중인 인스턴스마다 ID가 다르면 자동으로 재시작해도 안전합니다.',
+    'Java에서 펜싱은 두 가지 예외로 나타나므로 둘 다 잡아서 프로듀서를 닫으세요. 작업을 넘겨받은 B가 실행 중일 때는 같은 transactional.id로 다시 시작하지 마세요. 그러면 B가 펜싱됩니다.',
   ],
 };
 
@@ -90,7 +90,7 @@ export const zombieProducer: Lesson = {
   expected: { result: 'PRODUCER_FENCED', keys: 'o-1', epoch: 2 },
   judge: ({ repeats }) => (repeats === 0 ? 'correct' : 'duplicated'),
   text: { en, ko },
-  code: [{ snippet: 'zombieProducer', marked: ['producer.close'] }],
+  code: [{ snippet: 'zombieProducer', marked: ['catch', 'producer.close'] }],
   async run(context, choice) {
     const topic = await context.createTopic('orders');
     const first = await context.startReadyProducer({ name: 'producer', topic, transactionalId: 'shop' });

@@ -40,7 +40,7 @@ const en = {
   },
   experiment: [
     'Does the broker need its snapshots?',
-    'A clean shutdown writes one more snapshot. Try that, or delete them all while the broker is down: it then writes them again.',
+    'A clean shutdown writes one more snapshot. After a crash, the broker can rebuild lost snapshots from the log. Try both. Never delete them yourself: after a clean shutdown, they are not rebuilt.',
   ],
   control: 'The broker',
   options: { crash: 'Crashes', clean: 'Shuts down', deleted: 'Crashes and loses its snapshots' },
@@ -81,7 +81,7 @@ const ko: typeof en = {
   },
   experiment: [
     '스냅샷이 꼭 있어야 할까요?',
-    '정상 종료하면 스냅샷을 하나 더 씁니다. 정상 종료해 보거나, 브로커가 꺼진 동안 스냅샷을 모두 지워 보세요. 시작할 때 다시 만들어집니다.',
+    '정상 종료하면 스냅샷을 하나 더 씁니다. 강제 종료된 브로커는 사라진 스냅샷을 로그에서 복구합니다. 두 경우를 비교해 보세요. 정상 종료 뒤에는 복구하지 않으므로 스냅샷을 직접 지우면 안 됩니다.',
   ],
   control: '브로커',
   options: { crash: '강제 종료', clean: '정상 종료', deleted: '강제 종료 후 스냅샷 삭제' },

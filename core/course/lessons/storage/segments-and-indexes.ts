@@ -18,7 +18,7 @@ const en = {
   steps: {
     rolled: [
       'The broker closes the segment and starts another',
-      'This is called rolling. By default it happens after 1 GiB or seven days; the lesson does not wait. Each file is named after its first offset, and only the last, the active segment, is appended to.',
+      'This is called rolling. It happens when a write finds the segment too large (segment.bytes, 1 GiB) or too old (segment.ms, seven days); the lesson does not wait. Each file is named after its first offset, and only the last, the active segment, is appended to.',
     ],
     index: [
       'The index has {entries} entries for 8 batches',
@@ -54,7 +54,7 @@ const ko: typeof en = {
   steps: {
     rolled: [
       '브로커가 세그먼트를 닫고 새 세그먼트를 시작합니다',
-      '이를 롤링이라고 합니다. 기본값으로는 1GiB가 차거나 7일이 지나야 하지만 레슨에서는 바로 롤링합니다. 파일 이름은 첫 오프셋이고, 새 배치는 마지막 파일인 활성 세그먼트에만 씁니다.',
+      '이를 롤링이라고 합니다. 원래는 새 배치를 쓸 때 세그먼트가 segment.bytes(1GiB)나 segment.ms(7일)를 넘으면 일어나지만, 레슨에서는 바로 롤링합니다. 파일 이름은 첫 오프셋이고, 새 배치는 마지막 파일인 활성 세그먼트에만 씁니다.',
     ],
     index: [
       '배치는 8개지만 인덱스 항목은 {entries}개입니다',

@@ -43,7 +43,7 @@ const en = {
   verdicts: { correct: 'Processed once', repeated: 'o-3 is processed twice' },
   takeaway: [
     'Instances share the group.id, and each has its own transactional.id',
-    'Group fencing also covers offsets that are committed in a transaction. With subscribe(), the transactional.id therefore only has to differ between running instances. assign() picks partitions without joining a group, so there a replacement must reuse the ID of the instance that it replaces.',
+    'Group fencing also covers offsets that are committed in a transaction. With subscribe(), the transactional.id therefore only has to differ between running instances. assign() joins no group, so it has no such protection.',
   ],
 } satisfies LessonText;
 
@@ -83,7 +83,7 @@ const ko: typeof en = {
   verdicts: { correct: '한 번만 처리', repeated: 'o-3 중복 처리' },
   takeaway: [
     'group.id는 함께 쓰고, transactional.id는 인스턴스마다 따로 쓰세요',
-    '트랜잭션으로 커밋하는 오프셋에도 그룹 펜싱이 적용됩니다. 그래서 subscribe()를 쓰면 transactional.id는 실행 중인 인스턴스끼리 겹치지만 않으면 됩니다. 그룹에 들어가지 않고 assign()으로 파티션을 직접 고른다면, 새 인스턴스가 이전 인스턴스의 ID를 그대로 써야 합니다.',
+    '트랜잭션으로 커밋하는 오프셋에도 그룹 펜싱이 적용됩니다. 그래서 subscribe()를 쓰면 transactional.id는 실행 중인 인스턴스끼리 겹치지만 않으면 됩니다. 그룹에 들어가지 않고 assign()으로 파티션을 직접 고르면 이 보호를 받지 못합니다.',
   ],
 };
 
