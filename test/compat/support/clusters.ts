@@ -1,8 +1,9 @@
 /** Starts single-node Apache Kafka and Fencepost brokers on loopback, each in a temporary directory. */
-import { execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { fetchKafka } from './java.ts';
 
 const SHARED_SETTINGS = [
@@ -24,8 +25,11 @@ export interface Cluster {
   readonly name: 'kafka' | 'fencepost';
   readonly bootstrap: string;
   readonly logDirectory: string;
-  /** Shuts the broker down cleanly and keeps its files. */
-  shutDown(): Promise<void>;
+  /** Ends the broker, cleanly by default, and keeps its files. */
+  shutDown(signal?: 'SIGTERM' | 'SIGKILL'): Promise<void>;
+  /** Starts the broker again after `shutDown`. */
+  restart(): Promise<void>;
+  signal(name: 'SIGSTOP' | 'SIGCONT'): void;
   /** Kills the broker and deletes its files. */
   stop(): Promise<void>;
 }
@@ -60,7 +64,7 @@ export async function startKafka(
     ...settings,
   ];
   writeFileSync(configFile, properties.join('\n'));
-  execFileSync('java', [
+  await promisify(execFile)('java', [
     ...javaOptions,
     'kafka.tools.StorageTool',
     'format',
@@ -100,30 +104,35 @@ async function launch(
   readyText: string,
   directory: string,
   onOutput?: KafkaOptions['onOutput'],
-): Promise<Pick<Cluster, 'shutDown' | 'stop'>> {
-  const server = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-  const closed = new Promise<false>((resolve) => server.once('close', () => resolve(false)));
-  const stop = async (): Promise<void> => {
-    server.kill('SIGKILL');
+): Promise<Pick<Cluster, 'shutDown' | 'restart' | 'signal' | 'stop'>> {
+  let server: ChildProcess;
+  let closed: Promise<false>;
+  const shutDown: Cluster['shutDown'] = async (signal = 'SIGTERM') => {
+    server.kill(signal);
     await closed;
+  };
+  const stop = async (): Promise<void> => {
+    await shutDown('SIGKILL');
     rmSync(directory, { recursive: true, force: true });
   };
-  const shutDown = async (): Promise<void> => {
-    server.kill('SIGTERM');
-    await closed;
-  };
-  let output = '';
-  const ready = new Promise<true>((resolve) => {
-    server.stdout.on('data', (chunk: Buffer) => {
-      onOutput?.(chunk.toString());
-      output = output.slice(-OUTPUT_TAIL_LENGTH) + chunk.toString();
-      if (output.includes(readyText)) resolve(true);
+  const start = async (): Promise<void> => {
+    server = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+    closed = new Promise((resolve) => server.once('close', () => resolve(false)));
+    let output = '';
+    const ready = new Promise<true>((resolve) => {
+      server.stdout?.on('data', (chunk: Buffer) => {
+        onOutput?.(chunk.toString());
+        output = output.slice(-OUTPUT_TAIL_LENGTH) + chunk.toString();
+        if (output.includes(readyText)) resolve(true);
+      });
     });
-  });
-  const timer = setTimeout(() => server.kill('SIGKILL'), START_TIMEOUT_MS);
-  const isReady = await Promise.race([ready, closed]);
-  clearTimeout(timer);
-  if (isReady) return { shutDown, stop };
-  await stop();
-  throw new Error(`The broker exited or timed out during startup. Its last output was:\n${output}`);
+    const timer = setTimeout(() => server.kill('SIGKILL'), START_TIMEOUT_MS);
+    const isReady = await Promise.race([ready, closed]);
+    clearTimeout(timer);
+    if (isReady) return;
+    await stop();
+    throw new Error(`The broker exited or timed out during startup. Its last output was:\n${output}`);
+  };
+  await start();
+  return { shutDown, restart: start, signal: (name) => server.kill(name), stop };
 }
