@@ -14,6 +14,11 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const OLD_ELECTRON = fileURLToPath(new URL('old-electron.cjs', import.meta.url));
 const WAIT_FOR_PLAYWRIGHT = fileURLToPath(new URL('wait-for-playwright.cjs', import.meta.url));
 
+declare global {
+  /** Loads a built-in module inside `app.evaluate`, which has no `require`. Set by wait-for-playwright.cjs. */
+  var requireInMain: typeof process.getBuiltinModule;
+}
+
 /** X11 looks for this file in the home directory, which the tests replace. */
 export const XAUTHORITY = process.env['XAUTHORITY'] ?? path.join(os.homedir(), '.Xauthority');
 
@@ -185,7 +190,7 @@ export class Desktop {
   async start(options: StartOptions = {}): Promise<DesktopWindow> {
     const app = await _electron.launch({
       executablePath: findInstalledElectron() as string,
-      args: ['-r', WAIT_FOR_PLAYWRIGHT, '-r', OLD_ELECTRON, ...this.#arguments(options)],
+      args: ['-r', WAIT_FOR_PLAYWRIGHT, ...this.#arguments(options)],
       env: this.#environment(options),
     });
     this.#apps.push(app);
@@ -222,7 +227,15 @@ export class Desktop {
   }
 
   #arguments({ before = [], args = [], user = 'user' }: StartOptions): string[] {
-    return [...before, ROOT, '--lang=en-US', `--user-data-dir=${this.path(user)}`, ...args];
+    return [
+      '-r',
+      OLD_ELECTRON,
+      ...before,
+      ROOT,
+      '--lang=en-US',
+      `--user-data-dir=${this.path(user)}`,
+      ...args,
+    ];
   }
 
   #environment({ data = this.path('data') }: StartOptions): { [key: string]: string } {

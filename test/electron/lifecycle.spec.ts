@@ -148,7 +148,7 @@ test('quitting during a snapshot export removes the partial file and shuts the b
   await window.stubSaveDialog(archivePath);
   // The main process quits as soon as it opens the file, so the export cannot finish first.
   await window.app.evaluate(({ app }, partial) => {
-    const mainFs = process.mainModule?.require('node:fs') as typeof fs;
+    const mainFs = requireInMain('node:fs');
     const { openSync } = mainFs;
     mainFs.openSync = (file, ...rest) => {
       const fd = openSync(file, ...rest);
@@ -173,9 +173,7 @@ test('quitting during an offset summary kills the scan process', { tag: '@long' 
   const { page, app } = window;
   // The scan process is paused from the start, so the scan is still in progress when the application quits.
   await app.evaluate(() => {
-    const childProcess = process.mainModule?.require(
-      'node:child_process',
-    ) as typeof import('node:child_process');
+    const childProcess = requireInMain('node:child_process');
     const { fork } = childProcess;
     childProcess.fork = ((...args: Parameters<typeof fork>) => {
       const child = fork(...args);

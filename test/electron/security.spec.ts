@@ -237,7 +237,7 @@ test('the broker listens on loopback only, and the desktop window needs no port 
   test.skip(process.platform !== 'linux', 'sockets are found in /proc');
   const { app } = await desktop.start();
   const listening = await app.evaluate(async () => {
-    const fs = process.mainModule?.require('node:fs') as typeof import('node:fs');
+    const fs = requireInMain('node:fs');
     const inodes = fs.readdirSync('/proc/self/fd').flatMap((fd) => {
       try {
         return /^socket:\[(\d+)\]$/.exec(fs.readlinkSync(`/proc/self/fd/${fd}`))?.[1] ?? [];

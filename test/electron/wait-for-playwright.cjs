@@ -13,3 +13,4 @@ const bothReady = new Promise((resolve) => {
 
 app.whenReady = () => bothReady;
 globalThis.__playwright_run = () => connected();
+globalThis.requireInMain = require;
