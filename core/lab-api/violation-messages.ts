@@ -1,5 +1,31 @@
 import { defineMessages, type Message, type Translation } from '#core/base/message.ts';
 
+/** Sentences that several fixes share. */
+const SHARED = {
+  skipAborts:
+    'If no producer writes your input in transactions, leave these faults out with --skip aborted-input --skip open-input.',
+  exit: 'Exit without committing, and let a supervisor restart the application at the committed offsets.',
+  transact:
+    'Turn automatic commits off, and commit all output and the offsets in one transaction. If it fails, exit.',
+  commitAfterAck:
+    'Turn automatic commits off. Commit an offset only after all output before it is acknowledged or, with transactions, in the same transaction. If a send fails, exit without committing.',
+  commitAfterStore:
+    'Turn automatic commits off. Make all writes for a record in one database transaction, and commit an offset only after every record before it is stored. After a database error, exit without committing. A record can then arrive twice, so give its ID a unique key and ignore a conflict.',
+  acceptAfterAck:
+    'Report success only after the ACK or, with transactions, the commit. Respond with an error otherwise.',
+  ownConsumerFactory:
+    'A ConsumerFactory that you build from your own settings ignores this property, so put the Kafka setting there.',
+  springRetry:
+    'Spring skips a record after 10 attempts, so declare new DefaultErrorHandler(new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS)) as a bean. If you build the listener container factory yourself, pass the handler to its setCommonErrorHandler.',
+  springTransactions:
+    'copy handleFailures and onConsumerStopped from Fencepost’s docs/examples/spring-processor, and use Spring Boot’s factories instead of your own.',
+  springSend: 'wait for send(…).get(), and let its exception leave the listener instead of exiting.',
+  springStore:
+    'store the row in the listener’s thread, and let an exception leave the listener instead of exiting.',
+  flush:
+    'call flush() until it returns 0 before each commit, and check every delivery report, because flush() does not report a failure.',
+} as const;
+
 /** The text of a violation: its headline, its story, and each cause with its fix and any advice for a client library. */
 export const violationMessage = defineMessages({
   'verify.headline.lost': 'Your application loses a record.',
@@ -53,20 +79,17 @@ export const violationMessage = defineMessages({
   'verify.story.rejected': 'The check reports "{line}", and no further output follows for {seconds} s.',
   'verify.cause.readUncommitted':
     'The consumer fetches with read_uncommitted, so it receives aborted records.',
-  'verify.fix.readUncommitted': 'Set isolation.level=read_committed.',
-  'verify.spring.readUncommitted': 'set spring.kafka.consumer.isolation-level=read_committed.',
+  'verify.fix.readUncommitted': `Set isolation.level=read_committed. ${SHARED.skipAborts}`,
+  'verify.spring.readUncommitted': `set spring.kafka.consumer.isolation-level=read_committed. ${SHARED.ownConsumerFactory}`,
   'verify.cause.ignoresAborts':
     "The consumer fetches with read_committed, and the Fetch response listed the record's transaction as aborted. The client must discard such records, but did not.",
-  'verify.fix.ignoresAborts':
-    'Use a client library, or a version of it, that discards aborted records. If no producer writes your input in transactions, leave these faults out with --skip aborted-input --skip open-input.',
+  'verify.fix.ignoresAborts': `Use a client library that discards aborted records. ${SHARED.skipAborts}`,
   'verify.cause.swallowedFencing':
     'After the broker rejected its producer, the application neither exited nor initialised a new one.',
-  'verify.fix.swallowedFencing':
-    'Treat fencing as fatal: exit, or create a new producer and rewind the consumer.',
-  'verify.librdkafka.swallowedFencing': 'exit when an error is marked as fatal.',
+  'verify.fix.swallowedFencing': `Treat fencing as fatal. ${SHARED.exit}`,
   'verify.cause.separateOutputs':
     'The output records of one input were not all committed by the same transaction.',
-  'verify.fix.separateOutputs': 'Write all output and the offsets in one transaction.',
+  'verify.fix.separateOutputs': SHARED.transact,
   'verify.cause.dualWrite':
     'The application writes to the database and to Kafka separately, and only one of the two took effect as it does without a fault.',
   'verify.fix.dualWrite':
@@ -76,10 +99,8 @@ export const violationMessage = defineMessages({
   'verify.fix.noIdempotence': 'Set enable.idempotence=true.',
   'verify.cause.noTransaction':
     'The output is written outside a transaction, so it stays visible when its input is processed again.',
-  'verify.fix.noTransaction':
-    'Commit the output and the offsets in one transaction. If duplicates are acceptable, check for at-least-once instead.',
-  'verify.spring.noTransaction':
-    'set spring.kafka.producer.transaction-id-prefix to a value that differs for each instance.',
+  'verify.fix.noTransaction': `${SHARED.transact} If duplicates are acceptable, check for at-least-once instead.`,
+  'verify.spring.noTransaction': `give each instance its own spring.kafka.producer.transaction-id-prefix. The defaults can then skip records, so ${SHARED.springTransactions}`,
   'verify.cause.noUniqueKey':
     'Kafka delivered the record again, and the application stored it a second time.',
   'verify.fix.noUniqueKey':
@@ -90,97 +111,74 @@ export const violationMessage = defineMessages({
     'A service that resends after a failure, as an outbox does, delivers at least once. Let its consumers skip IDs that they have seen, and check it with --guarantee at-least-once.',
   'verify.cause.offsetsOutside':
     'The application sent no TxnOffsetCommit, so its transaction commits the output without the input offsets.',
-  'verify.fix.offsetsOutside': 'Commit the offsets inside the transaction (sendOffsetsToTransaction).',
-  'verify.librdkafka.offsetsOutside': 'call send_offsets_to_transaction, and set enable.auto.commit=false.',
+  'verify.fix.offsetsOutside':
+    'Turn automatic commits off, and commit the offsets inside the transaction (sendOffsetsToTransaction).',
   'verify.cause.offsetBehind':
     'The transaction that wrote the output committed an offset that is not past the input record.',
   'verify.fix.offsetBehind': 'Commit the offset of the last processed record plus 1.',
   'verify.cause.unfencedZombie':
     'The instances use different transactional IDs and send no group generation, so nothing fences the old one.',
   'verify.fix.unfencedZombie':
-    "Send the consumer's group metadata with the offsets, or use one stable transactional.id per input partition.",
+    'Send the consumer’s group metadata with the offsets. If the client cannot, use one stable transactional.id per input partition, and initialise its producer before you read the committed offset.',
   'verify.cause.stalePosition':
     'One instance committed the record with its offset. Another continued from an older position, and nothing rejected its transaction.',
   'verify.fix.stalePosition':
-    "Initialise the transactional producer first and read the committed offsets after that, each time an instance takes over a partition. Send the consumer's group metadata with the offsets.",
+    'Whenever an instance takes over a partition or replaces its producer, discard the fetched records and continue from the committed offsets. Read those only after the producer is initialised.',
   'verify.cause.repeatedCommit':
     'One instance wrote the output again although its first transaction had committed, with the offset.',
-  'verify.fix.repeatedCommit':
-    'A commit that failed or timed out may have succeeded. Retry only the commit, or continue from the committed offsets.',
+  'verify.fix.repeatedCommit': `A commit that failed or timed out may have succeeded, so do not send the output again. ${SHARED.exit}`,
   'verify.cause.noRewind':
     'A transaction failed or was aborted. The application did not fetch the record again, and then committed a later offset.',
   'verify.fix.noRewind':
-    'After a failed or aborted transaction, exit or seek the consumer back to the committed offsets, or to the beginning where there is none.',
+    'Abort a failed transaction, and seek the consumer back to the committed offsets, or to the beginning where there is none. If the abort fails, exit.',
   'verify.cause.noRewindAfterBrokerAbort':
     'The broker ended the transaction, after a timeout or fencing. The application carried on without fetching the record again, and committed a later offset.',
-  'verify.fix.noRewindAfterBrokerAbort':
-    'Exit after such an error, or create a new producer and seek the consumer back to the committed offsets.',
+  'verify.fix.noRewindAfterBrokerAbort': `Treat such an error as fatal. ${SHARED.exit}`,
   'verify.spring.noRewindAfterBrokerAbort':
     "call setStopContainerWhenFenced(true) on the listener container's properties, and let the process exit when the container stops.",
   'verify.cause.startsAtLatest':
     'No offset was committed for the partition, so an instance started at the latest offset, after the record.',
   'verify.fix.startsAtLatest': 'Set auto.offset.reset=earliest, and commit offsets under a fixed group ID.',
-  'verify.spring.startsAtLatest': 'set spring.kafka.consumer.auto-offset-reset=earliest.',
+  'verify.spring.startsAtLatest': `set spring.kafka.consumer.auto-offset-reset=earliest. ${SHARED.ownConsumerFactory}`,
   'verify.cause.skippedAfterRetries':
     'The application tried the record several times while its requests failed. It then gave up and committed a later offset.',
   'verify.fix.skippedAfterRetries':
-    'Never skip a record after the last retry: keep retrying, exit, or write it to a dead-letter topic and name that with --dead-letter.',
-  'verify.spring.skippedAfterRetries':
-    'the default is to skip after 10 attempts. Declare a DefaultErrorHandler bean or, with transactions, a DefaultAfterRollbackProcessor bean, with new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS).',
+    'Retry a temporary failure without a limit. If the application writes such records to a dead-letter topic, name that with --dead-letter.',
+  'verify.spring.skippedAfterRetries': `replace the default error handling. ${SHARED.springRetry} With transactions, leave that handler out: ${SHARED.springTransactions}`,
   'verify.cause.commitAfterFailedSend':
     'The Produce request with the record failed. The application did not send it again, and committed a later offset.',
-  'verify.fix.commitAfterFailedSend':
-    'Check the result of every send before its offset is committed. After a failure, send the record again or exit.',
-  'verify.spring.commitAfterFailedSend':
-    'wait for the result with send(…).get() and let its exception leave the listener.',
-  'verify.librdkafka.commitAfterFailedSend':
-    'flush() does not report a failure; check the error in the delivery report.',
+  'verify.fix.commitAfterFailedSend': SHARED.commitAfterAck,
+  'verify.spring.commitAfterFailedSend': `${SHARED.springSend} ${SHARED.springRetry}`,
+  'verify.librdkafka.commitAfterFailedSend': SHARED.flush,
   'verify.cause.commitBeforeAck':
     'The application committed a later offset while the Produce request with the record had no response.',
-  'verify.fix.commitBeforeAck':
-    'Commit an offset only after its output is acknowledged, or in the same transaction.',
-  'verify.spring.commitBeforeAck':
-    'wait for the result with send(…).get() and let its exception leave the listener.',
-  'verify.librdkafka.commitBeforeAck':
-    'call flush() until it returns 0, because it also returns at its timeout. If offsets are committed automatically, set enable.auto.offset.store=false and store each offset only when its record is done.',
+  'verify.fix.commitBeforeAck': SHARED.commitAfterAck,
+  'verify.spring.commitBeforeAck': `${SHARED.springSend} ${SHARED.springRetry}`,
+  'verify.librdkafka.commitBeforeAck': SHARED.flush,
   'verify.cause.earlyCommit':
     'The application committed a later offset, although it had not committed any output for the record.',
-  'verify.fix.earlyCommit':
-    'Send the output first, wait for its ACK or the end of its transaction, and only then let the offset be committed.',
-  'verify.spring.earlyCommit':
-    'wait for the result with send(…).get() and let its exception leave the listener.',
-  'verify.librdkafka.earlyCommit':
-    'if offsets are committed automatically, set enable.auto.offset.store=false and store each offset only when its record is done.',
+  'verify.fix.earlyCommit': SHARED.commitAfterAck,
+  'verify.spring.earlyCommit': `${SHARED.springSend} ${SHARED.springRetry}`,
+  'verify.librdkafka.earlyCommit': SHARED.flush,
   'verify.cause.commitBeforeStore':
     'The application committed a later offset, although --read never showed a row for the record.',
-  'verify.fix.commitBeforeStore':
-    'Store the row and commit the database transaction first, and commit the offset after that. With several workers, also wait for the partition’s earlier records. Give the ID a unique key, because the record can then arrive twice.',
-  'verify.spring.commitBeforeStore': 'store the row before the listener returns or calls acknowledge().',
-  'verify.librdkafka.commitBeforeStore':
-    'if offsets are committed automatically, set enable.auto.offset.store=false and store each offset only when its record is done.',
+  'verify.fix.commitBeforeStore': SHARED.commitAfterStore,
+  'verify.spring.commitBeforeStore': `${SHARED.springStore} ${SHARED.springRetry}`,
   'verify.cause.commitOnShutdown':
     'After SIGTERM, the application committed an offset past a record that it had fetched but not finished.',
   'verify.fix.commitOnShutdown':
-    'Commit only the offsets of finished records. On shutdown, finish the fetched records first, or exit without committing them.',
-  'verify.librdkafka.commitOnShutdown':
-    'commit() without offsets, and close() with automatic commits, cover every record that was returned. Set enable.auto.offset.store=false and store each offset only when its record is done.',
+    'Turn automatic commits off, and give every commit the offset of the last finished record plus 1. A commit without offsets also covers unfinished records.',
   'verify.cause.skippedRedelivery':
     'An instance was interrupted after it had fetched the record. The next one fetched it again, and committed a later offset without writing its output.',
   'verify.fix.skippedRedelivery':
     'If the application remembers the IDs that it has seen, store the ID and the output in one database transaction. If the output is in Kafka, store the ID only after its ACK, which delivers at least once.',
-  'verify.spring.skippedRedelivery': 'make both database writes in one @Transactional method.',
   'verify.cause.commitAfterDatabaseFailure':
     'The database was unreachable after the application had fetched the record. It committed a later offset, and never wrote the output.',
-  'verify.fix.commitAfterDatabaseFailure':
-    'After a database error, retry until the record is stored, exit without committing, or write it to a dead-letter topic. Leaving out one commit is not enough, because the next commit covers the record too. To retry a batch by seeking, rewind each of its partitions.',
-  'verify.spring.commitAfterDatabaseFailure':
-    'let the exception leave the listener, and declare a DefaultErrorHandler bean with new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS).',
-  'verify.librdkafka.commitAfterDatabaseFailure':
-    'automatic commits, also in close(), cover a failed record unless you set enable.auto.offset.store=false and store each offset yourself.',
+  'verify.fix.commitAfterDatabaseFailure': SHARED.commitAfterStore,
+  'verify.spring.commitAfterDatabaseFailure': `${SHARED.springStore} ${SHARED.springRetry}`,
   'verify.cause.commitWithoutDatabaseResponse':
     'A database request got no response. The application then committed a later offset, and never wrote the output.',
-  'verify.fix.commitWithoutDatabaseResponse':
-    'Make all writes for a record in one database transaction, and commit the offset only after that has succeeded. After an error or a timeout, repeat the transaction, or exit without committing. With several workers, also wait for the partition’s earlier records.',
+  'verify.fix.commitWithoutDatabaseResponse': SHARED.commitAfterStore,
   'verify.cause.repeatedStatement':
     'A response of the database was lost. The application received the input only once, but stored it a second time.',
   'verify.fix.repeatedStatement':
@@ -193,27 +191,44 @@ export const violationMessage = defineMessages({
     'add an @ExceptionHandler for TransactionException and DataAccessException that responds with 503. Spring MVC can take a closed database connection for a client that left, and respond with 200.',
   'verify.cause.acceptedBeforeAck':
     '--send reported success before the broker had acknowledged the record, and the record was never stored.',
-  'verify.fix.acceptedBeforeAck':
-    'Report success only after the ACK, or after storing the record in an outbox in the request’s database transaction. An outbox must keep sending a record, and mark or delete it only after its ACK.',
-  'verify.spring.acceptedBeforeAck': 'wait for send(…).get() before you respond.',
-  'verify.librdkafka.acceptedBeforeAck':
-    'wait for the delivery report, and check its error, before you respond.',
+  'verify.fix.acceptedBeforeAck': `${SHARED.acceptAfterAck} A service with an outbox can respond once the row is committed, and must keep it until the ACK.`,
   'verify.cause.acceptedAfterFailedSend':
     'The Produce request with the record failed and was not repeated, but --send reported success.',
-  'verify.fix.acceptedAfterFailedSend':
-    'Check the result of the send, and respond with an error if it failed. If the request also changes a database, use an outbox.',
-  'verify.spring.acceptedAfterFailedSend': 'wait for send(…).get() before you respond.',
-  'verify.librdkafka.acceptedAfterFailedSend':
-    'wait for the delivery report, and check its error, before you respond.',
+  'verify.fix.acceptedAfterFailedSend': SHARED.acceptAfterAck,
   'verify.cause.reusedSequence':
     'The client reused a sequence number for other records, so the broker acknowledged them as a retry without storing them.',
-  'verify.fix.reusedSequence': 'Update the client library, or create a new producer after a send fails.',
+  'verify.fix.reusedSequence':
+    'After a send fails, create a new producer and send the record again. That delivers at least once.',
   'verify.cause.weakAcks':
     'The producer does not use acks=all, and a batch that it regarded as stored is not in the log.',
   'verify.fix.weakAcks': 'Set acks=all.',
   'verify.client.spring': '{fix} With Spring Kafka, {advice}',
   'verify.client.librdkafka': '{fix} With librdkafka, {advice}',
 });
+
+const SHARED_KO = {
+  skipAborts:
+    '입력 토픽에 트랜잭션으로 쓰는 프로듀서가 없다면 --skip aborted-input --skip open-input으로 이 장애를 제외하세요.',
+  exit: '커밋하지 말고 종료한 뒤, 프로세스 관리자가 재시작해 커밋된 오프셋부터 처리하게 하세요.',
+  transact:
+    '자동 커밋을 끄고 모든 출력과 오프셋을 한 트랜잭션으로 커밋하세요. 트랜잭션이 실패하면 종료하세요.',
+  commitAfterAck:
+    '자동 커밋을 끄고, 앞선 출력의 ACK를 모두 받은 뒤에만 오프셋을 커밋하세요. 트랜잭션을 쓴다면 같은 트랜잭션 안에서 커밋하세요. 전송이 실패하면 커밋하지 말고 종료하세요.',
+  commitAfterStore:
+    '자동 커밋을 끄세요. 한 레코드의 쓰기는 하나의 데이터베이스 트랜잭션에 넣고, 앞선 레코드가 모두 저장된 뒤에만 오프셋을 커밋하세요. 데이터베이스 오류가 나면 커밋하지 말고 종료하세요. 그러면 레코드가 두 번 올 수 있으므로 ID에 유니크 키를 걸고 충돌은 무시하세요.',
+  acceptAfterAck:
+    'ACK를 받은 뒤에만, 트랜잭션을 쓴다면 커밋한 뒤에만 성공으로 응답하세요. 그렇지 않으면 오류로 응답하세요.',
+  ownConsumerFactory:
+    'ConsumerFactory를 자체 설정으로 직접 만든다면 이 속성이 적용되지 않으므로 Kafka 설정을 그 팩토리에 넣으세요.',
+  springRetry:
+    'Spring은 10번 시도한 뒤 레코드를 건너뛰므로 new DefaultErrorHandler(new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS))를 빈으로 선언하세요. 리스너 컨테이너 팩토리를 직접 만든다면 이 핸들러를 팩토리의 setCommonErrorHandler에 넘기세요.',
+  springTransactions:
+    'Fencepost의 docs/examples/spring-processor에서 handleFailures와 onConsumerStopped를 복사하고, 직접 만든 팩토리 대신 Spring Boot의 팩토리를 쓰세요.',
+  springSend: 'send(…).get()을 기다리고, 실패하면 종료하는 대신 예외를 리스너 밖으로 던지세요.',
+  springStore: '리스너 스레드에서 행을 저장하고, 실패하면 종료하는 대신 예외를 리스너 밖으로 던지세요.',
+  flush:
+    '커밋하기 전에 flush()가 0을 반환할 때까지 호출하세요. flush()는 실패를 알려 주지 않으므로 전송 결과 콜백(delivery report)도 모두 확인하세요.',
+} as const;
 
 /** The Korean templates. They are in core because a trial's log snapshot stores its story in both languages. */
 export const violationMessagesKo: Translation<typeof violationMessage> = {
@@ -266,19 +281,16 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.story.more': '출력의 레코드 수나 합계가 장애가 없을 때보다 큽니다.',
   'verify.story.rejected': '사용자 검사 결과는 "{line}"이고, {seconds}초 동안 추가 출력이 없었습니다.',
   'verify.cause.readUncommitted': '컨슈머가 read_uncommitted로 읽기 때문에 중단된 레코드도 받습니다.',
-  'verify.fix.readUncommitted': 'isolation.level=read_committed로 설정하세요.',
-  'verify.spring.readUncommitted': 'spring.kafka.consumer.isolation-level=read_committed로 설정하세요.',
+  'verify.fix.readUncommitted': `isolation.level=read_committed로 설정하세요. ${SHARED_KO.skipAborts}`,
+  'verify.spring.readUncommitted': `spring.kafka.consumer.isolation-level=read_committed로 설정하세요. ${SHARED_KO.ownConsumerFactory}`,
   'verify.cause.ignoresAborts':
     '컨슈머는 read_committed로 읽었고, Fetch 응답에도 이 레코드의 트랜잭션이 중단되었다고 표시되어 있었습니다. 이런 레코드는 클라이언트가 걸러야 하는데 거르지 않았습니다.',
-  'verify.fix.ignoresAborts':
-    '중단된 레코드를 걸러 내는 클라이언트 라이브러리나 버전을 사용하세요. 입력 토픽에 트랜잭션으로 쓰는 프로듀서가 없다면 --skip aborted-input --skip open-input으로 이 장애를 제외하세요.',
+  'verify.fix.ignoresAborts': `중단된 레코드를 걸러 내는 클라이언트 라이브러리를 사용하세요. ${SHARED_KO.skipAborts}`,
   'verify.cause.swallowedFencing':
     '브로커가 프로듀서를 거부했는데도 애플리케이션이 종료하지도, 새 프로듀서를 초기화하지도 않았습니다.',
-  'verify.fix.swallowedFencing':
-    '펜싱은 치명적 오류로 처리하세요. 종료하거나, 프로듀서를 새로 만들고 컨슈머를 되감아야 합니다.',
-  'verify.librdkafka.swallowedFencing': 'fatal로 표시된 오류가 나면 종료하세요.',
+  'verify.fix.swallowedFencing': `펜싱은 치명적 오류로 처리하세요. ${SHARED_KO.exit}`,
   'verify.cause.separateOutputs': '입력 하나의 출력 레코드들이 같은 트랜잭션으로 커밋되지 않았습니다.',
-  'verify.fix.separateOutputs': '모든 출력과 오프셋을 한 트랜잭션에 기록하세요.',
+  'verify.fix.separateOutputs': SHARED_KO.transact,
   'verify.cause.dualWrite':
     '애플리케이션이 데이터베이스와 Kafka에 따로 기록하는데, 둘 중 한쪽만 장애가 없을 때와 같이 반영되었습니다.',
   'verify.fix.dualWrite':
@@ -288,10 +300,8 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.fix.noIdempotence': 'enable.idempotence=true로 설정하세요.',
   'verify.cause.noTransaction':
     '출력을 트랜잭션 없이 기록하므로, 입력을 다시 처리해도 앞서 기록한 출력이 그대로 보입니다.',
-  'verify.fix.noTransaction':
-    '출력과 오프셋을 한 트랜잭션으로 커밋하세요. 중복을 허용한다면 적어도 한 번 전송 기준으로 검사하세요.',
-  'verify.spring.noTransaction':
-    'spring.kafka.producer.transaction-id-prefix를 인스턴스마다 다른 값으로 설정하세요.',
+  'verify.fix.noTransaction': `${SHARED_KO.transact} 중복을 허용한다면 적어도 한 번 전송 기준으로 검사하세요.`,
+  'verify.spring.noTransaction': `spring.kafka.producer.transaction-id-prefix를 인스턴스마다 다른 값으로 설정하세요. 기본 동작으로는 레코드를 건너뛸 수 있으므로 ${SHARED_KO.springTransactions}`,
   'verify.cause.noUniqueKey': 'Kafka가 레코드를 다시 전달했고, 애플리케이션이 그것을 한 번 더 저장했습니다.',
   'verify.fix.noUniqueKey':
     '재전달은 정상적인 동작이므로 쓰기를 멱등하게 만드세요. 레코드 ID에 유니크 키를 걸고 충돌은 무시하면 됩니다(INSERT … ON CONFLICT DO NOTHING).',
@@ -301,96 +311,73 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
     '아웃박스처럼 실패 후 다시 보내는 서비스는 적어도 한 번 전송입니다. 컨슈머가 이미 처리한 ID를 건너뛰게 하고, --guarantee at-least-once로 검사하세요.',
   'verify.cause.offsetsOutside':
     '애플리케이션이 TxnOffsetCommit을 보내지 않아서, 트랜잭션이 입력 오프셋 없이 출력만 커밋합니다.',
-  'verify.fix.offsetsOutside': '오프셋을 트랜잭션 안에서 커밋하세요(sendOffsetsToTransaction).',
-  'verify.librdkafka.offsetsOutside':
-    'send_offsets_to_transaction을 호출하고 enable.auto.commit=false로 설정하세요.',
+  'verify.fix.offsetsOutside':
+    '자동 커밋을 끄고 오프셋을 트랜잭션 안에서 커밋하세요(sendOffsetsToTransaction).',
   'verify.cause.offsetBehind': '출력을 기록한 트랜잭션이 입력 레코드를 넘어서지 않는 오프셋을 커밋했습니다.',
   'verify.fix.offsetBehind': '마지막으로 처리한 레코드의 오프셋에 1을 더해 커밋하세요.',
   'verify.cause.unfencedZombie':
     '인스턴스마다 트랜잭션 ID가 다르고 그룹 세대도 보내지 않아서, 이전 인스턴스가 펜싱되지 않습니다.',
   'verify.fix.unfencedZombie':
-    '오프셋과 함께 컨슈머의 그룹 메타데이터를 보내거나, 입력 파티션마다 고정된 transactional.id를 쓰세요.',
+    '오프셋과 함께 컨슈머의 그룹 메타데이터를 보내세요. 클라이언트가 지원하지 않는다면 입력 파티션마다 고정된 transactional.id를 쓰고, 그 프로듀서를 초기화한 뒤에 커밋된 오프셋을 읽으세요.',
   'verify.cause.stalePosition':
     '한 인스턴스가 레코드를 오프셋과 함께 커밋했습니다. 다른 인스턴스가 그보다 이전 위치에서 처리를 이어 갔는데도 그 트랜잭션이 거부되지 않았습니다.',
   'verify.fix.stalePosition':
-    '파티션을 넘겨받을 때마다 트랜잭션 프로듀서를 먼저 초기화하고 그다음에 커밋된 오프셋을 읽으세요. 오프셋과 함께 컨슈머의 그룹 메타데이터도 보내세요.',
+    '파티션을 넘겨받거나 프로듀서를 교체할 때마다 가져온 레코드를 버리고 커밋된 오프셋부터 처리하세요. 이 오프셋은 프로듀서를 초기화한 뒤에 읽어야 합니다.',
   'verify.cause.repeatedCommit':
     '첫 트랜잭션이 오프셋과 함께 커밋되었는데도 같은 인스턴스가 출력을 다시 기록했습니다.',
-  'verify.fix.repeatedCommit':
-    '실패하거나 타임아웃된 커밋도 실제로는 성공했을 수 있습니다. 커밋만 재시도하거나 커밋된 오프셋부터 이어서 처리하세요.',
+  'verify.fix.repeatedCommit': `실패하거나 타임아웃된 커밋도 실제로는 성공했을 수 있으므로 출력을 다시 보내면 안 됩니다. ${SHARED_KO.exit}`,
   'verify.cause.noRewind':
     '트랜잭션이 실패하거나 중단되었는데 애플리케이션이 레코드를 다시 가져오지 않고 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.noRewind':
-    '트랜잭션이 실패하거나 중단되면 종료하거나 컨슈머를 커밋된 오프셋으로 되감으세요. 커밋된 오프셋이 없는 파티션은 처음으로 되감으세요.',
+    '실패한 트랜잭션은 중단하고 컨슈머를 커밋된 오프셋으로 되감으세요. 커밋된 오프셋이 없는 파티션은 처음으로 되감고, 중단마저 실패하면 종료하세요.',
   'verify.cause.noRewindAfterBrokerAbort':
     '타임아웃이나 펜싱으로 브로커가 트랜잭션을 끝냈습니다. 애플리케이션은 레코드를 다시 가져오지 않고 처리를 계속해 그 뒤의 오프셋을 커밋했습니다.',
-  'verify.fix.noRewindAfterBrokerAbort':
-    '이런 오류가 나면 종료하세요. 또는 프로듀서를 새로 만들고 컨슈머를 커밋된 오프셋으로 되감으세요.',
+  'verify.fix.noRewindAfterBrokerAbort': `이런 오류는 치명적 오류로 처리하세요. ${SHARED_KO.exit}`,
   'verify.spring.noRewindAfterBrokerAbort':
     '리스너 컨테이너 속성에서 setStopContainerWhenFenced(true)를 호출하고, 컨테이너가 멈추면 프로세스가 종료되게 하세요.',
   'verify.cause.startsAtLatest':
     '파티션에 커밋된 오프셋이 없어서 인스턴스가 그 레코드 뒤인 최신 오프셋부터 읽기 시작했습니다.',
   'verify.fix.startsAtLatest': 'auto.offset.reset=earliest로 설정하고, 고정된 그룹 ID로 오프셋을 커밋하세요.',
-  'verify.spring.startsAtLatest': 'spring.kafka.consumer.auto-offset-reset=earliest로 설정하세요.',
+  'verify.spring.startsAtLatest': `spring.kafka.consumer.auto-offset-reset=earliest로 설정하세요. ${SHARED_KO.ownConsumerFactory}`,
   'verify.cause.skippedAfterRetries':
     '요청이 실패하는 동안 애플리케이션이 레코드를 여러 번 시도했습니다. 그러다 포기하고 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.skippedAfterRetries':
-    '마지막 재시도 후에 레코드를 건너뛰지 마세요. 계속 재시도하거나 종료하세요. 데드 레터 토픽에 기록하고 --dead-letter로 지정해도 됩니다.',
-  'verify.spring.skippedAfterRetries':
-    '기본 동작은 10번 시도한 뒤 건너뛰는 것입니다. new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS)를 넘긴 DefaultErrorHandler 빈을 선언하세요. 트랜잭션을 쓴다면 DefaultAfterRollbackProcessor 빈을 선언하세요.',
+    '일시적인 실패는 횟수 제한 없이 재시도하세요. 이런 레코드를 데드 레터 토픽에 기록하고 있다면 그 토픽을 --dead-letter로 지정하세요.',
+  'verify.spring.skippedAfterRetries': `기본 오류 처리를 바꾸세요. ${SHARED_KO.springRetry} 트랜잭션을 쓴다면 이 핸들러는 빼고 ${SHARED_KO.springTransactions}`,
   'verify.cause.commitAfterFailedSend':
     '레코드를 담은 Produce 요청이 실패했습니다. 애플리케이션은 다시 보내지 않고 그 뒤의 오프셋을 커밋했습니다.',
-  'verify.fix.commitAfterFailedSend':
-    '오프셋을 커밋하기 전에 모든 전송 결과를 확인하세요. 실패했다면 다시 보내거나 종료하세요.',
-  'verify.spring.commitAfterFailedSend':
-    'send(…).get()으로 결과를 기다리고, 그 예외를 잡지 말고 리스너 밖으로 던지세요.',
-  'verify.librdkafka.commitAfterFailedSend':
-    'flush()는 실패를 알려 주지 않으므로 전송 결과 콜백(delivery report)의 오류를 확인하세요.',
+  'verify.fix.commitAfterFailedSend': SHARED_KO.commitAfterAck,
+  'verify.spring.commitAfterFailedSend': `${SHARED_KO.springSend} ${SHARED_KO.springRetry}`,
+  'verify.librdkafka.commitAfterFailedSend': SHARED_KO.flush,
   'verify.cause.commitBeforeAck':
     '레코드를 담은 Produce 요청의 응답을 받기 전에 애플리케이션이 그 뒤의 오프셋을 커밋했습니다.',
-  'verify.fix.commitBeforeAck': '출력의 ACK를 받은 뒤나 같은 트랜잭션 안에서만 오프셋을 커밋하세요.',
-  'verify.spring.commitBeforeAck':
-    'send(…).get()으로 결과를 기다리고, 그 예외를 잡지 말고 리스너 밖으로 던지세요.',
-  'verify.librdkafka.commitBeforeAck':
-    'flush()는 타임아웃에도 반환되므로 0을 반환할 때까지 호출하세요. 오프셋을 자동으로 커밋한다면 enable.auto.offset.store=false로 설정하고 처리를 끝낸 레코드의 오프셋만 저장하세요.',
+  'verify.fix.commitBeforeAck': SHARED_KO.commitAfterAck,
+  'verify.spring.commitBeforeAck': `${SHARED_KO.springSend} ${SHARED_KO.springRetry}`,
+  'verify.librdkafka.commitBeforeAck': SHARED_KO.flush,
   'verify.cause.earlyCommit':
     '레코드의 출력을 커밋하지 않았는데 애플리케이션이 그 뒤의 오프셋을 커밋했습니다.',
-  'verify.fix.earlyCommit':
-    '출력을 먼저 보내고 ACK나 트랜잭션 종료를 기다린 다음에 오프셋이 커밋되게 하세요.',
-  'verify.spring.earlyCommit':
-    'send(…).get()으로 결과를 기다리고, 그 예외를 잡지 말고 리스너 밖으로 던지세요.',
-  'verify.librdkafka.earlyCommit':
-    '자동 커밋을 쓴다면 enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
+  'verify.fix.earlyCommit': SHARED_KO.commitAfterAck,
+  'verify.spring.earlyCommit': `${SHARED_KO.springSend} ${SHARED_KO.springRetry}`,
+  'verify.librdkafka.earlyCommit': SHARED_KO.flush,
   'verify.cause.commitBeforeStore':
     '--read 출력에 레코드의 행이 나타나지 않았는데 애플리케이션이 그 뒤의 오프셋을 커밋했습니다.',
-  'verify.fix.commitBeforeStore':
-    '행을 저장하고 데이터베이스 트랜잭션을 커밋한 다음에 오프셋을 커밋하세요. 워커가 여럿이면 같은 파티션의 앞선 레코드도 끝나야 합니다. 그러면 레코드가 두 번 올 수 있으므로 ID에 유니크 키를 거세요.',
-  'verify.spring.commitBeforeStore': '리스너가 반환하거나 acknowledge()를 호출하기 전에 행을 저장하세요.',
-  'verify.librdkafka.commitBeforeStore':
-    '자동 커밋을 쓴다면 enable.auto.offset.store=false로 설정하고, 레코드 처리가 끝난 뒤에만 그 오프셋을 저장하세요.',
+  'verify.fix.commitBeforeStore': SHARED_KO.commitAfterStore,
+  'verify.spring.commitBeforeStore': `${SHARED_KO.springStore} ${SHARED_KO.springRetry}`,
   'verify.cause.commitOnShutdown':
     'SIGTERM을 받은 애플리케이션이, 가져오기만 하고 처리를 끝내지 않은 레코드 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.commitOnShutdown':
-    '처리를 끝낸 레코드의 오프셋만 커밋하세요. 종료할 때는 가져온 레코드를 마저 처리하거나 커밋하지 않고 끝내세요.',
-  'verify.librdkafka.commitOnShutdown':
-    '오프셋 없이 호출한 commit()과 자동 커밋 상태의 close()는 반환된 레코드를 모두 커밋합니다. enable.auto.offset.store=false로 설정하고 처리를 끝낸 레코드의 오프셋만 저장하세요.',
+    '자동 커밋을 끄고, 커밋할 때마다 처리를 끝낸 마지막 레코드의 오프셋에 1을 더해 넘기세요. 오프셋 없이 커밋하면 끝내지 않은 레코드까지 포함됩니다.',
   'verify.cause.skippedRedelivery':
     '레코드를 가져온 인스턴스가 도중에 멈췄습니다. 다음 인스턴스는 그 레코드를 다시 가져왔지만 출력을 쓰지 않고 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.skippedRedelivery':
     '처리한 ID를 기억해 중복을 거른다면 ID와 출력을 하나의 데이터베이스 트랜잭션으로 저장하세요. 출력이 Kafka라면 ACK를 받은 뒤에 ID를 저장하세요. 이 경우 적어도 한 번 전송이 됩니다.',
-  'verify.spring.skippedRedelivery': '두 데이터베이스 쓰기를 하나의 @Transactional 메서드에서 실행하세요.',
   'verify.cause.commitAfterDatabaseFailure':
     '레코드를 가져온 뒤 데이터베이스에 연결할 수 없었습니다. 애플리케이션은 출력을 쓰지 못한 채 그 뒤의 오프셋을 커밋했습니다.',
-  'verify.fix.commitAfterDatabaseFailure':
-    '데이터베이스 오류가 나면 저장될 때까지 재시도하거나, 커밋하지 않고 종료하거나, 데드 레터 토픽에 쓰세요. 커밋을 한 번 건너뛰어도 다음 커밋이 그 레코드까지 포함합니다. seek로 배치를 재시도한다면 배치의 모든 파티션을 되감으세요.',
-  'verify.spring.commitAfterDatabaseFailure':
-    '예외가 리스너 밖으로 전파되게 하고, new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS)를 쓰는 DefaultErrorHandler 빈을 선언하세요.',
-  'verify.librdkafka.commitAfterDatabaseFailure':
-    'enable.auto.offset.store=false로 설정하고 오프셋을 직접 저장하지 않으면 자동 커밋과 close()가 실패한 레코드까지 커밋합니다.',
+  'verify.fix.commitAfterDatabaseFailure': SHARED_KO.commitAfterStore,
+  'verify.spring.commitAfterDatabaseFailure': `${SHARED_KO.springStore} ${SHARED_KO.springRetry}`,
   'verify.cause.commitWithoutDatabaseResponse':
     '데이터베이스 요청에 응답이 없었습니다. 그런데도 애플리케이션은 출력을 쓰지 않은 채 그 뒤의 오프셋을 커밋했습니다.',
-  'verify.fix.commitWithoutDatabaseResponse':
-    '한 레코드의 쓰기를 모두 하나의 데이터베이스 트랜잭션에 넣고, 그 트랜잭션이 성공한 뒤에만 오프셋을 커밋하세요. 오류나 타임아웃이 나면 트랜잭션을 다시 실행하거나 커밋하지 않고 종료하세요. 워커가 여럿이면 같은 파티션의 앞선 레코드도 기다려야 합니다.',
+  'verify.fix.commitWithoutDatabaseResponse': SHARED_KO.commitAfterStore,
   'verify.cause.repeatedStatement':
     '데이터베이스의 응답이 유실되었습니다. 애플리케이션은 입력을 한 번만 받았지만 두 번 저장했습니다.',
   'verify.fix.repeatedStatement':
@@ -403,22 +390,14 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
     'TransactionException과 DataAccessException에 503으로 응답하는 @ExceptionHandler를 추가하세요. Spring MVC는 DB 연결이 끊긴 것을 클라이언트가 떠난 것으로 오인해 200으로 응답할 수 있습니다.',
   'verify.cause.acceptedBeforeAck':
     '브로커가 레코드의 ACK를 보내기 전에 --send가 성공을 보고했고, 레코드는 끝내 저장되지 않았습니다.',
-  'verify.fix.acceptedBeforeAck':
-    'ACK를 받았거나 요청의 데이터베이스 트랜잭션으로 레코드를 아웃박스에 저장한 뒤에만 성공으로 응답하세요. 아웃박스의 레코드는 ACK를 받을 때까지 다시 보내고, 그 뒤에만 전송 완료로 표시하거나 지우세요.',
-  'verify.spring.acceptedBeforeAck': '응답하기 전에 send(…).get()을 기다리세요.',
-  'verify.librdkafka.acceptedBeforeAck':
-    '응답하기 전에 전송 결과 콜백(delivery report)을 기다려 오류를 확인하세요.',
+  'verify.fix.acceptedBeforeAck': `${SHARED_KO.acceptAfterAck} 아웃박스를 쓴다면 행을 커밋한 뒤에 응답해도 되지만, 그 행은 ACK를 받을 때까지 남겨 두어야 합니다.`,
   'verify.cause.acceptedAfterFailedSend':
     '레코드를 담은 Produce 요청이 실패하고 재시도되지 않았는데 --send는 성공을 보고했습니다.',
-  'verify.fix.acceptedAfterFailedSend':
-    '전송 결과를 확인하고 실패했다면 오류로 응답하세요. 요청이 데이터베이스도 바꾼다면 아웃박스를 쓰세요.',
-  'verify.spring.acceptedAfterFailedSend': '응답하기 전에 send(…).get()을 기다리세요.',
-  'verify.librdkafka.acceptedAfterFailedSend':
-    '응답하기 전에 전송 결과 콜백(delivery report)을 기다려 오류를 확인하세요.',
+  'verify.fix.acceptedAfterFailedSend': SHARED_KO.acceptAfterAck,
   'verify.cause.reusedSequence':
     '클라이언트가 다른 레코드에 같은 시퀀스 번호를 다시 써서, 브로커가 재시도로 보고 저장하지 않은 채 ACK를 보냈습니다.',
   'verify.fix.reusedSequence':
-    '클라이언트 라이브러리를 업데이트하거나, 전송이 실패하면 프로듀서를 새로 만드세요.',
+    '전송이 실패하면 프로듀서를 새로 만들어 그 레코드를 다시 보내세요. 그러면 적어도 한 번 전송이 됩니다.',
   'verify.cause.weakAcks': '프로듀서가 acks=all을 쓰지 않으며, 저장되었다고 여긴 배치가 로그에 없습니다.',
   'verify.fix.weakAcks': 'acks=all로 설정하세요.',
   'verify.client.spring': '{fix} Spring Kafka: {advice}',

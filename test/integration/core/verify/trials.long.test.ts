@@ -81,10 +81,10 @@ const MISTAKES: Record<Cause, Mistake> = {
 
 const CASES = [
   ...(Object.keys(MISTAKES) as Cause[]).map((cause) => [cause, 'KafkaJS', false] as const),
-  ['offsetsOutside', 'librdkafka', true],
+  ['offsetsOutside', 'librdkafka', false],
   ['commitAfterFailedSend', 'librdkafka', true],
   ['earlyCommit', 'librdkafka', true],
-  ['commitBeforeStore', 'librdkafka', true],
+  ['commitBeforeStore', 'librdkafka', false],
   ['noRewind', 'librdkafka', false],
   ['noUniqueKey', 'librdkafka', false],
   ['startsAtLatest', 'librdkafka', false],
