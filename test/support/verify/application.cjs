@@ -4,11 +4,7 @@ const { setTimeout: sleep } = require('node:timers/promises');
 const insert = require('./insert.cjs');
 
 const [mode, directory] = process.argv.slice(2);
-if (mode === 'ignores-aborts') {
-  // KafkaJS has no option that turns its filter off under read_committed.
-  const filter = require.resolve('kafkajs/src/consumer/filterAbortedMessages');
-  require.cache[filter] = { loaded: true, exports: ({ messages }) => messages };
-}
+if (mode === 'ignores-aborts') require('./ignore-aborts.cjs');
 const { Kafka, logLevel } = require('kafkajs');
 
 const kafka = new Kafka({

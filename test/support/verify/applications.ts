@@ -7,7 +7,8 @@ import type { TestContext } from 'vitest';
 import { formatCommandLine } from '#core/host/command-line.ts';
 
 const CONFLUENT_KAFKA = 'confluent-kafka==2.16.2';
-const PYTHON = process.env['PYTHON'] ?? 'python3';
+/** The Python executable. */
+export const PYTHON = process.env['PYTHON'] ?? 'python3';
 const CACHE = path.join(import.meta.dirname, '../../../node_modules/.cache');
 
 /** The client libraries of the test consumers. */
@@ -24,9 +25,16 @@ let installation: Promise<string> | undefined;
 /** Returns the command of a consumer. Skips the test if it needs Python, and that cannot install confluent-kafka. */
 export async function findConsumer({ skip }: TestContext, client: Client, mode: string): Promise<string[]> {
   if (client === 'KafkaJS') return [process.execPath, locate('application.cjs'), mode, '{tmp}'];
-  installation ??= installConfluentKafka();
-  const packages = await installation.catch(() => skip(`${PYTHON} cannot install ${CONFLUENT_KAFKA}`));
+  const packages = await findConfluentKafka().catch(() =>
+    skip(`${PYTHON} cannot install ${CONFLUENT_KAFKA}`),
+  );
   return [PYTHON, locate('application.py'), packages, mode, '{tmp}'];
+}
+
+/** Returns the folder with confluent-kafka, which is installed on first use. */
+export function findConfluentKafka(): Promise<string> {
+  installation ??= installConfluentKafka();
+  return installation;
 }
 
 /** Returns the command of the service. */
