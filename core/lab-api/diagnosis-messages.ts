@@ -1,4 +1,5 @@
 import { defineMessages, type Message } from '#core/base/message.ts';
+import { type ErrorName, findErrorHint, getErrorDescription } from '#core/protocol/errors.ts';
 
 /** The text of the Doctor's findings. */
 export const diagnosisMessage = defineMessages({
@@ -143,7 +144,7 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.redelivery.left':
     'The first consumer left the group {age} after its fetch, without committing them.',
   'diagnosis.redelivery.shutdown':
-    'This is harmless if it shut down before processing them. If it was still processing, it exceeded the maximum poll interval, and they are processed twice.',
+    'This is harmless if it shut down before processing them. Otherwise they are processed twice, as when a consumer exceeds the maximum poll interval.',
   'diagnosis.pending':
     '{producer} sent an offset of group {groupId} for {partition} in a transaction that has been open for {age}.',
   'diagnosis.pending.unread':
@@ -158,7 +159,7 @@ export const diagnosisMessage = defineMessages({
     'Group {groupId} has committed offset {committedOffset} of {partition}, but the log starts at {logStartOffset}. The offsets in between were deleted before the group committed them (deleted: {deleted}; still in the log: {retained}).',
   'diagnosis.belowStart.others': 'The same applies to {others}.',
   'diagnosis.belowStart.advice':
-    'Any unread records among the deleted offsets are lost to this group. Its next consumer resets its position, and with auto.offset.reset=latest, the default of Java and librdkafka, it skips the remaining records too. To read those, stop the consumers and reset the group to the earliest offset. Then keep records for longer than the group can be down or behind.',
+    'Any unread records among the deleted offsets are lost to this group. Its next consumer resets its position, and with auto.offset.reset=latest, the default of Java and librdkafka, it skips the remaining records too. To read those, stop the consumers and reset only the affected partitions to the earliest offset; resetting others redelivers their records. Then keep records for longer than the group can be down or behind.',
   'diagnosis.skew':
     '{partition} holds {share}% of the offsets in {partitions} partitions, and {keyShare}% of {records} recent records in it have the key "{key}".',
   'diagnosis.skew.advice':
@@ -192,9 +193,11 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.cause.lost-partitions': 'The consumer lost its partitions before it committed',
   'diagnosis.cause.late-request': 'Request outside its transaction',
   'diagnosis.lateRequest':
-    '{transactionalId} had no open transaction at epoch {epoch} when the request arrived.',
+    '{transactionalId} had no open transaction when the request arrived: its state was {state}.',
   'diagnosis.lateRequest.advice':
-    'Kafka rejects a delayed or retried request so that it cannot join the next transaction; abort and retry, and look for network delays.',
+    'The request was late or out of order, or, under TV1, a delayed EndTxn ended its transaction early. Check with a read_committed consumer which records were committed.',
+  'diagnosis.lateAbort.advice':
+    'This abort came after a commit, so the records written before that commit are committed, and sending them again duplicates them. Under TV1, a delayed EndTxn can commit part of the next transaction; TV2 prevents that.',
   'diagnosis.cause.new-producer-id': 'The transactional ID has a new PID',
   'diagnosis.ending.new-producer-id':
     'The PID of {transactionalId} changed from {producerId} to {nextProducerId}.',
@@ -202,7 +205,7 @@ export const diagnosisMessage = defineMessages({
     'Kafka assigns a new PID when an expired ID is used again or its epochs run out, so close the producer that has the old one.',
   'diagnosis.cause.sequence-gap': 'An earlier batch failed',
   'diagnosis.gap.advice':
-    'Look for an earlier error in the producer’s log. If there is none, the missing records were acknowledged and then lost.',
+    'Look for an earlier error in the producer’s log. If there is none, the missing records may have been acknowledged and then lost.',
   'diagnosis.cause.producer-state-lost': 'The partition lost the producer’s state',
   'diagnosis.producer-state-lost.advice':
     'Check whether the producer was idle for producer.id.expiration.ms, the topic was recreated, or an unclean leader election truncated the log.',
@@ -229,7 +232,7 @@ export const diagnosisMessage = defineMessages({
     'The producer received no PID from a transaction coordinator in time. No transaction has begun.',
   'diagnosis.client.end-timeout': 'Commit or abort timed out',
   'diagnosis.client.end-timeout.description':
-    'The transaction’s pending writes or its EndTxn request did not complete in time. The outcome is unknown, so retry the same call or close the producer.',
+    'The transaction’s pending writes or its EndTxn request did not complete in time. A commit may still take effect, so sending the records again can duplicate them. Repeating the same call is safe after the Java client’s “while awaiting EndTxn”, but does not help once a client reports that the transaction has failed.',
   'diagnosis.client.offsets-timeout': 'Offset request timed out',
   'diagnosis.client.offsets-timeout.description':
     'A request to commit or read a group’s offsets did not complete in time. A commit may still take effect.',
@@ -250,7 +253,7 @@ export const diagnosisMessage = defineMessages({
     'A producer has one transaction at a time. Either threads share this producer, so give each its own with its own transactional.id, or an error path neither commits nor aborts.',
   'diagnosis.client.no-transaction': 'Transactional template used outside a transaction',
   'diagnosis.client.no-transaction.description':
-    'With a transaction-id-prefix, Spring’s KafkaTemplate sends only inside a transaction. Use executeInTransaction() or @Transactional, or set allowNonTransactional.',
+    'With a transaction-id-prefix, Spring’s KafkaTemplate sends only inside a transaction. Use executeInTransaction() or @Transactional.',
 
   'diagnosis.client.unexplained': 'not explained',
   'diagnosis.client.unexplained.description':
@@ -318,4 +321,10 @@ export function describeProducer(
 /** Joins two sentences into one message. */
 export function joinSentences(first: Message, second: Message): Message {
   return diagnosisMessage('diagnosis.sentences', { first, second });
+}
+
+/** Returns the description of a Kafka error, followed by its hint if it has one. */
+export function describeWithHint(name: ErrorName): Message {
+  const hint = findErrorHint(name);
+  return hint ? joinSentences(getErrorDescription(name), hint) : getErrorDescription(name);
 }

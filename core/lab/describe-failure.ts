@@ -7,7 +7,7 @@ import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-import { kafkaMessage } from '#core/protocol/errors.ts';
+import { findErrorHint, getErrorDescription } from '#core/protocol/errors.ts';
 import { IllegalStateError, KafkaError } from '#core/protocol/kafka-error.ts';
 
 const CONNECTION_ERROR_CODES = {
@@ -65,7 +65,7 @@ function describeKafkaError(thrown: KafkaError): LabFailure {
       ? { ...describeKafkaError(thrown.cause), code: name, exception }
       : createLabFailure({ code: name, exception, message: verbatim(message), hint: null });
   }
-  const description = kafkaMessage(name, 'description');
+  const description = getErrorDescription(name);
   const hasDetail = message !== name && message !== description.text;
   return createLabFailure({
     code: name,
@@ -73,6 +73,6 @@ function describeKafkaError(thrown: KafkaError): LabFailure {
     message: hasDetail
       ? labMessage('lab.kafkaErrorWithDetail', { code, name, description, detail: message })
       : labMessage('lab.kafkaError', { code, name, description }),
-    hint: kafkaMessage(name, 'hint'),
+    hint: findErrorHint(name) ?? null,
   });
 }

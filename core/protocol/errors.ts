@@ -11,11 +11,14 @@ interface ErrorDefinition {
   readonly refreshesMetadata: boolean;
   /** Name of the Java exception class; '' for NONE. */
   readonly exception: string;
-  /** One-sentence description of the error. */
+  /** The meaning of the error, with the causes that Kafka's message lists. */
   readonly description: string;
-  /** One-sentence suggested action. */
-  readonly hint: string;
+  /** A remedy or warning that holds for every cause, or null. `retriable` does not make an application's own retry safe. */
+  readonly hint: string | null;
 }
+
+const MAY_BE_STORED =
+  'A write may be stored despite this error, so sending it again from the application can duplicate it, even with idempotence.';
 
 export const ERRORS = {
   UNKNOWN_SERVER_ERROR: {
@@ -47,8 +50,9 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'CorruptRecordException',
-    description: 'A batch failed its CRC check or has an invalid size.',
-    hint: 'Retry; if the error persists, check the network path for data corruption.',
+    description:
+      'A batch failed its CRC check, has an invalid size or is otherwise corrupt. Older brokers also return this for a record without a key on a compacted topic.',
+    hint: null,
   },
   UNKNOWN_TOPIC_OR_PARTITION: {
     code: 3,
@@ -71,8 +75,9 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'LeaderNotAvailableException',
-    description: 'The partition has no leader at the moment.',
-    hint: 'Refresh metadata and retry; clients do this automatically.',
+    description:
+      'The partition has no leader, because an election is in progress or no eligible replica is running.',
+    hint: null,
   },
   NOT_LEADER_OR_FOLLOWER: {
     code: 6,
@@ -80,7 +85,7 @@ export const ERRORS = {
     refreshesMetadata: true,
     exception: 'NotLeaderOrFollowerException',
     description: 'This broker is not the leader or a replica of the partition.',
-    hint: 'Refresh metadata and send the request to the leader.',
+    hint: MAY_BE_STORED,
   },
   REQUEST_TIMED_OUT: {
     code: 7,
@@ -88,7 +93,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'TimeoutException',
     description: 'The request timed out.',
-    hint: "Retry; if the error persists, check the broker's load and the client's request timeout.",
+    hint: MAY_BE_STORED,
   },
   BROKER_NOT_AVAILABLE: {
     code: 8,
@@ -96,7 +101,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'BrokerNotAvailableException',
     description: 'The broker is not available.',
-    hint: 'Retry when the broker is back online.',
+    hint: null,
   },
   REPLICA_NOT_AVAILABLE: {
     code: 9,
@@ -104,7 +109,7 @@ export const ERRORS = {
     refreshesMetadata: true,
     exception: 'ReplicaNotAvailableException',
     description: 'The requested replica is not available.',
-    hint: 'Refresh metadata and try again.',
+    hint: null,
   },
   MESSAGE_TOO_LARGE: {
     code: 10,
@@ -137,15 +142,16 @@ export const ERRORS = {
     exception: 'NetworkException',
     description:
       'The connection closed before a response arrived; the request may or may not have been processed.',
-    hint: 'Retry; an idempotent producer can retry without creating duplicates.',
+    hint: MAY_BE_STORED,
   },
   COORDINATOR_LOAD_IN_PROGRESS: {
     code: 14,
     retriable: true,
     refreshesMetadata: false,
     exception: 'CoordinatorLoadInProgressException',
-    description: 'The coordinator is still loading its state.',
-    hint: 'Retry after a moment.',
+    description:
+      'The coordinator is still loading its state, or has another request pending for this transactional.id.',
+    hint: null,
   },
   COORDINATOR_NOT_AVAILABLE: {
     code: 15,
@@ -153,7 +159,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'CoordinatorNotAvailableException',
     description: 'The coordinator of this group or transactional.id is not available.',
-    hint: 'Rediscover the coordinator with FindCoordinator and retry.',
+    hint: null,
   },
   NOT_COORDINATOR: {
     code: 16,
@@ -161,7 +167,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'NotCoordinatorException',
     description: 'This broker is not the coordinator of the group or transactional.id.',
-    hint: 'Rediscover the coordinator with FindCoordinator and retry.',
+    hint: null,
   },
   INVALID_TOPIC_EXCEPTION: {
     code: 17,
@@ -184,8 +190,9 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'NotEnoughReplicasException',
-    description: 'Fewer replicas are in sync than min.insync.replicas requires; nothing was written.',
-    hint: 'Restart the offline replicas, or wait for them to catch up.',
+    description:
+      'Fewer replicas are in sync than min.insync.replicas requires, so this attempt wrote nothing.',
+    hint: 'Restart the offline replicas or wait for them to catch up, and check that min.insync.replicas does not exceed the replication factor.',
   },
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: {
     code: 20,
@@ -194,7 +201,7 @@ export const ERRORS = {
     exception: 'NotEnoughReplicasAfterAppendException',
     description:
       'The batch was written, but then fewer replicas were in sync than min.insync.replicas requires.',
-    hint: 'Retry; without idempotence the records may then be duplicated.',
+    hint: MAY_BE_STORED,
   },
   INVALID_REQUIRED_ACKS: {
     code: 21,
@@ -217,8 +224,9 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InconsistentGroupProtocolException',
-    description: "The member's protocols are incompatible with those of the group.",
-    hint: 'Give all members of a group the same assignment strategy.',
+    description:
+      "The member's protocol type or protocols are empty, or incompatible with those of the group.",
+    hint: null,
   },
   INVALID_GROUP_ID: {
     code: 24,
@@ -274,7 +282,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'GroupAuthorizationException',
     description: 'The client is not authorised to use the group.',
-    hint: 'Grant READ on the group.',
+    hint: 'Grant the operation on the group; a consumer needs READ.',
   },
   CLUSTER_AUTHORIZATION_FAILED: {
     code: 31,
@@ -290,7 +298,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'InvalidTimestampException',
     description: "A record's timestamp is outside the range that the topic allows.",
-    hint: 'Correct the clock, or raise message.timestamp.before.max.ms and message.timestamp.after.max.ms.',
+    hint: "Check the record's timestamp, which is in milliseconds, against message.timestamp.before.max.ms and message.timestamp.after.max.ms.",
   },
   UNSUPPORTED_SASL_MECHANISM: {
     code: 33,
@@ -306,7 +314,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'IllegalSaslStateException',
     description: 'The request is invalid in the current SASL state.',
-    hint: 'Connect to a SASL listener.',
+    hint: 'Check that the client and the listener use the same security protocol.',
   },
   UNSUPPORTED_VERSION: {
     code: 35,
@@ -337,7 +345,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidReplicationFactorException',
-    description: 'The replication factor is below 1 or above the number of brokers.',
+    description: 'The replication factor is below 1 or above the number of available brokers.',
     hint: 'Use a replication factor between 1 and the number of brokers.',
   },
   INVALID_REPLICA_ASSIGNMENT: {
@@ -362,15 +370,15 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'NotControllerException',
     description: 'This broker is not the controller.',
-    hint: 'Refresh metadata and send the request to the controller.',
+    hint: null,
   },
   INVALID_REQUEST: {
     code: 42,
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidRequestException',
-    description: 'The request contradicts itself or the protocol.',
-    hint: 'Correct the client; retrying does not help.',
+    description: 'The request is malformed, or was sent to an incompatible broker.',
+    hint: "Check the error message and the broker's log.",
   },
   UNSUPPORTED_FOR_MESSAGE_FORMAT: {
     code: 43,
@@ -395,7 +403,7 @@ export const ERRORS = {
     exception: 'OutOfOrderSequenceException',
     description:
       "The batch's sequence number is not the next one expected from this producer on this partition.",
-    hint: 'An earlier batch or the producer state was lost; abort the transaction, or let the producer bump its epoch.',
+    hint: 'Earlier records may have been lost. Close a transactional producer; any other can continue, but may reorder records.',
   },
   DUPLICATE_SEQUENCE_NUMBER: {
     code: 46,
@@ -411,7 +419,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'InvalidProducerEpochException',
     description: "The producer's epoch is not the current one at the partition or the coordinator.",
-    hint: 'Abort the transaction; if another producer took over the transactional.id, close this one.',
+    hint: 'Abort the transaction. If the abort is rejected too, close the producer.',
   },
   INVALID_TXN_STATE: {
     code: 48,
@@ -419,7 +427,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'InvalidTxnStateException',
     description: 'The operation is invalid in the current transaction state.',
-    hint: 'Check whether the transaction timed out, or was completed by an earlier attempt.',
+    hint: 'All or part of the transaction may already be committed, so sending its records again can duplicate them.',
   },
   INVALID_PRODUCER_ID_MAPPING: {
     code: 49,
@@ -442,8 +450,9 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'ConcurrentTransactionsException',
-    description: 'The previous transaction of this transactional.id is still being completed.',
-    hint: 'Retry after a moment; its markers are being written.',
+    description:
+      'Another operation of this transactional.id is in progress, such as the completion of its previous transaction.',
+    hint: null,
   },
   TRANSACTION_COORDINATOR_FENCED: {
     code: 52,
@@ -476,7 +485,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'OperationNotAttemptedException',
     description: 'This part of the request was not tried because another part failed.',
-    hint: 'Fix the part that failed and resend the request.',
+    hint: 'See the error of the part that failed.',
   },
   KAFKA_STORAGE_ERROR: {
     code: 56,
@@ -499,16 +508,18 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'SaslAuthenticationException',
-    description: 'The broker did not accept the credentials.',
-    hint: 'Correct the user name or password.',
+    description:
+      'SASL authentication failed, because of invalid credentials or an error specific to the mechanism.',
+    hint: 'See the error message for the cause.',
   },
   UNKNOWN_PRODUCER_ID: {
     code: 59,
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnknownProducerIdException',
-    description: 'The partition has no state for this producer ID.',
-    hint: 'Retention removed its records or the ID expired; abort and continue with a bumped epoch.',
+    description:
+      'The partition has no state for this producer ID, for example because retention removed its records.',
+    hint: null,
   },
   REASSIGNMENT_IN_PROGRESS: {
     code: 60,
@@ -548,7 +559,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'UnsupportedByAuthenticationException',
     description: 'Delegation token requests are not allowed on this connection.',
-    hint: 'Connect with TLS or SASL, and not with a token.',
+    hint: 'Authenticate with mutual TLS or SASL, and not with a token.',
   },
   DELEGATION_TOKEN_AUTHORIZATION_FAILED: {
     code: 65,
@@ -556,7 +567,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'DelegationTokenAuthorizationException',
     description: 'The client is not authorised to use the delegation token.',
-    hint: 'Grant DESCRIBE on the token.',
+    hint: null,
   },
   DELEGATION_TOKEN_EXPIRED: {
     code: 66,
@@ -612,7 +623,7 @@ export const ERRORS = {
     refreshesMetadata: true,
     exception: 'ListenerNotFoundException',
     description: 'The leader has no listener matching the one that received the metadata request.',
-    hint: 'Give all brokers the same listeners.',
+    hint: null,
   },
   TOPIC_DELETION_DISABLED: {
     code: 73,
@@ -636,7 +647,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'UnknownLeaderEpochException',
     description: "The client's leader epoch is newer than the broker's.",
-    hint: 'Retry after the broker has updated its metadata.',
+    hint: null,
   },
   UNSUPPORTED_COMPRESSION_TYPE: {
     code: 76,
@@ -660,7 +671,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'OffsetNotAvailableException',
     description: "The new leader's high watermark has not caught up yet.",
-    hint: 'Retry after a moment.',
+    hint: null,
   },
   MEMBER_ID_REQUIRED: {
     code: 79,
@@ -684,7 +695,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'GroupMaxSizeReachedException',
     description: 'The group has reached its maximum size.',
-    hint: 'Stop a member, or raise group.max.size on the broker.',
+    hint: null,
   },
   FENCED_INSTANCE_ID: {
     code: 82,
@@ -739,8 +750,8 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: false,
     exception: 'UnstableOffsetCommitException',
-    description: 'The offset is part of a transaction that is still open.',
-    hint: 'Retry until that transaction is committed or aborted.',
+    description: 'An offset commit for the partition is still pending, as in an open transaction.',
+    hint: null,
   },
   THROTTLING_QUOTA_EXCEEDED: {
     code: 89,
@@ -748,7 +759,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'ThrottlingQuotaExceededException',
     description: 'The client has exceeded its quota.',
-    hint: 'Retry later, or raise the quota.',
+    hint: null,
   },
   PRODUCER_FENCED: {
     code: 90,
@@ -788,8 +799,8 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InconsistentVoterSetException',
-    description: 'The sender and recipient have different voter sets.',
-    hint: 'Give all controllers the same voters.',
+    description: 'The sender or the recipient of the request is not one of the expected voters.',
+    hint: null,
   },
   INVALID_UPDATE_VERSION: {
     code: 95,
@@ -797,15 +808,15 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'InvalidUpdateVersionException',
     description: 'The update version is invalid.',
-    hint: 'Read the current state and try again.',
+    hint: null,
   },
   FEATURE_UPDATE_FAILED: {
     code: 96,
     retriable: false,
     refreshesMetadata: false,
     exception: 'FeatureUpdateFailedException',
-    description: 'A finalized feature could not be changed.',
-    hint: 'Check the error message; not every broker may support the level.',
+    description: 'An unexpected server error prevented the update of a finalized feature.',
+    hint: null,
   },
   PRINCIPAL_DESERIALIZATION_FAILURE: {
     code: 97,
@@ -813,7 +824,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'PrincipalDeserializationException',
     description: 'A forwarded request carries a principal that cannot be read.',
-    hint: 'Use the same principal builder on all brokers.',
+    hint: null,
   },
   SNAPSHOT_NOT_FOUND: {
     code: 98,
@@ -836,16 +847,16 @@ export const ERRORS = {
     retriable: true,
     refreshesMetadata: true,
     exception: 'UnknownTopicIdException',
-    description: 'No topic has this id; it may have been deleted and created again.',
-    hint: 'Refresh metadata.',
+    description: 'This broker does not host a topic with this ID.',
+    hint: null,
   },
   DUPLICATE_BROKER_REGISTRATION: {
     code: 101,
     retriable: false,
     refreshesMetadata: false,
     exception: 'DuplicateBrokerRegistrationException',
-    description: 'A broker with this ID is registered and alive.',
-    hint: 'Give every broker its own node.id.',
+    description: 'This broker ID is already in use.',
+    hint: null,
   },
   BROKER_ID_NOT_REGISTERED: {
     code: 102,
@@ -861,7 +872,7 @@ export const ERRORS = {
     refreshesMetadata: true,
     exception: 'InconsistentTopicIdException',
     description: "The topic's ID in the log is not the one in the request.",
-    hint: 'Refresh metadata.',
+    hint: null,
   },
   INCONSISTENT_CLUSTER_ID: {
     code: 104,
@@ -869,7 +880,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'InconsistentClusterIdException',
     description: 'The request is meant for another cluster.',
-    hint: 'Check the bootstrap addresses.',
+    hint: null,
   },
   TRANSACTIONAL_ID_NOT_FOUND: {
     code: 105,
@@ -893,7 +904,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'IneligibleReplicaException',
     description: 'The replica may not join the in-sync set.',
-    hint: 'Wait until its broker is alive and not shutting down.',
+    hint: null,
   },
   NEW_LEADER_ELECTED: {
     code: 108,
@@ -909,7 +920,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'OffsetMovedToTieredStorageException',
     description: 'The offset is only in tiered storage.',
-    hint: 'Read it from there.',
+    hint: null,
   },
   FENCED_MEMBER_EPOCH: {
     code: 110,
@@ -932,7 +943,7 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnsupportedAssignorException',
-    description: 'The group coordinator has no assignor of this name.',
+    description: 'The group does not support this assignor or its version range.',
     hint: 'Choose one of group.consumer.assignors.',
   },
   STALE_MEMBER_EPOCH: {
@@ -941,7 +952,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'StaleMemberEpochException',
     description: 'The member epoch is stale.',
-    hint: 'Retry with the epoch of the last heartbeat.',
+    hint: null,
   },
   MISMATCHED_ENDPOINT_TYPE: {
     code: 114,
@@ -972,8 +983,8 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'UnknownSubscriptionIdException',
-    description: 'The telemetry subscription is out of date.',
-    hint: 'Request the subscription again.',
+    description: 'The telemetry subscription ID is invalid or out of date.',
+    hint: null,
   },
   TELEMETRY_TOO_LARGE: {
     code: 118,
@@ -996,8 +1007,8 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'TransactionAbortableException',
-    description: 'The transaction cannot be completed, but aborting it is safe.',
-    hint: 'Abort the transaction and begin a new one.',
+    description: 'The broker encountered an error with the transaction.',
+    hint: 'Abort the transaction. If the abort is rejected too, close the producer.',
   },
   INVALID_RECORD_STATE: {
     code: 121,
@@ -1005,7 +1016,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'InvalidRecordStateException',
     description: 'The record is not in a state in which it can be acknowledged.',
-    hint: 'It was acknowledged, released or archived before.',
+    hint: null,
   },
   SHARE_SESSION_NOT_FOUND: {
     code: 122,
@@ -1085,7 +1096,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'StreamsInvalidTopologyEpochException',
     description: "The topology's epoch is invalid.",
-    hint: 'Use the epoch of the group.',
+    hint: null,
   },
   STREAMS_TOPOLOGY_FENCED: {
     code: 132,
@@ -1101,7 +1112,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'ShareSessionLimitReachedException',
     description: 'The broker has reached its limit of share sessions.',
-    hint: 'Retry later.',
+    hint: null,
   },
   GROUP_DELETION_FAILED: {
     code: 134,
@@ -1109,7 +1120,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'GroupDeletionFailedException',
     description: 'The group could not be deleted.',
-    hint: 'Check the error message and retry.',
+    hint: null,
   },
   STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: {
     code: 135,
@@ -1117,7 +1128,7 @@ export const ERRORS = {
     refreshesMetadata: false,
     exception: 'StreamsTopologyDescriptionUpdateFailedException',
     description: 'The description of the topology could not be stored.',
-    hint: 'Retry later.',
+    hint: null,
   },
   CONTROLLER_ID_NOT_REGISTERED: {
     code: 136,
@@ -1151,7 +1162,13 @@ export function findErrorName(code: number): ErrorName | undefined {
   return byCode.get(code);
 }
 
-/** Returns an error's description or hint as a translatable message. */
-export function kafkaMessage(name: ErrorName, part: 'description' | 'hint'): Message {
-  return { key: `kafka.${name}.${part}`, params: {}, text: ERRORS[name][part] };
+/** Returns an error's description as a translatable message. */
+export function getErrorDescription(name: ErrorName): Message {
+  return { key: `kafka.${name}.description`, params: {}, text: ERRORS[name].description };
+}
+
+/** Returns an error's hint as a translatable message, or undefined if it has none. */
+export function findErrorHint(name: ErrorName): Message | undefined {
+  const text = ERRORS[name].hint;
+  return text === null ? undefined : { key: `kafka.${name}.hint`, params: {}, text };
 }

@@ -4,7 +4,7 @@ import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import { isStartUpEffect } from '#core/inspect/views/startup-messages.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
-import { findErrorName, kafkaMessage } from '#core/protocol/errors.ts';
+import { findErrorName, getErrorDescription } from '#core/protocol/errors.ts';
 import type { Translator } from './use-text.svelte.ts';
 
 /** Returns a failure's localised message as `title` and its hint as `text`. */
@@ -27,7 +27,7 @@ export function formatFailureLine(failure: Pick<LabFailure, 'localizable'>, text
 /** Returns the localised description of a Kafka error code, or undefined for `NONE` and unknown codes. */
 export function formatErrorCode(code: number, text: Translator): string | undefined {
   const name = findErrorName(code);
-  return name === undefined || name === 'NONE' ? undefined : text.format(kafkaMessage(name, 'description'));
+  return name === undefined || name === 'NONE' ? undefined : text.format(getErrorDescription(name));
 }
 
 /** Describes the expected and actual data at the position where decoding stopped. */

@@ -2,7 +2,7 @@
 import type { Message } from '#core/base/message.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import type { CauseId, CauseView, FindingCode } from '#core/lab-api/views/diagnosis-views.ts';
-import { kafkaMessage } from '#core/protocol/errors.ts';
+import { findErrorHint } from '#core/protocol/errors.ts';
 import { type Evidence, listRecords, listTransactionalIds } from '../evidence.ts';
 import type { ErrorSubject } from './parse-error-text.ts';
 
@@ -12,7 +12,7 @@ const unknown = (observation: Message): Conclusion => ({ status: 'unknown', obse
 const ruledOut = (observation: Message): Conclusion => ({ status: 'ruled-out', observation });
 
 /** The manual check for a cause that the source can neither show nor rule out. */
-export const ADVICE_BY_CAUSE: { readonly [cause in CauseId]?: Message } = {
+export const ADVICE_BY_CAUSE: { readonly [cause in CauseId]?: Message | undefined } = {
   'new-instance': diagnosisMessage('diagnosis.fenced.advice'),
   timeout: diagnosisMessage('diagnosis.timeout.advice'),
   'ended-transaction': diagnosisMessage('diagnosis.ended.advice'),
@@ -23,7 +23,7 @@ export const ADVICE_BY_CAUSE: { readonly [cause in CauseId]?: Message } = {
   'sequence-gap': diagnosisMessage('diagnosis.gap.advice'),
   'producer-state-lost': diagnosisMessage('diagnosis.producer-state-lost.advice'),
   'lost-partitions': diagnosisMessage('diagnosis.lostPartitions.advice'),
-  'missing-topic': kafkaMessage('UNKNOWN_TOPIC_OR_PARTITION', 'hint'),
+  'missing-topic': findErrorHint('UNKNOWN_TOPIC_OR_PARTITION'),
   'too-few-brokers': diagnosisMessage('diagnosis.too-few-brokers.check'),
   unreachable: diagnosisMessage('diagnosis.unreachable.advice'),
 };

@@ -1,6 +1,6 @@
 /** Explains a pasted error by selecting among the findings of a source, so that the two cannot disagree. */
 import { type Message, verbatim } from '#core/base/message.ts';
-import { diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
+import { describeWithHint, diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
 import {
   CAUSE_STATUSES,
   type CauseId,
@@ -9,7 +9,7 @@ import {
   ERROR_TEXT_MAX,
   type ErrorExplanationView,
 } from '#core/lab-api/views/diagnosis-views.ts';
-import { ERRORS, kafkaMessage } from '#core/protocol/errors.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
 import { dropRepeated } from '../drop-repeated.ts';
 import { type Evidence, listRecords, listTransactionalIds } from '../evidence.ts';
 import {
@@ -110,7 +110,7 @@ function describeError({
       clientError: undefined,
       names: [id, ERRORS[id].exception],
       title: verbatim(id),
-      description: addSettings(joinSentences(kafkaMessage(id, 'description'), kafkaMessage(id, 'hint'))),
+      description: addSettings(describeWithHint(id)),
     };
   return {
     error: null,

@@ -86,6 +86,8 @@ const BROKER_MESSAGES: readonly (readonly [RegExp, ErrorName])[] = [
     'MESSAGE_TOO_LARGE',
   ],
   [/is out of range for partition/, 'OFFSET_OUT_OF_RANGE'],
+  [/message has failed its CRC checksum/, 'CORRUPT_MESSAGE'],
+  [/but to fewer in-sync replicas/i, 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'],
   [/(?:not enough|fewer) in-sync replicas/i, 'NOT_ENOUGH_REPLICAS'],
 ];
 

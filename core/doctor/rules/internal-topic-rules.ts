@@ -1,10 +1,13 @@
+import type { Message } from '#core/base/message.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { UncreatableTopic } from '../evidence.ts';
-import type { Finding, Rule } from './rule.ts';
+import type { Rule } from './rule.ts';
 
 /** Describes why a coordinator's topic cannot be created, and which settings to change. */
-export function describeUncreatable(uncreatable: UncreatableTopic): Pick<Finding, 'observation' | 'advice'> {
+export function describeUncreatable(
+  uncreatable: UncreatableTopic,
+): Record<'observation' | 'advice', Message> {
   const kind = uncreatable.topic === TRANSACTION_STATE ? 'transactions' : 'groups';
   return {
     observation: diagnosisMessage('diagnosis.too-few-brokers', uncreatable),

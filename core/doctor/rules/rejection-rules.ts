@@ -2,7 +2,7 @@
 import type { Message } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
-import { kafkaMessage } from '#core/protocol/errors.ts';
+import { findErrorHint, getErrorDescription } from '#core/protocol/errors.ts';
 import { listCauses } from '../errors/causes.ts';
 import { type Evidence, listRecords, type Rejection, type SequenceGap } from '../evidence.ts';
 import { formatDescribeCommand } from '../kafka-commands.ts';
@@ -28,7 +28,7 @@ export function findRejections(evidence: Evidence, endings: readonly Finding[]):
       code,
       ...(code === 'producer-error' && { title: diagnosisMessage('diagnosis.title.rejected', { error }) }),
       severity: 'warning',
-      advice: kafkaMessage(error, 'hint'),
+      advice: findErrorHint(error),
       evidence: [],
       topic,
       ...explanation,
@@ -68,7 +68,7 @@ function explainRejection(
       advice: diagnosisMessage('diagnosis.lostPartitions.advice'),
     };
   // The description of such an error is its only cause.
-  if (causes.length === 0) return { observation: kafkaMessage(error, 'description') };
+  if (causes.length === 0) return { observation: getErrorDescription(error) };
   const candidates = endings.filter(
     (ending) =>
       ending.transactionalId === rejection.transactionalId &&
@@ -138,7 +138,7 @@ function explainByEnding(
 
 /** Explains a request that arrived at the current epoch, but outside any transaction. */
 function explainLateRequest(evidence: Evidence, rejection: Rejection): Explanation | undefined {
-  const { transactionalId, producerEpoch: epoch, atMs } = rejection;
+  const { transactionalId, isCommit, atMs } = rejection;
   const record = listRecords(evidence, transactionalId).findLast(({ lastUpdateMs }) => lastUpdateMs <= atMs);
   if (
     transactionalId === null ||
@@ -147,10 +147,12 @@ function explainLateRequest(evidence: Evidence, rejection: Rejection): Explanati
     record.producerId !== rejection.producerId
   )
     return undefined;
+  const { state } = record;
+  const isLateAbort = isCommit === false && state.endsWith('Commit');
   return {
     cause: 'late-request',
-    observation: diagnosisMessage('diagnosis.lateRequest', { transactionalId, epoch }),
-    advice: diagnosisMessage('diagnosis.lateRequest.advice'),
+    observation: diagnosisMessage('diagnosis.lateRequest', { transactionalId, state }),
+    advice: diagnosisMessage(isLateAbort ? 'diagnosis.lateAbort.advice' : 'diagnosis.lateRequest.advice'),
     evidence: [toStateLink(record)],
   };
 }

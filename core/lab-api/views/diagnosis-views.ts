@@ -76,8 +76,8 @@ export type FindingView = DiagnosisDetail & {
   readonly code: FindingCode;
   readonly title: Message;
   readonly severity: (typeof SEVERITIES)[number];
-  /** One sentence with the consequence or the remedy. */
-  readonly advice: Message;
+  /** One sentence with the consequence or the remedy. Undefined if none holds for every cause. */
+  readonly advice: Message | undefined;
   /** The Apache Kafka command that shows the same state. It is read-only. Null if Kafka has no such tool. */
   readonly command: string | null;
   readonly topic?: string | undefined;

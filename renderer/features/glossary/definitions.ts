@@ -1,8 +1,8 @@
 /** Builds the glossary from the terms, the lab's config tables and Kafka's errors, and searches it. */
 import { groupBy } from '#core/base/group-by.ts';
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { describeWithHint, diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import type { SettingView } from '#core/lab-api/views/config-views.ts';
-import { ERRORS, type ErrorName, kafkaMessage } from '#core/protocol/errors.ts';
+import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 import { termsEn } from '../../ui/terms/en.ts';
 import { termsKo } from '../../ui/terms/ko.ts';
@@ -97,10 +97,9 @@ function defineErrors(text: Translator): readonly Definition[] {
     ),
     ...(Object.keys(ERRORS) as ErrorName[])
       .filter((id) => id !== 'NONE')
-      .map((id) => {
-        const meaning = `${format(kafkaMessage(id, 'description'))} ${format(kafkaMessage(id, 'hint'))}`;
-        return define(id, ERRORS[id].exception, meaning, `${id} (${ERRORS[id].code})`);
-      }),
+      .map((id) =>
+        define(id, ERRORS[id].exception, format(describeWithHint(id)), `${id} (${ERRORS[id].code})`),
+      ),
   ];
 }
 

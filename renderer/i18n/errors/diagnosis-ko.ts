@@ -143,7 +143,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '첫 컨슈머가 가져간 지 {age} 뒤에 보낸 커밋은 {error} 오류로 거부되었습니다.',
   'diagnosis.redelivery.left': '첫 컨슈머는 가져간 지 {age} 뒤에 커밋하지 않은 채 그룹을 떠났습니다.',
   'diagnosis.redelivery.shutdown':
-    '처리하기 전에 종료한 것이라면 문제가 없습니다. 아직 처리 중이었다면 최대 poll 간격을 넘긴 것이며, 이 레코드는 두 번 처리됩니다.',
+    '처리하기 전에 종료한 것이라면 문제가 없습니다. 최대 poll 간격을 넘긴 경우처럼 이미 처리를 시작했다면 이 레코드는 두 번 처리됩니다.',
   'diagnosis.pending':
     '{producer}의 트랜잭션이 {groupId} 그룹의 {partition} 오프셋을 포함한 채 {age} 동안 열려 있습니다.',
   'diagnosis.pending.unread':
@@ -158,7 +158,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '{groupId} 그룹은 {partition}의 오프셋을 {committedOffset}까지 커밋했지만 로그는 {logStartOffset}부터 시작합니다. 그 사이의 오프셋은 그룹이 커밋하기 전에 삭제되었습니다(삭제: {deleted}개, 로그에 남은 오프셋: {retained}개).',
   'diagnosis.belowStart.others': '{others}도 마찬가지입니다.',
   'diagnosis.belowStart.advice':
-    '삭제된 오프셋 중 아직 읽지 않은 레코드는 이 그룹이 받을 수 없습니다. 다음 컨슈머는 읽는 위치를 다시 정하는데, Java와 librdkafka의 기본값인 auto.offset.reset=latest에서는 남은 레코드까지 건너뜁니다. 남은 레코드를 읽으려면 컨슈머를 멈추고 그룹의 오프셋을 가장 앞으로 재설정하세요. 그리고 그룹이 멈추거나 뒤처질 수 있는 시간보다 보존 기간을 길게 잡으세요.',
+    '삭제된 오프셋 중 아직 읽지 않은 레코드는 이 그룹이 받을 수 없습니다. 다음 컨슈머는 읽는 위치를 다시 정하는데, Java와 librdkafka의 기본값인 auto.offset.reset=latest에서는 남은 레코드까지 건너뜁니다. 남은 레코드를 읽으려면 컨슈머를 멈추고 해당 파티션의 오프셋만 가장 앞으로 재설정하세요. 다른 파티션까지 재설정하면 이미 처리한 레코드를 또 받습니다. 그리고 그룹이 멈추거나 뒤처질 수 있는 시간보다 보존 기간을 길게 잡으세요.',
   'diagnosis.skew':
     '파티션 {partitions}개의 오프셋 중 {share}%가 {partition}에 있고, 이 파티션의 최근 레코드 {records}개 중 {keyShare}%의 키가 "{key}"입니다.',
   'diagnosis.skew.advice':
@@ -193,9 +193,11 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.cause.lost-partitions': '커밋 전에 파티션을 잃은 컨슈머',
   'diagnosis.cause.late-request': '트랜잭션 밖에서 도착한 요청',
   'diagnosis.lateRequest':
-    '요청이 도착했을 때 {transactionalId}에는 에포크 {epoch}의 열린 트랜잭션이 없었습니다.',
+    '요청이 도착했을 때 {transactionalId}에는 열린 트랜잭션이 없었습니다(상태: {state}).',
   'diagnosis.lateRequest.advice':
-    'Kafka는 지연되거나 재전송된 요청이 다음 트랜잭션에 섞이지 않도록 거부합니다. 트랜잭션을 중단한 뒤 다시 시도하고 네트워크 지연을 확인하세요.',
+    '요청이 늦거나 순서에 맞지 않게 도착했거나, TV1에서 지연된 EndTxn이 트랜잭션을 먼저 끝낸 경우입니다. 어떤 레코드가 커밋되었는지 read_committed 컨슈머로 확인하세요.',
+  'diagnosis.lateAbort.advice':
+    '중단 요청보다 커밋이 먼저 처리되었습니다. 그 전에 쓴 레코드는 이미 커밋되었으므로 다시 보내면 중복됩니다. TV1에서는 지연된 EndTxn이 다음 트랜잭션의 일부만 커밋할 수 있으며, TV2는 이를 막습니다.',
   'diagnosis.cause.new-producer-id': '트랜잭션 ID의 PID 변경',
   'diagnosis.ending.new-producer-id':
     '{transactionalId}의 PID가 바뀌었습니다({producerId} → {nextProducerId}).',
@@ -203,7 +205,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '만료된 ID를 다시 쓰거나 에포크가 소진되면 새 PID가 할당되므로, 이전 PID를 가진 프로듀서를 닫으세요.',
   'diagnosis.cause.sequence-gap': '앞선 배치의 실패',
   'diagnosis.gap.advice':
-    '프로듀서 로그에 앞선 오류가 있는지 확인하세요. 없다면 빠진 레코드는 ACK를 받은 뒤 유실된 것입니다.',
+    '프로듀서 로그에 앞선 오류가 있는지 확인하세요. 없다면 빠진 레코드는 ACK를 받은 뒤 유실되었을 수 있습니다.',
   'diagnosis.cause.producer-state-lost': '파티션의 프로듀서 상태 유실',
   'diagnosis.producer-state-lost.advice':
     '프로듀서가 producer.id.expiration.ms 동안 쓰지 않았는지, 토픽을 다시 만들었는지, 언클린 리더 선출로 로그가 잘렸는지 확인하세요.',
@@ -230,7 +232,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '프로듀서가 제한 시간 안에 트랜잭션 코디네이터에게서 PID를 받지 못했습니다. 트랜잭션은 시작되지 않았습니다.',
   'diagnosis.client.end-timeout': '커밋 또는 중단 시간 초과',
   'diagnosis.client.end-timeout.description':
-    '트랜잭션의 남은 쓰기나 EndTxn 요청이 제한 시간 안에 끝나지 않았습니다. 결과를 알 수 없으므로 같은 호출을 재시도하거나 프로듀서를 닫으세요.',
+    '트랜잭션의 남은 쓰기나 EndTxn 요청이 제한 시간 안에 끝나지 않았습니다. 커밋은 뒤늦게 반영될 수 있으므로 레코드를 다시 보내면 중복될 수 있습니다. Java 클라이언트의 “while awaiting EndTxn” 오류라면 같은 호출을 반복해도 안전하지만, 클라이언트가 트랜잭션 실패를 보고한 뒤에는 소용이 없습니다.',
   'diagnosis.client.offsets-timeout': '오프셋 요청 시간 초과',
   'diagnosis.client.offsets-timeout.description':
     '그룹의 오프셋을 커밋하거나 읽는 요청이 제한 시간 안에 끝나지 않았습니다. 커밋은 뒤늦게 반영될 수도 있습니다.',
@@ -251,7 +253,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '프로듀서 하나는 한 번에 트랜잭션 하나만 열 수 있습니다. 여러 스레드가 프로듀서를 공유한다면 스레드마다 transactional.id가 다른 프로듀서를 만들고, 아니라면 커밋도 중단도 하지 않는 오류 처리 경로가 있는지 확인하세요.',
   'diagnosis.client.no-transaction': '트랜잭션 밖에서 사용한 트랜잭션 템플릿',
   'diagnosis.client.no-transaction.description':
-    'transaction-id-prefix를 설정하면 Spring의 KafkaTemplate은 트랜잭션 안에서만 전송합니다. executeInTransaction()이나 @Transactional을 쓰거나 allowNonTransactional을 설정하세요.',
+    'transaction-id-prefix를 설정하면 Spring의 KafkaTemplate은 트랜잭션 안에서만 전송합니다. executeInTransaction()이나 @Transactional을 쓰세요.',
 
   'diagnosis.client.unexplained': '설명 없음',
   'diagnosis.client.unexplained.description':

@@ -1,11 +1,13 @@
 import type { AdviceCheck } from './advice-check.ts';
 import { BROKER_CHECKS } from './broker-checks.ts';
+import { DOCTOR_CHECKS } from './doctor-checks.ts';
 import { FIX_CHECKS } from './fix-checks.ts';
 import { SNIPPET_CHECKS } from './snippet-checks.ts';
 import { toAdviceCheck } from './snippets.ts';
 
-/** The checks of all advice in the lessons and in the fixes of `verify`. */
+/** The checks of all advice in the lessons, in Doctor and in the fixes of `verify`. */
 export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   ...[...SNIPPET_CHECKS, ...BROKER_CHECKS].map(toAdviceCheck),
   ...FIX_CHECKS,
+  ...DOCTOR_CHECKS,
 ];

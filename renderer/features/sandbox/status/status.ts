@@ -1,6 +1,6 @@
 import type { Message } from '#core/base/message.ts';
 import type { WriteOutcome } from '#core/lab-api/views/write-outcome.ts';
-import { findErrorName, kafkaMessage } from '#core/protocol/errors.ts';
+import { findErrorName, getErrorDescription } from '#core/protocol/errors.ts';
 import { formatErrorLabel } from '../../../drawings/error-labels.ts';
 import type { MessageKey } from '../../../i18n/en.ts';
 
@@ -23,6 +23,6 @@ export function toStatus({ name, ...params }: WriteOutcome): Status {
   return {
     name,
     params: { error: formatErrorLabel(params.errorCode) },
-    meaning: error && kafkaMessage(error, 'description'),
+    meaning: error && getErrorDescription(error),
   };
 }

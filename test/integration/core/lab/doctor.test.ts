@@ -83,6 +83,16 @@ function createDriver(lab: Lab) {
   };
 }
 
+/** Sends an EndTxn request for the first epoch of `pay-tx`, without the producer's knowledge. */
+async function sendEndTxn(lab: Lab, committed: boolean): Promise<void> {
+  const { producerId = -1 } = lab.cluster.metadata.transaction('pay-tx') ?? {};
+  const config = { 'bootstrap.servers': lab.cluster.bootstrap, 'client.id': 'sink' };
+  const driver = new AdminDriver({ platform: lab.platform, config });
+  const body = { transactionalId: 'pay-tx', producerId, producerEpoch: 0, committed };
+  await driver.requestAny({ api: EndTxn, body, versions: { max: 4 } });
+  driver.close();
+}
+
 function simulate(
   title: string,
   body: (driver: ReturnType<typeof createDriver>) => Promise<void>,
@@ -520,12 +530,7 @@ simulate(
   'explains a repeated commit in both tabs, after the first one raised the epoch',
   async ({ lab, begin, explain, run }) => {
     await (await begin()).commitTransaction();
-    const { producerId = -1 } = lab.cluster.metadata.transaction('pay-tx') ?? {};
-    const config = { 'bootstrap.servers': lab.cluster.bootstrap, 'client.id': 'sink' };
-    const driver = new AdminDriver({ platform: lab.platform, config });
-    const body = { transactionalId: 'pay-tx', producerId, producerEpoch: 0, committed: true };
-    await driver.requestAny({ api: EndTxn, body, versions: { max: 4 } });
-    driver.close();
+    await sendEndTxn(lab, true);
 
     const errorText = "transactionalId='pay-tx' ProducerFencedException";
     expect(await explain(errorText)).toEqual([
@@ -544,6 +549,31 @@ simulate(
     });
   },
 );
+
+for (const [state, call, key] of [
+  ['CompleteCommit', 'abortTransaction', 'diagnosis.lateAbort.advice'],
+  ['CompleteCommit', 'send', 'diagnosis.lateRequest.advice'],
+  ['CompleteAbort', 'commitTransaction', 'diagnosis.lateRequest.advice'],
+  ['CompleteAbort', 'send', 'diagnosis.lateRequest.advice'],
+] as const)
+  simulate(
+    `reports the outcome when ${call}() meets ${state} after a delayed EndTxn`,
+    async ({ lab, begin, run, wait }) => {
+      const producer = await begin();
+      await sendEndTxn(lab, state === 'CompleteCommit');
+      await wait(50);
+      await expect(producer[call](RECORD)).rejects.toThrow();
+      const { findings, explanation } = await run({ history: lab.history, errorText: 'INVALID_TXN_STATE' });
+      const expected = {
+        cause: 'late-request',
+        observation: { text: expect.stringContaining(state) },
+        advice: { key },
+      };
+      expect(findings).toMatchObject([expected]);
+      expect(explanation?.causes[0]).toMatchObject(expected);
+    },
+    1,
+  );
 
 simulate('shows the last states of an ID if no cause fits', async ({ begin, run }) => {
   await begin();
@@ -611,7 +641,7 @@ simulate(
       { severity: 'warning', code: 'redelivery', groupId: 'shipping', evidence: [{ offset: 0 }] },
     ]);
     expect(findings[0]?.observation.text).toMatch(/^slow fetched payments-0 from offset 0, .* \(fast\) /);
-    expect(findings[0]?.advice.text).toContain('maximum poll interval');
+    expect(findings[0]?.advice?.text).toContain('maximum poll interval');
     expect(await explain('CommitFailedException', { history: lab.history })).toEqual([
       'confirmed lost-partitions',
     ]);

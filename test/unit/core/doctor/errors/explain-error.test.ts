@@ -10,7 +10,7 @@ const JAVA_SETTINGS = Object.values(CLIENT_TABLES).flatMap((tables) => Object.ke
 
 it('names no client’s setting in a remedy, unless it also names the client', () => {
   const remedies = [
-    ...Object.values(ERRORS).map(({ hint }) => hint),
+    ...Object.values(ERRORS).flatMap(({ hint }) => hint ?? []),
     ...Object.entries(diagnosisMessage.templates).flatMap(([key, text]) =>
       /advice|description|shutdown/.test(key) && !/Java|Spring/.test(text) ? text : [],
     ),
@@ -27,4 +27,11 @@ it.each([
 ])('names the settings of the client that wrote %j', (text, settings) => {
   const description = explainError(text)?.description.text;
   expect(description?.match(/max\.request\.size|message\.max\.bytes/g) ?? []).toEqual(settings);
+});
+
+it('names every cause of CORRUPT_MESSAGE that Kafka does, and no remedy', () => {
+  expect(explainError('CORRUPT_MESSAGE')?.description).toMatchObject({
+    key: 'kafka.CORRUPT_MESSAGE.description',
+    text: expect.stringMatching(/CRC.*size.*otherwise corrupt.*without a key/),
+  });
 });

@@ -21,6 +21,12 @@ it.each([
   ['Local: This instance has been fenced by a newer instance', 'PRODUCER_FENCED'],
   ['KafkaJSProtocolError: Producer attempted an operation with an old epoch', 'INVALID_PRODUCER_EPOCH'],
   ['kafka.errors.OutOfOrderSequenceNumberError', 'OUT_OF_ORDER_SEQUENCE_NUMBER'],
+  ['kafka server: Messages are rejected since there are fewer in-sync replicas', 'NOT_ENOUGH_REPLICAS'],
+  [
+    'kafka server: Messages are written to the log, but to fewer in-sync replicas',
+    'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+  ],
+  ['send failed: This message has failed its CRC checksum, exceeds the valid size', 'CORRUPT_MESSAGE'],
   ['Broker: Unknown topic or partition', 'UNKNOWN_TOPIC_OR_PARTITION'],
   [
     'INFO Fetch position FetchPosition{offset=2} is out of range for partition a-0, resetting',
