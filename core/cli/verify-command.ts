@@ -6,16 +6,23 @@ import { pluralize } from '#core/base/pluralize.ts';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { formatCommandLine } from '#core/host/command-line.ts';
 import { listReplayOptions } from '#core/lab-api/replay-options.ts';
-import { listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
+import {
+  countReplays,
+  isJudged,
+  isReplayOnly,
+  listCountedTrials,
+  listDecisiveTrials,
+} from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
 import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { assertSafeOutputPath, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
+import { REPLAYS_MAX } from '#core/verify/fault-search.ts';
 import { needs } from '#core/verify/faults/fault-table.ts';
 import { formatCoverage, formatJUnit, formatSummary, formatViolation } from '#core/verify/format-report.ts';
 import { describeRestarts } from '#core/verify/report.ts';
 import { REPORT_PAGE } from '#core/verify/result-files.ts';
 import { readTrial } from '#core/verify/trial-snapshot.ts';
-import { type VerifyOptions, verifyApplication } from '#core/verify/verify-application.ts';
+import { isStateShared, type VerifyOptions, verifyApplication } from '#core/verify/verify-application.ts';
 import { SetupError, type VerifyHost } from '#core/verify/verify-host.ts';
 import {
   CommandError,
@@ -36,6 +43,8 @@ const EXIT_INCONCLUSIVE = 3;
 const DEFAULT_OUT = 'fencepost-verify';
 /** The interval between progress lines in a log, such as that of a CI job. */
 const LOG_INTERVAL_MS = 30_000;
+const SHARED_STATE_HINT =
+  'Trials run one at a time, because they share a database or service. To run several, give each its own with {trial} in every command.\n';
 
 /** Runs the search and returns the exit status. Status 1 always means a violation, never a failure of the search itself. */
 export function runVerify(command: readonly string[], args: VerifyArguments): Promise<number> {
@@ -52,6 +61,8 @@ export function runVerify(command: readonly string[], args: VerifyArguments): Pr
           ? { workload: parseWorkload(args) }
           : await loadReplay(host, args.replay, args);
       prepareOutput(host, out, args);
+      if (!args.json && search.jobs > 1 && search.port === 0 && isStateShared(search))
+        writeStderr(SHARED_STATE_HINT);
       const print = args.json ? undefined : createProgressPrinter(line);
       const onProgress = process.connected ? (report: VerifyReport) => void sendToLab({ report }) : print;
       const report = await verifyApplication(host, {
@@ -156,7 +167,7 @@ function formatProgress({ trialDetails, violations, remainingMs }: VerifyReport)
     return `${pluralize(pairs.length, 'pair')} of faults; trying more until the budget ends`;
   if (trialDetails.every(({ schedule }) => schedule.length === 0))
     return 'Running the application without faults';
-  if (singles.length === 0) return 'Replaying the fault';
+  if (singles.length === 0) return `${countReplays(trialDetails)} of up to ${REPLAYS_MAX} replays`;
   return [
     `${singles.filter(({ durationMs }) => durationMs !== null).length} of ${singles.length} faults`,
     ...(violations.length > 0 ? [pluralize(violations.length, 'distinct violation')] : []),
@@ -185,7 +196,7 @@ function printReport(
         '--',
         ...command,
       ];
-      return `${formatViolation(violation)}\n  Replay: ${formatCommandLine(words)}`;
+      return `${formatViolation(violation, report)}\n  Replay: ${formatCommandLine(words)}`;
     }),
     applicationOutput[0] &&
       [
@@ -200,9 +211,12 @@ function printReport(
 
 /** The reason for an inconclusive result follows on stderr. */
 function formatResult(report: VerifyReport): string {
-  const { result, violations, trials, trialDetails } = report;
+  const { result, violations, trialDetails } = report;
   if (result === 'passed') return formatSummary(report);
-  if (result !== 'failed') return `No verdict in ${pluralize(trials, 'trial')}.`;
+  const runs = isReplayOnly(trialDetails)
+    ? pluralize(countReplays(trialDetails), 'replay')
+    : pluralize(listCountedTrials(trialDetails).filter(isJudged).length, 'trial');
+  if (result !== 'failed') return `No verdict in ${runs}.`;
   const verdict = pluralize(violations.length, 'distinct violation');
-  return `${verdict} in ${pluralize(trials, 'trial')}. ${describeRestarts(trialDetails)?.text ?? ''}`.trimEnd();
+  return `${verdict} in ${runs}. ${describeRestarts(trialDetails)?.text ?? ''}`.trimEnd();
 }

@@ -120,7 +120,7 @@ function addSearchOptions(verify: Command): void {
     .addOption(
       new Option(
         '--replay <file>',
-        'repeat the trial in a .fence file, with its topics and records',
+        'repeat the trial in a .fence file until it fails, up to ten times',
       ).conflicts(WORKLOAD_OPTIONS),
     )
     .optionsGroup('Results:')

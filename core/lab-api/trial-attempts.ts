@@ -90,6 +90,21 @@ export function listDecisiveTrials(trials: readonly TrialView[]): readonly Trial
   return attempts.filter((trial) => !(retriedIds.has(trial.id) && isRetriable(trial)));
 }
 
+/** Returns whether the trials are those of `--replay`, whose first fault is a replay. */
+export function isReplayOnly(trials: readonly TrialView[]): boolean {
+  return trials.find(({ purpose }) => purpose !== 'clean' && purpose !== 'control')?.purpose === 'replay';
+}
+
+/** Returns the trials without those that shrink or replay a failure, which would count it several times. */
+export function listCountedTrials(trials: readonly TrialView[]): readonly TrialView[] {
+  return trials.filter(({ purpose }) => purpose !== 'shrink' && purpose !== 'replay');
+}
+
+/** Returns the number of replays that have a verdict. */
+export function countReplays(trials: readonly TrialView[]): number {
+  return trials.filter((trial) => trial.purpose === 'replay' && isJudged(trial)).length;
+}
+
 /** Returns the trial that best explains an inconclusive result: one without a verdict, or else one with a forced restart. */
 export function findBlockingTrial(trials: readonly TrialView[]): TrialView | undefined {
   const decisive = listDecisiveTrials(trials);

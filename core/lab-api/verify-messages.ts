@@ -5,6 +5,7 @@ import type { Schedule, ScheduledFault } from './views/verify-views.ts';
 export const verifyMessage = defineMessages({
   'verify.summary.running': 'Searching for a fault that breaks the guarantee.',
   'verify.summary.passed': 'No violation in {trials} trials. Checked: {guarantee}.',
+  'verify.summary.replayPassed': 'No violation. Replays of the fault: {count}. Checked: {guarantee}.',
   'verify.summary.confirmingLoss':
     '{schedule}: a record is missing. Waiting up to {seconds} s for late output to confirm the loss.',
   'verify.summary.confirmingCheck':
@@ -13,6 +14,7 @@ export const verifyMessage = defineMessages({
   'verify.summary.untried':
     'The budget ended before {count} of {total} single faults. A full search needs about {seconds} s: omit --budget, raise it, or divide the search with --shard.',
   'verify.summary.unjudged': '{count} of {total} faults had no result. The first: {first}',
+  'verify.summary.unjudgedReplays': '{count} of {total} replays had no result. The first: {first}',
   'verify.summary.noFault':
     'No fault was injected, because all were left out or not applicable. --verbose gives the reasons.',
   'verify.summary.stalled':
@@ -26,7 +28,16 @@ export const verifyMessage = defineMessages({
   'verify.checked.at-least-once': 'at-least-once delivery',
   'verify.checked.at-most-once': 'at-most-once delivery',
   'verify.checked.check': 'only your --check command',
-  'verify.risk.replay': 'Only the replayed trial ran. Run a full search to try the other faults.',
+  'verify.intact.exactly-once': 'No trial lost or duplicated a record.',
+  'verify.intact.at-least-once': 'No trial lost a record.',
+  'verify.intact.at-most-once': 'No trial duplicated a record.',
+  'verify.intact.check': 'Your check accepted the output of every trial.',
+  'verify.risk.replay':
+    'Only the replayed fault ran, and timing can hide a violation in every replay. Run a full search to try the other faults.',
+  'verify.risk.sqlErrors':
+    'No SQL error was injected: the proxy can only break or hold connections. A record that is skipped after a deadlock, a statement timeout or another SQL error would go unnoticed. Test that error handler yourself.',
+  'verify.risk.timing':
+    'A violation that depends on timing is found only by chance, because writes outside Kafka cannot be held without --database. Check in the code that each write ends before its offset is committed or its request is accepted.',
   'verify.risk.shard': 'Only shard {index} of {count} ran. The other shards must pass too.',
   'verify.risk.emptyShard': 'No fault was injected, because none in this shard applies.',
   'verify.risk.signals':
@@ -65,6 +76,7 @@ export const verifyMessage = defineMessages({
   'verify.page.seen': '{schedule}. Failed trials: {trials}.',
   'verify.page.reproduced':
     '{schedule}. Failed trials: {trials}. Replays that reproduced it: {times} of {of}.',
+  'verify.page.replayed': '{schedule}. Replays that reproduced it: {times} of {of}.',
   'verify.page.notTried': 'Not tried',
   'verify.page.notes': 'How the search ran',
   'verify.schedule.none': 'No fault',
@@ -184,7 +196,7 @@ export const verifyMessage = defineMessages({
   'verify.error.exited':
     'The application exited with status {status} before it connected. Check its output, and that it reads KAFKA_BOOTSTRAP_SERVERS.',
   'verify.error.keepsExiting':
-    'The application keeps exiting (exits: {count}, status {status}). Check its output, and that it accepts the input records.',
+    'The application keeps exiting (exits: {count}, status {status}). Check its output, and that it accepts the format of --value or --send.',
   'verify.error.secondExited':
     'A second instance exited with status {status} while the first was alive. Check its output. If it needs a port of its own, pass it {port} as an argument.',
   'verify.error.secondNotReady':
@@ -220,9 +232,9 @@ export const verifyMessage = defineMessages({
   'verify.error.noIdInOutput':
     'The output contains no input ID. Put {id} or {uuid} into the part of the --send request that the application publishes.',
   'verify.error.noRows':
-    'The application received its input (records: {count}), but --read printed nothing within {seconds} s. Check that both use the same database, and the format of the input.',
+    'The application received its input (records: {count}), but --read printed nothing within {seconds} s. Check that both use the same database, and that the application accepts the format of --value or --send.',
   'verify.error.noOutput':
-    'The application took its input (records: {count}), but wrote nothing to {output} within {seconds} s. If it writes to a database, use --read; if it waits longer, raise --settle. Otherwise check its output and the format of the input.',
+    'The application took its input (records: {count}), but wrote nothing to {output} within {seconds} s. If it writes to a database, use --read; if it waits longer, raise --settle. Otherwise check its output and the format of --value or --send.',
   'verify.error.noProgress':
     'The application fetched its input (records: {count}), but within {seconds} s neither wrote to {output} nor committed its offsets. Check its output, and the format of --key and --value.',
   'verify.error.leftOpen':
@@ -232,7 +244,7 @@ export const verifyMessage = defineMessages({
   'verify.error.oneEmpty':
     'The application wrote other output, but nothing to {output}. If only some inputs go there, include one with --value or --records. A topic that gets records only after a failure belongs in --dead-letter.',
   'verify.error.elsewhere':
-    'The application wrote to {others}, but nothing to {output}. Check the name of the output topic. If its records went to a dead-letter topic, check the format of the input.',
+    'The application wrote to {others}, but nothing to {output}. Check the name of the output topic. If its records went to a dead-letter topic, check the format of --value or --send.',
   'verify.error.remembers':
     'The first run without faults had output in {output}, but a later one had none. The application probably remembers the input IDs. Clear its state with --reset, or keep it in {tmp}.',
   'verify.error.missingWithoutFault':
@@ -264,6 +276,8 @@ export const verifyMessage = defineMessages({
 export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.summary.running': '전송 보장을 깨는 장애를 찾고 있습니다.',
   'verify.summary.passed': '{trials}번 시도하는 동안 위반을 찾지 못했습니다. 검사 기준: {guarantee}.',
+  'verify.summary.replayPassed':
+    '같은 장애를 {count}번 재현하는 동안 위반을 찾지 못했습니다. 검사 기준: {guarantee}.',
   'verify.summary.confirmingLoss':
     '{schedule}: 레코드가 보이지 않습니다. 출력이 늦게 도착할 수 있으므로 최대 {seconds}초 기다려 유실인지 확인합니다.',
   'verify.summary.confirmingCheck':
@@ -272,6 +286,7 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.summary.untried':
     '시간이 부족해 단일 장애 {total}개 중 {count}개를 시도하지 못했습니다. 전체 탐색에는 약 {seconds}초가 필요합니다. --budget을 빼거나 늘리세요. --shard로 나누어 실행할 수도 있습니다.',
   'verify.summary.unjudged': '장애 {total}개 중 {count}개는 판정하지 못했습니다. 첫 번째: {first}',
+  'verify.summary.unjudgedReplays': '재현 {total}번 중 {count}번은 판정하지 못했습니다. 첫 번째: {first}',
   'verify.summary.noFault':
     '모든 장애가 제외되었거나 적용되지 않아 아무 장애도 주입하지 못했습니다. --verbose로 이유를 확인하세요.',
   'verify.summary.stalled':
@@ -285,7 +300,16 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.checked.at-least-once': '적어도 한 번 전송',
   'verify.checked.at-most-once': '최대 한 번 전송',
   'verify.checked.check': '사용자 검사(--check)만',
-  'verify.risk.replay': '저장된 시도만 재현했습니다. 다른 장애도 시도하려면 전체 탐색을 실행하세요.',
+  'verify.intact.exactly-once': '레코드가 유실되거나 중복된 시도는 없습니다.',
+  'verify.intact.at-least-once': '레코드가 유실된 시도는 없습니다.',
+  'verify.intact.at-most-once': '레코드가 중복된 시도는 없습니다.',
+  'verify.intact.check': '모든 시도의 출력이 사용자 검사를 통과했습니다.',
+  'verify.risk.replay':
+    '저장된 장애만 재현했으며, 타이밍에 따라서는 위반이 한 번도 드러나지 않을 수 있습니다. 다른 장애도 시도하려면 전체 탐색을 실행하세요.',
+  'verify.risk.sqlErrors':
+    '프록시는 연결을 끊거나 보류할 뿐 SQL 오류는 일으키지 못합니다. 데드락이나 쿼리 타임아웃 같은 SQL 오류가 났을 때 레코드를 건너뛰는 버그는 드러나지 않으니, 그 오류 처리 코드는 직접 테스트하세요.',
+  'verify.risk.timing':
+    '--database 없이는 Kafka 밖의 쓰기를 보류할 수 없어, 타이밍에 좌우되는 위반은 놓칠 수 있습니다. 쓰기가 끝난 뒤에 오프셋을 커밋하거나 요청을 수락하는지 코드에서 확인하세요.',
   'verify.risk.shard': '샤드 {count}개 중 {index}번만 실행했습니다. 나머지 샤드도 통과해야 합니다.',
   'verify.risk.emptyShard': '이 샤드에는 적용할 수 있는 장애가 없어 아무 장애도 주입하지 않았습니다.',
   'verify.risk.signals':
@@ -313,6 +337,7 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.page.passed': '위반을 찾지 못했습니다.',
   'verify.page.inconclusive': '판정할 수 없습니다.',
   'verify.page.result': '결과',
+  'verify.page.replayed': '{schedule}. {of}번 다시 실행해 {times}번 재현했습니다.',
   'verify.page.fault': '장애',
   'verify.page.cause': '원인',
   'verify.page.noCause':
@@ -443,7 +468,7 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.error.exited':
     '애플리케이션이 연결하기 전에 종료했습니다(종료 상태 {status}). 출력을 살펴보고 KAFKA_BOOTSTRAP_SERVERS를 읽는지 확인하세요.',
   'verify.error.keepsExiting':
-    '애플리케이션이 계속 종료합니다(종료 {count}번, 종료 상태 {status}). 출력을 살펴보고 입력 레코드 형식이 맞는지 확인하세요.',
+    '애플리케이션이 계속 종료합니다(종료 {count}번, 종료 상태 {status}). 출력을 살펴보고 입력 형식(--value 또는 --send)이 맞는지 확인하세요.',
   'verify.error.secondExited':
     '첫 인스턴스가 살아 있는 동안 두 번째 인스턴스가 종료했습니다(종료 상태 {status}). 출력을 살펴보세요. 별도의 포트가 필요하다면 인수에 {port} 자리표시자를 넣으세요.',
   'verify.error.secondNotReady':
@@ -479,9 +504,9 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.error.noIdInOutput':
     '출력에 입력 ID가 없습니다. --send 요청 중 애플리케이션이 발행하는 부분에 {id} 또는 {uuid} 자리표시자를 넣으세요.',
   'verify.error.noRows':
-    '애플리케이션이 입력 {count}개를 받았지만 {seconds}초 동안 --read가 아무것도 출력하지 않았습니다. 같은 데이터베이스를 쓰는지, 입력 형식이 맞는지 확인하세요.',
+    '애플리케이션이 입력 {count}개를 받았지만 {seconds}초 동안 --read가 아무것도 출력하지 않았습니다. 같은 데이터베이스를 쓰는지, 입력 형식(--value 또는 --send)이 맞는지 확인하세요.',
   'verify.error.noOutput':
-    '애플리케이션이 입력 {count}개를 가져갔지만 {seconds}초 동안 {output} 토픽에 아무것도 기록하지 않았습니다. 데이터베이스에 쓴다면 --read를, 더 오래 기다린다면 --settle을 지정하세요. 그렇지 않다면 애플리케이션 출력과 입력 형식을 확인하세요.',
+    '애플리케이션이 입력 {count}개를 가져갔지만 {seconds}초 동안 {output} 토픽에 아무것도 기록하지 않았습니다. 데이터베이스에 쓴다면 --read를, 더 오래 기다린다면 --settle을 지정하세요. 그렇지 않다면 애플리케이션 출력과 입력 형식(--value 또는 --send)을 확인하세요.',
   'verify.error.noProgress':
     '애플리케이션이 입력 {count}개를 가져갔지만 {seconds}초 동안 {output} 토픽에 기록하지도, 오프셋을 커밋하지도 않았습니다. 애플리케이션 출력과 --key, --value의 형식을 확인하세요.',
   'verify.error.leftOpen':
@@ -491,7 +516,7 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.error.oneEmpty':
     '애플리케이션이 다른 출력은 기록했지만 {output}에는 아무것도 기록하지 않았습니다. 일부 입력만 그 토픽으로 간다면 --value나 --records로 그런 입력을 넣으세요. 실패했을 때만 쓰는 토픽은 --dead-letter로 지정하세요.',
   'verify.error.elsewhere':
-    '애플리케이션이 {others} 토픽에는 기록했지만 {output} 토픽에는 기록하지 않았습니다. 출력 토픽 이름을 확인하세요. 데드 레터 토픽으로 갔다면 입력 형식을 확인하세요.',
+    '애플리케이션이 {others} 토픽에는 기록했지만 {output} 토픽에는 기록하지 않았습니다. 출력 토픽 이름을 확인하세요. 데드 레터 토픽으로 갔다면 입력 형식(--value 또는 --send)을 확인하세요.',
   'verify.error.remembers':
     '장애 없는 첫 실행에서는 {output}에 출력이 있었지만 다음 실행에서는 없었습니다. 애플리케이션이 입력 ID를 기억하는 것으로 보입니다. --reset으로 상태를 지우거나 상태를 {tmp} 안에 두세요.',
   'verify.error.missingWithoutFault':

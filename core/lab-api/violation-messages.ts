@@ -46,6 +46,10 @@ export const violationMessage = defineMessages({
     '{instance} writes output to {partition}, offset {offset}, in a transaction that commits.',
   'verify.story.wroteAborted':
     '{instance} writes output to {partition}, offset {offset}, in a transaction that does not commit.',
+  'verify.story.wroteLost':
+    '{instance} writes output to {partition}, in a batch at offset {offset} that is lost when the leader fails.',
+  'verify.story.leaderAck': 'The leader sends {instance} an ACK without waiting for the followers (acks=1).',
+  'verify.story.noAck': '{instance} does not wait for an ACK (acks=0).',
   'verify.story.unstored': '{instance} sends {id} in a Produce request, which the broker does not store.',
   'verify.story.committed': '{instance} commits offset {offset} as the next to read in {partition}.',
   'verify.story.paused': '{instance} is paused.',
@@ -249,6 +253,10 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
     '{instance}: {partition} 오프셋 {offset}에 출력을 기록합니다. 이 트랜잭션은 커밋됩니다.',
   'verify.story.wroteAborted':
     '{instance}: {partition} 오프셋 {offset}에 출력을 기록합니다. 이 트랜잭션은 커밋되지 않습니다.',
+  'verify.story.wroteLost':
+    '{instance}: {partition} 오프셋 {offset}에서 시작하는 배치에 출력을 기록합니다. 이 배치는 리더 장애로 사라집니다.',
+  'verify.story.leaderAck': '리더가 팔로워의 복제를 기다리지 않고 {instance}에 ACK를 보냅니다(acks=1).',
+  'verify.story.noAck': '{instance}: ACK를 기다리지 않습니다(acks=0).',
   'verify.story.unstored': '{instance}: Produce 요청으로 {id} 레코드를 보내지만 브로커에 저장되지 않습니다.',
   'verify.story.committed': '{instance}: {partition}에서 다음에 읽을 위치로 {offset}번 오프셋을 커밋합니다.',
   'verify.story.paused': '{instance}: 일시 정지됩니다.',

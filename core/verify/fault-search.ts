@@ -2,9 +2,10 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Mutable } from '#core/base/mutable.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { shrinkSchedule } from '#core/checks/schedules.ts';
-import { isRetriable } from '#core/lab-api/trial-attempts.ts';
+import { isRetriable, isUnjudged } from '#core/lab-api/trial-attempts.ts';
 import type {
   Explanation,
+  RecordLocation,
   Schedule,
   TrialPurpose,
   TrialView,
@@ -15,7 +16,10 @@ import { findRoot, groupViolations, type Symptom } from './group-violations.ts';
 import type { TrialVerdict } from './run-schedule.ts';
 import { Semaphore } from './semaphore.ts';
 
+/** The replays of a failure within a search. */
 const REPLAYS = 3;
+/** The trials of `--replay`. They miss a failure that occurs half of the time once in a thousand runs. */
+export const REPLAYS_MAX = 10;
 /** The most failures of one kind that are replayed. */
 const CANDIDATES_MAX = 3;
 /** The most attempts at one schedule. */
@@ -32,6 +36,13 @@ export interface FaultSearchOptions {
   /** Resolves when the machine can take a trial beside those that are running. It is called for one trial at a time. */
   readonly waitForCapacity: (trial: TrialView, countRunning: () => number) => Promise<void>;
   readonly onChange: () => void;
+}
+
+interface RepeatOptions {
+  readonly jobs: number;
+  readonly allowsRestart: boolean;
+  /** Returns whether no further trial may start. */
+  readonly isOver: () => boolean;
 }
 
 type Failure = Pick<TrialView, 'id' | 'schedule'> & { readonly explanation: Explanation };
@@ -112,10 +123,38 @@ export class FaultSearch {
     const work = async (): Promise<void> => {
       for (const trial of queue) {
         const failure = await this.run(trial);
-        if (failure !== undefined) await this.#investigate(failure, trial.purpose !== 'replay');
+        if (failure !== undefined) await this.#investigate(failure);
       }
     };
     await runConcurrently(jobs, work);
+  }
+
+  /**
+   * Repeats a saved schedule until a trial rules out a pass, at most `REPLAYS_MAX` times apart from retries. The first trial runs alone,
+   * because most failures recur at once.
+   */
+  async repeat(schedule: Schedule, { jobs, allowsRestart, isOver }: RepeatOptions): Promise<void> {
+    let count = 0;
+    let canPass = true;
+    const runNext = async (): Promise<void> => {
+      count++;
+      let trial = this.plan('replay', schedule);
+      for (let attempt = 1; ; attempt++) {
+        const failure = await this.run(trial).catch((error: unknown) => {
+          canPass = false;
+          throw error;
+        });
+        if (failure !== undefined) this.#record(failure);
+        if (!isRetriable(trial) || attempt === ATTEMPTS_MAX) break;
+        trial = this.plan('replay', schedule, trial.id);
+      }
+      if (isUnjudged(trial) || trial.status === 'failed' || (trial.status === 'restarted' && !allowsRestart))
+        canPass = false;
+    };
+    await runNext();
+    await runConcurrently(jobs, async () => {
+      while (canPass && count < REPLAYS_MAX && !isOver()) await runNext();
+    });
   }
 
   /** Runs one trial when there is capacity, and records its result. */
@@ -134,6 +173,7 @@ export class FaultSearch {
         anomaly: explanation?.anomaly ?? null,
         durationMs: Math.round(clock.monotonicMs() - startedMs),
       });
+      if (explanation) trial.violatingRecords = listViolatingRecords(explanation);
       return explanation && { id: trial.id, schedule: isWithoutFault ? [] : trial.schedule, explanation };
     } catch (error) {
       Object.assign(trial, { status: 'notTried', anomaly: null, note: null });
@@ -145,10 +185,10 @@ export class FaultSearch {
   }
 
   /** A failure can come from a race, whose replay proves little about a fix. Another failure of the same kind is then tried. */
-  async #investigate(found: Failure, replays: boolean): Promise<void> {
-    const inquiry = this.#record(found, replays ? 0 : 1);
+  async #investigate(found: Failure): Promise<void> {
+    const inquiry = this.#record(found);
     const { symptom, candidates } = inquiry;
-    if (!replays || inquiry.isReplaying) return;
+    if (inquiry.isReplaying) return;
     inquiry.isReplaying = true;
     // The list can grow meanwhile.
     for (; inquiry.replayedCount < candidates.length; inquiry.replayedCount++) {
@@ -165,11 +205,10 @@ export class FaultSearch {
     this.#options.onChange();
   }
 
-  /** @param runs 1 if the failure is itself a replay, and otherwise 0. */
-  #record(found: Failure, runs: number): Inquiry {
+  #record(found: Failure): Inquiry {
     const { id, schedule, explanation } = found;
     const inquiry: Inquiry = this.#inquiries.get(toKey(explanation)) ?? {
-      symptom: { ...explanation, schedule, reproduced: { times: runs, of: runs }, trialIds: [] },
+      symptom: { ...explanation, schedule, reproduced: { times: 0, of: 0 }, trialIds: [] },
       candidates: [],
       replayedCount: 0,
       isReplaying: false,
@@ -197,6 +236,13 @@ export class FaultSearch {
     });
     return { ...smallest, reproduced };
   }
+}
+
+function listViolatingRecords({ input, outputs, story }: Explanation): readonly RecordLocation[] {
+  // Without IDs, the outputs can be all totals of a key, and it is unknown which of them are wrong.
+  if (story.some(({ text: { key } }) => key === 'verify.story.more' || key === 'verify.story.less'))
+    return [];
+  return outputs.length === 0 && input !== null ? [input] : outputs;
 }
 
 function isAtRandomMoment({ schedule }: Pick<Symptom, 'schedule'>): boolean {

@@ -5,7 +5,7 @@ import { type Message, translateMessage } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { listReplayOptions } from '#core/lab-api/replay-options.ts';
-import { isJudged } from '#core/lab-api/trial-attempts.ts';
+import { isJudged, isReplayOnly, listCountedTrials } from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule, verifyMessage, verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
 import type { ReplayReport, ReportSection } from '#core/lab-api/views/replay-views.ts';
 import type { TrialView, VerifyReport, ViolationView } from '#core/lab-api/views/verify-views.ts';
@@ -84,12 +84,16 @@ function listSections(report: VerifyReport, options: PageOptions, language: Repo
           section('lastLines', 'log', output),
         ]
       : [
-          section('fault', 'text', [describeOccurrence(violation)]),
+          section('fault', 'text', [describeOccurrence(violation, report)]),
           section('cause', 'text', [violation.cause ?? verifyMessage('verify.page.noCause')]),
           section('fix', 'text', [violation.fix]),
           section('replay', 'command', [formatReplayTemplate(violation, options)]),
           section('around', 'log', output),
-          section('others', 'text', others.map(describeOther)),
+          section(
+            'others',
+            'text',
+            others.map((other) => describeOther(other, report)),
+          ),
         ];
   return [
     ...findings,
@@ -98,17 +102,28 @@ function listSections(report: VerifyReport, options: PageOptions, language: Repo
   ];
 }
 
-function describeOccurrence({ schedule, trialIds, reproduced }: ViolationView): Message {
-  const values = { schedule: describeSchedule(schedule), trials: trialIds.length, ...reproduced };
+/** Returns the number of trials that found a violation. It is 0 for `--replay`. */
+function countFailures({ trialIds }: ViolationView, { trialDetails }: VerifyReport): number {
+  return listCountedTrials(trialDetails).filter(({ id }) => trialIds.includes(id)).length;
+}
+
+function describeOccurrence(violation: ViolationView, report: VerifyReport): Message {
+  const { schedule, reproduced } = violation;
+  const values = {
+    schedule: describeSchedule(schedule),
+    trials: countFailures(violation, report),
+    ...reproduced,
+  };
+  if (values.trials === 0) return verifyMessage('verify.page.replayed', values);
   return verifyMessage(reproduced.of === 0 ? 'verify.page.seen' : 'verify.page.reproduced', values);
 }
 
-function describeOther(violation: ViolationView): Message {
+function describeOther(violation: ViolationView, report: VerifyReport): Message {
   const { snapshot, headline, cause, fix } = violation;
   const first = verifyMessage('verify.page.other', {
     snapshot,
     headline,
-    occurrence: describeOccurrence(violation),
+    occurrence: describeOccurrence(violation, report),
   });
   return [cause, fix].reduce<Message>(
     (text, second) => (second ? verifyMessage('verify.sentences', { first: text, second }) : text),
@@ -131,12 +146,12 @@ function formatReplayTemplate(
 }
 
 /** Returns a violation's schedule, the story of one record, and the cause. */
-export function formatViolation(violation: ViolationView): string {
+export function formatViolation(violation: ViolationView, report: VerifyReport): string {
   const { anomaly, headline, schedule, story, cause, fix, lesson } = violation;
   return [
     `${anomaly.toUpperCase()}: ${headline.text}`,
     `  Fault:  ${describeSchedule(schedule).text}`,
-    `  Seen:   ${formatFrequency(violation)}`,
+    `  Seen:   ${formatFrequency(violation, report)}`,
     '',
     ...story.map(({ text }, index) => `  ${String(index + 1).padStart(2)}. ${text.text}`),
     '',
@@ -178,14 +193,16 @@ export function formatCoverage({ trialDetails, notTried, notes }: VerifyReport):
 function formatOverview(report: VerifyReport): string {
   const lines = report.violations.map(
     (violation) =>
-      `${violation.snapshot} (${violation.anomaly}): ${describeSchedule(violation.schedule).text}. Seen ${formatFrequency(violation)}. ${violation.cause?.text ?? ''}`,
+      `${violation.snapshot} (${violation.anomaly}): ${describeSchedule(violation.schedule).text}. Seen ${formatFrequency(violation, report)}. ${violation.cause?.text ?? ''}`,
   );
   return lines.join('\n') || formatCoverage(report) || report.summary.text;
 }
 
-/** Returns a JUnit XML document with one test case for the result and one for each trial. */
+/** Returns a JUnit XML document with one test case for the result and one for each trial, except the replays within a search. */
 export function formatJUnit(report: VerifyReport): string {
   const elements = { running: 'error', inconclusive: 'error', failed: 'failure', passed: undefined };
+  const { trialDetails } = report;
+  const trials = isReplayOnly(trialDetails) ? trialDetails : listCountedTrials(trialDetails);
   const cases = [
     {
       name: 'result',
@@ -194,7 +211,7 @@ export function formatJUnit(report: VerifyReport): string {
       message: report.summary.text,
       body: formatOverview(report),
     },
-    ...report.trialDetails.map((trial) => toTestCase(trial, report)),
+    ...trials.map((trial) => toTestCase(trial, report)),
   ];
   const count = (name: string) => cases.filter(({ element }) => element === name).length;
   return [
@@ -212,26 +229,29 @@ export function formatJUnit(report: VerifyReport): string {
 
 function toTestCase(
   { id, purpose, schedule, retryOf, status, anomaly, note, durationMs }: TrialView,
-  { violations }: VerifyReport,
+  report: VerifyReport,
 ) {
-  const violation = violations.find(({ trialIds }) => trialIds.includes(id));
+  const violation = report.violations.find(({ trialIds }) => trialIds.includes(id));
   const problem = status === 'failed' ? 'failure' : 'skipped';
   const role = retryOf === null ? purpose : 'retry';
   const prefix = role === 'single' || role === 'pair' ? '' : `${role} (trial ${id}): `;
+  const round = schedule[0]?.round;
   return {
-    name: prefix + describeSchedule(schedule).text,
+    name: prefix + describeSchedule(schedule).text + (round === undefined ? '' : ` (round ${round})`),
     durationMs: durationMs ?? 0,
     element: status === 'passed' ? undefined : problem,
     message: anomaly ?? note?.text ?? status,
-    body: violation ? formatViolation(violation) : '',
+    body: violation ? formatViolation(violation, report) : '',
   };
 }
 
-function formatFrequency({ trialIds, reproduced }: ViolationView): string {
-  const { times, of } = reproduced;
-  const replays =
-    of === 0 ? 'the search ended before any replay' : `reproduced in ${times} of ${pluralize(of, 'replay')}`;
-  return `in ${pluralize(trialIds.length, 'trial')}; ${replays}`;
+function formatFrequency(violation: ViolationView, report: VerifyReport): string {
+  const { times, of } = violation.reproduced;
+  const failures = countFailures(violation, report);
+  const share = `in ${times} of ${pluralize(of, 'replay')}`;
+  if (failures === 0) return share;
+  const replays = of === 0 ? 'the search ended before any replay' : `reproduced ${share}`;
+  return `in ${pluralize(failures, 'trial')}; ${replays}`;
 }
 
 function escapeXml(text: string): string {

@@ -25,11 +25,13 @@ import {
   toPointKey,
   WRITE_APIS,
 } from './fault-points.ts';
-import { FAULTS, hasTrait, needs, releasesInput } from './faults/fault-table.ts';
+import { FAULTS, hasTrait, isKillAfterCommit, needs, releasesInput } from './faults/fault-table.ts';
 import type { Workload } from './workload.ts';
 
 /** The number of trials of each fault in a backlog. Each draws its moment from its own part of the backlog. */
 const BACKLOG_MOMENTS = 4;
+/** The number of trials of each kill that must win a race with the application to show a loss. */
+const ROUNDS = { afterCommit: 5, inBacklog: 2 };
 
 /** The facts about the application and the machine that decide which faults apply. */
 export interface PlanSettings
@@ -100,9 +102,27 @@ export function planFaults(settings: PlanSettings): Plan {
   const firsts = main.filter(({ kind }, index) => main[index - 1]?.kind !== kind);
   const slow = main.filter((fault) => hasTrait('slow', fault));
   return {
-    faults: [...new Set([...firsts, ...faults.filter(({ kind }) => kind === 'kill'), ...slow, ...faults])],
+    faults: [
+      ...new Set([...firsts, ...faults.filter(({ kind }) => kind === 'kill'), ...slow, ...faults]),
+      ...faults.flatMap((fault) => listFurtherRounds(fault, random)),
+    ],
     omitted: cells.flatMap(({ fault, reason }) => (reason === undefined ? [] : { fault, reason })),
   };
+}
+
+function listFurtherRounds(fault: ScheduledFault, random: Random): ScheduledFault[] {
+  const repeat = (rounds: number) => countTo(rounds - 1).map((number) => ({ ...fault, round: number + 1 }));
+  if (fault.kind === 'kill-in-backlog')
+    return repeat(ROUNDS.inBacklog).map((each) => drawMoment(each, random));
+  return isKillAfterCommit(fault) ? repeat(ROUNDS.afterCommit) : [];
+}
+
+function drawMoment(fault: ScheduledFault, random: Random): ScheduledFault {
+  return { ...fault, moment: (fault.nth - random.nextFloat()) / BACKLOG_MOMENTS };
+}
+
+function countTo(length: number): number[] {
+  return Array.from({ length }, (_, index) => index + 1);
 }
 
 function listPlaces(kind: SearchFault, settings: PlanSettings, random: Random): ScheduledFault[] {
@@ -117,7 +137,6 @@ function listPlaces(kind: SearchFault, settings: PlanSettings, random: Random): 
         nth,
       })),
     );
-  const countTo = (length: number) => Array.from({ length }, (_, index) => index + 1);
   switch (definition.at) {
     case 'request':
       return listRequests(kind, definition.phases, points);
@@ -126,10 +145,7 @@ function listPlaces(kind: SearchFault, settings: PlanSettings, random: Random): 
     case 'input':
       return inEachStep(() => [1]);
     case 'backlog':
-      return inEachStep(() => countTo(BACKLOG_MOMENTS)).map((fault) => ({
-        ...fault,
-        moment: (fault.nth - random.nextFloat()) / BACKLOG_MOMENTS,
-      }));
+      return inEachStep(() => countTo(BACKLOG_MOMENTS)).map((fault) => drawMoment(fault, random));
     case 'database':
       // A service can reject a request at its first statement, and still lose one that it has accepted and processes later.
       return inEachStep((count) =>
@@ -153,11 +169,7 @@ function listRequests(
         ? fault.nth === 1
         : isMain(fault) || (hasTrait('repeated', fault) && phase === 'before' && WRITE_APIS.includes(api)),
     )
-    .flatMap((fault) => (needsSecondTrial(fault) ? [fault, { ...fault, nth: 2 }] : fault));
-}
-
-function needsSecondTrial(fault: ScheduledFault): boolean {
-  return hasTrait('revealsBuffering', fault) && fault.phase === 'after' && fault.api === 'OffsetCommit';
+    .flatMap((fault) => (isKillAfterCommit(fault) ? [fault, { ...fault, nth: 2 }] : fault));
 }
 
 function hasBothPhases({ kind }: ScheduledFault): boolean {
@@ -180,6 +192,7 @@ export function* planPairs(faults: readonly ScheduledFault[], random: Random): G
   const candidates = faults.filter(
     (fault) =>
       isMain(fault) &&
+      fault.round === undefined &&
       !hasTrait('slow', fault) &&
       (!releasesInput(fault) || FAULTS[fault.kind].at === 'input'),
   );

@@ -1,10 +1,19 @@
 /** Summarises the trials of a search, including everything that it did not try. */
 import { groupBy } from '#core/base/group-by.ts';
 import type { Message } from '#core/base/message.ts';
-import { findBlockingTrial, isJudged, isUnjudged, listDecisiveTrials } from '#core/lab-api/trial-attempts.ts';
+import {
+  countReplays,
+  findBlockingTrial,
+  isJudged,
+  isReplayOnly,
+  isUnjudged,
+  listCountedTrials,
+  listDecisiveTrials,
+} from '#core/lab-api/trial-attempts.ts';
 import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type {
   ApplicationLine,
+  Guarantee,
   TrialStatus,
   TrialView,
   VerifyReport,
@@ -27,7 +36,7 @@ export interface SearchState extends SearchCoverage, Pick<VerifyReport, 'violati
   readonly baseline: Baseline | undefined;
   /** The time that single faults have been running, and the most that can run at once. */
   readonly pace: { readonly elapsedMs: number; readonly jobs: number };
-  /** The last lines of the application in the trials that were inconclusive, by trial ID. */
+  /** The last lines of the application in the trials that were inconclusive or stalled, by trial ID. */
   readonly lastLines: ReadonlyMap<number, readonly ApplicationLine[]>;
   readonly allowsRestart: boolean;
 }
@@ -42,7 +51,12 @@ export function createReport(state: SearchState): VerifyReport {
     result,
     summary: isRunning ? summary : joinSentences(summary, describeRestarts(trialDetails)),
     trials: trialDetails.filter(isJudged).length,
-    violations: violations.map((violation) => ({ ...violation })),
+    violations: violations.map((violation) => ({
+      ...violation,
+      ...(state.plan === undefined && {
+        reproduced: { times: violation.trialIds.length, of: countReplays(trialDetails) },
+      }),
+    })),
     risks: result === 'passed' && baseline ? listRisks(state, baseline) : [],
     notTried: baseline === undefined ? [] : [...listNotTried(state, baseline)],
     notes: baseline === undefined ? [] : [...listNotes(state, baseline)],
@@ -58,7 +72,7 @@ export function createReport(state: SearchState): VerifyReport {
 }
 
 function decide(state: SearchState, remainingMs: number | null): Pick<VerifyReport, 'result' | 'summary'> {
-  const { isRunning, violations, trialDetails, commands, workload } = state;
+  const { isRunning, violations, trialDetails } = state;
   const [violation] = violations;
   if (isRunning) {
     const suspicion = trialDetails.find(
@@ -72,11 +86,16 @@ function decide(state: SearchState, remainingMs: number | null): Pick<VerifyRepo
   if (violation !== undefined) return { result: 'failed', summary: violation.headline };
   const doubt = findDoubt(state, remainingMs);
   if (doubt !== undefined) return { result: 'inconclusive', summary: doubt };
-  const trials = trialDetails.filter(isJudged).length;
-  const guarantee = verifyMessage(
-    `verify.checked.${commands.check === undefined ? workload.guarantee : 'check'}`,
-  );
-  return { result: 'passed', summary: verifyMessage('verify.summary.passed', { trials, guarantee }) };
+  const guarantee = verifyMessage(`verify.checked.${getCriterion(state)}`);
+  const summary =
+    state.plan === undefined
+      ? verifyMessage('verify.summary.replayPassed', { count: countReplays(trialDetails), guarantee })
+      : verifyMessage('verify.summary.passed', { trials: trialDetails.filter(isJudged).length, guarantee });
+  return { result: 'passed', summary };
+}
+
+function getCriterion({ commands, workload }: SearchState): Guarantee | 'check' {
+  return commands.check === undefined ? workload.guarantee : 'check';
 }
 
 /** Returns the reason why a search without a violation is not a pass, if there is one. */
@@ -97,14 +116,18 @@ function findDoubt(state: SearchState, remainingMs: number | null): Message | un
   }
   const unjudged = decisive.filter(isUnjudged);
   if (unjudged[0] !== undefined)
-    return verifyMessage('verify.summary.unjudged', {
+    return verifyMessage(`verify.summary.${plan === undefined ? 'unjudgedReplays' : 'unjudged'}`, {
       count: unjudged.length,
       total,
       first: describeTrial(unjudged[0]),
     });
   const restarted = decisive.find(({ status }) => status === 'restarted');
   if (restarted !== undefined && !allowsRestart)
-    return joinSentences(describeTrial(restarted), verifyMessage('verify.summary.stalled'));
+    return [
+      verifyMessage(`verify.intact.${getCriterion(state)}`),
+      describeTrial(restarted),
+      verifyMessage('verify.summary.stalled'),
+    ].reduce(joinSentences);
   // One of several shards can be empty.
   if (shard.count === 1 && !decisive.some(isJudged)) return verifyMessage('verify.summary.noFault');
   return undefined;
@@ -116,7 +139,7 @@ function joinSentences(first: Message, second: Message | undefined): Message {
 
 /** Returns a sentence about the trials that finished only after a forced restart, if there are any. */
 export function describeRestarts(trials: readonly TrialView[]): Message | undefined {
-  const restarts = count(trials, 'restarted');
+  const restarts = count(isReplayOnly(trials) ? trials : listCountedTrials(trials), 'restarted');
   return restarts === 0 ? undefined : verifyMessage('verify.summary.restarts', { count: restarts });
 }
 

@@ -12,8 +12,8 @@ import { listHandledIds } from './trial/clean-run.ts';
 import type { UserCommands } from './trial/user-commands.ts';
 import type { Workload } from './workload.ts';
 
-/** The number of risks shown, without and with limits of scope. A longer list would not be read. */
-const RISKS_SHOWN = { withoutLimits: 3, withLimits: 2 };
+/** A longer list would not be read. A store outside Kafka always has two risks, which must not hide those of the application. */
+const RISKS_SHOWN = 3;
 
 /** The settings and trials that determine what a search has covered. */
 export interface SearchCoverage {
@@ -45,7 +45,14 @@ const SCOPE_LIMITS: readonly Rule[] = [
 
 /** The risks that remain after a full search, from the most likely to hide a bug to the least. */
 const RISKS: readonly Rule[] = [
+  ({ database }) => database !== undefined && verifyMessage('verify.risk.sqlErrors'),
   describeUntestedDatabase,
+  // Output to Kafka or through the proxy can be held, which decides the race. A replay's own limit already names timing.
+  ({ plan, commands, database }) =>
+    plan !== undefined &&
+    commands.read !== undefined &&
+    database === undefined &&
+    verifyMessage('verify.risk.timing'),
   ({ trialDetails, settleMs }) =>
     trialDetails.some(({ schedule }) => schedule[0]?.kind === 'database-outage') &&
     verifyMessage('verify.risk.longOutage', { seconds: getOutageMs(settleMs) / 1000 }),
@@ -68,11 +75,7 @@ const RISKS: readonly Rule[] = [
 /** Returns every limit of a search's scope, then its most important risks. */
 export function listRisks(coverage: SearchCoverage, baseline: Baseline): readonly Message[] {
   const apply = (rules: readonly Rule[]) => rules.flatMap((rule) => rule(coverage, baseline) || []);
-  const limits = apply(SCOPE_LIMITS);
-  return [
-    ...limits,
-    ...apply(RISKS).slice(0, RISKS_SHOWN[limits.length > 0 ? 'withLimits' : 'withoutLimits']),
-  ];
+  return [...apply(SCOPE_LIMITS), ...apply(RISKS).slice(0, RISKS_SHOWN)];
 }
 
 function describeSkipped({ plan }: SearchCoverage): Message | false {

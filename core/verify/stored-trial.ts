@@ -25,6 +25,7 @@ const STORED_TRIAL = v.pipe(
           input: v.optional(v.string()),
           step: integerBetween(1, WORKLOAD_LIMITS.topics + 1),
           nth: integerBetween(1, ROUND_TRIPS_MAX),
+          round: v.optional(integerBetween(2, Number.MAX_SAFE_INTEGER)),
           moment: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
         }),
       ),

@@ -7,6 +7,7 @@ import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.t
 import type { ReplayReport } from '#core/lab-api/views/replay-views.ts';
 import type { StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { Explanation, Schedule } from '#core/lab-api/views/verify-views.ts';
+import { violationMessage } from '#core/lab-api/violation-messages.ts';
 import { type ReportLanguage, translate } from './format-report.ts';
 import { parseStoredTrial, type StoredTrial } from './stored-trial.ts';
 import type { Trial } from './trial/trial.ts';
@@ -39,8 +40,7 @@ export async function saveTrial(
     topics: listFigureTopics(trial, explanation?.input?.id),
   };
   const faults = describeSchedule(schedule);
-  const caption = schedule.length > 0 ? faults : verifyMessage('verify.page.cleanRun');
-  const lines = explanation?.story ?? [{ seq: trial.endSeq ?? lab.history.last, text: caption }];
+  const lines = explanation?.story ?? [describeEnd(trial, schedule)];
   const conclusion = [explanation?.cause, explanation?.fix].flatMap((message) => message ?? []);
   const steps = lines.map(
     ({ seq, text }, index): StoryStep => ({
@@ -64,6 +64,22 @@ export async function saveTrial(
       verdicts: [],
     },
   });
+}
+
+/** Returns the only step of a trial without a violation. After a stall, the end would show only the healthy successor. */
+function describeEnd(
+  { stalled, restartSeq, endSeq, lab }: Trial,
+  schedule: Schedule,
+): Explanation['story'][number] {
+  const fault = describeSchedule(schedule);
+  if (stalled === undefined || restartSeq === undefined)
+    return {
+      seq: endSeq ?? lab.history.last,
+      text: schedule.length > 0 ? fault : verifyMessage('verify.page.cleanRun'),
+    };
+  const first = violationMessage('verify.story.fault', { fault });
+  const second = violationMessage('verify.story.stalled', { instance: stalled.clientId });
+  return { seq: restartSeq, text: verifyMessage('verify.sentences', { first, second }) };
 }
 
 /**

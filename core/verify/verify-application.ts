@@ -31,13 +31,18 @@ import { SetupError, type VerifyHost } from './verify-host.ts';
 
 /** Trials start this far apart, so that the load that one causes is measured before the next. */
 const ADMISSION_INTERVAL_MS = 150;
-/** All brokers share this process. Above this load, their responses would be late enough to disturb the application. */
-const EVENT_LOOP_LOAD_MAX = 0.75;
+/**
+ * All brokers share this process. Above the usual load, their responses would be late enough to disturb the application. A kill that is
+ * repeated for a race needs less, because the application finishes its work while its commit waits for a busy broker.
+ */
+const EVENT_LOOP_LOAD_MAX = { usual: 0.75, race: 0.4 };
+/** More replays at once would delay each other's faults, and a failure could no longer save the rest. */
+const REPLAY_JOBS_MAX = 3;
 
 /** The settings of a search. */
 export interface VerifyOptions
   extends Pick<TrialContext, 'workload' | 'commands' | 'database' | 'port' | 'settleMs'> {
-  /** Runs only this schedule, after the clean runs. */
+  /** Repeats only this schedule, after the clean runs. */
   readonly replay?: Schedule | undefined;
   /**
    * The time after which no more faults are tried, and until which pairs are. The clean runs and the confirmation of a loss always
@@ -153,9 +158,13 @@ class Verification {
 
   async #tryFaults(baseline: Baseline): Promise<void> {
     const search = this.#search;
-    const { workload, shard, replay, skipped, seed } = this.#options;
+    const { workload, shard, replay, skipped, seed, allowsRestart } = this.#options;
     if (replay !== undefined)
-      return search.runAll([search.plan('replay', adaptSchedule(replay, baseline.points))], 1);
+      return search.repeat(adaptSchedule(replay, baseline.points), {
+        jobs: Math.min(this.#jobs, REPLAY_JOBS_MAX),
+        allowsRestart,
+        isOver: () => this.#isBudgetSpent,
+      });
     const plan = planFaults({ ...baseline, ...workload, skipped, seed, hasSignals: this.#host.hasSignals });
     this.#plan = { ...plan, startedMs: this.#nowMs };
     const singles = plan.faults.filter((fault) => isInShard([fault], shard));
@@ -198,10 +207,9 @@ class Verification {
 
   /** Trials mostly wait, so another starts whenever no instance is waiting to start and the brokers have time to spare. */
   async #waitForCapacity(view: TrialView, countRunning: () => number): Promise<void> {
+    const loadMax = EVENT_LOOP_LOAD_MAX[view.schedule[0]?.round === undefined ? 'usual' : 'race'];
     const hasCapacity = () =>
-      countRunning() < this.#jobs &&
-      !this.#gate.isFull &&
-      this.#host.measureLoad().eventLoop < EVENT_LOOP_LOAD_MAX;
+      countRunning() < this.#jobs && !this.#gate.isFull && this.#host.measureLoad().eventLoop < loadMax;
     while (countRunning() > 0 && !this.#isCancelled(view)) {
       await sleep(this.#host.platform.clock, ADMISSION_INTERVAL_MS);
       if (hasCapacity()) return;
@@ -251,6 +259,7 @@ class Verification {
         this.#lastLines.set(id, instance?.lastLines ?? []);
         return { status: 'inconclusive', note: describeError(error) };
       });
+      if (verdict.status === 'restarted') this.#lastLines.set(id, trial.stalled?.lastLines ?? []);
       await trial.stopApplication();
       return { ...verdict, snapshot: await this.#files.saveTrial(trial, view, verdict) };
     });
@@ -289,7 +298,10 @@ function isInconclusive(error: unknown): boolean {
 }
 
 /** Returns whether concurrent trials would use the same database or service, because a command does not tell them apart. */
-function isStateShared({ commands: { send, read, reset }, database }: VerifyOptions): boolean {
+export function isStateShared({
+  commands: { send, read, reset },
+  database,
+}: Pick<VerifyOptions, 'commands' | 'database'>): boolean {
   const isShared = (command: string | undefined, separator: RegExp) =>
     command !== undefined && !separator.test(command);
   return (

@@ -55,6 +55,7 @@ export const drawingsEn = {
   'lane.rejectedWrite': '{writer}’s write',
   'lane.rejectedHere': 'was rejected here',
   'lane.activeSegment': '{file}, active',
+  'lane.violating': 'part of the violation',
   'lane.tombstone': 'tombstone',
   'lane.empty': 'empty',
   'lane.memberWaits': '{name} waits at the LSO',

@@ -57,6 +57,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'lane.rejectedWrite': '{writer}의 쓰기',
   'lane.rejectedHere': '여기서 거부됨',
   'lane.activeSegment': '{file}, 활성',
+  'lane.violating': '위반에 해당하는 레코드',
   'lane.tombstone': '툼스톤',
   'lane.empty': '비어 있음',
   'lane.memberWaits': '{name}: LSO에서 대기',

@@ -65,6 +65,13 @@ test('explains the faulty example, and keeps its results until they are saved', 
   await verify.trial.getByRole('tab', { name: 'Application output' }).click();
   await expect(verify.trial.getByRole('textbox')).toHaveValue(/instance-2 +billed/);
 
+  await verify.trial.getByRole('tab', { name: 'What happened' }).click();
+  const marked = verify.trial.getByLabel(/part of the violation/);
+  await verify.trial.getByRole('button', { name: 'has more output' }).click();
+  await expect(marked).not.toHaveCount(0);
+  await verify.trial.getByRole('button', { name: 'writes output' }).first().click();
+  await expect(marked).toHaveCount(0);
+
   await verify.press('Open the lesson');
   await expect(ui.area('Course')).toHaveAttribute('aria-current', 'page');
   await ui.goTo('Verify');

@@ -336,6 +336,8 @@ export type LaneView = PartitionView & {
   readonly members?: readonly LaneMemberView[];
   /** The duplicate batches of a sandbox or lesson topic, by base offset. */
   readonly duplicates?: { readonly [baseOffset: string]: ResendConfidence };
+  /** The offsets of the records that show a trial's violation. Other records of their batches can be correct. */
+  readonly violatingOffsets?: readonly number[];
 };
 
 /** One entry in the epoch history of a transactional ID. */

@@ -84,6 +84,8 @@ export type ScheduledFault = FaultPoint & {
   readonly phase?: Phase | undefined;
   /** How late in a backlog it occurs, from 0 to 1. */
   readonly moment?: number | undefined;
+  /** From 2, for the further trials of a kill whose result can depend on a race. */
+  readonly round?: number | undefined;
 };
 
 /** The faults of one trial. Each becomes active when the previous one has ended. */
@@ -121,6 +123,8 @@ export type TrialView = {
   readonly status: TrialStatus;
   /** While it runs, the loss that it is waiting to confirm. */
   readonly anomaly: Anomaly | null;
+  /** For a failed trial, the output records that show the anomaly or, if Kafka has none, the affected input record. */
+  readonly violatingRecords?: readonly RecordLocation[];
   /** The reason for any status but `passed` and `failed`. */
   readonly note: Message | null;
   readonly durationMs: number | null;
@@ -168,12 +172,12 @@ export type VerifyReport = {
   readonly result: 'running' | 'passed' | 'failed' | 'inconclusive';
   /** The result in one sentence. For `inconclusive`, the reason and what to change. */
   readonly summary: Message;
-  /** The number of trials that were judged. */
+  /** The number of trials that were judged, including runs without faults and replays. */
   readonly trials: number;
   /** Every planned and finished trial. */
   readonly trialDetails: readonly TrialView[];
   readonly violations: readonly ViolationView[];
-  /** For a pass, every limit of its scope, then the two or three most important risks that it leaves untested. Otherwise empty. */
+  /** For a pass, every limit of its scope, then the three most important risks that it leaves untested. Otherwise empty. */
   readonly risks: readonly Message[];
   readonly notTried: readonly Message[];
   /** How the output was checked, which timers were shortened, and where a live application was restarted. */

@@ -1,8 +1,10 @@
 /** Collects the part of a trial's history that concerns one input. */
 import { isSamePartition } from '#core/base/topic-partition.ts';
+import { getFate } from '#core/history/batch.ts';
 import type { Copy, Request, Transaction } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { findErrorCode } from '#core/history/request.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import type { RecordLocation } from '#core/lab-api/views/verify-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { type ErrorName, errorName } from '#core/protocol/errors.ts';
@@ -10,7 +12,7 @@ import { iterateBatches, readRecordsAsync } from '#core/protocol/records/batch-r
 import type { Baseline } from '../baseline.ts';
 import { isRow, type SubmittedInput } from '../observation.ts';
 import type { Finding } from '../trial/evidence.ts';
-import type { ReadPosition } from '../trial/traffic.ts';
+import type { ReadPosition, SentRecords } from '../trial/traffic.ts';
 import type { Trial } from '../trial/trial.ts';
 import { findInputIds } from '../workload.ts';
 
@@ -38,6 +40,8 @@ export interface RecordTrail {
   readonly sends: readonly Request[];
   /** Its output records in Kafka, including aborted ones. */
   readonly writes: readonly (RecordLocation & { readonly copy: Copy; readonly isCommitted: boolean })[];
+  /** The batches with its ID that a leader appended and the producer regarded as stored, but that are no longer in the log. */
+  readonly lostCopies: readonly Copy[];
   /** The offset commits of its partition that took effect. */
   readonly commits: readonly Commit[];
   /** The results of the user's commands for this input. */
@@ -66,6 +70,7 @@ export async function collectTrail(
   const isHere = (each: ReadPosition | Commit) => record !== undefined && isSamePartition(each, record);
   const modelId =
     record === undefined ? baseline.inputs.find(({ outcome }) => outcome === 'accepted')?.id : finding.id;
+  const sends = await listSends(trial, requests, finding.id);
   return {
     trial,
     finding,
@@ -77,7 +82,8 @@ export async function collectTrail(
     input,
     reads: record ? traffic.listDeliveries(record) : [],
     starts: traffic.starts.filter(isHere),
-    sends: await listSends(trial, requests, finding.id),
+    sends,
+    lostCopies: await listLostCopies(trial, sends, finding.id),
     writes: listWrites(trial, copies, finding),
     commits: entries
       .filter((entry) => entry.kind === 'offsetCommitted')
@@ -140,9 +146,26 @@ async function listSends(
   return sends;
 }
 
-async function listIds(chunks: readonly Buffer[]): Promise<readonly string[]> {
+async function listLostCopies(
+  { traffic }: Trial,
+  sends: readonly Request[],
+  id: string | null,
+): Promise<Copy[]> {
+  const copies: Copy[] = [];
+  for (const { frame, attempts } of sends) {
+    const chunks = traffic.sentBatches.get(frame) ?? [];
+    for (const { batch, copy } of attempts) {
+      if (copy === undefined || getFate(batch, PRESENT).outcome !== 'lost') continue;
+      const own = chunks.filter((chunk) => isSamePartition(chunk, copy.append));
+      if (id === null || (await listIds(own)).includes(id)) copies.push(copy);
+    }
+  }
+  return copies;
+}
+
+async function listIds(chunks: readonly SentRecords[]): Promise<readonly string[]> {
   try {
-    const batches = chunks.flatMap((bytes) => [...iterateBatches(bytes)]);
+    const batches = chunks.flatMap(({ bytes }) => [...iterateBatches(bytes)]);
     const records = (await Promise.all(batches.map((batch) => readRecordsAsync(batch)))).flat();
     return records.flatMap(({ key, value }) =>
       findInputIds({ key: key?.toString('latin1') ?? null, value: value?.toString('latin1') ?? '' }),

@@ -2,6 +2,8 @@
 import { groupBy } from '#core/base/group-by.ts';
 import type { Message } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { getCallerOutcome } from '#core/history/request.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { describeFault } from '#core/lab-api/verify-messages.ts';
 import type { Explanation, RecordLocation } from '#core/lab-api/views/verify-views.ts';
@@ -27,6 +29,7 @@ export function tellStory(trail: RecordTrail, faults: readonly InjectedFault[]):
     ...listErrorLines(trail, faultSeq),
     ...listInputLines(trail),
     ...listOutputLines(trail),
+    ...listLostWriteLines(trail),
     // A fault without an event of its own has the position of the event before it.
     ...faults.map(({ fault, seq }) => ({
       seq,
@@ -136,6 +139,18 @@ function* listOutputLines({ finding, sends, writes, observations }: RecordTrail)
         instance: observation.clientId,
       }),
     };
+}
+
+function* listLostWriteLines({ lostCopies }: RecordTrail): Iterable<StoryLine> {
+  for (const { seq, append, attempt } of lostCopies.slice(0, 1)) {
+    if (attempt === undefined) continue;
+    const { clientId, arrival, completed } = attempt.request;
+    const values = locate({ ...append, offset: append.baseOffset }, clientId);
+    yield { seq, text: violationMessage('verify.story.wroteLost', values) };
+    if (arrival?.acks === 0) yield { seq, text: violationMessage('verify.story.noAck', values) };
+    if (arrival?.acks === 1 && completed && getCallerOutcome(attempt.request, PRESENT, attempt.sent) === 'ok')
+      yield { seq: completed.seq, text: violationMessage('verify.story.leaderAck', values) };
+  }
 }
 
 function describeResult({ trial, finding }: RecordTrail): Message {

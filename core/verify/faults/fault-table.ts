@@ -50,7 +50,7 @@ export type Need = 'signals' | 'inputTransactions' | 'replicas' | 'group' | 'tra
  * - `repeated`: it is also tried in the middle of a step, and before the group has committed any offset.
  * - `usesStep`: it ends only when its step has been processed, which leaves no request for a second fault.
  * - `crashesBroker`: two of these could leave too few brokers.
- * - `revealsBuffering`: right after an automatic commit, it shows that the commit covered buffered records. It gets a second trial
+ * - `revealsBuffering`: right after an automatic commit, it shows that the commit covered buffered records. It gets further trials
  *   there, because one commit can find the buffer empty.
  * - `hidesStoredOutput`: after a write, it leaves the application unaware of stored output, which a timer may send again.
  */
@@ -182,6 +182,16 @@ export function hasTrait(trait: Trait, { kind }: ScheduledFault): boolean {
 /** Returns whether a fault decides when the input of its step is released. */
 export function releasesInput({ kind }: ScheduledFault): boolean {
   return FAULTS[kind].at !== 'request' && FAULTS[kind].at !== 'idle';
+}
+
+/** Returns whether a fault races with the writes that an early commit has left unfinished. */
+export function isKillAfterCommit(fault: ScheduledFault): boolean {
+  return hasTrait('revealsBuffering', fault) && fault.phase === 'after' && fault.api === 'OffsetCommit';
+}
+
+/** Returns whether a fault gets its backlog at once. A steady flow leaves the application idle at most commits. */
+export function startsWithBacklog(fault: ScheduledFault): boolean {
+  return isKillAfterCommit(fault) && fault.round !== undefined && fault.nth === 1;
 }
 
 /** Returns whether a trial must wait for a duplicate that a timer of the application sends after a fault. */

@@ -79,10 +79,15 @@ export class Instance {
     this.#process?.signal('SIGTERM');
   }
 
-  /** @throws {MessageError} If the process does not exit. */
-  async kill(): Promise<void> {
+  /** Sends SIGKILL, without waiting for the exit. */
+  sendKill(): void {
     this.#isStopping = true;
     this.#process?.signal('SIGKILL');
+  }
+
+  /** @throws {MessageError} If the process does not exit. */
+  async kill(): Promise<void> {
+    this.sendKill();
     await this.#process?.exited;
   }
 

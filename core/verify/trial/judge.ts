@@ -61,12 +61,12 @@ export class Judge {
     this.#evidence.rejectDiverted();
     const restart = verifyMessage('verify.note.restarted', { seconds: Math.round(trial.quietMs / 1000) });
     // A supervisor would start an application that has exited, but would leave a live one alone.
-    const isAlive = trial.current.state !== 'dead';
+    if (trial.current.state !== 'dead') trial.stalled = trial.current;
     trial.restartSeq = trial.lab.history.last;
     await Promise.all(trial.instances.map((instance) => instance.kill()));
     await trial.startInstance();
     const second = await this.#waitForResult();
-    if (second !== undefined) return isAlive ? { ...second, restart } : second;
+    if (second !== undefined) return trial.stalled ? { ...second, restart } : second;
     this.#evidence.rejectDiverted();
     throw new MessageError(
       verifyMessage(this.#evidence.check() === null ? 'verify.error.differs' : 'verify.error.unfinished'),

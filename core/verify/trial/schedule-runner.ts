@@ -6,7 +6,14 @@ import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import type { Baseline } from '../baseline.ts';
 import { toPointKey } from '../fault-points.ts';
-import { FAULTS, hasTrait, type RequestTrigger, releasesInput } from '../faults/fault-table.ts';
+import {
+  FAULTS,
+  hasTrait,
+  isKillAfterCommit,
+  type RequestTrigger,
+  releasesInput,
+  startsWithBacklog,
+} from '../faults/fault-table.ts';
 import { DELAY_MS, Injection } from '../faults/injection.ts';
 import { getLastStep } from '../workload.ts';
 import { InputStep } from './input-step.ts';
@@ -72,7 +79,8 @@ export class ScheduleRunner {
   async #release(step: InputStep, faults: Schedule): Promise<void> {
     if (step.number === 1) await this.#trial.waitUntilReading(this.#baseline.partitions.length);
     for (const fault of faults.filter(releasesInput)) await this.#inject(step, fault);
-    await this.#trial.release(step.number);
+    const backlogCount = faults.some(startsWithBacklog) ? this.#baseline.backlog.count : 0;
+    await this.#trial.release(step.number, { backlogCount });
   }
 
   async #injectDuringStep(step: InputStep, faults: Schedule): Promise<void> {
@@ -99,7 +107,10 @@ export class ScheduleRunner {
 async function waitForRequest(injection: Injection, { toAction }: RequestTrigger): Promise<boolean> {
   const { trial, baseline, step, fault, injector, match } = injection;
   const unsubscribe = trial.lab.bus.subscribe(({ type }) => {
-    if (type === 'fault.applied') injection.begin();
+    if (type !== 'fault.applied') return;
+    injection.begin();
+    // The fault's action follows a poll, which can start `--read` and take longer than the application's write.
+    if (isKillAfterCommit(fault)) injection.instance.sendKill();
   });
   injector.add({
     match,

@@ -70,6 +70,9 @@ export interface ReadPosition extends TopicPartition {
   readonly offset: number;
 }
 
+/** The record batches of a Produce request for one partition. */
+export type SentRecords = TopicPartition & { readonly bytes: Buffer };
+
 /** Attributes requests to instances and follows them live. */
 export class Traffic {
   /** The step of the input that is being processed. */
@@ -89,7 +92,7 @@ export class Traffic {
   /** The aborted transactions of the input that Fetch responses listed. */
   readonly listedAborts: (TopicPartition & { readonly frame: number; readonly firstOffset: number })[] = [];
   /** The record batches of Produce requests, by frame, up to the limit on a trial's writes. The logs lack those that failed. */
-  readonly sentBatches = new Map<number, readonly Buffer[]>();
+  readonly sentBatches = new Map<number, readonly SentRecords[]>();
   /** The client ID of the instance that began each transactional ID's latest transaction. */
   readonly transactionOwners = new Map<string, string | undefined>();
   /** The application's open connections. */
@@ -154,18 +157,18 @@ export class Traffic {
   }
 
   #onProduce(frame: number, { topicData, acks }: RequestData<typeof Produce>): void {
-    for (const each of acks === -1 ? [] : topicData) {
+    const batches: SentRecords[] = [];
+    for (const each of topicData) {
       const topic = findTopicName(each, createTopicResolver(this.#lab.cluster));
-      if (topic !== undefined) this.weakAckTopics.add(topic);
+      if (topic !== undefined && acks !== -1) this.weakAckTopics.add(topic);
+      for (const { index: partition, records: bytes } of each.partitionData)
+        if (bytes) batches.push({ topic: topic ?? '', partition, bytes });
     }
-    const batches = topicData.flatMap(({ partitionData }) =>
-      partitionData.flatMap(({ records }) => records ?? []),
-    );
-    this.#sentBytes += batches.reduce((sum, { length }) => sum + length, 0);
+    this.#sentBytes += batches.reduce((sum, { bytes }) => sum + bytes.length, 0);
     if (this.#sentBytes <= WRITE_LIMITS.mebibytes * 2 ** 20)
       this.sentBatches.set(
         frame,
-        batches.map((bytes) => Buffer.from(bytes)),
+        batches.map((batch) => ({ ...batch, bytes: Buffer.from(batch.bytes) })),
       );
   }
 

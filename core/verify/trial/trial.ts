@@ -122,6 +122,8 @@ export class Trial {
   outputMs = 0;
   /** The position of the history before the restart of a stalled application, which is not a fault. */
   restartSeq: number | undefined;
+  /** The instance that was alive but made no progress until that restart. */
+  stalled: Instance | undefined;
   /** The position of the history before the final kill, which is not a fault. */
   endSeq: number | undefined;
   readonly #outputs: readonly TrialOutput[];

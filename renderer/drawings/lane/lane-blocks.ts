@@ -29,6 +29,8 @@ export interface CellBox {
   readonly value?: string;
   /** Whether the record was appended twice. In contrast, status `duplicate` means the broker deduplicated it. */
   readonly isDuplicate?: boolean;
+  /** Whether the record shows a violation that a fault search found. */
+  readonly isViolating?: boolean | undefined;
   /** Whether the record has a key and a null value. It is drawn hollow. */
   readonly isTombstone?: boolean;
 }
@@ -36,7 +38,7 @@ export interface CellBox {
 /** Draws a cell in the colour of its status. */
 export function drawCell(context: LaneContext, cell: CellBox): Mark[] {
   const { blockY: y, blockHeight: h } = context.geometry;
-  const tone = cell.isDuplicate ? 'fails' : cell.status;
+  const tone = cell.isDuplicate || cell.isViolating ? 'fails' : cell.status;
   const [left, right] = [cell.isFirst ? CELL_RADIUS : 0, cell.isLast ? CELL_RADIUS : 0];
   return [
     {
@@ -57,7 +59,8 @@ export function drawCell(context: LaneContext, cell: CellBox): Mark[] {
 /** Draws the glyph and the key, above the value if there is one. In a narrow cell without a value, the glyph is below the key. */
 function drawCellContent({ geometry, cellWidth, showsValues, isStage }: LaneContext, cell: CellBox): Mark[] {
   const { blockY, blockHeight, keySize, glyphSize } = geometry;
-  const name = cell.isDuplicate ? 'duplicate' : cell.status;
+  const status = cell.isViolating ? 'fails' : cell.status;
+  const name = cell.isDuplicate ? 'duplicate' : status;
   const hasGlyph = name !== 'plain' && name !== 'gap';
   const key = cell.text ?? '';
   const value = (showsValues || (isStage && !hasGlyph)) && cell.value !== key ? cell.value : undefined;
@@ -148,6 +151,7 @@ function drawBatch(
       isFirst,
       isLast,
       isDuplicate: isDuplicate && (column.record !== null || isUnknown),
+      isViolating: context.lane.violatingOffsets?.includes(column.first),
       text: column.record === null ? missingText : (column.record.key ?? column.record.value),
       ...(column.record !== null && { value: column.record.value ?? 'null' }),
       ...(context.showsValues && column.record !== null && { text: column.record.key ?? 'null' }),

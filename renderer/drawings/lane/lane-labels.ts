@@ -90,7 +90,12 @@ export function formatCellName({ name: partition, lane, t }: LaneContext, column
     writer: formatProducer(batch, t),
     epoch: batch.producerEpoch,
   });
-  return [name, isTombstone(record) && t('lane.tombstone'), evidence && t(`sequence.duplicate.${evidence}`)]
+  return [
+    name,
+    isTombstone(record) && t('lane.tombstone'),
+    evidence && t(`sequence.duplicate.${evidence}`),
+    lane.violatingOffsets?.includes(column.first) && t('lane.violating'),
+  ]
     .filter(Boolean)
     .join(', ');
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A running or finished search: its result, the grid, the cause and the selected trial. */
   import Square from '@lucide/svelte/icons/square';
+  import { isJudged, listCountedTrials } from '#core/lab-api/trial-attempts.ts';
   import { EXAMPLE_APPLICATION, type SearchView } from '#core/lab-api/verify-contract.ts';
   import type { TrialStatus } from '#core/lab-api/views/verify-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
@@ -26,6 +27,7 @@
   const { t } = text;
   const { target, report, failure } = $derived(search);
   const grid = $derived(toGridTrials(verify.trials, t));
+  const counted = $derived(listCountedTrials(verify.trials));
   const subject = $derived.by(() => {
     const { shape, command, inputs, outputs, guarantee } =
       typeof target === 'string'
@@ -52,11 +54,11 @@
       return t('verify.failed', {
         failed: count('failed'),
         restarted: count('restarted'),
-        total: report.trials,
+        total: counted.filter(isJudged).length,
       });
     if (report && (report.result !== 'running' || isConfirming)) return text.format(report.summary);
     if (grid.length === 0) return t('verify.cleanRuns');
-    const total = verify.trials.length;
+    const total = counted.length;
     const done = total - count('pending', 'running', 'notTried');
     const progress = t('verify.progress', { done, total, failed: count('failed') });
     const remainingMs = count('pending', 'running') > 0 ? report?.remainingMs : null;
@@ -71,7 +73,7 @@
   }
 
   function count(...statuses: TrialStatus[]): number {
-    return verify.trials.filter(({ status }) => statuses.includes(status)).length;
+    return counted.filter(({ status }) => statuses.includes(status)).length;
   }
 
   function stop(): void {

@@ -1,6 +1,9 @@
 <script lang="ts">
   /** The selected trial, which is an opened log snapshot: its story, its partitions and the application's output. */
   import { untrack } from 'svelte';
+  import { isSamePartition } from '#core/base/topic-partition.ts';
+  import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+  import type { Scene } from '#core/lab-api/views/story-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -30,7 +33,7 @@
   let tab = $state<(typeof TABS)[number]>('records');
   const { trial } = $derived(verify);
   const shown = $derived(replay.shown.value);
-  const scene = $derived(tab === 'sequence' ? shown?.scene : verify.details.value?.partitions);
+  const scene = $derived(tab === 'sequence' ? shown?.scene : markViolation(verify.details.value?.partitions));
   /** The trials that share the selected one's cell. */
   const options = $derived.by(() => {
     const cell = grid.find(({ id }) => id === trial?.id);
@@ -39,6 +42,21 @@
       .filter(({ id }) => ids.includes(id))
       .map((option) => ({ value: String(option.id), label: describeTrial(option, text) }));
   });
+
+  /** Marks the records from the story's last step on. Before it, the first copy of a duplicate is still correct. */
+  function markViolation(partitions: Scene | undefined): Scene | undefined {
+    if (partitions?.diagram !== 'lanes' || replay.nextIndex < replay.steps.length) return partitions;
+    const mark = (lane: LaneView): LaneView => ({
+      ...lane,
+      violatingOffsets: (trial?.violatingRecords ?? [])
+        .filter((record) => isSamePartition(record, lane))
+        .map(({ offset }) => offset),
+    });
+    return {
+      ...partitions,
+      panels: partitions.panels.map((panel) => ({ ...panel, view: panel.view.map(mark) })),
+    };
+  }
 
   $effect(() => {
     if (verify.snapshot !== null) untrack(() => verify.openTrial());
@@ -141,8 +159,11 @@
     margin: auto;
   }
   .steps {
+    --step-padding: 3px;
     flex: none;
-    max-height: 45%;
+    /* Eleven whole steps, so that a list that is scrolled to its end does not begin with half a line. */
+    max-height: min(50%, 11 * 24px + 1px);
+    line-height: 18px;
     overflow-y: auto;
     border-bottom: 1px solid var(--line);
   }

@@ -1,5 +1,6 @@
 /** English text for the Verify area and the trial grid. */
 export const verifyEn = {
+  'trials.replay': '{id} (replay)',
   'trials.title': 'Faults tried',
   'trials.status.failed': 'violation',
   'trials.status.running': 'running',

@@ -2,6 +2,7 @@ import type { verifyEn } from './en.ts';
 
 /** Korean text for the Verify area and the trial grid. */
 export const verifyKo: Record<keyof typeof verifyEn, string> = {
+  'trials.replay': '{id}(재현)',
   'trials.title': '시도한 장애',
   'trials.status.failed': '위반',
   'trials.status.running': '실행 중',

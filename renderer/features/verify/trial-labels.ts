@@ -75,6 +75,7 @@ export function toGridTrials(trials: readonly TrialView[], t: Translate): readon
 }
 
 /** Describes a trial's number, result and faults in one line. */
-export function describeTrial({ id, status, schedule }: TrialView, text: Translator): string {
-  return `${id} · ${text.t(`trials.status.${status}`)} · ${text.format(describeSchedule(schedule))}`;
+export function describeTrial({ id, purpose, status, schedule }: TrialView, text: Translator): string {
+  const name = purpose === 'replay' ? text.t('trials.replay', { id }) : id;
+  return `${name} · ${text.t(`trials.status.${status}`)} · ${text.format(describeSchedule(schedule))}`;
 }

@@ -32,7 +32,8 @@
     align-items: baseline;
     gap: 8px;
     width: 100%;
-    padding: 6px 12px 6px 6px;
+    padding-block: var(--step-padding, 6px);
+    padding-inline: 6px 12px;
     color: var(--text-2);
     text-align: left;
     overflow-wrap: anywhere;

@@ -125,6 +125,20 @@ describe.concurrent('a trial', () => {
     );
   });
 
+  test('tells the write and the ACK of a record that is lost with its leader', async (context) => {
+    const command = await findConsumer(context, 'KafkaJS', 'acks-1');
+    const { explanation } = await runTrial(
+      context,
+      command,
+      RELAY,
+      'lose-leader after Produce',
+      SHORT_SETTLE,
+    );
+    expect(explanation?.story.map(({ text }) => text.text).join(' ')).toMatch(
+      /fetches rec002x.+writes output to invoices-0, in a batch at offset 1.+an ACK.+acks=1.+commits offset 2/,
+    );
+  });
+
   test('names the missing response even if the application leaves the connection open', async (context) => {
     const command = await findConsumer(context, 'KafkaJS', 'swallows-timeout');
     const { explanation } = await runTrial(

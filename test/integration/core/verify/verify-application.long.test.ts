@@ -1,6 +1,8 @@
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { ApplicationHost } from '#core/host/application-host.ts';
 import { formatCommandLine } from '#core/host/command-line.ts';
+import { readTrial } from '#core/verify/trial-snapshot.ts';
 import { findConsumer, READ_ROWS } from '../../../support/verify/applications.ts';
 import { createDirectory, runSearch, SEARCH_TIMEOUT } from '../../../support/verify/run-search.ts';
 import { toFault, WORKLOAD } from '../../../support/verify/workload.ts';
@@ -45,6 +47,24 @@ describe.concurrent('a search', SEARCH_TIMEOUT, () => {
     });
     expect(violations).toMatchObject([{ anomaly: 'lost', schedule: [] }]);
     expect(violations[0]?.story[0]?.text.key).toBe('verify.story.noFault');
+  });
+
+  test('explains a loss in a further round of a kill, and saves the round for a replay', async (context) => {
+    const fault = { ...toFault('kill after OffsetCommit'), round: 2 };
+    const { violations, outDirectory } = await runSearch(
+      context,
+      await findConsumer(context, 'KafkaJS', 'sink-commits-first'),
+      {
+        workload: { ...WORKLOAD, outputs: [] },
+        commands: { read: READ_ROWS },
+        replay: [fault],
+        settleMs: 5_000,
+      },
+    );
+    const host = new ApplicationHost([]);
+    context.onTestFinished(() => host.close());
+    expect(violations).toMatchObject([{ cause: { key: 'verify.cause.commitBeforeStore' } }]);
+    expect((await readTrial(host, `${outDirectory}/failure-1.fence`)).schedule).toEqual([fault]);
   });
 
   test('tries no further fault after a violation if it is to fail fast', async (context) => {

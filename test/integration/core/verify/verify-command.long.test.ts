@@ -26,6 +26,8 @@ describe.concurrent('fencepost verify', SEARCH_TIMEOUT, () => {
         OLD_FAILURE,
         '--settle',
         '15',
+        '--budget',
+        '1',
         '--out',
         out,
         ...options,
@@ -35,6 +37,8 @@ describe.concurrent('fencepost verify', SEARCH_TIMEOUT, () => {
       const [last, other] = status === 0 ? [result.out, result.err] : [result.err, result.out];
       expect(result.status).toBe(status);
       expect(last).toMatch(/only after a forced restart: 1\.\n(Untested risks:\n( {2}- .+\n)+)?$/);
+      expect(/The last output of instance-1:\n.*processing/s.test(result.out)).toBe(status === 3);
+      expect(fs.readFileSync(`${out}/report.html`, 'utf8')).toContain('instance-1 makes no progress');
       expect(other).not.toContain('forced restart: 1');
       expect(fs.readdirSync(out)).toEqual(['report.html', expect.stringMatching(/^trial-\d+\.fence$/)]);
     },
@@ -64,7 +68,7 @@ describe.concurrent('fencepost verify', SEARCH_TIMEOUT, () => {
     expect(fixed).toMatchObject({
       status: 0,
       out: expect.stringMatching(
-        /Not tried.+No violation in \d+ trials.+exactly-once.+Only the replayed trial/s,
+        /Not tried.+No violation\. Replays of the fault: 10\..+exactly-once.+Only the replayed fault/s,
       ),
     });
     expect(fs.readdirSync(`${out}/transactional`)).toEqual(['report.html']);

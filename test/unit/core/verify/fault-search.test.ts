@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { verbatim } from '#core/base/message.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
-import type { Explanation, SearchFault } from '#core/lab-api/views/verify-views.ts';
+import type { Explanation, SearchFault, TrialStatus } from '#core/lab-api/views/verify-views.ts';
 import { violationMessage } from '#core/lab-api/violation-messages.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { FaultSearch } from '#core/verify/fault-search.ts';
@@ -126,3 +126,37 @@ test.each([
   ]);
   expect(search.trials).toHaveLength(9);
 });
+
+test.each<[TrialStatus[], Partial<Parameters<FaultSearch['repeat']>[1]>, number]>([
+  [[], {}, 10],
+  [[], { jobs: 4 }, 10],
+  [[], { isOver: () => true }, 1],
+  [['failed'], { jobs: 4 }, 1],
+  [['passed', 'notApplicable', 'failed'], {}, 3],
+  [['passed', 'inconclusive'], {}, 2],
+  [['passed', 'notReached'], {}, 11],
+  [['notReached', 'notReached', 'notReached'], {}, 3],
+  [['restarted'], {}, 1],
+  [['restarted'], { allowsRestart: true }, 10],
+])(
+  'a replay that begins with %j and has the options %o takes %i trials',
+  async (statuses, options, count) => {
+    const search = new FaultSearch({
+      clock: new SimClock(),
+      onChange: () => undefined,
+      waitForCapacity: async () => undefined,
+      async runTrial({ id }) {
+        const status = statuses[id - 1] ?? 'passed';
+        return { status, explanation: status === 'failed' ? LOSS : undefined, note: null, snapshot: null };
+      },
+    });
+    await search.repeat(toSchedule('kill'), {
+      jobs: 1,
+      allowsRestart: false,
+      isOver: () => false,
+      ...options,
+    });
+    expect(search.trials).toHaveLength(count);
+    expect(search.violations).toHaveLength(Number(statuses.includes('failed')));
+  },
+);

@@ -36,7 +36,10 @@ test.each<Partial<PlanSettings>>([
 ])('plans each fault in both phases of each request, or gives a reason, with %j', (overrides) => {
   const settings = { ...SETTINGS, ...overrides };
   const { faults, omitted } = planFaults(settings);
-  const cells = [...faults, ...omitted.map(({ fault }) => fault)].map((fault) =>
+  const cells = [
+    ...faults.filter(({ round }) => round === undefined),
+    ...omitted.map(({ fault }) => fault),
+  ].map((fault) =>
     format({ ...fault, kind: (COUNTERPARTS[fault.kind] ?? fault.kind) as ScheduledFault['kind'] }),
   );
   const expected = SEARCH_FAULTS.filter((kind) => !(kind in COUNTERPARTS)).flatMap((kind) =>
@@ -107,12 +110,13 @@ test.each([
   ).toHaveLength(count);
 });
 
-test('draws one moment from each quarter of a backlog, by seed', () => {
+test('draws two moments from each quarter of a backlog, by seed', () => {
   const draw = (seed: number) =>
     planFaults({ ...SETTINGS, seed }).faults.flatMap(({ kind, moment = -1 }) =>
       kind === 'kill-in-backlog' ? moment : [],
     );
-  expect(draw(1).map((moment) => Math.ceil(4 * moment))).toEqual([1, 2, 3, 4]);
+  expect(draw(1).map((moment) => Math.ceil(4 * moment))).toEqual([1, 2, 3, 4, 1, 2, 3, 4]);
+  expect(new Set(draw(1)).size).toBe(8);
   expect(draw(1)).toEqual(draw(1));
   expect(draw(1)).not.toEqual(draw(2));
 });
@@ -129,4 +133,11 @@ test('moves a replayed fault to TxnOffsetCommit only if OffsetCommit is gone', (
   const schedule = [toFault('kill before OffsetCommit')];
   expect(adaptSchedule(schedule, toPoints(['TxnOffsetCommit']))).toMatchObject([{ api: 'TxnOffsetCommit' }]);
   expect(adaptSchedule(schedule, SETTINGS.points)).toEqual(schedule);
+});
+
+test('repeats the kill after a commit at the end of the search, unless it is skipped', () => {
+  const isKill = (name: string) => name === 'kill after OffsetCommit';
+  expect(listFaults({}).filter(isKill)).toHaveLength(10);
+  expect(listFaults({}).slice(-12).filter(isKill)).toHaveLength(8);
+  expect(listFaults({ skipped: ['kill'] }).filter(isKill)).toEqual([]);
 });

@@ -1,24 +1,9 @@
 import { expect, test } from 'vitest';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
-import type { VerifyReport, ViolationView } from '#core/lab-api/views/verify-views.ts';
-import { violationMessage } from '#core/lab-api/violation-messages.ts';
+import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
 import { describePage } from '#core/verify/format-report.ts';
+import { VIOLATION } from '../../../support/verify/violation.ts';
 
-const VIOLATION: ViolationView = {
-  anomaly: 'duplicate',
-  headline: violationMessage('verify.headline.duplicate'),
-  input: null,
-  outputs: [],
-  story: [],
-  cause: violationMessage('verify.cause.noUniqueKey'),
-  fix: violationMessage('verify.fix.noUniqueKey'),
-  lesson: 'duplicates',
-  applicationOutput: [{ instance: 2, text: 'stored rec002x' }],
-  schedule: [{ kind: 'restart', step: 2, nth: 1 }],
-  reproduced: { times: 3, of: 3 },
-  trialIds: [4],
-  snapshot: 'failure-1.fence',
-};
 const REPORT: VerifyReport = {
   result: 'failed',
   summary: VIOLATION.headline,

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { type Message, verbatim } from '#core/base/message.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
-import type { TrialPurpose, TrialStatus } from '#core/lab-api/views/verify-views.ts';
+import type { TrialPurpose, TrialStatus, ViolationView } from '#core/lab-api/views/verify-views.ts';
 import type { Baseline } from '#core/verify/baseline.ts';
+import { describePage, formatJUnit } from '#core/verify/format-report.ts';
 import { createReport, type SearchState } from '#core/verify/report.ts';
+import { VIOLATION } from '../../../support/verify/violation.ts';
 import { toFault, WORKLOAD } from '../../../support/verify/workload.ts';
 
 const BASELINE: Baseline = {
@@ -94,7 +96,21 @@ test.each<[string, Partial<SearchState>, string, RegExp]>([
   ['passed restarted', { allowsRestart: true }, 'passed', /^No violation.+forced restart: 1\.$/],
   ['restarted notReached', { allowsRestart: true }, 'inconclusive', /had no result/],
   ['passed', { obstacle: verbatim('Stopped.') }, 'inconclusive', /^Stopped\.$/],
-  ['clean:passed replay:passed', { plan: undefined }, 'passed', /^No violation/],
+  ['passed restarted', {}, 'inconclusive', /^No trial lost or duplicated a record\./],
+  [
+    'restarted',
+    { workload: { ...WORKLOAD, guarantee: 'at-least-once' } },
+    'inconclusive',
+    /^No trial lost a record\./,
+  ],
+  ['restarted inconclusive', {}, 'inconclusive', /^1 of 2 faults had no result/],
+  ['replay:passed replay:inconclusive', { plan: undefined }, 'inconclusive', /^1 of 2 replays had no result/],
+  [
+    'clean:passed replay:passed replay:notApplicable replay:passed',
+    { plan: undefined },
+    'passed',
+    /^No violation\. Replays of the fault: 2\./,
+  ],
   [
     'clean:passed replay:notApplicable',
     { plan: undefined },
@@ -137,10 +153,10 @@ test.each<[string, Message, string]>([
 
 test.each<[Partial<SearchState>, string[]]>([
   [{}, ['outside Kafka', 'one broker', 'second fault']],
-  [{ commands: { read: 'cat' } }, ['database never failed', 'does not print', 'one broker']],
+  [{ commands: { read: 'cat' } }, ['database never failed', 'timing', 'does not print']],
   [
     { commands: { read: 'cat' }, database: { host: 'db', port: 5432 } },
-    ['does not print', 'one broker', 'second fault'],
+    ['SQL error', 'does not print', 'one broker'],
   ],
   [
     { commands: { send: 'curl' }, workload: { ...WORKLOAD, guarantee: 'at-least-once' } },
@@ -148,7 +164,7 @@ test.each<[Partial<SearchState>, string[]]>([
   ],
   [
     { shard: { index: 1, count: 2 }, trialDetails: [] },
-    ['shard', 'No fault was injected', 'outside Kafka', 'one broker'],
+    ['shard', 'No fault was injected', 'outside Kafka', 'one broker', 'second fault'],
   ],
   [{ plan: undefined }, ['Only the replayed', 'outside Kafka']],
   [
@@ -157,7 +173,7 @@ test.each<[Partial<SearchState>, string[]]>([
       shard: { index: 2, count: 3 },
       baseline: { ...BASELINE, partitions: ['orders-0'], expectation: { matching: 'id', check: () => [] } },
     },
-    ['shard 2 of 3', 'never reads orders-1', 'database never failed', 'even without faults: 1'],
+    ['shard 2 of 3', 'never reads orders-1', 'database never failed', 'timing', 'even without faults: 1'],
   ],
 ])('a pass names every limit of its scope, then its main risks (%#)', (state, expected) => {
   expect(report('passed', state).risks.map(({ text }) => text)).toEqual(
@@ -169,7 +185,7 @@ test('names skipped faults, a missing backlog and untried round trips', () => {
   const plan = { faults: [], omitted: [{ fault: toFault('aborted-input'), reason: 'skipped' }] } as const;
   const baseline = { ...BASELINE, backlog: { count: 0, recordMs: 1 }, roundTrips: [21] };
   expect(report('passed', { plan, baseline }).risks.map(({ text }) => text)).toEqual(
-    ['faults: aborted-input', 'never kept busy', 'first 20 round trips'].map((text) =>
+    ['faults: aborted-input', 'never kept busy', 'first 20 round trips', 'outside Kafka'].map((text) =>
       expect.stringContaining(text),
     ),
   );
@@ -193,4 +209,33 @@ test('lists the faults that did not apply or were omitted, and the log snapshot 
 
 test("shows the application's output from the trial that prevents a verdict", () => {
   expect(report('passed inconclusive').applicationOutput).toMatchObject([{ text: 'out of memory' }]);
+});
+
+test.each<[string, Partial<SearchState>, string, string, number]>([
+  [
+    'pair:failed shrink:failed replay:failed',
+    {},
+    'in 1 trial; reproduced in 1 of 1 replay',
+    'Failed trials: 1.',
+    2,
+  ],
+  [
+    'replay:failed replay:failed replay:passed',
+    { plan: undefined },
+    'in 2 of 3 replays',
+    'No fault. Replays that reproduced it: 2 of 3.',
+    3,
+  ],
+])('does not count the replays in "%s" as failed trials', (trials, state, seen, onPage, failedCases) => {
+  const violation: ViolationView = {
+    ...VIOLATION,
+    schedule: [],
+    trialIds: [2, 1],
+    reproduced: { times: 1, of: 1 },
+  };
+  const result = report(trials, { ...state, violations: [violation] });
+  const page = describePage(result, { commands: {}, port: 0, settleMs: 0, allowsRestart: false });
+  expect(page.en.sections[0]?.lines[0]).toContain(onPage);
+  expect(formatJUnit(result)).toContain(`Seen ${seen}.`);
+  expect(formatJUnit(result)).toContain(`failures="${failedCases}"`);
 });
