@@ -10,7 +10,7 @@ import { LabPage } from '../e2e/pages/lab-page.ts';
 import { SourceMenu } from '../e2e/pages/source-menu.ts';
 import { createUserEnvironment } from '../support/system/user-environment.ts';
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const OLD_ELECTRON = fileURLToPath(new URL('old-electron.cjs', import.meta.url));
 const WAIT_FOR_PLAYWRIGHT = fileURLToPath(new URL('wait-for-playwright.cjs', import.meta.url));
 
@@ -19,8 +19,22 @@ declare global {
   var requireInMain: typeof process.getBuiltinModule;
 }
 
-/** X11 looks for this file in the home directory, which the tests replace. */
-export const XAUTHORITY = process.env['XAUTHORITY'] ?? path.join(os.homedir(), '.Xauthority');
+/** Creates a home directory, and returns the environment in which the application uses it. */
+export function createDesktopEnvironment(home: string): { [name: string]: string } {
+  // Windows derives these folders from USERPROFILE, and `app.getPath` throws for one that does not exist.
+  for (const folder of ['Documents', 'Downloads', 'AppData/Local', 'AppData/Roaming'])
+    fs.mkdirSync(path.join(home, folder), { recursive: true });
+  // Terminals inside Electron-based editors can set this variable, which turns Electron into plain Node.
+  const { ELECTRON_RUN_AS_NODE: _, ...inherited } = process.env as { [name: string]: string };
+  return {
+    // X11 looks for this file in the home directory.
+    XAUTHORITY: path.join(os.homedir(), '.Xauthority'),
+    ...inherited,
+    ...createUserEnvironment(home),
+    // Electron 38 and later prefer Wayland, even under xvfb-run. There, a window cannot position or focus itself.
+    ...(inherited['DISPLAY'] && { XDG_SESSION_TYPE: 'x11' }),
+  };
+}
 
 export const FIXTURES = path.join(ROOT, 'test/fixtures');
 /** A log directory written by Apache Kafka. */
@@ -223,7 +237,8 @@ export class Desktop {
 
   async end(): Promise<void> {
     for (const app of this.#apps) await app.close().catch(() => undefined);
-    fs.rmSync(this.folder, { recursive: true, force: true });
+    // On Windows, Chromium's helper processes keep the profile's files locked until they have exited.
+    await fs.promises.rm(this.folder, { recursive: true, force: true, maxRetries: 10 });
   }
 
   #arguments({ before = [], args = [], user = 'user' }: StartOptions): string[] {
@@ -239,14 +254,7 @@ export class Desktop {
   }
 
   #environment({ data = this.path('data') }: StartOptions): { [key: string]: string } {
-    return {
-      ...process.env,
-      ...createUserEnvironment(this.path('user', 'home')),
-      XAUTHORITY,
-      FENCEPOST_DATA: data,
-    } as {
-      [key: string]: string;
-    };
+    return { ...createDesktopEnvironment(this.path('user', 'home')), FENCEPOST_DATA: data };
   }
 }
 

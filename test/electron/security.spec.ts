@@ -1,11 +1,12 @@
 import dgram from 'node:dgram';
 import { once } from 'node:events';
+import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { expect } from '@playwright/test';
 // Types for the API that the preload script adds to `window`.
 import type {} from '../../renderer/app/connection/desktop.ts';
-import { LOG_DIRECTORY, test } from './desktop-window.ts';
+import { LOG_DIRECTORY, ROOT, test } from './desktop-window.ts';
 
 test('sandboxes the page, exposes only the preload API and blocks navigation', async ({ desktop }) => {
   const { app, page } = await desktop.start();
@@ -93,21 +94,18 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', a
   });
 
   await test.step('does not serve paths outside the renderer directory', async () => {
-    const results = await page.evaluate(async () => {
-      const load = (address: string): Promise<boolean> =>
-        new Promise((resolve) => {
-          const link = document.createElement('link');
-          link.rel = 'stylesheet';
-          link.onload = () => resolve(true);
-          link.onerror = () => resolve(false);
-          link.href = address;
-          document.head.append(link);
-        });
-      return Promise.all(
-        ['/../main.cjs', '/..%2fmain.cjs', '/%2e%2e/package.json', '//etc/hostname'].map(load),
-      );
-    });
-    expect(results).toEqual([false, false, false, false]);
+    // The page cannot read a response, so the main process makes the requests.
+    const fetchStatus = (file: string) =>
+      app.evaluate(async ({ net }, url) => (await net.fetch(url)).status, `fencepost://window/${file}`);
+    expect(await fetchStatus('index.html')).toBe(200);
+    // The last two have a file type that is served.
+    for (const target of ['../main.cjs', '../replay.html', '../../package.json']) {
+      const absolute = path.join(ROOT, 'dist/renderer', target);
+      expect(fs.existsSync(absolute), absolute).toBe(true);
+      const parents = ['../', '..%2f', '%2e%2e/', '%2e%2e%2f', '..%5c', '..%252f'];
+      for (const file of [absolute, ...parents.map((parent) => target.replaceAll('../', parent))])
+        expect(await fetchStatus(file), file).toBe(404);
+    }
   });
 
   await test.step('blocks new windows and navigation', async () => {
@@ -121,7 +119,7 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', a
       );
       // Chromium rejects a file URL in the renderer, with a console message, before any navigation starts.
       const blocked = new Promise<void>((resolve) => {
-        contents?.on('console-message', (_event, _level, message) => {
+        contents?.on('console-message', ({ message }) => {
           if (message.startsWith('Not allowed to load local resource')) resolve();
         });
       });
@@ -245,9 +243,9 @@ test('the broker listens on loopback only, and the desktop window needs no port 
         return [];
       }
     });
-    const rows = ['/proc/net/tcp', '/proc/net/tcp6'].flatMap((table) =>
-      fs.readFileSync(table, 'utf8').trim().split('\n').slice(1),
-    );
+    const rows = ['/proc/net/tcp', '/proc/net/tcp6']
+      .filter(fs.existsSync)
+      .flatMap((table) => fs.readFileSync(table, 'utf8').trim().split('\n').slice(1));
     return rows
       .map((row) => row.trim().split(/\s+/))
       .filter((row) => row[3] === '0A' && inodes.includes(row[9] ?? ''))

@@ -7,8 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { type Browser, chromium, expect, type Page } from '@playwright/test';
 import WebSocket from 'ws';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
-import { XAUTHORITY } from '../electron/desktop-window.ts';
-import { createUserEnvironment } from '../support/system/user-environment.ts';
+import { createDesktopEnvironment } from '../electron/desktop-window.ts';
 
 const RELEASE = fileURLToPath(new URL('../../release', import.meta.url));
 const START_TIMEOUT_MS = 60_000;
@@ -47,10 +46,10 @@ export class PackagedApp {
     if (process.getuid?.() === 0) options.push('--no-sandbox');
     // The application must not need an installed Node. On Windows it needs taskkill.
     const PATH = process.platform === 'win32' ? `${process.env['SystemRoot']}\\System32` : home;
-    fs.mkdirSync(home, { recursive: true });
+    const env = { ...createDesktopEnvironment(home), PATH };
     for (const profile of ['.profile', '.zlogin']) fs.writeFileSync(path.join(home, profile), 'PATH=$HOME');
     this.process = spawn(executable, [...options, ...args], {
-      env: { ...process.env, ...createUserEnvironment(home), XAUTHORITY, PATH },
+      env,
       stdio: ['ignore', 'ignore', 'pipe'],
     });
     this.process.stderr?.on('data', (chunk) => {
