@@ -1,19 +1,17 @@
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
-import { parsePort } from '#core/host/parse-port.ts';
-import type { StartLabOptions } from '#core/host/start-lab.ts';
-import { parseBrokerCount } from '#core/lab-api/views/lab-views.ts';
+import { Command } from 'commander';
+import { addLabOptions, type LabArguments, readLabArguments } from '#core/host/lab-options.ts';
 
-/** The options of `fencepost lab` that apply to the desktop application. */
-export interface CommandLine
-  extends Pick<StartLabOptions, 'brokerCount' | 'listeners' | 'advertisedListeners'> {
-  readonly data: string | undefined;
-  readonly port: number | undefined;
+/** The desktop application's arguments, which are those of `fencepost lab`. */
+interface CommandLine {
+  readonly options: Partial<LabArguments>;
+  /** The names of the options that were given. */
+  readonly flags: readonly string[];
   /** Absolute paths to open read-only. */
   readonly paths: readonly string[];
-  /** The option whose value is missing or invalid, if any. */
-  readonly invalidOption: 'data' | 'port' | 'brokers' | undefined;
+  /** Set if the arguments are invalid. The other fields are then empty. */
+  readonly usageError?: string;
 }
 
 /**
@@ -23,34 +21,33 @@ export interface CommandLine
  * Electron's own.
  */
 export function parseCommandLine(args: readonly string[], appPath: string | undefined): CommandLine {
-  const { values, positionals } = parseArgs({
-    args: args.slice(args.findIndex((argument) => path.resolve(argument) === appPath) + 1),
-    // `--ui-port` has no effect here; it is declared so that its value is not opened as a path.
-    options: {
-      data: { type: 'string' },
-      port: { type: 'string' },
-      brokers: { type: 'string' },
-      'ui-port': { type: 'string' },
-      listeners: { type: 'string' },
-      'advertised-listeners': { type: 'string' },
-    },
-    strict: false,
-  });
-  const data = typeof values.data === 'string' && !values.data.startsWith('--') ? values.data : undefined;
-  const port = values.port === undefined ? undefined : parsePort(String(values.port));
-  const paths = positionals.filter((argument) => argument !== '').map(toAbsolutePath);
-  const options = {
-    data,
-    port,
-    brokerCount: parseBrokerCount(values.brokers),
-    paths,
-    listeners: values.listeners?.toString(),
-    advertisedListeners: values['advertised-listeners']?.toString(),
-  };
-  if (data !== values.data) return { ...options, invalidOption: 'data' };
-  if (values.brokers !== undefined && options.brokerCount === undefined)
-    return { ...options, invalidOption: 'brokers' };
-  return { ...options, invalidOption: Number.isNaN(port) ? 'port' : undefined };
+  const command = addLabOptions(new Command())
+    .helpOption(false)
+    .allowUnknownOption()
+    .exitOverride()
+    .configureOutput({ outputError: () => undefined });
+  const literals = args.includes('--') ? args.slice(args.indexOf('--') + 1) : [];
+  try {
+    command.parse(args.slice(args.findIndex((argument) => path.resolve(argument) === appPath) + 1), {
+      from: 'user',
+    });
+    return {
+      options: readLabArguments(command),
+      flags: command.options
+        .filter((option) => command.getOptionValueSource(option.attributeName()) === 'cli')
+        .map((option) => `--${option.name()}`),
+      paths: command.args
+        .filter((argument) => /^[^-]/.test(argument) || literals.includes(argument))
+        .map(toAbsolutePath),
+    };
+  } catch (error) {
+    return {
+      options: {},
+      flags: [],
+      paths: [],
+      usageError: (error as Error).message.replace(/^error: /, ''),
+    };
+  }
 }
 
 /** Resolves a path or a file URL, which Linux file managers pass. */

@@ -8,9 +8,13 @@ import {
   type WebContents,
 } from 'electron';
 import type { RunningLab } from '#core/host/running-lab.ts';
-import { getChosenDataDirectory, getDefaultDataDirectory, startUserLab } from '#core/host/start-lab.ts';
+import {
+  getChosenDataDirectory,
+  getDefaultDataDirectory,
+  type StartLabOptions,
+  startUserLab,
+} from '#core/host/start-lab.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
-import type { CommandLine } from './command-line.ts';
 import { showMessageBox } from './error-dialogs.ts';
 import { getCurrentLabels } from './language.ts';
 import { exitAfterDialog, monitorStartup, showStartFailure } from './startup.ts';
@@ -25,22 +29,21 @@ export class LabHost {
    * @param openReadOnly Called if the user opens a rejected data directory read-only. The lab then uses the per-user directory.
    */
   static async start(
-    commandLine: CommandLine,
+    options: StartLabOptions,
     openReadOnly: (path: string) => void,
-    { data } = { data: getChosenDataDirectory(commandLine.data) },
+    { data } = { data: getChosenDataDirectory(options.data) },
   ): Promise<LabHost | undefined> {
-    const { port, brokerCount, listeners, advertisedListeners } = commandLine;
     try {
       return new LabHost(
-        await monitorStartup(data ?? getDefaultDataDirectory(), (onRecovering) =>
-          startUserLab({ data, port, brokerCount, listeners, advertisedListeners, onRecovering }),
+        await monitorStartup(data ?? getDefaultDataDirectory(options.profile), (onRecovering) =>
+          startUserLab({ ...options, data, onRecovering }),
         ),
       );
     } catch (error) {
-      const readOnlyPath = await showStartFailure(error, { data, port });
+      const readOnlyPath = await showStartFailure(error, { ...options, data });
       if (readOnlyPath !== undefined) {
         openReadOnly(readOnlyPath);
-        return LabHost.start(commandLine, openReadOnly, { data: undefined });
+        return LabHost.start(options, openReadOnly, { data: undefined });
       }
       exitAfterDialog(1);
       return undefined;
@@ -65,18 +68,21 @@ export class LabHost {
     return this.#running.lab;
   }
 
-  /** Connects a loaded page to the lab through a MessagePort, and again after every reload. */
-  connect(contents: WebContents): void {
-    let disconnect: () => void = () => undefined;
-    const sendPort = (): void => {
-      disconnect();
-      const { port1, port2 } = new MessageChannelMain();
-      disconnect = this.#running.serveWindow(createPortTransport(port1));
-      contents.postMessage('fencepost:port', null, [port2]);
-    };
-    sendPort();
-    contents.on('dom-ready', sendPort);
-    contents.once('destroyed', () => disconnect());
+  /** Connects a loaded page to the lab through a MessagePort, and again after every reload. Resolves at the page's first call. */
+  connect(contents: WebContents): Promise<void> {
+    return new Promise((resolve) => {
+      let disconnect: () => void = () => undefined;
+      const sendPort = (): void => {
+        disconnect();
+        const { port1, port2 } = new MessageChannelMain();
+        port1.once('message', () => resolve());
+        disconnect = this.#running.serveWindow(createPortTransport(port1));
+        contents.postMessage('fencepost:port', null, [port2]);
+      };
+      sendPort();
+      contents.on('dom-ready', sendPort);
+      contents.once('destroyed', () => disconnect());
+    });
   }
 
   /** Keeps the window open while the user decides about unsaved results, because closing it quits the application. */

@@ -45,13 +45,18 @@ const en = {
   json: 'JSON',
   cannotStart: 'Fencepost could not start',
   openReadOnly: 'Open Read-Only',
-  invalidOption: {
-    brokers: '--brokers needs 1 or 3, as in --brokers 3.',
-    data: '--data needs a directory, as in --data my-lab.',
-    port: '--port needs a number from 0 (any free port) to 65535.',
+  usageError: (reason: string) => `Correct the command line: ${reason}`,
+  pageLoadFailed: (reason: string) =>
+    `The window did not load: ${reason}. Restart Fencepost; if that does not help, reinstall or rebuild it.`,
+  pageFailures: {
+    preload: 'the preload script failed',
+    unreadable: 'a file of the page could not be loaded',
+    crashed: 'the renderer process ended',
+    timedOut: 'loading the page timed out',
+    notConnected: 'the page did not connect to the lab',
   },
-  pageLoadFailed:
-    'The window did not load. Restart Fencepost; if that does not help, reinstall or rebuild it.',
+  slowPage: 'The window is still loading',
+  slowPageDetail: 'The first start can take longer, for example while a virus scanner checks the files.',
   slowStart: 'The lab has not started yet',
   slowStartDetail: 'Log recovery after an unclean shutdown can take a while for a large data directory.',
   labRecovering: ({ topic, partition, number, count }: LogRecoveryEvent, percent: number) =>
@@ -125,13 +130,18 @@ const ko: DesktopLabels = {
   json: 'JSON',
   cannotStart: 'Fencepost를 시작하지 못했습니다',
   openReadOnly: '읽기 전용으로 열기',
-  invalidOption: {
-    brokers: '--brokers 뒤에 1 또는 3을 지정하세요. 예: --brokers 3',
-    data: '--data 뒤에 디렉터리를 지정하세요. 예: --data my-lab',
-    port: '--port 뒤에 0(임의의 빈 포트)부터 65535 사이의 숫자를 지정하세요.',
+  usageError: (reason) => `명령줄 옵션이 올바르지 않습니다: ${reason}`,
+  pageLoadFailed: (reason) =>
+    `화면을 불러오지 못했습니다. 원인: ${reason}. Fencepost를 다시 시작하고, 그래도 안 되면 다시 설치하거나 빌드하세요.`,
+  pageFailures: {
+    preload: '프리로드 스크립트 오류',
+    unreadable: '화면 파일 읽기 실패',
+    crashed: '렌더러 프로세스 종료',
+    timedOut: '로딩 시간 초과',
+    notConnected: '화면이 실습 환경에 연결되지 않음',
   },
-  pageLoadFailed:
-    '창의 화면을 불러오지 못했습니다. Fencepost를 다시 시작하고, 그래도 안 되면 다시 설치하거나 빌드하세요.',
+  slowPage: '아직 화면을 불러오는 중입니다',
+  slowPageDetail: '처음 실행할 때는 백신의 파일 검사 등으로 시간이 더 걸릴 수 있습니다.',
   slowStart: '실습 환경이 아직 시작되지 않았습니다',
   slowStartDetail: '비정상 종료 후에는 로그를 복구하므로 데이터가 많으면 시간이 걸립니다.',
   labRecovering: ({ topic, partition, number, count }, percent) =>

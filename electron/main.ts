@@ -11,9 +11,10 @@ import { followPageLanguage, getCurrentLabels } from './language.ts';
 import { buildApplicationMenu, type MenuActions } from './menu.ts';
 import { keepChromiumOffline } from './offline.ts';
 import { offerPageRecovery } from './page-recovery.ts';
+import { PageStart } from './page-start.ts';
 import { registerSecretHandlers } from './secrets.ts';
-import { exitAfterDialog, reportStarted, showStartFailure, waitForPageLoad } from './startup.ts';
-import { createWindow, loadPage, OpenRequests, registerScheme, secureSession, showWindow } from './window.ts';
+import { abandonStart, exitAfterDialog, reportStarted, showStartFailure } from './startup.ts';
+import { createWindow, OpenRequests, registerScheme, secureSession, showWindow } from './window.ts';
 
 const EXIT_USAGE = 2;
 /** The longest time that the lab's start waits for the page's script to be served. */
@@ -50,9 +51,11 @@ function reportCorruptState(): void {
 }
 
 async function start(): Promise<void> {
+  registerScheme();
+  keepChromiumOffline();
   await app.whenReady();
-  if (commandLine.invalidOption !== undefined) {
-    await showStartFailure(new Error(getCurrentLabels().invalidOption[commandLine.invalidOption]));
+  if (commandLine.usageError !== undefined) {
+    await showStartFailure(new Error(getCurrentLabels().usageError(commandLine.usageError)));
     exitAfterDialog(EXIT_USAGE);
     return;
   }
@@ -63,23 +66,30 @@ async function start(): Promise<void> {
   registerSecretHandlers(window);
   followPresenting(window);
   openRequests.serve(window);
-  const page = loadPage(window);
+  const page = new PageStart(window);
 
   // Loading the lab blocks this process, which also serves the page. Do it while the renderer process runs its script.
   await Promise.race([page.delivered, delay(PAGE_HEAD_START_MAX_MS)]);
   const { LabHost } = await import('./lab-host.ts');
-  const host = await LabHost.start(commandLine, (path) => openRequests.open([path]));
+  const host = await LabHost.start(commandLine.options, (path) => openRequests.open([path]));
   if (host === undefined) return;
   recentPaths = host.lab.recentPaths;
   recentPaths.onChange = refreshMenu;
   refreshMenu();
   serveDiagnostics(window, (error) => host.lab.remote.selected.createDiagnostics(error));
 
-  await waitForPageLoad(window.webContents, page.ready);
-  host.connect(window.webContents);
   host.guardClosing(window);
-  showWindow(window);
-  mainWindow = window;
+  try {
+    await page.finish(() => {
+      showWindow(window);
+      mainWindow = window;
+      return host.connect(window.webContents);
+    });
+  } catch (error) {
+    // Loading also fails if the user closes the window or quits.
+    if (window.isDestroyed() || host.isQuitting) return;
+    throw error;
+  }
   reportStarted();
   offerPageRecovery(window.webContents, () => host.isQuitting);
   reportCorruptState();
@@ -99,11 +109,10 @@ function extractPaths(additionalData: unknown): readonly string[] {
   return typeof paths === 'string' && paths !== '' ? paths.split(',').map(decodeURIComponent) : [];
 }
 
+if (commandLine.usageError !== undefined) process.stderr.write(`fencepost: ${commandLine.usageError}\n`);
 // Each instance parses its own arguments, because Chromium reorders the argv that it forwards to the first instance.
 // The paths are percent-encoded, because older Electron loses data with spaces and non-Latin text (electron/electron#49801).
 if (app.requestSingleInstanceLock({ paths: commandLine.paths.map(encodeURIComponent).join(',') })) {
-  registerScheme();
-  keepChromiumOffline();
   app.on('second-instance', (_event, _argv, _directory, additionalData) =>
     handleSecondInstance(extractPaths(additionalData)),
   );
@@ -114,16 +123,11 @@ if (app.requestSingleInstanceLock({ paths: commandLine.paths.map(encodeURICompon
   });
   app.on('window-all-closed', () => app.quit());
   reportUncaughtErrors();
-  start().catch(async (error: unknown) => {
-    await showStartFailure(error);
-    // Use `quit` so that the lab shuts down cleanly. Exit status 1 makes `npm start` fall back to the browser.
-    app.once('will-quit', () => app.exit(1));
-    app.quit();
-  });
+  start().catch(abandonStart);
 } else {
-  if (commandLine.data !== undefined || commandLine.port !== undefined) {
+  if (commandLine.flags.length > 0) {
     process.stderr.write(
-      'Fencepost is already running, so --data and --port are ignored. Quit it first to change them.\n',
+      `Fencepost is already running, so it ignores ${commandLine.flags.join(', ')}. Quit it first to change its options.\n`,
     );
   }
   app.quit();

@@ -1,62 +1,75 @@
 /** Reports a slow or failed start to the user, and the outcome to `npm start`, which can fall back to the browser. */
-import { app, type WebContents } from 'electron';
+import { app } from 'electron';
 import { findForeignDirectory, formatStartFailure } from '#core/host/start-failure.ts';
 import type { LogRecoveryEvent, StartLabOptions } from '#core/host/start-lab.ts';
 import { showErrorDialog, showMessageBox } from './error-dialogs.ts';
+import { type DesktopLabels, LABELS } from './labels.ts';
 import { getCurrentLabels, getCurrentLanguage } from './language.ts';
 
 const STARTUP_TIMEOUT_MS = 30_000;
+/** Set by `npm start`, which watches standard error for it. Text after it on the same line is the reason for a failed start. */
+const LAUNCHER_TOKEN = process.env['FENCEPOST_STARTED_TOKEN'];
 
-/** Waits for the page to load. Rejects with a localised error if loading fails or times out, or the page has crashed. */
-export async function waitForPageLoad(contents: WebContents, loaded: Promise<void>): Promise<void> {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const timeout = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(() => reject(new Error('Loading the page timed out')), STARTUP_TIMEOUT_MS);
-  });
-  try {
-    await Promise.race([loaded, timeout]);
-    if (contents.isCrashed()) throw new Error('The renderer process is gone');
-  } catch (cause) {
-    throw new Error(getCurrentLabels().pageLoadFailed, { cause });
-  } finally {
-    clearTimeout(timer);
+/** A failure of the window's page before its first call. */
+export class PageStartError extends Error {
+  override readonly name = 'PageStartError';
+  /** The text of the dialog, in the current language. */
+  readonly description: string;
+
+  /** @param detail Chromium's own report, which is not translated. */
+  constructor(kind: keyof DesktopLabels['pageFailures'], detail?: string) {
+    const suffix = detail === undefined ? '' : ` (${detail})`;
+    super(LABELS.en.pageFailures[kind] + suffix);
+    const labels = getCurrentLabels();
+    this.description = labels.pageLoadFailed(labels.pageFailures[kind] + suffix);
   }
 }
 
-/**
- * Waits for `start`. After each timeout, for example during a long log recovery, shows the progress and lets the user keep
- * waiting or quit.
- */
-export async function monitorStartup<T>(
-  dataDirectory: string,
-  start: (onRecovering: (event: LogRecoveryEvent) => void) => Promise<T>,
+/** Waits for `step`. After each timeout, lets the user keep waiting or quit. The dialog closes when `step` settles. */
+export async function offerToWait<T>(
+  step: Promise<T>,
+  { message, getDetail, quit }: { readonly message: string; getDetail(): string; quit(): void },
 ): Promise<T> {
   const labels = getCurrentLabels();
   const finished = new AbortController();
-  let progress: string | undefined;
   const showDialog = async (): Promise<void> => {
     const { response } = await showMessageBox({
       type: 'question',
-      message: labels.slowStart,
-      detail: [labels.slowStartDetail, progress, dataDirectory].filter(Boolean).join('\n\n'),
+      message,
+      detail: getDetail(),
       buttons: [labels.wait, labels.quit],
       defaultId: 0,
       cancelId: 0,
       signal: finished.signal,
     });
     if (finished.signal.aborted) return;
-    if (response === 1) exitAfterDialog(1);
+    if (response === 1) quit();
     else timer = setTimeout(() => void showDialog(), STARTUP_TIMEOUT_MS);
   };
   let timer = setTimeout(() => void showDialog(), STARTUP_TIMEOUT_MS);
   try {
-    return await start((event) => {
-      progress = labels.labRecovering(event, Math.floor((100 * event.doneBytes) / event.totalBytes));
-    });
+    return await step;
   } finally {
     clearTimeout(timer);
     finished.abort();
   }
+}
+
+/** Waits for the lab's `start`, and shows the progress of log recovery if it takes long. */
+export function monitorStartup<T>(
+  dataDirectory: string,
+  start: (onRecovering: (event: LogRecoveryEvent) => void) => Promise<T>,
+): Promise<T> {
+  const labels = getCurrentLabels();
+  let progress: string | undefined;
+  const started = start((event) => {
+    progress = labels.labRecovering(event, Math.floor((100 * event.doneBytes) / event.totalBytes));
+  });
+  return offerToWait(started, {
+    message: labels.slowStart,
+    getDetail: () => [labels.slowStartDetail, progress, dataDirectory].filter(Boolean).join('\n\n'),
+    quit: () => exitAfterDialog(1),
+  });
 }
 
 /** Shows why the application cannot start. Resolves with the directory that the user chose to open read-only instead, if any. */
@@ -64,7 +77,10 @@ export async function showStartFailure(
   error: unknown,
   { data, port }: StartLabOptions = {},
 ): Promise<string | undefined> {
-  const detail = formatStartFailure(error, { data, port, language: getCurrentLanguage() });
+  const detail =
+    error instanceof PageStartError
+      ? error.description
+      : formatStartFailure(error, { data, port, language: getCurrentLanguage() });
   const directory = findForeignDirectory(error);
   const choices = directory === undefined ? [] : (['openReadOnly'] as const);
   const choice = await showErrorDialog({ message: getCurrentLabels().cannotStart, detail, error, choices });
@@ -73,8 +89,20 @@ export async function showStartFailure(
 
 /** Notifies `npm start`, if it started this process, that no fallback is needed. */
 export function reportStarted(): void {
-  const token = process.env['FENCEPOST_STARTED_TOKEN'];
-  if (token !== undefined) process.stderr.write(`${token}\n`);
+  if (LAUNCHER_TOKEN !== undefined) process.stderr.write(`${LAUNCHER_TOKEN}\n`);
+}
+
+/**
+ * Reports why there is no window, stops the lab and exits. `npm start` then prints the reason and serves the UI to a browser,
+ * which a dialog would delay.
+ */
+export async function abandonStart(error: unknown): Promise<void> {
+  await app.whenReady();
+  if (LAUNCHER_TOKEN === undefined) await showStartFailure(error);
+  else process.stderr.write(`${LAUNCHER_TOKEN}${formatStartFailure(error, {})}\n`);
+  // Use `quit` so that the lab shuts down cleanly.
+  app.once('will-quit', () => app.exit(1));
+  app.quit();
 }
 
 /** Exits without a fallback to the browser, after a dialog has shown the reason. */

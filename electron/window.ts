@@ -26,6 +26,8 @@ import { fitWindowBounds } from './window-bounds.ts';
 const PRELOAD_PATH = join(dirname(fileURLToPath(import.meta.url)), 'preload.cjs');
 const SCHEME = 'fencepost';
 const ORIGIN = `${SCHEME}://window`;
+/** The address of the application's page. */
+export const PAGE_URL = `${ORIGIN}/index.html?host=electron`;
 const BACKGROUND_COLOR = '#14181d';
 /** The copy buttons need the first permission, and the presenter view the second. */
 const PERMISSIONS = new Set(['clipboard-sanitized-write', 'screen-wake-lock']);
@@ -116,28 +118,6 @@ export function showWindow(window: BrowserWindow): void {
   window.on('close', () =>
     writeDesktopState('window', { bounds: window.getNormalBounds(), isMaximized: window.isMaximized() }),
   );
-}
-
-/**
- * Starts to load the page.
- *
- * @returns `delivered` resolves once the page's script has been sent to the renderer process, and `ready` once it has run. If
- * the page cannot be loaded, `delivered` resolves and `ready` rejects.
- */
-export function loadPage(window: BrowserWindow): { delivered: Promise<void>; ready: Promise<void> } {
-  const { webContents } = window;
-  const { webRequest } = webContents.session;
-  const scriptSent = new Promise<void>((resolve) =>
-    webRequest.onCompleted(({ resourceType }) => {
-      if (resourceType === 'script') resolve();
-    }),
-  );
-  const ready = new Promise<void>((resolve, reject) => {
-    webContents.once('dom-ready', () => resolve());
-    window.loadURL(`${ORIGIN}/index.html?host=electron`).catch(reject);
-  });
-  const delivered = Promise.race([scriptSent, ready.catch(() => undefined)]);
-  return { delivered: delivered.then(() => webRequest.onCompleted(null)), ready };
 }
 
 /** Queues paths from the command line, a second instance, the OS or the menu until the renderer collects them. */

@@ -42,7 +42,7 @@ async function runInBrowser(args) {
   return code ?? 1;
 }
 
-/** Returns the exit `status`, or a `reason` if Electron failed before it showed a window. */
+/** Returns the exit `status`, or a `reason` if Electron failed before its window connected to the lab. */
 async function runDesktop(executable, args) {
   const token = randomUUID();
   // Terminals inside Electron-based editors can pass on ELECTRON_RUN_AS_NODE, which turns Electron into plain Node.
@@ -50,7 +50,7 @@ async function runDesktop(executable, args) {
   // Chromium cannot run its sandbox as root. For any other user the sandbox is never disabled.
   const sandbox = process.platform === 'linux' && process.getuid() === 0 ? ['--no-sandbox'] : [];
   try {
-    const child = spawn(executable, [...sandbox, ROOT, ...args], {
+    const child = spawn(executable, [...sandbox, ROOT, ...attachUrlValues(args)], {
       stdio: ['inherit', 'inherit', 'pipe'],
       cwd,
       env,
@@ -58,15 +58,27 @@ async function runDesktop(executable, args) {
     const output = followOutput(child.stderr, token);
     const { code, signal, isStopping } = await supervise(child);
     await Promise.race([output.closed, delay(STDERR_DRAIN_MS)]);
-    if (code === 0 || output.hasStarted || isStopping) return { status: code ?? 1 };
+    if (output.hasStarted || isStopping || (code === 0 && !output.reason)) return { status: code ?? 1 };
     // Drops Chromium's "[pid:time:FATAL:file]" prefix.
     const detail = output.errorLine === '' ? '' : ` (${output.errorLine.replace(/^\[.*?\] /, '')})`;
     const remedy = findSandboxRemedy(path.dirname(executable), output);
     if (remedy !== undefined) console.log(remedy);
-    return { reason: `Electron exited with ${signal ?? `status ${code}`} during start-up${detail}` };
+    return {
+      reason: output.reason || `Electron exited with ${signal ?? `status ${code}`} during start-up${detail}`,
+    };
   } catch (error) {
     return { reason: `Electron could not be started (${error.message})` };
   }
+}
+
+/** On Windows, Electron exits without a message if any argument follows one that looks like a URL, as a listener does. */
+function attachUrlValues(args) {
+  const attached = [];
+  for (const argument of args) {
+    const isListener = /^--[\w-]*listeners$/.test(attached.at(-1) ?? '');
+    attached.push(isListener ? `${attached.pop()}=${argument}` : argument);
+  }
+  return attached;
 }
 
 /** Returns advice for a failed start that Chromium's sandbox may have caused. `folder` contains the executable. */
@@ -85,10 +97,17 @@ function findSandboxRemedy(folder, { hasSandboxFailed }) {
 /** Passes Electron's standard error through and watches it for the token that electron/startup.ts prints. */
 function followOutput(stderr, token) {
   const lines = createInterface({ input: stderr });
-  const output = { hasStarted: false, hasSandboxFailed: false, errorLine: '', closed: once(lines, 'close') };
+  const output = {
+    hasStarted: false,
+    reason: '',
+    hasSandboxFailed: false,
+    errorLine: '',
+    closed: once(lines, 'close'),
+  };
   lines.on('line', (line) => {
-    if (line.endsWith(token)) {
-      output.hasStarted = true;
+    if (line.includes(token)) {
+      output.reason = line.split(token)[1];
+      output.hasStarted = output.reason === '';
       return;
     }
     console.error(line);

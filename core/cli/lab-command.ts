@@ -5,50 +5,23 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { formatCommandLine } from '#core/host/command-line.ts';
 import { getRendererDirectory } from '#core/host/entries.ts';
+import type { LabArguments } from '#core/host/lab-options.ts';
 import { type LoopbackHost, openLoopbackHost } from '#core/host/loopback-host.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
-import {
-  getChosenDataDirectory,
-  type LogRecoveryEvent,
-  type StartLabOptions,
-  startUserLab,
-} from '#core/host/start-lab.ts';
+import { getChosenDataDirectory, type LogRecoveryEvent, startUserLab } from '#core/host/start-lab.ts';
 import { openLogPath } from '#core/lab/calls/log-calls.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { parseBrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { ForeignDirectoryError } from '#core/log/directory/log-directory-error.ts';
-import {
-  CommandError,
-  EXIT_FAILED,
-  parsePortOption,
-  printError,
-  UsageError,
-  warnIfExposed,
-  writeStderr,
-  writeStdout,
-} from './command.ts';
+import { CommandError, EXIT_FAILED, printError, warnIfExposed, writeStderr, writeStdout } from './command.ts';
 import { ProgressLine } from './progress-line.ts';
 import { formatRecoveryProgress } from './startup-reporter.ts';
 import { awaitShutdown, printStorageChange } from './storage-failures.ts';
-
-/** Options of `fencepost lab`. */
-export interface LabArguments extends Pick<StartLabOptions, 'listeners' | 'advertisedListeners' | 'profile'> {
-  readonly port?: string | undefined;
-  readonly brokers?: string | undefined;
-  readonly uiPort: string;
-  readonly data?: string | undefined;
-  readonly open: boolean;
-  readonly json: boolean;
-}
 
 const SNAPSHOT_EXTENSION = /\.fence$/i;
 
 /** Runs a lab, with `paths` opened read-only, until a termination signal arrives. Returns the exit status. */
 export async function runLab(paths: readonly string[], args: LabArguments): Promise<number> {
-  const port = args.port === undefined ? undefined : parsePortOption('--port', args.port);
-  if (args.advertisedListeners && !args.listeners)
-    throw new UsageError('--advertised-listeners requires --listeners');
-  const uiPort = parsePortOption('--ui-port', args.uiPort);
+  const { port, uiPort } = args;
   const rendererDirectory = getRendererDirectory();
   if (!existsSync(join(rendererDirectory, 'index.html'))) {
     throw new CommandError(`the UI is not built (${rendererDirectory} has no index.html); run npm run build`);
@@ -56,10 +29,9 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
   const data = getChosenDataDirectory(args.data);
   const progress = new ProgressLine(process.stderr);
   const onRecovering = (event: LogRecoveryEvent): void => progress.show(formatRecoveryProgress(event));
-  const brokerCount = parseBrokerCount(args.brokers);
   // A signal that arrives during start-up is handled once the broker has started, so that it shuts down cleanly.
   const exitStatus = waitForTermination();
-  const running = await startUserLab({ ...args, port, brokerCount, data, onRecovering })
+  const running = await startUserLab({ ...args, data, onRecovering })
     .finally(() => progress.clear())
     .catch((error: unknown) => {
       const failure = formatStartFailure(error, { port, data });

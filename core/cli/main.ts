@@ -10,6 +10,7 @@ import { Command, CommanderError, InvalidArgumentError, Option } from 'commander
 import { describeDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { CLIENT_PROFILES } from '#core/config/client/client-profile.ts';
+import { addLabOptions, createProfileOption, readLabArguments } from '#core/host/lab-options.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
 import packageJson from '../../package.json' with { type: 'json' };
@@ -22,7 +23,6 @@ import type { DumpArguments } from './dump-command.ts';
 import type { ExportArguments } from './export-command.ts';
 import { addExamples, normalizeHelpArguments } from './help.ts';
 import type { InspectOptions } from './inspect-command.ts';
-import type { LabArguments } from './lab-command.ts';
 import type { OpenArguments } from './open-command.ts';
 import type { ScenarioRunArguments } from './scenario-command.ts';
 import { addClusterOptions, selectsCluster } from './source-options.ts';
@@ -72,13 +72,6 @@ function createProgram(): Command {
   return fencepost;
 }
 
-function createProfileOption(note = ''): Option {
-  return new Option(
-    '--profile <release>',
-    `use the API versions and defaults of this Kafka release${note}`,
-  ).choices(['2.x', '3.x', '4.x']);
-}
-
 function addBroker(fencepost: Command): void {
   fencepost
     .command('broker')
@@ -113,36 +106,11 @@ function addBroker(fencepost: Command): void {
 }
 
 function addLab(fencepost: Command): void {
-  fencepost
-    .command('lab')
+  addLabOptions(fencepost.command('lab'))
     .description('Run the lab and serve its UI to a browser')
-    .argument('[path...]', 'log snapshots, Kafka log directories, archives or files to open read-only')
-    .option('--port <port>', "the broker's port (default: 9092, or any free port if 9092 is unavailable)")
-    .addOption(
-      new Option(
-        '--brokers <count>',
-        'number of brokers, on consecutive ports (default: the choice in the window)',
-      ).choices(['1', '3']),
-    )
-    .addOption(createProfileOption('; each has its own default data directory'))
-    .option(
-      '--listeners <list>',
-      'additional broker listeners, such as DOCKER://0.0.0.0:29092; no authentication',
-    )
-    .option(
-      '--advertised-listeners <list>',
-      'addresses that clients use for --listeners, such as DOCKER://host.docker.internal:29092',
-    )
-    .option('--ui-port <port>', 'HTTP port of the UI, or 0 for any free port', '0')
-    .option(
-      '--data <dir>',
-      "the lab's own data directory (default: FENCEPOST_DATA, or the per-user data folder)",
-    )
-    .option('--no-open', 'print the URL without opening a browser')
-    .option('--json', 'print one JSON object instead of text', false)
-    .action(async (paths: readonly string[], options: LabArguments) => {
+    .action(async (paths: readonly string[], _options, command: Command) => {
       const { runLab } = await import('./lab-command.ts');
-      flushAndExit(await runLab(paths, options));
+      flushAndExit(await runLab(paths, readLabArguments(command)));
     });
 }
 

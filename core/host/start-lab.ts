@@ -143,15 +143,17 @@ async function startOnPort(port: number | undefined, start: (port: number) => Pr
 }
 
 /** Returns the per-user data directory, following the conventions of the operating system. */
-export function getDefaultDataDirectory(): string {
+export function getDefaultDataDirectory(profile: StartLabOptions['profile'] = '4.x'): string {
+  // An older release would lower the stored transaction.version, and accepts topic configs that Kafka 4 rejects.
+  const name = profile === '4.x' ? 'data' : `data-kafka-${profile}`;
   switch (process.platform) {
     case 'win32':
       // Use the local profile, because the roaming profile is copied over the network at every logon.
-      return join(resolveBaseDirectory('LOCALAPPDATA', 'AppData/Local'), 'Fencepost', 'data');
+      return join(resolveBaseDirectory('LOCALAPPDATA', 'AppData/Local'), 'Fencepost', name);
     case 'darwin':
-      return join(homedir(), 'Library', 'Application Support', 'Fencepost', 'data');
+      return join(homedir(), 'Library', 'Application Support', 'Fencepost', name);
     default:
-      return join(resolveBaseDirectory('XDG_DATA_HOME', '.local/share'), 'fencepost', 'data');
+      return join(resolveBaseDirectory('XDG_DATA_HOME', '.local/share'), 'fencepost', name);
   }
 }
 
@@ -174,9 +176,7 @@ export function getChosenDataDirectory(option: string | undefined): string | und
 export async function startUserLab(options: StartLabOptions): Promise<RunningLab> {
   limitHeapGrowth();
   if (options.data !== undefined) return startLab(options);
-  // An older release would lower the stored transaction.version, and accepts topic configs that Kafka 4 rejects.
-  const { profile = '4.x' } = options;
-  const directory = getDefaultDataDirectory() + (profile === '4.x' ? '' : `-kafka-${profile}`);
+  const directory = getDefaultDataDirectory(options.profile);
   try {
     return await startLab({ ...options, data: directory });
   } catch (error) {

@@ -92,7 +92,7 @@ test('shows a dialog and exits when the page or the lab times out during start-u
   tag: '@long',
 }, async ({ desktop }) => {
   const page = await desktop.run({ before: ['-r', DIALOGS, '-r', LATE_PAGE] });
-  expect(page.output).toMatch(/^dialog Fencepost could not start: The window did not load\./m);
+  expect(page.output).toMatch(/^dialog Fencepost could not start: The window did not load: .+ timed out/m);
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 
   const lab = await desktop.run({ before: ['-r', DIALOGS, '-r', LATE_LAB], data: desktop.path('data-2') });
@@ -107,7 +107,9 @@ test('shows one dialog if the page crashes while the lab starts', { tag: '@long'
     before: ['-r', DIALOGS, '-r', INTERRUPT],
     args: ['--test-interrupt=crash'],
   });
-  expect(output).toMatch(/^dialog Fencepost could not start: The window did not load\./m);
+  expect(output).toMatch(
+    /^dialog Fencepost could not start: The window did not load: the renderer process ended/m,
+  );
   expect(output).not.toContain('The window has crashed');
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
@@ -233,6 +235,15 @@ test('uses the per-user data folder, a temporary one while that is locked, or --
   });
   await third.app.close();
   expect(fs.readdirSync(desktop.path('chosen'))).toContain('.kafka_cleanshutdown');
+});
+
+test('emulates an older release in a data folder of its own', { tag: '@long' }, async ({ desktop }) => {
+  const { page } = await desktop.start({ data: '', args: ['--profile', '2.x'] });
+  await expect(page.getByRole('banner')).toContainText('127.0.0.1:');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  expect(fs.readdirSync(desktop.path('user', 'home'), { recursive: true })).toContainEqual(
+    expect.stringMatching(/data-kafka-2\.x$/),
+  );
 });
 
 /** Returns the IDs of the child processes whose command line contains `program`. */

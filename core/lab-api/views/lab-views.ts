@@ -46,11 +46,6 @@ export type BrokerView = {
 export const BROKER_COUNTS = [1, 3] as const;
 export type BrokerCount = (typeof BROKER_COUNTS)[number];
 
-/** Returns the broker count that a text names, or undefined if the lab does not offer it. */
-export function parseBrokerCount(text: unknown): BrokerCount | undefined {
-  return BROKER_COUNTS.find((count) => String(count) === text);
-}
-
 /** The connection to a remote cluster. It contains no credentials. */
 export type RemoteView = {
   readonly bootstrap: string;

@@ -60,6 +60,14 @@ it.each<[string, (child: FakeChild) => void]>([
     'SIGTRAP during start-up (No usable sandbox!)',
     (child) => child.exit(null, '[1:FATAL:a.cc] No usable sandbox!\n[2:ERROR:b.cc] Broken pipe\n'),
   ],
+  [
+    'No desktop window: the preload script failed. Open',
+    (child) =>
+      child.exit(
+        1,
+        `${child.env?.['FENCEPOST_STARTED_TOKEN']}the preload script failed\n[1:ERROR:a.cc] GPU\n`,
+      ),
+  ],
   ['status 127', (child) => child.exit(127)],
   ['spawn EACCES', (child) => child.emit('error', new Error('spawn EACCES'))],
 ])('falls back to the browser with the same options after %s', async (reason, fail) => {
@@ -90,10 +98,15 @@ it.each([
   expect(log.mock.calls.slice(0, -1).join()).toMatch(remedy);
 });
 
-it('does not fall back once Electron has shown a window', async () => {
+it('does not fall back once the window has connected', async () => {
   const { status, child } = await start();
   child.exit(3, `${child.env?.['FENCEPOST_STARTED_TOKEN']}\n`);
   expect(await status).toBe(3);
+});
+
+it('passes no listener as an argument of its own, which Electron rejects on Windows', async () => {
+  const { child } = await start('--listeners', 'AB://:1', '--advertised-listeners', 'AB://b:1', 'a.fence');
+  expect(child.args.slice(-3)).toEqual(['--listeners=AB://:1', '--advertised-listeners=AB://b:1', 'a.fence']);
 });
 
 it('skips Electron with --browser', async () => {

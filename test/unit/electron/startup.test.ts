@@ -9,12 +9,21 @@ describe('parseCommandLine', () => {
     '--data lab --port 19092 a.fence',
     'a.fence --data=lab --port=19092',
     '--ui-port 80 --port 19092 --data lab --no-open a.fence --no-sandbox',
+    '--lang=ko a.fence --no-sandbox --data lab --port 19092',
     '-r preload.cjs app --data lab --port 19092 a.fence',
   ])('separates options from paths in "%s"', (line) => {
-    expect(parseCommandLine(line.split(' '), path.resolve('app'))).toEqual({
-      data: 'lab',
-      port: 19092,
+    expect(parseCommandLine(line.split(' '), path.resolve('app'))).toMatchObject({
+      options: { data: 'lab', port: 19092 },
       paths: [path.resolve('a.fence')],
+    });
+  });
+
+  it('accepts the options of fencepost lab', () => {
+    const line = '--profile 2.x --brokers 3 --listeners A://:1 --advertised-listeners A://b:1 -- -a';
+    expect(parseCommandLine(line.split(' '), undefined)).toMatchObject({
+      options: { profile: '2.x', brokerCount: 3, listeners: 'A://:1', advertisedListeners: 'A://b:1' },
+      flags: ['--brokers', '--profile', '--listeners', '--advertised-listeners'],
+      paths: [path.resolve('-a')],
     });
   });
 
@@ -31,8 +40,11 @@ describe('parseCommandLine', () => {
     ['--data --port 1', 'data'],
     ['--port', 'port'],
     ['--port 65536', 'port'],
+    ['--brokers 2', 'brokers'],
+    ['--profile 1.x', 'profile'],
+    ['--advertised-listeners A://b:1', 'listeners'],
   ])('rejects "%s"', (line, option) => {
-    expect(parseCommandLine(line.split(' '), undefined).invalidOption).toBe(option);
+    expect(parseCommandLine(line.split(' '), undefined).usageError).toContain(`--${option}`);
   });
 });
 

@@ -1,0 +1,100 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect } from '@playwright/test';
+import { test as base, createDesktopEnvironment, ROOT } from './desktop-window.ts';
+
+const LAUNCH = `import('./build/lib/launch.mjs').then(({ launch }) => launch(process.argv.slice(1))).then(process.exit)`;
+
+/** A copy of the built application, which a test can break. */
+interface Checkout {
+  /** Inserts code at the start of a file in dist/. */
+  prepend(file: string, code: string): void;
+  remove(file: string): void;
+  /** Runs what `npm start` runs after the build, and returns a function that reads its standard output. */
+  start(...args: string[]): () => string;
+}
+
+const test = base.extend<{ checkout: Checkout }>({
+  checkout: async ({ desktop }, use) => {
+    for (const name of ['dist', 'build/lib', 'package.json'])
+      fs.cpSync(path.join(ROOT, name), desktop.path(name), { recursive: true });
+    fs.symlinkSync(path.join(ROOT, 'node_modules'), desktop.path('node_modules'));
+    const resolve = (file: string) => desktop.path('dist', file);
+    let child: ChildProcess | undefined;
+    let closed: Promise<unknown> | undefined;
+    await use({
+      prepend: (file, code) => fs.writeFileSync(resolve(file), `${code};\n${fs.readFileSync(resolve(file))}`),
+      remove: (file) => fs.rmSync(resolve(file)),
+      start(...args) {
+        child = spawn(process.execPath, ['-e', LAUNCH, '--', '--no-open', '--port=0', ...args], {
+          cwd: desktop.folder,
+          env: { ...createDesktopEnvironment(desktop.path('home')), XDG_CONFIG_HOME: desktop.path('config') },
+          stdio: ['ignore', 'pipe', 'ignore'],
+        });
+        closed = new Promise((done) => child?.once('close', done));
+        const chunks: Buffer[] = [];
+        child.stdout?.on('data', (chunk) => chunks.push(chunk));
+        return () => chunks.join('');
+      },
+    });
+    child?.kill();
+    await closed;
+  },
+});
+
+test.skip(process.platform !== 'linux', "elsewhere, the environment cannot move Electron's user data folder");
+
+function findPageScript(): string {
+  const html = fs.readFileSync(path.join(ROOT, 'dist/renderer/index.html'), 'utf8');
+  return path.join('renderer', /<script .*src="(.+?)"/.exec(html)?.[1] ?? '');
+}
+
+const FAILURES: readonly (readonly [string, (checkout: Checkout) => void, RegExp])[] = [
+  [
+    'the preload script throws',
+    ({ prepend }) => prepend('preload.cjs', 'throw new Error("x")'),
+    /the preload script failed \(Error: x\)/,
+  ],
+  [
+    "the page's script is missing",
+    ({ remove }) => remove(findPageScript()),
+    /could not be loaded \(.+\.js\)/,
+  ],
+  [
+    "the page's script throws",
+    ({ prepend }) => prepend(findPageScript(), 'throw new Error("x")'),
+    /did not connect to the lab \(Uncaught Error: x\)/,
+  ],
+  [
+    'Electron lacks a function',
+    ({ prepend }) => prepend('main.cjs', 'require("electron").app.commandLine.appendSwitch = undefined'),
+    /appendSwitch is not a function/,
+  ],
+];
+
+for (const [title, breakCheckout, reason] of FAILURES) {
+  test(`prints the reason and a browser address if ${title}`, { tag: '@long' }, async ({
+    checkout,
+    desktop,
+  }) => {
+    breakCheckout(checkout);
+    const readOutput = checkout.start();
+    await expect.poll(readOutput, { timeout: 120_000 }).toMatch(/^broker /m);
+    expect(/^No desktop window: .+/m.exec(readOutput())?.[0]).toMatch(reason);
+    // If the desktop's lab still held this folder, the browser's would be temporary.
+    expect(readOutput()).toContain(`data ${desktop.path('home/.local/share/fencepost/data')}\n`);
+    expect((await fetch(/^open (.+)/m.exec(readOutput())?.[1] ?? '')).status).toBe(200);
+  });
+}
+
+test('reports a slow page, and starts once it has loaded', { tag: '@long' }, async ({ checkout }) => {
+  checkout.prepend(
+    'main.cjs',
+    `require(${JSON.stringify(path.join(ROOT, 'test/electron/late-page.cjs'))});
+    process.stderr.write = (text) => console.log(text.replace(process.env.FENCEPOST_STARTED_TOKEN, 'started'))`,
+  );
+  await expect
+    .poll(checkout.start('--test-slow'))
+    .toMatch(/^closed The window is still loading$.+^started$/ms);
+});
