@@ -97,14 +97,17 @@ export const COMMENTS_KO: { readonly [comment: string]: string } = {
     '파일은 --database=PATH로 지정합니다. 여러 인스턴스가 함께 써도 됩니다. PostgreSQL을 쓰려면 URL을 바꾸세요.',
   'A dead letter is the whole order and a stack trace. Give orders-dlt the same max.message.bytes.':
     '데드 레터에는 주문 전체와 스택 트레이스가 담깁니다. orders-dlt의 max.message.bytes도 같은 값으로 설정하세요.',
-  "Just under the defaults of max.request.size and of the topic's max.message.bytes.":
-    'max.request.size와 토픽의 max.message.bytes 기본값보다 조금 작은 값입니다.',
-  'Catch only errors that every retry would repeat. An outage is not one of them.':
-    '재시도해도 똑같이 날 오류만 잡습니다. 일시적인 장애는 여기서 잡지 않습니다.',
+  'Returns the reason if Kafka would reject the record on every retry, and otherwise null.':
+    '재시도해도 Kafka가 거부할 레코드이면 그 이유를, 아니면 null을 반환합니다.',
   "A copy could be too large as well, so keep the order's position and its beginning.":
     '그대로 복사하면 역시 너무 클 수 있으므로 주문의 위치와 앞부분만 남깁니다.',
-  'Check before send(). Once a send has failed, the whole transaction can only be aborted.':
-    'send() 전에 확인합니다. 전송이 한 번 실패하면 트랜잭션 전체를 중단할 수밖에 없습니다.',
+  'A rejected invoice fails other sends too. One transaction per order shows which it was.':
+    '청구서 하나가 거부되면 다른 전송도 함께 실패합니다. 주문마다 트랜잭션을 따로 열어 원인을 가려냅니다.',
+  'the caller rewinds and retries': '호출한 쪽에서 되감고 재시도',
+  'After a failed send, the transaction can only abort. The retry writes the dead letter.':
+    '전송이 실패한 트랜잭션은 중단할 수밖에 없습니다. 데드 레터는 재시도할 때 보냅니다.',
+  'A row that Kafka would reject on every retry stays in the table, with its error.':
+    '재시도해도 Kafka가 거부할 행은 오류를 기록해 테이블에 남겨 둡니다.',
   'wait for the ACK': 'ACK를 기다림',
   'the producer may be unusable': '프로듀서를 더 쓸 수 없는 상태일 수 있음',
   'the next run starts at this row': '다음 실행은 이 행부터 시작',

@@ -23,8 +23,8 @@ const en = {
       'The shop aborted the transaction that wrote o-0. With isolation.level=read_committed, the program receives only o-1. The default, read_uncommitted, would bill both.',
     ],
     rejected: [
-      'A rejected invoice aborts the transaction: rewind()',
-      'The broker rejected the invoice for o-2, so the program aborted. An abort does not move the consumer, so rewind() seeks to the committed offset. The next poll will return o-2 again.',
+      'After a transient error, the program aborts and retries: rewind()',
+      'Sending the invoice for o-2 failed once, so the program aborted. An abort does not move the consumer, so rewind() seeks back to o-2. A retry cannot cure an invalid or oversized invoice: billSeparately() sends that order to a dead-letter topic.',
     ],
     crash: [
       'A crash cannot separate an invoice from its offset: sendOffsetsToTransaction()',
@@ -81,12 +81,12 @@ const ko: typeof en = {
       '쇼핑몰이 o-0을 쓴 트랜잭션을 중단했습니다. isolation.level=read_committed이므로 프로그램은 o-1만 받습니다. 기본값인 read_uncommitted였다면 둘 다 청구서를 발행했을 것입니다.',
     ],
     rejected: [
-      '청구서가 거부되면 중단하고 되감습니다: rewind()',
-      '브로커가 o-2의 청구서를 거부해서 트랜잭션을 중단했습니다. 중단해도 컨슈머의 위치는 그대로이므로 rewind()가 커밋된 오프셋으로 되감습니다. 다음 poll()은 o-2를 다시 반환합니다.',
+      '일시적인 오류가 나면 트랜잭션을 중단하고 되감습니다: rewind()',
+      'o-2의 청구서 전송이 한 번 실패하자 프로그램이 트랜잭션을 중단했습니다. 컨슈머의 위치는 그대로이므로 rewind()가 o-2로 되감습니다. 유효하지 않거나 너무 큰 청구서는 재시도해도 소용없으므로 billSeparately()가 그 주문을 데드 레터 토픽으로 보냅니다.',
     ],
     crash: [
       '죽어도 청구서와 오프셋은 어긋나지 않습니다: sendOffsetsToTransaction()',
-      'o-2와 o-3을 청구한 뒤, o-4의 청구서를 보낸 직후 A가 죽었습니다. 오프셋은 트랜잭션이 커밋될 때만 움직이므로, 재시작하면 이 청구서를 중단하고 o-4를 다시 청구합니다.',
+      'o-2와 o-3을 청구한 뒤, o-4의 청구서를 보낸 직후 A가 죽었습니다. 오프셋은 트랜잭션이 커밋될 때만 움직이므로, 재시작하면 이 트랜잭션을 중단하고 o-4를 다시 청구합니다.',
     ],
     stall: [
       'A가 poll() 직후에 멈추고 B가 넘겨받습니다',
@@ -98,7 +98,7 @@ const ko: typeof en = {
     ],
     result: [
       '네 번의 장애를 겪고도 주문마다 청구서는 정확히 하나입니다',
-      'A는 자기가 보낸 o-5의 청구서를 중단했습니다. 로그에는 중단된 청구서도 남지만 read_committed 컨슈머는 커밋된 것만 받습니다.',
+      'A는 o-5의 청구서를 보낸 트랜잭션을 중단했습니다. 로그에는 중단된 청구서도 남지만 read_committed 컨슈머는 커밋된 것만 받습니다.',
     ],
   },
   prediction: {
@@ -179,7 +179,7 @@ export const completeProgram: Lesson = {
     await billing.processBatch(first, choice === 'isolation' ? 2 : 1);
     await context.show('aborted');
 
-    rejectProduce(context, first.process.clientId, { number: 1, error: 'INVALID_RECORD' });
+    rejectProduce(context, first.process.clientId, { number: 1, error: 'UNKNOWN_SERVER_ERROR' });
     await addOrders(context, 0, 'o-2');
     await findException(sendInvoices(first, await first.receive()));
     await billing.abort(first);

@@ -23,7 +23,7 @@ const en = {
   steps: {
     fail: [
       'o-2 fails, and the consumer seeks back to it',
-      'It commits the offset after o-1, and moves its position to o-2, so that the next poll() returns it again. That is the right response to a passing failure, such as a database outage.',
+      'It commits the offset after o-1, and moves its position to o-2, so that the next poll() returns it again. That is the right response to a transient failure, such as a database outage.',
     ],
     retry: [
       'Every retry fails, and o-3 waits',
@@ -54,8 +54,8 @@ const en = {
     'The invoices are for {keys}. The committed offset is {offset}{deadLetters, plural, =0 {} other {, and orders-dlt holds o-2}}.',
   verdicts: { correct: 'No order is lost or blocked', lost: 'o-2 is lost', blocked: 'o-3 waits for ever' },
   takeaway: [
-    'Retry a passing failure, and dead-letter a record that can never succeed',
-    'The type of the exception tells them apart. A dead-letter topic (DLT) is an ordinary topic: create it, and alert on its records. Later records with the same key overtake a dead letter. A record that cannot be deserialized never reaches the listener: poll() throws RecordDeserializationException each time, and the partition is blocked. Spring can skip or dead-letter it only with ErrorHandlingDeserializer.',
+    'Retry a transient failure, and dead-letter a record that can never succeed',
+    'The type of the exception tells them apart. A dead-letter topic (DLT) is an ordinary topic: create it, and alert on its records. Later records with the same key overtake a dead letter. A record that cannot be deserialized never reaches the listener: poll() throws RecordDeserializationException each time, and the partition is blocked.',
   ],
   table: [
     ['', 'The failing record', 'The records after it', 'Use it for'],
@@ -105,7 +105,7 @@ const ko: typeof en = {
   verdicts: { correct: '유실도 정체도 없음', lost: 'o-2 유실', blocked: 'o-3 무한 대기' },
   takeaway: [
     '일시적인 실패는 재시도하고, 성공할 수 없는 레코드는 데드 레터 토픽으로 보내세요',
-    '둘은 예외의 종류로 구분합니다. 데드 레터 토픽(DLT)도 평범한 토픽이므로 미리 만들고, 레코드가 들어오면 알림을 받으세요. 같은 키의 후속 레코드가 먼저 처리된다는 점에 주의해야 합니다. 역직렬화에 실패하는 레코드는 리스너에 도달하지도 못하고 poll()에서 매번 RecordDeserializationException이 발생해 파티션이 막힙니다. Spring도 ErrorHandlingDeserializer를 써야만 이런 레코드를 건너뛰거나 DLT로 보낼 수 있습니다.',
+    '둘은 예외의 종류로 구분합니다. 데드 레터 토픽(DLT)도 평범한 토픽이므로 미리 만들고, 레코드가 들어오면 알림을 받으세요. 같은 키의 후속 레코드가 먼저 처리된다는 점에 주의해야 합니다. 역직렬화에 실패하는 레코드는 리스너에 도달하지도 못하고 poll()에서 매번 RecordDeserializationException이 발생해 파티션이 막힙니다.',
   ],
   table: [
     ['', '실패한 레코드', '그 뒤의 레코드', '알맞은 경우'],

@@ -41,7 +41,7 @@ const en = {
   verdicts: { correct: 'The producer can continue', fatal: 'The producer must be closed' },
   takeaway: [
     'Try to abort, and exit if that fails',
-    'The exception does not tell you whether another instance exists. Either way, a restart resumes at the committed offsets. Never catch ProducerFencedException and keep polling: that skips the aborted orders. The table sums up the three values behind fencing.',
+    'The exception does not tell you whether another instance exists. Either way, a restart resumes at the committed offsets. Never catch ProducerFencedException and keep polling: that producer can never commit again. The table sums up the three values behind fencing.',
   ],
   table: [
     ['', 'transactional.id', 'PID', 'Epoch'],
@@ -108,7 +108,7 @@ const ko: typeof en = {
   verdicts: { correct: '프로듀서 계속 사용 가능', fatal: '프로듀서를 닫아야 함' },
   takeaway: [
     '중단을 시도하고, 그것도 실패하면 종료하세요',
-    '예외만 보고는 다른 인스턴스가 있는지 알 수 없습니다. 어느 쪽이든 재시작하면 커밋된 오프셋부터 다시 읽습니다. ProducerFencedException을 잡고 계속 poll()하면 중단된 주문을 건너뛰게 됩니다. 아래 표에 펜싱에 쓰이는 세 값을 정리했습니다.',
+    '예외만 보고는 다른 인스턴스가 있는지 알 수 없습니다. 어느 쪽이든 재시작하면 커밋된 오프셋부터 다시 읽습니다. ProducerFencedException을 잡고 계속 poll()하면 안 됩니다. 그 프로듀서는 다시는 커밋할 수 없습니다. 아래 표에 펜싱에 쓰이는 세 값을 정리했습니다.',
   ],
   table: [
     ['', 'transactional.id', 'PID', '에포크'],

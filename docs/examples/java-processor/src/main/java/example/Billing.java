@@ -2,13 +2,18 @@ package example;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -63,6 +68,7 @@ public class Billing {
       error.printStackTrace();
       // Throws if the producer is fenced or the commit's outcome is unknown. The process ends.
       producer.abortTransaction();
+      if (Invoices.findRejection(error) != null) billSeparately(orders, consumer, producer);
       rewind(consumer);
       Thread.sleep(500);
     }
@@ -75,6 +81,27 @@ public class Billing {
       var offset = committed.get(partition); // null before the first commit
       if (offset == null) consumer.seekToBeginning(List.of(partition));
       else consumer.seek(partition, offset);
+    }
+  }
+
+  // A rejected invoice fails other sends too. One transaction per order shows which it was.
+  static void billSeparately(ConsumerRecords<String, String> orders, Consumer<String, String> consumer,
+      Producer<String, String> producer) throws InterruptedException {
+    for (var order : orders) {
+      producer.beginTransaction();
+      try {
+        producer.send(Invoices.createOrReject(order)).get();
+      } catch (ExecutionException error) {
+        producer.abortTransaction();
+        var rejection = Invoices.findRejection(error);
+        if (rejection == null) return; // the caller rewinds and retries
+        producer.beginTransaction();
+        producer.send(Invoices.reject(order, rejection));
+      }
+      var partition = new TopicPartition(order.topic(), order.partition());
+      var offsets = Map.of(partition, new OffsetAndMetadata(order.offset() + 1));
+      producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
+      producer.commitTransaction();
     }
   }
 

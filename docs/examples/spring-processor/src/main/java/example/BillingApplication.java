@@ -1,5 +1,7 @@
 package example;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.LoggerFactory;
@@ -19,6 +21,7 @@ import org.springframework.util.backoff.FixedBackOff;
 @SpringBootApplication
 public class BillingApplication {
   private final KafkaTemplate<String, String> kafka;
+  private final Map<String, String> rejections = new ConcurrentHashMap<>();
 
   BillingApplication(KafkaTemplate<String, String> kafka) {
     this.kafka = kafka;
@@ -31,7 +34,15 @@ public class BillingApplication {
   // Spring begins a transaction, calls this method, adds the order's offset and commits.
   @KafkaListener(topics = "orders")
   void bill(ConsumerRecord<String, String> order) {
-    kafka.send(Invoices.createOrReject(order));
+    var reason = rejections.remove(Invoices.locate(order));
+    try {
+      kafka.send(reason == null ? Invoices.createOrReject(order) : Invoices.reject(order, reason)).join();
+    } catch (RuntimeException error) {
+      // After a failed send, the transaction can only abort. The retry writes the dead letter.
+      var rejection = Invoices.findRejection(error);
+      if (rejection != null) rejections.put(Invoices.locate(order), rejection);
+      throw error;
+    }
   }
 
   @Bean
