@@ -1,6 +1,7 @@
 import type { AdviceCheck } from './advice-check.ts';
 import { BROKER_CHECKS } from './broker-checks.ts';
 import { DOCTOR_CHECKS } from './doctor-checks.ts';
+import { EXAMPLE_CHECKS } from './example-checks.ts';
 import { FIX_CHECKS } from './fix-checks.ts';
 import { SNIPPET_CHECKS } from './snippet-checks.ts';
 import { toAdviceCheck } from './snippets.ts';
@@ -10,4 +11,5 @@ export const ADVICE_CHECKS: readonly AdviceCheck[] = [
   ...[...SNIPPET_CHECKS, ...BROKER_CHECKS].map(toAdviceCheck),
   ...FIX_CHECKS,
   ...DOCTOR_CHECKS,
+  ...EXAMPLE_CHECKS,
 ];

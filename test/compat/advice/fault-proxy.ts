@@ -20,8 +20,9 @@ export interface ProxyRule {
    * - `hold`: delays the message, and those after it on its connection, until the fault is cleared. They are lost if the connection
    *   closes first.
    * - `drop`: discards the message and closes its connection.
+   * - A function changes the message in place.
    */
-  readonly action: 'hold' | 'drop';
+  readonly action: 'hold' | 'drop' | ((frame: Buffer) => unknown);
   /** The number of messages that it applies to. Defaults to all of them. */
   readonly times?: number;
 }
@@ -111,6 +112,7 @@ export class FaultProxy {
       const api = findApiByKey(request.readInt16BE(0))?.name ?? '';
       if (phase === 'response' && APIS_WITH_ADDRESSES.includes(api)) this.#advertise(frame);
       const rule = this.#takeRule(api, phase, request);
+      if (typeof rule?.action === 'function') rule.action(frame);
       if (rule?.action === 'drop') to.destroy();
       if (rule?.action === 'hold') await once(rule.events, 'cleared');
       if (!to.destroyed) to.write(Buffer.concat(toFrame([frame])));
