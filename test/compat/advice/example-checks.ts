@@ -13,6 +13,8 @@ import type { Trial } from './trial.ts';
 /** A fault, and the conditions that it needs both with and without the advice. */
 interface Fault<E extends Example = Example> {
   readonly edits?: readonly Edit[];
+  /** The partitions of `orders`; 1 by default. */
+  readonly partitions?: number;
   readonly topicConfigs?: { readonly [topic: string]: { readonly [key: string]: string } };
   readonly run: (example: E) => Promise<Harm | 'none'>;
 }
@@ -30,6 +32,7 @@ const SPRING_ATTEMPTS = 10;
 
 const removeLine = (text: string): Edit => [new RegExp(`.*${text.replaceAll('(', '\\(')}.*`), ''];
 const addProperty = (line: string): Edit => ['logging.level', `${line}\n$&`];
+const sleepInJava = (ms: number) => `try { Thread.sleep(${ms}); } catch (InterruptedException ignored) {}`;
 const listOrders = (count: number) => Array.from({ length: count }, (_, index) => `o-${index + 1}`);
 const countDeadLetters = async (example: Example) =>
   (await example.trial.read(example.name('orders-dlt'))).length;
@@ -87,6 +90,8 @@ const orderBeforeFirstStart: Fault = {
 function transientError(failure: RegExp, attempts: number): Fault {
   const key = 'message.timestamp.before.max.ms';
   return {
+    // Only the invoices may be too old, because Kafka applies the limit to its transaction markers too.
+    edits: [['"invoices",', '$& null, System.currentTimeMillis() - 600_000,']],
     async run(example) {
       const { trial } = example;
       const clients = new ClusterClients(trial.proxy.bootstrap, 0);
@@ -98,7 +103,7 @@ function transientError(failure: RegExp, attempts: number): Fault {
       };
       example.start();
       for (const id of ['a', 'b']) {
-        await setMaxAge('0');
+        await setMaxAge('300000');
         const failures = example.countLines(failure) + attempts;
         await example.order(`${id}-failing`);
         await trial.waitUntil(() => example.countLines(failure) >= failures);
@@ -134,6 +139,41 @@ function rejectedInvoices(failure: RegExp): Fault {
     },
   };
 }
+
+/** Fails a batch from two partitions once the program waits for Kafka, and kills it after its next commit. */
+const lateRejection: Fault = {
+  edits: [['producer.flush();', `${sleepInJava(1000)}\nSystem.out.println("Flushing"); $&`]],
+  topicConfigs: { invoices: { 'cleanup.policy': 'compact' } },
+  partitions: 2,
+  async run(example) {
+    const { trial } = example;
+    const topic = example.name('orders');
+    for (const partition of [0, 1]) {
+      await trial.harness.producer().send({ topic, partition, value: 'no key' });
+      await trial.write(topic, [`o-${partition}`], partition);
+    }
+    example.expected.push('o-0', 'o-1', 'o-2');
+    const rejection = trial.proxy.inject({ api: 'Produce', phase: 'response', action: 'hold' });
+    example.start();
+    await rejection.applied;
+    const lookup = trial.proxy.inject({ api: 'FindCoordinator', phase: 'request', action: 'hold' });
+    await Promise.race([lookup.applied, example.program.waitForLine(/Flushing/)]);
+    const next = trial.proxy.inject({
+      api: 'Produce',
+      phase: 'request',
+      action: 'hold',
+      containing: 'invoice for o-',
+      times: 1,
+    });
+    rejection.clear();
+    lookup.clear();
+    await next.applied;
+    await kill(example);
+    await trial.write(topic, ['o-2'], 1);
+    await example.waitForInvoice('o-2');
+    return example.judge();
+  },
+};
 
 const zombie: Fault = {
   async run(example) {
@@ -176,7 +216,7 @@ const killInTransaction: Fault = {
 
 /** Takes 3 s for 100 orders, and 15 s for the 500 that a poll returns by default. */
 const slowBacklog: Fault = {
-  edits: [[/(: orders\)) (producer\.send.*)/, '$1 { $2 Thread.sleep(30); }']],
+  edits: [['producer.send(', `${sleepInJava(30)} $&`]],
   async run(example) {
     await example.order(...listOrders(500));
     example.start();
@@ -334,9 +374,13 @@ const JAVA_PROCESSOR: readonly Safeguard<Example>[] = [
     name: 'sendOffsetsToTransaction',
     covers: ['exactly-once', 'complete-program', 'verify.fix.offsetsOutside'],
     harm: 'duplicate',
-    without: [removeLine('sendOffsetsToTransaction'), ['commitTransaction();', '$& consumer.commitSync();']],
+    without: [
+      removeLine('producer.sendOffsetsToTransaction'),
+      ['commitTransaction();', '$& consumer.commitSync();'],
+    ],
     fault: whileHeld('EndTxn', 'response', kill),
   },
+  { name: 'flush', covers: [], harm: 'lost', without: [removeLine('flush(')], fault: lateRejection },
   {
     name: 'groupMetadata',
     covers: ['complete-program', 'verify.fix.unfencedZombie'],
@@ -558,7 +602,11 @@ function toChecks<E extends Example>(
       const edits = [...(fault.edits ?? []), ...(trial.isAdvised ? [] : without)];
       const example = new Runner(trial, await compileExample(trial, project, edits));
       for (const topic of ['orders', 'invoices', 'orders-dlt'])
-        await trial.createTopic(example.name(topic), 1, fault.topicConfigs?.[topic]);
+        await trial.createTopic(
+          example.name(topic),
+          topic === 'orders' ? fault.partitions : 1,
+          fault.topicConfigs?.[topic],
+        );
       return fault.run(example);
     },
   }));

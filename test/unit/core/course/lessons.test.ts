@@ -73,5 +73,5 @@ test('a snippet is the body of its method, and a method keeps its comment and an
     file: 'BillingApplication.java',
     methods: ['bill'],
   });
-  expect(en).toMatch(/^\/\/ .*\n@KafkaListener.*\nvoid bill.*\n {2}kafka\.send.*\n}$/);
+  expect(en).toMatch(/^\/\/ .*\n@KafkaListener.*\nvoid bill.*\n {2}var .*\n( {2}.*\n)+}$/);
 });

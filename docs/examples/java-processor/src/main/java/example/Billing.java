@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -60,10 +61,10 @@ public class Billing {
     if (orders.isEmpty()) return;
     producer.beginTransaction();
     try {
-      for (var order : orders) producer.send(Invoices.createOrReject(order));
+      sendInvoices(orders, producer); // throws if any send failed
       // The group metadata lets the broker reject an instance that has lost its partitions.
       producer.sendOffsetsToTransaction(orders.nextOffsets(), consumer.groupMetadata());
-      producer.commitTransaction(); // throws if any send failed
+      producer.commitTransaction();
     } catch (KafkaException error) {
       error.printStackTrace();
       // Throws if the producer is fenced or the commit's outcome is unknown. The process ends.
@@ -72,6 +73,18 @@ public class Billing {
       rewind(consumer);
       Thread.sleep(500);
     }
+  }
+
+  static void sendInvoices(Iterable<ConsumerRecord<String, String>> orders, Producer<String, String> producer) {
+    var failure = new AtomicReference<Exception>();
+    for (var order : orders) {
+      producer.send(Invoices.createOrReject(order), (metadata, error) -> {
+        if (error != null && Invoices.findRejection(failure.get()) == null) failure.set(error);
+      });
+    }
+    // If a send fails during sendOffsetsToTransaction(), the next transaction can commit those offsets.
+    producer.flush();
+    if (failure.get() != null) throw new KafkaException(failure.get());
   }
 
   // An abort does not move the consumer back. Without this, the aborted orders would be skipped.
@@ -86,12 +99,12 @@ public class Billing {
 
   // A rejected invoice fails other sends too. One transaction per order shows which it was.
   static void billSeparately(ConsumerRecords<String, String> orders, Consumer<String, String> consumer,
-      Producer<String, String> producer) throws InterruptedException {
+      Producer<String, String> producer) {
     for (var order : orders) {
       producer.beginTransaction();
       try {
-        producer.send(Invoices.createOrReject(order)).get();
-      } catch (ExecutionException error) {
+        sendInvoices(List.of(order), producer);
+      } catch (KafkaException error) {
         producer.abortTransaction();
         var rejection = Invoices.findRejection(error);
         if (rejection == null) return; // the caller rewinds and retries
