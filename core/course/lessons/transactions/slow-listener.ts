@@ -76,7 +76,7 @@ const ko: typeof en = {
   title: '자동 커밋과 느린 리스너',
   question: '레코드 하나를 처리하는 데 몇 분이 걸리면 어떻게 될까요?',
   intro:
-    'A와 B는 가장 흔한 형태의 컨슈머입니다. poll()로 받은 레코드를 리스너에 넘기고, 리스너는 청구서를 저장합니다. 파티션이 하나뿐이라 B는 대기 중입니다. A는 방금 o-1을 저장했습니다. 코드에는 커밋 호출이 없고, o-1의 오프셋은 아직 커밋되지 않았습니다.',
+    'A와 B는 가장 흔한 형태의 컨슈머입니다. poll()로 받은 레코드를 리스너에 넘기고, 리스너는 청구서를 저장합니다. 파티션이 하나뿐이라 B는 대기 중입니다. A는 방금 o-1을 저장했습니다. 코드에는 커밋 호출이 없고, o-1을 처리했다는 사실은 아직 커밋되지 않았습니다.',
   steps: {
     commit: [
       '이후의 poll()이 오프셋을 자동으로 커밋합니다',
@@ -221,6 +221,7 @@ async function finishLate(
   successor: ConsumerProgram,
 ): Promise<void> {
   await workWithHeartbeats(context, successor, MINUTE_MS);
+  await slow.work(MINUTE_MS);
   await context.eventually(async () => {
     await slow.call({ name: 'poll' });
     return slow.isMember;

@@ -53,6 +53,7 @@ test.each([
     withMessage({ name: 'OffsetCommit', errorCode: ERRORS.UNKNOWN_MEMBER_ID.code }),
   ],
   ['slow-listener', 'none', 'slow', withMessage({ name: 'Heartbeat', outcome: 'delivered' })],
+  ['slow-listener', 'none', 'finish', { system: { skippedMs: 300_000 } }],
   ['slow-listener', 'none', 'leave', withMessage({ name: 'LeaveGroup', outcome: 'delivered' })],
   [
     'kafka-and-database',
