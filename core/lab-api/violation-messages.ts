@@ -18,7 +18,7 @@ const SHARED = {
   springRetry:
     'Spring skips a record after 10 attempts, so declare new DefaultErrorHandler(new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS)) as a bean. If you build the listener container factory yourself, pass the handler to its setCommonErrorHandler.',
   springTransactions:
-    'copy handleFailures and onConsumerStopped from Fencepost’s docs/examples/spring-processor, and use Spring Boot’s factories instead of your own.',
+    'wait for send(…).get(), copy handleFailures and onConsumerStopped from Fencepost’s docs/examples/spring-processor, and use Spring Boot’s factories instead of your own.',
   springSend: 'wait for send(…).get(), and let its exception leave the listener instead of exiting.',
   springStore:
     'store the row in the listener’s thread, and let an exception leave the listener instead of exiting.',
@@ -116,7 +116,7 @@ export const violationMessage = defineMessages({
   'verify.cause.offsetsOutside':
     'The application sent no TxnOffsetCommit, so its transaction commits the output without the input offsets.',
   'verify.fix.offsetsOutside':
-    'Turn automatic commits off, and commit the offsets inside the transaction (sendOffsetsToTransaction).',
+    'Turn automatic commits off. Once every send has succeeded, commit the offsets inside the transaction (sendOffsetsToTransaction).',
   'verify.cause.offsetBehind':
     'The transaction that wrote the output committed an offset that is not past the input record.',
   'verify.fix.offsetBehind': 'Commit the offset of the last processed record plus 1.',
@@ -134,7 +134,7 @@ export const violationMessage = defineMessages({
   'verify.cause.noRewind':
     'A transaction failed or was aborted. The application did not fetch the record again, and then committed a later offset.',
   'verify.fix.noRewind':
-    'Abort a failed transaction, and seek the consumer back to the committed offsets, or to the beginning where there is none. If the abort fails, exit.',
+    'Send the offsets only after every send has succeeded. Abort a failed transaction, and seek the consumer back to the committed offsets, or to the beginning where there is none. If the abort fails, exit.',
   'verify.cause.noRewindAfterBrokerAbort':
     'The broker ended the transaction, after a timeout or fencing. The application carried on without fetching the record again, and committed a later offset.',
   'verify.fix.noRewindAfterBrokerAbort': `Treat such an error as fatal. ${SHARED.exit}`,
@@ -227,7 +227,7 @@ const SHARED_KO = {
   springRetry:
     'Spring은 10번 시도한 뒤 레코드를 건너뛰므로 new DefaultErrorHandler(new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS))를 빈으로 선언하세요. 리스너 컨테이너 팩토리를 직접 만든다면 이 핸들러를 팩토리의 setCommonErrorHandler에 넘기세요.',
   springTransactions:
-    'Fencepost의 docs/examples/spring-processor에서 handleFailures와 onConsumerStopped를 복사하고, 직접 만든 팩토리 대신 Spring Boot의 팩토리를 쓰세요.',
+    'send(…).get()으로 결과를 기다리세요. 또한 Fencepost의 docs/examples/spring-processor에서 handleFailures와 onConsumerStopped를 복사하고, 직접 만든 팩토리 대신 Spring Boot의 팩토리를 쓰세요.',
   springSend: 'send(…).get()을 기다리고, 실패하면 종료하는 대신 예외를 리스너 밖으로 던지세요.',
   springStore: '리스너 스레드에서 행을 저장하고, 실패하면 종료하는 대신 예외를 리스너 밖으로 던지세요.',
   flush:
@@ -320,7 +320,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.cause.offsetsOutside':
     '애플리케이션이 TxnOffsetCommit을 보내지 않아서, 트랜잭션이 입력 오프셋 없이 출력만 커밋합니다.',
   'verify.fix.offsetsOutside':
-    '자동 커밋을 끄고 오프셋을 트랜잭션 안에서 커밋하세요(sendOffsetsToTransaction).',
+    '자동 커밋을 끄고, 모든 전송이 성공한 뒤에 오프셋을 트랜잭션 안에서 커밋하세요(sendOffsetsToTransaction).',
   'verify.cause.offsetBehind': '출력을 기록한 트랜잭션이 입력 레코드를 넘어서지 않는 오프셋을 커밋했습니다.',
   'verify.fix.offsetBehind': '마지막으로 처리한 레코드의 오프셋에 1을 더해 커밋하세요.',
   'verify.cause.unfencedZombie':
@@ -337,7 +337,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.cause.noRewind':
     '트랜잭션이 실패하거나 중단되었는데 애플리케이션이 레코드를 다시 가져오지 않고 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.noRewind':
-    '실패한 트랜잭션은 중단하고 컨슈머를 커밋된 오프셋으로 되감으세요. 커밋된 오프셋이 없는 파티션은 처음으로 되감고, 중단마저 실패하면 종료하세요.',
+    '오프셋은 모든 전송이 성공한 뒤에만 보내세요. 실패한 트랜잭션은 중단하고 컨슈머를 커밋된 오프셋으로 되감으세요. 커밋된 오프셋이 없는 파티션은 처음으로 되감고, 중단마저 실패하면 종료하세요.',
   'verify.cause.noRewindAfterBrokerAbort':
     '타임아웃이나 펜싱으로 브로커가 트랜잭션을 끝냈습니다. 애플리케이션은 레코드를 다시 가져오지 않고 처리를 계속해 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.noRewindAfterBrokerAbort': `이런 오류는 치명적 오류로 처리하세요. ${SHARED_KO.exit}`,

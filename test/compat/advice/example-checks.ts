@@ -380,7 +380,13 @@ const JAVA_PROCESSOR: readonly Safeguard<Example>[] = [
     ],
     fault: whileHeld('EndTxn', 'response', kill),
   },
-  { name: 'flush', covers: [], harm: 'lost', without: [removeLine('flush(')], fault: lateRejection },
+  {
+    name: 'flush',
+    covers: ['verify.fix.noRewind', 'verify.fix.offsetsOutside'],
+    harm: 'lost',
+    without: [removeLine('flush(')],
+    fault: lateRejection,
+  },
   {
     name: 'groupMetadata',
     covers: ['complete-program', 'verify.fix.unfencedZombie'],
