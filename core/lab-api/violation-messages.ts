@@ -16,9 +16,7 @@ const SHARED = {
   ownConsumerFactory:
     'A ConsumerFactory that you build from your own settings ignores this property, so put the Kafka setting there.',
   springRetry:
-    'Spring skips a record after 10 attempts, so declare new DefaultErrorHandler(new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS)) as a bean. If you build the listener container factory yourself, pass the handler to its setCommonErrorHandler.',
-  springTransactions:
-    'wait for send(…).get(), copy handleFailures and onConsumerStopped from Fencepost’s docs/examples/spring-processor, and use Spring Boot’s factories instead of your own.',
+    'Spring skips a record after 10 attempts, so declare new DefaultErrorHandler(new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS)) as a bean. If you build the listener container factory yourself, pass the handler to its setCommonErrorHandler. With Kafka transactions, leave that handler out and follow Fencepost’s docs/examples/spring-processor.',
   springSend: 'wait for send(…).get(), and let its exception leave the listener instead of exiting.',
   springStore:
     'store the row in the listener’s thread, and let an exception leave the listener instead of exiting.',
@@ -104,7 +102,8 @@ export const violationMessage = defineMessages({
   'verify.cause.noTransaction':
     'The output is written outside a transaction, so it stays visible when its input is processed again.',
   'verify.fix.noTransaction': `${SHARED.transact} If duplicates are acceptable, check for at-least-once instead.`,
-  'verify.spring.noTransaction': `give each instance its own spring.kafka.producer.transaction-id-prefix. The defaults can then skip records, so ${SHARED.springTransactions}`,
+  'verify.spring.noTransaction':
+    'give each instance its own spring.kafka.producer.transaction-id-prefix. The defaults can then skip records, so wait for send(…).get(), copy handleFailures and onConsumerStopped from Fencepost’s docs/examples/spring-processor, and use Spring Boot’s factories instead of your own.',
   'verify.cause.noUniqueKey':
     'Kafka delivered the record again, and the application stored it a second time.',
   'verify.fix.noUniqueKey':
@@ -148,7 +147,7 @@ export const violationMessage = defineMessages({
     'The application tried the record several times while its requests failed. It then gave up and committed a later offset.',
   'verify.fix.skippedAfterRetries':
     'Retry a temporary failure without a limit. If the application writes such records to a dead-letter topic, name that with --dead-letter.',
-  'verify.spring.skippedAfterRetries': `replace the default error handling. ${SHARED.springRetry} With transactions, leave that handler out: ${SHARED.springTransactions}`,
+  'verify.spring.skippedAfterRetries': `replace the default error handling. ${SHARED.springRetry}`,
   'verify.cause.commitAfterFailedSend':
     'The Produce request with the record failed. The application did not send it again, and committed a later offset.',
   'verify.fix.commitAfterFailedSend': SHARED.commitAfterAck,
@@ -225,9 +224,7 @@ const SHARED_KO = {
   ownConsumerFactory:
     'ConsumerFactory를 자체 설정으로 직접 만든다면 이 속성이 적용되지 않으므로 Kafka 설정을 그 팩토리에 넣으세요.',
   springRetry:
-    'Spring은 10번 시도한 뒤 레코드를 건너뛰므로 new DefaultErrorHandler(new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS))를 빈으로 선언하세요. 리스너 컨테이너 팩토리를 직접 만든다면 이 핸들러를 팩토리의 setCommonErrorHandler에 넘기세요.',
-  springTransactions:
-    'send(…).get()으로 결과를 기다리세요. 또한 Fencepost의 docs/examples/spring-processor에서 handleFailures와 onConsumerStopped를 복사하고, 직접 만든 팩토리 대신 Spring Boot의 팩토리를 쓰세요.',
+    'Spring은 10번 시도한 뒤 레코드를 건너뛰므로 new DefaultErrorHandler(new FixedBackOff(1000, FixedBackOff.UNLIMITED_ATTEMPTS))를 빈으로 선언하세요. 리스너 컨테이너 팩토리를 직접 만든다면 이 핸들러를 팩토리의 setCommonErrorHandler에 넘기세요. Kafka 트랜잭션을 쓴다면 이 핸들러 대신 Fencepost의 docs/examples/spring-processor를 따르세요.',
   springSend: 'send(…).get()을 기다리고, 실패하면 종료하는 대신 예외를 리스너 밖으로 던지세요.',
   springStore: '리스너 스레드에서 행을 저장하고, 실패하면 종료하는 대신 예외를 리스너 밖으로 던지세요.',
   flush:
@@ -309,7 +306,8 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.cause.noTransaction':
     '출력을 트랜잭션 없이 기록하므로, 입력을 다시 처리해도 앞서 기록한 출력이 그대로 보입니다.',
   'verify.fix.noTransaction': `${SHARED_KO.transact} 중복을 허용한다면 적어도 한 번 전송 기준으로 검사하세요.`,
-  'verify.spring.noTransaction': `spring.kafka.producer.transaction-id-prefix를 인스턴스마다 다른 값으로 설정하세요. 기본 동작으로는 레코드를 건너뛸 수 있으므로 ${SHARED_KO.springTransactions}`,
+  'verify.spring.noTransaction':
+    'spring.kafka.producer.transaction-id-prefix를 인스턴스마다 다른 값으로 설정하세요. 기본 동작으로는 레코드를 건너뛸 수 있으므로 send(…).get()으로 결과를 기다리세요. 또한 Fencepost의 docs/examples/spring-processor에서 handleFailures와 onConsumerStopped를 복사하고, 직접 만든 팩토리 대신 Spring Boot의 팩토리를 쓰세요.',
   'verify.cause.noUniqueKey': 'Kafka가 레코드를 다시 전달했고, 애플리케이션이 그것을 한 번 더 저장했습니다.',
   'verify.fix.noUniqueKey':
     '재전달은 정상적인 동작이므로 쓰기를 멱등하게 만드세요. 레코드 ID에 유니크 키를 걸고 충돌은 무시하면 됩니다(INSERT … ON CONFLICT DO NOTHING).',
@@ -351,7 +349,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
     '요청이 실패하는 동안 애플리케이션이 레코드를 여러 번 시도했습니다. 그러다 포기하고 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.skippedAfterRetries':
     '일시적인 실패는 횟수 제한 없이 재시도하세요. 이런 레코드를 데드 레터 토픽에 기록하고 있다면 그 토픽을 --dead-letter로 지정하세요.',
-  'verify.spring.skippedAfterRetries': `기본 오류 처리를 바꾸세요. ${SHARED_KO.springRetry} 트랜잭션을 쓴다면 이 핸들러는 빼고 ${SHARED_KO.springTransactions}`,
+  'verify.spring.skippedAfterRetries': `기본 오류 처리를 바꾸세요. ${SHARED_KO.springRetry}`,
   'verify.cause.commitAfterFailedSend':
     '레코드를 담은 Produce 요청이 실패했습니다. 애플리케이션은 다시 보내지 않고 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.commitAfterFailedSend': SHARED_KO.commitAfterAck,

@@ -382,7 +382,7 @@ const JAVA_PROCESSOR: readonly Safeguard<Example>[] = [
   },
   {
     name: 'flush',
-    covers: ['verify.fix.noRewind', 'verify.fix.offsetsOutside'],
+    covers: ['exactly-once', 'verify.fix.noRewind', 'verify.fix.offsetsOutside'],
     harm: 'lost',
     without: [removeLine('flush(')],
     fault: lateRejection,
@@ -589,7 +589,7 @@ const SPRING_OUTBOX: readonly Safeguard<Shop>[] = [
   },
   {
     name: 'onConsumerStopped',
-    covers: [],
+    covers: ['complete-program'],
     harm: 'stall',
     without: [removeLine('halt(')],
     fault: fatalConsumerError,

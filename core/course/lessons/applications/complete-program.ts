@@ -148,7 +148,7 @@ export const completeProgram: Lesson = {
     {
       project: 'spring-processor',
       file: 'BillingApplication.java',
-      methods: ['handleFailures'],
+      methods: ['handleFailures', 'onConsumerStopped', 'exit'],
       marked: ['UNLIMITED_ATTEMPTS', 'setStopContainerWhenFenced'],
     },
   ],

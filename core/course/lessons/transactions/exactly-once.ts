@@ -114,6 +114,7 @@ export const exactlyOnce: Lesson = {
       between: ['beginTransaction', 'commitTransaction'],
       marked: ['sendOffsetsToTransaction'],
     },
+    { project: 'java-processor', file: 'Billing.java', methods: ['sendInvoices'], marked: ['flush'] },
   ],
   judge: ({ anomaly }) => String(anomaly),
   async run(context, choice) {
