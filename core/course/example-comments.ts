@@ -33,6 +33,7 @@ export const COMMENTS_KO: { readonly [comment: string]: string } = {
   'Consumer: the column order_id is UNIQUE, so a repeated order inserts nothing.':
     '컨슈머: order_id 컬럼이 UNIQUE이므로 같은 주문은 다시 저장되지 않습니다.',
   'the next poll() starts at offset 7': '다음 poll()은 오프셋 7부터 읽음',
+  'after beginTransaction()': 'beginTransaction()을 호출한 뒤',
   'a fenced producer cannot even abort': '펜싱된 프로듀서는 트랜잭션을 중단할 수도 없음',
   'the record is now in the log': '이제 레코드가 로그에 있음',
   'appends a marker and deletes nothing': '마커만 추가하고 레코드는 지우지 않음',
@@ -47,6 +48,7 @@ export const COMMENTS_KO: { readonly [comment: string]: string } = {
     '예외가 나면 프로세스가 끝납니다. systemd나 Kubernetes처럼 재시작해 주는 환경에서 실행하세요.',
   'Each running instance needs its own ID. Set INSTANCE_NAME to keep it across restarts.':
     '실행 중인 인스턴스마다 ID가 달라야 합니다. 재시작해도 유지하려면 INSTANCE_NAME을 지정하세요.',
+  'Must be longer than the slowest call of the listener.': '가장 느린 리스너 호출보다 길어야 합니다.',
   'Longer than the slowest batch. After a crash, consumers can wait this long.':
     '가장 느린 배치보다 길게 잡습니다. 장애가 나면 컨슈머가 이만큼 기다릴 수 있습니다.',
   'the same for all instances': '모든 인스턴스가 같은 값을 사용',

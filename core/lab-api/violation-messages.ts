@@ -103,7 +103,7 @@ export const violationMessage = defineMessages({
     'The output is written outside a transaction, so it stays visible when its input is processed again.',
   'verify.fix.noTransaction': `${SHARED.transact} If duplicates are acceptable, check for at-least-once instead.`,
   'verify.spring.noTransaction':
-    'give each instance its own spring.kafka.producer.transaction-id-prefix. The defaults can then skip records, so wait for send(…).get(), copy handleFailures and onConsumerStopped from Fencepost’s docs/examples/spring-processor, and use Spring Boot’s factories instead of your own.',
+    'give each instance its own spring.kafka.producer.transaction-id-prefix. The defaults can then skip records, so wait for send(…).get(), copy handleFailures, onConsumerStopped and exit from Fencepost’s docs/examples/spring-processor, and use Spring Boot’s factories instead of your own.',
   'verify.cause.noUniqueKey':
     'Kafka delivered the record again, and the application stored it a second time.',
   'verify.fix.noUniqueKey':
@@ -307,7 +307,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
     '출력을 트랜잭션 없이 기록하므로, 입력을 다시 처리해도 앞서 기록한 출력이 그대로 보입니다.',
   'verify.fix.noTransaction': `${SHARED_KO.transact} 중복을 허용한다면 적어도 한 번 전송 기준으로 검사하세요.`,
   'verify.spring.noTransaction':
-    'spring.kafka.producer.transaction-id-prefix를 인스턴스마다 다른 값으로 설정하세요. 기본 동작으로는 레코드를 건너뛸 수 있으므로 send(…).get()으로 결과를 기다리세요. 또한 Fencepost의 docs/examples/spring-processor에서 handleFailures와 onConsumerStopped를 복사하고, 직접 만든 팩토리 대신 Spring Boot의 팩토리를 쓰세요.',
+    'spring.kafka.producer.transaction-id-prefix를 인스턴스마다 다른 값으로 설정하세요. 기본 동작으로는 레코드를 건너뛸 수 있으므로 send(…).get()으로 결과를 기다리세요. 또한 Fencepost의 docs/examples/spring-processor에서 handleFailures, onConsumerStopped, exit를 복사하고, 직접 만든 팩토리 대신 Spring Boot의 팩토리를 쓰세요.',
   'verify.cause.noUniqueKey': 'Kafka가 레코드를 다시 전달했고, 애플리케이션이 그것을 한 번 더 저장했습니다.',
   'verify.fix.noUniqueKey':
     '재전달은 정상적인 동작이므로 쓰기를 멱등하게 만드세요. 레코드 ID에 유니크 키를 걸고 충돌은 무시하면 됩니다(INSERT … ON CONFLICT DO NOTHING).',

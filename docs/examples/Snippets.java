@@ -125,7 +125,7 @@ class Snippets {
   }
 
   void zombieProducer(Producer<String, String> producer, List<ProducerRecord<String, String>> orders) {
-    try {
+    try { // after beginTransaction()
       for (var order : orders) producer.send(order);
       producer.commitTransaction();
     } catch (InvalidProducerEpochException | ProducerFencedException error) {

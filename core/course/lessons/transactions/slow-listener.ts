@@ -28,7 +28,7 @@ const en = {
     ],
     rejoin: [
       'A stores its invoice, but can no longer commit',
-      'Leaving the group does not interrupt the listener. But A has lost the partition, so the committed offset stays at 1. Its next poll() starts to join the group again.',
+      'Leaving the group does not interrupt the listener. But A has lost the partition, so the committed offset stays at 1, and commitSync() would throw CommitFailedException. Its next poll() starts to join the group again.',
     ],
     finish: [
       'B exceeds the limit too, so o-2 is billed again and again',
@@ -50,6 +50,7 @@ const en = {
     received: 'received o-2 again',
     left: 'no poll() for 5 minutes',
     stored: 'stored {id}',
+    late: 'left, then stored o-2',
     killed: 'killed while a thread had o-2',
     resumed: 'starts at offset {offset}',
   },
@@ -92,7 +93,7 @@ const ko: typeof en = {
     ],
     rejoin: [
       'A는 청구서를 저장하지만 커밋하지 못합니다',
-      '그룹을 떠나도 리스너는 중단되지 않습니다. 하지만 A는 이미 파티션을 잃었으므로 커밋된 오프셋은 1 그대로입니다. A는 다음 poll()에서 그룹에 다시 참여를 요청합니다.',
+      '그룹을 떠나도 리스너는 중단되지 않습니다. 하지만 A는 이미 파티션을 잃었으므로 커밋된 오프셋은 1 그대로이고, commitSync()를 호출하면 CommitFailedException이 발생합니다. A는 다음 poll()에서 그룹에 다시 참여를 요청합니다.',
     ],
     finish: [
       'B도 한도를 넘겨서 o-2가 계속 중복 청구됩니다',
@@ -114,6 +115,7 @@ const ko: typeof en = {
     received: 'o-2를 또 받음',
     left: '5분 동안 poll() 없음',
     stored: '{id} 저장',
+    late: '그룹을 떠난 뒤 o-2 저장',
     killed: '스레드가 o-2를 처리하던 중 종료',
     resumed: '오프셋 {offset}부터 시작',
   },
@@ -195,7 +197,7 @@ export const slowListener: Lesson = {
       await exceedLimit(second, first);
       await finishLate(context, second, first);
       invoices.push('o-2');
-      notes = [note(first, 'received'), stored(second)];
+      notes = [note(first, 'received'), { ...stored(second), note: context.label('late') }];
     }
     const orders = ['o-1', 'o-2'];
     await show('finish', [], notes, orders);
