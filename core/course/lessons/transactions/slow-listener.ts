@@ -197,7 +197,7 @@ export const slowListener: Lesson = {
       await exceedLimit(second, first);
       await finishLate(context, second, first);
       invoices.push('o-2');
-      notes = [note(first, 'received'), { ...stored(second), note: context.label('late') }];
+      notes = [note(first, 'received'), note(second, 'late')];
     }
     const orders = ['o-1', 'o-2'];
     await show('finish', [], notes, orders);
