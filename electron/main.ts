@@ -59,7 +59,7 @@ async function start(): Promise<void> {
     exitAfterDialog(EXIT_USAGE);
     return;
   }
-  secureSession();
+  secureSession((url) => page.reportMissingScript(url));
   const window = createWindow();
   const refreshMenu = installMenu(window);
   registerDialogHandlers(window);

@@ -17,13 +17,14 @@ export class PageStart {
   readonly delivered: Promise<void>;
   readonly #loaded: Promise<void>;
   readonly #failed: Promise<never>;
+  #fail: ((error: PageStartError) => void) | undefined;
   #consoleError: string | undefined;
 
   constructor(window: BrowserWindow) {
     const contents = window.webContents;
     const { webRequest } = contents.session;
-    const script = new Promise<Electron.OnCompletedListenerDetails>((resolve) =>
-      webRequest.onCompleted((details) => details.resourceType === 'script' && resolve(details)),
+    const script = new Promise<void>((resolve) =>
+      webRequest.onCompleted(({ resourceType }) => resourceType === 'script' && resolve()),
     );
     // Electron 25 has no details in the event, only the arguments that are now deprecated.
     contents.on('console-message', (event, ...[, text]) => {
@@ -38,9 +39,7 @@ export class PageStart {
       contents.once('render-process-gone', (_event, { reason }) =>
         reject(new PageStartError('crashed', reason)),
       );
-      void script.then(
-        ({ statusCode, url }) => statusCode === 404 && reject(new PageStartError('unreadable', url)),
-      );
+      this.#fail = reject;
       Promise.race([window.loadURL(PAGE_URL), this.#loaded]).catch((error: unknown) => {
         // A crash also fails the load, before `render-process-gone` reports the real cause.
         if (contents.isDestroyed() || !contents.isCrashed())
@@ -49,6 +48,11 @@ export class PageStart {
     });
     const stopListening = (): void => webRequest.onCompleted(null);
     this.delivered = Promise.race([script, this.#loaded, this.#failed]).then(stopListening, stopListening);
+  }
+
+  /** Fails the start, unless it has finished. `webRequest` does not always report such a script. */
+  reportMissingScript(url: string): void {
+    this.#fail?.(new PageStartError('unreadable', url));
   }
 
   /**

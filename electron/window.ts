@@ -51,10 +51,13 @@ export function registerScheme(): void {
   ]);
 }
 
-/** Serves the page and blocks all other requests and permissions. Call once, after the application is ready. */
-export function secureSession(): void {
+/**
+ * Serves the page and blocks all other requests and permissions. Call once, after the application is ready.
+ * @param onMissingScript Receives the URL of a script that cannot be read.
+ */
+export function secureSession(onMissingScript: (url: string) => void): void {
   const { defaultSession } = session;
-  servePage(defaultSession);
+  servePage(defaultSession, onMissingScript);
   defaultSession.setPermissionRequestHandler((_contents, permission, callback) =>
     callback(PERMISSIONS.has(permission)),
   );
@@ -64,12 +67,13 @@ export function secureSession(): void {
   });
 }
 
-function servePage({ protocol: schemes }: Session): void {
+function servePage({ protocol: schemes }: Session, onMissingScript: (url: string) => void): void {
   const directory = getRendererDirectory();
   schemes.handle(SCHEME, async (request) => {
     const { pathname } = new URL(request.url);
     const headers = getAssetHeaders(pathname);
     const bytes = headers && (await readFile(join(directory, pathname)).catch(() => undefined));
+    if (bytes === undefined && pathname.endsWith('.js')) onMissingScript(request.url);
     if (headers === undefined || bytes === undefined) return new Response('Not found', { status: 404 });
     return new Response(new Uint8Array(bytes), { headers });
   });
