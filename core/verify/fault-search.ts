@@ -168,12 +168,12 @@ export class FaultSearch {
     release();
     onChange();
     try {
-      const { explanation, isWithoutFault, ...result } = await runTrial(trial);
+      const { explanation, isWithoutFault, otherOutputs = [], ...result } = await runTrial(trial);
       Object.assign(trial, result, {
         anomaly: explanation?.anomaly ?? null,
         durationMs: Math.round(clock.monotonicMs() - startedMs),
       });
-      if (explanation) trial.violatingRecords = listViolatingRecords(explanation);
+      if (explanation) trial.violatingRecords = [...listViolatingRecords(explanation), ...otherOutputs];
       return explanation && { id: trial.id, schedule: isWithoutFault ? [] : trial.schedule, explanation };
     } catch (error) {
       Object.assign(trial, { status: 'notTried', anomaly: null, note: null });

@@ -4,7 +4,7 @@ import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.t
 import type { Explanation, Schedule, TrialView } from '#core/lab-api/views/verify-views.ts';
 import { violationMessage } from '#core/lab-api/violation-messages.ts';
 import type { Baseline } from './baseline.ts';
-import { explain } from './explain/explain.ts';
+import { explain, listOtherOutputs } from './explain/explain.ts';
 import { needs } from './faults/fault-table.ts';
 import { Judge, type LossReporter } from './trial/judge.ts';
 import { ScheduleRunner } from './trial/schedule-runner.ts';
@@ -16,6 +16,8 @@ export interface TrialVerdict extends Pick<TrialView, 'status' | 'note'> {
   readonly explanation?: Explanation | undefined;
   /** True if the trial failed although none of its faults had begun. */
   readonly isWithoutFault?: boolean;
+  /** The violating records of the inputs that the explanation does not follow. */
+  readonly otherOutputs?: Explanation['outputs'];
 }
 
 /** The search's part in a trial. */
@@ -67,6 +69,7 @@ export async function runSchedule(
       note: restart ?? null,
       explanation: { ...explanation, story: [...preface, ...explanation.story] },
       isWithoutFault: !hasBegun,
+      otherOutputs: listOtherOutputs(finding),
     };
   }
   if (!allowsWeakAcks) rejectWeakAcks(trial, baseline, schedule);

@@ -18,6 +18,7 @@ import { findCause } from './causes.ts';
 import { collectTrail, type RecordTrail, WRITES_MAX } from './record-trail.ts';
 import { tellStory } from './story.ts';
 
+const OTHER_OUTPUTS_MAX = 200;
 const OUTPUT_LINES = { beforeFault: 5, afterFault: 35 };
 const LESSONS_BY_CAUSE: Record<Cause, LessonId> = {
   readUncommitted: 'read-committed',
@@ -88,6 +89,15 @@ export async function explain(
     lesson: cause ? LESSONS_BY_CAUSE[cause] : LESSONS_BY_ANOMALY[anomaly],
     applicationOutput: listLinesAround(trail, faults[0]?.seq ?? 0),
   };
+}
+
+/** Returns the latest output records of the other inputs that have a finding's anomaly. */
+export function listOtherOutputs({ anomaly, others = [] }: Finding): readonly RecordLocation[] {
+  return others
+    .flatMap((other) => (other.anomaly === anomaly && other.id !== null ? other.outputs : []))
+    .filter((each) => !isRow(each))
+    .slice(-OTHER_OUTPUTS_MAX)
+    .map(toLocation);
 }
 
 /** Without IDs, a loss is told about the first input that the application's Fetch and commit requests show to be skipped. */

@@ -26,6 +26,8 @@ const BACKOFF = { factor: 2, msMax: 150_000 };
 export interface Finding extends DeliveryFinding {
   /** The IDs of all inputs with this anomaly. */
   readonly ids: readonly string[];
+  /** The findings of the other inputs. */
+  readonly others?: readonly DeliveryFinding[];
   /** The time for which the application had made no progress. */
   readonly quietMs: number;
   /** The first line of the user's check, if that rejected the output. */
@@ -91,7 +93,7 @@ export class TrialEvidence {
     const ids = [finding, ...others].flatMap(({ anomaly, id }) =>
       anomaly === finding.anomaly ? (id ?? []) : [],
     );
-    return { ...finding, ids, quietMs: this.#trial.quietMs };
+    return { ...finding, ids, others, quietMs: this.#trial.quietMs };
   }
 
   /** True if the application is past its last input, and no output is missing. */
