@@ -970,6 +970,10 @@ const DIRECT_EVENTS = {
       producerId: integer,
       producerEpoch: integer,
       state: name,
+      /** The call that timed out and must be retried. */
+      timedOutCall: optional(oneOf('commit', 'abort')),
+      /** The protocol that a transactional producer uses: 1 or 2. */
+      transactionVersion: optional(integer),
     },
     'A lab process reported its producer ID, epoch and transaction state.',
   ),

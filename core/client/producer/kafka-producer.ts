@@ -66,6 +66,11 @@ export class KafkaProducer {
   get transactionState(): TransactionState {
     return this.#manager?.machine.state ?? 'UNINITIALIZED';
   }
+  /** The commit or abort that timed out. Every other transactional call fails until it has been retried. */
+  get timedOutCall(): 'commit' | 'abort' | undefined {
+    const operation = this.#manager?.timedOutOperation;
+    return (['commit', 'abort'] as const).find((call) => operation === `${call}Transaction`);
+  }
   /** True if the producer uses transaction protocol V2 (KIP-890), which bumps the epoch after every transaction. */
   get isTransactionV2(): boolean {
     return this.#manager?.isV2 ?? false;

@@ -161,7 +161,7 @@ export type OutputLine = {
   readonly frame: number | null;
 };
 
-/** The contents of the records to send. `{n}` is replaced with the process's record number, which counts from 1. */
+/** The contents of the records to send. `{n}` is replaced with the record number, which continues after a transactional ID's last committed one. */
 export type RecordTemplate = {
   readonly key: string | null;
   /** Null for a tombstone. */
@@ -241,6 +241,10 @@ export type ProcessView = ClientSummary & {
   readonly settings: ProducerSettings;
   /** Records passed to `send()` that are neither acknowledged nor failed. In a dead process, the last reported count. */
   readonly pendingRecords: number;
+  /** The call that timed out, so that the producer does not have its result and must retry it. */
+  readonly timedOutCall?: 'commit' | 'abort' | undefined;
+  /** The protocol that its transactional producer uses: 1 or 2. */
+  readonly transactionVersion?: number | undefined;
   readonly clientState: ProducerStatusView | null;
   readonly coordinatorState: ProducerStatusView | null;
   /** The transaction that this process started, while the coordinator holds it open. It outlives a killed process. */

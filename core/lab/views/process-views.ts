@@ -40,6 +40,8 @@ export function toProcessView(process: Process, labState: LabState): ProcessView
     exit: change?.state === 'dead' ? { code: change.exitCode, signal: change.signal } : null,
     settings,
     pendingRecords: process.pendingRecords,
+    timedOutCall: reported?.timedOutCall,
+    transactionVersion: reported?.transactionVersion,
     clientState: held && reported ? { ...held, transaction: reported.state, lastMarker: null } : null,
     pauseMethod: process.pauseMethod,
     output: listOutput(process, at).map(({ atMs, text, tone = 'normal', frame = null }) => ({
@@ -79,9 +81,11 @@ function listCommands({ settings, member, reported }: Process, state: ProcessSta
     case 'running':
       if (settings.consumer !== undefined) {
         const endings = isTransactional ? (['commit', 'abort'] as const) : (['commit'] as const);
-        return ['pause', 'kill', ...secondInstance, ...(member?.canCommit ? endings : [])];
+        // A processor aborts after an error, and retries a call that timed out, by itself.
+        const isOpen = !isTransactional || reported?.state === 'IN_TRANSACTION';
+        return ['pause', 'kill', ...secondInstance, ...(member?.canCommit && isOpen ? endings : [])];
       }
-      return ['pause', 'kill', ...secondInstance, ...listProducerCalls(isTransactional, reported?.state)];
+      return ['pause', 'kill', ...secondInstance, ...listProducerCalls(isTransactional, reported)];
     case 'paused':
       return ['resume', 'kill', ...secondInstance];
     case 'dead':
@@ -94,8 +98,10 @@ function listCommands({ settings, member, reported }: Process, state: ProcessSta
 }
 
 /** Returns the producer API calls that are valid in a transaction state. */
-function listProducerCalls(isTransactional: boolean, transaction: string | undefined): Commands {
+function listProducerCalls(isTransactional: boolean, reported: Process['reported']): Commands {
   if (!isTransactional) return ['send'];
+  if (reported?.timedOutCall) return [reported.timedOutCall];
+  const transaction = reported?.state;
   if (transaction === 'READY') return ['begin', 'send'];
   if (transaction === 'IN_TRANSACTION') return ['send', 'commit', 'abort'];
   return transaction === 'ABORTABLE_ERROR' ? ['abort'] : [];

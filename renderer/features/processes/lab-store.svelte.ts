@@ -6,7 +6,7 @@ import type {
 } from '#core/lab-api/views/lab-views.ts';
 import type { SystemView } from '#core/lab-api/views/system-views.ts';
 import type { OwnershipView } from '#core/lab-api/workspace.ts';
-import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 
@@ -99,10 +99,14 @@ export class LabStore {
     await this.#session.call('transactions.skipToTimeout', { transactionalId });
   }
 
-  /** Runs a process command. @throws {LabError} If the process cannot perform it in its current state. */
+  /** Runs a process command. @throws {LabError} If it fails, unless the process's card shows that error. */
   async runCommand(process: string, action: ProcessAction): Promise<void> {
-    await this.#session.call(`producers.${action}`, { process });
+    const [result] = await Promise.allSettled([this.#session.call(`producers.${action}`, { process })]);
     await this.reloadClients();
+    if (result.status === 'fulfilled') return;
+    const { workspace, timedOutCall, fatalException } = this.findProcess(process) ?? {};
+    const isShown = timedOutCall === action || fatalException === toLabFailure(result.reason).exception;
+    if (workspace !== 'sandbox' || !isShown) throw result.reason;
   }
 
   /** Loads the processes and their cards now, so that the result of a command does not wait for a busy view. */

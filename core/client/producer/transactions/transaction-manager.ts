@@ -85,6 +85,9 @@ export class TransactionManager implements TransactionControl {
   get isAborting(): boolean {
     return this.machine.state === 'ABORTING_TRANSACTION';
   }
+  get timedOutOperation(): string | undefined {
+    return this.#pendingTransition?.result.awaitsRetry ? this.#pendingTransition.operation : undefined;
+  }
   get hasPendingRequests(): boolean {
     return this.#requests.length > 0;
   }

@@ -137,6 +137,7 @@ export class TransactionalRequestResult {
   #status: 'pending' | 'done' | 'failed' = 'pending';
   #error: Error | undefined;
   #isAcknowledged = false;
+  #hasTimedOut = false;
   readonly #completed = new Signal();
 
   /** @param operation The name used in timeout messages. */
@@ -150,6 +151,10 @@ export class TransactionalRequestResult {
   /** True once `await` has delivered the result to a caller. */
   get isAcknowledged(): boolean {
     return this.#isAcknowledged;
+  }
+  /** True from a timeout of `await` until a later call delivers the result. */
+  get awaitsRetry(): boolean {
+    return this.#hasTimedOut && !this.#isAcknowledged;
   }
 
   done(): void {
@@ -167,6 +172,7 @@ export class TransactionalRequestResult {
   async await(clock: Clock, timeoutMs: number, timeoutHint: string): Promise<void> {
     if (!this.isCompleted) await this.#completed.wait(clock, timeoutMs);
     if (!this.isCompleted) {
+      this.#hasTimedOut = true;
       const message = `Timeout expired after ${timeoutMs}ms while awaiting ${this.#operation}. ${timeoutHint}`;
       throw createKafkaError('REQUEST_TIMED_OUT', message);
     }

@@ -155,6 +155,7 @@ export class GroupMember {
 
   async #rollBack(): Promise<void> {
     const { consumer, pipeline } = this.#options;
+    if (pipeline?.mustRetryCommit) await this.#commit();
     for (const assigned of consumer.assignment()) {
       const offset = this.#uncommitted.get(assigned.partition);
       if (offset !== undefined) consumer.seek(assigned, offset);

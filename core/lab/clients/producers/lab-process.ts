@@ -46,6 +46,8 @@ export interface LabProcessOptions {
   readonly bus: EventBus;
   /** Returns the number of a client's latest frame with this API and error code, or null. */
   readonly findFrame: (clientId: string, api: string, errorCode: number) => number | null;
+  /** Called when the producer is initialised. Returns the record number after which it continues. */
+  readonly takeOver: (process: LabProcess) => number;
 }
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
@@ -117,6 +119,10 @@ export class LabProcess implements ProcessListener {
     const isAutomatic = transactionsPerSecond > 0 || consumer?.commitMode === 'auto';
     return this.#state === 'running' && (this.#pending.size > 0 || this.#pendingRecords > 0 || isAutomatic);
   }
+  /** The number of the last record that it generated. */
+  get generatedCount(): number {
+    return this.#generatedCount;
+  }
   get osPid(): number | null {
     return this.#launched?.osPid ?? null;
   }
@@ -151,15 +157,15 @@ export class LabProcess implements ProcessListener {
       name: this.settings.name,
       transactionalId: this.settings.transactionalId,
     });
-    const { connection, clientId } = this.#options;
+    const { connection, clientId, takeOver } = this.#options;
     const { settings } = this;
-    const generatedCount = this.#generatedCount;
-    const ready = this.command({ kind: 'start', ...connection, clientId, settings, generatedCount }).then(
-      () => {
-        if (this.#state === 'starting') this.#transitionTo('running');
-        this.#stateBeforePause = 'running';
-      },
-    );
+    const ready = this.command({ kind: 'start', ...connection, clientId, settings }).then(() => {
+      // Until now, an older instance could still commit.
+      this.#generatedCount = takeOver(this);
+      this.command({ kind: 'continueAfter', recordNumber: this.#generatedCount }).catch(() => undefined);
+      if (this.#state === 'starting') this.#transitionTo('running');
+      this.#stateBeforePause = 'running';
+    });
     // Callers need not await `ready`: a failure also appears in the process output.
     ready.catch(() => undefined);
     if (this.#isKillRequested) this.#launched.kill();
@@ -332,9 +338,10 @@ export class LabProcess implements ProcessListener {
         this.#settle(report);
         return;
       case 'producerState': {
-        const { producerId, producerEpoch, state } = report;
+        const { kind: _, ...reported } = report;
+        const { producerId, producerEpoch, state } = reported;
         this.#reportedState = { producerId, producerEpoch, state };
-        this.#options.bus.publish('process.belief', { process: this.id, producerId, producerEpoch, state });
+        this.#options.bus.publish('process.belief', { process: this.id, ...reported });
         return;
       }
       case 'recordCounts':

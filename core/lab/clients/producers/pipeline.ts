@@ -59,6 +59,11 @@ export class Pipeline {
     this.#options = options;
   }
 
+  /** True if a commit timed out. It may have succeeded, so it can only be retried. */
+  get mustRetryCommit(): boolean {
+    return this.#options.producer.timedOutCall === 'commit';
+  }
+
   /** Runs one round, which is empty if the input has no new records. Producer and consumer errors propagate. */
   async runRound({ input, shouldCommit }: PipelinePlan): Promise<PipelineResult> {
     const { consumer, print } = this.#options;
@@ -95,7 +100,7 @@ export class Pipeline {
   /** Aborts the open transaction, if there is one. The caller must rewind the consumer. */
   async abort(): Promise<void> {
     const { producer, isTransactional, print } = this.#options;
-    if (!isTransactional || producer.transactionState === 'READY') return;
+    if (!isTransactional || (producer.transactionState === 'READY' && !producer.timedOutCall)) return;
     await producer.abortTransaction();
     print('aborted');
   }

@@ -8,6 +8,7 @@ import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { LabProcess, type LabProcessOptions } from './lab-process.ts';
 import type { ProcessLauncher } from './launcher.ts';
+import { RecordNumbers } from './record-numbers.ts';
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 /** Matches a label: its letter and its round. */
@@ -39,7 +40,8 @@ export interface StartedProcess {
 
 /** The registry of the lab's producer processes. Process IDs and client IDs are never reused. */
 export class ProcessManager {
-  /** Stops watching for deleted topics. */
+  readonly recordNumbers = new RecordNumbers();
+  /** Stops watching for commits and deleted topics. */
   readonly close: () => void;
   readonly #options: ProcessManagerOptions;
   readonly #processes = new Map<string, LabProcess>();
@@ -53,7 +55,9 @@ export class ProcessManager {
 
   constructor(options: ProcessManagerOptions) {
     this.#options = options;
-    this.close = options.bus.subscribe(({ type, data }) => {
+    this.close = options.bus.subscribe((event) => {
+      this.recordNumbers.handle(event);
+      const { type, data } = event;
       if (type !== 'topic.deleted') return;
       for (const process of this.all()) {
         if (process.settings.consumer?.topic !== data.topic) continue;
@@ -106,7 +110,17 @@ export class ProcessManager {
     const { clock, bus, connection, findFrame } = this.#options;
     const id = this.#nextId(workspace, label);
     const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
-    const process = new LabProcess({ id, workspace, clientId, connection, settings, clock, bus, findFrame });
+    const process = new LabProcess({
+      id,
+      workspace,
+      clientId,
+      connection,
+      settings,
+      clock,
+      bus,
+      findFrame,
+      takeOver: (holder) => this.recordNumbers.takeOver(holder),
+    });
     this.#processes.set(id, process);
     this.#idByClientId.set(clientId, id);
     return process;

@@ -2,7 +2,7 @@
 
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import type { MemberStatus, ReceivedRecord } from '#core/events/client-fields.ts';
-import type { Json } from '#core/events/events.ts';
+import type { EventPayload, Json } from '#core/events/events.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type {
   LabFailure,
@@ -54,9 +54,9 @@ export type ProducerCommand =
       readonly id: number;
       readonly clientId: string;
       readonly settings: ProducerSettings;
-      /** Records generated before a restart, so that their numbers are not reused. */
-      readonly generatedCount: number;
     })
+  /** Follows `start`: sets the number of the last generated record, and starts auto mode. */
+  | { readonly kind: 'continueAfter'; readonly id: number; readonly recordNumber: number }
   | { readonly kind: 'begin' | 'commit' | 'abort' | 'close'; readonly id: number }
   /** Bypasses the command queue, so that it can flush the records of a pending `send`. */
   | { readonly kind: 'flush'; readonly id: number }
@@ -117,12 +117,7 @@ export type ProducerReport =
       /** The command's return value; null for most commands. */
       readonly result: Json;
     }
-  | {
-      readonly kind: 'producerState';
-      readonly producerId: number;
-      readonly producerEpoch: number;
-      readonly state: string;
-    }
+  | ({ readonly kind: 'producerState' } & Omit<EventPayload<'process.belief'>, 'process'>)
   | { readonly kind: 'recordCounts'; readonly generated: number; readonly pending: number }
   /** Accumulator events, in order. */
   | { readonly kind: 'batches'; readonly notices: readonly BatchNotice[] }

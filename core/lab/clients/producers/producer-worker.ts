@@ -69,7 +69,10 @@ export class ProducerWorker {
   #isCountReportDue = false;
   #auto: AutoSettings = { transactionsPerSecond: 0, recordsPerTransaction: 1 };
   #stopAuto: Cancel = () => undefined;
+  #state: ProducerStateNotice | undefined;
   #lastStateKey = '';
+  /** Whether `initTransactions()` has returned, which selects the transaction version. */
+  #hasInitialized = false;
   #produceRequests = 0;
   /** The response errors already printed during the current command. */
   readonly #printedErrors = new Set<string>();
@@ -126,6 +129,8 @@ export class ProducerWorker {
       if (this.#producer?.transactionState === 'FATAL_ERROR' && !this.#scriptedMember)
         await this.#closeAfterFatalError(exception);
       return failure;
+    } finally {
+      if (this.#producer) this.#reportState();
     }
   }
 
@@ -161,6 +166,9 @@ export class ProducerWorker {
     switch (command.kind) {
       case 'start':
         return this.#start(command);
+      case 'continueAfter':
+        this.#generatedCount = command.recordNumber;
+        return this.#setAuto(this.#auto);
       case 'begin':
         return this.#begin();
       case 'send':
@@ -195,7 +203,6 @@ export class ProducerWorker {
     this.#startCommand = command;
     // A script's consumer may write dead letters.
     if (settings.consumer?.role === 'consumer' && !settings.scriptedConfig) return this.#startMember(command);
-    this.#generatedCount = command.generatedCount;
     this.#print(`started as ${transactionalId ?? `${command.clientId}, no transactional.id`}`);
     const batchObserver = settings.reportsBatches === false ? {} : this.#batchReporter.observer;
     const observer: ClientObserver = {
@@ -207,7 +214,10 @@ export class ProducerWorker {
         batchObserver.onResponse?.(notice);
         this.#onResponse(notice);
       },
-      onStateChange: (notice) => this.#onStateChange(notice),
+      onStateChange: (notice) => {
+        this.#state = notice;
+        this.#reportState();
+      },
     };
     const { report } = this.#context;
     this.#producer = new KafkaProducer({
@@ -222,12 +232,13 @@ export class ProducerWorker {
     this.#batchReporter.config = this.#producer.config;
     if (transactionalId !== null) {
       await this.#producer.initTransactions();
+      this.#hasInitialized = true;
       const { producerId, epoch } = this.#producer.producerIdAndEpoch;
       this.#print(`initTransactions: PID ${producerId}, epoch ${epoch}`, {
         response: { api: 'InitProducerId', errorCode: 0 },
       });
     }
-    this.#setAuto(settings);
+    this.#auto = settings;
     this.#startMember(command);
   }
 
@@ -412,7 +423,9 @@ export class ProducerWorker {
     });
   }
 
-  #sendAutoRecords(): Promise<void> {
+  async #sendAutoRecords(): Promise<void> {
+    const timedOutCall = this.#producer?.timedOutCall;
+    if (timedOutCall) await this.#endTransaction(timedOutCall);
     return this.#sendAsync(this.#auto.recordsPerTransaction, this.#auto.template);
   }
 
@@ -445,11 +458,21 @@ export class ProducerWorker {
     }
   }
 
-  #onStateChange({ producerId, producerEpoch, state }: ProducerStateNotice): void {
-    const stateKey = `${producerId} ${producerEpoch} ${state}`;
+  #reportState(): void {
+    const producer = this.#producer;
+    if (this.#state === undefined) return;
+    const { producerId, producerEpoch, state } = this.#state;
+    const report = {
+      producerId,
+      producerEpoch,
+      state,
+      ...(producer?.timedOutCall && { timedOutCall: producer.timedOutCall }),
+      ...(producer && this.#hasInitialized && { transactionVersion: producer.isTransactionV2 ? 2 : 1 }),
+    };
+    const stateKey = JSON.stringify(report);
     if (stateKey === this.#lastStateKey) return;
     this.#lastStateKey = stateKey;
-    this.#context.report({ kind: 'producerState', producerId, producerEpoch, state });
+    this.#context.report({ kind: 'producerState', ...report });
   }
 }
 

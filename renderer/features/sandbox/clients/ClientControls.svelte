@@ -11,10 +11,11 @@
   import { parseDraft } from '../producer/record-draft.ts';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import ClientOptions from './ClientOptions.svelte';
+  import { findCardHint } from './card-hint.ts';
   import { findNextAction } from './next-action.ts';
 
   const { client, isOpen }: { readonly client: SystemClient; readonly isOpen: boolean } = $props();
-  const { labStore, cursor } = useLabWindow();
+  const { labStore, cursor, session } = useLabWindow();
   const sandbox = useSandbox();
   const { t } = useText();
   const process = $derived(labStore.findProcess(client.id));
@@ -26,6 +27,7 @@
   /** While auto-send runs the transactions, the user cannot. */
   const isManual = $derived(!isTransactional || !process?.settings.transactionsPerSecond);
   const next = $derived(process && isSelected ? findNextAction(process) : undefined);
+  const hint = $derived(process && session.lab && findCardHint(process, session.lab));
   const getHighlighted = useHighlight();
   setHighlight(() => (isSelected ? getHighlighted?.() : undefined));
   let focused: HTMLElement | undefined;
@@ -143,7 +145,11 @@
       <ClientOptions {client} />
     {/if}
     {#if typeof records === 'string'}
-      <p>{t(`compose.note.${records}`)}</p>
+      <p class="error">{t(`compose.note.${records}`)}</p>
+    {:else if hint}
+      <p class={hint.tone} aria-live={hint.tone === 'error' ? 'polite' : 'off'} data-hint={hint.name}>
+        {t(`hint.${hint.name}`, hint.params)}
+      </p>
     {/if}
   {/if}
 </div>
@@ -177,7 +183,11 @@
     border-top: 1px solid var(--line);
   }
   p {
-    color: var(--status-aborted);
+    color: var(--text-2);
     font-size: var(--fs-dense);
+    overflow-wrap: anywhere;
+  }
+  .error {
+    color: var(--status-aborted);
   }
 </style>

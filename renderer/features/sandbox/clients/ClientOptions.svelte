@@ -9,7 +9,6 @@
   import SendOptions from '../producer/SendOptions.svelte';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import ExternalClientPanel from './ExternalClientPanel.svelte';
-  import { classifyMember } from './member-status.ts';
 
   const { client }: { readonly client: SystemClient } = $props();
   const labWindow = useLabWindow();
@@ -52,7 +51,6 @@
         disabled={cursor.isPast}
         onChange={setCommitMode}
       />
-      <p>{t(`member.status.${classifyMember(process, session.lab?.broker.state === 'running')}`)}</p>
     {:else}
       <SendOptions {process} />
     {/if}

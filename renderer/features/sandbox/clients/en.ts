@@ -19,26 +19,29 @@ export const clientsEn = {
   'member.commitMode.auto': 'Every poll',
   'member.commitMode.manual': 'Manually',
   'member.commitHint': 'With manual commits, you can pause or kill the process before it commits.',
-  'member.status.dead': 'Restart the consumer to continue from the committed offsets.',
-  'member.status.deadInTransaction':
-    'The processor’s transaction is still open. A restart aborts it and processes the same input again.',
-  'member.status.failed':
-    'The processor’s producer received a fatal error. Kill and restart the processor to continue.',
-  'member.status.oldEpoch':
-    'The processor has an old epoch, so the broker rejects its commits. Kill and restart it to continue.',
-  'member.status.paused':
-    'The paused consumer sends no heartbeats. After 10 s the group reassigns its partitions.',
-  'member.status.brokerDown': 'The consumer is waiting for the broker to start.',
-  'member.status.noTopic': 'The input topic does not exist. Create it to continue.',
-  'member.status.joining': 'Joining the group…',
-  'member.status.unassigned': 'The group has assigned no partition to this consumer.',
-  'member.status.findingOffsets':
-    'Fetching the group’s committed offsets. If an open transaction includes offsets for this group, the consumer waits until it ends.',
-  'member.status.inTransaction':
-    'Output records and consumed offsets are in an open transaction. Commit it, or kill the processor before it commits.',
-  'member.status.uncommitted':
-    'After a restart, the consumer rereads all records since its last offset commit.',
-  'member.status.polling': 'Polling for new records.',
+  'hint.brokerDown': 'Waiting for a broker.',
+  'hint.wouldFence': 'Restarting would fence the newer instance.',
+  'hint.bufferLost':
+    'Its buffer was lost with {count, plural, one {# unacknowledged record} other {# unacknowledged records}}.',
+  'hint.leftOpen': 'Restarting aborts its open transaction.',
+  'hint.noHeartbeats': 'The group reassigns its partitions only after session.timeout.ms (10 s).',
+  'hint.fatalReplaced': '{error} is fatal. Kill this instance and use the newer one.',
+  'hint.fatal': '{error} is fatal. Press Kill, then Restart.',
+  'hint.callRetried':
+    'The {call, select, commit {commit} other {abort}} timed out, so its result is unknown to the producer. Retrying…',
+  'hint.callTimedOut':
+    'The {call, select, commit {commit} other {abort}} timed out, so its result is unknown to the producer. Press {call, select, commit {Commit} other {Abort}} again.',
+  'hint.replaced': 'It cannot commit new records with this epoch.',
+  'hint.timedOutV1': 'After a timeout under TV1, even Abort is fatal. Press Kill, then Restart.',
+  'hint.timedOutV2': 'The transaction timed out. Press Abort to continue with a new epoch.',
+  'hint.mustAbort': 'The transaction failed. Press Abort.',
+  'hint.pending': '{count, plural, one {# record waits} other {# records wait}} in the buffer.',
+  'hint.noTopic': 'Create the input topic to continue.',
+  'hint.joining': 'Joining the group…',
+  'hint.unassigned': 'Each partition has only one consumer in a group, and none is left.',
+  'hint.findingOffsets': 'Waiting for the group’s offsets, which an open transaction can block.',
+  'hint.otherVersion': 'Still uses TV{version}. Kill and restart it to use TV{selected}.',
+  'hint.lag': 'Group lag: {lag, plural, one {# offset} other {# offsets}}, including any markers.',
   'member.offsets': 'Offsets by partition',
   'member.partition': 'partition',
   'member.position': 'position',

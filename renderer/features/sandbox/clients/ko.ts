@@ -22,25 +22,29 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'member.commitMode.manual': '수동',
   'member.commitHint':
     '수동 커밋을 선택하면 커밋하기 전에 프로세스를 일시 정지하거나 강제 종료해 볼 수 있습니다.',
-  'member.status.dead': '컨슈머를 재시작하면 커밋된 오프셋부터 이어서 읽습니다.',
-  'member.status.deadInTransaction':
-    '트랜잭션이 아직 열려 있습니다. 재시작하면 이를 중단하고 같은 입력을 다시 처리합니다.',
-  'member.status.failed':
-    '프로세서의 프로듀서에 치명적 오류가 발생했습니다. 프로세서를 강제 종료한 뒤 재시작하세요.',
-  'member.status.oldEpoch':
-    '프로세서가 이전 에포크를 사용하고 있어 브로커가 커밋을 거부합니다. 프로세서를 강제 종료한 뒤 재시작하세요.',
-  'member.status.paused':
-    '일시 정지된 컨슈머는 하트비트를 보내지 않습니다. 10초 뒤 그룹이 파티션을 다시 할당합니다.',
-  'member.status.brokerDown': '브로커가 시작되기를 기다리는 중입니다.',
-  'member.status.noTopic': '입력 토픽이 없습니다. 토픽을 만들면 이어서 읽습니다.',
-  'member.status.joining': '그룹에 참여하는 중…',
-  'member.status.unassigned': '그룹에서 할당받은 파티션이 없습니다.',
-  'member.status.findingOffsets':
-    '그룹의 커밋된 오프셋을 조회하는 중입니다. 오프셋을 커밋 중인 트랜잭션이 있으면 끝날 때까지 기다립니다.',
-  'member.status.inTransaction':
-    '출력 레코드와 컨슈머 오프셋을 담은 트랜잭션이 열려 있습니다. 커밋하거나 프로세서를 강제 종료해 보세요.',
-  'member.status.uncommitted': '재시작하면 마지막 커밋 이후의 레코드를 다시 읽습니다.',
-  'member.status.polling': '새 레코드를 기다리는 중입니다.',
+  'hint.brokerDown': '브로커를 기다리는 중입니다.',
+  'hint.wouldFence': '재시작하면 새 인스턴스를 펜싱합니다.',
+  'hint.bufferLost': 'ACK를 받지 못한 레코드 {count, number}개가 있던 버퍼가 사라졌습니다.',
+  'hint.leftOpen': '재시작하면 열린 트랜잭션이 중단됩니다.',
+  'hint.noHeartbeats': '그룹은 session.timeout.ms(10초)가 지나야 파티션을 다시 할당합니다.',
+  'hint.fatalReplaced': '{error}: 치명적 오류입니다. 강제 종료하고 새 인스턴스를 사용하세요.',
+  'hint.fatal': '{error}: 치명적 오류입니다. 강제 종료한 뒤 재시작하세요.',
+  'hint.callRetried':
+    '{call, select, commit {커밋} other {중단}} 호출이 타임아웃되어 프로듀서는 결과를 알 수 없습니다. 재시도하는 중…',
+  'hint.callTimedOut':
+    '{call, select, commit {커밋} other {중단}} 호출이 타임아웃되어 프로듀서는 결과를 알 수 없습니다. {call, select, commit {커밋} other {중단}}을 다시 누르세요.',
+  'hint.replaced': '이 에포크로는 새 레코드를 커밋할 수 없습니다.',
+  'hint.timedOutV1': 'TV1에서는 타임아웃 후에 중단해도 치명적 오류가 납니다. 강제 종료한 뒤 재시작하세요.',
+  'hint.timedOutV2': '트랜잭션이 타임아웃되었습니다. 중단을 누르면 새 에포크로 계속합니다.',
+  'hint.mustAbort': '트랜잭션이 실패했습니다. 중단을 누르세요.',
+  'hint.pending': '레코드 {count, number}개가 버퍼에서 대기 중입니다.',
+  'hint.noTopic': '입력 토픽을 만들면 이어서 읽습니다.',
+  'hint.joining': '그룹에 참여하는 중…',
+  'hint.unassigned': '파티션 하나는 그룹의 컨슈머 하나만 읽으며, 남은 파티션이 없습니다.',
+  'hint.findingOffsets': '그룹의 오프셋을 기다리는 중입니다. 열린 트랜잭션이 막고 있을 수 있습니다.',
+  'hint.otherVersion':
+    '아직 TV{version}로 동작합니다. 강제 종료한 뒤 재시작하면 TV{selected} 설정이 적용됩니다.',
+  'hint.lag': '그룹의 랙: 오프셋 {lag, number}개(마커 포함)',
   'member.offsets': '파티션별 오프셋',
   'member.partition': '파티션',
   'member.position': '현재 위치',

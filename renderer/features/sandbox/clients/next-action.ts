@@ -7,6 +7,8 @@ export function findNextAction({
   heldEpoch,
   clientState,
   availableCommands,
+  transactionVersion,
+  timedOutCall,
 }: ProcessView): ProcessAction | 'send' | undefined {
   const isReplaced = heldEpoch?.standing === 'replaced';
   if (state === 'dead') return isReplaced ? 'dismiss' : 'restart';
@@ -15,6 +17,8 @@ export function findNextAction({
     (isReplaced && state === 'running' && clientState?.transaction === 'ABORTABLE_ERROR')
   )
     return 'kill';
+  if (heldEpoch?.standing === 'timedOut' && availableCommands.includes('abort') && !timedOutCall)
+    return transactionVersion === 2 ? 'abort' : 'kill';
   return (['resume', 'send', 'commit', 'abort'] as const).find((action) =>
     availableCommands.includes(action),
   );
