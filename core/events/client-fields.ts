@@ -86,3 +86,36 @@ export function toOffsetRuns(records: readonly Pick<ReceivedRecord, 'partition' 
   }
   return runs;
 }
+
+/** The facts about an external client. In an event, an absent one is unchanged. */
+export const EXTERNAL_CLIENT_FIELDS = {
+  /** Null if it has neither produced nor consumed, like an admin client. */
+  role: optional(nullable(oneOf('producer', 'consumer', 'processor'))),
+  /** The library name and version from ApiVersions v3 or later (KIP-511). */
+  software: optional(nullable(name)),
+  osPid: optional(nullable(integer)),
+  isConnected: optional(flag),
+  /** True if it closed its last connection itself, and neither a fault nor its broker gave it a reason. */
+  hasLeft: optional(flag),
+  /** True if it can have the requests of several clients with its client.id. */
+  isShared: optional(flag),
+  producer: optional(nullable(struct({ producerId: integer, epoch: integer }))),
+  /** True if a broker has rejected that epoch. */
+  hasEpochError: optional(flag),
+  /** The API with which it last committed offsets. */
+  commitApi: optional(nullable(name)),
+  topics: optional(list(name, 20)),
+  transactionalId: optional(nullable(name)),
+  groupId: optional(nullable(name)),
+  memberId: optional(nullable(name)),
+  /** The consumer whose offsets it last committed in a transaction (KIP-447). */
+  consumerProcess: optional(nullable(name)),
+};
+
+/** All facts about an external client. Null is unknown or none. */
+export type ExternalClientState = {
+  readonly [K in keyof typeof EXTERNAL_CLIENT_FIELDS]: Exclude<
+    v.InferOutput<(typeof EXTERNAL_CLIENT_FIELDS)[K]>,
+    undefined
+  >;
+};

@@ -7,6 +7,8 @@ export interface LabEvent<T extends EventType = EventType> {
   readonly atMs: number;
   /** The broker that published the event. Set only in a cluster with several brokers. */
   readonly nodeId?: number;
+  /** The external instance that sent the request which the event is about. */
+  readonly process?: string | null;
   readonly type: T;
   readonly data: EventPayload<T>;
 }
@@ -34,13 +36,26 @@ export interface RecordingLimit {
   absorb(event: PendingEvent, nodeId: number | undefined): boolean;
 }
 
+/** Names the external instances behind requests. */
+export interface SenderTracker {
+  /** Returns the `process` of the next event. */
+  identify(event: PendingEvent): string | undefined;
+  /** Receives each event after all listeners, so that it can publish further ones. */
+  observe(event: AnyEvent): void;
+}
+
 export type EventListener = (event: AnyEvent) => void;
 
 /** A synchronous, typed event bus. Its sequence-numbered events are the lab's only logging mechanism (ADR 0007). */
 export class EventBus {
   readonly #clock: Clock;
   /** Shared with the views that `forNode` returns. */
-  #stream = { seq: 0, listeners: new Set<EventListener>(), limit: undefined as RecordingLimit | undefined };
+  #stream = {
+    seq: 0,
+    listeners: new Set<EventListener>(),
+    limit: undefined as RecordingLimit | undefined,
+    tracker: undefined as SenderTracker | undefined,
+  };
   #nodeId: number | undefined;
 
   constructor(clock: Clock) {
@@ -74,15 +89,28 @@ export class EventBus {
     this.#stream.limit = limit;
   }
 
+  /** Sets the tracker of this bus and its views, until the result is called. */
+  track(tracker: SenderTracker): Cancel {
+    this.#stream.tracker = tracker;
+    return () => {
+      this.#stream.tracker = undefined;
+    };
+  }
+
   publish<T extends EventType>(type: T, data: EventPayload<T>): void {
     if (this.#stream.limit?.absorb({ type, data } as PendingEvent, this.#nodeId)) return;
     this.#stream.seq++;
     if (this.#stream.listeners.size === 0) return;
-    const { seq, listeners } = this.#stream;
+    const { seq, listeners, tracker } = this.#stream;
     const atMs = this.#clock.nowMs();
     const nodeId = this.#nodeId;
-    const event = nodeId === undefined ? { seq, atMs, type, data } : { seq, atMs, nodeId, type, data };
-    for (const listener of listeners) listener(event as unknown as AnyEvent);
+    const plain = (
+      nodeId === undefined ? { seq, atMs, type, data } : { seq, atMs, nodeId, type, data }
+    ) as AnyEvent;
+    const process = tracker?.identify(plain);
+    const event = process === undefined ? plain : { process, ...plain };
+    for (const listener of listeners) listener(event);
+    tracker?.observe(event);
   }
 
   subscribe(listener: EventListener): Cancel {

@@ -11,6 +11,7 @@ import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { BATCH_CLOSE_REASON, PARTITION_RULE } from './batching.ts';
 import { CLEANING_EFFECT, DELETION_CAUSE, LOG_CLEANUP } from './cleanup-fields.ts';
 import {
+  EXTERNAL_CLIENT_FIELDS,
   ISOLATION,
   MEMBER_STATUS,
   OFFSET_RUN,
@@ -124,7 +125,7 @@ const DIRECT_EVENTS = {
     { connection: integer, clientId: name, osPid: integer },
     'The OS process of an external client was found.',
   ),
-  'connection.closed': event({ connection: integer }, 'A connection was closed.'),
+  'connection.closed': event({ connection: integer, isByBroker: optional(flag) }, 'A connection was closed.'),
   'connection.rejected': event(
     { connection: integer, reason: freeText },
     'The broker closed a connection because of an invalid request, or to free memory.',
@@ -139,6 +140,7 @@ const DIRECT_EVENTS = {
       correlationId: optional(integer),
       transactionalId: nullable(name),
       groupId: nullable(name),
+      memberId: optional(name),
       /** −1 if the request has none. */
       producerId: integer,
       producerEpoch: integer,
@@ -197,6 +199,8 @@ const DIRECT_EVENTS = {
       /** The node ID of the first coordinator in a FindCoordinator response. */
       coordinatorId: optional(integer),
       groupId: optional(nullable(name)),
+      /** The group member in the request, or else in the response. */
+      memberId: optional(name),
       /** The client library's name and version in an ApiVersions request (KIP-511). */
       software: optional(name),
     },
@@ -261,6 +265,7 @@ const DIRECT_EVENTS = {
        * `fault.released`.
        */
       frame: integer,
+      connection: optional(integer),
       clientId: nullable(name),
       api: name,
       action: oneOf('loseRequest', 'loseResponse', 'hold', 'disconnect', 'delay', 'error'),
@@ -652,6 +657,10 @@ const DIRECT_EVENTS = {
     "A group's offset was written.",
   ),
 
+  'client.observed': event(
+    { process: name, clientId: name, ...EXTERNAL_CLIENT_FIELDS },
+    'The lab recorded facts about an external client, which its recorded requests do not imply.',
+  ),
   'client.changed': event(
     { clientId: name },
     'An external client changed. Only log snapshots of earlier versions contain it.',

@@ -150,6 +150,7 @@ export class FaultInjector {
       id,
       rule,
       frame,
+      connection: exchange.connection,
       clientId,
       api: api.name,
       action: rule.action.kind,

@@ -16,7 +16,7 @@ const OFFSETS_MAX = 1_000;
 type Emit = <T extends EventType>(type: T, data: EventPayload<T>, nodeId?: number) => void;
 
 /**
- * Returns events that recreate the brokers, topics, transactional IDs, groups and processes at a position. They all have that position.
+ * Returns events that recreate the brokers, topics, transactional IDs, groups and clients at a position. They all have that position.
  * What had happened before it, such as requests, rejected writes and process output, is not described.
  */
 export function createBaseline(history: History, at: Seq): readonly AnyEvent[] {
@@ -29,11 +29,22 @@ export function createBaseline(history: History, at: Seq): readonly AnyEvent[] {
   for (const [nodeId, state] of history.brokers.states.entries(at))
     emit('broker.stateChanged', { state }, nodeId);
   describeTopics(history, at, emit);
+  describeExternalClients(history, at, emit);
   describeTransactionalIds(history, at, emit);
   for (const state of cluster.groups.values(at))
     emit('group.described', { groupId: state.groupId, topics: listTopics(state), state });
   for (const process of history.processes.list(at)) describeProcess(history, process, at, emit);
   return events;
+}
+
+/** A transactional ID and a group get an event each, so that a filtered export can omit them and keep the client. */
+function describeExternalClients({ externalClients }: History, at: Seq, emit: Emit): void {
+  for (const client of externalClients.list(at)) {
+    const { id: process, clientId, transactionalId, groupId, memberId, consumerProcess, ...rest } = client;
+    emit('client.observed', { process, clientId, ...rest });
+    if (transactionalId !== null) emit('client.observed', { process, clientId, transactionalId });
+    if (groupId !== null) emit('client.observed', { process, clientId, groupId, memberId, consumerProcess });
+  }
 }
 
 function describeTopics({ cluster, partitions, deliveries }: History, at: Seq, emit: Emit): void {

@@ -51,7 +51,7 @@ export interface Gap extends Stamp {
   readonly topics: readonly string[];
 }
 
-/** The difference between two consecutive settled states of a group. Members are named by client.id. */
+/** The difference between two consecutive settled states of a group. Members are named by process ID. */
 export interface Rebalance {
   readonly seq: Seq;
   readonly joined: readonly string[];
@@ -132,6 +132,13 @@ type EntryFields = {
     /** The first member that joined or, if none did, left. */
     readonly process: string | null;
   };
+
+  /** An external client was first recognised as a producer or a consumer. */
+  clientAppeared: { readonly process: string };
+  /** An external producer or consumer closed its last connection, and neither a fault nor its broker gave it a reason. */
+  clientDisconnected: { readonly process: string };
+  /** It returned after that. */
+  clientReconnected: { readonly process: string };
 
   processChanged: {
     readonly process: string;

@@ -82,8 +82,8 @@ export class History {
     this.rejections = new Rejections(add, this);
     this.brokers = new Brokers(add);
     this.cluster = new ClusterState(this.producerIds);
-    this.externalClients = new ExternalClients(this.clients);
-    this.rebalances = new Rebalances(add, this.clients);
+    this.externalClients = new ExternalClients((entry) => this.#entries.push(entry), this.clients);
+    this.rebalances = new Rebalances(add, this.externalClients);
     this.gaps = new Gaps(add);
     this.#handlers = [
       this.clients,

@@ -1,4 +1,4 @@
-import { array, type InferOutput, maxLength, object, pipe, readonly, string } from 'valibot';
+import { array, type InferOutput, maxLength, object, optional, pipe, readonly, string } from 'valibot';
 import { sourceRef, topic } from './common-schemas.ts';
 
 /** The schema of `DiagramScope`. */
@@ -6,6 +6,8 @@ export const diagramScope = object({
   ...sourceRef,
   /** Empty selects every client. */
   clientIds: pipe(array(string()), maxLength(100), readonly()),
+  /** Selects one card's external instances, instead of all those that have these client IDs. */
+  process: optional(string()),
   /** Empty selects every topic that the clients use. */
   topics: pipe(array(topic), maxLength(100), readonly()),
 });

@@ -9,20 +9,10 @@ export function createProcessId(label: string, run: number): string {
   return run === 0 ? label : `${label}${SEPARATOR}${run}`;
 }
 
-/** Returns the process ID that stands for an external client. Its label is the client.id. */
-export function createExternalProcessId(clientId: string): string {
-  return `${SEPARATOR}${clientId}`;
-}
-
-/** Returns whether a process ID stands for an external client. */
-export function isExternalProcess(id: string): boolean {
-  return id.startsWith(SEPARATOR);
-}
-
 /** Returns the label to display for a process ID. Null, which stands for an unidentified client, is passed through. */
 export function toProcessLabel(id: string): string;
 export function toProcessLabel(id: string | null): string | null;
 export function toProcessLabel(id: string | null): string | null {
-  if (id !== null && isExternalProcess(id)) return id.slice(SEPARATOR.length);
+  if (id?.startsWith(SEPARATOR)) return id.slice(SEPARATOR.length);
   return id?.split(SEPARATOR)[0] ?? null;
 }

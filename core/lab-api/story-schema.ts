@@ -64,6 +64,7 @@ export const FIGURE: Field<FigureSpec> = struct({
     struct({
       title: label,
       clientIds: list(name, FIGURE_NAMES_MAX),
+      process: optional(name),
       topics: list(name, FIGURE_NAMES_MAX),
       partition: optional(metadata(partitionNumber)),
       partitions: optional(list(name, FIGURE_NAMES_MAX)),

@@ -1,4 +1,5 @@
 import type { Clock } from '#core/base/clock.ts';
+import { createExternalProcessId } from '#core/base/external-process.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
@@ -14,7 +15,6 @@ import { formatDiagnostics } from '#core/lab-api/diagnostics.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
-import { createExternalProcessId } from '#core/lab-api/process-id.ts';
 import type {
   BrokerCount,
   LabView,
@@ -25,6 +25,7 @@ import type {
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
+import { InstanceTracker } from './clients/external/instance-tracker.ts';
 import { identifyClients, type SocketOwnerLookup } from './clients/identify-clients.ts';
 import {
   createProcessConnection,
@@ -371,6 +372,12 @@ export class Lab implements LabContext {
       history.trim(journal.lastEvictedSeq);
     };
     this.#recording.add(bus.subscribe((event) => this.#record(event)));
+    const tracker = new InstanceTracker(
+      history,
+      (observation) => bus.publish('client.observed', observation),
+      (clientId) => this.processes.createExternalId(clientId),
+    );
+    this.#recording.add(bus.track(tracker));
     this.scope.add(
       bus.subscribe(({ type, data, nodeId }) => {
         if (type === 'broker.stateChanged' && data.state === 'stopping') this.faults.dropHeld(nodeId);
@@ -495,7 +502,7 @@ export class Lab implements LabContext {
     return formatDiagnostics({ about, nowMs: this.clock.nowMs(), error, events: this.journal.since(0) });
   }
 
-  /** Returns the process ID of a lab process or external client; null for the lab's internal clients. */
+  /** Returns the process ID of a lab process or of an external client.id; null for the lab's internal clients. */
   findProcessId(clientId: string | null): string | null {
     const isExternal = clientId && !this.workspaces.isLabClient(clientId);
     return isExternal ? createExternalProcessId(clientId) : this.processes.findProcessId(clientId);

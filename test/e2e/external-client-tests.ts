@@ -35,10 +35,10 @@ async function openSandbox(page: Page, url: string, connect: Connect) {
   return {
     ui,
     cell: (name: string) => ui.lane('pay-0').getByRole('gridcell', { name }),
-    async start(clientId: string, requestTimeoutMs = 100_000) {
-      const producer = await connect({ bootstrap: String(bootstrap), clientId, requestTimeoutMs });
+    async start(label: string, requestTimeoutMs = 100_000) {
+      const producer = await connect({ bootstrap: String(bootstrap), clientId: 'pay', requestTimeoutMs });
       producers.push(producer);
-      await ui.selectClient(clientId);
+      await ui.selectClient(label);
       await ui.showOptions();
       return producer;
     },
@@ -61,23 +61,23 @@ export function defineExternalClientTests(software: string, connect: Connect): v
   });
 
   test('a retry after a lost ACK is stored once, at the acknowledged offset', async ({ page, sandbox }) => {
-    const producer = await sandbox.start('pay', 5_000);
-    await expect(sandbox.ui.client('pay')).toContainText(software);
+    const producer = await sandbox.start('A', 5_000);
+    await expect(sandbox.ui.client('A')).toContainText(software);
     await sandbox.inject('Lose next ACK');
     const offset = await producer.send('k');
     await producer.commit();
     await expect(sandbox.cell('key k')).toHaveAccessibleName(
-      `pay-0, offset ${offset}, committed, key k, pay epoch 0`,
+      `pay-0, offset ${offset}, committed, key k, A epoch 0`,
     );
     await page.getByRole('tab', { name: 'Sequence' }).click();
     await expect(page.getByRole('main')).toContainText('ACK lost');
     await expect(page.getByRole('main')).toContainText(`The batch was already at offset ${offset}.`);
     await producer.close();
-    await expect(sandbox.ui.clients).toHaveText(/disconnected/);
+    await expect(sandbox.ui.clients).toHaveText(/left/);
   });
 
   test('a commit returns only after its held EndTxn is released', async ({ sandbox }) => {
-    const producer = await sandbox.start('pay');
+    const producer = await sandbox.start('A');
     const offset = await producer.send('k');
     await sandbox.inject('Hold next EndTxn');
     const commit = producer.commit();
@@ -89,28 +89,27 @@ export function defineExternalClientTests(software: string, connect: Connect): v
     await expect(sandbox.cell(`offset ${offset}, committed`)).toBeVisible();
   });
 
-  test('fencing names both clients', async ({ page, sandbox }) => {
+  test('fencing names both instances of one client.id', async ({ page, sandbox }) => {
     const { ui } = sandbox;
-    const zombie = await sandbox.start('pay-old');
+    const zombie = await sandbox.start('A');
     const aborted = await zombie.send('old');
-    const successor = await sandbox.start('pay-new');
+    const successor = await sandbox.start('B');
     const committed = await successor.send('new');
     await successor.commit();
+    await expect(ui.client('A')).toContainText('zombie');
     await expect(zombie.send('late')).rejects.toThrow(/epoch/i);
-    await expect(sandbox.cell(`offset ${aborted}, aborted, key old, pay-old`)).toBeVisible();
-    await expect(sandbox.cell(`offset ${committed}, committed, key new, pay-new`)).toBeVisible();
-    await expect(ui.clients).toHaveText([/pay-old.*zombie/s, /pay-new.*\bconnected/s]);
-    await ui.selectClient('pay-old');
-    await expect(ui.status).toContainText('pay-new fenced pay-old');
+    await expect(sandbox.cell(`offset ${aborted}, aborted, key old, A`)).toBeVisible();
+    await expect(sandbox.cell(`offset ${committed}, committed, key new, B`)).toBeVisible();
+    await expect(ui.clients).toHaveText([/Producer A.*fenced/s, /Producer B.*\bconnected/s]);
+    await ui.selectClient('A');
+    await expect(ui.status).toContainText('B fenced A');
     await expectNoViolations(page, 'external client');
     await ui.rejectedCell('pay-0').click();
-    await expect(ui.inspector).toContainText('pay-new fenced pay-old');
+    await expect(ui.inspector).toContainText('B fenced A');
     await page.getByRole('tab', { name: 'Sequence' }).click();
-    await expect(page.getByRole('figure', { name: 'Sequence diagram' })).toContainText(
-      'pay-new fenced pay-old',
-    );
+    await expect(page.getByRole('figure', { name: 'Sequence diagram' })).toContainText('B fenced A');
     await ui.goTo('Transactions');
-    await page.getByRole('row', { name: 'pay-old, pay-new' }).click();
-    await expect(page.getByRole('list', { name: 'Epoch history' })).toContainText('pay-new fenced pay-old');
+    await page.getByRole('row', { name: 'A, B' }).click();
+    await expect(page.getByRole('list', { name: 'Epoch history' })).toContainText('B fenced A');
   });
 }

@@ -21,7 +21,10 @@ test.describe('kafkajs', { tag: '@long' }, () => {
     await expect(ui.lane('orders-0')).toBeAttached();
   });
 
-  test('lists a client.id once if a lab process takes it from an external client', async ({ page, lab }) => {
+  test('folds an admin client that has left, apart from a lab process with its client.id', async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
@@ -29,9 +32,10 @@ test.describe('kafkajs', { tag: '@long' }, () => {
     const admin = new kafkajs.Kafka({ clientId: 'shop-A', brokers, connectionTimeout: 30_000 }).admin();
     await admin.listTopics();
     await admin.disconnect();
-    await expect(ui.clients).toHaveText([/shop-A/]);
     await ui.addProducer({ name: 'shop' });
-    await expect(ui.clients).toHaveText([/Producer/]);
+    await expect(ui.clients).toHaveText([/Producer A/]);
+    await page.getByRole('region', { name: 'Broker' }).getByText('1 other client has left').press('Enter');
+    await expect(ui.clients).toHaveText([/Producer A/, /shop-A/]);
   });
 
   test('shows the requests of a heavy load as a gap, and all of its records', async ({ page, lab }) => {
@@ -48,7 +52,7 @@ test.describe('kafkajs', { tag: '@long' }, () => {
     const send = (key: string) =>
       producer.send({ topic: 'bulk', messages: [{ key, value: 'x'.repeat(900_000), partition: 0 }] });
     await send('first');
-    await ui.selectClient('load');
+    await ui.selectClient('A');
     await Promise.all(Array.from({ length: 40 }, () => send('next')));
     await send('last');
     await producer.disconnect();

@@ -137,3 +137,13 @@ test.describe('in a used lab', () => {
     await expect(page.getByRole('list', { name: 'Connections' })).toContainText(/Producer F → payments-\d/);
   });
 });
+
+test('selects a one-line card that grows when it is pressed', async ({ page, lab }) => {
+  for (let count = 0; count < 2; count++) await lab.user.startProducer();
+  const { ui } = await openSandbox(page, lab.url);
+  await page.getByRole('button', { name: 'Add consumer', exact: true }).click();
+  await expect(ui.selectedClient).toContainText('Consumer C');
+  await ui.client('B').getByRole('button').first().click();
+  await ui.client('A').getByText('epoch 0').click();
+  await expect(ui.selectedClient).toContainText('Producer A');
+});

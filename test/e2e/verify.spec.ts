@@ -27,7 +27,7 @@ for (const [example, api] of [
       stdio: 'ignore',
     });
     try {
-      await ui.selectClient('producer-billing');
+      await ui.selectClient('Processor [A-Z]');
       await ui.showOptions();
       await expect(ui.clients.filter({ hasText: 'billing' })).toHaveText([
         /producer-billing.*consumer-billing/s,

@@ -352,9 +352,10 @@ export class Connection implements BufferHolder {
     const willContinue = this.#isRequestInFlight && !this.#isStalled && this.#inFlightBytes === 0;
     this.#isDraining = !this.#isClosed && willContinue && this.#requestQueue.length > 0;
     if (this.#isDraining) return;
-    if (!this.#isClosed) this.#markClosed();
+    const isByBroker = this.#isClosed;
+    if (!isByBroker) this.#markClosed();
     this.#memory.setBufferedBytes(this, 0);
-    this.#bus.publish('connection.closed', { connection: this.id });
+    this.#bus.publish('connection.closed', { connection: this.id, isByBroker });
   }
 
   #markClosed(): void {

@@ -54,6 +54,7 @@ export function toArrivalEvent(
     correlationId: exchange.correlationId,
     transactionalId: listTransactionalIds(exchange)[0] ?? null,
     groupId: (request['groupId'] as string | undefined) || null,
+    memberId: (request['memberId'] as string | undefined) || undefined,
     ...findProducer({ request, response: null }),
     partitions: listPartitions(request, topics),
     isCommit: request['committed'] as boolean | undefined,
@@ -91,6 +92,7 @@ export function toExchangeEvent(
     ...findProducer(exchange),
     partitions: listPartitions(request, topics),
     groupId: (request['groupId'] as string | undefined) || undefined,
+    memberId: ((request['memberId'] || response?.['memberId']) as string | undefined) || undefined,
     software: software ? `${software} ${request['clientSoftwareVersion']}` : undefined,
     ...describeResult(exchange, topics),
   };

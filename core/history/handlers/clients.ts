@@ -10,7 +10,7 @@ const PROCESSES_MAX = 1_000;
 const REPORTS_MAX = 4_096;
 const LAST_FRAMES_MAX = 4_096;
 
-/** Returns the ID of the lab process or external client that now uses a client.id; null for an internal or anonymous one. */
+/** Returns the lab process that now uses a client.id, or the ID that stands for an external client.id; null for an internal one. */
 export type ProcessLookup = (clientId: string | null) => string | null;
 
 interface LatestState {
@@ -39,6 +39,14 @@ export class Clients {
   constructor(add: AddEntry, findProcessId: ProcessLookup) {
     this.#add = add;
     this.findProcessId = findProcessId;
+  }
+
+  /** Returns the lab process or external client that sent the request which an event is about. */
+  findSender({
+    process,
+    data,
+  }: Pick<LabEvent, 'process'> & { readonly data: Pick<RequestKey, 'clientId'> }): string | null {
+    return process ?? this.findProcessId(data.clientId);
   }
 
   /** Returns the latest instance of a lab process, or undefined for any other client. */

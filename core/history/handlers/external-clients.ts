@@ -1,84 +1,155 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
+import {
+  createExternalProcessId,
+  isExternalInstance,
+  isExternalProcess,
+} from '#core/base/external-process.ts';
+import { prefer } from '#core/base/prefer.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { ExternalClientState } from '#core/events/client-fields.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
-import { PRESENT, type Seq, TimelineMap } from '../timeline.ts';
+import type { AddEntry } from '../entry.ts';
+import { findErrorCode } from '../request.ts';
+import { PRESENT, type Seq, type Stamp, TimelineMap } from '../timeline.ts';
 import type { Clients } from './clients.ts';
+import { isEpochError } from './producer-responses.ts';
 
 /** At the limit, the oldest disconnected client is evicted; if all are connected, a new client is not listed. */
-const CLIENTS_MAX = 50;
+const CLIENTS_MAX = 100;
+const MEMBERS_MAX = 4_096;
 const TOPICS_MAX = 20;
 const COMMIT_APIS = ['OffsetCommit', 'TxnOffsetCommit'];
 
-type Role = 'producer' | 'consumer' | 'processor';
-
 /** The APIs that identify a client as a producer or a consumer. Admin clients also send the other group APIs. */
-const ROLE_BY_API: ReadonlyMap<string, Role> = new Map([
+export const ROLE_BY_API: ReadonlyMap<string, NonNullable<ExternalClient['role']>> = new Map([
   ['Produce', 'producer'],
   ['InitProducerId', 'producer'],
+  ['AddPartitionsToTxn', 'producer'],
+  ['AddOffsetsToTxn', 'producer'],
+  ['EndTxn', 'producer'],
   ['Fetch', 'consumer'],
   ['JoinGroup', 'consumer'],
+  ['SyncGroup', 'consumer'],
   ['Heartbeat', 'consumer'],
   ['ConsumerGroupHeartbeat', 'consumer'],
+  ['OffsetCommit', 'consumer'],
   ['TxnOffsetCommit', 'processor'],
 ]);
 
-/** A client outside the lab, as observed in its requests. `ExternalClientView` describes its fields. */
-export interface ExternalClient {
+/** One life of a producer or consumer outside the lab, or else the requests of a client.id that belong to no known instance. */
+export interface ExternalClient extends ExternalClientState {
+  /** Its process ID. */
+  readonly id: string;
   readonly clientId: string;
-  readonly role: Role | null;
-  readonly software: string | null;
-  readonly isConnected: boolean;
-  readonly producer: { readonly producerId: number; readonly epoch: number } | null;
-  readonly transactionalId: string | null;
-  readonly groupId: string | null;
-  readonly topics: readonly string[];
-  readonly osPid: number | null;
-  /** The API with which it last committed offsets. */
-  readonly commitApi: string | null;
 }
 
-const UNOBSERVED = {
+/** The arrival or completion of a request. */
+export type RequestEvent = LabEvent<'frame.received'> | LabEvent<'frame.exchanged'>;
+
+type Changes = { readonly [K in keyof ExternalClientState]?: ExternalClientState[K] | undefined };
+
+const UNOBSERVED: ExternalClientState = {
   role: null,
   software: null,
-  isConnected: false,
+  osPid: null,
+  isConnected: true,
+  hasLeft: false,
+  isShared: false,
   producer: null,
+  hasEpochError: false,
+  commitApi: null,
+  topics: [],
   transactionalId: null,
   groupId: null,
-  topics: [],
-  osPid: null,
-  commitApi: null,
-} as const;
+  memberId: null,
+  consumerProcess: null,
+};
 
-/** Collects the clients outside the lab from their requests, by client.id. */
+/** Returns false while a client has sent only requests that any broker handles, for which a bootstrap connection suffices. */
+export function isEstablished({ transactionalId, groupId, topics }: ExternalClient): boolean {
+  return transactionalId !== null || groupId !== null || topics.length > 0;
+}
+
+/** Collects the clients outside the lab from their requests. `InstanceTracker` has recorded which instance sent each. */
 export class ExternalClients {
+  readonly #add: AddEntry;
   readonly #clients: Clients;
   readonly #byId = new TimelineMap<string, ExternalClient>();
-  /** The open connections, with the broker that accepted each and the external client that uses it. */
-  readonly #connections = new Map<number, { readonly nodeId: number | undefined; clientId?: string }>();
+  readonly #present = new Map<string, ExternalClient>();
+  /** By member ID. A consumer that joins again has several. */
+  readonly #members = new BoundedMap<string, { readonly seq: Seq; readonly id: string }>(MEMBERS_MAX);
 
-  constructor(clients: Clients) {
+  constructor(add: AddEntry, clients: Clients) {
+    this.#add = add;
     this.#clients = clients;
+  }
+
+  /** False if a new client would not be listed. */
+  get hasRoom(): boolean {
+    return this.#present.size < CLIENTS_MAX || this.list().some(({ isConnected }) => !isConnected);
   }
 
   /** Returns the clients at a position, in order of appearance. */
   list(at: Seq = PRESENT): readonly ExternalClient[] {
-    return this.#byId.values(at);
+    return at === PRESENT ? [...this.#present.values()] : this.#byId.values(at);
+  }
+
+  /** Returns the client with a process ID at a position. */
+  find(id: string, at: Seq = PRESENT): ExternalClient | undefined {
+    return at === PRESENT ? this.#present.get(id) : this.#byId.get(id, at);
+  }
+
+  /** Returns the process ID of a group member, which may be a lab process. */
+  findMember(
+    { memberId, clientId }: { readonly memberId: string; readonly clientId: string },
+    at: Seq = PRESENT,
+  ): string {
+    const member = this.#members.get(memberId);
+    if (member !== undefined && member.seq <= at) return member.id;
+    return this.#clients.findProcessId(clientId) ?? createExternalProcessId(clientId);
+  }
+
+  /**
+   * Returns the ID of the card that shows a process: its own, or for a consumer, that of its application's producer. They are one
+   * application if the producer alone commits the consumer's offsets, or if their OS process has no other producer or consumer.
+   * @param listed The result of `list(at)`, if the caller has it.
+   */
+  findCard(id: string, at: Seq = PRESENT, listed?: readonly ExternalClient[]): string {
+    const consumer = this.find(id, at);
+    if (consumer?.role !== 'consumer') return id;
+    const clients = listed ?? this.list(at);
+    const siblings = clients.filter(
+      ({ osPid, role }) => osPid !== null && osPid === consumer.osPid && role !== null,
+    );
+    // Kafka Streams has a second consumer, without a group, that restores its state.
+    const readers = prefer(
+      siblings.filter(({ role }) => role === 'consumer'),
+      ({ groupId }) => groupId !== null,
+    );
+    const isOnlyReader = readers.length === 1 && readers[0] === consumer;
+    // With several consumers in one OS process, a pooled producer commits for each in turn.
+    const producers = isOnlyReader
+      ? prefer(
+          siblings.filter(({ role }) => role !== 'consumer'),
+          ({ consumerProcess }) => consumerProcess === id,
+        )
+      : clients.filter(({ consumerProcess }) => readers.length === 0 && consumerProcess === id);
+    const [only, other] = prefer(producers, ({ hasLeft }) => !hasLeft);
+    return only && !other ? only.id : id;
   }
 
   handle(event: AnyEvent): void {
-    const { seq, nodeId, type, data } = event;
+    const { type, data } = event;
     if (type === 'frame.received' || type === 'frame.exchanged') this.#onRequest(event);
     // A client whose first request is held is listed too.
-    else if (type === 'fault.applied') this.#getOrAdd(seq, data.clientId);
-    else if (type === 'recording.skipped') this.#onSkipped(event);
-    else if (type === 'connection.opened') this.#connections.set(data.connection, { nodeId });
-    else if (type === 'connection.identified') this.#onIdentified(event);
-    else if (type === 'connection.closed') this.#disconnect(seq, data.connection);
-    else if (type === 'broker.stopped') {
-      for (const [connection, open] of this.#connections)
-        if (open.nodeId === nodeId) this.#disconnect(seq, connection);
+    else if (type === 'fault.applied') this.#findOrAdd(event);
+    else if (type === 'client.observed') this.#onObserved(event);
+    else if (type === 'recording.skipped') {
+      const [only, other] = this.list().filter((each) => each.clientId === data.clientId && each.isConnected);
+      if (only && !other) this.#update(event, only, { topics: addTopics(only.topics, data.topics) });
     } else if (type === 'topic.deleted') {
       for (const client of this.list())
-        this.#update(seq, client, { topics: client.topics.filter((topic) => topic !== data.topic) });
+        this.#update(event, client, { topics: client.topics.filter((topic) => topic !== data.topic) });
     }
   }
 
@@ -88,78 +159,106 @@ export class ExternalClients {
 
   /** Forgets all clients. A connected one reappears with its next request. */
   clear(): void {
-    this.#byId.clear();
+    for (const map of [this.#byId, this.#present, this.#members]) map.clear();
   }
 
-  #onRequest({ seq, data }: LabEvent<'frame.received' | 'frame.exchanged'>): void {
-    const client = this.#getOrAdd(seq, data.clientId);
+  #onRequest(event: RequestEvent): void {
+    const client = this.#findOrAdd(event);
     if (client === undefined) return;
-    const open = this.#connections.get(data.connection);
-    if (open) open.clientId = client.clientId;
-    const { software, assigned } = 'apiKey' in data ? data : {};
-    const role = ROLE_BY_API.get(data.api);
-    const commitApi = COMMIT_APIS.find((api) => api === data.api);
-    const { producer } = client;
-    // An idempotent producer bumps its epoch locally, without InitProducerId (KIP-360), so requests count too.
-    const isNewer =
-      producer === null || (producer.producerId === data.producerId && producer.epoch < data.producerEpoch);
-    const held = assigned ?? (role && isNewer && data.producerId >= 0 ? data : undefined);
-    const used = data.partitions.flatMap((name) => parsePartitionName(name)?.topic ?? []);
-    this.#update(seq, client, {
-      ...(open && { isConnected: true }),
-      ...(commitApi && { commitApi }),
-      ...(software && { software }),
-      ...(held && { producer: { producerId: held.producerId, epoch: held.producerEpoch } }),
-      // A consumer that assigns its own partitions names its group only when it commits.
-      ...((role ?? commitApi) && { groupId: data.groupId ?? client.groupId }),
-      ...(role && {
-        role: (client.role ?? role) === role ? role : 'processor',
-        transactionalId: data.transactionalId ?? client.transactionalId,
-        topics: [...new Set([...client.topics, ...used])].slice(0, TOPICS_MAX),
-      }),
+    const { api, partitions, transactionalId, groupId, memberId } = event.data;
+    const role = api === 'OffsetFetch' ? client.role : ROLE_BY_API.get(api);
+    if (!role) return;
+    const used = partitions.flatMap((name) => parsePartitionName(name)?.topic ?? []);
+    this.#update(event, client, {
+      role: (client.role ?? role) === role ? role : 'processor',
+      isShared: client.isShared || !isExternalInstance(client.id),
+      commitApi: COMMIT_APIS.find((each) => each === api),
+      topics: addTopics(client.topics, used),
+      transactionalId: transactionalId ?? undefined,
+      groupId: groupId ?? undefined,
+      memberId: role === 'consumer' ? memberId : undefined,
+      consumerProcess: role === 'processor' ? this.#members.get(memberId ?? '')?.id : undefined,
+      ...followEpoch(client, event),
     });
   }
 
-  #onIdentified({ seq, data }: LabEvent<'connection.identified'>): void {
-    const client = this.#byId.get(data.clientId);
-    if (client !== undefined) this.#update(seq, client, { osPid: data.osPid });
+  #onObserved(event: LabEvent<'client.observed'>): void {
+    const { process, clientId, ...changes } = event.data;
+    // Only a baseline has the role. Any other event can concern a client whose requests a filtered export has omitted.
+    const client =
+      this.find(process) ??
+      (changes.role === undefined ? undefined : this.#create(event.seq, process, clientId));
+    if (client !== undefined) this.#update(event, client, changes);
   }
 
-  #onSkipped({ seq, data }: LabEvent<'recording.skipped'>): void {
-    const client = this.#getOrAdd(seq, data.clientId);
-    if (client === undefined) return;
-    const topics = [...new Set([...client.topics, ...data.topics])].slice(0, TOPICS_MAX);
-    this.#update(seq, client, { topics });
+  #findOrAdd(event: RequestEvent | LabEvent<'fault.applied'>): ExternalClient | undefined {
+    const { clientId, api } = event.data;
+    const id = this.#clients.findSender(event);
+    if (id === null || !clientId) return undefined;
+    const known = this.find(id);
+    if (known !== undefined || !isExternalProcess(id) || this.#clients.findInstance(id)) return known;
+    // Beside the instances of a client.id, its other requests are their bootstrap or their fetches, and get no card.
+    const isListed = isExternalInstance(id)
+      ? ROLE_BY_API.has(api)
+      : api === 'Produce' || !this.list().some((each) => each.clientId === clientId);
+    return isListed ? this.#create(event.seq, id, clientId) : undefined;
   }
 
-  #disconnect(seq: Seq, connection: number): void {
-    const client = this.#byId.get(this.#connections.get(connection)?.clientId ?? '');
-    this.#connections.delete(connection);
-    if (client === undefined) return;
-    const isConnected = [...this.#connections.values()].some(({ clientId }) => clientId === client.clientId);
-    this.#update(seq, client, { isConnected });
-  }
-
-  #getOrAdd(seq: Seq, clientId: string | null): ExternalClient | undefined {
-    if (!clientId) return undefined;
-    const known = this.#byId.get(clientId);
-    if (known !== undefined) return known;
-    const process = this.#clients.findProcessId(clientId);
-    if (process === null || this.#clients.findInstance(process) !== undefined) return undefined;
-    const listed = this.list();
-    if (listed.length >= CLIENTS_MAX) {
-      const evicted = listed.find(({ isConnected }) => !isConnected);
+  #create(seq: Seq, id: string, clientId: string): ExternalClient | undefined {
+    const bootstrap = this.find(createExternalProcessId(clientId));
+    if (bootstrap?.role === null) this.#remove(seq, bootstrap);
+    if (this.#present.size >= CLIENTS_MAX) {
+      const evicted = this.list().find(({ isConnected }) => !isConnected);
       if (evicted === undefined) return undefined;
-      this.#byId.set(evicted.clientId, seq, undefined);
+      this.#remove(seq, evicted);
     }
-    const client = { ...UNOBSERVED, clientId };
-    this.#byId.set(clientId, seq, client);
+    return this.#store(seq, { ...UNOBSERVED, id, clientId });
+  }
+
+  #remove(seq: Seq, { id }: ExternalClient): void {
+    this.#present.delete(id);
+    this.#byId.set(id, seq, undefined);
+  }
+
+  #store(seq: Seq, client: ExternalClient): ExternalClient {
+    this.#present.set(client.id, client);
+    this.#byId.set(client.id, seq, client);
     return client;
   }
 
   /** Stores only actual changes, because idle requests arrive without moving the horizon. */
-  #update(seq: Seq, client: ExternalClient, changes: Partial<ExternalClient>): void {
-    const updated = { ...client, ...changes };
-    if (JSON.stringify(updated) !== JSON.stringify(client)) this.#byId.set(client.clientId, seq, updated);
+  #update({ seq, atMs }: Stamp, client: ExternalClient, changes: Changes): void {
+    const { id: process } = client;
+    if (changes.memberId && !this.#members.has(changes.memberId))
+      this.#members.set(changes.memberId, { seq, id: process });
+    let updated = client;
+    for (const key of Object.keys(changes) as (keyof Changes)[])
+      if (changes[key] !== undefined && changes[key] !== client[key])
+        updated = { ...updated, [key]: changes[key] };
+    if (updated === client) return;
+    this.#store(seq, updated);
+    if (client.role === null && updated.role !== null)
+      this.#add({ kind: 'clientAppeared', seq, atMs, process });
+    if (updated.hasLeft !== client.hasLeft && isEstablished(client))
+      this.#add({ kind: updated.hasLeft ? 'clientDisconnected' : 'clientReconnected', seq, atMs, process });
   }
+}
+
+/** Returns the same list if it does not change. */
+function addTopics(topics: readonly string[], used: readonly string[]): readonly string[] {
+  if (topics.length >= TOPICS_MAX || used.every((topic) => topics.includes(topic))) return topics;
+  return [...new Set([...topics, ...used])].slice(0, TOPICS_MAX);
+}
+
+function followEpoch({ producer }: ExternalClient, { type, data }: RequestEvent): Changes {
+  const completion = type === 'frame.exchanged' ? data : undefined;
+  const { producerId, producerEpoch: epoch } = completion?.assigned ?? data;
+  if (producerId < 0) return data.api === 'InitProducerId' && !completion ? { producer: null } : {};
+  // An idempotent producer bumps its epoch locally, without InitProducerId (KIP-360), so requests count too.
+  const isNewer =
+    producer?.producerId === producerId ? producer.epoch < epoch : !producer || completion?.assigned;
+  if (isNewer) return { producer: { producerId, epoch }, hasEpochError: false };
+  return completion && producer?.epoch === epoch && isEpochError(findErrorCode(completion))
+    ? { hasEpochError: true }
+    : {};
 }

@@ -40,11 +40,14 @@ export class ProducerIds {
     return this.#byId.get(producerId)?.transactionalId ?? null;
   }
 
-  handle({ seq, type, data }: AnyEvent): void {
+  handle(event: AnyEvent): void {
+    const { seq, type, data } = event;
     if (type === 'process.belief') this.#setOwner(seq, data.producerId, data.producerEpoch, data.process);
+    else if (type === 'client.observed' && data.producer)
+      this.#setOwner(seq, data.producer.producerId, data.producer.epoch, data.process);
     else if (type === 'txn.stateChanged') this.#setTransactionalId(data.producerId, data.transactionalId);
     else if ((type === 'frame.received' || type === 'frame.exchanged') && data.producerId >= 0) {
-      const process = this.#clients.findProcessId(data.clientId);
+      const process = this.#clients.findSender(event);
       if (process === null) return;
       this.#setOwner(seq, data.producerId, data.producerEpoch, process);
       if (data.transactionalId !== null) this.#setTransactionalId(data.producerId, data.transactionalId);

@@ -3,7 +3,7 @@ import type { GroupState } from '#core/events/cluster-fields.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { AddEntry, Rebalance } from '../entry.ts';
 import { type Seq, TimelineMap } from '../timeline.ts';
-import type { Clients } from './clients.ts';
+import type { ExternalClients } from './external-clients.ts';
 
 type Members = GroupState['members'];
 
@@ -20,9 +20,9 @@ export class Rebalances {
   readonly latest = new TimelineMap<string, Rebalance>();
   readonly #settled = new Map<string, Members>();
   readonly #add: AddEntry;
-  readonly #clients: Clients;
+  readonly #clients: ExternalClients;
 
-  constructor(add: AddEntry, clients: Clients) {
+  constructor(add: AddEntry, clients: ExternalClients) {
     this.#add = add;
     this.#clients = clients;
   }
@@ -39,11 +39,13 @@ export class Rebalances {
       this.#settled.delete(groupId);
       for (const map of [this.generations, this.latest]) map.set(groupId, seq, undefined);
     } else if (isSettled(state)) {
-      const changes = compareMembers(this.#settled.get(groupId) ?? state.members, state.members);
+      const changes = compareMembers(this.#settled.get(groupId) ?? state.members, state.members, (member) =>
+        this.#clients.findMember(member),
+      );
       this.#settled.set(groupId, state.members);
       if (Object.values(changes).every(({ length }) => length === 0)) return;
       const rebalance = { seq, ...changes };
-      const process = this.#clients.findProcessId(changes.joined[0] ?? changes.left[0] ?? null);
+      const process = changes.joined[0] ?? changes.left[0] ?? null;
       this.latest.set(groupId, seq, rebalance);
       this.#add({ kind: 'groupRebalanced', seq, atMs, groupId, rebalance, process });
     }
@@ -55,18 +57,23 @@ export class Rebalances {
   }
 }
 
-function compareMembers(before: Members, after: Members): Omit<Rebalance, 'seq'> {
+function compareMembers(
+  before: Members,
+  after: Members,
+  findProcess: (member: Members[number]) => string,
+): Omit<Rebalance, 'seq'> {
   const subtract = (members: Members, others: Members) => {
-    const otherIds = new Set(others.map(({ clientId }) => clientId));
-    return members.flatMap(({ clientId }) => (otherIds.has(clientId) ? [] : clientId));
+    const otherIds = new Set(others.map(({ memberId }) => memberId));
+    return members.filter(({ memberId }) => !otherIds.has(memberId)).map(findProcess);
   };
   const owners = new Map(
-    before.flatMap(({ clientId, assignment }) =>
-      (assignment ?? []).map((partition) => [partitionName(partition), clientId] as const),
+    before.flatMap((member) =>
+      (member.assignment ?? []).map((partition) => [partitionName(partition), findProcess(member)] as const),
     ),
   );
-  const moves = after.flatMap(({ clientId: to, assignment }) =>
-    (assignment ?? []).flatMap((partition) => {
+  const moves = after.flatMap((member) =>
+    (member.assignment ?? []).flatMap((partition) => {
+      const to = findProcess(member);
       const from = owners.get(partitionName(partition)) ?? to;
       return from === to ? [] : { ...partition, from, to };
     }),

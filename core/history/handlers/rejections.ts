@@ -90,14 +90,15 @@ export class Rejections {
     this.#latest.clear();
   }
 
-  #onRejected({ seq, atMs, data }: LabEvent<'produce.rejected'>): void {
+  #onRejected(event: LabEvent<'produce.rejected'>): void {
+    const { seq, atMs, data } = event;
     const { requests, clients, partitions, epochs, cluster } = this.#sources;
     const previous = this.#latest.get(partitionName(data));
     const write = {
       ...data,
       seq,
       atMs,
-      process: clients.findProcessId(data.clientId),
+      process: clients.findSender(event),
       ordinal: previous === undefined || this.#endSeqs.has(previous) ? 1 : previous.ordinal + 1,
       logEndOffset:
         partitions.find(data)?.leader.latest?.getOffsets(seq).logEndOffset ??

@@ -1,6 +1,5 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
-import type { EventPayload } from '#core/events/events.ts';
 import type { Request } from '../entities.ts';
 import type { AddEntry } from '../entry.ts';
 import { getBrokerOutcome } from '../request.ts';
@@ -17,8 +16,6 @@ interface Connection {
   /** True once the client has closed it. A paused or stalled broker still reads the queued requests later. */
   isAbandoned: boolean;
 }
-
-type Origin = Pick<EventPayload<'fault.applied'>, 'frame' | 'clientId' | 'api'>;
 
 /** Joins the arrival, faults and completion of each request by its number, and its caller's report by its correlation ID. */
 export class Requests {
@@ -64,16 +61,17 @@ export class Requests {
     this.#connections.set(data.connection, connection);
     const report = this.#clients.getReport(data);
     connection.isAbandoned ||= report?.failure !== undefined;
-    const request = this.#create(event, data, data, connection.isAbandoned);
+    const request = this.#create(event, data, connection.isAbandoned);
     request.report = report;
     if (report !== undefined) report.request = request;
     if (request.isLate) request.abandoned = { seq };
     else if (data.acks !== 0) connection.awaited = request;
   }
 
-  #onExchanged({ seq, atMs, nodeId, data }: LabEvent<'frame.exchanged'>): void {
+  #onExchanged(event: LabEvent<'frame.exchanged'>): void {
+    const { seq, atMs, data } = event;
     const request =
-      this.#open.get(data.frame) ?? this.#create({ seq, nodeId, atMs: data.receivedAtMs }, data, null, false);
+      this.#open.get(data.frame) ?? this.#create({ ...event, atMs: data.receivedAtMs }, null, false);
     request.completed = { seq, data };
     const connection = this.#connections.get(data.connection);
     if (connection?.awaited === request && getBrokerOutcome(request, PRESENT) === 'responded')
@@ -83,7 +81,7 @@ export class Requests {
 
   #onFaultApplied(event: LabEvent<'fault.applied'>): void {
     const { seq, atMs, data } = event;
-    const request = this.#open.get(data.frame) ?? this.#create(event, data, null, false);
+    const request = this.#open.get(data.frame) ?? this.#create(event, null, false);
     const fault = { seq, atMs, action: data.action, phase: data.phase };
     request.faults.push(fault);
     this.#add({ kind: 'faultApplied', seq, atMs, request, fault });
@@ -134,12 +132,13 @@ export class Requests {
   }
 
   #create(
-    { seq, atMs, nodeId }: Stamp & { readonly nodeId?: number | undefined },
-    { frame, clientId, api }: Origin,
+    event: LabEvent<'frame.received' | 'frame.exchanged' | 'fault.applied'>,
     arrival: Request['arrival'],
     isLate: boolean,
   ): Request {
-    const process = this.#clients.findProcessId(clientId);
+    const { seq, atMs, nodeId } = event;
+    const { frame, clientId, api } = event.data;
+    const process = this.#clients.findSender(event);
     const request = {
       seq,
       atMs,

@@ -1,6 +1,6 @@
 /** Views of the sandbox's consumers and processors, and of clients that run outside the lab. */
 
-import type { ReceivedRecord } from '#core/events/client-fields.ts';
+import type { ExternalClientState, ReceivedRecord } from '#core/events/client-fields.ts';
 
 /** The kind of a client. A processor consumes, transforms and produces. */
 export type ClientRole = 'producer' | 'consumer' | 'processor';
@@ -8,6 +8,7 @@ export type ClientRole = 'producer' | 'consumer' | 'processor';
 /**
  * The state of a client in one word. A `zombie` runs although a newer instance has its transactional ID; it is `fenced` once it has
  * received that as a fatal error. `stopped` is a restored client that has not run yet. Only external clients are `connected` or not.
+ * They have `left` if they closed their last connection themselves, and are `disconnected` if a fault or their broker may be the reason.
  */
 export type ClientStatus =
   | 'notStarted'
@@ -24,7 +25,9 @@ export type ClientStatus =
   | 'exited'
   | 'stopped'
   | 'connected'
-  | 'disconnected';
+  | 'disconnected'
+  | 'left'
+  | 'fencedAndLeft';
 
 /** The epoch that a transactional producer holds or last held, compared with its coordinator's. */
 export type HeldEpoch = {
@@ -83,7 +86,7 @@ export type PartitionProgress = {
  */
 export type LaneMemberView = PartitionProgress & {
   readonly role: ConsumerSettings['role'] | null;
-  /** The process label, the assigned member's client.id, or else the group ID. */
+  /** The process label, or the group ID if no member is assigned. */
   readonly name: string;
   readonly groupId: string;
   readonly isolation: ConsumerSettings['isolation'] | null;
@@ -112,28 +115,16 @@ export type FencingView = {
   readonly by: string | null;
 };
 
-/**
- * A client outside the lab, as observed in its requests. Instances that share a client.id are one entry. So are the only producer and
- * the only consumer of an OS process, under the producer's client.id.
- */
-export type ExternalClientView = {
+/** An instance outside the lab, as observed in its requests. The consumer of an application is part of its producer's entry. */
+export type ExternalClientView = ExternalClientState & {
+  /** Its process ID. */
+  readonly id: string;
   readonly clientId: string;
-  /** The client.id of the consumer in the same OS process, if this entry includes one. */
-  readonly consumerClientId: string | null;
-  /** The OS process of its latest identified connection; null if unknown. */
-  readonly osPid: number | null;
+  /** The consumer that this entry includes, if any. */
+  readonly consumer: { readonly id: string; readonly clientId: string } | null;
   /** The request that commits its offsets. Null without a group, and until a transactional client has sent one. */
   readonly offsetCommit: { readonly api: string; readonly clientId: string } | null;
-  /** Null if it has neither produced nor consumed, like an admin client. */
-  readonly role: ClientRole | null;
-  /** The library name and version from ApiVersions v3 or later (KIP-511); null if the client sent none. */
-  readonly software: string | null;
-  readonly isConnected: boolean;
-  readonly producer: { readonly producerId: number; readonly epoch: number } | null;
   readonly heldEpoch: ClientSummary['heldEpoch'];
-  readonly transactionalId: string | null;
-  readonly groupId: string | null;
-  readonly topics: readonly string[];
   /** The fencing of this client's latest epoch or, if it was not fenced, the latest fencing that this client caused. */
   readonly fencing: FencingView | null;
 };

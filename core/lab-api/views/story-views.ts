@@ -107,8 +107,10 @@ export type FigureLayer = (typeof FIGURE_LAYERS)[number];
 /** The part of a history that one panel of a figure draws. */
 export type FigurePanel = {
   readonly title?: Bilingual<string> | undefined;
-  /** Empty selects every client. `system` opens the first one's card, and also draws the other clients of the topics. */
+  /** Empty selects every client. `system` also draws the other clients of the topics. */
   readonly clientIds: readonly string[];
+  /** The process whose card or lifeline the panel is about. By default, it is that of the first client ID. */
+  readonly process?: string | undefined;
   /** Empty selects every topic. `replicas` draws the first. */
   readonly topics: readonly string[];
   /** The only partition to draw. By default `replicas` draws partition 0, and lanes are drawn for all. */
@@ -244,8 +246,8 @@ export type Scene = {
       readonly diagram: 'system';
       readonly system: SystemView;
       readonly lanes: readonly LaneView[];
-      /** The client whose card is open. */
-      readonly clientId: string | undefined;
+      /** The process ID of the open card. */
+      readonly process: string | undefined;
       readonly script?: FigureScript | undefined;
     }
   | (SceneEpochs & {

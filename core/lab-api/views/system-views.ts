@@ -1,9 +1,9 @@
 /** View types for the system view: the clients, coordinators and topics at one position, and the messages between them. */
-import type { ClientSummary, ConsumptionView } from './client-views.ts';
+import type { ClientSummary, ConsumptionView, ExternalClientView } from './client-views.ts';
 import type { BrokerView, EpochHistoryEntry, ProducerSettings, TransactionView } from './lab-views.ts';
 
 /**
- * An end of a link. A client is named by its client.id, a coordinator by the transactional ID or group that it manages, and a
+ * An end of a link. A client is named by its process ID, a coordinator by the transactional ID or group that it manages, and a
  * partition as in `orders-0`. `broker:` is the whole cluster.
  */
 export type SystemNode = `${'client' | 'transaction' | 'group' | 'topic' | 'partition' | 'broker'}:${string}`;
@@ -11,8 +11,11 @@ export type SystemNode = `${'client' | 'transaction' | 'group' | 'topic' | 'part
 /** A lab process or an external client. */
 export type SystemClient = ClientSummary & {
   readonly clientId: string;
-  /** The client.id of its group member. It differs from `clientId` in an external application with a separate consumer. */
-  readonly memberClientId: string;
+  readonly consumer: ExternalClientView['consumer'];
+  /** The card that is its group's member: its own, or that of the consumer whose offsets it commits. Null if that is unknown. */
+  readonly member: string | null;
+  /** True if several external clients may share this card. */
+  readonly isShared: boolean;
   readonly transactionalId: string | null;
   readonly groupId: string | null;
   /** The topics that it uses, inputs first. */
@@ -39,7 +42,7 @@ export type SystemTransaction = Pick<
   readonly rises: readonly EpochRise[];
 };
 
-/** A group coordinator's state for one group. Members are named by client.id. */
+/** A group coordinator's state for one group. Members are named by the process IDs of their cards. */
 export type SystemGroup = {
   readonly groupId: string;
   readonly state: string;
@@ -47,7 +50,7 @@ export type SystemGroup = {
   readonly generation: number | null;
   /** The coordinator's broker; null if it is unknown or there is none. */
   readonly nodeId: number | null;
-  readonly members: readonly { readonly clientId: string; readonly partitions: readonly string[] }[];
+  readonly members: readonly { readonly process: string; readonly partitions: readonly string[] }[];
   /** The changes of the latest completed rebalance. Null during a rebalance, and if none was recorded. */
   readonly rebalance: {
     readonly joined: readonly string[];

@@ -1,6 +1,6 @@
+import { isExternalProcess } from '#core/base/external-process.ts';
 import type { RejectedWrite } from '#core/history/entry.ts';
 import { PRESENT } from '#core/history/timeline.ts';
-import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { listLanes } from '../views/source-lanes.ts';
 import { toRejectedWriteView } from '../views/write-views.ts';

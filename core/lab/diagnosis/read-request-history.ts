@@ -1,3 +1,4 @@
+import { isExternalInstance, toExternalClientId } from '#core/base/external-process.ts';
 import type { Rejection, RequestHistory, SequenceGap } from '#core/doctor/evidence.ts';
 import type { Entry, RejectedWrite } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
@@ -48,11 +49,11 @@ export function readRequestHistory(
       topic,
       isCommit: request.isCommit,
       error: errorName(code),
-      client: toProcessLabel(request.process) ?? clientId,
+      client: formatClient(request.process) ?? clientId,
       isInjected,
       fencing: fencing && {
         cause: fencing.cause === 'timeout' ? 'timeout' : 'new-instance',
-        by: toProcessLabel(fencing.by),
+        by: formatClient(fencing.by),
       },
       gap: entry.kind === 'rejected' ? findSequenceGap(entry.write, history) : undefined,
     }));
@@ -116,4 +117,10 @@ function findSequenceGap(write: RejectedWrite, { partitions }: History): Sequenc
     acknowledged: lost[0] && { count, offset: lost[0].append.baseOffset },
     isFilled: inGap.some((copy) => copy.seq > seq),
   };
+}
+
+/** Names an external instance by its client.id, which the application's own log has, and by its label in the sandbox. */
+function formatClient(process: string | null): string | null {
+  const label = toProcessLabel(process);
+  return process && isExternalInstance(process) ? `${toExternalClientId(process)} (${label})` : label;
 }

@@ -1,10 +1,10 @@
 /** Separates the current run of the demo from the sandbox, which share the lab's cluster and history. */
 
+import { isExternalProcess } from '#core/base/external-process.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
-import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { listNames } from '#core/snapshot/scope/names.ts';

@@ -1,7 +1,7 @@
+import { isExternalProcess } from '#core/base/external-process.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { createTopic } from '../clients/lab-clients.ts';

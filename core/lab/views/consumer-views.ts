@@ -95,7 +95,9 @@ export function listLaneMembers(
     const owner = findOwner(group, log);
     const unobserved = { role: null, isolation: null, position: null, blockingLso: null, delivered: [] };
     const { committedOffset, lag } = offsets;
-    const name = owner?.clientId || groupId;
+    const { externalClients } = history;
+    const card = owner && externalClients.findCard(externalClients.findMember(owner, at), at);
+    const name = toProcessLabel(card ?? null) || groupId;
     return [
       { ...unobserved, partition, committedOffset, lag, groupId, name, isAssigned: owner !== undefined },
     ];

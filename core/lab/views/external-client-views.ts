@@ -1,5 +1,4 @@
 import type { ExternalClient } from '#core/history/handlers/external-clients.ts';
-import { createExternalProcessId } from '#core/lab-api/process-id.ts';
 import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { LabState } from '../sources/lab-state.ts';
 import { compareEpoch } from './client-status.ts';
@@ -9,12 +8,18 @@ export function listExternalClients(state: LabState): readonly ExternalClientVie
   const { history, at } = state;
   const { externalClients, epochs } = history;
   const clients = externalClients.list(at);
-  const entries = clients.map((client) => ({ client, consumer: findConsumer(client, clients) }));
-  return entries
-    .filter(({ client }) => !entries.some(({ consumer }) => consumer === client))
-    .map(({ client, consumer }) => {
-      const { clientId, producer, transactionalId } = client;
-      const id = createExternalProcessId(clientId);
+  const merged = new Map(
+    clients.flatMap((client) => {
+      const card = externalClients.findCard(client.id, at, clients);
+      return card === client.id ? [] : [[card, client] as const];
+    }),
+  );
+  const consumers = new Set(merged.values());
+  return clients
+    .filter((client) => !consumers.has(client))
+    .map((client) => {
+      const { id, producer, transactionalId } = client;
+      const consumer = merged.get(id);
       const own = producer && epochs.findFencing(producer.producerId, producer.epoch, at);
       return {
         ...client,
@@ -22,32 +27,17 @@ export function listExternalClients(state: LabState): readonly ExternalClientVie
           role: 'processor' as const,
           groupId: consumer.groupId ?? client.groupId,
           isConnected: client.isConnected || consumer.isConnected,
+          hasLeft: client.hasLeft && consumer.hasLeft,
+          memberId: consumer.memberId,
           topics: [...new Set([...client.topics, ...consumer.topics])],
         }),
         heldEpoch:
           producer && transactionalId !== null ? compareEpoch(id, transactionalId, producer, state) : null,
-        consumerClientId: consumer?.clientId ?? null,
+        consumer: consumer ? { id: consumer.id, clientId: consumer.clientId } : null,
         offsetCommit: findOffsetCommit(client, consumer ?? client),
         fencing: own ?? epochs.findFencingBy(id, at) ?? null,
       };
     });
-}
-
-/** Returns the consumer that shares a producer's OS process. With several of either, their pairing is unknown. */
-function findConsumer(
-  producer: ExternalClient,
-  clients: readonly ExternalClient[],
-): ExternalClient | undefined {
-  const siblings = clients.filter(
-    ({ osPid, role }) => osPid !== null && osPid === producer.osPid && role !== null,
-  );
-  const producers = siblings.filter(({ role }) => role !== 'consumer');
-  const readers = siblings.filter(({ role }) => role === 'consumer');
-  // Kafka Streams has a second consumer, without a group, that restores its state.
-  const consumers = readers.length > 1 ? readers.filter(({ groupId }) => groupId !== null) : readers;
-  return producers.length === 1 && producers[0] === producer && consumers.length === 1
-    ? consumers[0]
-    : undefined;
 }
 
 function findOffsetCommit(

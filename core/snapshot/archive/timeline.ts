@@ -1,7 +1,7 @@
 /**
  * Reads and writes `timeline.ndjson`: the lab's events, one JSON object per line, oldest first. Each has `seq`, `atMs`,
  * `type` and `data`. A `frame.exchanged` event also has its lab process, if any, and its packet numbers in
- * `frames.pcap`.
+ * `frames.pcap`. Every event about a request of an external instance has that instance as its `process`.
  *
  * `baseline.ndjson` has the same form. Its events describe the state before the timeline and after each period that it omits, and have
  * the position that they describe.
@@ -46,7 +46,6 @@ type EventEntry = (typeof ARCHIVE_FILES)['timeline' | 'baseline'];
 
 /** One line of `timeline.ndjson`. */
 export type TimelineLine = AnyEvent & {
-  readonly process?: string | null;
   readonly packets?: FramePackets | null;
 };
 
@@ -76,12 +75,12 @@ export function formatTimelineLine(
     readonly findPackets: (frame: number) => FramePackets | undefined;
   },
 ): string {
-  const { seq, atMs, nodeId } = event;
+  const { seq, atMs, nodeId, process } = event;
   const links = event.type === 'frame.exchanged' && {
-    process: lookups.findProcessId(event.data.clientId),
+    process: process ?? lookups.findProcessId(event.data.clientId),
     packets: lookups.findPackets(event.data.frame) ?? null,
   };
-  return `${JSON.stringify({ seq, atMs, nodeId, ...EVENT_BODY.toExported(event, scope), ...links })}\n`;
+  return `${JSON.stringify({ seq, atMs, nodeId, ...EVENT_BODY.toExported(event, scope), process, ...links })}\n`;
 }
 
 /** Validates a parsed line and drops its unknown fields. Returns undefined if it is invalid, contradictory or of an unknown type. */

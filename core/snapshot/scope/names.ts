@@ -2,9 +2,10 @@
  * Finds and removes names in events, story steps, decoded requests and coordinator records. They all follow Kafka's field names, so one
  * table serves both the filter of an export and the list of what it contains. A new event must therefore use the same field names.
  */
+
+import { isExternalProcess, toExternalClientId } from '#core/base/external-process.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
-import { isExternalProcess, toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ExportedNameKind } from '#core/lab-api/views/snapshot-views.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
 
@@ -30,10 +31,11 @@ export interface NameScope {
 const FIELDS: readonly (readonly [NameKind, readonly string[]])[] = [
   ['topic', ['topic', 'topics', 'topicName', 'topicNames', 'subscribedTopicNames']],
   ['topic', ['sourceTopics', 'stateChangelogTopics', 'repartitionSinkTopics', 'repartitionSourceTopics']],
+  ['topic', ['topicData', 'topicResults', 'v3AndBelowTopics', 'resultsByTopicV3AndBelow']],
   ['group', ['group', 'groups', 'groupId', 'groupIds', 'groupsNames']],
   ['transactionalId', ['transactionalId', 'transactionalIds', 'v3AndBelowTransactionalId']],
   ['clientId', ['clientId', 'clientIds']],
-  ['process', ['process']],
+  ['process', ['process', 'consumerProcess']],
 ];
 const KINDS = new Map(FIELDS.flatMap(([kind, fields]) => fields.map((field) => [field, kind] as const)));
 
@@ -103,5 +105,7 @@ function toName(field: string, text: string): Name | undefined {
   }
   const kind = KINDS.get(field);
   if (kind === undefined || text === '') return undefined;
-  return kind === 'process' && isExternalProcess(text) ? ['clientId', toProcessLabel(text)] : [kind, text];
+  return kind === 'process' && isExternalProcess(text)
+    ? ['clientId', toExternalClientId(text)]
+    : [kind, text];
 }

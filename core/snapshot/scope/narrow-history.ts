@@ -14,7 +14,7 @@ import { listNames, type Name, type NameFilter, type NameScope, narrow } from '.
 const STATE_EVENTS: readonly EventType[] = ['txn.stateChanged', 'txn.described', 'group.described'];
 
 /** The APIs in whose messages every name can be found. A filtered export omits the bytes of the others. */
-const FILTERABLE_APIS = new Set([
+export const FILTERABLE_APIS = new Set([
   ...['ApiVersions', 'Metadata', 'FindCoordinator', 'DescribeCluster', 'DescribeTopicPartitions'],
   ...['Produce', 'Fetch', 'ListOffsets', 'OffsetForLeaderEpoch', 'DeleteRecords', 'ElectLeaders'],
   ...['CreateTopics', 'CreatePartitions', 'DeleteTopics', 'GetTelemetrySubscriptions', 'UpdateFeatures'],

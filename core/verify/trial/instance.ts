@@ -1,5 +1,5 @@
+import { createExternalProcessId } from '#core/base/external-process.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { createExternalProcessId } from '#core/lab-api/process-id.ts';
 import type { ApplicationLine } from '#core/lab-api/views/verify-views.ts';
 import type { ApplicationProcess, Placeholders, VerifyHost } from '../verify-host.ts';
 

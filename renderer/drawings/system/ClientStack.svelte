@@ -1,7 +1,9 @@
 <script lang="ts">
-  /** A column of client cards, with a frame around the instances of each transactional ID and the members of each group. */
   import { type Snippet, untrack } from 'svelte';
+  /** A column of client cards, with a frame around the instances of each transactional ID and the members of each group. */
+  import { isExternalInstance } from '#core/base/external-process.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import type { FigureProgram } from '#core/lab-api/views/story-views.ts';
   import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
@@ -13,7 +15,7 @@
   import { qualifyGuarantee } from './guarantee.ts';
   import { describeMessage, findLastSent, getMessageColour, isRoutine } from './message-labels.ts';
   import ReceivedRecords from './ReceivedRecords.svelte';
-  import { type CardSize, listFrames, sizeCards } from './system-focus.ts';
+  import { type CardSize, listFolded, listFrames, sizeCards } from './system-focus.ts';
 
   interface Props {
     readonly view: SystemView;
@@ -34,14 +36,18 @@
   const { t } = text;
   const draws = useLayers();
   let stack: HTMLElement | undefined = $state();
-  /** The sizes of the cards above a pressed one. They last until the pointer leaves, so that nothing moves under it. */
+  /** The sizes of a pressed card and those above it. They last until the pointer leaves, so that nothing moves under it. */
   let pinned: { readonly pressedId: string; readonly sizes: ReadonlyMap<string, CardSize> } | null =
     $state.raw(null);
-  const frames = $derived(listFrames(clients));
+  let isUnfolded = $state(false);
+  const folded = $derived(
+    programs ? [] : listFolded(view, selected).filter((each) => clients.includes(each)),
+  );
+  const frames = $derived(listFrames(clients.filter((client) => !folded.includes(client))));
   const sizes = $derived(sizeCards(view, selected));
-  const selectedId = $derived(selected?.clientId);
-  const getSize = ({ clientId }: SystemClient): CardSize =>
-    pinned?.sizes.get(clientId) ?? sizes.get(clientId) ?? 'line';
+  const selectedId = $derived(selected?.id);
+  const getSize = ({ id }: SystemClient): CardSize =>
+    id === selectedId ? 'open' : (pinned?.sizes.get(id) ?? sizes.get(id) ?? 'line');
 
   $effect(() => {
     if (!onSelect || selectedId === untrack(() => pinned?.pressedId)) return;
@@ -51,27 +57,25 @@
 
   function pinAbove(pressed: SystemClient): void {
     const all = frames.flatMap(({ members }) => members);
-    const above = all
-      .slice(0, all.indexOf(pressed))
-      .map((client) => [client.clientId, getSize(client)] as const);
-    // A card that is still open from an earlier selection must keep the button that is being pressed.
-    const own = getSize(pressed) === 'open' ? [[pressed.clientId, 'open'] as const] : [];
-    pinned = { pressedId: pressed.clientId, sizes: new Map([...above, ...own]) };
+    const kept = [...all.slice(0, all.indexOf(pressed) + 1), pressed];
+    pinned = { pressedId: pressed.id, sizes: new Map(kept.map((client) => [client.id, getSize(client)])) };
   }
 
-  function formatDetail({ settings, consumption, transactionalId }: SystemClient): string {
-    if (settings === null) return t('client.external');
+  function formatDetail({ id, clientId, settings, consumption, transactionalId }: SystemClient): string {
+    if (settings === null) return t('client.external') + (isExternalInstance(id) ? ` · ${clientId}` : '');
     if (consumption) return '';
     if (settings.transactionsPerSecond > 0) return t('client.auto');
     return transactionalId === null ? t(`guarantee.${qualifyGuarantee(settings)}`) : '';
   }
 
-  function formatAssignment({ groupId, memberClientId }: SystemClient): string {
+  function formatAssignment({ id, groupId, member }: SystemClient): string {
     const group = view.groups.find((each) => each.groupId === groupId);
-    if (group === undefined) return t('client.assignment.unknown');
-    const members = group.members.filter(({ clientId }) => clientId === memberClientId);
-    if (members.length === 0) return t('client.assignment.notMember');
-    const partitions = members.flatMap((member) => member.partitions);
+    const members = group?.members.filter(({ process }) => process === id) ?? [];
+    if (member !== null && member !== id)
+      return t('client.assignment.commitsFor', { client: toProcessLabel(member) });
+    if (members.length === 0)
+      return t(group && member ? 'client.assignment.notMember' : 'client.assignment.unknown');
+    const partitions = members.flatMap((each) => each.partitions);
     return t('client.assignment', {
       count: partitions.length,
       partition: abbreviateNamePrefix(partitions[0] ?? ''),
@@ -88,8 +92,8 @@
   }
 
   /** A lane names the error of a rejected write, but a coordinator's error has no other place. */
-  function findFailure({ clientId }: SystemClient) {
-    const latest = findLastSent(view, clientId);
+  function findFailure({ id }: SystemClient) {
+    const latest = findLastSent(view, id);
     const isShownElsewhere = hasConnectors && (latest?.name === 'Produce' || !latest?.errorCode);
     return latest && !isRoutine(latest) && !isShownElsewhere ? latest : undefined;
   }
@@ -97,11 +101,13 @@
 
 {#snippet card(client: SystemClient)}
   {@const size = getSize(client)}
-  {@const hasDetailLine = size !== 'line' && client.role === 'producer' && client.transactionalId === null}
+  {@const hasDetailLine =
+    size !== 'line' &&
+    (client.settings === null || (client.role === 'producer' && client.transactionalId === null))}
   <li onpointerdown={({ pointerType }) => onSelect && pointerType === 'mouse' && pinAbove(client)}>
     <ClientCard
       {client}
-      node="client:{client.clientId}"
+      node="client:{client.id}"
       detail={hasDetailLine ? '' : formatDetail(client)}
       isTransactional={client.transactionalId !== null}
       isOneLine={size === 'line'}
@@ -112,8 +118,8 @@
       {#if hasDetailLine}
         <p class="detail">{formatDetail(client)}</p>
       {/if}
-      {#if client.memberClientId !== client.clientId}
-        <p class="truncate">{t('client.external.consumer', { clientId: client.memberClientId })}</p>
+      {#if client.consumer && client.consumer.clientId !== client.clientId}
+        <p class="truncate">{t('client.external.consumer', { clientId: client.consumer.clientId })}</p>
       {/if}
       {#if client.groupId !== null}
         <p class="truncate">{formatAssignment(client)}</p>
@@ -125,7 +131,7 @@
         </p>
         <ReceivedRecords records={listReceived(client)} />
       {/if}
-      {#if client.settings === null && size === 'open'}
+      {#if client.isShared}
         <p class="faint">{t('client.external.shared')}</p>
       {/if}
       {#if controls}
@@ -144,7 +150,7 @@
   <li>
     <ClientCard
       {client}
-      node="client:{client.clientId}"
+      node="client:{client.id}"
       title={title?.[text.language]}
       isTransactional={client.transactionalId !== null && draws('producerIds')}
       wrapsHeader
@@ -176,6 +182,16 @@
       </ul>
     </div>
   {/each}
+  {#if folded.length > 0}
+    <details class="frame" bind:open={isUnfolded}>
+      <summary>{t('system.folded', { count: folded.length })}</summary>
+      <ul>
+        {#each isUnfolded ? keyBy(folded.toReversed(), ({ id }) => id) : [] as [id, client] (id)}
+          {@render card(client)}
+        {/each}
+      </ul>
+    </details>
+  {/if}
 </div>
 
 <style>
@@ -200,8 +216,14 @@
   p + .faint {
     margin-top: -6px;
   }
+  summary {
+    padding: 4px 2px;
+    color: var(--text-2);
+    cursor: pointer;
+  }
   .detail {
     color: var(--text-2);
+    overflow-wrap: anywhere;
   }
   .name {
     padding: 3px 2px;

@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import { joinFirst } from '#core/base/join-first.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type {
     SystemClient,
     SystemGroup,
@@ -14,7 +15,6 @@
   import StateGlyph from '../glyphs/StateGlyph.svelte';
   import CoordinatorCard from './CoordinatorCard.svelte';
   import { formatRiseReason } from './client-labels.ts';
-  import { formatMember } from './message-labels.ts';
 
   interface Props {
     readonly view: SystemView;
@@ -46,9 +46,9 @@
     return seconds > 0 ? t('system.timeLeft', { time }) : t('timeout.overdue');
   }
 
-  function formatMembers(clientIds: readonly string[]): string {
+  function formatMembers(ids: readonly string[]): string {
     return joinFirst(
-      clientIds.map((clientId) => formatMember(view, clientId)),
+      ids.map((id) => toProcessLabel(id)),
       NAMES_MAX,
     );
   }
@@ -70,8 +70,8 @@
         t('system.moved', {
           count: moves.length,
           partition: abbreviateNamePrefix(moves[0].partition),
-          from: formatMember(view, moves[0].from),
-          to: formatMember(view, moves[0].to),
+          from: toProcessLabel(moves[0].from),
+          to: toProcessLabel(moves[0].to),
         }),
     ].filter((change) => change !== false);
   }
@@ -123,7 +123,7 @@
       {group
         ? t('system.members', {
             count: group.members.length,
-            members: formatMembers(group.members.map(({ clientId }) => clientId).sort()),
+            members: formatMembers(group.members.map(({ process }) => process).sort()),
           })
         : t('system.noState')}
     </span>

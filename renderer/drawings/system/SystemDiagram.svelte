@@ -18,14 +18,20 @@
   import DatabaseCard from './DatabaseCard.svelte';
   import IsolationCard from './IsolationCard.svelte';
   import { describeLink } from './message-labels.ts';
-  import { type CardSize, findFocus, findStepFocus, type SystemColumn } from './system-focus.ts';
+  import {
+    type CardSize,
+    findFocus,
+    findStepFocus,
+    omitUnrelatedLinks,
+    type SystemColumn,
+  } from './system-focus.ts';
   import TopicSection from './TopicSection.svelte';
 
   interface Props {
     readonly view: SystemView;
     readonly lanes: readonly LaneView[];
-    /** The client whose card, coordinators and topics are open. */
-    readonly clientId: string | undefined;
+    /** The process ID of the client whose card, coordinators and topics are open. */
+    readonly process: string | undefined;
     /** Topics that are open in addition to that client's. */
     readonly openTopics: readonly string[];
     /** The time of the view (epoch ms). It is read only while a countdown or a rate is shown. */
@@ -50,7 +56,7 @@
   /** Below these widths the columns are stacked, without connectors. Cards with buttons need more room. */
   const WIDTH_MIN = { twoColumns: 580, picture: 860, withControls: 1000 };
 
-  const { view, lanes, clientId, openTopics, nowMs, blockingId, script, lane, controls }: Props = $props();
+  const { view, lanes, process, openTopics, nowMs, blockingId, script, lane, controls }: Props = $props();
   const draws = useLayers();
   const { t } = useText();
   let root: HTMLElement | undefined = $state();
@@ -61,8 +67,8 @@
   const isStacked = $derived(
     width < WIDTH_MIN[controls ? 'withControls' : hasTwoColumns ? 'twoColumns' : 'picture'],
   );
-  const selected = $derived(view.clients.find((client) => client.clientId === clientId));
-  const selectedId = $derived(selected?.clientId);
+  const selected = $derived(view.clients.find(({ id }) => id === process));
+  const selectedId = $derived(selected?.id);
   /** The topics that the user opened or closed and the partitions that they chose, until another client is selected. */
   let choices = $derived.by(() => {
     void selectedId;
@@ -76,7 +82,8 @@
   const isOpen = (name: string) =>
     choices.get(name)?.isOpen ?? (ownTopics.includes(name) || openTopics.includes(name));
   const listLanes = (name: string | undefined) => lanes.filter(({ topic }) => topic === name);
-  const producers = $derived(view.clients.filter(({ role }) => role !== 'consumer'));
+  const producers = $derived(view.clients.filter(({ role }) => role === 'producer' || role === 'processor'));
+  const others = $derived(view.clients.filter(({ role }) => role === null));
   const consumers = $derived(view.clients.filter(({ role }) => role === 'consumer'));
   /** The last open topic, if no consumer reads it and all its lanes are loaded. */
   const unread = $derived.by(() => {
@@ -92,6 +99,19 @@
   }
 </script>
 
+{#snippet stack(clients: readonly SystemClient[])}
+  <ClientStack
+    {view}
+    {lanes}
+    {clients}
+    {selected}
+    hasConnectors={!isStacked}
+    programs={script?.programs}
+    onSelect={controls?.onSelectClient}
+    controls={controls?.client}
+  />
+{/snippet}
+
 {#snippet clientColumn(column: 'producers' | 'consumers', clients: readonly SystemClient[], preview?: string)}
   {@const databases = script?.databases.filter((each) => each.column === column) ?? []}
   {#if controls || clients.length > 0 || databases.length > 0 || preview !== undefined}
@@ -100,16 +120,7 @@
         <header><b class="space">{t(`system.${column}`)}</b>{@render controls?.column(column)}</header>
       {/if}
       <div data-scroller>
-        <ClientStack
-          {view}
-          {lanes}
-          {clients}
-          {selected}
-          hasConnectors={!isStacked}
-          programs={script?.programs}
-          onSelect={controls?.onSelectClient}
-          controls={controls?.client}
-        />
+        {@render stack(clients)}
         {#each databases as database}
           <DatabaseCard {database} isWritten={clients.length > 0} />
         {/each}
@@ -176,6 +187,12 @@
         {:else}
           {@render controls?.placeholder('broker')}
         {/each}
+        {#if others.length > 0}
+          <section aria-label={t('system.otherClients')}>
+            <p class="faint">{t('system.otherClients')}</p>
+            {@render stack(others)}
+          </section>
+        {/if}
       </div>
     </div>
   </section>
@@ -188,7 +205,7 @@
   {#if root && !isStacked}
     <Connectors
       {root}
-      {view}
+      view={script ? view : omitUnrelatedLinks(view, selected)}
       arrangement={[lanes, choices, openTopics, blockingId]}
       {focus}
       {nowMs}

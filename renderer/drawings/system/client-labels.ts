@@ -1,5 +1,6 @@
 /** The names, statuses and epoch comparisons on clients' cards. */
-import { isExternalProcess, toProcessLabel } from '#core/lab-api/process-id.ts';
+import { isExternalInstance, isExternalProcess } from '#core/base/external-process.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ClientStatus, ClientSummary } from '#core/lab-api/views/client-views.ts';
 import type { EpochRise } from '#core/lab-api/views/system-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
@@ -21,6 +22,8 @@ const STATUS_GLYPHS: Readonly<Record<ClientStatus, GlyphName>> = {
   stopped: 'notStarted',
   connected: 'running',
   disconnected: 'dead',
+  left: 'dead',
+  fencedAndLeft: 'fenced',
 };
 const ABSENT_STATUSES: readonly ClientStatus[] = [
   'notStarted',
@@ -28,12 +31,13 @@ const ABSENT_STATUSES: readonly ClientStatus[] = [
   'exited',
   'stopped',
   'disconnected',
+  'left',
 ];
 
-/** Returns a name such as `Producer A`, or an external client's client.id. */
+/** Returns a name such as `Producer A`, or the client.id of an external client that is no known instance. */
 export function formatClientName({ id, role }: ClientSummary, t: Translate): string {
   return t('story.subject', {
-    role: (!isExternalProcess(id) && role) || 'external',
+    role: ((isExternalInstance(id) || !isExternalProcess(id)) && role) || 'external',
     client: toProcessLabel(id),
   });
 }
@@ -46,7 +50,7 @@ export function describeStatus(
   return { glyph: STATUS_GLYPHS[status], label: t(`client.status.${status}`) };
 }
 
-/** Returns true if a client is not running or, for an external one, has no connection. */
+/** Returns true if a client is not running or, for an external one, has no connection. A fenced one keeps its emphasis. */
 export function isAbsent({ status }: ClientSummary): boolean {
   return ABSENT_STATUSES.includes(status);
 }

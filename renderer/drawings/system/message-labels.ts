@@ -1,5 +1,4 @@
 /** The text and colour of the messages and links in a system view. */
-import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type {
   MessageOutcome,
   SystemLink,
@@ -39,9 +38,9 @@ export function isRoutine({ outcome, previousOutcome }: SystemMessage): boolean 
 }
 
 /** Returns the latest message on a client's outgoing links. */
-export function findLastSent({ links }: SystemView, clientId: string): SystemMessage | undefined {
+export function findLastSent({ links }: SystemView, id: string): SystemMessage | undefined {
   return links
-    .flatMap(({ from, message }) => (from === `client:${clientId}` && message) || [])
+    .flatMap(({ from, message }) => (from === `client:${id}` && message) || [])
     .sort((a, b) => b.seq - a.seq)[0];
 }
 
@@ -72,12 +71,6 @@ export function formatRate({ perSecond, unit }: NonNullable<SystemLink['rate']>,
   return t(`message.rate.${unit}`, { rate: Number(perSecond.toPrecision(2)) });
 }
 
-/** Returns the short name of a group member: its process label, or else its client.id. */
-export function formatMember({ clients }: SystemView, clientId: string): string {
-  const client = clients.find(({ memberClientId }) => memberClientId === clientId);
-  return client?.settings ? toProcessLabel(client.id) : clientId;
-}
-
 /** Returns the text alternative of a link. */
 export function describeLink(
   { from, to, kind, message }: SystemLink,
@@ -85,7 +78,7 @@ export function describeLink(
   t: Translate,
 ): string {
   const formatNode = (node: SystemNode): string => {
-    const client = view.clients.find(({ clientId }) => node === `client:${clientId}`);
+    const client = view.clients.find(({ id }) => node === `client:${id}`);
     const [type = '', ...name] = node.split(':');
     return client ? formatClientName(client, t) : t('system.node', { type, name: name.join(':') });
   };

@@ -1,6 +1,11 @@
 /** Derives what a system view shows in detail from the selected client. */
 import { groupBy } from '#core/base/group-by.ts';
-import type { SystemClient, SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
+import type {
+  SystemClient,
+  SystemMessage,
+  SystemNode,
+  SystemView,
+} from '#core/lab-api/views/system-views.ts';
 
 /** `open` has all controls, `summary` the epoch or the received records and the main controls, and `line` only a header. */
 export type CardSize = 'open' | 'summary' | 'line';
@@ -10,6 +15,7 @@ export type SystemColumn = 'producers' | 'broker' | 'consumers';
 
 /** The number of cards in a column that are summarised in addition to the selected one. */
 const SUMMARIES_MAX = 2;
+const DEPARTED_STATUSES: readonly SystemClient['status'][] = ['left', 'fencedAndLeft', 'stopped', 'exited'];
 
 /** Returns the property that a client shares with the others in its frame, or an empty string if it has no frame. */
 function formatFrame({ transactionalId, groupId }: SystemClient): string {
@@ -26,8 +32,30 @@ export function listFrames(clients: readonly SystemClient[]) {
   }));
 }
 
+function isPeer(client: SystemClient, other: SystemClient): boolean {
+  return (
+    (client.groupId !== null && client.groupId === other.groupId) ||
+    (client.transactionalId !== null && client.transactionalId === other.transactionalId)
+  );
+}
+
+function isRelated(client: SystemClient, other: SystemClient): boolean {
+  return isPeer(client, other) || client.topics.some((topic) => other.topics.includes(topic));
+}
+
+/** Returns the clients that have left and are folded into one line. A related lab client stays, because it can be restarted. */
+export function listFolded(view: SystemView, selected: SystemClient | undefined): SystemClient[] {
+  const sizes = sizeCards(view, selected);
+  return view.clients.filter(
+    (client) =>
+      DEPARTED_STATUSES.includes(client.status) &&
+      !sizes.has(client.id) &&
+      !(client.settings && selected && isRelated(client, selected)),
+  );
+}
+
 /**
- * Returns the size of each card that is more than a line, by client.id: the selected one, the other instances or members beside it,
+ * Returns the size of each card that is more than a line, by process ID: the selected one, the other instances or members beside it,
  * and the consumers of its output.
  */
 export function sizeCards(
@@ -36,20 +64,38 @@ export function sizeCards(
 ): Map<string, CardSize> {
   if (selected === undefined) return new Map();
   const others = clients.filter((client) => client !== selected);
-  const peers = others.filter(
-    (client) =>
-      (client.groupId !== null && client.groupId === selected.groupId) ||
-      (client.transactionalId !== null && client.transactionalId === selected.transactionalId),
-  );
+  const peers = others.filter((client) => isPeer(client, selected));
   const consumers = others.filter(
-    ({ role, topics }) =>
-      role === 'consumer' && selected.role !== 'consumer' && topics.includes(selected.topics.at(-1) ?? ''),
+    ({ role, topics, status }) =>
+      status !== 'left' &&
+      role === 'consumer' &&
+      selected.role !== 'consumer' &&
+      topics.includes(selected.topics.at(-1) ?? ''),
   );
   const summarised = [...peers.slice(-SUMMARIES_MAX), ...consumers.slice(0, SUMMARIES_MAX)];
-  return new Map([
-    ...summarised.map(({ clientId }): [string, CardSize] => [clientId, 'summary']),
-    [selected.clientId, 'open'],
+  return new Map([...summarised.map(({ id }): [string, CardSize] => [id, 'summary']), [selected.id, 'open']]);
+}
+
+/** Returns a view without the links and messages of folded clients and, unless they are held, of those unrelated to the selected one. */
+export function omitUnrelatedLinks(view: SystemView, selected: SystemClient | undefined): SystemView {
+  const toNodes = (clients: readonly SystemClient[]) => new Set(clients.map(({ id }) => `client:${id}`));
+  const hidden = toNodes([
+    ...listFolded(view, selected),
+    ...view.clients.filter(({ role }) => role === null),
   ]);
+  const unrelated = toNodes(
+    view.clients.filter((each) => selected && each !== selected && !isRelated(each, selected)),
+  );
+  const isDrawn = ({ from, to }: Pick<SystemMessage, 'from' | 'to'>, outcome?: SystemMessage['outcome']) =>
+    [from, to].every(
+      (node) =>
+        !hidden.has(node) && (!unrelated.has(node) || outcome === 'held' || outcome === 'responseHeld'),
+    );
+  return {
+    ...view,
+    links: view.links.filter((link) => isDrawn(link, link.message?.outcome)),
+    messages: view.messages.filter((message) => isDrawn(message, message.outcome)),
+  };
 }
 
 /** The nodes whose connectors are emphasised: the cards that are more than a line, and the selected client's coordinator. */
@@ -71,5 +117,5 @@ export function findFocus(view: SystemView, selected: SystemClient | undefined):
     [...sizeCards(view, selected).keys()].map((id) => `client:${id}` as const),
   );
   if (selected?.transactionalId) nodes.add(`transaction:${selected.transactionalId}`);
-  return { selected: selected && `client:${selected.clientId}`, nodes };
+  return { selected: selected && `client:${selected.id}`, nodes };
 }

@@ -19,7 +19,7 @@ export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
   function findSelected(): string | undefined {
     if (selection.current?.kind === 'process') return selection.current.process;
     if (labWindow.area !== 'sandbox') return undefined;
-    return labStore.sandboxProcesses.find(({ clientId }) => clientId === labStore.selectedClientId)?.id;
+    return labStore.sandboxProcesses.find(({ id }) => id === labStore.selectedProcessId)?.id;
   }
 
   function runOnSelected(action: 'pause' | 'resume' | 'kill'): void {
@@ -59,7 +59,7 @@ export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
         invalidatedBy: [
           'process',
           'producer',
-          'connection',
+          'client',
           'frame',
           'fault',
           'recording',

@@ -34,8 +34,8 @@ export class LabStore {
   readonly rejectedWithoutLane: SourceView<readonly RejectedWriteView[]>;
   readonly sandboxTopics: SourceView<readonly SandboxTopicView[]>;
   readonly ownership: SourceView<OwnershipView>;
-  /** The client.id that the user chose in the sandbox. */
-  selectedClientId: string | null = $state(null);
+  /** The process ID of the client that the user chose in the sandbox. */
+  selectedProcessId: string | null = $state(null);
 
   readonly #session: LabSession;
 

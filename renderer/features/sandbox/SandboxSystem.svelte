@@ -98,7 +98,7 @@
     <SystemDiagram
       view={labStore.system.value}
       lanes={labStore.lanes.value}
-      clientId={sandbox.clientId}
+      process={sandbox.selectedId}
       openTopics={sandbox.topic ? [sandbox.topic.name] : []}
       nowMs={ticker.nowMs}
       {blockingId}

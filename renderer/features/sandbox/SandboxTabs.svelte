@@ -24,7 +24,8 @@
   const { labStore, session } = labWindow;
   const sandbox = useSandbox();
   const { t } = useText();
-  const { process, clientId, topic } = $derived(sandbox);
+  const { process, topic } = $derived(sandbox);
+  const selected = $derived(process ?? sandbox.external);
   const tabs = $derived(TABS.filter((id) => id !== 'replicas' || session.brokerCount > 1));
   const tab = $derived(tabs.includes(sandbox.tab) ? sandbox.tab : 'system');
   const system = $derived(labStore.system.value);
@@ -34,14 +35,14 @@
 {#snippet diagram()}
   {#if tab === 'replicas' && topic}
     <ReplicasTab {topic} />
-  {:else if tab === 'replicas' || clientId === undefined}
+  {:else if tab === 'replicas' || selected === undefined}
     <EmptyState title={t('status.empty')} />
   {:else if tab === 'sequence' && session.lacks('brokerEvents')}
     <EmptyState title={t('remoteLab.noSequence')} text={t('remoteLab.noEvents')} />
   {:else if tab === 'sequence'}
-    <SequenceDiagram {...{ scope: createClientScope(clientId, sandbox.external?.consumerClientId) }} />
+    <SequenceDiagram {...{ scope: createClientScope(selected) }} />
   {:else if process && process.role !== 'consumer'}
-    <ProducerDiagram {...{ scope: createClientScope(clientId) }} />
+    <ProducerDiagram {...{ scope: createClientScope(selected) }} />
   {:else}
     <EmptyState title={t('sandbox.noBatches')} text={t('sandbox.noBatches.body')} />
   {/if}

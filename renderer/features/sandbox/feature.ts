@@ -28,7 +28,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
     },
     overlays: [ContinueDialog],
     views: [
-      { view: sandbox.externalClients, invalidatedBy: ['connection', 'frame', 'fault', 'topic', 'txn'] },
+      { view: sandbox.externalClients, invalidatedBy: ['client', 'frame', 'fault', 'topic', 'txn'] },
       {
         view: sandbox.lastWrite,
         invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'partition'],

@@ -20,14 +20,14 @@ import { type Status, toStatus } from './status/status.ts';
 export const TABS = ['system', 'sequence', 'batches', 'replicas'] as const;
 
 /** Returns the diagram scope of one client's live events, including those of its application's consumer. */
-export function createClientScope(clientId: string, consumerClientId?: string | null): DiagramScope {
-  return { clientIds: consumerClientId ? [consumerClientId, clientId] : [clientId], topics: [] };
+export function createClientScope({ id, clientId }: Pick<ProcessView, 'id' | 'clientId'>): DiagramScope {
+  return { clientIds: [clientId], process: id, topics: [] };
 }
 
 /** The sandbox's selection, unsent records and open dialogs, which are kept while another area is shown. */
 export class SandboxStore {
   tab: (typeof TABS)[number] = $state('system');
-  /** The client.id of each card that shows its faults and settings while it is open. */
+  /** The process ID of each card that shows its faults and settings while it is open. */
   readonly expanded = new SvelteSet<string>();
   /** Whether a client is being started without a dialog. */
   isAdding = $state(false);
@@ -40,7 +40,7 @@ export class SandboxStore {
   readonly externalClients: SourceView<readonly ExternalClientView[]>;
   /** The result of the selected client's latest write. Not loaded in auto mode, where it changes too quickly to read. */
   readonly lastWrite: SourceView<{
-    clientId: string;
+    id: string;
     status: Status | undefined;
     batching: Status | undefined;
   } | null>;
@@ -63,35 +63,29 @@ export class SandboxStore {
     this.logOutcome = createAdaptiveView(source.cluster, (ref) => session.call('diagrams.logOutcome', ref));
   }
 
-  /** The external clients, except those whose client.id a lab process has taken since. */
-  readonly listedExternalClients = $derived.by(() => {
-    const taken = new Set(this.#labWindow.labStore.sandboxProcesses.map(({ clientId }) => clientId));
-    return this.externalClients.value.filter(({ clientId }) => !taken.has(clientId));
-  });
-
   /** The selected client, if it is external. */
   readonly external = $derived.by(() => {
-    const { sandboxProcesses, selectedClientId } = this.#labWindow.labStore;
-    const clients = this.listedExternalClients;
+    const { sandboxProcesses, selectedProcessId } = this.#labWindow.labStore;
+    const clients = this.externalClients.value;
     return (
-      clients.find(({ clientId, consumerClientId }) =>
-        [clientId, consumerClientId ?? clientId].some((id) => id === selectedClientId),
-      ) ?? (sandboxProcesses.length === 0 ? clients[0] : undefined)
+      clients.find(({ id, consumer }) => id === selectedProcessId || consumer?.id === selectedProcessId) ??
+      (sandboxProcesses.length === 0 ? clients.findLast(({ role }) => role !== null) : undefined)
     );
   });
 
   /** The selected lab process: the chosen one, or else the newest. */
   readonly process = $derived.by(() => {
-    const { sandboxProcesses, selectedClientId } = this.#labWindow.labStore;
+    const { sandboxProcesses, selectedProcessId } = this.#labWindow.labStore;
     if (this.external !== undefined) return undefined;
-    return sandboxProcesses.find(({ clientId }) => clientId === selectedClientId) ?? sandboxProcesses.at(-1);
+    return sandboxProcesses.find(({ id }) => id === selectedProcessId) ?? sandboxProcesses.at(-1);
   });
 
-  readonly clientId = $derived((this.process ?? this.external)?.clientId);
+  /** The process ID of the selected client. */
+  readonly selectedId = $derived((this.process ?? this.external)?.id);
 
   /** The selected client's card. */
   readonly client = $derived.by(() =>
-    this.#labWindow.labStore.system.value?.clients.find(({ clientId }) => clientId === this.clientId),
+    this.#labWindow.labStore.system.value?.clients.find(({ id }) => id === this.selectedId),
   );
 
   /** The sandbox's open transactions that last long enough to be shown, the first to expire first. */
@@ -137,13 +131,13 @@ export class SandboxStore {
   }
 
   /** Selects a client and shows its topic. */
-  selectClient({ clientId }: { readonly clientId: string }): void {
-    if (clientId !== this.clientId) {
+  selectClient({ id }: { readonly id: string }): void {
+    if (id !== this.selectedId) {
       this.#labWindow.selection.removeWhere(({ kind }) => kind === 'process');
       this.selectedTopicName = null;
     }
     this.dismissLogOutcome();
-    this.#labWindow.labStore.selectedClientId = clientId;
+    this.#labWindow.labStore.selectedProcessId = id;
   }
 
   /** Returns the reactive composer fields of a producer. */
@@ -240,21 +234,22 @@ export class SandboxStore {
   }
 
   async #loadLastWrite(ref: SourceRef) {
-    const { clientId, process } = this;
+    const { process } = this;
+    const client = process ?? this.external;
     const { session, workspace } = this.#labWindow;
     if (
       workspace !== 'sandbox' ||
-      clientId === undefined ||
+      client === undefined ||
       process?.role === 'consumer' ||
       process?.settings.transactionsPerSecond
     )
       return null;
     const [outcome, diagram] = await Promise.all([
-      session.call('diagrams.outcome', { ...ref, clientId }),
-      session.call('diagrams.producer', { ...ref, ...createClientScope(clientId) }),
+      session.call('diagrams.outcome', { ...ref, clientId: client.clientId }),
+      session.call('diagrams.producer', { ...ref, ...createClientScope(client) }),
     ]);
     return {
-      clientId,
+      id: client.id,
       status: outcome === null ? undefined : toStatus(outcome),
       batching: diagram === null ? undefined : describeBatching(diagram),
     };

@@ -1,4 +1,4 @@
-import { isExternalProcess } from '#core/lab-api/process-id.ts';
+import { isExternalProcess } from '#core/base/external-process.ts';
 import type { ProcessView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { OwnedName, OwnershipView, Workspace } from '#core/lab-api/workspace.ts';
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Lists transactional IDs: open transactions first, oldest on top, then the rest by most recent update. */
-  import { isExternalProcess, toProcessLabel } from '#core/lab-api/process-id.ts';
+  import { isExternalProcess } from '#core/base/external-process.ts';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import StateGlyph from '../../drawings/glyphs/StateGlyph.svelte';

@@ -58,7 +58,7 @@ export function readPage(page: Page, topics: readonly string[] | null) {
       };
     };
 
-    const cards = findAll('[data-node^="client:"]:not([data-node="client:kafkajs"])');
+    const cards = findAll('[data-node^="client:"]:not([data-node$="@kafkajs"])');
     const clients: Record<string, Awaited<ReturnType<typeof readClient>>> = {};
     for (const card of topics === null ? [] : cards)
       clients[listTexts('.header b', card).join()] = await readClient(card);

@@ -177,7 +177,7 @@ export class LabPage {
     return this.clients.filter({ has: this.page.locator('> [aria-pressed="true"]') });
   }
 
-  /** Locates the card of a lab process by its label, or of an external client by its client.id. */
+  /** Locates the card of a client by its label. */
   client(label: string): Locator {
     const name = new RegExp(`^((Producer|Consumer|Processor) )?${label},`);
     return this.clients.and(this.page.getByRole('region', { name }));

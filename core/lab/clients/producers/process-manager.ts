@@ -1,4 +1,5 @@
 import type { Clock } from '#core/base/clock.ts';
+import { createInstanceId } from '#core/base/external-process.ts';
 import { findFreeName } from '#core/base/free-name.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -106,9 +107,14 @@ export class ProcessManager {
     this.#register(settings, 'sandbox', label).announceStopped();
   }
 
+  /** Returns the process ID of a new external instance, which takes the sandbox's next label. */
+  createExternalId(clientId: string): string {
+    return createInstanceId(...this.#takeLabel('sandbox'), clientId);
+  }
+
   #register(settings: ProducerSettings, workspace: Workspace, label?: string): LabProcess {
     const { clock, bus, connection, findFrame } = this.#options;
-    const id = this.#nextId(workspace, label);
+    const id = createProcessId(...this.#takeLabel(workspace, label));
     const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
     const process = new LabProcess({
       id,
@@ -181,7 +187,7 @@ export class ProcessManager {
   }
 
   /** Labels run from A to Z, then from A2 to Z2, and so on. */
-  #nextId(workspace: Workspace, lowestLabel = 'A'): string {
+  #takeLabel(workspace: Workspace, lowestLabel = 'A'): [label: string, run: number] {
     const run = this.#runs.get(workspace) ?? { number: ++this.#lastRunNumber, labelCount: 0 };
     this.#runs.set(workspace, run);
     const [, letter = '', lowestRound] = PROCESS_LABEL.exec(lowestLabel) ?? [];
@@ -191,7 +197,7 @@ export class ProcessManager {
     );
     run.labelCount = index + 1;
     const round = Math.floor(index / LETTERS.length) + 1;
-    return createProcessId(`${LETTERS[index % LETTERS.length]}${round === 1 ? '' : round}`, run.number);
+    return [`${LETTERS[index % LETTERS.length]}${round === 1 ? '' : round}`, run.number];
   }
 
   #findFreeClientId(wanted: string): string {

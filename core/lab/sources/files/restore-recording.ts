@@ -1,4 +1,5 @@
 import { requireNonNull } from '#core/base/assert.ts';
+import { createExternalProcessId, isExternalInstance } from '#core/base/external-process.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { EventType } from '#core/events/events.ts';
@@ -8,6 +9,7 @@ import { findApiByKey } from '#core/protocol/api-registry.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
+import { InstanceTracker } from '../../clients/external/instance-tracker.ts';
 import { FrameStore } from '../frames/frame-store.ts';
 import { EXCERPTS_MAX, type Recording, type RecordingExcerpt } from '../recording.ts';
 
@@ -59,7 +61,7 @@ export async function restoreRecording(
     if (line.type === 'topic.described' && line.data.state) topics.set(line.data.state.id, line.data.topic);
     if (line.type === 'topic.created') topics.set(line.data.topicId, line.data.topic);
     if (line.type !== 'frame.exchanged') continue;
-    if (!processes.has(line.data.clientId)) processes.set(line.data.clientId, line.process);
+    if (!processes.has(line.data.clientId)) processes.set(line.data.clientId, findClientProcess(line));
     const exchange = tryDecodeExchange(line, captured);
     if (exchange !== undefined) frames.add(exchange, topicResolver);
     await task.yieldIfDue();
@@ -68,6 +70,9 @@ export async function restoreRecording(
   const hasType = (wanted: EventType) =>
     [baseline, lines].some((each) => each.some(({ type }) => type === wanted));
   const numbered = hasType('frame.received') ? lines : addRequestNumbers(lines);
+  const hasInstances = lines.some(
+    ({ type, process }) => type === 'client.observed' || isExternalInstance(process ?? ''),
+  );
   const excerpts: RecordingExcerpt[] = [];
   const periods = splitIntoPeriods(
     baseline,
@@ -83,12 +88,14 @@ export async function restoreRecording(
     if (!isComplete || periods.length > 1) history.trim(horizon);
     // A complete recording has a baseline if it began with a reset of the lab.
     else if (described.length > 0) history.clear();
+    const tracker = hasInstances ? undefined : createUpgradeTracker(history);
     for (const line of replayed) {
       // Successive processes can use one client.id.
       if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
-      else if (line.type === 'frame.exchanged') processes.set(line.data.clientId, line.process);
+      else if (line.type === 'frame.exchanged') processes.set(line.data.clientId, findClientProcess(line));
       frames.record(line);
       history.add(line, frames.isIdleEvent(line));
+      tracker?.observe(line);
       await task.yieldIfDue();
     }
     excerpts.push({ history, events: lines.slice(countBy(lines, horizon), countBy(lines, history.last)) });
@@ -107,6 +114,21 @@ export async function restoreRecording(
     topicResolver,
     findProcessId,
   };
+}
+
+/** Returns the process ID that stands for a request's client.id. */
+function findClientProcess({ process, data }: TimelineLine & { type: 'frame.exchanged' }) {
+  return isExternalInstance(process ?? '') ? createExternalProcessId(data.clientId ?? '') : process;
+}
+
+/** Upgrades a recording from before instances were recorded, in which the connections of each client.id are one client. */
+function createUpgradeTracker(history: History): InstanceTracker {
+  return new InstanceTracker(
+    history,
+    (data) =>
+      history.add({ seq: history.last, atMs: history.timeAt(PRESENT) ?? 0, type: 'client.observed', data }),
+    createExternalProcessId,
+  );
 }
 
 /** Divides a timeline at each position that a baseline describes, other than the one before its first event. */

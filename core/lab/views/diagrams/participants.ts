@@ -1,8 +1,9 @@
+import { isExternalInstance, isExternalProcess } from '#core/base/external-process.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import type { Request } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
-import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { BrokerRole, SequenceClient } from '#core/lab-api/views/sequence-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 
@@ -24,6 +25,8 @@ const GROUP_APIS = new Set([
 export interface Participants {
   readonly clients: readonly Omit<SequenceClient, 'producerId'>[];
   readonly omittedClients: number;
+  /** The index of the lifeline of each of their requests. */
+  readonly senders: ReadonlyMap<Request, number>;
   readonly partitions: ReadonlySet<string>;
   readonly transactionalIds: ReadonlySet<string>;
   readonly groupIds: ReadonlySet<string>;
@@ -34,6 +37,8 @@ class ClientActivity {
   readonly transactionalIds = new Set<string>();
   readonly groupIds = new Set<string>();
   readonly apis = new Set<string>();
+  readonly requests: Request[] = [];
+  clientId = '';
   process: string | null = null;
 
   get role(): SequenceClient['role'] {
@@ -64,19 +69,36 @@ export function findClient({ clients }: Participants, clientId: string | null): 
   return clients.findIndex((client) => client.clientId === (clientId ?? ''));
 }
 
+/** Returns the index of the lifeline that sent a request, or −1 if it has none. */
+export function findSender(participants: Participants, request: Request): number {
+  // A request that arrived before the horizon has no entry.
+  return (
+    participants.senders.get(request) ??
+    participants.clients.findIndex(
+      ({ clientId, process }) =>
+        clientId === (request.clientId ?? '') && (process === null || process === request.process),
+    )
+  );
+}
+
 /** Returns a scope's clients and those that share a transactional ID with them, in order of appearance. */
 export function findParticipants(history: History, scope: DiagramScope): Participants {
-  return selectParticipants([...collectActivity(history, scope)], scope, CLIENTS_MAX);
+  return selectParticipants(history, [...collectActivity(history, scope)], scope, CLIENTS_MAX);
 }
 
 function selectParticipants(
+  { externalClients }: History,
   all: readonly (readonly [string, ClientActivity])[],
   scope: DiagramScope,
   clientsMax: number,
 ): Participants {
-  const selected = all.filter(([id, { apis }]) =>
-    scope.clientIds.length === 0 ? apis.size > 0 : scope.clientIds.includes(id),
-  );
+  const listed = externalClients.list(scope.at);
+  const toCard = (process: string) => externalClients.findCard(process, scope.at, listed);
+  const card = scope.process && isExternalInstance(scope.process) && toCard(scope.process);
+  const selected = all.filter(([id, { clientId, apis }]) => {
+    if (card) return toCard(id) === card;
+    return scope.clientIds.length === 0 ? apis.size > 0 : scope.clientIds.includes(clientId);
+  });
   const sharedIds = new Set(selected.flatMap(([, { transactionalIds }]) => [...transactionalIds]));
   const otherInstances = all.filter(
     (entry) => !selected.includes(entry) && [...entry[1].transactionalIds].some((id) => sharedIds.has(id)),
@@ -84,10 +106,10 @@ function selectParticipants(
   const kept = [...selected, ...otherInstances.reverse()].slice(0, clientsMax);
   const collect = (field: 'partitions' | 'transactionalIds' | 'groupIds') =>
     kept.flatMap(([, activity]) => [...activity[field]]);
+  const drawn = all.filter((entry) => kept.includes(entry)).map(([, activity]) => activity);
   return {
-    clients: all
-      .filter((entry) => kept.includes(entry))
-      .map(([clientId, { process, role }]) => ({ clientId, role, process })),
+    clients: drawn.map(({ clientId, process, role }) => ({ clientId, role, process })),
+    senders: new Map(drawn.flatMap(({ requests }, index) => requests.map((request) => [request, index]))),
     omittedClients: selected.length + otherInstances.length - kept.length,
     partitions: new Set(collect('partitions').filter((name) => isPartitionInScope(scope, name))),
     transactionalIds: new Set(collect('transactionalIds')),
@@ -100,7 +122,7 @@ export function findTopicParticipants(history: History, scope: DiagramScope): Pa
   const usesOtherTopics = ({ partitions }: ClientActivity) =>
     partitions.size > 0 && ![...partitions].some((name) => isPartitionInScope(scope, name));
   const all = [...collectActivity(history, scope)].filter(([, activity]) => !usesOtherTopics(activity));
-  return selectParticipants(all, scope, TOPIC_CLIENTS_MAX);
+  return selectParticipants(history, all, scope, TOPIC_CLIENTS_MAX);
 }
 
 /** A finished recording is read to its end, so that lifelines keep their positions from step to step. */
@@ -108,17 +130,25 @@ function collectActivity(
   history: History,
   { source, at = PRESENT }: DiagramScope,
 ): ReadonlyMap<string, ClientActivity> {
-  const byClientId = new Map<string, ClientActivity>();
-  const getActivity = (clientId: string | null): ClientActivity => {
-    const activity = byClientId.get(clientId ?? '') ?? new ClientActivity();
-    byClientId.set(clientId ?? '', activity);
+  const activities = new Map<string, ClientActivity>();
+  const getActivity = (clientId: string | null, instance?: string): ClientActivity => {
+    const key = instance ?? clientId ?? '';
+    const activity =
+      activities.get(key) ??
+      Object.assign(new ClientActivity(), { clientId: clientId ?? '', process: instance ?? null });
+    activities.set(key, activity);
     return activity;
   };
-  for (const entry of history.listEntries(source === undefined ? at : PRESENT, true)) {
+  const entries = history.listEntries(source === undefined ? at : PRESENT, true);
+  const instances = findInstances(
+    entries.flatMap((entry) => (entry.kind === 'requestReceived' ? entry.request : [])),
+  );
+  for (const entry of entries) {
     if (entry.kind === 'processChanged') getActivity(entry.instance.clientId).process = entry.process;
     if (entry.kind !== 'requestReceived' || isBrokerClientId(entry.request.clientId)) continue;
     const { clientId, process, api, arrival, completed } = entry.request;
-    const activity = getActivity(clientId);
+    const activity = getActivity(clientId, instances.get(entry.request));
+    activity.requests.push(entry.request);
     if (process !== null && !isExternalProcess(process)) activity.process = process;
     const details = arrival ?? (api === 'Fetch' ? completed?.data : undefined);
     if (details === undefined) continue;
@@ -132,11 +162,36 @@ function collectActivity(
   }
   for (const gap of history.gaps.list(source === undefined ? at : PRESENT)) {
     if (isBrokerClientId(gap.clientId)) continue;
-    const { apis, partitions } = getActivity(gap.clientId);
+    const [only, other] = history.externalClients
+      .list(gap.seq)
+      .filter(({ id, clientId }) => clientId === gap.clientId && isExternalInstance(id));
+    const { apis, partitions } = getActivity(gap.clientId, other ? undefined : only?.id);
     if (gap.produceRequests > 0) apis.add('Produce');
     if (gap.fetchRequests > 0) apis.add('Fetch');
     for (const partition of history.partitions.list(gap.seq))
       if (gap.topics.includes(partition.topic)) partitions.add(partitionName(partition));
   }
-  return byClientId;
+  return activities;
+}
+
+/**
+ * Returns the external instance of each request that has one. A request that precedes an instance's identification belongs to the
+ * instance that later uses its connection or, for FindCoordinator, that next uses its client.id and transactional ID.
+ */
+function findInstances(requests: readonly Request[]): ReadonlyMap<Request, string | undefined> {
+  const instances = new Map<Request, string | undefined>();
+  const next = new Map<number | string | undefined, string>();
+  for (const request of requests.toReversed()) {
+    const { process, clientId, api, arrival, completed } = request;
+    if (process === null || !isExternalProcess(process)) continue;
+    const { connection, transactionalId } = arrival ?? completed?.data ?? {};
+    const key = `${transactionalId} ${clientId}`;
+    const later = next.get(connection) ?? (api === 'FindCoordinator' ? next.get(key) : undefined);
+    const instance = isExternalInstance(process) ? process : later;
+    instances.set(request, instance);
+    if (instance === undefined || connection === undefined) continue;
+    next.set(connection, instance);
+    if (api === 'InitProducerId' || api === 'JoinGroup') next.set(key, instance);
+  }
+  return instances;
 }

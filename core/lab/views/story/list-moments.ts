@@ -1,10 +1,11 @@
 /** Divides a history into the moments that a story can narrate. */
+
+import { isExternalProcess, toExternalClientId } from '#core/base/external-process.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { Copy, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
-import { isExternalProcess, toProcessLabel } from '#core/lab-api/process-id.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 
@@ -66,7 +67,7 @@ export function listMoments(history: History): readonly Moment[] {
 /** Returns the client.id of a lab process or external client. */
 export function findClientId(history: History, process: string): string | undefined {
   return isExternalProcess(process)
-    ? toProcessLabel(process)
+    ? toExternalClientId(process)
     : history.clients.findInstance(process)?.clientId;
 }
 

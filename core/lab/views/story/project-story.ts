@@ -1,4 +1,6 @@
 /** Derives a story from a history, for the sandbox and for log snapshots that contain none. */
+
+import { isExternalInstance } from '#core/base/external-process.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
@@ -110,7 +112,12 @@ function narrate(moment: ChosenMoment): MomentNarration | undefined {
     values: process
       ? {
           client: toProcessLabel(process),
-          role: settings?.consumer?.role ?? (settings ? 'producer' : 'external'),
+          role:
+            settings?.consumer?.role ??
+            (settings
+              ? 'producer'
+              : (isExternalInstance(process) && history.externalClients.find(process, seq)?.role) ||
+                'external'),
           ...values,
         }
       : values,
@@ -244,7 +251,10 @@ function chooseFigure(moment: Moment, { name }: MomentNarration, topicName: stri
   const written = [...listTransactionPartitions(history, transactionalId, seq), ...own];
   // Earlier versions did not record the state of topics, without which lanes cannot be drawn.
   if (topic === undefined || SEQUENCE_MOMENTS.includes(name))
-    return { diagram: 'sequence', panels: [{ clientIds, topics: listTopics(written) }] };
+    return {
+      diagram: 'sequence',
+      panels: [{ clientIds, process: process ?? undefined, topics: listTopics(written) }],
+    };
   if (topic.minIsr !== null && REPLICA_MOMENTS.includes(name))
     return {
       diagram: 'replicas',
@@ -262,7 +272,14 @@ function chooseFigure(moment: Moment, { name }: MomentNarration, topicName: stri
   });
   return {
     diagram: 'system',
-    panels: [{ clientIds, topics, partitions: partitions.slice(0, FIGURE_NAMES_MAX).map(partitionName) }],
+    panels: [
+      {
+        clientIds,
+        process: process ?? undefined,
+        topics,
+        partitions: partitions.slice(0, FIGURE_NAMES_MAX).map(partitionName),
+      },
+    ],
   };
 }
 

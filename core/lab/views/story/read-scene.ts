@@ -44,9 +44,10 @@ export async function readScene(
   const history = (await source.readRecording())?.history;
   if (history === undefined) throw labError('NO_HISTORY', labMessage('lab.noDiagram'));
   const atMs = figure.atMs ?? history.timeAt(source.at) ?? 0;
-  const toScope = ({ clientIds, topics, at = source.at }: FigurePanel): DiagramScope => ({
+  const toScope = ({ clientIds, process, topics, at = source.at }: FigurePanel): DiagramScope => ({
     source: RECORDED_SOURCE,
     clientIds,
+    process,
     topics,
     at: at === PRESENT ? undefined : at,
   });
@@ -88,7 +89,9 @@ export async function readScene(
         script,
         system,
         lanes: await readLanes(panel),
-        clientId: panel.clientIds[0],
+        process: panel.process
+          ? history.externalClients.findCard(panel.process, source.at)
+          : view.clients.find(({ clientId }) => clientId === panel.clientIds[0])?.id,
       };
     }
     case 'disk':

@@ -10,7 +10,7 @@ import type { LabState } from '../../sources/lab-state.ts';
 const REPORTS_MAX = 64;
 
 /** Returns the latest records that `poll()` returned to a consumer or processor, as one message per range of offsets. */
-export function listDeliveries({ history, at }: LabState, { id, clientId }: SystemClient): SystemMessage[] {
+export function listDeliveries({ history, at }: LabState, { id }: SystemClient): SystemMessage[] {
   const process = history.processes.find(id, at);
   const topic = process?.settings.consumer?.topic;
   if (process === undefined || topic === undefined) return [];
@@ -22,7 +22,7 @@ export function listDeliveries({ history, at }: LabState, { id, clientId }: Syst
       seq,
       atMs: history.timeAt(seq) ?? 0,
       from: `partition:${partitionName({ topic, partition })}`,
-      to: `client:${clientId}`,
+      to: `client:${id}`,
       name: 'Fetch',
       outcome: 'delivered',
       recordCount: toOffset - fromOffset,
@@ -32,8 +32,8 @@ export function listDeliveries({ history, at }: LabState, { id, clientId }: Syst
 
 /** Returns the latest batches of a producer's current OS process, and the responses of its coordinator. */
 export function listReportedRequests({ history, at }: LabState, client: SystemClient): SystemMessage[] {
-  const { id, clientId, transactionalId } = client;
-  const from = `client:${clientId}` as const;
+  const { id, transactionalId } = client;
+  const from = `client:${id}` as const;
   const accumulator = history.accumulators
     .list()
     .findLast(({ instance }) => instance.process === id && instance.seq <= at);

@@ -57,6 +57,7 @@ export function listGroups(labState: LabState, clients: readonly SystemClient[])
   const { history, metadata, at } = labState;
   const { generations, latest } = history.rebalances;
   const partitionCount = history.cluster.findTopic(CONSUMER_OFFSETS, at)?.partitionCount;
+  const toCard = (process: string) => clients.find(({ consumer }) => consumer?.id === process)?.id ?? process;
   return metadata
     .groups()
     .filter(({ groupId }) => clients.some((client) => client.groupId === groupId))
@@ -68,18 +69,18 @@ export function listGroups(labState: LabState, clients: readonly SystemClient[])
         state,
         generation: type === 'classic' ? (generations.get(groupId, at) ?? null) : null,
         nodeId: findLeader(labState, { topic: CONSUMER_OFFSETS, partition }),
-        members: members.map(({ clientId, assignment }) => ({
-          clientId,
-          partitions: (assignment ?? []).map(partitionName),
+        members: members.map((member) => ({
+          process: toCard(history.externalClients.findMember(member, at)),
+          partitions: (member.assignment ?? []).map(partitionName),
         })),
         rebalance: rebalance
           ? {
-              joined: rebalance.joined,
-              left: rebalance.left,
+              joined: rebalance.joined.map(toCard),
+              left: rebalance.left.map(toCard),
               moves: rebalance.moves.map(({ from, to, ...moved }) => ({
                 partition: partitionName(moved),
-                from,
-                to,
+                from: toCard(from),
+                to: toCard(to),
               })),
             }
           : null,

@@ -1,5 +1,7 @@
 /** Joins the messages and assignments of a system view into links. */
+
 import { groupBy } from '#core/base/group-by.ts';
+import { prefer } from '#core/base/prefer.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { countBy } from '#core/history/timeline.ts';
 import type {
@@ -58,7 +60,7 @@ export function connect(
     [...flows.values()].some((flow) => new Set(flow.map(({ seq }) => seq)).size > LOAD_THRESHOLD);
   const routes = [
     ...clients.flatMap((client) => [
-      ...listOutputs(client, messages, isUnderLoad && flows.has(`from client:${client.clientId}`)),
+      ...listOutputs(client, messages, isUnderLoad && flows.has(`from client:${client.id}`)),
       ...listInputs(state, client, parts, messages),
     ]),
     ...listMarkerRoutes(parts, messages),
@@ -99,11 +101,11 @@ function isAutoSending({ settings, status }: SystemClient): boolean {
 }
 
 function listOutputs(
-  { clientId, role, settings }: SystemClient,
+  { id, role, settings }: SystemClient,
   messages: readonly SystemMessage[],
   isUnderLoad: boolean,
 ): Route[] {
-  const from: SystemNode = `client:${clientId}`;
+  const from: SystemNode = `client:${id}`;
   const latest = messages.findLast((message) => message.from === from || message.to === from);
   const routes = messages.flatMap((message): Route[] => {
     const { to, outcome } = message;
@@ -122,21 +124,21 @@ function listOutputs(
 
 function listInputs(
   { history, at }: LabState,
-  { clientId, memberClientId, groupId, settings, status }: SystemClient,
+  { id, consumer, groupId }: SystemClient,
   { groups }: Parts,
   messages: readonly SystemMessage[],
 ): Route[] {
-  const to: SystemNode = `client:${clientId}`;
+  const to: SystemNode = `client:${id}`;
   const group = groups.find((each) => each.groupId === groupId);
   // An external consumer can assign partitions to itself.
-  if (settings === null && status !== 'disconnected' && !group?.members.length)
+  if (history.externalClients.find(consumer?.id ?? id, at)?.isConnected && !group?.members.length)
     return messages.flatMap((message) => (message.to === to ? { from: message.from, to, kind: 'read' } : []));
   const assigned = (group?.members ?? []).flatMap((member) =>
-    member.clientId === memberClientId ? member.partitions : [],
+    member.process === id ? member.partitions : [],
   );
   const { seq = 0, moves = [] } =
     (group?.rebalance && history.rebalances.latest.get(group.groupId, at)) ?? {};
-  const lost = moves.filter(({ from }) => from === memberClientId);
+  const lost = moves.filter(({ from }) => from === (consumer?.id ?? id));
   // A revocation is shown until the next write to its topic.
   const written = new Set(
     (lost.length > 0 ? history.partitions.list(at) : []).flatMap(({ topic, copies }) =>
@@ -159,7 +161,7 @@ function listMarkerRoutes({ transactions, clients }: Parts, messages: readonly S
   return transactions.flatMap(({ transactionalId }) => {
     const instances = clients.filter((client) => client.transactionalId === transactionalId);
     if (instances.some(isAutoSending)) return [];
-    const senders = new Set(instances.map(({ clientId }) => `client:${clientId}`));
+    const senders = new Set(instances.map(({ id }) => `client:${id}`));
     const lastWrite = messages.findLastIndex(({ from, name }) => name === 'Produce' && senders.has(from));
     return messages
       .slice(lastWrite + 1)
@@ -176,18 +178,23 @@ function listCountedLinks(
 ): SystemLink[] {
   const latest = new Map(history.gaps.list(at).map((gap) => [gap.clientId, gap]));
   return [...latest.values()].flatMap(({ clientId, fromMs, atMs, produceRequests, fetchRequests }) => {
-    const client = clients.find((each) => each.clientId === clientId || each.memberClientId === clientId);
     const untilMs = atMs + RATE_PERIOD_MS;
-    if (client === undefined || untilMs < nowMs || atMs <= fromMs) return [];
-    const node: SystemNode = `client:${client.clientId}`;
-    const toLink = (route: Route, count: number): SystemLink[] => {
+    if (untilMs < nowMs || atMs <= fromMs) return [];
+    const named = clients.filter(
+      (each) => each.clientId === clientId || each.consumer?.clientId === clientId,
+    );
+    const toLink = (kind: 'write' | 'read', count: number): SystemLink[] => {
+      const able = named.filter(({ role }) => role !== (kind === 'write' ? 'consumer' : 'producer'));
+      // Requests are counted by client.id, so the shares of several instances are unknown.
+      const [client, other] = prefer(able, ({ id }) => !history.externalClients.find(id, at)?.hasLeft);
+      if (client === undefined || other !== undefined || count === 0) return [];
+      const node = `client:${client.id}` as const;
+      const route: Route =
+        kind === 'write' ? { from: node, to: 'broker:', kind } : { from: 'broker:', to: node, kind };
       const perSecond = (count * 1000) / (atMs - fromMs);
-      return count > 0 ? [{ ...route, message: null, rate: { perSecond, unit: 'requests', untilMs } }] : [];
+      return [{ ...route, message: null, rate: { perSecond, unit: 'requests', untilMs } }];
     };
-    return [
-      ...toLink({ from: node, to: 'broker:', kind: 'write' }, produceRequests),
-      ...toLink({ from: 'broker:', to: node, kind: 'read' }, fetchRequests),
-    ];
+    return [...toLink('write', produceRequests), ...toLink('read', fetchRequests)];
   });
 }
 

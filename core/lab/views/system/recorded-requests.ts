@@ -33,7 +33,7 @@ export function listRequests(
   >();
   for (const client of clients) {
     const sender = { client, requestsLeft: REQUESTS_MAX, messagesLeft: NODE_LINKS_MAX };
-    senders.set(client.clientId, sender).set(client.memberClientId, sender);
+    senders.set(client.id, sender).set(client.consumer?.id ?? client.id, sender);
   }
   const messages: SystemMessage[] = [];
   for (const entry of history.listEntries(at, apis.includes('Heartbeat')).toReversed()) {
@@ -41,7 +41,7 @@ export function listRequests(
       for (const sender of senders.values()) if (sender.client.id === entry.process) sender.requestsLeft = 0;
     if (entry.kind !== 'requestReceived') continue;
     const { request } = entry;
-    const sender = senders.get(request.clientId);
+    const sender = senders.get(request.process);
     if (sender === undefined) continue;
     const isHeld = getBrokerOutcome(request, at) === 'held';
     // Later traffic does not displace a held request.
@@ -130,11 +130,11 @@ function describeRequest(
   return [error === 'NONE' ? message : { ...message, outcome: 'sent', errorCode: undefined }];
 }
 
-function toMessage(request: Request, { clientId }: SystemClient, to: SystemNode, at: Seq) {
+function toMessage(request: Request, { id }: SystemClient, to: SystemNode, at: Seq) {
   const { api: name, arrival, faults } = request;
   const { seq, atMs } = faults.findLast(({ release }) => isBy(release, at))?.release ?? request;
   const epoch = arrival?.transactionalId && arrival.producerEpoch >= 0 ? arrival.producerEpoch : undefined;
-  return { seq, atMs, from: `client:${clientId}` as const, to, name, epoch };
+  return { seq, atMs, from: `client:${id}` as const, to, name, epoch };
 }
 
 function findResult(

@@ -1,5 +1,4 @@
-import { createExternalProcessId } from '#core/lab-api/process-id.ts';
-import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
+import type { ClientStatus, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { FigurePanel, FigureScript } from '#core/lab-api/views/story-views.ts';
 import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
@@ -20,7 +19,7 @@ const CARD_RECORDS_MAX = 6;
  */
 export function buildSystemView(
   state: LabState,
-  scope: Pick<FigurePanel, 'clientIds' | 'topics'> = { clientIds: [], topics: [] },
+  scope: Pick<FigurePanel, 'clientIds' | 'process' | 'topics'> = { clientIds: [], topics: [] },
   script?: FigureScript,
 ): SystemView {
   const { history, at } = state;
@@ -35,11 +34,11 @@ export function buildSystemView(
     .filter(({ workspace }) => !isWhole || workspace !== 'demo')
     .slice(-CLIENTS_MAX)
     .map((process) => toLabClient(toProcessView(process, state)));
-  const external = listExternalClients(state)
-    .filter(({ clientId }) => !own.some((client) => client.clientId === clientId))
-    .map((client) => toExternalClient(client, state));
+  const external = listExternalClients(state).map((client) => toExternalClient(client, state));
   const all = [...own, ...external];
-  const named = all.filter(({ clientId }) => scope.clientIds.includes(clientId));
+  const named = all.filter(({ id, clientId, consumer }) =>
+    scope.process ? [id, consumer?.id].includes(scope.process) : scope.clientIds.includes(clientId),
+  );
   const clients = all.filter(
     (client) =>
       isWhole ||
@@ -107,7 +106,9 @@ function toLabClient({
     status,
     heldEpoch,
     clientId,
-    memberClientId: clientId,
+    consumer: null,
+    member: id,
+    isShared: false,
     transactionalId,
     groupId: consumer?.groupId ?? null,
     topics: [...new Set([consumer?.topic ?? topic, topic])],
@@ -121,22 +122,32 @@ function toLabClient({
   };
 }
 
-function toExternalClient(client: ExternalClientView, { metadata }: LabState): SystemClient {
-  const { clientId, role, transactionalId, groupId, heldEpoch } = client;
+function findExternalStatus(client: ExternalClientView, { metadata }: LabState): ClientStatus {
+  const { heldEpoch, transactionalId } = client;
+  const isFenced = client.hasEpochError && heldEpoch?.standing === 'replaced';
+  if (client.hasLeft) return isFenced ? 'fencedAndLeft' : 'left';
+  if (isFenced) return 'fenced';
+  if (!client.isConnected) return 'disconnected';
   const isInTransaction =
     heldEpoch?.standing === 'current' && metadata.transaction(transactionalId ?? '')?.state === 'Ongoing';
-  const liveStatus = classifyOldEpoch(heldEpoch) ?? (isInTransaction ? 'inTransaction' : 'connected');
+  return classifyOldEpoch(heldEpoch) ?? (isInTransaction ? 'inTransaction' : 'connected');
+}
+
+function toExternalClient(client: ExternalClientView, state: LabState): SystemClient {
+  const { id, clientId, role, transactionalId, groupId, heldEpoch, consumer, isShared } = client;
   return {
-    id: createExternalProcessId(clientId),
+    id,
     role,
-    status: client.isConnected ? liveStatus : 'disconnected',
+    status: findExternalStatus(client, state),
     heldEpoch,
     clientId,
-    memberClientId: client.consumerClientId ?? clientId,
+    consumer,
+    member: client.memberId === null ? client.consumerProcess : id,
+    isShared,
     transactionalId,
     groupId,
     // An application's entry lists its producer's topics before its consumer's.
-    topics: client.consumerClientId === null ? client.topics : client.topics.toReversed(),
+    topics: consumer === null ? client.topics : client.topics.toReversed(),
     settings: null,
     consumption: null,
   };

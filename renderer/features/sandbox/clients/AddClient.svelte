@@ -35,7 +35,7 @@
 
 <Button
   size="small"
-  kind={kind === 'producer' && sandbox.clientId === undefined ? 'primary' : 'normal'}
+  kind={kind === 'producer' && sandbox.selectedId === undefined ? 'primary' : 'normal'}
   icon={Plus}
   aria-label={t(`sandbox.add.${kind}`)}
   title={t(`sandbox.add.${kind}.hint`)}

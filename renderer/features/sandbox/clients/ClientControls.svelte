@@ -21,8 +21,8 @@
   const process = $derived(labStore.findProcess(client.id));
   const draft = $derived(process?.role === 'producer' ? sandbox.getDraft(process) : undefined);
   const records = $derived(draft && parseDraft(draft));
-  const isSelected = $derived(sandbox.clientId === client.clientId);
-  const isExpanded = $derived(sandbox.expanded.has(client.clientId));
+  const isSelected = $derived(sandbox.selectedId === client.id);
+  const isExpanded = $derived(sandbox.expanded.has(client.id));
   const isTransactional = $derived(client.transactionalId !== null);
   /** While auto-send runs the transactions, the user cannot. */
   const isManual = $derived(!isTransactional || !process?.settings.transactionsPerSecond);
@@ -129,7 +129,7 @@
         kind="quiet"
         title={t('sandbox.more.hint')}
         aria-expanded={isExpanded}
-        onclick={() => sandbox.expanded[isExpanded ? 'delete' : 'add'](client.clientId)}
+        onclick={() => sandbox.expanded[isExpanded ? 'delete' : 'add'](client.id)}
         >{t('sandbox.more')}</Button
       >
     </div>

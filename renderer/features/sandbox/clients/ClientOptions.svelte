@@ -16,9 +16,7 @@
   const sandbox = useSandbox();
   const { t } = useText();
   const process = $derived(labStore.findProcess(client.id));
-  const external = $derived(
-    sandbox.listedExternalClients.find(({ clientId }) => clientId === client.clientId),
-  );
+  const external = $derived(sandbox.externalClients.value.find(({ id }) => id === client.id));
 
   function setCommitMode(commitMode: 'auto' | 'manual'): void {
     void labWindow.attempt(() => session.call('consumers.setCommitMode', { process: client.id, commitMode }));

@@ -23,7 +23,7 @@
   isDense
   rows={[
     createMonoRow('client.id', clientId),
-    client.consumerClientId !== null && createMonoRow(text.t('member.consumerId'), client.consumerClientId),
+    client.consumer !== null && createMonoRow(text.t('member.consumerId'), client.consumer.clientId),
     client.osPid !== null && createMonoRow(text.t('member.osProcess'), String(client.osPid)),
     createMonoRow(text.t('member.software'), software, { reason: text.t('member.noSoftware') }),
     producer !== null && createProducerRow(producer.producerId, producer.epoch, text),

@@ -12,12 +12,12 @@
   const recipes = useRecipes();
   const { t } = useText();
   const step = $derived(recipes.step.value);
-  let followedClientId = recipes.clientId;
+  let followedId = recipes.processId;
 
   // Follow the steps from one client to another, but keep the user's selection otherwise.
   $effect(() => {
-    if (recipes.clientId !== followedClientId) untrack(() => recipes.show());
-    followedClientId = recipes.clientId;
+    if (recipes.processId !== followedId) untrack(() => recipes.show());
+    followedId = recipes.processId;
   });
 
   const selectedOffset = $derived(inspected.batch?.batch.baseOffset);

@@ -30,16 +30,16 @@ export class RecipeStore {
   }
 
   /** The client whose controls the next step needs. */
-  get clientId(): string | undefined {
-    return this.step.value?.clientId ?? this.active?.process.clientId;
+  get processId(): string | undefined {
+    return this.step.value?.processId ?? this.active?.process.id;
   }
 
   /** Whether the sandbox shows the controls that the next step needs. */
   get isShown(): boolean {
-    const { clientId, tab, expanded } = this.#sandbox;
-    if (this.#isUnderMore && !expanded.has(clientId ?? '')) return false;
+    const { selectedId, tab, expanded } = this.#sandbox;
+    if (this.#isUnderMore && !expanded.has(selectedId ?? '')) return false;
     if (this.active?.recipe.needs === 'control' && tab !== 'system') return false;
-    return clientId === this.clientId && (this.active?.recipe.tab !== 'replicas' || tab === 'replicas');
+    return selectedId === this.processId && (this.active?.recipe.tab !== 'replicas' || tab === 'replicas');
   }
 
   get #isUnderMore(): boolean {
@@ -96,10 +96,10 @@ export class RecipeStore {
 
   /** Selects the client and the tab of the next step. */
   show(): void {
-    if (this.active === null || this.clientId === undefined) return;
-    this.#sandbox.selectClient({ clientId: this.clientId });
+    if (this.active === null || this.processId === undefined) return;
+    this.#sandbox.selectClient({ id: this.processId });
     this.#sandbox.tab = this.active.recipe.tab ?? 'system';
-    if (this.active.recipe.expandsCard) this.#sandbox.expanded.add(this.clientId);
+    if (this.active.recipe.expandsCard) this.#sandbox.expanded.add(this.processId);
   }
 
   /** Ends the guidance. The recipe's clients and topics stay. */

@@ -56,7 +56,7 @@ export interface RecipeStep {
     | 'startBroker'
     | 'resumeBroker';
   /** The client to act on, if it is not the recipe's process. */
-  readonly clientId?: string;
+  readonly processId?: string;
   /** The broker to act on. */
   readonly nodeId?: number;
 }
@@ -253,7 +253,7 @@ function findProcessorStep({ process, processes, outcome }: RecipeState): Recipe
   const producer = processes.find(({ settings }) => settings.topic === process.settings.consumer?.topic);
   const { lag, hasJoined } = process.consumption ?? {};
   if (producer === undefined || producer.pendingRecords > 0 || !hasJoined || lag) return WAIT;
-  return { ...(findRecoveryStep(producer) ?? { name: 'send' }), clientId: producer.clientId };
+  return { ...(findRecoveryStep(producer) ?? { name: 'send' }), processId: producer.id };
 }
 
 function findFailoverStep({ process, outcome, rules, brokers, topic, lanes }: RecipeState): RecipeStep {

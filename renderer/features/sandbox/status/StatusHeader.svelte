@@ -20,7 +20,7 @@
   const text = useText();
   const brokerState = $derived(session.lab?.broker.state ?? 'starting');
   const lastWrite = $derived(
-    sandbox.lastWrite.value?.clientId === sandbox.clientId ? sandbox.lastWrite.value : null,
+    sandbox.lastWrite.value?.id === sandbox.selectedId ? sandbox.lastWrite.value : null,
   );
   const status = $derived(
     describeSandbox({
@@ -68,12 +68,12 @@
   const awaitsSession = $derived(
     (status.name === 'dead' || status.name === 'paused') &&
       labStore.system.value?.links.some(
-        ({ kind, to }) => kind === 'read' && to === `client:${sandbox.clientId}`,
+        ({ kind, to }) => kind === 'read' && to === `client:${sandbox.selectedId}`,
       ),
   );
 
   $effect(() => {
-    if (sandbox.clientId !== undefined) untrack(() => void sandbox.lastWrite.reload());
+    if (sandbox.selectedId !== undefined) untrack(() => void sandbox.lastWrite.reload());
   });
 </script>
 

@@ -36,7 +36,7 @@ export function describeEpochs(
   );
   const sentences: (EpochSentence | false)[] = [
     oldEpoch !== undefined && {
-      node: `client:${client.clientId}`,
+      node: `client:${client.id}`,
       isStale: true,
       phrase: t('epochs.held', { client: toProcessLabel(client.id), epoch: oldEpoch }),
       rest: '.',

@@ -5,7 +5,7 @@ import type { HeldMessageView } from '#core/lab-api/views/fault-views.ts';
 import type { LabView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { SystemView } from '#core/lab-api/views/system-views.ts';
 import { formatErrorLabel } from '../../../drawings/error-labels.ts';
-import { findLastSent, formatMember } from '../../../drawings/system/message-labels.ts';
+import { findLastSent } from '../../../drawings/system/message-labels.ts';
 import { findBrokerHold } from '../../faults/fault-rules.ts';
 import { classifyMember } from '../clients/member-status.ts';
 import {
@@ -90,7 +90,7 @@ export function describeSandbox(state: SandboxState): Status {
   return {
     name,
     note,
-    params: { client: process ? toProcessLabel(process.id) : (external?.clientId ?? ''), ...params },
+    params: { client: toProcessLabel((process ?? external)?.id ?? ''), ...params },
   };
 }
 
@@ -192,7 +192,7 @@ function describeFencing({ process, external, lastWrite, system }: SandboxState)
   if (held?.standing !== 'replaced') return undefined;
   const by = toProcessLabel(held.replacedBy) ?? '?';
   // The latest write of the transactional ID can be the new instance's.
-  const errorCode = system && findLastSent(system, (process ?? external)?.clientId ?? '')?.errorCode;
+  const errorCode = system && findLastSent(system, (process ?? external)?.id ?? '')?.errorCode;
   const error =
     process?.fatalException ?? (errorCode ? formatErrorLabel(errorCode) : lastWrite?.params?.['error']);
   if (error !== undefined) return { name: 'fenced', params: { by, error } };
@@ -209,7 +209,7 @@ function describeTransaction(
     toProcessLabel(owner?.id ?? transaction.epochHistory.at(-1)?.process ?? null) ??
     transaction.transactionalId;
   // Of many partitions, the system view draws the one that was written last.
-  const lastTarget = system && owner && findLastSent(system, owner.clientId)?.to;
+  const lastTarget = system && owner && findLastSent(system, owner.id)?.to;
   const written = lanes.filter((each) => `partition:${partitionName(each)}` === lastTarget);
   const lane = findLane(transaction, [...written, ...lanes]);
   if (lane === undefined) return { name: 'openEmpty', params: { client } };
@@ -263,7 +263,7 @@ function describeRebalance({ process, system }: SandboxState): Status | undefine
     !system?.links.some(({ kind, to }) => kind === 'revoked' && to === `client:${move.from}`)
   )
     return undefined;
-  const names = { from: formatMember(system, move.from), to: formatMember(system, move.to) };
+  const names = { from: toProcessLabel(move.from), to: toProcessLabel(move.to) };
   return { name: 'rebalanced', params: { ...move, ...names, groupId: group.groupId } };
 }
 

@@ -97,7 +97,7 @@
       <SystemDiagram
         view={scene.system}
         lanes={scene.lanes}
-        clientId={scene.clientId}
+        process={scene.process}
         openTopics={scene.system.topics.map(({ name }) => name)}
         nowMs={scene.atMs}
         script={scene.script}

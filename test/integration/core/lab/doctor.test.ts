@@ -444,7 +444,9 @@ describe.each([1, 2] as const)('errors under transaction version %i', (version) 
       const { findings, unobservable } = await run({ history: lab.history });
       expect(findings).toMatchObject([{ severity: 'warning', code: 'producer-fenced' }]);
       expect(findings[0]?.observation.text).toMatch(
-        new RegExp(`^production took over pay-tx at epoch ${version}\\. .* of staging .*was rejected`),
+        new RegExp(
+          `^production \\(B\\) took over pay-tx at epoch ${version}\\. .* of staging .*was rejected`,
+        ),
       );
       expect(unobservable.flatMap(({ codes }) => codes)).toEqual(['redelivery']);
       expect((await run()).unobservable[0]?.codes).toContain('producer-error');

@@ -1,73 +1,258 @@
-import { expect, test } from 'vitest';
-import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { SimLab } from '../../../support/lab/sim-lab.ts';
+import { describe, expect, it } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { sleep } from '#core/base/clock.ts';
+import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import { createBaseline } from '#core/history/baseline.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
+import { listFolded, omitUnrelatedLinks } from '../../../../renderer/drawings/system/system-focus.ts';
+import { replayHistory } from '../../../support/history/events.ts';
+import { startProgramLab } from '../../../support/lab/external-programs.ts';
 
-async function setUp() {
-  const sim = await SimLab.start();
-  const { platform, cluster } = sim.lab;
-  const calls = createLabHandlers(sim.lab);
-  await sim.settle(sim.lab.createTopic('pay', 1));
-  const connect = async (clientId: string) => {
-    const config = {
-      'bootstrap.servers': cluster.bootstrap,
-      'client.id': clientId,
-      'transactional.id': 'pay',
-    };
-    const producer = new KafkaProducer({ platform, config });
-    await sim.settle(producer.initTransactions());
-    producer.beginTransaction();
-    await sim.settle(producer.send({ topic: 'pay', value: clientId }));
-    return producer;
+const RECORD = { topic: 'pay', partition: 0, value: 'v' };
+const PLAIN = { 'enable.idempotence': 'false' };
+const [A, B, C] = ['A@0@app', 'B@0@app', 'C@0@app'];
+
+async function setUp(brokerCount: BrokerCount = 1) {
+  const started = await startProgramLab(brokerCount);
+  const { sim, lab, calls } = started;
+  return {
+    ...started,
+    list: async () => (await calls['clients.external']({})).value,
+    read: async () => requireNonNull(await calls['diagrams.system']({}), 'a system view'),
+    wait: (ms: number) => sim.settle(sleep(lab.clock, ms)),
+    listChanges: () =>
+      lab.history
+        .listEntries()
+        .flatMap((entry) =>
+          entry.kind.startsWith('client') && 'process' in entry
+            ? `${entry.kind} ${toProcessLabel(entry.process)}`
+            : [],
+        ),
+    async join(...consumers: KafkaConsumer[]) {
+      for (const consumer of consumers) consumer.subscribe(['pay']);
+      await sim.waitFor(async () => {
+        await Promise.all(consumers.map((consumer) => consumer.poll(1_000)));
+        expect(consumers.map((consumer) => consumer.assignment().length)).not.toContain(0);
+      });
+    },
   };
-  return { sim, calls, connect, list: async () => (await calls['clients.external']({})).value };
 }
 
-test.each(['open', 'committed'])(
-  'names both clients when one fences another whose transaction is %s',
-  async (state) => {
-    const { sim, connect, list } = await setUp();
-    const old = await connect('pay-old');
-    if (state === 'committed') await sim.settle(old.commitTransaction());
-    await connect('pay-new');
-    const fencing = { cause: 'newInstance', fenced: '@pay-old', by: '@pay-new' };
-    const shared = { role: 'producer', topics: ['pay'], transactionalId: 'pay', isConnected: true, fencing };
-    expect(await list()).toMatchObject([
-      {
-        ...shared,
-        clientId: 'pay-old',
-        heldEpoch: { standing: 'replaced' },
-        producer: old.producerIdAndEpoch,
-      },
-      {
-        ...shared,
-        clientId: 'pay-new',
-        heldEpoch: { standing: 'current' },
-        software: expect.stringContaining('fencepost'),
-      },
-    ]);
-  },
-);
+describe.each([
+  [1, 1],
+  [2, 1],
+  [2, 3],
+] as const)('under TV%i with %i brokers', (transactionVersion, brokerCount) => {
+  async function start() {
+    const started = await setUp(brokerCount);
+    await started.calls['lab.setTransactionVersion']({ transactionVersion });
+    return started;
+  }
 
-test('does not attribute a timeout to the instance that starts after it', async () => {
-  const { calls, connect, list } = await setUp();
-  await connect('pay-old');
-  await calls['transactions.skipToTimeout']({ transactionalId: 'pay' });
-  await connect('pay-new');
+  it('separates a zombie from its successor in one OS process, live, rewound and exported', async () => {
+    const { driver, sim, lab, calls, launch, expectCards, listCards, listChanges } = await start();
+    const program = launch();
+    const zombie = await program.openTransaction();
+    await program.openTransaction();
+    await expectCards('producer A zombie', 'producer B inTransaction');
+    const at = lab.history.last;
+    await expect(sim.settle(zombie.send(RECORD))).rejects.toThrow();
+    await expectCards('producer A fenced', 'producer B inTransaction');
+    await sim.settle(zombie.close(0));
+    await expectCards('producer A fencedAndLeft', 'producer B inTransaction');
+    expect(await listCards({ at })).toEqual(['producer A zombie', 'producer B inTransaction']);
+    expect(lab.history.rejections.listLatest()).toMatchObject([
+      { process: A, fencing: { fenced: A, by: B } },
+    ]);
+    expect(lab.history.transactions.list('till')).toMatchObject([{ process: A }, { process: B }]);
+    expect(listChanges()).toEqual(['clientAppeared A', 'clientAppeared B', 'clientDisconnected A']);
+    const { clients } = await calls['diagrams.sequence']({ clientIds: ['app'], process: A, topics: [] });
+    expect(clients).toMatchObject([{ process: A }, { process: B }]);
+    await driver.expectSameWhenReopened();
+  });
+
+  it('keeps one instance through lost responses, a broker crash and a reconnect', async () => {
+    const { sim, calls, launch, expectCards, listChanges, wait } = await start();
+    for (const api of ['InitProducerId', 'EndTxn'])
+      await calls['faults.add']({ match: { api }, action: { kind: 'loseResponse' } });
+    const program = launch();
+    const producer = await program.openTransaction();
+    const commitAndSend = async () => {
+      await sim.settle(producer.commitTransaction());
+      producer.beginTransaction();
+      await sim.settle(producer.send(RECORD));
+    };
+    await commitAndSend();
+    for (const call of ['broker.crash', 'broker.start'] as const)
+      await sim.settle(Promise.resolve(calls[call](null)));
+    await commitAndSend();
+    expect(listChanges()).toEqual(['clientAppeared A']);
+    program.dropConnections();
+    await wait(100);
+    await commitAndSend();
+    await expectCards('producer A inTransaction');
+    expect(listChanges()).toEqual(['clientAppeared A', 'clientDisconnected A', 'clientReconnected A']);
+  });
+
+  it('keeps one instance when a producer bumps its own epoch', async () => {
+    const { sim, calls, launch, list } = await start();
+    const producer = await launch().openTransaction();
+    await calls['faults.add']({
+      match: { api: 'Produce' },
+      action: { kind: 'error', error: 'OUT_OF_ORDER_SEQUENCE_NUMBER' },
+    });
+    await expect(sim.settle(producer.send(RECORD))).rejects.toThrow();
+    await sim.settle(producer.abortTransaction());
+    expect(producer.producerIdAndEpoch?.epoch).toBeGreaterThan(0);
+    expect(await list()).toMatchObject([{ id: A, producer: producer.producerIdAndEpoch, fencing: null }]);
+  });
+});
+
+it('names both instances when one fences another between transactions', async () => {
+  const { sim, launch, list } = await setUp();
+  const old = await launch().openTransaction();
+  await sim.settle(old.commitTransaction());
+  await launch().openTransaction();
+  const shared = {
+    topics: ['pay'],
+    transactionalId: 'till',
+    fencing: { cause: 'newInstance', fenced: A, by: B },
+  };
+  expect(await list()).toMatchObject([
+    { ...shared, heldEpoch: { standing: 'replaced' }, producer: old.producerIdAndEpoch },
+    { ...shared, heldEpoch: { standing: 'current' }, software: expect.stringContaining('fencepost') },
+  ]);
+});
+
+it('does not attribute a timeout to the instance that starts after it', async () => {
+  const { calls, launch, list } = await setUp();
+  await launch().openTransaction();
+  await calls['transactions.skipToTimeout']({ transactionalId: 'till' });
+  await launch().openTransaction();
   expect(await list()).toMatchObject([{ fencing: { cause: 'timeout', by: null } }, { fencing: null }]);
 });
 
-test('keeps the latest 50 disconnected clients', async () => {
-  const { sim, connect, list } = await setUp();
-  for (let number = 0; number <= 50; number++) await sim.settle((await connect(`job-${number}`)).close(0));
-  const expected = Array.from({ length: 50 }, (_, index) => ({
-    clientId: `job-${index + 1}`,
-    isConnected: false,
-  }));
-  await sim.waitFor(async () => expect(await list()).toMatchObject(expected));
+it('takes its labels from the sandbox, and keeps them after a baseline and in a filtered export', async () => {
+  const { driver, lab, launch, expectCards, listCards, wait } = await setUp();
+  await launch().openTransaction('PRIVATE-id', 'PRIVATE-topic');
+  await driver.user.startProducer();
+  const killed = launch();
+  await killed.openTransaction();
+  await wait(1_000);
+  const [horizon, fromMs] = [lab.history.last, lab.clock.nowMs()];
+  killed.kill();
+  await launch().openTransaction();
+  await expectCards(
+    'producer B running',
+    'producer A inTransaction',
+    'producer C left',
+    'producer D inTransaction',
+  );
+  const events = [...createBaseline(lab.history, horizon), ...lab.journal.since(horizon)];
+  const excerpt = replayHistory(events, (clientId) => lab.findProcessId(clientId));
+  expect(excerpt.externalClients.list()).toEqual(lab.history.externalClients.list());
+  for (const range of [{}, { fromMs }]) {
+    const opened = await driver.open(await driver.export({ topics: ['pay'], ...range }));
+    expect(await listCards(opened)).toEqual(['producer C left', 'producer D inTransaction']);
+    expect(JSON.stringify(await driver.calls['clients.external'](opened))).not.toContain('PRIVATE');
+  }
 });
 
-test("omits the lab's own clients", async () => {
+it.each([1, 3] as const)(
+  'separates producers without a PID by their connections to %i brokers',
+  async (brokerCount) => {
+    const { sim, launch, expectCards } = await setUp(brokerCount);
+    for (const producer of [launch().createProducer(PLAIN), launch().createProducer(PLAIN)])
+      for (const partition of [0, 1, 2]) await sim.settle(producer.send({ ...RECORD, partition }));
+    await expectCards('producer A connected', 'producer B connected');
+  },
+);
+
+it('shares a card only between producers that nothing separates', async () => {
+  const { sim, calls, launch, listCards } = await setUp();
+  const program = launch();
+  const producers = [program.createProducer(PLAIN), program.createProducer(PLAIN)];
+  for (const producer of producers) await sim.settle(producer.send(RECORD));
+  for (const call of ['broker.stop', 'broker.start'] as const)
+    await sim.settle(Promise.resolve(calls[call](null)));
+  for (const producer of producers) await sim.settle(producer.send(RECORD));
+  expect((await listCards()).filter((card) => card.endsWith('shared'))).toEqual([
+    'producer app connected shared',
+  ]);
+});
+
+it('sees a consumer replaced through its group', async () => {
+  const { lab, sim, launch, join, expectCards } = await setUp();
+  const killed = launch();
+  await join(killed.createConsumer({ 'session.timeout.ms': '6000' }));
+  killed.kill();
+  await join(launch().createConsumer());
+  await expectCards('consumer A left', 'consumer B connected');
+  const moves = Array(3).fill({ from: A, to: B });
+  await sim.waitFor(() =>
+    expect(lab.history.rebalances.latest.get('billing')).toMatchObject({ joined: [B], left: [A], moves }),
+  );
+});
+
+it("draws an application's only producer and consumer as one card", async () => {
+  const { lab, launch, join, expectCards, read } = await setUp();
+  const program = launch();
+  await join(program.createConsumer());
+  await program.openTransaction();
+  await expectCards('processor B inTransaction');
+  expect(lab.history.externalClients.findCard(A)).toBe(B);
+  expect((await read()).groups).toMatchObject([{ members: [{ process: B }] }]);
+});
+
+it('names the listener whose offsets a producer commits, and no member if that is unknown', async () => {
+  const { sim, launch, join, read } = await setUp();
+  const program = launch();
+  const listener = program.createConsumer();
+  await join(listener, program.createConsumer());
+  const offsets = [{ topic: 'pay', partition: 0, offset: 0 }];
+  const member = listener.groupMetadata();
+  for (const [index, group] of [member, { ...member, memberId: '', generationId: -1 }].entries())
+    await sim.settle(
+      (await program.openTransaction(`till-${index}`)).sendOffsetsToTransaction(offsets, group),
+    );
+  expect((await read()).clients.map((client) => client.member)).toEqual([A, B, A, null]);
+});
+
+it('lists a client that only commits as a consumer, and gives no label to one that only reads metadata', async () => {
+  const { sim, launch, expectCards } = await setUp();
+  await sim.settle(launch().createConsumer({ 'client.id': 'admin' }).partitionsFor('pay'));
+  await sim.settle(
+    launch()
+      .createConsumer()
+      .commitSync([{ topic: 'pay', partition: 0, offset: 0 }]),
+  );
+  await expectCards('null admin connected', 'consumer A connected');
+});
+
+it('keeps the latest 100 instances, and folds those that have left', async () => {
+  const { sim, launch, read, wait } = await setUp();
+  await launch().openTransaction('other', 'audit');
+  for (let number = 0; number < 100; number++) await sim.settle((await launch().openTransaction()).close(0));
+  await wait(100);
+  const view = await read();
+  const ids = view.clients.map(({ id }) => id);
+  expect([ids.length, ...ids.slice(0, 2)]).toEqual([100, A, C]);
+  expect(listFolded(view, view.clients.at(-1)).map(({ id }) => id)).toEqual(ids.slice(1, -3));
+  expect(omitUnrelatedLinks(view, view.clients.at(-1)).links.map(({ from }) => from)).toEqual(
+    ids.slice(-3).map((id) => `client:${id}`),
+  );
+});
+
+it('still draws a held request after its retry', async () => {
+  const { sim, calls, launch, read, listChanges } = await setUp();
+  await calls['faults.add']({ match: { api: 'Produce' }, action: { kind: 'hold' } });
+  await sim.settle(launch().createProducer({ 'request.timeout.ms': '1000' }).send(RECORD));
+  expect((await read()).links).toMatchObject([{ from: `client:${A}`, message: { outcome: 'held' } }]);
+  expect(listChanges()).toEqual(['clientAppeared A']);
+});
+
+it("omits the lab's own clients", async () => {
   const { sim, list } = await setUp();
   await sim.settle(sim.lab.demo.act({ kind: 'start', producer: 'A' }));
   expect(await list()).toEqual([]);

@@ -48,7 +48,7 @@ describe('an external client above the recording rate', () => {
     await wait(1_000);
     const { links, messages } = buildSystemView(createPresentState(lab));
     expect(links.filter(({ rate }) => rate)).toMatchObject([
-      { from: 'client:load', to: 'broker:', rate: { unit: 'requests' } },
+      { from: 'client:A@0@load', to: 'broker:', rate: { unit: 'requests' } },
     ]);
     expect(messages).toEqual([]);
   });

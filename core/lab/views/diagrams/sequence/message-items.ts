@@ -8,7 +8,7 @@ import { findErrorCode, isDiscarded } from '#core/history/request.ts';
 import { isBy, type Seq, type Stamp } from '#core/history/timeline.ts';
 import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import { toConfidence } from '../../write-views.ts';
-import { findBrokerRole, findClient, type Participants } from '../participants.ts';
+import { findBrokerRole, findSender, type Participants } from '../participants.ts';
 
 /** The clients, requests and position that a sequence diagram includes. */
 export interface SequenceScope {
@@ -20,7 +20,7 @@ export interface SequenceScope {
 /** Returns true if a diagram draws a request. */
 export function isDrawn(request: Request | undefined, scope: SequenceScope): request is Request {
   const { participants, showsPolling } = scope;
-  if (request === undefined || findClient(participants, request.clientId) < 0) return false;
+  if (request === undefined || findSender(participants, request) < 0) return false;
   const { api, arrival, faults, completed } = request;
   if (arrival === null) return showsPolling || faults.length > 0 || Boolean(completed?.data.fetchedBytes);
   return api !== 'Produce' || arrival.partitions.some((name) => participants.partitions.has(name));
@@ -48,7 +48,7 @@ export function toMessageItem(entry: Entry, scope: SequenceScope): SequenceItem 
     case 'requestAbandoned': {
       const { failure } = request.report ?? {};
       const isTimeout = failure !== undefined && failure.seq <= scope.at && failure.isTimeout;
-      const client = findClient(scope.participants, request.clientId);
+      const client = findSender(scope.participants, request);
       return { kind: 'noResponse', seq, atMs, client, frame, api, waitedMs: atMs - request.atMs, isTimeout };
     }
     case 'offsetCommitted': {
@@ -84,7 +84,7 @@ function toRequestItem(request: Request, { participants, at }: SequenceScope): S
     kind: 'request',
     seq,
     atMs,
-    from: findClient(participants, request.clientId),
+    from: findSender(participants, request),
     to: findBrokerRole(api, arrival?.transactionalId ?? null),
     frame,
     api,
@@ -115,16 +115,17 @@ function toCompletionItem(entry: Entry<'requestCompleted'>, scope: SequenceScope
 
 function toResponseItem(
   { seq, atMs }: Stamp,
-  { frame, api, clientId, arrival, faults, attempts }: Request,
+  request: Request,
   delivery: MessageDelivery,
   { participants }: SequenceScope,
 ): SequenceItem<'response'> {
+  const { frame, api, arrival, faults, attempts } = request;
   return {
     kind: 'response',
     seq,
     atMs,
     from: findBrokerRole(api, arrival?.transactionalId ?? null),
-    to: findClient(participants, clientId),
+    to: findSender(participants, request),
     frame,
     api,
     delivery,

@@ -69,7 +69,7 @@ it('keeps a zombie, its rejected write and the reason after hundreds of later tr
   expect(view.clients).toMatchObject([
     { id: 'A', status: 'zombie', heldEpoch: { epoch: 2, coordinatorEpoch: 304, replacedBy: 'B' } },
     { id: 'B', status: 'running', heldEpoch: { epoch: 304, standing: 'current' } },
-    { clientId: EXTERNAL_APP.clientId, status: 'disconnected', settings: null },
+    { clientId: EXTERNAL_APP.clientId, status: 'left', settings: null },
   ]);
   expect(view.topics.map(({ name }) => name)).toEqual([EXTERNAL_APP.topic, USED_TOPIC]);
   expect(await lab.listLinks()).toContain(
@@ -200,12 +200,12 @@ it('shows a revoked partition until the next write', async () => {
   const lab = await openTransaction(2);
   await lab.call('consumers.start', member);
   await lab.expectLink('payments-0 → Consumer B (p-1: delivered)');
-  const { clientId } = await lab.call('consumers.start', member);
+  const { id } = await lab.call('consumers.start', member);
   await lab.expectLink('payments-1 → Consumer B (revoked)');
   expect((await lab.read()).groups).toMatchObject([
     {
       generation: 2,
-      rebalance: { joined: [clientId], left: [], moves: [{ partition: 'payments-1', to: clientId }] },
+      rebalance: { joined: [id], left: [], moves: [{ partition: 'payments-1', to: id }] },
     },
   ]);
   await lab.send();

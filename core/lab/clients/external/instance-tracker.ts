@@ -1,0 +1,250 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
+import {
+  createExternalProcessId,
+  isExternalInstance,
+  isExternalProcess,
+} from '#core/base/external-process.ts';
+import type { AnyEvent, LabEvent, PendingEvent, SenderTracker } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import {
+  type ExternalClient,
+  isEstablished,
+  type RequestEvent,
+  ROLE_BY_API,
+} from '#core/history/handlers/external-clients.ts';
+import type { History } from '#core/history/history.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
+import { matchInstances, PURPOSE_BY_API, type Purpose } from './match-instance.ts';
+
+const CONNECTIONS_MAX = 2_000;
+/** A Fetch is recorded when it completes, which can be after its connection has closed. */
+const CLOSED_MAX = 256;
+/** A broker that was paused notices within this time which connections its clients gave up meanwhile. */
+const RESUME_MS = 500;
+/** The errors after which a client may close its connection to look for the coordinator. */
+const COORDINATOR_ERRORS: readonly number[] = [
+  ERRORS.NOT_COORDINATOR.code,
+  ERRORS.COORDINATOR_NOT_AVAILABLE.code,
+];
+
+interface Connection {
+  readonly number: number;
+  readonly nodeId: number | undefined;
+  readonly purposes: Set<Purpose>;
+  /** The process ID of the external client whose requests it carries. */
+  sender?: string;
+  /** An instance that it keeps connected, because they share a client.id and an OS process. */
+  presumed?: string | undefined;
+  osPid?: number;
+  software?: string | undefined;
+  /** The partitions of its latest OffsetFetch. */
+  partitions?: readonly string[];
+  /** True if a fault or an error gives the client a reason to close it. */
+  isDisturbed?: boolean;
+}
+
+type Observation = EventPayload<'client.observed'>;
+
+/**
+ * Follows the connections of external clients, to name the instance behind each request and to report when it leaves. Its results are
+ * recorded in the events, because an excerpt or a filtered export lacks the evidence for them.
+ */
+export class InstanceTracker implements SenderTracker {
+  readonly #history: History;
+  readonly #publish: (observation: Observation) => void;
+  readonly #createId: (clientId: string) => string;
+  readonly #open = new BoundedMap<number | undefined, Connection>(CONNECTIONS_MAX);
+  readonly #closed = new BoundedMap<number, Connection>(CLOSED_MAX);
+  #resumedAtMs = Number.NEGATIVE_INFINITY;
+
+  /** @param createId Returns the process ID of a new instance. */
+  constructor(
+    history: History,
+    publish: (observation: Observation) => void,
+    createId: (clientId: string) => string,
+  ) {
+    this.#history = history;
+    this.#publish = publish;
+    this.#createId = createId;
+  }
+
+  identify({ type, data }: PendingEvent): string | undefined {
+    const isRequest = type === 'frame.received' || type === 'frame.exchanged';
+    if (!isRequest && type !== 'fault.applied' && type !== 'produce.rejected') return undefined;
+    const { requests, producerIds } = this.#history;
+    let id: string | null | undefined = requests.findOpen(data.frame)?.process;
+    if (isRequest) id ??= this.#match(data);
+    else if (type === 'fault.applied') id ??= this.#open.get(data.connection)?.sender;
+    else id ??= producerIds.findOwner(data.producerId, data.producerEpoch);
+    return id && isExternalInstance(id) ? id : undefined;
+  }
+
+  observe(event: AnyEvent): void {
+    const { seq, atMs, nodeId, type, data } = event;
+    if (type === 'frame.received' || type === 'frame.exchanged') this.#onRequest(event);
+    else if (type === 'connection.opened') this.#add(data.connection, nodeId);
+    else if (type === 'connection.identified') this.#onIdentified(data);
+    else if (type === 'connection.closed') this.#onClosed(event);
+    else if (type === 'fault.applied') this.#onFault(event);
+    else if (type === 'broker.stopped') {
+      for (const connection of this.#open.values())
+        if (connection.nodeId === nodeId) this.#close(connection, false);
+    } else if (
+      type === 'broker.stateChanged' &&
+      this.#history.brokers.states.get(nodeId, seq - 1) === 'paused'
+    )
+      this.#resumedAtMs = atMs;
+  }
+
+  #match(sent: RequestEvent['data']): string | undefined {
+    const { clients, externalClients } = this.#history;
+    const { api, clientId } = sent;
+    const connection = this.#open.get(sent.connection) ?? this.#closed.get(sent.connection);
+    const named = clients.findProcessId(clientId);
+    // A fault search names its own instances.
+    if (!connection || !clientId || !named || !isExternalProcess(named) || clients.findInstance(named))
+      return undefined;
+    const own = this.#findInstance(connection.sender, clientId);
+    if (!ROLE_BY_API.has(api)) return own?.id;
+    const purpose = PURPOSE_BY_API.get(api);
+    const [match, other] = matchInstances(sent, {
+      own,
+      list: () => this.#listInstances(clientId).filter((each) => !isOtherProcess(each, connection)),
+      isOccupied: ({ id }) =>
+        this.#listConnections(id).some(
+          ({ nodeId, purposes }) => nodeId === connection.nodeId && purpose && purposes.has(purpose),
+        ),
+      listPartitions: ({ id }) => this.#listConnections(id).flatMap(({ partitions = [] }) => partitions),
+    });
+    if (match !== undefined) return other === undefined ? match.id : undefined;
+    return this.#open.has(sent.connection) && externalClients.hasRoom ? this.#createId(clientId) : undefined;
+  }
+
+  #add(number: number, nodeId: number | undefined): Connection {
+    const connection = { number, nodeId, purposes: new Set<Purpose>() };
+    this.#open.set(number, connection);
+    return connection;
+  }
+
+  #onRequest(event: RequestEvent): void {
+    const { nodeId, type, data } = event;
+    const sender = this.#history.clients.findSender(event);
+    if (sender === null || !isExternalProcess(sender)) return;
+    if (this.#closed.has(data.connection)) {
+      this.#release(sender, true);
+      return;
+    }
+    const connection = this.#open.get(data.connection) ?? this.#add(data.connection, nodeId);
+    const purpose = PURPOSE_BY_API.get(data.api);
+    if (purpose !== undefined && isExternalInstance(sender)) connection.purposes.add(purpose);
+    if (data.api === 'OffsetFetch') connection.partitions = data.partitions;
+    if (type === 'frame.exchanged') {
+      connection.software ??= data.software;
+      if (data.responseSize >= 0) connection.isDisturbed = COORDINATOR_ERRORS.includes(data.errorCode);
+    }
+    this.#bind(connection, sender);
+  }
+
+  #onFault(event: LabEvent<'fault.applied'>): void {
+    const connection = this.#open.get(event.data.connection);
+    const sender = this.#history.clients.findSender(event);
+    if (connection === undefined || sender === null) return;
+    connection.isDisturbed = true;
+    this.#bind(connection, sender);
+  }
+
+  #bind(connection: Connection, sender: string): void {
+    const { sender: previous, presumed, osPid, software } = connection;
+    if (previous !== sender) {
+      connection.sender = sender;
+      connection.presumed = undefined;
+      for (const id of [previous, presumed]) this.#release(id, false);
+    }
+    this.#report(sender, {
+      isConnected: true,
+      hasLeft: false,
+      ...(previous !== sender && { osPid, software }),
+    });
+  }
+
+  #onIdentified({ connection: number, clientId, osPid }: EventPayload<'connection.identified'>): void {
+    const connection = this.#open.get(number);
+    if (connection === undefined) return;
+    connection.osPid = osPid;
+    const own = this.#findInstance(connection.sender, clientId);
+    if (own && isOtherProcess(own, connection)) {
+      // The match was wrong. The next request is matched again, but the batches so far stay attributed to that instance.
+      if (connection.purposes.has('produce')) this.#report(own.id, { isShared: true });
+      connection.purposes.clear();
+      this.#bind(connection, createExternalProcessId(clientId));
+    } else this.#report(connection.sender, { osPid });
+    if (own !== undefined) return;
+    // After a broker restart, an idle producer reconnects only for metadata.
+    connection.presumed ??= this.#listInstances(clientId).find(
+      (each) => each.osPid === osPid && !each.isConnected && !each.hasLeft,
+    )?.id;
+    this.#report(connection.presumed, { isConnected: true });
+  }
+
+  #onClosed({ atMs, nodeId, data }: LabEvent<'connection.closed'>): void {
+    const connection = this.#open.get(data.connection);
+    const isRunning = (this.#history.brokers.states.get(nodeId) ?? 'running') === 'running';
+    const hasResumed = Math.abs(atMs - this.#resumedAtMs) < RESUME_MS;
+    if (connection)
+      this.#close(connection, isRunning && !hasResumed && !data.isByBroker && !connection.isDisturbed);
+  }
+
+  #close(connection: Connection, isVoluntary: boolean): void {
+    const { number, sender, presumed } = connection;
+    this.#open.delete(number);
+    this.#closed.set(number, connection);
+    const client = this.#history.externalClients.find(presumed ?? sender ?? '');
+    const successor = client && this.#findSuccessor(client, number);
+    if (successor) successor.presumed = client.id;
+    for (const id of [sender, presumed]) this.#release(id, isVoluntary);
+  }
+
+  /** Returns a newer connection that has replaced a bootstrap or idle one, and has not yet carried a request that proves it. */
+  #findSuccessor(client: ExternalClient, closed: number): Connection | undefined {
+    const peers = this.#listInstances(client.clientId).filter((each) => each !== client && !each.hasLeft);
+    return this.#listConnections(createExternalProcessId(client.clientId)).find(
+      (each) =>
+        each.number > closed &&
+        each.presumed === undefined &&
+        (isEstablished(client) ? each.osPid === client.osPid : !isOtherProcess(client, each)) &&
+        peers.every((peer) => isOtherProcess(peer, each)),
+    );
+  }
+
+  /** Reports a client as disconnected if it has no connection left. */
+  #release(id: string | undefined, hasLeft: boolean): void {
+    if (id && this.#history.externalClients.find(id)?.isConnected && this.#listConnections(id).length === 0)
+      this.#report(id, { isConnected: false, hasLeft });
+  }
+
+  #report(process: string | undefined, changes: Omit<Observation, 'process' | 'clientId'>): void {
+    const client = this.#history.externalClients.find(process ?? '');
+    const keys = Object.keys(changes) as (keyof typeof changes)[];
+    if (client && keys.some((key) => changes[key] !== undefined && changes[key] !== client[key]))
+      this.#publish({ process: client.id, clientId: client.clientId, ...changes });
+  }
+
+  #findInstance(id: string | undefined, clientId: string): ExternalClient | undefined {
+    const client = id && isExternalInstance(id) ? this.#history.externalClients.find(id) : undefined;
+    return client?.clientId === clientId ? client : undefined;
+  }
+
+  #listInstances(clientId: string): ExternalClient[] {
+    return this.#history.externalClients
+      .list()
+      .filter((each) => each.clientId === clientId && isExternalInstance(each.id));
+  }
+
+  #listConnections(id: string): Connection[] {
+    return [...this.#open.values()].filter(({ sender, presumed }) => sender === id || presumed === id);
+  }
+}
+
+function isOtherProcess({ osPid }: ExternalClient, connection: Connection): boolean {
+  return osPid !== null && connection.osPid !== undefined && osPid !== connection.osPid;
+}
