@@ -86,11 +86,14 @@ function describeTransactionalIds(
 ): void {
   for (const state of cluster.transactionalIds.values(at)) {
     const { transactionalId } = state;
-    const listed = epochs.list(transactionalId, at).slice(-EPOCHS_MAX);
+    const listed = epochs.listWithTakeover(transactionalId, at, EPOCHS_MAX);
+    const change = transactions.findState(transactionalId, at);
     for (const [index, epoch] of listed.entries()) {
       const { producerId, epoch: producerEpoch, cause, process, isNewInstance = false } = epoch;
       const owner = producerIds.findOwner(producerId, producerEpoch, at);
       if (owner !== null) emit('process.belief', { process: owner, producerId, producerEpoch, state: '' });
+      if (cause === 'timeout' && change !== undefined)
+        emit('txn.stateChanged', { ...change, producerId, producerEpoch, cause, to: 'CompleteAbort' });
       if (
         process === null ||
         (cause !== 'initTransactions' && cause !== 'endTxnCommit' && cause !== 'endTxnAbort')
@@ -108,7 +111,6 @@ function describeTransactionalIds(
         hasWaited,
       });
     }
-    const change = transactions.findState(transactionalId, at);
     if (change !== undefined) emit('txn.stateChanged', change);
     emit('txn.described', { transactionalId, topics: listTopics(state), state });
   }

@@ -46,6 +46,8 @@ export interface Request extends Stamp {
   /** The batches of a Produce request. */
   readonly attempts: Attempt[];
   report?: CallerReport | undefined;
+  /** True if it made the coordinator decide a transaction. */
+  hasDecided?: boolean;
   completed?: { readonly seq: Seq; readonly data: Completion };
   /** Set if the broker was killed or stopped while it had the request. */
   interrupted?: Pick<Stamp, 'seq'>;
@@ -143,8 +145,15 @@ export interface Transaction extends Stamp {
   readonly process: string | null;
   /** Its data batches and markers in all partitions, in order of appending. */
   readonly copies: Copy[];
-  /** The change to PrepareCommit or PrepareAbort. `cause` is null if the coordinator only loaded that state. */
-  decision?: { readonly seq: Seq; readonly isCommit: boolean; readonly cause: MarkerCause | null };
+  /** The change to PrepareCommit or PrepareAbort. */
+  decision?: {
+    readonly seq: Seq;
+    readonly isCommit: boolean;
+    /** Null if the coordinator only loaded that state. */
+    readonly cause: MarkerCause | null;
+    /** The EndTxn or InitProducerId request that caused it, if any was recorded. */
+    readonly request: Request | undefined;
+  };
   /** The change that follows the last marker. */
   completed?: Pick<Stamp, 'seq'>;
 }

@@ -5,7 +5,7 @@ import type { ProcessState } from '#core/events/process-state.ts';
 import type { Attempt, Copy, Fault, Request, Transaction } from './entities.ts';
 import type { Leadership, Partition, ProducerStates } from './partition.ts';
 import type { Seq, Stamp } from './timeline.ts';
-import type { Fencing } from './transaction.ts';
+import type { Epoch, EpochEnding, Fencing } from './transaction.ts';
 
 /** The state of an embedded broker. */
 export type BrokerState = EventPayload<'broker.stateChanged'>['state'];
@@ -71,7 +71,15 @@ type EntryFields = {
   /** A gap began or grew. What its requests did is unknown, apart from the offsets that they moved. */
   requestsSkipped: { readonly gap: Gap };
   /** A producer's `send()` failed for good, with the name of an error or a Java exception. */
-  sendFailed: { readonly clientId: string; readonly topic: string | undefined; readonly error: string };
+  sendFailed: {
+    readonly process: string;
+    readonly clientId: string;
+    readonly topic: string | undefined;
+    readonly error: string;
+  };
+  /** A lab producer on a remote cluster received an ACK, or another response. */
+  ackReported: EventPayload<'producer.batchCompleted'> & { readonly recordCount: number };
+  responseReported: EventPayload<'process.responseReceived'>;
 
   appended: { readonly copy: Copy; readonly producers: ProducerStates };
   /** The leader acknowledged a retry with its original offset, and wrote nothing. */
@@ -113,6 +121,17 @@ type EntryFields = {
     /** The coordinator's broker. Undefined if there is one broker. */
     readonly nodeId: number | undefined;
   };
+  /** InitProducerId gave a producer an epoch. */
+  epochAssigned: {
+    readonly transactionalId: string;
+    readonly epoch: Epoch;
+    /** Set if a new instance took the ID over. */
+    readonly takeover: EpochEnding | undefined;
+    /** True if its request first aborted an open transaction. */
+    readonly hasAborted: boolean;
+  };
+  /** A poll of a remote cluster showed that a process's transaction has timed out. */
+  timeoutPolled: { readonly process: string | null; readonly epoch: number };
   /** A partition leader checked with the coordinator before a transaction's first write. */
   verified: { readonly verification: EventPayload<'txn.verified'> };
   coordinatorRejected: {
@@ -151,6 +170,8 @@ type EntryFields = {
   };
   /** The lab is about to launch a process, or has removed it. Its earlier state ends here. */
   processReplaced: { readonly process: string };
+  /** The rate is 0 if auto-send was switched off. */
+  autoSendChanged: { readonly process: string; readonly recordsPerSecond: number };
   /** A process called `beginTransaction()`, which sends no request. */
   transactionBegun: { readonly process: string };
   processPrinted: { readonly process: string; readonly text: string };

@@ -17,6 +17,7 @@ import { ProducerIds } from './handlers/producer-ids.ts';
 import { ProducerResponses } from './handlers/producer-responses.ts';
 import { Rebalances } from './handlers/rebalances.ts';
 import { Rejections } from './handlers/rejections.ts';
+import { RemoteReports } from './handlers/remote-reports.ts';
 import { Requests } from './handlers/requests.ts';
 import { Transactions } from './handlers/transactions.ts';
 import { countBy, PRESENT, type Seq, type Stamp, sliceBy, trimList } from './timeline.ts';
@@ -53,7 +54,7 @@ export class History {
   readonly brokers: Brokers;
   readonly cluster: ClusterState;
   readonly externalClients: ExternalClients;
-  readonly processes = new Processes();
+  readonly processes: Processes;
   readonly deliveries = new Deliveries();
   readonly rebalances: Rebalances;
   readonly faults = new Faults();
@@ -75,7 +76,7 @@ export class History {
     this.accumulators = new Accumulators(this.clients);
     this.producerIds = new ProducerIds(this.clients);
     this.requests = new Requests(add, this.clients);
-    this.epochs = new Epochs(this.requests);
+    this.epochs = new Epochs(add, this.requests, this.clients, this.producerIds);
     this.responses = new ProducerResponses(this.requests, this.clients, this.epochs);
     this.transactions = new Transactions(add, this.requests, this.clients, this.producerIds);
     this.partitions = new Partitions(add, this.requests, this.transactions);
@@ -84,10 +85,12 @@ export class History {
     this.cluster = new ClusterState(this.producerIds);
     this.externalClients = new ExternalClients((entry) => this.#entries.push(entry), this.clients);
     this.rebalances = new Rebalances(add, this.externalClients);
+    this.processes = new Processes(add);
     this.gaps = new Gaps(add);
     this.#handlers = [
       this.clients,
       this.accumulators,
+      new RemoteReports(add, this.accumulators),
       this.producerIds,
       this.requests,
       new Batches(this.requests, this.partitions),
@@ -132,6 +135,11 @@ export class History {
     return includesIdle
       ? [...entries, ...sliceBy(this.#idleEntries, at)].sort((a, b) => a.seq - b.seq)
       : entries;
+  }
+
+  /** Returns the entries that follow one, or all of them if it is undefined or before the horizon. */
+  listEntriesAfter(entry: Entry | undefined): readonly Entry[] {
+    return this.#entries.slice(entry === undefined ? 0 : this.#entries.lastIndexOf(entry) + 1);
   }
 
   /** Returns the time (epoch ms) of the latest event at a position, or of the first event if there is none. */

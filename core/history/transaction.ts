@@ -25,9 +25,9 @@ export interface Epoch extends Stamp {
     | 'producerIdRotated'
     | 'unknown';
   /** The process whose request caused the bump. */
-  process: string | null;
+  readonly process: string | null;
   /** True if the request was a producer's first InitProducerId, rather than a renewal of its epoch (KIP-360). Absent if unknown. */
-  isNewInstance?: boolean;
+  readonly isNewInstance?: boolean;
 }
 
 /** The fencing of a producer's epoch by a new instance or a transaction timeout. `fenced` and `by` are process IDs. */
@@ -37,3 +37,14 @@ export type Fencing = {
   /** The client that called InitProducerId; null for a timeout or an unidentified client. */
   readonly by: string | null;
 };
+
+/** A new instance or a timeout, which invalidates a range of one PID's epochs. Its position is that of the bump. */
+export interface EpochEnding extends Pick<Stamp, 'seq'>, Pick<Fencing, 'cause' | 'by'> {
+  /** Both inclusive. A takeover ends every epoch since the previous takeover, because the old instance may hold any of them. */
+  readonly firstEpoch: number;
+  readonly lastEpoch: number;
+  /** The process that held them, or null if it is unknown. */
+  readonly fenced: string | null;
+  /** The position at which that process received its last epoch. */
+  readonly heldSeq: Seq;
+}

@@ -56,7 +56,7 @@ import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
 import { snapshotContract } from './snapshot-contract.ts';
 import { FIGURE } from './story-schema.ts';
 import { verifyContract } from './verify-contract.ts';
-import type { ForeignRecords, LogConfigs, LogOutcome } from './views/cleanup-views.ts';
+import type { ForeignRecords, LogConfigs } from './views/cleanup-views.ts';
 import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView, SettingView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoView } from './views/demo-views.ts';
@@ -79,6 +79,7 @@ import type {
 import { BROKER_COUNTS } from './views/lab-views.ts';
 import type { CourseProgress, LessonRunView, LessonView } from './views/lesson-views.ts';
 import type { LogSourceView } from './views/log-source-views.ts';
+import type { HeadlineView, MomentView } from './views/moment-views.ts';
 import type { ProducerDiagramView } from './views/producer-diagram-views.ts';
 import type { ReplicaDiagramView } from './views/replica-views.ts';
 import type { RequestDetailsView, RequestListView } from './views/request-views.ts';
@@ -87,7 +88,6 @@ import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
 import type { SequenceView } from './views/sequence-views.ts';
 import { type Scene, STORY_SUBJECTS, type Story } from './views/story-views.ts';
 import type { SystemView } from './views/system-views.ts';
-import type { WriteOutcome } from './views/write-outcome.ts';
 import { WINDOW_SETTINGS } from './window-settings.ts';
 import type { OwnershipView } from './workspace.ts';
 
@@ -338,7 +338,7 @@ export const labContract = {
   ).returns<ForeignRecords | null>(),
   /** Rolls a new active segment. Fails if the current one is empty. In a compacted topic, it needs confirmation like `topics.configure`. */
   'topics.rollSegment': command(logAction).returns<ForeignRecords | null>(),
-  /** Applies `cleanup.policy` now; `diagrams.logOutcome` has the result. Needs confirmation like `topics.configure`. */
+  /** Applies `cleanup.policy` now; `story.headline` has the result. Needs confirmation like `topics.configure`. */
   'topics.cleanLog': command(logAction).returns<ForeignRecords | null>(),
   /** Deletes a sandbox topic and the lab processes that write to it. The caller must have obtained confirmation. */
   'topics.delete': command(object({ topic })).returns<null>(),
@@ -445,10 +445,6 @@ export const labContract = {
   'diagrams.producer': query(diagramScope).returns<ProducerDiagramView | null>(),
   /** Returns the sandbox's clients, coordinators and topics, and the messages between them; null if the source has only logs. */
   'diagrams.system': query(object(sourceRef)).returns<SystemView | null>(),
-  /** Returns the result of a client's latest write or transaction, or null if there is none. */
-  'diagrams.outcome': query(object({ ...sourceRef, clientId: string() })).returns<WriteOutcome | null>(),
-  /** Returns the sandbox's latest roll or clean-up, or null if something else has happened since. */
-  'diagrams.logOutcome': query(object(sourceRef)).returns<LogOutcome | null>(),
   /** Returns the replica diagram of a partition of the scope's first topic, or null if it does not exist or there is one broker. */
   'diagrams.replicas': query(
     object({ ...diagramScope.entries, partition: integerBetween(0, PARTITIONS_MAX) }),
@@ -530,6 +526,14 @@ export const labContract = {
   ).returns<Story | null>(),
   /** Returns everything that a figure draws at a position. */
   'story.scene': query(object({ ...sourceRef, figure: FIGURE })).returns<Scene>(),
+  /** Returns the sandbox's latest moment. With `skipsTraffic`, routine traffic does not displace a fault or the user's own action. */
+  'story.headline': query(
+    object({ ...sourceRef, skipsTraffic: optional(boolean()) }),
+  ).returns<HeadlineView>(),
+  /** Returns the moments that end at or after `sinceSeq`, of all clients or of one, oldest first. */
+  'story.moments': query(
+    object({ ...presentSourceRef, sinceSeq: integerBetween(0, OFFSET_MAX), process: optional(string()) }),
+  ).returns<Sequenced<readonly MomentView[]>>(),
 
   /** Returns up to 5,000 timeline items after event `sinceSeq`, oldest first. */
   'timeline.read': query(object({ ...presentSourceRef, sinceSeq: integerBetween(0, OFFSET_MAX) })).returns<

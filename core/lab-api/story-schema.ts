@@ -1,4 +1,5 @@
 /** The schemas of a story. They validate calls and log snapshots alike, and declare which fields hold record contents. */
+
 import * as v from 'valibot';
 import {
   decimal,
@@ -18,13 +19,12 @@ import { integerBetween, OFFSET_MAX, partitionNumber } from './common-schemas.ts
 import { DEMO_TEXT } from './demo-text.ts';
 import { DISK_FIGURE } from './disk-schema.ts';
 import type { DemoSentence, DemoSituation } from './views/demo-views.ts';
+import { CONDITION_NAMES, MOMENT_NAMES } from './views/moment-views.ts';
 import {
-  CHANGE_MOMENTS,
   FIGURE_DIAGRAMS,
   FIGURE_LAYERS,
   FIGURE_NAMES_MAX,
   type FigureSpec,
-  OUTCOME_MOMENTS,
   ROW_STATES,
   STORY_LIMITS,
   STORY_SUBJECTS,
@@ -98,7 +98,12 @@ const narration = v.variant('kind', [
     ),
     values,
   }),
-  v.object({ kind: v.literal('moment'), name: v.picklist([...OUTCOME_MOMENTS, ...CHANGE_MOMENTS]), values }),
+  v.object({
+    kind: v.literal('moment'),
+    name: v.picklist(MOMENT_NAMES),
+    values,
+    condition: v.nullable(v.object({ name: v.picklist(CONDITION_NAMES), values })),
+  }),
   v.object({ kind: v.literal('text'), en: filledText, ko: filledText }),
 ]);
 

@@ -26,6 +26,7 @@ import { settingsEn } from '../features/settings/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
 import { sourcesEn } from '../features/sources/en.ts';
 import { storyEn } from '../features/story/en.ts';
+import { momentsEn } from '../features/story/moments/en.ts';
 import { presenterEn } from '../features/story/presenter/en.ts';
 import { replayEn } from '../features/story/replay/en.ts';
 import { timelineEn } from '../features/timeline/en.ts';
@@ -70,6 +71,7 @@ export const en = {
   ...snapshotsEn,
   ...sourcesEn,
   ...storyEn,
+  ...momentsEn,
   ...timelineEn,
   ...transactionsEn,
   ...verifyEn,

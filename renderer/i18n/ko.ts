@@ -26,6 +26,7 @@ import { settingsKo } from '../features/settings/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
 import { sourcesKo } from '../features/sources/ko.ts';
 import { storyKo } from '../features/story/ko.ts';
+import { momentsKo } from '../features/story/moments/ko.ts';
 import { presenterKo } from '../features/story/presenter/ko.ts';
 import { replayKo } from '../features/story/replay/ko.ts';
 import { timelineKo } from '../features/timeline/ko.ts';
@@ -71,6 +72,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...snapshotsKo,
   ...sourcesKo,
   ...storyKo,
+  ...momentsKo,
   ...timelineKo,
   ...transactionsKo,
   ...verifyKo,

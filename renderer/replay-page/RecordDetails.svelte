@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The selected record, marker or rejected write, as far as its lane describes it. */
+  import { findLsoBlocker } from '#core/base/lso-blocker.ts';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
@@ -61,7 +62,7 @@
   function explainBatch(batch: BatchView, offset: number): string {
     if (batch.isRemoved && batch.verdict === 'gap') return t('known.evicted');
     const { logStartOffset: start, lastStableOffset: lso, highWatermark: hw } = lane;
-    const open = lane.openTransactions.find(({ firstOffset }) => firstOffset <= lso);
+    const open = findLsoBlocker(lane);
     const holder = open ? t('lane.writer', { pid: open.producerId }) : t('ui.notKnown');
     const status = t(`inspector.why.${batch.isAbortUnindexed ? 'aborted-unindexed' : batch.verdict}`, {
       marker: batch.markerOffset ?? 'unknown',

@@ -36,13 +36,14 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
 
   const producer = await ui.addProducer();
   await producer.press('Send');
-  await expect(ui.status).toContainText('blocks the LSO');
+  await expect(ui.status).toContainText(/stored 1 record from A.+blocks the LSO/s);
   await ui.showOptions();
   await expect(ui.button('Lose next ACK')).toBeDisabled();
   await expect(page.getByRole('button', { name: /^Skip/ })).toBeDisabled();
   await expectNoViolations(page, 'sandbox');
   await producer.press('Commit');
+  await expect(ui.status).toContainText('A committed its transaction');
   await ui.button('Add consumer').click();
-  await expect(ui.status).toContainText('1 record');
+  await expect(ui.client('B')).toContainText('1 received');
   await expect(ui.button('Roll segment')).toHaveCount(0);
 });

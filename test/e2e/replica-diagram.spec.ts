@@ -56,7 +56,7 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
   await expect(getRow('Producer')).toContainText('2 records acknowledged');
   await leader.getByRole('button', { name: 'Kill' }).click();
   await expect(diagram).toContainText('acknowledged, but not on the new leader');
-  await expect(ui.status).toContainText(/lost an acknowledged record.*Release the replication hold/s);
+  await expect(ui.status).toContainText(/lost an acknowledged record.*Replication is held/s);
   await expect(page.getByText('acks=1: loss possible')).toBeVisible();
   await hold.click();
   await expect(ui.status).toContainText('lost an acknowledged record');

@@ -34,7 +34,8 @@ async function stepBackTo(ui: LabPage, moment: RegExp): Promise<void> {
 
 test('shows one earlier instant in every area, and disables commands there', async ({ page, lab }) => {
   const ui = await commitAndPause(page, lab.url);
-  await stepBackTo(ui, /transactional records at offset 0/);
+  await stepBackTo(ui, /The broker stored 1 record from A/);
+  await expect(ui.status).toContainText(/stored 1 record from A.+blocks the LSO/s);
   await expect(findCells(page, /offset/)).toHaveCount(1);
   await expect(findCells(page, /offset 0, open/)).toBeVisible();
   await expect(ui.clients).toHaveAccessibleName('Producer A, in a transaction');
@@ -69,7 +70,10 @@ test('changes no view until all have loaded, and skips positions that were passe
   const ui = await commitAndPause(page, lab.url);
   const start = Number(await ui.slider.getAttribute('min'));
   gate.hold('transactions.list');
-  for (const seq of [start + 1, start + 2, start + 3, start]) await ui.slider.fill(String(seq));
+  const [first, ...later] = (await lab.call('story.moments', { sinceSeq: 0 })).value.map(
+    ({ changedSeq }) => changedSeq,
+  );
+  for (const seq of [first, ...later, start]) await ui.slider.fill(String(seq));
   await expect(ui.button('Resume')).toBeDisabled();
   await expect(findCells(page, /offset 0, committed/)).toBeVisible();
   await expect(ui.slider).toHaveAttribute('aria-valuetext', 'Live');
@@ -78,7 +82,7 @@ test('changes no view until all have loaded, and skips positions that were passe
   await expect(ui.slider).toHaveAttribute('aria-valuetext', /Nothing has happened yet/);
   await expect(findCells(page, /offset/)).toHaveCount(0);
   const positions = new Set(gate.sent.map((message) => JSON.parse(message).input?.at));
-  expect([...positions]).toEqual([undefined, start + 1, start]);
+  expect([...positions]).toEqual([undefined, first, start]);
   await ui.button('Back to live').click();
   await expect(findCells(page, /offset 0, committed/)).toBeVisible();
   await expect(ui.slider).toBeFocused();

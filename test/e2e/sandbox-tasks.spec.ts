@@ -80,25 +80,26 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
     await ui.complete('Lose a record', 'Lose next request', 'Send');
     await expect(ui.status).toContainText('A lost 1 record without an error');
     await ui.click('Send');
-    await expect(ui.status).toContainText('start at offset 0');
+    await expect(ui.status).toContainText('is at offset 0');
     await expect(ui.cells()).toHaveCount(1);
   });
 
   test('a sticky batch fills and is sent, and the partition changes', async ({ page, ui }) => {
     await ui.click(ui.suggestion('Watch a sticky batch fill'));
+    const note = page.getByRole('tabpanel').getByText(/The partitioner (picks|counts)/);
     for (const count of [1, 2, 3, 4]) {
       await ui.follow('Send');
-      await expect(ui.status).toContainText(`A holds ${count} record`);
-      if (count === 1) await expect(ui.status).toContainText(/74 B have gone to partition \d.*120 B.*240 B/);
+      await expect(note).toContainText(`A holds ${count} record`);
+      if (count === 1) await expect(note).toContainText(/74 B have gone to partition \d.*120 B.*240 B/);
     }
     await ui.follow('Send');
-    await expect(ui.status).toContainText('closed a batch of 4 records');
+    await expect(note).toContainText('closed a batch of 4 records');
     // The partitioner may pick the same partition again, so these presses are not counted.
-    for (let count = 6; !(await ui.status.textContent())?.includes('switched'); count++) {
-      const before = (await ui.status.textContent()) ?? '';
+    for (let count = 6; !(await note.textContent())?.includes('switched'); count++) {
+      const before = (await note.textContent()) ?? '';
       await ui.button('Send').click();
       await expect(page.getByRole('tabpanel')).toContainText(`item-${count}`);
-      await expect(ui.status).not.toHaveText(before);
+      await expect(note).not.toHaveText(before);
     }
     await expect(ui.guide).toContainText('Done.');
   });
@@ -111,9 +112,7 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
     await expect(ui.status).toContainText('A was killed. Its transaction is still open.');
     await expect(page.getByRole('timer')).toContainText('times out in');
     await ui.follow('Restart');
-    await expect(ui.status).toContainText(
-      'The new instance aborted the open transaction, unblocking the LSO',
-    );
+    await expect(ui.status).toContainText('A restarted, and the coordinator aborted its open transaction');
     await expect(ui.cells(/ABORT marker/)).toBeVisible();
     await expect(ui.guide).toContainText('Done.');
     await expect(page.getByRole('region', { name: 'read_committed' })).toContainText('0 records');
@@ -129,10 +128,10 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
     await ui.follow('Pause', 'Second instance');
     await expect(ui.status).toContainText('B fenced A, which is now a zombie');
     await ui.follow('Resume', 'Send');
-    await expect(ui.status).toContainText('B fenced A, so the broker rejected its request');
+    await expect(ui.status).toContainText('The broker rejected A’s write, because B has replaced A');
     await expect(ui.rejectedCell('payments')).toBeVisible();
     await expect(ui.guide).toContainText('Done.');
-    await expect(ui.status).toContainText('Restarting A would fence');
+    await expect(ui.client('A')).toContainText('It cannot commit new records');
   });
 
   test('a killed processor commits its output once, also after an early commit', async ({ ui }) => {
@@ -158,7 +157,7 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
       'Hold replication',
       'Start',
     );
-    await expect(ui.status).toContainText('A lost an acknowledged record');
+    await expect(ui.status).toContainText('truncated payments-0 to match the leader');
     await expect(ui.page.getByRole('figure')).toContainText('acknowledged, then lost');
   });
 

@@ -27,7 +27,7 @@ test.describe('the sandbox', () => {
     await ui.openSandbox();
     const first = await ui.addProducer({ name: 'billing', transactionalId: 'billing-1' });
     await ui.pressOption('Begin');
-    await expect(ui.status).toContainText('has begun a transaction locally');
+    await expect(ui.client('A')).toContainText('beginTransaction() sends no request');
     await first.press('Send');
     const lane = ui.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
@@ -139,7 +139,7 @@ test.describe('the sandbox', () => {
     await card.press('Kill during the next transaction');
     await expect(ui.status).toContainText('Its transaction is still open');
     await card.press('Restart');
-    await expect(ui.status).toContainText('1 producer is sending automatically');
+    await expect(ui.status).toContainText('A restarted, and the coordinator aborted its open transaction');
     await ui.button('Stop all auto-sending').click();
     await expect(card.button('Begin')).toBeEnabled();
   });

@@ -48,7 +48,7 @@ test('continues from a snapshot in the sandbox and returns to the lab', { tag: '
   await expectNoViolations(page, 'confirmation');
   await ui.button('Continue on a copy').click();
 
-  await expect(ui.status).toContainText('Producer A is not running');
+  await expect(ui.client('A')).toContainText('stopped');
   await expect(page.getByRole('timer')).toContainText('times out in');
   await banner.getByRole('button', { name: 'Description' }).click();
   await expect(dialog).toContainText('Why does the consumer wait?');

@@ -59,7 +59,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
     await a.expectState('killed');
     await press(a.button('Restart'));
     await expect(cell(/ABORT marker/)).toBeInViewport();
-    await expect(ui.status).toContainText('to 2 (A started as a new instance)');
+    await expect(ui.status).toContainText('then to 2 for the new instance');
     await expect
       .poll(async () => (await listTravelled()).filter((text) => text !== 'InitProducerId'))
       .toEqual(isStill ? [] : ['p-1, e0', 'ABORT']);
@@ -82,7 +82,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
     await expect(a.region.locator(':focus:enabled')).toHaveCount(1);
     await expect(a.region).toContainText('epoch 0 older than 2');
     await expect(page.getByRole('region', { name: 'Transaction coordinator' })).toContainText('epoch 2');
-    await expect(ui.status).toContainText('Restarting A would fence the newer instance.');
+    await expect(ui.status).toContainText('because B has replaced A');
     await page.emulateMedia({ colorScheme: input === 'mouse' ? 'light' : 'dark', reducedMotion: 'reduce' });
     await expectNoViolations(page, 'zombie');
   });
@@ -97,8 +97,8 @@ test.describe('in a used lab', () => {
   }) => {
     const { ui, a, b } = await openSandbox(page, lab.url);
     await ui.selectClient('A');
-    await expect(ui.status).toContainText('received error 47 INVALID_PRODUCER_EPOCH');
-    await expect(ui.status).toContainText(/A holds epoch \d\. The coordinator/);
+    await expect(ui.client('A')).toContainText(/zombie.+older than/s);
+    await expect(ui.status).toContainText('Producer B committed its transaction');
     const lastMarker = ui.lane('payments-1').getByRole('gridcell').last();
     const lastName = await lastMarker.getAttribute('aria-label');
     for (const width of [683, 1366]) {

@@ -52,9 +52,9 @@ test(
       await page.setViewportSize({ width, height: 1400 });
       expect(await readPage(page, path)).toEqual(
         expect.arrayContaining([
-          'Producer A was killed.',
+          'Producer A was killed. Its transaction is still open.',
           'B fenced A, which is now a zombie.',
-          'B fenced A, so the broker rejected its request.',
+          'The broker rejected A’s write, because B has replaced A.',
         ]),
       );
     }

@@ -32,6 +32,11 @@ export class Accumulators {
     return [...this.#byInstance.values()];
   }
 
+  /** Returns a batch of a process's latest instance. */
+  findBatch({ process, batch }: BatchEvent['data']): ProducerBatch | undefined {
+    return this.#getOrCreate(process)?.batches.findLast(({ number }) => number === batch);
+  }
+
   handle(event: AnyEvent): void {
     const { seq, atMs, type, data } = event;
     if (type === 'producer.accumulatorChanged') this.#getOrCreate(data.process)?.totals.set(seq, data);
@@ -63,7 +68,7 @@ export class Accumulators {
   #onBatchEvent(event: BatchEvent): void {
     const { seq, atMs, type, data } = event;
     const accumulator = this.#getOrCreate(data.process);
-    const batch = accumulator?.batches.findLast(({ number }) => number === data.batch);
+    const batch = this.findBatch(data);
     if (accumulator === undefined || batch === undefined) return;
     update(batch, seq, toProgress(event));
     if (type === 'producer.batchSent') {

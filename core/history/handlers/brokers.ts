@@ -17,7 +17,9 @@ export class Brokers {
   handle(event: AnyEvent): void {
     const { seq, atMs, nodeId, type, data } = event;
     if (type === 'broker.stateChanged') {
-      const change = nodeId === undefined ? undefined : toChange(data, this.states.get(nodeId));
+      const isReportedLater =
+        nodeId === undefined && (data.state === 'starting' || data.state === 'stopping');
+      const change = isReportedLater ? undefined : toChange(data, this.states.get(nodeId));
       this.states.set(nodeId, seq, data.state);
       this.#add({ kind: 'brokerChanged', seq, atMs, nodeId, change, state: data.state });
     } else if (type === 'broker.fencingChanged') {

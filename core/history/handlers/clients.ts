@@ -95,7 +95,8 @@ export class Clients {
     else if (type === 'producer.batchRetried' || type === 'producer.batchCompleted') this.#endAttempt(event);
     if (type === 'producer.recordRejected' || (type === 'producer.batchCompleted' && data.error !== 'NONE')) {
       const topic = 'topic' in data ? data.topic : undefined;
-      this.#add({ kind: 'sendFailed', seq, atMs, clientId: data.clientId, topic, error: data.error });
+      const { process, clientId, error } = data;
+      this.#add({ kind: 'sendFailed', seq, atMs, process, clientId, topic, error });
     }
   }
 

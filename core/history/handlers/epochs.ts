@@ -1,23 +1,18 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
+import { isExternalInstance } from '#core/base/external-process.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { Request } from '../entities.ts';
-import { PRESENT, type Seq, type Stamp, TimelineMap, trimList } from '../timeline.ts';
-import type { Epoch, Fencing } from '../transaction.ts';
+import type { AddEntry } from '../entry.ts';
+import { PRESENT, type Seq, type Stamp, sliceBy, TimelineMap, trimList } from '../timeline.ts';
+import type { Epoch, EpochEnding, Fencing } from '../transaction.ts';
+import type { Clients } from './clients.ts';
+import type { ProducerIds } from './producer-ids.ts';
 import type { Requests } from './requests.ts';
 
 /** The number of an ID's latest epochs that are listed. They outlive the horizon. */
 const EPOCHS_MAX = 200;
-const FENCINGS_MAX = 1_000;
-
-/** The API that triggers each kind of epoch bump. */
-const API_BY_CAUSE: { readonly [cause in Epoch['cause']]?: string } = {
-  initTransactions: 'InitProducerId',
-  producerIdRotated: 'InitProducerId',
-  fence: 'InitProducerId',
-  endTxnCommit: 'EndTxn',
-  endTxnAbort: 'EndTxn',
-};
+const PRODUCER_IDS_MAX = 1_000;
 
 /** A transactional ID's state, as DescribeTransactions returns it. */
 interface PolledState
@@ -33,17 +28,21 @@ interface PolledState
  * lab's producers and from polling, and cover only the IDs of those producers.
  */
 export class Epochs {
+  readonly #add: AddEntry;
   readonly #requests: Requests;
+  readonly #clients: Clients;
+  readonly #producerIds: ProducerIds;
   readonly #byId = new TimelineMap<string, Epoch[]>();
   /** The epoch of each ID's latest InitProducerId, and the two before it: a possible abort, and the epoch that it ended. */
   readonly #takeovers = new TimelineMap<string, readonly Epoch[]>();
-  /** The epochs whose request is not known yet. */
-  readonly #unattributed = new WeakSet<Epoch>();
-  /** By the fenced PID and epoch. Apart from the epochs, of which transaction.version 2 adds one per transaction. */
-  readonly #fencings = new BoundedMap<string, { readonly seq: Seq; readonly fencing: Fencing }>(FENCINGS_MAX);
+  /** By PID. Apart from the epochs, of which transaction.version 2 adds one per transaction. */
+  readonly #endings = new BoundedMap<number, EpochEnding[]>(PRODUCER_IDS_MAX);
 
-  constructor(requests: Requests) {
+  constructor(add: AddEntry, requests: Requests, clients: Clients, producerIds: ProducerIds) {
+    this.#add = add;
     this.#requests = requests;
+    this.#clients = clients;
+    this.#producerIds = producerIds;
   }
 
   /** Returns the latest epochs of a transactional ID at a position, oldest first. */
@@ -52,34 +51,40 @@ export class Epochs {
   }
 
   /** Like `list`, but also has the epochs of the latest takeover, however many transactions have followed it. */
-  listWithTakeover(transactionalId: string, at: Seq): readonly Epoch[] {
-    const latest = this.list(transactionalId, at);
-    const firstSeq = latest[0]?.seq ?? 0;
+  listWithTakeover(transactionalId: string, at: Seq, count = EPOCHS_MAX): readonly Epoch[] {
+    const latest = this.list(transactionalId, at).slice(-count);
     const takeover = this.#takeovers.get(transactionalId, at) ?? [];
-    return [...takeover.filter(({ seq }) => seq < firstSeq), ...latest];
+    return [...takeover.filter((epoch) => !latest.includes(epoch)), ...latest];
   }
 
-  /** Returns the fencing that had ended an epoch at a position, or undefined if it was not fenced or its producer is unknown. */
+  /** Returns the timeout and the takeover that had invalidated an epoch at a position. This alone decides who is fenced, and why. */
+  findEndings(
+    producerId: number,
+    epoch: number,
+    at: Seq = PRESENT,
+  ): { readonly timeout: EpochEnding | undefined; readonly takeover: EpochEnding | undefined } {
+    const endings = sliceBy(this.#endings.get(producerId) ?? [], at).filter(
+      ({ firstEpoch, lastEpoch }) => firstEpoch <= epoch && epoch <= lastEpoch,
+    );
+    return { timeout: endings.find((each) => !isTakeover(each)), takeover: endings.find(isTakeover) };
+  }
+
+  /** Returns the first of an epoch's endings, or undefined if it has none or its producer is unknown. */
   findFencing(producerId: number, epoch: number, at: Seq = PRESENT): Fencing | undefined {
-    const recorded = this.#fencings.get(`${producerId} ${epoch}`);
-    return recorded !== undefined && recorded.seq <= at ? recorded.fencing : undefined;
+    const { timeout, takeover } = this.findEndings(producerId, epoch, at);
+    return toFencing(timeout ?? takeover);
   }
 
-  /** Returns the latest fencing that a process had caused at a position. */
-  findFencingBy(process: string, at: Seq = PRESENT): Fencing | undefined {
-    return [...this.#fencings.values()].findLast(({ seq, fencing }) => seq <= at && fencing.by === process)
-      ?.fencing;
+  /** Returns the fencing that the bump to an epoch caused, if any. */
+  findFencingByBump(producerId: number, epoch: number, at: Seq = PRESENT): Fencing | undefined {
+    return toFencing(
+      this.#endings.get(producerId)?.find(({ seq, lastEpoch }) => seq <= at && lastEpoch === epoch - 1),
+    );
   }
 
   handle(event: AnyEvent): void {
-    const { seq, type, data } = event;
-    if (type === 'txn.stateChanged') this.#onStateChanged(event);
-    else if (type === 'process.epochAssigned') this.#onAssigned(event);
-    else if (type === 'frame.exchanged' && data.transactionalId !== null) {
-      // Older recordings do not name the cause of a state change. Requests for one ID are handled in order.
-      const request = this.#requests.findOpen(data.frame);
-      if (request !== undefined) this.#attribute(seq, data.transactionalId, request, data.producerEpoch);
-    }
+    if (event.type === 'txn.stateChanged') this.#onStateChanged(event);
+    else if (event.type === 'process.epochAssigned') this.#onAssigned(event);
   }
 
   /** Adds a polled epoch that no producer has reported. An abort after the transaction's deadline counts as its timeout. */
@@ -89,9 +94,9 @@ export class Epochs {
     if (latest?.producerId !== producerId || latest.epoch >= epoch) return;
     const isOverdue = startedAtMs >= 0 && atMs >= startedAtMs + timeoutMs;
     const isTimeout = isOverdue && state.endsWith('Abort') && epoch === latest.epoch + 1;
-    if (isTimeout) this.#recordFencing(seq, latest, 'timeout', null);
     const cause = isTimeout ? 'timeout' : 'unknown';
     this.#put(transactionalId, { seq, atMs, producerId, epoch, cause, process: null });
+    if (isTimeout) this.#add({ kind: 'timeoutPolled', seq, atMs, process: latest.process, epoch });
   }
 
   trim(horizon: Seq): void {
@@ -103,7 +108,7 @@ export class Epochs {
   clear(): void {
     this.#byId.clear();
     this.#takeovers.clear();
-    this.#fencings.clear();
+    this.#endings.clear();
   }
 
   #onStateChanged({ seq, atMs, data }: LabEvent<'txn.stateChanged'>): void {
@@ -118,28 +123,20 @@ export class Epochs {
     // Without the previous epoch, it is unknown whether EndTxn bumped the epoch, as it does only under transaction.version 2.
     const isUnknown = latest === undefined && data.cause === 'endTxn';
     const cause = hasRotated ? 'producerIdRotated' : isUnknown ? 'unknown' : toEpochCause(data);
-    if (cause === 'timeout') this.#recordFencing(seq, latest, 'timeout', null);
-    const added: Epoch = { seq, atMs, producerId, epoch, cause, process: null };
-    const epochs = this.#getOrCreate(seq, transactionalId);
-    epochs.push(added);
-    if (cause === 'initTransactions') this.#takeovers.set(transactionalId, seq, epochs.slice(-3));
-    this.#unattributed.add(added);
-    const request = this.#requests.findOpen(data.frame);
-    if (request?.arrival) this.#attribute(seq, transactionalId, request, request.arrival.producerEpoch);
+    const request = cause === 'unknown' ? undefined : this.#requests.findOpen(data.frame);
+    const origin = request?.arrival && { isNewInstance: this.#isFromNewInstance(request, latest) };
+    const process = request?.process ?? null;
+    this.#put(transactionalId, { seq, atMs, producerId, epoch, cause, process, ...origin });
   }
 
-  /** @param sentEpoch The epoch in the request. If it has none, -1, or in older recordings that of the response. */
-  #attribute(seq: Seq, transactionalId: string, { api, process }: Request, sentEpoch: number): void {
-    const epochs = this.#byId.get(transactionalId) ?? [];
-    for (let index = Math.max(0, epochs.length - 2); index < epochs.length; index++) {
-      const epoch = epochs[index] as Epoch;
-      if (API_BY_CAUSE[epoch.cause] !== api || !this.#unattributed.delete(epoch)) continue;
-      epoch.process = process;
-      // A producer that sends an earlier epoch is recovering from an error (KIP-360), not replacing another.
-      const isRenewal = sentEpoch >= 0 && sentEpoch !== epoch.epoch;
-      epoch.isNewInstance = api === 'InitProducerId' && !isRenewal;
-      if (epoch.isNewInstance) this.#recordFencing(seq, epochs[index - 1], 'newInstance', process);
-    }
+  #isFromNewInstance({ api, arrival, process }: Request, latest: Epoch | undefined): boolean {
+    // A producer that sends an epoch is recovering from an error (KIP-360).
+    if (api !== 'InitProducerId' || (arrival?.producerEpoch ?? -1) >= 0) return false;
+    if (process === null || latest?.process !== process || latest.cause !== 'initTransactions') return true;
+    // The same instance repeats its request if the response was lost.
+    return (
+      !isExternalInstance(process) && (this.#clients.findInstance(process)?.seq ?? PRESENT) >= latest.seq
+    );
   }
 
   #onAssigned({ seq, atMs, data }: LabEvent<'process.epochAssigned'>): void {
@@ -151,37 +148,69 @@ export class Epochs {
     // InitProducerId aborts an open transaction with an epoch that no producer receives, and must then be retried.
     const hasAborted = data.hasWaited && epoch > 1 && (find(epoch - 1)?.cause ?? 'unknown') === 'unknown';
     if (hasAborted)
-      this.#put(transactionalId, { seq, atMs, producerId, epoch: epoch - 1, cause: 'fence', process });
-    if (isNewInstance) this.#recordFencing(seq, find(epoch - (hasAborted ? 2 : 1)), 'newInstance', process);
+      this.#put(transactionalId, {
+        seq,
+        atMs,
+        producerId,
+        epoch: epoch - 1,
+        cause: 'fence',
+        process,
+        isNewInstance,
+      });
     if (find(epoch)?.cause !== 'timeout')
       this.#put(transactionalId, { seq, atMs, producerId, epoch, cause, process, isNewInstance });
   }
 
-  /** Inserts or replaces an epoch. A poll can return an epoch before the producer reports it. */
+  /** Inserts or replaces an epoch, and records what it ended. A poll can return an epoch before the producer reports it. */
   #put(transactionalId: string, added: Epoch): void {
-    const epochs = this.#getOrCreate(added.seq, transactionalId);
-    const index = epochs.findIndex(
-      ({ producerId, epoch }) => producerId === added.producerId && epoch >= added.epoch,
-    );
-    if (index < 0) epochs.push(added);
-    else epochs.splice(index, epochs[index]?.epoch === added.epoch ? 1 : 0, added);
-    if (added.cause === 'initTransactions') this.#takeovers.set(transactionalId, added.seq, epochs.slice(-3));
-  }
-
-  #recordFencing(seq: Seq, ended: Epoch | undefined, cause: Fencing['cause'], by: string | null): void {
-    // Skip an epoch that the coordinator used only to abort a fenced producer's transaction: no producer held it.
-    if (ended?.process == null || ended.cause === 'fence') return;
-    this.#fencings.set(`${ended.producerId} ${ended.epoch}`, {
-      seq,
-      fencing: { cause, fenced: ended.process, by },
-    });
-  }
-
-  #getOrCreate(seq: Seq, transactionalId: string): Epoch[] {
+    const { seq, atMs, cause, isNewInstance, process } = added;
     const epochs = this.#byId.get(transactionalId) ?? [];
     this.#byId.set(transactionalId, seq, epochs);
-    return epochs;
+    const index =
+      epochs.findLastIndex(
+        ({ producerId, epoch }) => producerId !== added.producerId || epoch < added.epoch,
+      ) + 1;
+    epochs.splice(index, epochs[index]?.epoch === added.epoch ? 1 : 0, added);
+    const previous = epochs[index - 1];
+    // The takeover was recorded with the abort, whose epoch no producer holds.
+    const followsAbort = previous?.cause === 'fence' && previous.isNewInstance !== false;
+    if (cause === 'timeout' || (isNewInstance && !followsAbort))
+      this.#recordEnding(epochs.slice(0, index), added);
+    if (cause !== 'initTransactions' && !(cause === 'producerIdRotated' && isNewInstance)) return;
+    this.#takeovers.set(transactionalId, seq, epochs.slice(-3));
+    const latest = previous && this.#endings.get(previous.producerId)?.findLast(isTakeover);
+    const takeover = isNewInstance && latest?.by === process ? latest : undefined;
+    const hasAborted = previous?.cause === 'fence' && previous.process === process;
+    this.#add({ kind: 'epochAssigned', seq, atMs, transactionalId, epoch: added, takeover, hasAborted });
   }
+
+  #recordEnding(earlier: readonly Epoch[], { seq, cause, process }: Epoch): void {
+    const previous = earlier.at(-1);
+    if (previous === undefined) return;
+    const { producerId, epoch: lastEpoch } = previous;
+    const own = earlier.filter((each) => each.producerId === producerId);
+    const held = own.findLast((each) => each.cause !== 'timeout') ?? previous;
+    const endings = this.#endings.get(producerId) ?? [];
+    const untakenEpoch = (endings.findLast(isTakeover)?.lastEpoch ?? (own[0]?.epoch ?? 0) - 1) + 1;
+    const ending: EpochEnding = {
+      seq,
+      cause: cause === 'timeout' ? cause : 'newInstance',
+      firstEpoch: cause === 'timeout' ? lastEpoch : untakenEpoch,
+      lastEpoch,
+      fenced: held.process ?? this.#producerIds.findOwner(producerId, held.epoch),
+      heldSeq: held.seq,
+      by: process,
+    };
+    this.#endings.set(producerId, [...endings.slice(1 - EPOCHS_MAX), ending]);
+  }
+}
+
+function isTakeover({ cause }: EpochEnding): boolean {
+  return cause === 'newInstance';
+}
+
+function toFencing(ending: EpochEnding | undefined): Fencing | undefined {
+  return ending?.fenced ? { cause: ending.cause, fenced: ending.fenced, by: ending.by } : undefined;
 }
 
 function toEpochCause({ cause, to }: EventPayload<'txn.stateChanged'>): Epoch['cause'] {

@@ -1,6 +1,7 @@
 import { type MemberStatus, RECEIVED_RECORDS_MAX, type ReceivedRecord } from '#core/events/client-fields.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import type { AddEntry } from '../entry.ts';
 import { ReceivedOffsets } from '../received-offsets.ts';
 import { countBy, PRESENT, type Seq, type Stamp, TimelineMap } from '../timeline.ts';
 
@@ -53,6 +54,11 @@ const LAUNCHING = {
 /** Follows the settings, state, output and received records of each lab process, until it is removed. */
 export class Processes {
   readonly #processes = new TimelineMap<string, Process>();
+  readonly #add: AddEntry;
+
+  constructor(add: AddEntry) {
+    this.#add = add;
+  }
 
   /** Returns the processes at a position, in start order. */
   list(at: Seq = PRESENT): readonly Process[] {
@@ -61,6 +67,11 @@ export class Processes {
 
   find(id: string, at: Seq = PRESENT): Process | undefined {
     return this.#processes.get(id, at);
+  }
+
+  /** Returns true if, at a position, a process had been launched again since `sinceSeq`, and so was another instance. */
+  hasRestarted(id: string, sinceSeq: Seq, at: Seq): boolean {
+    return (this.find(id, at)?.launchSeq ?? 0) > sinceSeq;
   }
 
   handle(event: AnyEvent): void {
@@ -101,6 +112,9 @@ export class Processes {
       consumption: createConsumption(),
       lines: [],
     };
+    const recordsPerSecond = toRecordRate(settings);
+    if (!isLaunch && recordsPerSecond !== toRecordRate(this.find(id)?.settings ?? settings))
+      this.#add({ kind: 'autoSendChanged', seq, atMs, process: id, recordsPerSecond });
     const identity = { id, workspace, clientId, pauseMethod, settings };
     this.#processes.set(id, seq, { ...earlier, ...identity, ...(isLaunch && launching) });
   }
@@ -129,6 +143,10 @@ export class Processes {
 export function listOutput({ lines }: Process, at: Seq): readonly Line[] {
   const count = countBy(lines, at);
   return lines.slice(Math.max(0, count - LINES_MAX), count);
+}
+
+function toRecordRate({ transactionsPerSecond, recordsPerTransaction }: Process['settings']): number {
+  return transactionsPerSecond * recordsPerTransaction;
 }
 
 function createConsumption(): Consumption {

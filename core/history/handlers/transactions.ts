@@ -1,6 +1,6 @@
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import type { MarkerCause, Transaction } from '../entities.ts';
+import type { MarkerCause, Request, Transaction } from '../entities.ts';
 import type { AddEntry } from '../entry.ts';
 import { PRESENT, type Seq, sliceBy, Timeline, TimelineMap, trimList } from '../timeline.ts';
 import type { Clients } from './clients.ts';
@@ -84,8 +84,8 @@ export class Transactions {
     };
     this.#byId.set(change.transactionalId, seq, change.to === 'Dead' ? undefined : id);
     id.states.set(seq, change);
-    const transaction = this.#advance(id.transactions, event);
     const request = this.#requests.findOpen(change.frame);
+    const transaction = this.#advance(id.transactions, event, request);
     this.#add({ kind: 'transactionChanged', seq, atMs, change, transaction, request, nodeId });
   }
 
@@ -93,6 +93,7 @@ export class Transactions {
   #advance(
     transactions: Transaction[],
     { seq, atMs, data }: LabEvent<'txn.stateChanged'>,
+    request: Request | undefined,
   ): Transaction | undefined {
     const { transactionalId, producerId, producerEpoch: epoch, to } = data;
     const isPrepared = to.startsWith('Prepare');
@@ -109,7 +110,8 @@ export class Transactions {
       this.#current.set(producerId, transaction);
     }
     if (transaction === undefined || to === 'Ongoing') return transaction;
-    transaction.decision ??= { seq, isCommit: to.endsWith('Commit'), cause: toMarkerCause(data) };
+    transaction.decision ??= { seq, isCommit: to.endsWith('Commit'), cause: toMarkerCause(data), request };
+    if (isPrepared && request !== undefined) request.hasDecided = true;
     if (!isPrepared) {
       transaction.completed = { seq };
       this.#current.delete(transaction.producerId);

@@ -125,6 +125,6 @@ export type ExternalClientView = ExternalClientState & {
   /** The request that commits its offsets. Null without a group, and until a transactional client has sent one. */
   readonly offsetCommit: { readonly api: string; readonly clientId: string } | null;
   readonly heldEpoch: ClientSummary['heldEpoch'];
-  /** The fencing of this client's latest epoch or, if it was not fenced, the latest fencing that this client caused. */
+  /** The fencing of this client's latest epoch. */
   readonly fencing: FencingView | null;
 };

@@ -6,7 +6,6 @@
  */
 
 import type { Message } from '#core/base/message.ts';
-import type { LogChange } from '#core/events/cleanup-fields.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { ProcessState } from '#core/events/process-state.ts';
 import type { BatchView, MarkerCause, PartitionView } from '#core/inspect/views/log-views.ts';
@@ -22,7 +21,7 @@ import type {
   FencingView,
   LaneMemberView,
 } from './client-views.ts';
-import type { GapView, ResendConfidence } from './sequence-views.ts';
+import type { ResendConfidence } from './sequence-views.ts';
 
 /** A query result with the sequence number of its source's latest event that it reflects. */
 export type Sequenced<T> = { readonly seq: number; readonly value: T };
@@ -400,52 +399,8 @@ export type FrameView = {
   readonly partitions: readonly string[];
 };
 
-/** A timeline item for a change of a broker's state, of a partition's leader or ISR, for a change of a log's segments, for a follower's truncation or for a gap. */
-export type ClusterEventItem = {
-  readonly kind: 'cluster';
-  /** The broker concerned. Undefined for a change of leadership and for a single broker. */
-  readonly nodeId?: number | undefined;
-  readonly atMs: number;
-  readonly seq: number;
-} & (
-  | { readonly type: 'broker'; readonly state: 'running' | 'paused' | 'stopped' | 'crashed' }
-  /** A growing gap has an item for each report, with its totals so far. */
-  | { readonly type: 'gap'; readonly gap: GapView }
-  | {
-      readonly type: 'leadership';
-      readonly topic: string;
-      readonly partition: number;
-      readonly leader: number;
-      readonly leaderEpoch: number;
-      readonly isr: readonly number[];
-      readonly isUnclean: boolean;
-    }
-  | {
-      readonly type: 'log';
-      readonly topic: string;
-      readonly partition: number;
-      readonly change: LogChange['name'] | 'cleanup';
-    }
-  | {
-      readonly type: 'truncation';
-      readonly topic: string;
-      readonly partition: number;
-      readonly previousEndOffset: number;
-      readonly logEndOffset: number;
-    }
-);
-
-/** A timeline item for a fault that was injected into a request or its response. */
-type FaultItem = Pick<EventPayload<'fault.applied'>, 'action' | 'api' | 'clientId'> & {
-  readonly kind: 'fault';
-  readonly atMs: number;
-  readonly seq: number;
-};
-
-/** An item on the timeline. */
+/** A change of a process, a request or a batch, with its position, by which the inspector follows the cursor. */
 export type TimelineItem =
-  | ClusterEventItem
-  | FaultItem
   | {
       readonly kind: 'process';
       readonly process: string;
@@ -456,15 +411,6 @@ export type TimelineItem =
   | {
       readonly kind: 'frame';
       readonly frame: FrameView;
-      readonly atMs: number;
-      readonly seq: number;
-    }
-  | {
-      readonly kind: 'state';
-      readonly transactionalId: string;
-      readonly state: string;
-      readonly epoch: number;
-      readonly producerId: number;
       readonly atMs: number;
       readonly seq: number;
     }

@@ -3,8 +3,9 @@
 import type { ExampleProject, LessonId } from '../course-outline.ts';
 import type { Solution } from './challenge-views.ts';
 import type { TransactionVersion } from './lab-views.ts';
+import type { NarrationValues } from './moment-views.ts';
 import type { ClaimId } from './scenario-views.ts';
-import type { Bilingual, FigureSpec, NarrationValues } from './story-views.ts';
+import type { Bilingual, FigureSpec } from './story-views.ts';
 
 /** The text of a lesson in one language. */
 export type LessonText = {

@@ -1,4 +1,5 @@
 /** View types for stories. One story serves the presenter view, a reopened log snapshot and an exported page. */
+
 import {
   type DemoNarration,
   type DemoSentence,
@@ -8,6 +9,7 @@ import {
 } from './demo-views.ts';
 import type { DiskFigure } from './disk-views.ts';
 import type { LaneView, ProcessView, TransactionView } from './lab-views.ts';
+import type { MomentNarration, NarrationValues } from './moment-views.ts';
 import type { ProducerDiagramView } from './producer-diagram-views.ts';
 import type { ReplicaDiagramView } from './replica-views.ts';
 import type { SequenceView } from './sequence-views.ts';
@@ -23,35 +25,8 @@ export const FIGURE_NAMES_MAX = 100;
 export const STORY_SUBJECTS = ['demo', 'sandbox', 'lesson'] as const;
 export type StorySubject = (typeof STORY_SUBJECTS)[number];
 
-/** The results of a write that a story narrates. Each is the name of a `WriteOutcome`. */
-export const OUTCOME_MOMENTS = [
-  ...['stored', 'storedLate', 'retried', 'duplicated', 'deduplicated', 'ackLost', 'requestLost'],
-  ...['recordsLost', 'lostInFailover', 'rejected', 'sendFailed', 'committed', 'aborted'],
-  ...['processed', 'reprocessing', 'outputDuplicated'],
-  ...['overtaken', 'lateApplied', 'lateIgnored', 'lateRejected'],
-] as const;
-
-/** The changes of a process, an epoch, a request, a group, a broker or a log that a story narrates. `routine` summarises many writes. */
-export const CHANGE_MOMENTS = [
-  'process',
-  'zombie',
-  'fenced',
-  'fault',
-  'broker',
-  'leader',
-  'rebalance',
-  'endedBlocked',
-  'rolled',
-  'compacted',
-  'segmentsDeleted',
-  'routine',
-] as const;
-
 /** A value in each of the application's languages. */
 export type Bilingual<T> = { readonly en: T; readonly ko: T };
-
-/** The recorded values that fill the placeholders of a message. */
-export type NarrationValues = { readonly [name: string]: string | number };
 
 /** The text of a step as data, never markup. `formatCaption` turns it into sentences. */
 export type Narration =
@@ -62,12 +37,7 @@ export type Narration =
       /** The observed fields of `DemoValues`. */
       readonly values: NarrationValues;
     }
-  /** A change that was projected from a history. */
-  | {
-      readonly kind: 'moment';
-      readonly name: (typeof OUTCOME_MOMENTS)[number] | (typeof CHANGE_MOMENTS)[number];
-      readonly values: NarrationValues;
-    }
+  | MomentNarration
   /** A lesson's text. It is stored filled in, so that a file outlives changes to the course. */
   | ({ readonly kind: 'text' } & Bilingual<{ readonly headline: string; readonly body: string }>);
 

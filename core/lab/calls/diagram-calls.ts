@@ -1,8 +1,6 @@
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { findLogOutcome } from '../views/diagrams/outcome/log-outcome.ts';
-import { findWriteOutcome } from '../views/diagrams/outcome/write-outcome.ts';
 import { buildProducerDiagram } from '../views/diagrams/producer-diagram.ts';
 import { buildReplicaView } from '../views/diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../views/diagrams/sequence/sequence-view.ts';
@@ -15,9 +13,6 @@ export const DIAGRAM_QUERIES: SourceQueries<'diagrams'> = {
     const { state } = await getSource();
     return state === undefined ? null : buildSystemView(state);
   },
-  'diagrams.outcome': async ({ clientId, at }, access) =>
-    findWriteOutcome((await readDrawn(access)).history, clientId, at),
-  'diagrams.logOutcome': async ({ at }, access) => findLogOutcome((await readDrawn(access)).history, at),
   'diagrams.replicas': async (query, access) => {
     const { history, live } = await readDrawn(access, query);
     return buildReplicaView(history, query, live);

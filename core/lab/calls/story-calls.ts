@@ -1,3 +1,8 @@
+import { PRESENT } from '#core/history/timeline.ts';
+import type { MomentView } from '#core/lab-api/views/moment-views.ts';
+import { listHistories } from '../sources/recording.ts';
+import { findCondition } from '../views/moments/find-condition.ts';
+import { findHeadline, listMoments, type Moment } from '../views/moments/list-moments.ts';
 import { readScene } from '../views/story/read-scene.ts';
 import type { SourceQueries } from './source-queries.ts';
 
@@ -7,4 +12,40 @@ export const STORY_QUERIES: SourceQueries<'story'> = {
     read((_, task, source) => source.readStory(subject, task), control),
   'story.scene': ({ figure, ...ref }, { read, getSource }) =>
     read(() => readScene((at = ref.at) => getSource({ at }), figure)),
+  'story.headline': async ({ at = PRESENT, skipsTraffic = false }, { readRecording }) => {
+    const history = (await readRecording())?.history;
+    if (history === undefined) return { moment: null, condition: null };
+    const moment = findHeadline(history, at, skipsTraffic) ?? null;
+    return { moment, condition: findCondition(history, at, moment?.topic ?? null) };
+  },
+  'story.moments': async ({ sinceSeq, process }, { readRecording }) => {
+    const recording = await readRecording();
+    const moments = (recording ? listHistories(recording) : [])
+      .flatMap((history) => listMoments(history, sinceSeq))
+      .filter((moment) => process === undefined || moment.process === process);
+    return { seq: recording?.history.last ?? 0, value: moments.map(toMomentView) };
+  },
 };
+
+function toMomentView({
+  name,
+  values,
+  startSeq,
+  seq,
+  entry,
+  process = null,
+  weight,
+  isOfDemo,
+}: Moment): MomentView {
+  return {
+    name,
+    values,
+    startSeq,
+    seq,
+    changedSeq: entry.seq,
+    atMs: entry.atMs,
+    process,
+    isFault: weight === 'fault',
+    isOfDemo,
+  };
+}

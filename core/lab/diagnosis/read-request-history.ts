@@ -37,7 +37,7 @@ export function readRequestHistory(
     const code = request?.codes.find((each) => !IGNORED_CODES.includes(each));
     if (request === undefined || code === undefined || ERRORS[errorName(code)].retriable) continue;
     const { api, clientId, transactionalId, producerId, producerEpoch, topic, isInjected } = request;
-    const fencing = history.epochs.findFencing(producerId, producerEpoch);
+    const fencing = history.epochs.findFencing(producerId, producerEpoch, entry.seq);
     const key = JSON.stringify([api, clientId, transactionalId, producerId, producerEpoch, topic, code]);
     rejections.delete(key);
     rejections.set(key, () => ({

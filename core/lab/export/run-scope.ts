@@ -13,7 +13,7 @@ import type { NameSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { listCreatedTopics } from '../sandbox/created-topics.ts';
 import { findHistory, listHistories, type Recording } from '../sources/recording.ts';
-import { listMoments } from '../views/story/list-moments.ts';
+import { listMoments } from '../views/moments/list-moments.ts';
 
 /** The part of a lab that belongs to one run. */
 export interface RunScope extends NameSelection {
@@ -157,5 +157,5 @@ function findSandboxStart(history: History, includesTopic: (topic: string) => bo
   const moment = listMoments(history).find(({ entry, process, partition }) =>
     partition ? includesTopic(partition.topic) : isOutsideDemo(process, entry.seq),
   );
-  return Math.min(request?.seq ?? Infinity, moment?.entry.seq ?? Infinity);
+  return Math.min(request?.seq ?? Infinity, moment?.startSeq ?? Infinity);
 }

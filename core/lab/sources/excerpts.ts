@@ -4,8 +4,8 @@ import { estimateBytes } from '#core/events/journal.ts';
 import { createBaseline } from '#core/history/baseline.ts';
 import { History } from '#core/history/history.ts';
 import { countBy, type Seq } from '#core/history/timeline.ts';
+import { classifyMoment, listMoments } from '../views/moments/list-moments.ts';
 import { rankIncidents } from '../views/story/choose-moments.ts';
-import { listMoments, type Moment } from '../views/story/list-moments.ts';
 import { EXCERPTS_MAX, type Recording, type RecordingExcerpt } from './recording.ts';
 
 /** The number of events that are kept before and after a fault: about two transactions. */
@@ -17,11 +17,11 @@ const BYTES_MAX = 4 * 1024 * 1024;
 const EXCERPT_EVENTS_MAX = 2_000;
 
 /** The positions of an incident, from its cause to its result. */
-type Incident = Pick<Moment, 'kind'> & { readonly from: Seq; readonly to: Seq };
+type Incident = { readonly kind: string; readonly from: Seq; readonly to: Seq };
 
 interface GrowingExcerpt extends RecordingExcerpt {
   readonly events: AnyEvent[];
-  readonly kinds: Set<Moment['kind']>;
+  readonly kinds: Set<string>;
   /** Estimated, including the baseline. */
   bytes: number;
 }
@@ -76,7 +76,11 @@ export class ExcerptKeeper {
     const { history } = this.#recording;
     const faults = listMoments(history)
       .filter(({ isRoutine, isOfDemo }) => !isRoutine && !isOfDemo)
-      .map(({ kind, entry, originSeq = entry.seq }) => ({ kind, from: originSeq, to: entry.seq }));
+      .map((moment) => ({
+        kind: classifyMoment(moment),
+        from: moment.originSeq ?? moment.startSeq,
+        to: moment.entry.seq,
+      }));
     const pinned = this.#listPinned().filter((seq) => seq > history.first);
     return [...faults, ...pinned.map((seq) => ({ kind: `pinned ${seq}`, from: seq, to: seq }))];
   }
@@ -106,7 +110,9 @@ export class ExcerptKeeper {
     );
     const kept = new Set<GrowingExcerpt>();
     let [events, bytes] = [0, 0];
-    for (const excerpt of new Set(rankIncidents(incidents).map(({ excerpt }) => excerpt))) {
+    for (const excerpt of new Set(
+      rankIncidents(incidents, ({ kind }) => kind).map(({ excerpt }) => excerpt),
+    )) {
       if (kept.size === EXCERPTS_MAX) break;
       if (events + excerpt.events.length > EVENTS_MAX || bytes + excerpt.bytes > BYTES_MAX) continue;
       events += excerpt.events.length;

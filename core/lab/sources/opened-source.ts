@@ -6,7 +6,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isStepWithin, selectSteps } from '#core/lab-api/views/story-views.ts';
 import { createOpenedExport } from '../export/opened-export.ts';
 import { LaneViews } from '../views/lane-views.ts';
-import { alignProcessSteps, projectStory } from '../views/story/project-story.ts';
+import { projectStory } from '../views/story/project-story.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import type { DirectoryLogSource } from './files/directory-log-source.ts';
 import { withUserErrors } from './files/log-source-registry.ts';
@@ -46,10 +46,11 @@ export async function createOpenedSource(
     async readStory(_, task) {
       const histories = whole ? listHistories(whole) : [];
       if (story === null) return whole && projectStory(histories, { includesDemo: true }, task);
-      const recorded = selectSteps(story, (step) =>
-        isStepWithin(step, histories[0]?.first ?? Infinity, PRESENT),
-      );
-      return whole ? alignProcessSteps(recorded, whole.history) : recorded;
+      if (story.subject !== 'sandbox' || story.steps.length > 0 || whole === null)
+        return selectSteps(story, (step) => isStepWithin(step, histories[0]?.first ?? Infinity, PRESENT));
+      const pinned = story.notes.flatMap((note) => ('seq' in note ? note.seq : []));
+      const { steps, isPartial } = await projectStory(histories, { includesDemo: false, pinned }, task);
+      return { ...story, steps, isPartial: isPartial || story.isPartial };
     },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) =>

@@ -22,17 +22,11 @@ export function compareEpoch(
   if (coordinator === undefined || (isSamePid && coordinator.producerEpoch < epoch))
     return { ...held, standing: 'unknown' };
   if (isSamePid && coordinator.producerEpoch === epoch) return { ...held, standing: 'current' };
-  const fencing = history.epochs.findFencing(producerId, epoch, at);
-  if (fencing?.cause === 'newInstance') return { ...held, standing: 'replaced', replacedBy: fencing.by };
-  const epochs = history.epochs.list(transactionalId, at);
-  const later = epochs.slice(
-    epochs.findLastIndex((each) => each.producerId === producerId && each.epoch <= epoch) + 1,
-  );
-  // After a timeout, a new instance ends an epoch that no producer held, so no fencing names it.
-  const successor = later.find((each) => each.process !== null && each.process !== process);
-  if (successor) return { ...held, standing: 'replaced', replacedBy: successor.process };
-  if (later.at(-1)?.process === process) return { ...held, standing: 'renewing' };
-  return { ...held, standing: later.at(-1)?.cause === 'timeout' ? 'timedOut' : 'old' };
+  const { takeover, timeout } = history.epochs.findEndings(producerId, epoch, at);
+  if (takeover) return { ...held, standing: 'replaced', replacedBy: takeover.by };
+  if (history.epochs.list(transactionalId, at).at(-1)?.process === process)
+    return { ...held, standing: 'renewing' };
+  return { ...held, standing: timeout ? 'timedOut' : 'old' };
 }
 
 /** Returns the status of a live client whose epoch has been invalidated, or undefined if it has not. */

@@ -6,7 +6,7 @@ import { compareEpoch } from './client-status.ts';
 /** Returns the clients outside the lab, in order of appearance. An application's consumer is part of its producer's entry. */
 export function listExternalClients(state: LabState): readonly ExternalClientView[] {
   const { history, at } = state;
-  const { externalClients, epochs } = history;
+  const { externalClients } = history;
   const clients = externalClients.list(at);
   const merged = new Map(
     clients.flatMap((client) => {
@@ -20,7 +20,6 @@ export function listExternalClients(state: LabState): readonly ExternalClientVie
     .map((client) => {
       const { id, producer, transactionalId } = client;
       const consumer = merged.get(id);
-      const own = producer && epochs.findFencing(producer.producerId, producer.epoch, at);
       return {
         ...client,
         ...(consumer && {
@@ -34,8 +33,8 @@ export function listExternalClients(state: LabState): readonly ExternalClientVie
         heldEpoch:
           producer && transactionalId !== null ? compareEpoch(id, transactionalId, producer, state) : null,
         consumer: consumer ? { id: consumer.id, clientId: consumer.clientId } : null,
+        fencing: producer && (history.epochs.findFencing(producer.producerId, producer.epoch, at) ?? null),
         offsetCommit: findOffsetCommit(client, consumer ?? client),
-        fencing: own ?? epochs.findFencingBy(id, at) ?? null,
       };
     });
 }

@@ -4,8 +4,6 @@ import type { Entry, Gap } from '#core/history/entry.ts';
 import { findErrorCode } from '#core/history/request.ts';
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { GapView } from '#core/lab-api/views/sequence-views.ts';
-import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
-import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 
 type AppendItem = Extract<TimelineItem, { kind: 'append' }>;
@@ -43,14 +41,6 @@ export function toTimelineItem(entry: Entry): TimelineItem | undefined {
       const frame = toFrameView(entry.completion, entry.request.process);
       return { kind: 'frame', ...stamp, atMs: frame.atMs, frame };
     }
-    case 'faultApplied': {
-      const { api, clientId } = entry.request;
-      return { kind: 'fault', ...stamp, action: entry.fault.action, api, clientId };
-    }
-    case 'transactionChanged': {
-      const { transactionalId, to, producerEpoch, producerId } = entry.change;
-      return { kind: 'state', ...stamp, transactionalId, state: to, epoch: producerEpoch, producerId };
-    }
     case 'appended': {
       const { append } = entry.copy;
       return toAppendItem(toMark(entry.copy), append, append.baseOffset, append.lastOffset);
@@ -59,40 +49,6 @@ export function toTimelineItem(entry: Entry): TimelineItem | undefined {
       return toAppendItem('deduplicated', entry.duplicate, entry.duplicate.baseOffset);
     case 'rejected':
       return toAppendItem('rejected', entry.write, NONE);
-    case 'brokerChanged': {
-      const { nodeId, state } = entry;
-      if (state === undefined || state === 'starting' || state === 'stopping') return undefined;
-      return { kind: 'cluster', ...stamp, type: 'broker', nodeId, state };
-    }
-    case 'leadershipChanged': {
-      const { topic, partition, leader, leaderEpoch, isr, isUnclean, cause } = entry.leadership;
-      // One broker failure changes all 100 partitions of the internal topics.
-      if (isInternalTopic(topic) || cause === 'created' || cause === 'clusterStarted') return undefined;
-      return {
-        kind: 'cluster',
-        ...stamp,
-        type: 'leadership',
-        topic,
-        partition,
-        leader,
-        leaderEpoch,
-        isr,
-        isUnclean,
-      };
-    }
-    case 'requestsSkipped':
-      // The gaps of followers only accompany that of a client.
-      if (isBrokerClientId(entry.gap.clientId)) return undefined;
-      return { kind: 'cluster', ...stamp, type: 'gap', gap: toGapView(entry.gap) };
-    case 'logChanged':
-      return { kind: 'cluster', ...stamp, type: 'log', ...entry.partition, change: entry.change.name };
-    case 'cleanupCompleted':
-      return { kind: 'cluster', ...stamp, type: 'log', ...entry.partition, change: 'cleanup' };
-    case 'replicaTruncated': {
-      const { topic, partition, previousEndOffset, logEndOffset } = entry.truncation;
-      const truncation = { nodeId: entry.nodeId, topic, partition, previousEndOffset, logEndOffset };
-      return { kind: 'cluster', ...stamp, type: 'truncation', ...truncation };
-    }
     default:
       return undefined;
   }

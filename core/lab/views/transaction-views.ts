@@ -53,7 +53,7 @@ function listEpochEntries(
     process: null,
   } as const;
   return (recorded.length > 0 ? recorded : [fallback]).map((entry) => ({
-    fencing: history?.epochs.findFencing(entry.producerId, entry.epoch - 1, at),
+    fencing: history?.epochs.findFencingByBump(entry.producerId, entry.epoch, at),
     holders: processes
       .filter(
         ({ reported }) => reported?.producerId === entry.producerId && reported.producerEpoch === entry.epoch,

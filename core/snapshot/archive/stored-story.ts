@@ -4,10 +4,10 @@ import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
+import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import type { SnapshotCheck, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import {
   isStepWithin,
-  type NarrationValues,
   STORY_LIMITS,
   type Story,
   type StoryStep,
@@ -21,6 +21,10 @@ import { tryParseJson } from './text-entry.ts';
 import { createExportScope } from './timeline.ts';
 
 const WITH_STEPS = v.looseObject({ steps: v.array(v.unknown()) });
+/** A step that version 0.4.0 or an earlier one derived, sometimes wrongly. A story without steps is derived again from its events. */
+const OUTDATED_STEP = v.object({
+  narration: v.object({ kind: v.literal('moment'), condition: v.optional(v.never()) }),
+});
 
 /** The first and last position of an exported history. */
 export interface PositionRange {
@@ -48,12 +52,12 @@ export function selectStory(
       : isSelected(note.topic),
   );
   const { steps, ...rest } = selectSteps(
-    { ...story, steps: story.steps.map((step) => narrowFigure(step, isSelected)) },
+    { ...story, steps: story.steps.map((step) => narrowStep(step, isSelected, names)) },
     (step) =>
       range !== null &&
       isStepWithin(step, range.first, range.last) &&
       listTopics(step).every(isSelected) &&
-      (names === undefined || isStepInScope(step, names)),
+      (names === undefined || listNames(step).every(names.allows)),
   );
   if (steps.length + notes.length === 0 && story.title + story.description === '') return null;
   const scope = createExportScope(selection);
@@ -61,8 +65,12 @@ export function selectStory(
   return { ...rest, notes, steps: exported };
 }
 
-/** Removes the excluded topics from the figure of a projected step that also draws a selected one, as a transaction's can. */
-function narrowFigure(step: StoryStep, isSelected: (topic: string) => boolean): StoryStep {
+/** Removes excluded names from a projected step's condition and, if it also draws a selected topic, from its figure. */
+function narrowStep(
+  step: StoryStep,
+  isSelected: (topic: string) => boolean,
+  names: NameScope | undefined,
+): StoryStep {
   if (step.narration.kind !== 'moment') return step;
   const panels = step.figure.panels.map((panel) => {
     const topics = panel.topics.filter(isSelected);
@@ -71,15 +79,9 @@ function narrowFigure(step: StoryStep, isSelected: (topic: string) => boolean): 
     );
     return topics.length === 0 ? panel : { ...panel, topics, partitions };
   });
-  return { ...step, figure: { ...step.figure, panels } };
-}
-
-function isStepInScope(step: StoryStep, { allows }: NameScope): boolean {
-  const { role, client }: NarrationValues = step.narration.kind === 'text' ? {} : step.narration.values;
-  // The label of an external client is its client ID. A removed lab process also has that role, so the figure's ID takes precedence.
-  const isOnlyLabelled =
-    role === 'external' && step.figure.panels.every(({ clientIds }) => clientIds.length === 0);
-  return listNames([step, isOnlyLabelled && { clientId: client }]).every(allows);
+  const isAllowed = names === undefined || listNames(step.narration.condition).every(names.allows);
+  const narration = isAllowed ? step.narration : { ...step.narration, condition: null };
+  return { ...step, narration, figure: { ...step.figure, panels } };
 }
 
 /** Returns the topics that a step draws or names. */
@@ -104,7 +106,7 @@ export function readStory(
   const stored = tryParseJson(disk.readFile(path));
   const invalid = { story: null, checks: checkSkipped(ARCHIVE_FILES.story, 1) };
   if (!v.is(WITH_STEPS, stored)) return invalid;
-  const all = stored.steps;
+  const all = stored.steps.filter((step) => !v.is(OUTDATED_STEP, step));
   const steps = all.slice(0, STORY_LIMITS.steps).filter((step) => v.is(STORY_STEP, step));
   const parsed = v.safeParse(STORY, { ...stored, steps }, { abortEarly: true });
   if (!parsed.success) return invalid;

@@ -159,7 +159,7 @@
       <b>{t('system.broker', { count: view.brokers.length })}</b>
       <span class="space down">
         {view.brokers
-          .flatMap((broker) => (broker.state === 'running' ? [] : t('status.brokerAbsent', broker)))
+          .flatMap((broker) => (broker.state === 'running' ? [] : t('system.brokerAbsent', broker)))
           .join(' ')}
       </span>
       {#if view.skippedMs > 0}

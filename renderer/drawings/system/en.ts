@@ -88,4 +88,6 @@ export const systemEn = {
   'message.outcome.responseLost': '{name, select, Produce {ACK} other {response}} lost',
   'message.outcome.duplicated': 'stored again',
   'message.outcome.deduplicated': 'deduplicated',
+  'system.brokerAbsent':
+    'Broker {nodeId} {state, select, crashed {was killed} starting {is starting} stopping {is shutting down} paused {is paused} other {is stopped}}.',
 };

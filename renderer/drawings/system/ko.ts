@@ -90,4 +90,6 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'message.outcome.responseLost': '{name, select, Produce {ACK} other {응답}} 유실',
   'message.outcome.duplicated': '중복 저장됨',
   'message.outcome.deduplicated': '중복 제거됨',
+  'system.brokerAbsent':
+    '{nodeId}번 브로커가 {state, select, crashed {강제 종료되었습니다} starting {시작하는 중입니다} stopping {종료하는 중입니다} paused {일시 정지되었습니다} other {중지되었습니다}}.',
 };

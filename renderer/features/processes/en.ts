@@ -145,5 +145,4 @@ export const processesEn = {
   'remoteLab.noEvents': 'Only the built-in broker records its requests and the checks that it runs.',
   'remoteLab.status.empty':
     'The producer will write to the remote cluster. The Logs screen shows the topics of other applications.',
-  'remoteLab.status.ready': 'Press Send. The acknowledged offsets appear in the producer’s output.',
 };

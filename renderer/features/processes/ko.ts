@@ -141,5 +141,4 @@ export const processesKo: Record<keyof typeof processesEn, string> = {
   'remoteLab.noEvents': '요청 내역과 브로커의 검증 과정은 내장 브로커를 사용할 때만 볼 수 있습니다.',
   'remoteLab.status.empty':
     '레코드는 원격 클러스터에 기록됩니다. 다른 애플리케이션의 토픽은 로그 화면에서 볼 수 있습니다.',
-  'remoteLab.status.ready': '전송을 누르세요. ACK를 받은 오프셋은 프로듀서 출력에 표시됩니다.',
 };

@@ -11,6 +11,7 @@
   import BackToLesson from '../course/lesson/BackToLesson.svelte';
   import RejectedWriteList from '../processes/inspector/RejectedWriteList.svelte';
   import BrokerCountDialog from '../settings/BrokerCountDialog.svelte';
+  import Headline from './Headline.svelte';
   import ProducerDialog from './producer/ProducerDialog.svelte';
   import RecipeGuide from './recipes/RecipeGuide.svelte';
   import RecipeList from './recipes/RecipeList.svelte';
@@ -18,7 +19,6 @@
   import { getControlName } from './recipes/recipes.ts';
   import SandboxTabs from './SandboxTabs.svelte';
   import { useSandbox } from './sandbox-store.svelte.ts';
-  import StatusHeader from './status/StatusHeader.svelte';
 
   const labWindow = useLabWindow();
   const { labStore, cursor, opener } = labWindow;
@@ -36,12 +36,12 @@
 
 <h1 class="sr-only">{text.t('area.sandbox')}</h1>
 <KnownContent known={(labStore.processes.isLoaded ? labStore.system : labStore.processes).known}>
-  <StatusHeader>
+  <Headline>
     <BackToLesson />
     <Button disabled={cursor.isPast} onclick={() => (isSuggestionsOpen = true)}
       >{text.t('sandbox.suggestions')}</Button
     >
-  </StatusHeader>
+  </Headline>
   <SandboxTabs>
     <RecipeGuide />
     {#if opener.savedRuns.value?.files[0] && recipes.step.value === null}

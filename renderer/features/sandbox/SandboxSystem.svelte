@@ -2,7 +2,6 @@
   /** The system view of the sandbox, with its controls. */
   import Plus from '@lucide/svelte/icons/plus';
   import Sliders from '@lucide/svelte/icons/sliders-horizontal';
-  import { parsePartitionName } from '#core/base/topic-partition.ts';
   import type { LaneView, SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
   import type { SystemClient, SystemTransaction } from '#core/lab-api/views/system-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
@@ -25,17 +24,12 @@
   const sandbox = useSandbox();
   const { t } = useText();
   let topicDialog: { readonly topic?: SandboxTopicView | undefined } | null = $state.raw(null);
-  const ownId = $derived(sandbox.client?.transactionalId);
-  /** The first to expire of the other open transactions in the topics on screen. */
-  const blockingId = $derived(
-    sandbox.openTransactions.find(
-      ({ transactionalId, partitions }) =>
-        transactionalId !== ownId &&
-        [...(sandbox.client?.topics ?? []), sandbox.topic?.name].some((name) =>
-          partitions.some((partition) => parsePartitionName(partition)?.topic === name),
-        ),
-    )?.transactionalId,
-  );
+  /** The transaction that the headline names as blocking the LSO, if it does so in a topic on screen. */
+  const blockingId = $derived.by(() => {
+    const { topic, transactionalId } = sandbox.condition?.values ?? {};
+    const isShown = [...(sandbox.client?.topics ?? []), sandbox.topic?.name].includes(String(topic));
+    return isShown && transactionalId ? String(transactionalId) : undefined;
+  });
 </script>
 
 {#snippet column(name: SystemColumn)}
@@ -109,7 +103,7 @@
         transaction,
         topic,
         partition,
-        onSelectClient: (selected) => sandbox.selectClient(selected),
+        onSelectClient: (selected) => sandbox.pinClient(selected),
         onOpenTopic: (name) => (sandbox.selectedTopicName = name),
       }}
     >

@@ -83,7 +83,7 @@
           clients={system.clients}
           selected={sandbox.client}
           hasConnectors={false}
-          onSelect={(client) => sandbox.selectClient(client)}
+          onSelect={(client) => sandbox.pinClient(client)}
         >
           {#snippet controls(client, size)}
             <ClientControls {client} isOpen={size === 'open'} />

@@ -30,10 +30,12 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
     views: [
       { view: sandbox.externalClients, invalidatedBy: ['client', 'frame', 'fault', 'topic', 'txn'] },
       {
-        view: sandbox.lastWrite,
-        invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'partition'],
+        view: sandbox.headline,
+        invalidatedBy: [
+          ...(['process', 'producer', 'client', 'frame', 'produce', 'fault', 'recording'] as const),
+          ...(['broker', 'cluster', 'topic', 'partition', 'log', 'txn', 'group'] as const),
+        ],
       },
-      { view: sandbox.logOutcome, invalidatedBy: ['log', 'produce', 'process', 'fault', 'topic', 'broker'] },
       {
         view: recipes.step,
         invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'group', 'topic'],

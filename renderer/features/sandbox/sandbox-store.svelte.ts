@@ -1,20 +1,17 @@
 import { createContext } from 'svelte';
 import { SvelteSet } from 'svelte/reactivity';
+import { isExternalProcess } from '#core/base/external-process.ts';
 import { findFreeName } from '#core/base/free-name.ts';
-import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
-import type { LogOutcome } from '#core/lab-api/views/cleanup-views.ts';
 import type { ConsumerSettings, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import { createAdaptiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
+import type { HeadlineView } from '#core/lab-api/views/moment-views.ts';
+import { SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { Guarantee } from '../../drawings/system/guarantee.ts';
 import { ADDITIONAL_PRODUCER_NAMES, DEFAULT_SETTINGS } from './producer/producer-defaults.ts';
 import { GUARANTEES } from './producer/producer-form.ts';
 import { createDraft, parseDraft, type RecordDraft } from './producer/record-draft.ts';
-import { describeBatching } from './status/describe-batching.ts';
-import { listLastingTransactions } from './status/describe-sandbox.ts';
-import { type Status, toStatus } from './status/status.ts';
 
 /** The tabs of the main panel. */
 export const TABS = ['system', 'sequence', 'batches', 'replicas'] as const;
@@ -38,15 +35,9 @@ export class SandboxStore {
     readonly processId?: string;
   } | null = $state.raw(null);
   readonly externalClients: SourceView<readonly ExternalClientView[]>;
-  /** The result of the selected client's latest write. Not loaded in auto mode, where it changes too quickly to read. */
-  readonly lastWrite: SourceView<{
-    id: string;
-    status: Status | undefined;
-    batching: Status | undefined;
-  } | null>;
-  readonly logOutcome: SourceView<LogOutcome | null>;
-  /** The position of the roll or clean-up from which the user has moved on. */
-  #dismissedSeq: number | undefined = $state();
+  readonly headline: SourceView<HeadlineView>;
+  /** Whether the user has chosen the selected card, so that the view no longer follows the headline. */
+  #isPinned = $state(false);
   readonly #drafts = new Map<string, RecordDraft>();
   readonly #labWindow: LabWindow;
   #lastShownTopic: string | undefined;
@@ -59,25 +50,41 @@ export class SandboxStore {
       [],
       async (ref) => (await session.call('clients.external', ref)).value,
     );
-    this.lastWrite = createAdaptiveView(source.cluster, (ref) => this.#loadLastWrite(ref));
-    this.logOutcome = createAdaptiveView(source.cluster, (ref) => session.call('diagrams.logOutcome', ref));
+    this.headline = new SourceView<HeadlineView>(source.cluster, { moment: null, condition: null }, (ref) =>
+      session.call('story.headline', { ...ref, skipsTraffic: ref.at === undefined }),
+    );
   }
+
+  /** The headline's second line. */
+  readonly condition = $derived.by(() => {
+    const { condition } = this.headline.value;
+    const { cursor, ticker } = this.#labWindow;
+    // An idle sandbox does not depend on the clock.
+    return condition?.fromMs && !cursor.isPast && ticker.nowMs < condition.fromMs ? null : condition;
+  });
+
+  /** The process ID of the card to open. An earlier position follows its headline without changing the selection. */
+  readonly #wantedId = $derived.by(() => {
+    const { cursor, labStore } = this.#labWindow;
+    const followed = cursor.isPast && !this.#isPinned ? this.headline.value.moment?.process : null;
+    return followed ?? labStore.selectedProcessId;
+  });
 
   /** The selected client, if it is external. */
   readonly external = $derived.by(() => {
-    const { sandboxProcesses, selectedProcessId } = this.#labWindow.labStore;
+    const { sandboxProcesses } = this.#labWindow.labStore;
     const clients = this.externalClients.value;
     return (
-      clients.find(({ id, consumer }) => id === selectedProcessId || consumer?.id === selectedProcessId) ??
+      clients.find(({ id, consumer }) => id === this.#wantedId || consumer?.id === this.#wantedId) ??
       (sandboxProcesses.length === 0 ? clients.findLast(({ role }) => role !== null) : undefined)
     );
   });
 
   /** The selected lab process: the chosen one, or else the newest. */
   readonly process = $derived.by(() => {
-    const { sandboxProcesses, selectedProcessId } = this.#labWindow.labStore;
+    const { sandboxProcesses } = this.#labWindow.labStore;
     if (this.external !== undefined) return undefined;
-    return sandboxProcesses.find(({ id }) => id === selectedProcessId) ?? sandboxProcesses.at(-1);
+    return sandboxProcesses.find(({ id }) => id === this.#wantedId) ?? sandboxProcesses.at(-1);
   });
 
   /** The process ID of the selected client. */
@@ -87,21 +94,6 @@ export class SandboxStore {
   readonly client = $derived.by(() =>
     this.#labWindow.labStore.system.value?.clients.find(({ id }) => id === this.selectedId),
   );
-
-  /** The sandbox's open transactions that last long enough to be shown, the first to expire first. */
-  readonly openTransactions = $derived.by(() => {
-    const { labStore, transactions, ticker } = this.#labWindow;
-    const ownIds = new Set(
-      labStore.ownership.value.transactionalIds.flatMap(({ name, workspace }) =>
-        workspace === 'sandbox' ? name : [],
-      ),
-    );
-    const open = transactions.list.value.filter(
-      ({ state, transactionalId }) => state === 'Ongoing' && ownIds.has(transactionalId),
-    );
-    // An idle sandbox does not depend on the clock.
-    return open.length === 0 ? open : listLastingTransactions(open, labStore.sandboxProcesses, ticker.nowMs);
-  });
 
   /**
    * The topic to show. In order of preference: the user's choice, the selected client's topic, or the topic shown
@@ -117,27 +109,29 @@ export class SandboxStore {
     return topic;
   });
 
-  /** The roll or clean-up that the status message explains. The broker's own clean-ups count only in the topic on screen. */
-  readonly shownLogOutcome = $derived.by(() => {
-    const outcome = this.logOutcome.value;
-    if (outcome === null || (outcome.seq === this.#dismissedSeq && !this.#labWindow.cursor.isPast))
-      return undefined;
-    return outcome.isRequested || outcome.topic === this.topic?.name ? outcome : undefined;
-  });
-
-  /** Returns the status message to the selected client. */
-  dismissLogOutcome(): void {
-    this.#dismissedSeq = this.logOutcome.value?.seq;
-  }
-
-  /** Selects a client and shows its topic. */
+  /** Selects the client that the user operates, and shows its topic. */
   selectClient({ id }: { readonly id: string }): void {
     if (id !== this.selectedId) {
       this.#labWindow.selection.removeWhere(({ kind }) => kind === 'process');
       this.selectedTopicName = null;
+      this.#isPinned = false;
     }
-    this.dismissLogOutcome();
     this.#labWindow.labStore.selectedProcessId = id;
+  }
+
+  /** Selects a card, which then stays open whatever the headline is about. */
+  pinClient(client: { readonly id: string }): void {
+    this.selectClient(client);
+    this.#isPinned = true;
+  }
+
+  /** Selects the client of a new live headline. One lab process does not take over from another, whose buttons the user is pressing. */
+  followHeadline(): void {
+    const { cursor, labStore } = this.#labWindow;
+    const id = this.headline.value.moment?.process;
+    const hasSelection = labStore.selectedProcessId === this.selectedId;
+    if (!id || cursor.isPast || (hasSelection && this.#isPinned)) return;
+    if (isExternalProcess(id) || this.process === undefined || !hasSelection) this.selectClient({ id });
   }
 
   /** Returns the reactive composer fields of a producer. */
@@ -231,28 +225,6 @@ export class SandboxStore {
       this.selectClient(process);
     });
     this.isAdding = false;
-  }
-
-  async #loadLastWrite(ref: SourceRef) {
-    const { process } = this;
-    const client = process ?? this.external;
-    const { session, workspace } = this.#labWindow;
-    if (
-      workspace !== 'sandbox' ||
-      client === undefined ||
-      process?.role === 'consumer' ||
-      process?.settings.transactionsPerSecond
-    )
-      return null;
-    const [outcome, diagram] = await Promise.all([
-      session.call('diagrams.outcome', { ...ref, clientId: client.clientId }),
-      session.call('diagrams.producer', { ...ref, ...createClientScope(client) }),
-    ]);
-    return {
-      id: client.id,
-      status: outcome === null ? undefined : toStatus(outcome),
-      batching: diagram === null ? undefined : describeBatching(diagram),
-    };
   }
 
   /** Stops auto mode in every producer. */

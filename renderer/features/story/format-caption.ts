@@ -66,11 +66,7 @@ export function formatCaption(
   text: Pick<Translator, 't' | 'language'>,
   sentencesMax = Infinity,
 ): NarrationText {
-  if (narration.kind !== 'demo') {
-    const { headline, body } = formatNarration(narration, text);
-    if (narration.kind === 'text' || !('newEpoch' in narration.values)) return { headline, body };
-    return { headline, body: `${body} ${text.t('caption.epochRose', narration.values)}` };
-  }
+  if (narration.kind !== 'demo') return formatNarration(narration, text);
   const { situation, sentences, values } = narration;
   const params = {
     ...values,

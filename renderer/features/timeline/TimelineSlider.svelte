@@ -9,7 +9,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
-  import { formatMoment } from './timeline-labels.ts';
+  import { formatMoment } from '../story/moments/format-moment.ts';
   import { drawMoments } from './timeline-strip.ts';
 
   const labWindow = useLabWindow();
@@ -35,7 +35,7 @@
     if (!slider.hasHistory) return t('slider.noHistory');
     if (cursor.shown === null) return moments.length === 0 ? t('timeline.empty') : '';
     const moment = slider.findMoment(cursor.shown);
-    if (moment !== undefined) return formatMoment(moment.item, t);
+    if (moment !== undefined) return formatMoment(moment, t).headline;
     return t(slider.isTruncated ? 'slider.evicted' : 'slider.start');
   });
 
@@ -98,7 +98,7 @@
     disabled={!canMove}
     aria-label={t('slider.name')}
     aria-valuetext={[heading, description].filter(Boolean).join(', ')}
-    oninput={({ currentTarget }) => slider.seek(currentTarget.valueAsNumber)}
+    oninput={({ currentTarget }) => slider.drag(currentTarget.valueAsNumber)}
     onkeydown={onKeyDown}
   >
 </div>

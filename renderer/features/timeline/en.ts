@@ -23,22 +23,5 @@ export const timelineEn = {
 
   'timeline.name': 'Timeline',
   'timeline.empty': 'No events yet.',
-  'timeline.describeRequest':
-    '{api} v{version} from {client}{code, select, none {} other { returned {code}}}, {took} ms',
-  'timeline.describeFault':
-    '{api} {action, select, loseRequest {request lost} loseResponse {response lost} hold {held} delay {delayed} disconnect {disconnected} other {failed}} by an injected fault',
-  'timeline.describeBroker':
-    'Broker {nodeId} {state, select, paused {paused} stopped {stopped} crashed {crashed} other {running}}',
-  'timeline.describeLeader':
-    '{partition}: {leader, plural, =-1 {no leader} other {leader is broker {leader}}}{isUnclean, select, true { (unclean election)} other {}}, leader epoch {leaderEpoch}, ISR [{isr}]',
-  'timeline.describeLog':
-    '{partition}: {change, select, rolled {segment rolled} compacted {compacted} segmentsDeleted {segments deleted} other {clean-up finished}}',
-  'timeline.describeTruncation':
-    'Broker {nodeId} truncated {partition} to match the leader: LEO {from} → {to}',
-  'timeline.describeState': '{state}, PID {producerId}, epoch {epoch}',
   'timeline.describeProcess': '{process} {state}',
-  'timeline.describeAppend':
-    '{mark}{offsetCount, plural, =0 {} one { at offset {offsets}} other { at offsets {offsets}}}{hasProducer, select, yes {, PID {producerId}, epoch {epoch}} other {}}',
-  'timeline.transactional': 'transactional records',
-  'timeline.deduplicated': 'deduplicated retry',
 };

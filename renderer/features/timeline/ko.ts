@@ -24,22 +24,5 @@ export const timelineKo: Record<keyof typeof timelineEn, string> = {
 
   'timeline.name': '타임라인',
   'timeline.empty': '아직 이벤트가 없습니다.',
-  'timeline.describeRequest':
-    '{api} v{version}, 클라이언트 {client}{code, select, none {} other {, 응답 {code}}}, {took} ms 소요',
-  'timeline.describeFault':
-    '장애 주입으로 {api} {action, select, loseRequest {요청 유실} loseResponse {응답 유실} hold {보류} delay {지연} disconnect {연결 끊김} other {오류 발생}}',
-  'timeline.describeBroker':
-    '브로커 {nodeId} {state, select, paused {일시 정지됨} stopped {중지됨} crashed {강제 종료됨} other {실행 중}}',
-  'timeline.describeLeader':
-    '{partition}: {leader, plural, =-1 {리더 없음} other {리더는 브로커 {leader}}}{isUnclean, select, true {(언클린 리더 선출)} other {}}, 리더 에포크 {leaderEpoch}, ISR [{isr}]',
-  'timeline.describeLog':
-    '{partition}: {change, select, rolled {세그먼트 롤링} compacted {컴팩션} segmentsDeleted {세그먼트 삭제} other {로그 정리 완료}}',
-  'timeline.describeTruncation':
-    '브로커 {nodeId}에서 {partition} 로그를 리더에 맞춰 잘라 냄: LEO {from} → {to}',
-  'timeline.describeState': '{state}, PID {producerId}, 에포크 {epoch}',
   'timeline.describeProcess': '{process} {state}',
-  'timeline.describeAppend':
-    '{mark}{offsetCount, plural, =0 {} other {, 오프셋 {offsets}}}{hasProducer, select, yes {, PID {producerId}, 에포크 {epoch}} other {}}',
-  'timeline.transactional': '트랜잭션 레코드',
-  'timeline.deduplicated': '중복 제거된 재시도',
 };

@@ -1,14 +1,11 @@
 import { untrack } from 'svelte';
-import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { MomentView } from '#core/lab-api/views/moment-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { type Area, PRESENT_AREAS } from '../../app/areas.ts';
 import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import type { CourseStore } from '../course/course-store.svelte.ts';
 import type { DemoStore } from '../demo/demo-store.svelte.ts';
-import type { LabStore } from '../processes/lab-store.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
-import { listMoments, type Moment } from './moments.ts';
-import { type LabResources, scopeTimeline } from './timeline-scope.ts';
 import type { TimelineStore } from './timeline-store.svelte.ts';
 
 const PLAY_STEP_MS = 1200;
@@ -20,7 +17,6 @@ interface SliderDependencies {
   readonly isLessonShown: boolean;
   readonly cursor: Cursor;
   readonly demo: DemoStore;
-  readonly labStore: LabStore;
   readonly course: CourseStore;
   readonly source: SourceStore;
   readonly timeline: TimelineStore;
@@ -29,37 +25,19 @@ interface SliderDependencies {
 /** The part of the history that the current screen covers, and the controls that move the cursor through it. */
 export class SliderStore {
   isPlaying = $state(false);
-  /** Serialised so that the timeline is filtered again only when the resources change, not whenever they reload. */
-  #resourcesJson = $state('{"topics":[],"transactionalIds":[],"processes":[]}');
   #playTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #window: SliderDependencies;
 
   /** Must be called while a component initialises. */
   constructor(labWindow: SliderDependencies) {
     this.#window = labWindow;
-    const { cursor, labStore } = labWindow;
-    // The timeline extends to the present, so it keeps the resources that do not exist yet at an earlier position.
-    $effect.pre(() => {
-      if (cursor.shown !== null) return;
-      const processes = labStore.processes.value.map(({ id, workspace }) => ({ id, workspace }));
-      this.#resourcesJson = JSON.stringify({ ...labStore.ownership.value, processes } satisfies LabResources);
-    });
+    const { cursor } = labWindow;
     // Return to the present when the screen cannot show the position, as after a restart of the demo.
     $effect.pre(() => {
       const { target } = cursor;
       if (target !== null && (this.isPresentOnly || target < this.#demoStart)) untrack(() => this.seek(null));
     });
   }
-
-  /** The lab's resources, without the processes of other workspaces. */
-  readonly #resources: LabResources = $derived.by(() => {
-    const { source, workspace } = this.#window;
-    const all: LabResources = JSON.parse(this.#resourcesJson);
-    const processes = all.processes.filter(
-      (process) => workspace === null || process.workspace === workspace,
-    );
-    return { ...all, processes: source.isLive ? processes : [] };
-  });
 
   /** The position at which the demo on screen started, or 0 on other screens. */
   readonly #demoStart = $derived.by(() =>
@@ -73,29 +51,29 @@ export class SliderStore {
       : undefined,
   );
 
-  /** The timeline items of the current workspace. */
-  readonly items: readonly TimelineItem[] = $derived.by(() => {
-    const { source, timeline, workspace } = this.#window;
-    const last = this.#lessonEnd;
-    if (last !== undefined) return timeline.items.filter(({ seq }) => seq <= last);
-    if (!source.isLive) return timeline.items;
-    return scopeTimeline(timeline.items, this.#resources, workspace);
-  });
-
   /** The oldest position that is still recorded, or 0 if nothing has been evicted. */
   readonly #horizon = $derived.by(() =>
     Math.max(this.#window.source.state.value?.range?.first ?? 0, this.#window.timeline.evictedUntilSeq),
   );
 
-  readonly moments: readonly Moment[] = $derived(
-    listMoments(this.items).filter(({ item }) => item.seq > this.#horizon),
-  );
+  /** The recorded moments of the current workspace. */
+  readonly moments: readonly MomentView[] = $derived.by(() => {
+    const { source, timeline, workspace } = this.#window;
+    const [first, last] = [this.#horizon, this.#lessonEnd ?? Infinity];
+    const isWhole = !source.isLive || workspace === null;
+    return timeline.moments.filter(
+      ({ startSeq, seq, isOfDemo }) =>
+        seq > first && startSeq <= last && (isWhole || isOfDemo === (workspace === 'demo')),
+    );
+  });
 
   /** The slider's lowest position, which precedes the first moment. */
-  readonly start: number = $derived(Math.max(0, (this.moments[0]?.item.seq ?? 0) - 1));
+  readonly start: number = $derived(Math.max(this.#horizon, (this.moments[0]?.startSeq ?? 0) - 1));
 
   /** The slider's highest value, which stands for the present. */
-  readonly end: number = $derived(Math.max(this.start, (this.#lessonEnd ?? this.items.at(-1)?.seq ?? 0) + 1));
+  readonly end: number = $derived(
+    Math.max(this.start, (this.#lessonEnd ?? this.moments.at(-1)?.seq ?? 0) + 1),
+  );
 
   /** The slider's value. */
   get value(): number {
@@ -125,14 +103,19 @@ export class SliderStore {
   }
 
   /** Returns the latest moment that has begun at a position. */
-  findMoment(seq: number): Moment | undefined {
-    return this.moments.findLast(({ item }) => item.seq <= seq);
+  findMoment(seq: number): MomentView | undefined {
+    return this.moments.findLast(({ startSeq }) => startSeq <= seq);
   }
 
   /** Stops playing and moves the cursor to a value of the slider, or to its end if `value` is null. */
   seek(value: number | null): void {
     this.pause();
     void this.#moveTo(value);
+  }
+
+  /** Like `seek`, but a value within a moment moves to its last change, so that the picture shows all that its sentence says. */
+  drag(value: number): void {
+    this.seek(Math.max(value, this.findMoment(value)?.changedSeq ?? value));
   }
 
   back(): void {

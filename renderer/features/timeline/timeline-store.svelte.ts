@@ -1,4 +1,5 @@
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { MomentView } from '#core/lab-api/views/moment-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
@@ -8,6 +9,7 @@ import { evictItems } from './evict-items.ts';
 const PAGE_SIZE = 5000;
 /** Maximum items retained in the renderer. */
 const ITEMS_MAX = 20_000;
+const MOMENTS_MAX = 10_000;
 const REFRESH_INTERVAL_MS = 80;
 const BUSY_REFRESH_INTERVAL_MS = 1000;
 
@@ -16,11 +18,12 @@ interface Loaded {
   readonly source: string | undefined;
   readonly seq: number;
   readonly items: readonly TimelineItem[];
+  readonly moments: readonly MomentView[];
 }
 
-const NO_ITEMS: readonly TimelineItem[] = [];
+const NOTHING: Omit<Loaded, 'source'> = { seq: 0, items: [], moments: [] };
 
-/** Holds the timeline items, oldest first, and loads new ones incrementally. */
+/** Holds the timeline's items and moments, oldest first, and loads new ones incrementally. */
 export class TimelineStore {
   readonly #session: LabSession;
   readonly #source: SourceStore;
@@ -38,7 +41,8 @@ export class TimelineStore {
   }
 
   /** The items of the selected source; none until they have loaded. */
-  readonly items: readonly TimelineItem[] = $derived.by(() => this.#loaded?.items ?? NO_ITEMS);
+  readonly items: readonly TimelineItem[] = $derived.by(() => (this.#loaded ?? NOTHING).items);
+  readonly moments: readonly MomentView[] = $derived.by(() => (this.#loaded ?? NOTHING).moments);
 
   get isLoaded(): boolean {
     return this.#loaded !== null;
@@ -55,9 +59,9 @@ export class TimelineStore {
     return found?.kind === 'frame' ? found.frame : undefined;
   }
 
-  /** The position up to which items may have been evicted, or 0 if none was. */
+  /** The position up to which moments may have been evicted, or 0 if none was. */
   get evictedUntilSeq(): number {
-    return this.items.length < ITEMS_MAX ? 0 : (this.items.at(-ITEMS_MAX)?.seq ?? 0);
+    return this.moments.at(-MOMENTS_MAX)?.seq ?? 0;
   }
 
   /** Returns the last `count` matching requests up to the cursor, oldest first. */
@@ -83,7 +87,8 @@ export class TimelineStore {
 
   async #load(): Promise<Loaded> {
     const source = this.#source.id;
-    let { seq, items } = (this.#isResetDue ? null : this.#loaded) ?? { seq: 0, items: NO_ITEMS };
+    const earlier = (this.#isResetDue ? null : this.#loaded) ?? NOTHING;
+    let { seq, items } = earlier;
     this.#isResetDue = false;
     for (let hasMore = true; hasMore; ) {
       const page = await this.#session.call('timeline.read', { source, sinceSeq: seq });
@@ -91,6 +96,8 @@ export class TimelineStore {
       hasMore = page.value.length >= PAGE_SIZE;
       seq = page.seq;
     }
-    return { source, seq, items };
+    const { value: changed } = await this.#session.call('story.moments', { source, sinceSeq: earlier.seq });
+    const kept = earlier.moments.filter(({ startSeq }) => startSeq < (changed[0]?.startSeq ?? Infinity));
+    return { source, seq, items, moments: kept.concat(changed).slice(-MOMENTS_MAX) };
   }
 }

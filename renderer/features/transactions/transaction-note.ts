@@ -1,3 +1,4 @@
+import { findLsoBlocker } from '#core/base/lso-blocker.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import type { ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
@@ -19,14 +20,7 @@ export function findBlockedPartition(
   transaction: TransactionView,
   partitions: readonly PartitionView[],
 ): PartitionView | null {
-  return (
-    partitions.find((partition) =>
-      partition.openTransactions.some(
-        (open) =>
-          open.producerId === transaction.producerId && open.firstOffset === partition.lastStableOffset,
-      ),
-    ) ?? null
-  );
+  return partitions.find((each) => findLsoBlocker(each)?.producerId === transaction.producerId) ?? null;
 }
 
 /** Returns a short note on a transaction's current situation, or an empty string. */

@@ -193,17 +193,13 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
       ({ seq, figure }) => ({ source, at: seq, figure }),
     ),
   'diagrams.system': forSource,
-  'diagrams.logOutcome': forSource,
+  'story.headline': forSource,
   'diagrams.sequence': ({ source }) =>
     [[], ['unknown']].map((clientIds) => ({ source, clientIds, topics: [] })),
   'diagrams.producer': ({ source }) => [{ source, clientIds: [], topics: [] }],
   'diagrams.replicas': ({ partitions }) =>
     partitions.map(({ ref: { topic, ...ref } }) => ({ ...ref, clientIds: [], topics: [topic] })),
-  'diagrams.outcome': ({ source, exercise }) =>
-    sample(exercise.listResults('producers.list').flatMap(({ value }) => value)).map(({ clientId }) => ({
-      source,
-      clientId,
-    })),
+  'story.moments': ({ source }) => [{ source, sinceSeq: 0 }],
   'timeline.read': ({ source }) => [{ source, sinceSeq: 0 }],
   'requests.list': ({ source }) =>
     ['', 'a'].map((text) => ({

@@ -92,8 +92,16 @@ export class SequenceLab {
     });
   }
 
-  async readOutcome({ clientId }: Pick<LabProcess, 'clientId'>, at?: number) {
-    return this.calls['diagrams.outcome']({ clientId, at });
+  /** Returns the name and values of the live headline, and the name of its condition. */
+  async readHeadline(at?: number) {
+    const { moment, condition } = await this.calls['story.headline']({ at, skipsTraffic: true });
+    return { ...moment?.values, name: moment?.name, condition: condition?.name };
+  }
+
+  /** Returns the name and values of a client's latest moment. */
+  async readLatest({ id: process }: Pick<LabProcess, 'id'>) {
+    const { name, values } = (await this.calls['story.moments']({ sinceSeq: 0, process })).value.at(-1) ?? {};
+    return { ...values, name };
   }
 
   /** Returns the duplicates that the first partition's lane marks. */

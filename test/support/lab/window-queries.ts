@@ -33,7 +33,7 @@ export async function readWindow(calls: LabHandlers, ref: SourceRef) {
     lanes: (await calls['lanes.list']({ ...ref, topics: [], recordsMax: 12 })).value,
     // As in the other views, the position at which it was read is not compared.
     system: { ...(await calls['diagrams.system'](ref)), seq: undefined },
-    logOutcome: await calls['diagrams.logOutcome'](ref),
+    headline: await calls['story.headline'](ref),
     rejectedWithoutLane: await calls['rejectedWrites.withoutLane'](ref),
     partitions,
     pages: await mapInTurn(

@@ -74,14 +74,6 @@ export function buildTimelineItems(runStep: ZombieRunStep): readonly TimelineIte
         partitions: entry.api === 'Produce' ? ['orders-0', 'orders-1'] : [],
       },
     })),
-    ...filterUpToStep(runStep, run.states).map((entry) => ({
-      kind: 'state' as const,
-      transactionalId: TRANSACTIONAL_ID,
-      state: entry.state,
-      epoch: entry.epoch,
-      producerId: PRODUCER_ID,
-      atMs: startedAtMs + entry.atMs,
-    })),
     ...filterUpToStep(runStep, run.batches).map((entry) => ({
       kind: 'append' as const,
       topic: TOPIC,

@@ -244,6 +244,7 @@ export class DemoRun {
     const { isBusy = false, failure } = progress.at(at) ?? {};
     const state = change?.state ?? 'starting';
     const epoch = reported?.producerEpoch ?? -1;
+    const { takeover, timeout } = history.epochs.findEndings(reported?.producerId ?? -1, epoch, at);
     return {
       role,
       state,
@@ -252,6 +253,7 @@ export class DemoRun {
       osPid: osPid ?? undefined,
       unexpectedExit: change?.isUnexpected ? { code: change.exitCode, signal: change.signal } : undefined,
       epoch: state === 'starting' || epoch < 0 ? undefined : epoch,
+      fencedBy: (takeover ?? timeout)?.cause,
       ...observeResponses(history, this.#scope, process.id, at),
     };
   }

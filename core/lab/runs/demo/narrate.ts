@@ -142,16 +142,10 @@ function classifyOpenTransaction(observed: DemoObservation): Classification | un
 function classifyZombie(observed: DemoObservation): Classification | undefined {
   if (observed.rejection !== undefined) return createClassification('rejected', observed.rejection.producer);
   const stale = observed.producers.find(
-    (candidate) => candidate.state === 'running' && hasOldEpoch(observed, candidate),
+    (candidate) => candidate.state === 'running' && hasOldEpoch(candidate),
   );
   if (stale === undefined) return undefined;
-  const last = observed.transactions.at(-1);
-  // A zombie needs a newer instance. There is none if only the timeout has raised the epoch.
-  const isTimedOut =
-    last?.endCause === 'timeout' &&
-    last.writer === stale.role &&
-    observed.coordinator?.producerEpoch === last.epoch + 1;
-  return isTimedOut
+  return stale.fencedBy === 'timeout'
     ? addTakeoverAction(observed, createClassification('timedOut', stale.role, 'send'))
     : createClassification('zombie', stale.role, 'send');
 }
@@ -162,7 +156,7 @@ function classifyRecovery(observed: DemoObservation): Classification {
   const newest = producers.at(-1);
   if (newest === undefined) return createClassification('ready', 'A', 'start');
   const last = transactions.at(-1);
-  const stale = producers.find((candidate) => hasOldEpoch(observed, candidate));
+  const stale = producers.find(hasOldEpoch);
   if (last?.status === 'committed' && findLatest(observed, 'aborted') !== undefined) {
     if (stale === undefined) return createClassification('recovered', last.writer);
     return { situation: 'committed', role: last.writer, actions: [{ kind: 'resume', producer: stale.role }] };
@@ -210,11 +204,8 @@ function addTakeoverAction(observed: DemoObservation, base: Classification): Cla
 }
 
 /** Returns true for a live producer that holds an old epoch and has not yet received an error for it. */
-function hasOldEpoch(
-  { coordinator }: DemoObservation,
-  { state, epoch, wasRejected }: ObservedProducer,
-): boolean {
-  return state !== 'dead' && !wasRejected && epoch !== coordinator?.producerEpoch;
+function hasOldEpoch({ state, fencedBy, wasRejected }: ObservedProducer): boolean {
+  return state !== 'dead' && !wasRejected && fencedBy !== undefined;
 }
 
 function findProducer({ producers }: DemoObservation, role: DemoRole): ObservedProducer | undefined {
@@ -311,7 +302,7 @@ function collectValues(observed: DemoObservation, role: DemoRole): DemoValues {
     commitOffset: committed?.marker?.offset,
     commitEpoch: committed?.marker?.epoch,
     endTxnVersion: committed?.endTxnVersion,
-    staleProducer: observed.producers.find((candidate) => hasOldEpoch(observed, candidate))?.role,
+    staleProducer: observed.producers.find(hasOldEpoch)?.role,
     rejectedApi: rejection?.api,
     rejectedEpoch: rejection?.epoch,
     requiredEpoch: rejection?.requiredEpoch,

@@ -12,6 +12,8 @@ export interface ObservedProducer {
   readonly unexpectedExit?: ProcessExit | undefined;
   /** The epoch that the client last reported; undefined until initTransactions() returns. */
   readonly epoch?: number | undefined;
+  /** The latest cause that has invalidated that epoch, if any. */
+  readonly fencedBy?: 'newInstance' | 'timeout' | undefined;
   /** True if an earlier process in this role had been assigned an epoch. */
   readonly isRestarted: boolean;
   /** True while the process has unfinished commands. */

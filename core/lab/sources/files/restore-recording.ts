@@ -2,41 +2,15 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { createExternalProcessId, isExternalInstance } from '#core/base/external-process.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
-import type { EventType } from '#core/events/events.ts';
 import { History } from '#core/history/history.ts';
 import { countBy, PRESENT } from '#core/history/timeline.ts';
 import { findApiByKey } from '#core/protocol/api-registry.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
-import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
 import { InstanceTracker } from '../../clients/external/instance-tracker.ts';
 import { FrameStore } from '../frames/frame-store.ts';
 import { EXCERPTS_MAX, type Recording, type RecordingExcerpt } from '../recording.ts';
-
-const REQUESTED_CAUSES = ['initProducerId', 'fence', 'addPartitions', 'endTxn'];
-
-/** The events of a single broker do not name it. */
-const ONLY_NODE_ID = 1;
-const UPGRADED_PARTITIONS_MAX = 10_000;
-const UNRECORDED_TOPIC = {
-  workspace: 'sandbox',
-  isForeign: false,
-  retentionBytes: null,
-  minIsr: null,
-} as const;
-/** With several brokers, later events replace the leader and the ISR. */
-const EMPTY_PARTITION = {
-  ...{
-    leader: ONLY_NODE_ID,
-    leaderEpoch: 0,
-    replicas: [],
-    isr: [],
-    segments: [],
-    openTransactions: [],
-    sizeBytes: 0,
-  },
-  ...{ logStartOffset: 0, lastStableOffset: 0, highWatermark: 0, logEndOffset: 0 },
-};
+import { ONLY_NODE_ID, upgradeRecording } from './upgrade-recording.ts';
 
 /** A recording as a log snapshot stores it. */
 interface StoredRecording {
@@ -67,17 +41,11 @@ export async function restoreRecording(
     await task.yieldIfDue();
   }
   const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
-  const hasType = (wanted: EventType) =>
-    [baseline, lines].some((each) => each.some(({ type }) => type === wanted));
-  const numbered = hasType('frame.received') ? lines : addRequestNumbers(lines);
   const hasInstances = lines.some(
     ({ type, process }) => type === 'client.observed' || isExternalInstance(process ?? ''),
   );
   const excerpts: RecordingExcerpt[] = [];
-  const periods = splitIntoPeriods(
-    baseline,
-    hasType('topic.described') ? numbered : addTopicStates(numbered),
-  );
+  const periods = splitIntoPeriods(baseline, upgradeRecording(baseline, lines));
   for (const { horizon, described, replayed } of periods) {
     const history = new History(findProcessId);
     for (const line of described) {
@@ -142,48 +110,6 @@ function splitIntoPeriods(baseline: readonly TimelineLine[], lines: readonly Tim
     described: bySeq.get(horizon) ?? [],
     replayed: lines.slice(countBy(lines, horizon), countBy(lines, horizons[index + 1] ?? PRESENT)),
   }));
-}
-
-/**
- * Upgrades a recording from before arrivals were exported, whose coordinator events lack the number of their request. That request
- * is the next one of the transactional ID to complete, because the requests for one ID are handled in order.
- */
-function addRequestNumbers(lines: readonly TimelineLine[]): readonly TimelineLine[] {
-  const nextFrames = new Map<string | null, number>();
-  const upgrade = (line: TimelineLine): TimelineLine => {
-    if (line.type === 'frame.exchanged' && line.data.api !== 'FindCoordinator')
-      nextFrames.set(line.data.transactionalId, line.data.frame);
-    const isRequested =
-      line.type === 'txn.refused' ||
-      (line.type === 'txn.stateChanged' && REQUESTED_CAUSES.includes(line.data.cause));
-    if (!isRequested) return line;
-    const frame = line.data.frame ?? nextFrames.get(line.data.transactionalId);
-    return { ...line, data: { ...line.data, frame } } as TimelineLine;
-  };
-  return [...lines].reverse().map(upgrade).reverse();
-}
-
-/** Upgrades a recording from before topics were described. A topic that it creates begins empty, and its appends advance it. */
-function addTopicStates(lines: readonly TimelineLine[]): readonly TimelineLine[] {
-  let partitionsLeft = UPGRADED_PARTITIONS_MAX;
-  return lines.flatMap((line): TimelineLine[] => {
-    if (line.type !== 'topic.created') return [line];
-    const { topic, topicId: id, partitions: partitionCount } = line.data;
-    if (partitionCount < 0 || partitionCount > partitionsLeft) return [line];
-    partitionsLeft -= partitionCount;
-    const state = {
-      name: topic,
-      id,
-      partitionCount,
-      isInternal: isInternalTopic(topic),
-      ...UNRECORDED_TOPIC,
-    };
-    const changed = Array.from({ length: partitionCount }, (_, partition) => ({
-      partition,
-      ...EMPTY_PARTITION,
-    }));
-    return [line, { ...line, type: 'topic.described', data: { topic, state, changed } }];
-  });
 }
 
 function tryDecodeExchange(

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The transaction status of a batch, and the consumers that receive one of its offsets now. */
 
+  import { findLsoBlocker } from '#core/base/lso-blocker.ts';
   import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
   import { isRebuildable } from '#core/format/corruption-messages.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
@@ -26,9 +27,7 @@
       (sourcePartition?.isLsoKnown ? sourcePartition : null),
   );
   const blockingProducer = $derived.by(() => {
-    const open = partition?.openTransactions.find(
-      ({ firstOffset }) => firstOffset <= partition.lastStableOffset,
-    );
+    const open = partition ? findLsoBlocker(partition) : undefined;
     if (open === undefined) return text.t('ui.notKnown');
     const known = transactions.list.value.find(({ producerId }) => producerId === open.producerId);
     return known?.transactionalId ?? text.t('lane.writer', { pid: open.producerId });

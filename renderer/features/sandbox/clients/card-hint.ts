@@ -34,6 +34,7 @@ const HINTS = {
     ['unassigned', 'note', (it) => it.assigned?.length === 0],
     ['findingOffsets', 'note', (it) => it.assigned?.some(({ position }) => position === null)],
     ['otherVersion', 'note', (it) => it.transactionVersion && it.transactionVersion !== it.versionAtRestart],
+    ['begun', 'note', (it) => it.isOnlyBegun && !it.isAutomatic && !it.consumption],
     ['lag', 'note', (it) => it.consumption?.lag],
   ],
 } as const satisfies Record<ProcessView['state'], readonly Rule[]>;
@@ -60,6 +61,7 @@ function listFacts(process: ProcessView, { broker, transactionVersion }: Cluster
     standing: process.heldEpoch?.standing,
     assigned: process.consumption?.partitions.filter(({ isAssigned }) => isAssigned),
     isAutomatic: transactionsPerSecond > 0 || consumer?.commitMode === 'auto',
+    isOnlyBegun: process.clientState?.transaction === 'IN_TRANSACTION' && process.openTransaction === null,
     isBrokerDown: broker.state !== 'running',
     versionAtRestart: transactionVersion === 2 && profile === '4.x' ? 2 : 1,
   };

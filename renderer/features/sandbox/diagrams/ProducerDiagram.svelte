@@ -9,6 +9,7 @@
   import EmptyState from '../../../ui/EmptyState.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import DiagramFrame from './DiagramFrame.svelte';
+  import { describeBatching } from './describe-batching.ts';
   import { useDiagrams } from './diagrams-store.svelte.ts';
 
   const { scope }: { readonly scope: DiagramScope } = $props();
@@ -49,6 +50,7 @@
       <BatchTable batches={view.batches} onSelect={selectBatch} />
     {/snippet}
     {#snippet note()}
+      <b>{describeBatching(view, text.t)}</b>
       {text.t('batches.totals', { sentRecords, waitingRecords })}
       {#if view.isPartial}
         {text.t('batches.partial')}

@@ -97,7 +97,7 @@ export class RecipeStore {
   /** Selects the client and the tab of the next step. */
   show(): void {
     if (this.active === null || this.processId === undefined) return;
-    this.#sandbox.selectClient({ id: this.processId });
+    this.#sandbox.pinClient({ id: this.processId });
     this.#sandbox.tab = this.active.recipe.tab ?? 'system';
     if (this.active.recipe.expandsCard) this.#sandbox.expanded.add(this.processId);
   }
@@ -160,9 +160,9 @@ export class RecipeStore {
     if (active === null || this.step.value?.name === 'done') return this.step.value;
     const { session } = this.#labWindow;
     const { id, clientId, settings } = active.process;
-    const [processes, outcome, diagram, faults, lab, topics, lanes] = await Promise.all([
+    const [processes, moments, diagram, faults, lab, topics, lanes] = await Promise.all([
       session.call('producers.list', {}),
-      session.call('diagrams.outcome', { clientId }),
+      session.call('story.moments', { sinceSeq: 0, process: id }),
       session.call('diagrams.producer', { clientIds: [clientId], topics: [] }),
       session.call('faults.list', {}),
       session.call('lab.describe', null),
@@ -175,7 +175,7 @@ export class RecipeStore {
     return active.recipe.findStep({
       process,
       processes: processes.value,
-      outcome,
+      moments: moments.value,
       stickyRuns: diagram?.stickyRuns ?? [],
       rules: faults.value.rules,
       brokers: lab.brokers,

@@ -10,8 +10,8 @@ import type {
   ProducerSettings,
   SandboxTopicView,
 } from '#core/lab-api/views/lab-views.ts';
+import type { MomentName, MomentText } from '#core/lab-api/views/moment-views.ts';
 import type { ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
-import type { WriteOutcome } from '#core/lab-api/views/write-outcome.ts';
 import { isTombstone } from '../../../drawings/record-facts.ts';
 import { findBrokerHold, findPreset } from '../../faults/fault-rules.ts';
 import { GUARANTEES } from '../producer/producer-form.ts';
@@ -20,7 +20,8 @@ import { GUARANTEES } from '../producer/producer-form.ts';
 export interface RecipeState {
   readonly process: ProcessView;
   readonly processes: readonly ProcessView[];
-  readonly outcome: WriteOutcome | null;
+  /** The process's moments, oldest first. */
+  readonly moments: readonly MomentText[];
   readonly stickyRuns: ProducerDiagramView['stickyRuns'];
   readonly rules: FaultsView['rules'];
   readonly brokers: readonly BrokerView[];
@@ -179,11 +180,11 @@ function findOpeningStep(process: ProcessView): RecipeStep | undefined {
 }
 
 function findFaultStep(
-  { process, outcome, rules }: RecipeState,
+  { process, moments, rules }: RecipeState,
   fault: 'loseResponse' | 'loseRequest',
-  goal: WriteOutcome['name'],
+  goal: MomentName,
 ): RecipeStep {
-  if (outcome?.name === goal) return DONE;
+  if (moments.some(({ name }) => name === goal)) return DONE;
   const isArmed = rules.some(
     (each) => each.rule.match.clientId === process.clientId && findPreset(each)?.kind === fault,
   );
@@ -225,8 +226,8 @@ function findCompactionStep({ process, lanes: [lane] }: RecipeState): RecipeStep
 }
 
 function findZombieStep({ process, processes }: RecipeState): RecipeStep {
-  const { fencing, state, clientState, settings } = process;
-  if (fencing?.cause === 'newInstance' && state !== 'dead') {
+  const { heldEpoch, state, clientState, settings } = process;
+  if (heldEpoch?.standing === 'replaced' && state !== 'dead') {
     if (state === 'fenced' || clientState?.transaction === 'ABORTABLE_ERROR') return DONE;
     return findOpeningStep(process) ?? WAIT;
   }
@@ -242,13 +243,15 @@ function findZombieStep({ process, processes }: RecipeState): RecipeStep {
   return findOpeningStep(process) ?? { name: 'pause' };
 }
 
-function findProcessorStep({ process, processes, outcome }: RecipeState): RecipeStep {
-  if (outcome?.name === 'processed' && outcome.readCount > 1) return DONE;
+function findProcessorStep({ process, processes, moments }: RecipeState): RecipeStep {
+  if (moments.some(({ name, values }) => name === 'processed' && values['readCount'] !== 1)) return DONE;
   const recovery = findRecoveryStep(process);
   if (recovery !== undefined) return recovery;
   if (process.availableCommands.includes('commit')) {
-    if (outcome?.name === 'reprocessing') return { name: 'commit' };
-    return outcome?.name === 'stored' ? { name: 'kill' } : WAIT;
+    const names = moments.map(({ name }) => name);
+    const since = names.slice(names.lastIndexOf('decided') + 1);
+    if (since.includes('reprocessing')) return { name: 'commit' };
+    return since.includes('stored') ? { name: 'kill' } : WAIT;
   }
   const producer = processes.find(({ settings }) => settings.topic === process.settings.consumer?.topic);
   const { lag, hasJoined } = process.consumption ?? {};
@@ -256,10 +259,10 @@ function findProcessorStep({ process, processes, outcome }: RecipeState): Recipe
   return { ...(findRecoveryStep(producer) ?? { name: 'send' }), processId: producer.id };
 }
 
-function findFailoverStep({ process, outcome, rules, brokers, topic, lanes }: RecipeState): RecipeStep {
+function findFailoverStep({ process, moments, rules, brokers, topic, lanes }: RecipeState): RecipeStep {
   const [partition] = topic?.replication?.partitions ?? [];
   const isHeld = rules.some((fault) => findBrokerHold(fault) === 'replication');
-  const isLost = outcome?.name === 'lostInFailover';
+  const isLost = moments.some(({ name }) => name === 'lostInFailover');
   const isInSync = partition !== undefined && partition.isr.length === partition.replicas.length;
   const absent = brokers.find(({ state }) => state !== 'running');
   if (absent !== undefined || isLost || !isInSync) {

@@ -90,7 +90,6 @@
       await Promise.all([labStore.sandboxTopics.reload(), labStore.system.reload()]);
       sandbox.selectedTopicName = name;
       // Its explanation may rest on the previous settings.
-      sandbox.dismissLogOutcome();
       onClose();
     } catch (error) {
       const failure = toLabFailure(error);

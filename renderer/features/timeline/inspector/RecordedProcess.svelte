@@ -6,7 +6,6 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import { formatTimelineItem } from '../timeline-labels.ts';
 
   const CHANGES_MAX = 200;
 
@@ -14,10 +13,9 @@
   const labWindow = useLabWindow();
   const { t } = useText();
   const changes = $derived(
-    labWindow.timeline.items.filter(
-      (item) =>
-        item.kind === 'process' && item.process === id && item.seq <= (labWindow.cursor.shown ?? Infinity),
-    ),
+    labWindow.timeline.items
+      .filter((item) => item.kind === 'process')
+      .filter((item) => item.process === id && item.seq <= (labWindow.cursor.shown ?? Infinity)),
   );
 </script>
 
@@ -26,7 +24,11 @@
   {#each changes.slice(-CHANGES_MAX) as item}
     <p>
       <time class="mono faint">{formatRelativeTime(item.atMs, labWindow.runStartMs)}</time>
-      {formatTimelineItem(item, t)}
+      <!-- The recorded state `fenced` covers every fatal error, not only an old epoch. -->
+      {t('timeline.describeProcess', {
+        process: toProcessLabel(id),
+        state: t(item.state === 'fenced' ? 'client.status.failed' : `glyph.${item.state}`),
+      })}
     </p>
   {/each}
 </InspectorSection>

@@ -117,10 +117,14 @@ it('names both instances when one fences another between transactions', async ()
   const shared = {
     topics: ['pay'],
     transactionalId: 'till',
-    fencing: { cause: 'newInstance', fenced: A, by: B },
   };
   expect(await list()).toMatchObject([
-    { ...shared, heldEpoch: { standing: 'replaced' }, producer: old.producerIdAndEpoch },
+    {
+      ...shared,
+      heldEpoch: { standing: 'replaced' },
+      fencing: { cause: 'newInstance', fenced: A, by: B },
+      producer: old.producerIdAndEpoch,
+    },
     { ...shared, heldEpoch: { standing: 'current' }, software: expect.stringContaining('fencepost') },
   ]);
 });

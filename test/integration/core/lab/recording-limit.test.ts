@@ -103,8 +103,8 @@ describe('an external client above the recording rate', () => {
     const { items, logs } = await driver.view({ clientId: 'load' });
     expect(items.filter(({ kind }) => kind === 'gap')).toMatchObject([{ gap }]);
     expect(logs).toMatchObject([{ unrecorded: { offset: recorded, lastOffset: RECORDS + 1 } }]);
-    const timeline = (await driver.calls['timeline.read']({ sinceSeq: 0 })).value;
-    expect(timeline.findLast(({ kind }) => kind === 'cluster')).toMatchObject({ type: 'gap', gap });
+    const moments = (await driver.calls['story.moments']({ sinceSeq: 0 })).value;
+    expect(moments.at(-1)).toMatchObject({ name: 'routine', values: { isCounted: 'false' } });
     const partition = lab.history.partitions.find(PARTITION);
     expect([middle, PRESENT].map((at) => partition?.getOffsets(at).highWatermark)).toEqual([
       RECORDS,

@@ -134,13 +134,13 @@ describe('a lab with three brokers', () => {
     await kill(1);
     expect(lab.history.externalClients.list()).toMatchObject([{ clientId: 'app', isConnected: true }]);
 
-    const { value: items } = await calls['timeline.read']({ sinceSeq: 0 });
     const sinceSeq = lab.bus.seq;
     await settle(sleep(lab.clock, FETCH_WAIT_MS));
     expect((await calls['timeline.read']({ sinceSeq })).value).toEqual([]);
-    expect(items.filter(({ kind }) => kind === 'cluster')).toMatchObject([
-      { type: 'leadership', topic: 'orders', isr: [2, 3] },
-      { type: 'broker', nodeId: 1, state: 'crashed' },
+    const moments = (await calls['story.moments']({ sinceSeq: 0 })).value;
+    expect(moments.filter(({ process }) => process === null)).toMatchObject([
+      { name: 'broker', values: { nodeId: 1, change: 'crashed' } },
+      { values: { partition: 'orders-0', isr: '2, 3' } },
     ]);
     expect(lab.frames.list().find(({ api }) => api.name === 'Produce')?.nodeId).toBe(2);
     await settle(producer.close(0));

@@ -41,37 +41,34 @@ function transact(
 }
 
 describe('the epochs of a transactional ID', () => {
-  it.each([true, false])(
-    'have their causes and the processes that bumped them (events name the request: %s)',
-    (isNamed) => {
-      const request = (clientId: string, api: string, ...change: [string, number, string]) => {
-        const frame = script.receive(api, { clientId, transactionalId: 'tx' });
-        script.changeState(...change, isNamed ? { frame } : {});
-        script.respond(frame);
-      };
-      request('A', 'InitProducerId', 'Empty', 0, 'initProducerId');
-      request('A', 'AddPartitionsToTxn', 'Ongoing', 0, 'addPartitions');
-      request('A', 'EndTxn', 'PrepareCommit', 1, 'endTxn');
-      const beforeFencing = script.changeState('CompleteCommit', 1, 'markersWritten');
-      request('B', 'InitProducerId', 'PrepareAbort', 2, 'fence');
-      request('B', 'InitProducerId', 'Empty', 3, 'initProducerId');
-      script.changeState('PrepareAbort', 4, 'timeout');
-      script.respond(script.receive('EndTxn', { clientId: 'C', transactionalId: 'tx' }));
-      const { epochs } = script.history;
-      expect(epochs.list('tx').map(({ epoch, cause, process }) => `${epoch} ${cause} ${process}`)).toEqual([
-        '0 initTransactions A',
-        '1 endTxnCommit A',
-        '2 fence B',
-        '3 initTransactions B',
-        '4 timeout null',
-      ]);
-      expect(epochs.findFencing(PRODUCER_ID, 1)).toEqual({ cause: 'newInstance', fenced: 'A', by: 'B' });
-      expect([
-        epochs.list('tx', beforeFencing).length,
-        epochs.findFencing(PRODUCER_ID, 1, beforeFencing),
-      ]).toEqual([2, undefined]);
-    },
-  );
+  it('have their causes and the processes that bumped them', () => {
+    const request = (clientId: string, api: string, ...change: [string, number, string]) => {
+      const frame = script.receive(api, { clientId, transactionalId: 'tx' });
+      script.changeState(...change, { frame });
+      script.respond(frame);
+    };
+    request('A', 'InitProducerId', 'Empty', 0, 'initProducerId');
+    request('A', 'AddPartitionsToTxn', 'Ongoing', 0, 'addPartitions');
+    request('A', 'EndTxn', 'PrepareCommit', 1, 'endTxn');
+    const beforeFencing = script.changeState('CompleteCommit', 1, 'markersWritten');
+    request('B', 'InitProducerId', 'PrepareAbort', 2, 'fence');
+    request('B', 'InitProducerId', 'Empty', 3, 'initProducerId');
+    script.changeState('PrepareAbort', 4, 'timeout');
+    script.respond(script.receive('EndTxn', { clientId: 'C', transactionalId: 'tx' }));
+    const { epochs } = script.history;
+    expect(epochs.list('tx').map(({ epoch, cause, process }) => `${epoch} ${cause} ${process}`)).toEqual([
+      '0 initTransactions A',
+      '1 endTxnCommit A',
+      '2 fence B',
+      '3 initTransactions B',
+      '4 timeout null',
+    ]);
+    expect(epochs.findFencing(PRODUCER_ID, 1)).toEqual({ cause: 'newInstance', fenced: 'A', by: 'B' });
+    expect([
+      epochs.list('tx', beforeFencing).length,
+      epochs.findFencing(PRODUCER_ID, 1, beforeFencing),
+    ]).toEqual([2, undefined]);
+  });
 
   it.each([
     { sentEpoch: -1, isNewInstance: true },

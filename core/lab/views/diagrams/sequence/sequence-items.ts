@@ -55,7 +55,7 @@ export class SequenceItems {
     if (!this.#includes(transactionalId)) return;
     const mayFence = cause === 'fence' || cause === 'initProducerId';
     const fencing = mayFence
-      ? this.#history.epochs.findFencing(producerId, producerEpoch - 1, this.#scope.at)
+      ? this.#history.epochs.findFencingByBump(producerId, producerEpoch, this.#scope.at)
       : undefined;
     this.all.push({ kind: 'state', seq, atMs, change, fencing });
   }

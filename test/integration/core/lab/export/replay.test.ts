@@ -159,7 +159,7 @@ describe('a reopened log snapshot', () => {
     const driver = await ReplayLab.start();
     const replay = await driver.read(await driver.open(fixturePath('snapshots/zombie-is-fenced.fence')));
     expect(listHeadlines(replay).join(' ')).toMatch(
-      /B fenced A, which is now a zombie.*B fenced A, so the broker rejected/,
+      /B fenced A, which is now a zombie.*rejected A’s write, because B has replaced A/,
     );
     expect(replay.steps.at(-1)?.scene).toMatchObject({ diagram: 'system' });
   });
@@ -187,6 +187,7 @@ describe('a reopened log snapshot', () => {
     const oddValues = {
       kind: 'moment',
       name: 'process',
+      condition: null,
       values: { role: 'constructor', change: '__proto__' },
     };
     const steps = [
@@ -369,8 +370,8 @@ describe("the sandbox's story", () => {
     await sandbox.sim.settle(zombie.resume());
     await sandbox.send(zombie, 'late').catch(() => undefined);
     const replay = await driver.read();
-    expect(replay.steps.at(-2)?.en.body).toContain(
-      'The epoch rose to 2 when C completed initTransactions().',
+    expect(replay.steps.at(-3)?.en.body).toContain(
+      'raised the epoch to 1 to abort the open transaction, then to 2 for C.',
     );
     expect(replay.steps.at(-1)?.scene).toMatchObject({
       system: {
@@ -379,14 +380,19 @@ describe("the sandbox's story", () => {
       },
     });
     expect(listHeadlines(replay)).toEqual([
+      'Producer A is ready to send to payments.',
+      'The broker stored 1 record from A.',
       'The ACK to A was lost.',
       'Producer A retried, and the broker stored a duplicate.',
+      'Producer B is ready to begin a transaction.',
       'The broker stored 1 record from B.',
-      'Producer B was paused.',
+      'Producer B was paused. Its transaction is still open.',
+      'Producer C is starting.',
+      'The coordinator decided to abort B’s transaction, because C is taking over.',
+      'The coordinator aborted B’s transaction for C, unblocking the LSO.',
       'C fenced B, which is now a zombie.',
-      'The new instance aborted the open transaction, unblocking the LSO.',
       'Producer B was resumed.',
-      'C fenced B, so the broker rejected its request.',
+      'The broker rejected B’s write, because C has replaced B.',
     ]);
   });
 
@@ -407,8 +413,9 @@ describe("the sandbox's story", () => {
     ] as const)
       await sim.settle(producer.send({ topic, partition, key: null, value: 'v' }));
     expect(listLastLanes(await driver.read())).toEqual(['wide-2', 'wide-6', 'payments-0']);
-    expect(listHeadlines(await driver.read())).toEqual([
-      expect.stringMatching(/^The broker stored 3 records/),
+    expect(listHeadlines(await driver.read()).slice(1)).toEqual([
+      'The broker stored 2 records from A.',
+      'The broker stored 1 record from A.',
     ]);
     const narrowed = await driver.open(await driver.export({ topics: ['payments'] }));
     expect(listLastLanes(await driver.read(narrowed))).toEqual(['payments-0']);
@@ -439,7 +446,10 @@ describe("the sandbox's story", () => {
     const { sim } = sandbox;
     await sim.settle(sim.lab.processes.remove(await sandbox.startProducer({ transactionalId: 'shop' })));
     await sandbox.startProducer({ transactionalId: 'shop' });
-    expect(listHeadlines(await driver.read())).toEqual(['Producer A was killed.']);
+    expect(listHeadlines(await driver.read()).slice(1)).toEqual([
+      'Producer A was killed.',
+      'Producer B replaced A.',
+    ]);
   });
 
   test('calls no killed producer a zombie, and repeats no write when its topic is deleted', async () => {
@@ -450,9 +460,10 @@ describe("the sandbox's story", () => {
     await sandbox.sim.settle(killed.kill());
     await sandbox.startProducer({ transactionalId: 'shop' });
     await sandbox.sim.settle(Promise.resolve(driver.calls['topics.delete']({ topic: 'other' })));
-    expect(listHeadlines(await driver.read())).toEqual([
+    expect(listHeadlines(await driver.read()).slice(2)).toEqual([
       'The broker stored 1 record from B.',
       'Producer A was killed.',
+      'Producer C replaced A.',
       'Producer B was killed.',
     ]);
   });

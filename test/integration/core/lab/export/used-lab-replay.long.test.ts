@@ -10,29 +10,35 @@ import { readReplayPage } from '../../../../support/snapshot/replay-page.ts';
 
 type Replay = Awaited<ReturnType<ReplayLab['read']>>;
 
-const ABORTED = 'The new instance aborted the open transaction, unblocking the LSO.';
+const OPEN = 'Its transaction is still open.';
+const listAbort = (owner: string, by: string) => [
+  `The coordinator decided to abort ${owner}’s transaction, because ${by} is taking over.`,
+  `The coordinator aborted ${owner}’s transaction for ${by}, unblocking the LSO.`,
+];
 const listKill = (producer: string) => [
-  `Producer ${producer} was killed.`,
+  `Producer ${producer} was killed. ${OPEN}`,
   `Producer ${producer} restarted.`,
-  ABORTED,
+  ...listAbort(`the earlier ${producer}`, `the new ${producer}`),
+  `Producer ${producer} restarted, and the coordinator aborted its open transaction.`,
 ];
 const listFencing = (zombie: string, by: string) => [
-  `Producer ${zombie} was paused.`,
+  `Producer ${zombie} was paused. ${OPEN}`,
+  `Producer ${by} is starting.`,
+  ...listAbort(zombie, by),
   `${by} fenced ${zombie}, which is now a zombie.`,
-  ABORTED,
   `Producer ${zombie} was resumed.`,
-  `${by} fenced ${zombie}, so the broker rejected its request.`,
+  `The broker rejected ${zombie}’s write, because ${by} has replaced ${zombie}.`,
 ];
 const EARLY_FAULTS = [...listKill('A'), ...listFencing('A', 'B')];
 
 const listFaults = ({ steps }: Replay) =>
-  steps.map(({ en }) => en.headline).filter((headline) => !/stored|committed|continued/.test(headline));
+  steps
+    .map(({ en }) => en.headline)
+    .filter((headline) => !/ready|stored|commit|continued|disconnected/.test(headline));
 
 function listProducers({ steps }: Replay, headline: string) {
-  const scene = steps.find(({ en }) => en.headline === headline)?.scene;
-  // The stories of version 0.3.0 have epoch cards above lanes.
-  const cards = scene?.diagram === 'lanes' ? scene.epochs?.producers : undefined;
-  const producers = scene?.diagram === 'system' ? scene.system.clients : (cards ?? []);
+  const scene = steps.find(({ en }) => en.headline.startsWith(headline))?.scene;
+  const producers = scene?.diagram === 'system' ? scene.system.clients : [];
   return producers.map(({ id, status, heldEpoch }) => `${id} ${status} ${heldEpoch?.epoch}`);
 }
 
@@ -59,7 +65,7 @@ test('keeps every kill and fencing, and summarises the routine transactions', as
   const replay = await exportAllWays(driver, { topics: [USED_TOPIC] });
   expect(listFaults(replay)).toEqual(EARLY_FAULTS);
   expectStatesOfTheirTime(replay);
-  expect(replay.steps.length).toBeLessThan(20);
+  expect(replay.steps.length).toBeLessThan(25);
   const ofB = replay.steps.map(({ en }) => en.headline).join('\n');
   const single = ofB.match(/Producer B committed/g)?.length ?? 0;
   expect(ofB).toContain(`${300 - single} more transactions were committed to payments.`);
@@ -70,10 +76,10 @@ test('keeps the faults that precede the retained events, also when the snapshot 
   await driver.user.killAndRestart('B');
   const fromMs = driver.sim.lab.clock.nowMs() + 1;
   await driver.user.commitRoutinely('B', 50);
-  await driver.user.fence('B');
+  const successor = await driver.user.fence('B');
   const { seq } = driver.sim.lab.bus;
-  while (driver.sim.lab.history.first <= seq) await driver.user.commitRoutinely('C', 50);
-  const expected = [...EARLY_FAULTS, ...listKill('B'), ...listFencing('B', 'C')];
+  while (driver.sim.lab.history.first <= seq) await driver.user.commitRoutinely(successor, 50);
+  const expected = [...EARLY_FAULTS, ...listKill('B'), ...listFencing('B', successor)];
   const copy = await driver.open(await driver.export({ topics: [USED_TOPIC], redact: true }));
   for (const replay of [
     await driver.read(),
@@ -93,7 +99,7 @@ test('keeps the faults that precede the retained events, also when the snapshot 
   }
   const readRange = async (range: object) =>
     listFaults(await driver.read(await driver.open(await driver.export(range))));
-  expect(await readRange({ fromMs })).toEqual(listFencing('B', 'C'));
+  expect(await readRange({ fromMs })).toEqual(listFencing('B', successor));
   expect(await readRange({ toMs: fromMs })).toEqual([...EARLY_FAULTS, ...listKill('B')]);
 });
 
@@ -104,7 +110,7 @@ test('does not draw an offset gap of a later compaction in a step whose history 
   await driver.user.commitRoutinely('B', 50);
   await driver.user.killAndRestart('B');
   const listOffsets = ({ steps }: Replay) =>
-    [EARLY_FAULTS.at(-1), 'Producer B was killed.']
+    [EARLY_FAULTS.at(-1), listKill('B')[0]]
       .flatMap((headline) => listLanes(steps.find(({ en }) => en.headline === headline)?.scene))
       .map(({ batches }) =>
         batches.flatMap(({ baseOffset, lastOffset }) =>

@@ -114,12 +114,12 @@ test('draws an acknowledged acks=1 record as lost, then as truncated, and any ea
   expect(sequence.clients).toHaveLength(1);
   expect(sequence.roles).toMatchObject([{ role: 'leader', nodeIds: [successor] }]);
   expect(sequence.logs[0]?.cells).toHaveLength(1);
-  expect(await driver.readOutcome(producer)).toMatchObject({ name: 'lostInFailover', count: 1, offset: 1 });
-  expect(await driver.readOutcome(producer, beforeKill)).toMatchObject({ name: 'stored' });
+  expect(await driver.readLatest(producer)).toMatchObject({ name: 'lostInFailover', count: 1, offset: 1 });
+  expect(await driver.readHeadline(beforeKill)).toMatchObject({ name: 'stored' });
   await cluster.expectDiskToMatch();
 
   await driver.send(producer, 'C');
-  expect(await driver.readOutcome(producer)).toMatchObject({ name: 'stored', offset: 1 });
+  expect(await driver.readLatest(producer)).toMatchObject({ name: 'stored', offset: 1 });
   await sim.settle(cluster.control.start(leader));
   await cluster.waitForLane(leader, 'A B- C LEO 2');
   expect(await draw()).toMatchObject({ loss: { isTruncated: true }, acknowledgedCount: 3, highWatermark: 2 });
@@ -253,7 +253,7 @@ test.each([
       { kind: 'rejected' },
       { kind: 'response', delivery: 'lost' },
     ]);
-    expect((await driver.readOutcome(producer))?.name).toBe('retried');
+    expect((await driver.readLatest(producer)).name).toBe('retried');
     expect((await draw()).rejection).toBeNull();
 
     // The late request is also recognised if it is the first Produce request on its connection.

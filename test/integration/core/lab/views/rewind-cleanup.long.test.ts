@@ -109,12 +109,12 @@ class Recorder {
 
   async #read(ref: SourceRef) {
     const { calls } = this.driver;
-    const { lanes, pages, logOutcome } = await readWindow(calls, ref);
+    const { lanes, pages, headline } = await readWindow(calls, ref);
     const bytes = new Map<number, unknown>();
     for (const { baseOffset, isRemoved, recordCount } of (await this.readLane(ref)).batches)
       if (!isRemoved && recordCount > 0)
         bytes.set(baseOffset, await calls['logs.batchBytes']({ ...ref, ...ORDERS, baseOffset }));
-    return { log: { lanes, pages, logOutcome }, bytes };
+    return { log: { lanes, pages, headline }, bytes };
   }
 }
 
@@ -122,30 +122,33 @@ test('shows the log between compactions, a crash and retention', async () => {
   const recorder = await Recorder.start(1);
   const { driver } = recorder;
   const { calls } = driver;
-  const readChanges = async () => (await calls['diagrams.logOutcome']({}))?.changes;
+  const readChange = async () => {
+    const { name, values } = (await calls['story.headline']({})).moment ?? {};
+    return { name, ...values };
+  };
   await recorder.write('a abc a');
   await recorder.step(calls['topics.rollSegment'](UNCONFIRMED));
   expect(await recorder.clean()).toBe('');
-  expect(await readChanges()).toEqual([]);
+  expect(await readChange()).toMatchObject({ name: 'nothingCleaned', compactionLimit: 'openTransaction' });
   await recorder.endAndRoll('commit');
   expect(await recorder.clean()).toBe('bca');
   await recorder.write('x y');
-  expect(await readChanges()).toBeUndefined();
+  expect(await readChange()).toMatchObject({ name: 'stored' });
   await recorder.endAndRoll('abort');
   await recorder.write('B d');
   await recorder.endAndRoll('commit');
   expect(await recorder.clean()).toBe('caBd');
-  expect(await readChanges()).toMatchObject([{ count: 3, superseded: 1, aborted: 2, retainedTombstones: 1 }]);
+  expect(await readChange()).toMatchObject({ count: 3, superseded: 1, aborted: 2, retainedTombstones: 1 });
   await recorder.step(calls['broker.crash'](null));
   await recorder.step(calls['broker.start'](null));
   await recorder.write('c');
   await recorder.endAndRoll('commit');
   expect(await recorder.clean()).toBe('adc');
-  expect(await readChanges()).toMatchObject([{ count: 2, superseded: 1, tombstones: 1 }]);
+  expect(await readChange()).toMatchObject({ count: 2, superseded: 1, tombstones: 1 });
   await recorder.write('e');
   await recorder.endAndRoll('commit');
   expect(await recorder.clean()).toBe('adce');
-  expect(await readChanges()).toMatchObject([{ count: 1, markers: 1 }]);
+  expect(await readChange()).toMatchObject({ count: 1, markers: 1 });
   expect(listReadable(await recorder.readLane({}, 2), 'read_committed')).toMatchObject({
     count: 1,
     isExact: false,
@@ -155,7 +158,7 @@ test('shows the log between compactions, a crash and retention', async () => {
   const configs = { 'cleanup.policy': 'delete', 'retention.ms': '1' };
   await recorder.step(calls['topics.configure']({ topic: 'orders', configs, isConfirmed: false }));
   expect(await recorder.clean()).toBe('');
-  expect(await readChanges()).toMatchObject([{ name: 'segmentsDeleted', cause: 'time' }]);
+  expect(await readChange()).toMatchObject({ name: 'segmentsDeleted', cause: 'time' });
   await recorder.expectSamePast();
   driver.live = { subject: 'sandbox' };
   const { steps } = await driver.expectSameWhenReopened();
@@ -205,8 +208,8 @@ test('reports no loss if the new leader fetched a log that was already compacted
   await sim.waitFor(() => expect(findPartition().isr).toHaveLength(3));
   await recorder.step(calls['broker.crash']({ nodeId: leader }));
   expect(findPartition().leader).toBe(follower);
-  const { clientId } = requireNonNull(sim.lab.processes.all()[0], 'the producer');
-  expect(await calls['diagrams.outcome']({ clientId })).toMatchObject({ name: 'committed' });
+  const moments = (await calls['story.moments']({ sinceSeq: 0, process: 'A' })).value;
+  expect(moments.at(-1)).toMatchObject({ name: 'committed' });
   const scope = { clientIds: [], topics: ['orders'], partition: 0 };
   const { brokers = [] } = (await calls['diagrams.replicas'](scope)) ?? {};
   expect(brokers.map(({ cells }) => cells[0]?.offset)).toEqual([2, 2, 2]);

@@ -3,9 +3,9 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import { formatRiseReason } from '../../../../../renderer/drawings/system/client-labels.ts';
 import { describeLink } from '../../../../../renderer/drawings/system/message-labels.ts';
 import { listReadable } from '../../../../../renderer/drawings/system/readable-records.ts';
-import { describeEpochs } from '../../../../../renderer/features/sandbox/status/describe-epochs.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { EXTERNAL_APP, USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
@@ -44,10 +44,8 @@ function drive(driver: ReplayLab) {
     expectStatuses: (...statuses: string[]) =>
       sim.waitFor(async () => expect((await read()).clients.map(({ status }) => status)).toEqual(statuses)),
     async explain() {
-      const view = await read();
-      return describeEpochs(view, requireNonNull(view.clients[0], 'a client'), t)
-        .map(({ phrase, rest }) => phrase + rest)
-        .join(' ');
+      const { rises = [] } = (await read()).transactions[0] ?? {};
+      return rises.map((rise) => `${rise.epoch} (${formatRiseReason(rise, t)})`).join(', then to ');
     },
   };
 }
@@ -127,7 +125,7 @@ describe.each([1, 2] as const)('under TV%i', (version) => {
       'Producer A → coordinator of payment-service-1 (EndTxn, e0: rejected, PRODUCER_FENCED)',
     );
     expect(await lab.explain()).toBe(
-      'A holds epoch 0. The coordinator raised the epoch to 1 (the transaction timed out), then to 2 (B started as a new instance).',
+      '1 (the transaction timed out), then to 2 (B started as a new instance)',
     );
   });
 
@@ -156,9 +154,7 @@ describe.each([1, 2] as const)('under TV%i', (version) => {
     for (let at = first; at <= last; at++)
       standings.add((await lab.read(at)).clients[0]?.heldEpoch?.standing);
     expect([...standings]).toEqual(version === 1 ? ['current'] : ['current', 'renewing']);
-    expect(await lab.explain()).toBe(
-      version === 1 ? '' : 'The coordinator raised the epoch to 1 (A committed under TV2).',
-    );
+    expect(await lab.explain()).toBe(version === 1 ? '' : '1 (A committed under TV2)');
   });
 });
 
@@ -242,9 +238,8 @@ it('explains a zombie by the instance that replaced it, not by a later one', asy
   await lab.expectStatuses('zombie', 'running');
   await lab.call('producers.startSecondInstance', A);
   await lab.expectStatuses('zombie', 'zombie', 'running');
-  expect(await lab.explain()).toBe(
-    'A holds epoch 0. The coordinator raised the epoch to 2 (B started as a new instance).',
-  );
+  expect(await lab.explain()).toContain('2 (B started as a new instance)');
+  expect((await lab.read()).clients[0]?.heldEpoch?.replacedBy).toBe('B');
 });
 
 it('narrates a commit that an earlier transaction still blocks, and each rebalance', async () => {
@@ -259,8 +254,8 @@ it('narrates a commit that an earlier transaction still blocks, and each rebalan
   }
   driver.live = { subject: 'sandbox' };
   const { steps } = await driver.expectSameWhenReopened();
-  expect(steps.slice(2).map(({ en }) => en.headline)).toEqual([
-    'The transaction of B was committed.',
+  expect(steps.slice(5).map(({ en }) => en.headline)).toEqual([
+    'Producer B committed its transaction.',
     'Consumer C joined the group billing.',
     'Consumer D joined the group billing.',
   ]);

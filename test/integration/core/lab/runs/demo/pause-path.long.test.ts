@@ -192,7 +192,7 @@ describe.each<TransactionVersion>([1, 2])(
         (item) => item.kind === 'append' && item.mark === 'plain' && item.topic === 'demo-orders',
       );
       expect(plain).toHaveLength(2);
-      const ids = shown.flatMap((item) => (item.kind === 'state' ? [item.transactionalId] : []));
+      const ids = shown.flatMap((item) => (item.kind === 'frame' && item.frame.transactionalId) || []);
       expect(new Set(ids)).toEqual(new Set(['demo-order-service-2']));
     });
   },

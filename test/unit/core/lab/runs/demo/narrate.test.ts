@@ -46,6 +46,10 @@ function observe(
   const epochs = [...producers, ...transactions.map(({ marker }) => marker)].map(
     (entry) => entry?.epoch ?? 0,
   );
+  const findCause = ({ epoch = Infinity }: ObservedProducer) => {
+    if (producers.some((other) => (other.epoch ?? -1) > epoch)) return 'newInstance' as const;
+    return Math.max(...epochs) > epoch ? ('timeout' as const) : undefined;
+  };
   return {
     topic: 'orders',
     transactionalId: 'order-service-1',
@@ -53,7 +57,7 @@ function observe(
     consumerPosition: 5,
     coordinator: producers.length === 0 ? undefined : { producerId: 9, producerEpoch: Math.max(...epochs) },
     isIdTaken: false,
-    producers,
+    producers: producers.map((producer) => ({ fencedBy: findCause(producer), ...producer })),
     transactions,
     rejection: undefined,
   };

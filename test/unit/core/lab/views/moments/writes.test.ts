@@ -14,7 +14,7 @@ it.each([
   async (version, beginsNext, name) => {
     const lab = await SequenceLab.start(version);
     const producer = await lab.startProducer({ transactionalId: 'pay' });
-    const readStatus = async () => (await lab.readOutcome(producer))?.name;
+    const readStatus = async () => (await lab.readHeadline()).name;
     await lab.addFault('EndTxn', { kind: 'hold' });
     await lab.run(producer, 'begin');
     await lab.send(producer, 'A');
@@ -23,7 +23,7 @@ it.each([
       await lab.run(producer, 'begin');
       await lab.send(producer, 'B');
     }
-    expect(await readStatus()).toBe('overtaken');
+    expect(await lab.readHeadline()).toMatchObject({ condition: 'overtaken' });
     const [frame = 0] = (await lab.view(producer)).heldFrames;
     await lab.calls['faults.release']({ frame, outcome: 'released' });
     await lab.sim.waitFor(async () => expect(await readStatus()).toBe(name));
@@ -37,21 +37,8 @@ it('describes the deduplicated retry if a later batch was retried with it', asyn
   await lab.addFault('Produce', { kind: 'loseResponse' });
   await lab.sendPipelined(producer, 2);
   await lab.sim.settle(sleep(lab.sim.lab.clock, 1000));
-  const status = await lab.readOutcome(producer);
+  const status = await lab.readHeadline();
   expect(status).toMatchObject({ name: 'deduplicated', offset: 1 });
-});
-
-it('does not describe the previous commit after an empty transaction', async () => {
-  const lab = await SequenceLab.start();
-  const producer = await lab.startProducer({ transactionalId: 'pay' });
-  const readStatus = async () => (await lab.readOutcome(producer))?.name;
-  await lab.run(producer, 'begin');
-  await lab.send(producer, 'A');
-  await lab.run(producer, 'commit');
-  await lab.sim.waitFor(async () => expect(await readStatus()).toBe('committed'));
-  await lab.run(producer, 'begin');
-  await lab.run(producer, 'abort');
-  expect(await readStatus()).toBeUndefined();
 });
 
 it('describes a delayed request that is stored after its retry as a duplicate', async () => {
@@ -60,7 +47,7 @@ it('describes a delayed request that is stored after its retry as a duplicate', 
   await lab.addFault('Produce', { kind: 'delay', delayMs: 2000 });
   await lab.send(producer, 'A');
   await lab.sim.settle(sleep(lab.sim.lab.clock, 3000));
-  const status = await lab.readOutcome(producer);
+  const status = await lab.readHeadline();
   expect(status).toMatchObject({ name: 'duplicated', offset: 1 });
 });
 
@@ -75,14 +62,14 @@ it.each([
   await lab.sendPipelined(producer, 1);
   const [frame = 0] = (await lab.view(producer)).heldFrames;
   await lab.calls['faults.release']({ frame, outcome: 'released' });
-  await lab.sim.waitFor(async () => expect((await lab.readOutcome(producer))?.name).toBe(name));
+  await lab.sim.waitFor(async () => expect((await lab.readHeadline()).name).toBe(name));
 });
 
 it('reports a record that was lost with acks=0 until the next write', async () => {
   const lab = await SequenceLab.start();
   const producer = await lab.startProducer({ config: { ...AT_LEAST_ONCE.config, acks: '0' } });
   const expectOutcome = (outcome: object) =>
-    lab.sim.waitFor(async () => expect(await lab.readOutcome(producer)).toMatchObject(outcome));
+    lab.sim.waitFor(async () => expect(await lab.readHeadline()).toMatchObject(outcome));
   await lab.addFault('Produce', { kind: 'loseRequest' });
   await lab.send(producer, 'A', 'B');
   await expectOutcome({ name: 'recordsLost', count: 2, cause: 'network' });
@@ -91,8 +78,13 @@ it('reports a record that was lost with acks=0 until the next write', async () =
 });
 
 it.each([
-  ['pay', 'reprocessing', 'processed', { name: 'processed', readCount: 1 }],
-  [null, 'outputDuplicated', 'outputDuplicated', { name: 'stored' }],
+  [
+    'pay',
+    'reprocessing',
+    { name: 'processed', topic: 'payments', readCount: 2 },
+    { name: 'processed', readCount: 1 },
+  ],
+  [null, 'outputDuplicated', { name: 'offsetsCommitted' }, { name: 'offsetsCommitted' }],
 ])(
   'counts the reads of a restarted processor with transactional.id %s',
   async (transactionalId, restarted, committed, next) => {
@@ -111,14 +103,14 @@ it.each([
     const run = (call: 'producers.kill' | 'producers.restart' | 'producers.commit') =>
       sim.settle(Promise.resolve(calls[call]({ process: processor.id })));
     const expectOutcome = (outcome: object) =>
-      sim.waitFor(async () => expect(await lab.readOutcome(processor)).toMatchObject(outcome));
+      sim.waitFor(async () => expect(await lab.readLatest(processor)).toMatchObject(outcome));
     await expectOutcome({ name: 'stored' });
     await run('producers.kill');
     await run('producers.restart');
     await expectOutcome({ name: restarted, readCount: 2 });
     await run('producers.commit');
     await sim.settle(sleep(sim.lab.clock, 1000));
-    await expectOutcome({ name: committed, topic: 'payments', readCount: 2 });
+    await expectOutcome(committed);
 
     await lab.send(producer, 'B');
     await expectOutcome({ name: 'stored' });

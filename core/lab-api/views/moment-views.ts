@@ -1,0 +1,57 @@
+/** View types for the account of a run, which the sandbox's headline, the slider and stories share. */
+
+/** The changes that a user would recognise. Each has a headline and an explanation; `core/lab/views/moments` says when it applies. */
+export const MOMENT_NAMES = [
+  ...['process', 'ready', 'autoSend', 'connection', 'rebalance', 'offsetsCommitted'],
+  ...['readyToBegin', 'restarted', 'zombie', 'replaced', 'renewed'],
+  ...['stored', 'storedLate', 'retried', 'duplicated', 'deduplicated', 'reprocessing', 'outputDuplicated'],
+  ...['fault', 'released', 'ackLost', 'requestLost', 'recordsLost', 'lostInFailover'],
+  ...['rejected', 'fenced', 'groupFenced', 'sendFailed'],
+  ...['decided', 'marker', 'committed', 'aborted', 'processed', 'endReported', 'endRepeated'],
+  ...['lateApplied', 'lateIgnored', 'lateRejected'],
+  ...['broker', 'leader', 'isr', 'truncated', 'rolled', 'compacted', 'segmentsDeleted', 'nothingCleaned'],
+  ...['routine', 'busy'],
+] as const;
+export type MomentName = (typeof MOMENT_NAMES)[number];
+
+/** The lasting states that keep records from being written or read. */
+export const CONDITION_NAMES = [
+  ...['brokerDown', 'noLeader', 'underMinIsr', 'brokerPaused', 'replicationHeld', 'markerHeld'],
+  ...['held', 'overtaken', 'blocked', 'brokerAbsent'],
+] as const;
+
+/** The recorded values that fill the placeholders of a message. */
+export type NarrationValues = { readonly [name: string]: string | number };
+
+/** A state that lasts at a position. */
+export type Condition = { readonly name: (typeof CONDITION_NAMES)[number]; readonly values: NarrationValues };
+
+/** The text of a moment as data. */
+export type MomentText = { readonly name: MomentName; readonly values: NarrationValues };
+
+/** A moment, and the most severe condition at its position. */
+export type MomentNarration = MomentText & { readonly kind: 'moment'; readonly condition: Condition | null };
+
+/** A moment on the timeline. The latest one can still change, and keeps its `startSeq` when it does. */
+export type MomentView = MomentText & {
+  readonly startSeq: number;
+  /** The position from which its text is true. */
+  readonly changedSeq: number;
+  /** The last position before anything else began. */
+  readonly seq: number;
+  readonly atMs: number;
+  /** The process ID of the client that it is about. */
+  readonly process: string | null;
+  readonly isFault: boolean;
+  readonly isOfDemo: boolean;
+};
+
+/** The sandbox's headline at a position. */
+export type HeadlineView = {
+  /** Null if the recording has no moment yet. */
+  readonly moment:
+    | (MomentText & Pick<MomentView, 'startSeq' | 'process'> & { readonly topic: string | null })
+    | null;
+  /** `fromMs` is the time (epoch ms) from which a live view shows it, so that a program's short transactions do not flicker. */
+  readonly condition: (Condition & { readonly fromMs?: number }) | null;
+};

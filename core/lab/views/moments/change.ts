@@ -1,0 +1,94 @@
+/** The result of narrating one entry of a history, and the facts about its client that every narration uses. */
+import { isExternalProcess } from '#core/base/external-process.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { History } from '#core/history/history.ts';
+import type { Seq } from '#core/history/timeline.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { MomentName, NarrationValues } from '#core/lab-api/views/moment-views.ts';
+import type { InputReads } from './input-reads.ts';
+
+/**
+ * The claim of a moment to the live headline.
+ * - `fault`: something failed, was lost or was fenced.
+ * - `action`: the result of the user's own action.
+ * - `notice`: a client left, or the broker acted on its own timer.
+ * - `arrival`: an external client appeared.
+ * - `traffic`: a running program's ordinary work, or a detail of an earlier moment.
+ */
+export type Weight = 'fault' | 'action' | 'notice' | 'arrival' | 'traffic';
+
+/** A change that a user would recognise. */
+export interface Change {
+  readonly name: MomentName;
+  /** Without those that name its client. */
+  readonly values?: NarrationValues;
+  /** By default `traffic` if the client runs by itself, and otherwise `action`. */
+  readonly weight?: Weight | undefined;
+  /** The process ID of the client that it is about. Null if that client is unknown. */
+  readonly process?: string | null | undefined;
+  /** The position at which that client acted, which identifies the instance of a process that has restarted since. */
+  readonly actedSeq?: Seq | undefined;
+  readonly partition?: TopicPartition | undefined;
+  /** Consecutive changes with the same key, such as the markers of one transaction, are one moment. The last one describes it. */
+  readonly key?: unknown;
+  /** True for a write or a commit that went as usual. A story summarises long stretches of these. */
+  readonly isRoutine?: boolean;
+  /** The position of the request, or of the first attempt of its batch, from which the result can be explained. */
+  readonly originSeq?: Seq | undefined;
+}
+
+/** The past of the entry that is being narrated. */
+export interface Context {
+  readonly history: History;
+  /** The entry's position. Nothing later may be read. */
+  readonly at: Seq;
+  readonly inputs: Pick<InputReads, 'findRepeat' | 'findCommitted'>;
+  /** The latest change, and the time since it. */
+  readonly last: Change | undefined;
+  readonly sinceLastMs: number;
+  /** Returns the latest change of a process or, of those without a client, of a partition name. */
+  findPrevious(subject: string | null): Change | undefined;
+}
+
+type Position = Pick<Context, 'history' | 'at'>;
+
+/** Returns the values that name a client. An export filters them by `process`. */
+export function nameClient(
+  { history, at }: Position,
+  process: string | null,
+  actedSeq = at,
+): NarrationValues {
+  if (process === null) return { client: '?', role: 'producer', instance: 'unknown' };
+  const role =
+    history.processes.find(process, at)?.settings.consumer?.role ??
+    history.externalClients.find(process, at)?.role;
+  return {
+    process,
+    client: toProcessLabel(process),
+    role: role ?? (isExternalProcess(process) ? 'unknown' : 'producer'),
+    instance: history.processes.hasRestarted(process, actedSeq, at) ? 'earlier' : 'current',
+  };
+}
+
+/** Returns true if the instance that acted at `actedSeq` can still send requests, now or once it resumes. */
+export function isAlive({ history, at }: Position, process: string | null, actedSeq = at): boolean {
+  if (process === null) return false;
+  if (isExternalProcess(process)) return history.externalClients.find(process, at)?.hasLeft === false;
+  if (history.clients.hasEnded(process, at) || history.processes.hasRestarted(process, actedSeq, at))
+    return false;
+  return history.processes.find(process, at)?.change?.state !== 'fenced';
+}
+
+/** Returns true if a client is at work without the user: an external program, or a lab process in auto mode. */
+export function isUnattended({ history, at }: Position, process: string | null): boolean {
+  if (process === null) return true;
+  if (isExternalProcess(process)) return !history.externalClients.find(process, at)?.hasLeft;
+  const found = history.processes.find(process, at);
+  if (found?.change?.state !== 'running') return false;
+  return found.settings.transactionsPerSecond > 0 || found.settings.consumer?.commitMode === 'auto';
+}
+
+/** Returns the values that name the position of a batch. */
+export function locate(batch: TopicPartition & { readonly baseOffset: number }): NarrationValues {
+  return { partition: partitionName(batch), offset: batch.baseOffset };
+}

@@ -1,0 +1,161 @@
+/** Divides a history into moments. The headline, the slider, stories and the choice of excerpts all read this one list. */
+import { BoundedMap } from '#core/base/bounded-map.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { Entry } from '#core/history/entry.ts';
+import type { History } from '#core/history/history.ts';
+import { countBy, type Seq } from '#core/history/timeline.ts';
+import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
+import { type Change, isUnattended, nameClient, type Weight } from './change.ts';
+import { type Headline, Headlines } from './headlines.ts';
+import { InputReads } from './input-reads.ts';
+import { narrate } from './narrate.ts';
+
+/** The requests with which a client begins something new, so that the previous moment ends before them. */
+const OPENING_APIS = ['Produce', 'EndTxn', 'InitProducerId', 'AddPartitionsToTxn', 'AddOffsetsToTxn'];
+const SUBJECTS_MAX = 1_000;
+
+/** A change with its immediate consequences. */
+export interface Moment extends Change {
+  readonly history: History;
+  /** The entry that describes it. */
+  readonly entry: Entry;
+  readonly values: NarrationValues;
+  readonly weight: Weight;
+  /** The position of its first change. */
+  readonly startSeq: Seq;
+  /** The last position before anything else began. */
+  readonly seq: Seq;
+  readonly isOfDemo: boolean;
+}
+
+type GrowingMoment = Omit<Moment, 'seq'> & { seq: Seq };
+
+const LISTS = new WeakMap<History, MomentList>();
+
+/** Returns the moments of a history that end at or after a position, oldest first. */
+export function listMoments(history: History, sinceSeq: Seq = 0): readonly Moment[] {
+  const { moments } = getList(history);
+  return moments.slice(countBy(moments, sinceSeq - 1));
+}
+
+/**
+ * Returns the sandbox's latest moment as it was at a position.
+ * @param skipsTraffic Returns an earlier moment if that has more weight; see `Headlines`.
+ */
+export function findHeadline(history: History, at: Seq, skipsTraffic: boolean): Headline | undefined {
+  const { latest, leading } = getList(history).headlines;
+  return (skipsTraffic ? leading : latest).at(at);
+}
+
+/** Returns a text that is equal for moments that repeat each other, such as two kills. */
+export function classifyMoment({ name, values: { change, cause, action, errorCode } }: Moment): string {
+  return [name, change, cause, action, errorCode].join();
+}
+
+function getList(history: History): MomentList {
+  const known = LISTS.get(history);
+  // A complete history with another horizon was cleared.
+  const list =
+    known && (!history.isComplete || known.first === history.first) ? known : new MomentList(history);
+  LISTS.set(history, list);
+  list.advance();
+  return list;
+}
+
+/** Narrates each entry of a history once, when its moments are first needed. */
+class MomentList {
+  readonly first: Seq;
+  readonly moments: GrowingMoment[] = [];
+  readonly headlines = new Headlines();
+  readonly #history: History;
+  readonly #inputs: InputReads;
+  readonly #bySubject = new BoundedMap<string | null, Change>(SUBJECTS_MAX);
+  #lastEntry: Entry | undefined;
+  /** The last moment, until something else begins. */
+  #open: GrowingMoment | undefined;
+
+  constructor(history: History) {
+    this.first = history.first;
+    this.#history = history;
+    this.#inputs = new InputReads(history);
+  }
+
+  advance(): void {
+    const history = this.#history;
+    for (const entry of history.listEntriesAfter(this.#lastEntry)) this.#add(entry);
+    if (this.#open !== undefined) this.#open.seq = history.last;
+    const kept = this.moments.findIndex(({ entry }) => entry.seq > history.first);
+    const evicted = this.moments.splice(0, kept < 0 ? Infinity : kept);
+    if (evicted.length > 0) this.headlines.trim(history.first);
+  }
+
+  #add(entry: Entry): void {
+    const history = this.#history;
+    const last = this.moments.at(-1);
+    const context = {
+      history,
+      at: entry.seq,
+      inputs: this.#inputs,
+      last,
+      sinceLastMs: entry.atMs - (last?.entry.atMs ?? 0),
+      findPrevious: this.#findPrevious,
+    };
+    this.#lastEntry = entry;
+    this.#inputs.add(entry);
+    const change = narrate(entry, context);
+    if (this.#open !== undefined && (change !== undefined || isOpening(entry))) {
+      this.#open.seq = Math.max(this.#open.entry.seq, entry.seq - 1);
+      this.#open = undefined;
+    }
+    if (change === undefined) return;
+    const { name, key, partition } = change;
+    // An application's consumer has the name of the card that it shares with its producer.
+    const process = change.process && history.externalClients.findCard(change.process, entry.seq);
+    const isContinued = last?.entry.seq === entry.seq || (key !== undefined && key === last?.key);
+    const replaced = isContinued ? this.moments.pop() : undefined;
+    const values = {
+      ...(process !== undefined && nameClient(context, process, change.actedSeq)),
+      ...change.values,
+    };
+    const weight = change.weight ?? (isUnattended(context, process ?? null) ? 'traffic' : 'action');
+    const moment = {
+      ...change,
+      process,
+      history,
+      entry,
+      values,
+      weight,
+      startSeq: replaced?.startSeq ?? entry.seq,
+      seq: entry.seq,
+      isOfDemo: isOfDemo(history, change, entry.seq),
+    };
+    this.moments.push(moment);
+    this.#open = moment;
+    this.#bySubject.set(change.process ?? (partition ? partitionName(partition) : ''), {
+      name,
+      values,
+      weight,
+      key,
+    });
+    if (!moment.isOfDemo) this.headlines.add(moment, entry);
+  }
+
+  readonly #findPrevious = (subject: string | null) => this.#bySubject.get(subject);
+}
+
+function isOfDemo(history: History, { process, partition }: Change, at: Seq): boolean {
+  const owner =
+    history.processes.find(process ?? '', at) ?? history.cluster.findTopic(partition?.topic ?? '', at);
+  return owner?.workspace === 'demo';
+}
+
+function isOpening(entry: Entry): boolean {
+  switch (entry.kind) {
+    case 'requestReceived':
+      return entry.request.process !== null && OPENING_APIS.includes(entry.request.api);
+    case 'brokerChanged':
+      return entry.state === 'stopping' || entry.state === 'starting';
+    default:
+      return ['transactionBegun', 'processReplaced', 'timeSkipped'].includes(entry.kind);
+  }
+}

@@ -1,0 +1,146 @@
+/** The moments in the life of a client: its start, its takeover of a transactional ID, its group and its end. */
+import { isExternalProcess } from '#core/base/external-process.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { Entry } from '#core/history/entry.ts';
+import { getTransactionStatus } from '#core/history/transaction.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { type Change, type Context, isAlive, type Weight } from './change.ts';
+import { isFailure } from './narrate-responses.ts';
+
+/** Narrates a change of a lab process. */
+export function narrateProcess(entry: Entry<'processChanged'>, context: Context): Change | undefined {
+  const { process, state, change = state } = entry;
+  const previous = context.findPrevious(process);
+  const settings = context.history.processes.find(process, context.at)?.settings;
+  const start = { process, weight: 'action', key: toStartKey(process) } as const;
+  switch (change) {
+    case 'starting':
+    case 'restarted':
+      return { ...start, name: 'process', values: { change, isOpen: 'false' } };
+    case 'running': {
+      // A transactional producer is ready with its epoch, and a consumer with its assignment.
+      const isReady = settings?.transactionalId === null && settings.consumer === undefined;
+      return isReady && previous?.values?.['change'] === 'starting'
+        ? { ...start, name: 'ready', values: { topic: settings.topic } }
+        : undefined;
+    }
+    case 'resumed':
+      return { name: 'process', process, weight: 'action', values: { change, isOpen: 'false' } };
+    case 'failed':
+    case 'paused':
+    case 'killed':
+    case 'exited': {
+      if (change === 'failed' && isFailure(previous)) return undefined;
+      const isOpen = hasOpenTransaction(context, process, settings?.transactionalId);
+      return { name: 'process', process, weight: 'fault', values: { change, isOpen: String(isOpen) } };
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Narrates the start, the end or a new rate of auto-send. */
+export function narrateAutoSend({ process, recordsPerSecond: rate }: Entry<'autoSendChanged'>): Change {
+  return { name: 'autoSend', process, weight: 'action', values: { rate } };
+}
+
+/** Narrates the arrival or departure of an external client. */
+export function narrateConnection(
+  { kind, process }: Entry<'clientAppeared' | 'clientReconnected' | 'clientDisconnected'>,
+  context: Context,
+): Change | undefined {
+  const { history, at } = context;
+  if (history.externalClients.findCard(process, at) !== process) return undefined;
+  const base = { name: 'connection', process } as const;
+  if (kind !== 'clientDisconnected') {
+    const values = { change: kind === 'clientAppeared' ? 'connected' : 'reconnected', isOpen: 'false' };
+    return { ...base, values, weight: 'arrival', key: toStartKey(process) };
+  }
+  const { transactionalId } = history.externalClients.find(process, at) ?? {};
+  const isOpen = hasOpenTransaction(context, process, transactionalId);
+  // A program closes a producer that was fenced, which adds nothing to the rejection.
+  const weight = context.findPrevious(process)?.name === 'fenced' ? 'traffic' : 'notice';
+  return {
+    ...base,
+    values: { change: 'disconnected', isOpen: String(isOpen) },
+    weight: isOpen ? 'fault' : weight,
+  };
+}
+
+/**
+ * Narrates the epoch that InitProducerId assigned.
+ *
+ * | The caller     | The ID's previous holder             | Moment       | About      |
+ * | -------------- | ------------------------------------ | ------------ | ---------- |
+ * | held the ID    |                                      | renewed      | the caller |
+ * | a new instance | an earlier instance of its process   | restarted    | the caller |
+ * | a new instance | is alive                             | zombie       | the holder |
+ * | a new instance | has ended, or left a transaction     | replaced     | the caller |
+ * | a new instance | none                                 | readyToBegin | the caller |
+ */
+export function narrateInitialization(entry: Entry<'epochAssigned'>, context: Context): Change | undefined {
+  const { transactionalId, takeover, hasAborted } = entry;
+  const { process, epoch, isNewInstance } = entry.epoch;
+  if (process === null) return undefined;
+  const values = { transactionalId, epoch, abortEpoch: hasAborted ? epoch - 1 : 'none' };
+  if (!isNewInstance) return { name: 'renewed', process, values, weight: 'traffic' };
+  const usual: Weight = isExternalProcess(process) ? 'arrival' : 'action';
+  const base = { process, values, key: toStartKey(process), weight: hasAborted ? 'fault' : usual } as const;
+  // The clients of an old log snapshot are known only by a client.id, which several instances can share.
+  const isShared = takeover?.fenced === process && isExternalProcess(process);
+  const holder = isShared ? null : (takeover?.fenced ?? null);
+  if (holder === process) return { ...base, name: 'restarted' };
+  if (isAlive(context, holder, takeover?.heldSeq)) {
+    const by = toProcessLabel(process);
+    return { ...base, name: 'zombie', process: holder, weight: 'fault', values: { ...values, by } };
+  }
+  if (holder === null && !hasAborted && !isShared) return { ...base, name: 'readyToBegin' };
+  return { ...base, name: 'replaced', values: { ...values, previous: toProcessLabel(holder) ?? 'unknown' } };
+}
+
+/** Narrates a completed rebalance. */
+export function narrateRebalance(
+  entry: Entry<'groupRebalanced'>,
+  { history, at, last }: Context,
+): Change | undefined {
+  const { process, groupId, rebalance } = entry;
+  if (process === null) return undefined;
+  const { joined, left, moves } = rebalance;
+  const [move] = moves;
+  // A static member that restarts only takes its own place (KIP-345).
+  if (move === undefined && joined.join() === left.join()) return undefined;
+  const toLabel = (member: string) => toProcessLabel(history.externalClients.findCard(member, at));
+  const values = {
+    groupId,
+    change:
+      left.length === 0 || left.includes(process) ? (joined.length > 0 ? 'joined' : 'left') : 'replaced',
+    ...(left[0] && { previous: toLabel(left[0]) }),
+    count: moves.length,
+    ...(move && { partition: partitionName(move), from: toLabel(move.from), to: toLabel(move.to) }),
+  };
+  // A transactional processor joins just after its takeover, which says more.
+  const isOwn = history.processes.find(process, at)?.settings.transactionalId === null;
+  const isArrival = isExternalProcess(process) && left.length === 0;
+  const key = last?.values?.['change'] === 'starting' && toStartKey(process);
+  return {
+    name: 'rebalance',
+    process,
+    values,
+    ...(key && { key }),
+    weight: isOwn ? 'action' : isArrival ? 'arrival' : 'notice',
+  };
+}
+
+function toStartKey(process: string): string {
+  return `start ${process}`;
+}
+
+function hasOpenTransaction(
+  { history, at }: Context,
+  process: string,
+  transactionalId: string | null | undefined,
+): boolean {
+  const last = history.transactions.list(transactionalId ?? '', at).at(-1);
+  if (last?.process !== process || history.processes.hasRestarted(process, last.seq, at)) return false;
+  return getTransactionStatus(last, at) === 'open';
+}

@@ -1,0 +1,89 @@
+/** The moments of brokers, replicas and segments. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { Entry } from '#core/history/entry.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import type { Change, Context } from './change.ts';
+
+/** Narrates the stop, start, pause or resumption of a broker. */
+export function narrateBroker(
+  { nodeId, change }: Entry<'brokerChanged'>,
+  { history, at }: Context,
+): Change | undefined {
+  // The brokers start before the first position at which the cluster's state is recorded.
+  if (
+    change === undefined ||
+    (change === 'started' && history.brokers.states.get(nodeId, at - 1) === undefined)
+  )
+    return undefined;
+  const weight = change === 'started' || change === 'resumed' ? 'action' : 'fault';
+  return { name: 'broker', weight, values: { nodeId: nodeId ?? 'only', change } };
+}
+
+/** Narrates an election or a change of the ISR. Both follow from a fault, which keeps the headline. */
+export function narrateLeadership(entry: Entry<'leadershipChanged'>, { last }: Context): Change | undefined {
+  const { leadership, previous, partition } = entry;
+  if (previous === undefined || isInternalTopic(partition.topic)) return undefined;
+  const { leader, leaderEpoch, isUnclean } = leadership;
+  const isr = leadership.isr.join(', ');
+  const name = leader === previous.leader ? 'isr' : 'leader';
+  const key = `leadership ${partition.topic} ${leadership.cause}`;
+  // One failure changes many partitions, and an election says more than the ISR of the next one.
+  const followsElection = last?.key === key && last.name === 'leader';
+  if (name === 'isr' && (isr === previous.isr.join(', ') || followsElection)) return undefined;
+  const values = {
+    partition: partitionName(partition),
+    leader,
+    leaderEpoch,
+    isr,
+    isUnclean: String(isUnclean),
+  };
+  return { name, partition, values, key, weight: isUnclean ? 'fault' : 'traffic' };
+}
+
+/** Narrates the removal of records that a follower has and its leader lacks. */
+export function narrateTruncation({ nodeId = 1, truncation }: Entry<'replicaTruncated'>): Change | undefined {
+  const { topic, previousEndOffset: from, logEndOffset: to } = truncation;
+  if (isInternalTopic(topic) || to >= from) return undefined;
+  const values = { nodeId, partition: partitionName(truncation), from, to };
+  return { name: 'truncated', partition: truncation, values, weight: 'fault' };
+}
+
+/** Narrates a roll, a cleaning round or a deletion of segments. */
+export function narrateLogChange({ change, partition }: Entry<'logChanged'>): Change {
+  const { name, ...values } = change;
+  // A size limit deletes segments for as long as writes continue.
+  const isForSize = change.name === 'segmentsDeleted' && change.cause === 'size';
+  return {
+    name,
+    partition,
+    values: { ...values, partition: partitionName(partition) },
+    key: change,
+    weight: name === 'rolled' ? 'action' : isForSize ? 'traffic' : 'notice',
+  };
+}
+
+/** Narrates a requested clean-up: its last change, and the rule that kept the remaining records. */
+export function narrateCleanup({ partition, cleanup }: Entry<'cleanupCompleted'>, context: Context): Change {
+  const { compaction, retention } = cleanup;
+  const name = partitionName(partition);
+  const hasDeleted = Boolean(retention?.deletedSegments);
+  const effect = hasDeleted || compaction?.hasRun ? context.findPrevious(name) : undefined;
+  // Retention runs second, and may have deleted the segments that limited compaction.
+  const isCompactionLimited =
+    compaction !== null &&
+    !hasDeleted &&
+    retention?.limit !== 'logEnd' &&
+    !(compaction.hasRun && compaction.limit === 'logEnd');
+  const isRetentionLimited = retention && !effect && (retention.limit !== 'suspended' || !compaction);
+  const values = {
+    ...effect?.values,
+    partition: name,
+    ...(isCompactionLimited && {
+      compactionLimit: compaction.limit,
+      limitOffset: compaction.firstUncleanableOffset,
+      ratio: String(Number(compaction.dirtyRatio.toPrecision(2))),
+    }),
+    ...(isRetentionLimited && { retentionLimit: retention.limit }),
+  };
+  return { name: effect?.name ?? 'nothingCleaned', key: effect?.key, partition, values, weight: 'action' };
+}

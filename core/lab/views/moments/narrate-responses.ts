@@ -1,0 +1,201 @@
+/** The moments that only a response shows: rejections, and requests that succeed without a change of a transaction. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { Request } from '#core/history/entities.ts';
+import type { Entry } from '#core/history/entry.ts';
+import { isEpochError } from '#core/history/handlers/producer-responses.ts';
+import { findErrorCode, isDiscarded } from '#core/history/request.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
+import { ERRORS, errorName } from '#core/protocol/errors.ts';
+import { type Change, type Context, isUnattended } from './change.ts';
+import { describeRequest } from './narrate-writes.ts';
+
+/** The application's call behind each request to a coordinator. */
+const CALLS: ReadonlyMap<string, string> = new Map([
+  ['InitProducerId', 'init'],
+  ['AddPartitionsToTxn', 'write'],
+  ['AddOffsetsToTxn', 'offsets'],
+  ['TxnOffsetCommit', 'offsets'],
+  ['OffsetCommit', 'offsets'],
+  ['EndTxn', 'end'],
+]);
+const MEMBER_ERRORS = [
+  'UNKNOWN_MEMBER_ID',
+  'ILLEGAL_GENERATION',
+  'FENCED_INSTANCE_ID',
+  'FENCED_MEMBER_EPOCH',
+];
+/** Not retriable in the protocol, but clients continue after them. */
+const PASSING_ERRORS = ['REBALANCE_IN_PROGRESS', 'STALE_MEMBER_EPOCH', 'OPERATION_NOT_ATTEMPTED'];
+
+/** A request that returned an error. */
+interface Failure {
+  readonly process: string | null;
+  readonly call: string;
+  readonly errorCode: number;
+  readonly transactionalId: string | null;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  /** The epoch in the partition's producer state, if that rejected it. */
+  readonly partitionEpoch?: number | null;
+  readonly isInjected?: boolean;
+  /** True for an EndTxn that was held. */
+  readonly isLate?: boolean;
+  readonly isRetry?: boolean;
+}
+
+/** Returns true for a moment that reports an error to a client. */
+export function isFailure(change: Change | undefined): boolean {
+  return (
+    change?.weight === 'fault' && ['rejected', 'fenced', 'groupFenced', 'sendFailed'].includes(change.name)
+  );
+}
+
+/** Narrates a batch that was not appended. */
+export function narrateRejectedWrite(
+  { write, attempt }: Entry<'rejected'>,
+  context: Context,
+): Change | undefined {
+  const { process, recordCount, acks, currentEpoch } = write;
+  // A broker that resumes rejects the requests that their clients have long retried elsewhere.
+  if (process === null || (attempt?.request.isLate && isPassing(write.errorCode))) return undefined;
+  const base = { ...(attempt && describeRequest(attempt.request, attempt)), process, partition: write };
+  if (acks === 0 && recordCount !== null)
+    return {
+      ...base,
+      name: 'recordsLost',
+      weight: 'fault',
+      values: { count: recordCount, cause: 'rejected' },
+    };
+  const partitionEpoch = write.checks.at(-1)?.check.startsWith('coordinator') ? null : currentEpoch;
+  const isRetry = Boolean(attempt?.evidence);
+  const failure = narrateFailure({ ...write, call: 'write', partitionEpoch, isRetry }, context);
+  return failure && { ...base, ...failure, values: { ...failure.values, partition: partitionName(write) } };
+}
+
+/**
+ * Narrates a coordinator's response.
+ *
+ * | The response                                   | Moment               |
+ * | ---------------------------------------------- | -------------------- |
+ * | an error that the client does not retry        | see `narrateFailure` |
+ * | to an OffsetCommit that the user requested     | offsetsCommitted     |
+ * | to an EndTxn that decided nothing and was held | lateIgnored          |
+ * | to any other EndTxn that decided nothing       | endRepeated          |
+ */
+export function narrateResponse(entry: Entry<'requestCompleted'>, context: Context): Change | undefined {
+  const { request, completion } = entry;
+  const { api, process, arrival, faults } = request;
+  const call = findCall(api, arrival?.isCommit);
+  if (call === undefined || process === null || !wasHandled(request, context)) return undefined;
+  const base = describeRequest(request);
+  const errorCode = findErrorCode(completion);
+  const isLate =
+    api === 'EndTxn' && faults.some(({ action, phase }) => action === 'hold' && phase === 'request');
+  if (errorCode !== 0) {
+    if (isPassing(errorCode)) return undefined;
+    const isInjected = faults.some(({ action }) => action === 'error');
+    const failure = narrateFailure({ ...completion, process, call, errorCode, isInjected, isLate }, context);
+    return failure && { ...base, ...failure };
+  }
+  if (api === 'OffsetCommit' && !isUnattended(context, process))
+    return { ...base, name: 'offsetsCommitted', values: { groupId: completion.groupId ?? '' } };
+  if (api !== 'EndTxn' || arrival === null || request.hasDecided) return undefined;
+  return isLate
+    ? { ...base, name: 'lateIgnored', weight: 'action' }
+    : { ...base, name: 'endRepeated', values: { call } };
+}
+
+/** Narrates a response of a remote cluster's coordinator. */
+export function narrateReportedResponse(
+  entry: Entry<'responseReported'>,
+  context: Context,
+): Change | undefined {
+  const { process, api, errorCode, transactionalId = null } = entry;
+  const { state, producerId = -1 } = context.history.processes.find(process, context.at)?.reported ?? {};
+  const call = findCall(api, state === 'COMMITTING_TRANSACTION');
+  if (call === undefined || isPassing(errorCode)) return undefined;
+  if (errorCode !== 0) return narrateFailure({ ...entry, call, transactionalId, producerId }, context);
+  return api === 'EndTxn' ? { name: 'endReported', process, values: { cause: call } } : undefined;
+}
+
+/** Narrates a failed `send()`, unless it only reports the rejection before it. */
+export function narrateSendFailure(entry: Entry<'sendFailed'>, context: Context): Change | undefined {
+  const { process, error, topic } = entry;
+  const mayRepeat = topic !== undefined || isUnattended(context, process);
+  if (mayRepeat && isFailure(context.findPrevious(process))) return undefined;
+  return { name: 'sendFailed', process, weight: 'fault', values: { error }, key: toKey(process, 'write') };
+}
+
+/** Narrates an error, unless its client only repeats what has just failed. */
+function narrateFailure(failure: Failure, context: Context): Change | undefined {
+  const { process, call, errorCode, isRetry } = failure;
+  const { name, values } = explainFailure(failure, context);
+  const previous = context.findPrevious(process);
+  const isSame =
+    previous?.name === name && (name !== 'rejected' || previous.values?.['errorCode'] === errorCode);
+  if (isSame && (isRetry || isUnattended(context, process))) return undefined;
+  return {
+    name,
+    process,
+    values: { ...values, call, errorCode },
+    weight: isPassing(errorCode) ? undefined : 'fault',
+    key: toKey(process, call),
+  };
+}
+
+/**
+ * Returns the reason for an error. The first row that applies decides.
+ *
+ * | The error                 | Recorded before it                         | Moment       |
+ * | ------------------------- | ------------------------------------------ | ------------ |
+ * | was injected              |                                            | rejected     |
+ * | is about a group member   |                                            | groupFenced  |
+ * | is about the epoch        | a takeover or a timeout ended that epoch   | fenced       |
+ * | INVALID_TXN_STATE         | a timeout ended that epoch                 | fenced       |
+ * | any, for a held EndTxn    |                                            | lateRejected |
+ * | any other                 |                                            | rejected     |
+ */
+function explainFailure(failure: Failure, context: Context): Pick<Change, 'name' | 'values'> {
+  const { errorCode, producerId, producerEpoch: epoch, transactionalId } = failure;
+  const error = errorName(errorCode);
+  if (failure.isInjected) return { name: 'rejected', values: { isInjected: 'true' } };
+  if (MEMBER_ERRORS.includes(error)) return { name: 'groupFenced' };
+  const { timeout, takeover } = context.history.epochs.findEndings(producerId, epoch, context.at);
+  const ending = isEpochError(errorCode) ? (timeout ?? takeover) : error === 'INVALID_TXN_STATE' && timeout;
+  if (!ending) return { name: failure.isLate ? 'lateRejected' : 'rejected', values: { isInjected: 'false' } };
+  const values = {
+    cause: timeout && takeover ? 'both' : ending.cause,
+    transactionalId: transactionalId ?? '',
+    epoch,
+    ...(takeover && { by: toProcessLabel(takeover.by) ?? '?' }),
+    ...describeComparison(failure, context),
+  };
+  return { name: 'fenced', values };
+}
+
+/** Returns the newer epoch that a request met. On a remote cluster, the latest poll may not have it yet. */
+function describeComparison(failure: Failure, { history, at }: Context): NarrationValues {
+  const { partitionEpoch, transactionalId, producerEpoch } = failure;
+  if (typeof partitionEpoch === 'number') return { checker: 'partition', currentEpoch: partitionEpoch };
+  const currentEpoch = history.epochs.list(transactionalId ?? '', at).at(-1)?.epoch ?? -1;
+  return { checker: currentEpoch > producerEpoch ? 'coordinator' : 'unknown', currentEpoch };
+}
+
+function findCall(api: string, isCommit: boolean | undefined): string | undefined {
+  if (api !== 'EndTxn' || isCommit === undefined) return CALLS.get(api);
+  return isCommit ? 'commit' : 'abort';
+}
+
+function wasHandled(request: Request, { at }: Context): boolean {
+  return request.interrupted === undefined && !isDiscarded(request, 'request', at);
+}
+
+function isPassing(errorCode: number): boolean {
+  const error = errorName(errorCode);
+  return ERRORS[error].retriable || PASSING_ERRORS.includes(error);
+}
+
+function toKey(process: string | null, call: string): string {
+  return `failed ${process} ${call}`;
+}

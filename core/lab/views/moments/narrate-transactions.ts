@@ -1,0 +1,124 @@
+/** The moments at the end of a transaction: the coordinator's decision, each marker, and its completion. */
+import { segmentFileName } from '#core/format/file-names.ts';
+import type { Copy, Transaction } from '#core/history/entities.ts';
+import type { Entry } from '#core/history/entry.ts';
+import { sliceBy } from '#core/history/timeline.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { type Change, type Context, isAlive, locate } from './change.ts';
+
+/**
+ * Narrates a state of a transaction. The first row that applies decides.
+ *
+ * | The state | The transaction                             | Moment      |
+ * | --------- | ------------------------------------------- | ----------- |
+ * | Prepare…  |                                             | decided     |
+ * | Complete… | was ended by the EndTxn of an earlier one   | lateApplied |
+ * | Complete… | is aborted                                  | aborted     |
+ * | Complete… | committed the input of a live lab processor | processed   |
+ * | Complete… | is committed                                | committed   |
+ */
+export function narrateState(entry: Entry<'transactionChanged'>, context: Context): Change | undefined {
+  const { transaction, change, seq } = entry;
+  if (transaction?.decision === undefined) return undefined;
+  const { decision, completed, process } = transaction;
+  const base = describeTransaction(transaction);
+  const values: NarrationValues = {
+    ...base.values,
+    ...(change.producerEpoch > transaction.epoch && { newEpoch: change.producerEpoch }),
+  };
+  if (decision.seq === seq && change.to.startsWith('Prepare'))
+    return { ...base, name: 'decided', values, key: decision.request };
+  if (completed?.seq !== seq || !change.to.startsWith('Complete')) return undefined;
+  const isOwnerAlive = isAlive(context, process, transaction.seq);
+  const result = { ...values, ...describeResult(transaction, context), isAlive: String(isOwnerAlive) };
+  if (values['cause'] === 'late') return { ...base, name: 'lateApplied', values: result };
+  if (!decision.isCommit) return { ...base, name: 'aborted', values: result };
+  const reads = context.inputs.findCommitted(transaction);
+  if (reads === undefined || !isOwnerAlive) return { ...base, name: 'committed', values: result };
+  const repeated = reads.readCount > 1 && ({ weight: 'action', isRoutine: false } as const);
+  return { ...base, name: 'processed', values: { ...values, ...reads }, ...repeated };
+}
+
+/** Narrates a marker. The next marker or the completion of its transaction replaces it. */
+export function narrateMarker({ copy: { append, transaction } }: Entry<'appended'>): Change | undefined {
+  if (isInternalTopic(append.topic)) return undefined;
+  const values = { ...locate(append), marker: append.marker };
+  // Without a decision, an administrator wrote it (KIP-664).
+  const base = transaction?.decision ? describeTransaction(transaction) : ({ weight: 'action' } as const);
+  return { ...base, name: 'marker', process: transaction?.process ?? null, partition: append, values };
+}
+
+/** Narrates a timeout on a remote cluster. */
+export function narratePolledTimeout({ process, epoch }: Entry<'timeoutPolled'>): Change {
+  return { name: 'endReported', process, weight: 'fault', values: { cause: 'timeout', newEpoch: epoch } };
+}
+
+function describeTransaction(transaction: Transaction): Omit<Change, 'name'> & { values: NarrationValues } {
+  const { process, seq, decision, copies } = transaction;
+  const cause = findCause(transaction);
+  const isRequested = cause === 'commit' || cause === 'abort';
+  return {
+    process,
+    actedSeq: seq,
+    partition: copies.find(({ append }) => !isInternalTopic(append.topic))?.append,
+    key: transaction,
+    isRoutine: cause === 'commit',
+    weight: isRequested ? undefined : 'fault',
+    values: {
+      cause,
+      transactionalId: transaction.transactionalId,
+      marker: decision?.isCommit ? 'COMMIT' : 'ABORT',
+      ...(cause === 'fence' && { by: toProcessLabel(decision?.request?.process ?? null) ?? '?' }),
+    },
+  };
+}
+
+/** Returns the recorded cause of a decision, refined by the request that made it. */
+function findCause({ seq, decision }: Transaction): string {
+  const { cause, request } = decision ?? {};
+  if (request?.api === 'EndTxn' && request.seq < seq) return 'late';
+  // InitProducerId with an epoch comes from the transaction's own producer (KIP-360).
+  if (cause === 'fence' && (request?.arrival?.producerEpoch ?? -1) >= 0) return 'renewal';
+  return cause ?? 'unknown';
+}
+
+/** Counts the markers and records of a completed transaction in the user's topics. A count is -1 if it is unknown. */
+function describeResult(transaction: Transaction, { history, at }: Context): NarrationValues {
+  const copies = sliceBy(transaction.copies, at).filter(({ append }) => !isInternalTopic(append.topic));
+  const markers = copies.filter(({ append }) => append.marker !== '');
+  const batches = copies.filter((copy) => copy.append.marker === '' && copy.partition.isOnLeader(copy, at));
+  const findState = ({ append }: Copy) => history.cluster.findPartition(append, at);
+  const isCounted =
+    transaction.seq > history.first &&
+    transaction.process !== null &&
+    markers.every(
+      ({ append }) => (history.partitions.find(append, at)?.skippedSeq.at(at) ?? 0) < transaction.seq,
+    );
+  let [records, deleted] = [0, 0];
+  for (const batch of batches) {
+    const { baseOffset, recordCount } = batch.append;
+    const startOffset = findState(batch)?.logStartOffset ?? 0;
+    const gone = Math.min(recordCount, Math.max(0, startOffset - baseOffset));
+    records += recordCount - gone;
+    deleted += gone;
+  }
+  const isBlocked = markers.some((marker) =>
+    findState(marker)?.openTransactions.some(({ firstOffset }) => firstOffset < marker.append.baseOffset),
+  );
+  const indexed = markers.find(
+    ({ append, partition }) =>
+      append.marker === 'ABORT' &&
+      batches.some((batch) => batch.partition === partition && batch.append.segment < append.segment),
+  );
+  const shown = indexed ?? markers[0];
+  return {
+    markers: markers.length,
+    records: isCounted ? records : -1,
+    deleted,
+    unblocks: String(batches.length > 0 && !isBlocked),
+    ...(shown && locate(shown.append)),
+    ...(indexed && { indexFile: segmentFileName(indexed.append.segment, 'txnindex') }),
+  };
+}

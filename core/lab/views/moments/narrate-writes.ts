@@ -1,0 +1,182 @@
+/** The moments of a batch on its way into a log, and of the faults that it meets. */
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { findDuplicateEvidence, findRetryEvidence, getFate } from '#core/history/batch.ts';
+import type { Attempt, Request } from '#core/history/entities.ts';
+import type { Entry } from '#core/history/entry.ts';
+import { isDiscarded } from '#core/history/request.ts';
+import { isBy } from '#core/history/timeline.ts';
+import type { MomentName } from '#core/lab-api/views/moment-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { toConfidence } from '../write-views.ts';
+import { type Change, type Context, locate } from './change.ts';
+
+/** A client's writes are one moment while they follow each other within this time, as the requests of one Send do. */
+const WRITE_GAP_MS_MAX = 250;
+/** After these, an ordinary retry is the result that the user waits for. */
+const RETRY_CAUSES: readonly (MomentName | undefined)[] = ['requestLost', 'fault', 'released', 'rejected'];
+
+type StoredBatch = TopicPartition & { readonly baseOffset: number; readonly recordCount: number };
+
+/**
+ * Narrates the append of a data batch. The first row that applies decides.
+ *
+ * | The batch                                          | Moment                          |
+ * | -------------------------------------------------- | ------------------------------- |
+ * | is in the log already                              | duplicated                      |
+ * | arrived after its sender had closed the connection | storedLate                      |
+ * | is a retry                                         | retried                         |
+ * | is a processor's second output for the same input  | reprocessing, outputDuplicated  |
+ * | any other                                          | stored                          |
+ */
+export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Change | undefined {
+  const { append, attempt } = copy;
+  if (attempt === undefined || attempt.request.process === null || isInternalTopic(append.topic))
+    return undefined;
+  const { request } = attempt;
+  const { process } = attempt.request;
+  const base = { ...describeRequest(request, attempt), values: locate(append) };
+  const evidence = toConfidence(findDuplicateEvidence(copy, context.at));
+  if (evidence) return { ...base, name: 'duplicated', weight: 'fault', values: { ...base.values, evidence } };
+  if (isBy(request.abandoned, context.at)) return { ...base, name: 'storedLate' };
+  if (findRetryEvidence(request) !== null) {
+    const cause = context.findPrevious(process);
+    return {
+      ...base,
+      name: 'retried',
+      weight: RETRY_CAUSES.includes(cause?.name) ? cause?.weight : 'traffic',
+    };
+  }
+  const reads = context.inputs.findRepeat(copy);
+  if (reads === undefined) return { ...base, ...narrateStored({ ...append, process }, context) };
+  return {
+    ...base,
+    name: append.isTransactional ? 'reprocessing' : 'outputDuplicated',
+    weight: 'fault',
+    values: reads,
+  };
+}
+
+/** Narrates an ordinary write, together with those that directly precede it. */
+export function narrateStored(
+  batch: StoredBatch & { readonly process: string },
+  { history, at, last, sinceLastMs }: Context,
+): Change {
+  const { process, topic, partition, recordCount } = batch;
+  const isSameWriter = last?.name === 'stored' && last.process === process && last.partition?.topic === topic;
+  const continued = isSameWriter && sinceLastMs < WRITE_GAP_MS_MAX ? last : undefined;
+  const count = Number(continued?.values?.['count'] ?? 0) + recordCount;
+  return {
+    name: 'stored',
+    process,
+    partition: { topic, partition },
+    values: { ...locate(batch), count, isWhole: String(continued === undefined) },
+    key: continued?.key ?? at,
+    isRoutine: true,
+    // A processor writes whenever it has input, also if the user commits for it.
+    weight: history.processes.find(process, at)?.settings.consumer && 'traffic',
+  };
+}
+
+/** Narrates a retry that the leader recognised. */
+export function narrateDeduplication({ attempt, duplicate }: Entry<'deduplicated'>): Change | undefined {
+  if (!attempt?.request.process) return undefined;
+  const values = { ...locate(duplicate), sequence: duplicate.baseSequence };
+  return { ...describeRequest(attempt.request, attempt), name: 'deduplicated', weight: 'fault', values };
+}
+
+/** Narrates the loss of acknowledged records when a leader's log loses its end. */
+export function narrateRemoval(entry: Entry<'copiesRemoved'>, { history, at }: Context): Change | undefined {
+  const { partition, missingFromOffset } = entry;
+  const isDeleted = history.partitions.find(partition, at) !== partition;
+  if (isDeleted || isInternalTopic(partition.topic)) return undefined;
+  const lost = partition.copies
+    .filter((copy) => copy.append.lastOffset >= missingFromOffset && partition.isOnLeader(copy, at - 1))
+    .filter(({ attempt }) => attempt && getFate(attempt.batch, at).outcome === 'lost');
+  const [first] = lost;
+  if (!first?.attempt?.request.process) return undefined;
+  const { request } = first.attempt;
+  const count = lost
+    .filter(({ attempt }) => attempt?.request.process === request.process)
+    .reduce((sum, { append }) => sum + append.recordCount, 0);
+  return {
+    ...describeRequest(request, first.attempt),
+    name: request.arrival?.acks === 0 ? 'recordsLost' : 'lostInFailover',
+    weight: 'fault',
+    values: { ...locate(first.append), count, cause: 'removed' },
+    key: undefined,
+  };
+}
+
+/** Narrates the writes of a client that is too fast to be recorded. */
+export function narrateGap({ gap }: Entry<'requestsSkipped'>): Change | undefined {
+  const [topic] = gap.topics;
+  if (topic === undefined || gap.produceRequests === 0) return undefined;
+  const values = { topic, records: 0, transactions: 0, isCounted: 'false' };
+  const partition = { topic, partition: 0 };
+  return { name: 'routine', values, partition, weight: 'traffic', isRoutine: true, key: `gap ${gap.id}` };
+}
+
+/**
+ * Narrates an injected fault.
+ *
+ * | The fault discarded                  | Moment      |
+ * | ------------------------------------ | ----------- |
+ * | a write with acks=0                  | recordsLost |
+ * | any other write, without an error    | requestLost |
+ * | the ACK of a stored batch, likewise  | ackLost     |
+ * | anything else, or nothing            | fault       |
+ */
+export function narrateFault(
+  { request, fault }: Entry<'faultApplied'>,
+  context: Context,
+): Change | undefined {
+  if (request.process === null) return undefined;
+  const { api, attempts } = request;
+  const { action, phase } = fault;
+  const base = { ...describeRequest(request), weight: 'fault' } as const;
+  const loss = narrateSilentLoss(request, context);
+  if (loss !== undefined) return loss;
+  if (action === 'loseRequest' && api === 'Produce') return { ...base, name: 'requestLost' };
+  const [stored] = attempts.flatMap(({ copy, original }) => copy ?? original ?? []);
+  // The write before a lost ACK can be a duplicate, which keeps its own moment.
+  if (action === 'loseResponse' && stored)
+    return { ...base, name: 'ackLost', values: locate(stored.append), key: undefined };
+  return { ...base, name: 'fault', values: { api, action, phase }, key: undefined };
+}
+
+/** Narrates the end of a hold. The effect of the message replaces it. */
+export function narrateRelease(
+  { request, fault }: Entry<'faultReleased'>,
+  context: Context,
+): Change | undefined {
+  if (request.process === null) return undefined;
+  const values = { api: request.api, phase: fault.phase, outcome: fault.release?.outcome ?? 'released' };
+  return (
+    narrateSilentLoss(request, context) ?? {
+      ...describeRequest(request),
+      name: 'released',
+      weight: 'action',
+      values,
+    }
+  );
+}
+
+/** Returns the fields that relate a change to a request, by default to its first batch. */
+export function describeRequest(
+  request: Request,
+  attempt: Attempt | undefined = request.attempts[0],
+): Omit<Change, 'name'> {
+  const { seq: originSeq } = attempt?.batch.attempts[0]?.request ?? request;
+  return { process: request.process, actedSeq: originSeq, partition: attempt?.sent, key: request, originSeq };
+}
+
+function narrateSilentLoss(request: Request, { at }: Context): Change | undefined {
+  if (request.arrival?.acks !== 0 || !isDiscarded(request, 'request', at)) return undefined;
+  const count = request.attempts.reduce((sum, { sent }) => sum + sent.recordCount, 0);
+  return {
+    ...describeRequest(request),
+    name: 'recordsLost',
+    weight: 'fault',
+    values: { count, cause: 'network' },
+  };
+}

@@ -1,0 +1,66 @@
+/** The narrator: turns one entry of a history into at most one change. It words recorded actors and causes, and infers none. */
+import type { Entry } from '#core/history/entry.ts';
+import type { Change, Context } from './change.ts';
+import * as clients from './narrate-clients.ts';
+import * as cluster from './narrate-cluster.ts';
+import * as responses from './narrate-responses.ts';
+import * as transactions from './narrate-transactions.ts';
+import * as writes from './narrate-writes.ts';
+
+type Rule<Kind extends Entry['kind']> = (entry: Entry<Kind>, context: Context) => Change | undefined;
+
+/** Null for an entry that is never a moment. */
+const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
+  processChanged: clients.narrateProcess,
+  autoSendChanged: clients.narrateAutoSend,
+  clientAppeared: clients.narrateConnection,
+  clientReconnected: clients.narrateConnection,
+  clientDisconnected: clients.narrateConnection,
+  epochAssigned: clients.narrateInitialization,
+  groupRebalanced: clients.narrateRebalance,
+
+  appended: (entry, context) =>
+    (entry.copy.append.marker === '' ? writes.narrateAppend : transactions.narrateMarker)(entry, context),
+  ackReported: writes.narrateStored,
+  deduplicated: writes.narrateDeduplication,
+  copiesRemoved: writes.narrateRemoval,
+  requestsSkipped: writes.narrateGap,
+  faultApplied: writes.narrateFault,
+  faultReleased: writes.narrateRelease,
+
+  transactionChanged: transactions.narrateState,
+  timeoutPolled: transactions.narratePolledTimeout,
+
+  rejected: responses.narrateRejectedWrite,
+  requestCompleted: responses.narrateResponse,
+  responseReported: responses.narrateReportedResponse,
+  sendFailed: responses.narrateSendFailure,
+
+  brokerChanged: cluster.narrateBroker,
+  leadershipChanged: cluster.narrateLeadership,
+  replicaTruncated: cluster.narrateTruncation,
+  logChanged: cluster.narrateLogChange,
+  cleanupCompleted: cluster.narrateCleanup,
+
+  requestReceived: null,
+  requestAbandoned: null,
+  verified: null,
+  coordinatorRejected: null,
+  markerRejected: null,
+  offsetCommitted: null,
+  processReplaced: null,
+  transactionBegun: null,
+  processPrinted: null,
+  commandObserved: null,
+  databaseChanged: null,
+  timeSkipped: null,
+};
+
+/** Returns the change that an entry stands for, if it stands for one. */
+export function narrate<Kind extends Entry['kind']>(
+  entry: Entry<Kind> & { readonly kind: Kind },
+  context: Context,
+): Change | undefined {
+  const rule: Rule<Kind> | null = RULES[entry.kind];
+  return rule?.(entry, context);
+}

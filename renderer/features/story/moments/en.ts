@@ -1,0 +1,221 @@
+/** English text for moments and conditions. ⟪…⟫ refers to the client's card, and ⟦…⟧ to its coordinator or partition. */
+export const momentsEn = {
+  'moment.client':
+    '{instance, select, earlier {the earlier {client}} unknown {an unknown client} restarted {the new {client}} other {{client}}}',
+  'moment.call':
+    '{call, select, write {write} commit {commit} abort {abort} offsets {offset commit} init {InitProducerId request} other {request}}',
+
+  'moment.process':
+    '{subject} {change, select, starting {is starting} killed {was killed} exited {exited} failed {received a fatal error} paused {was paused} resumed {was resumed} other {restarted}}.{isOpen, select, true { Its transaction is still open.} other {}}',
+  'moment.process.detail':
+    '{change, select, starting {It runs in an OS process of its own.} paused {It sends no requests, as in a long garbage collection pause.} resumed {It continues with the state that it had in memory.} restarted {The new OS process has the same settings and an empty buffer.} other {It sends no more requests.}}{isOpen, select, true { The coordinator aborts the transaction only at its timeout or for a new instance.} other {}}',
+  'moment.ready': '{subject} is ready to send to {topic}.',
+  'moment.ready.detail':
+    'It sends a batch when the batch reaches batch.size, when linger.ms expires, or at a flush.',
+  'moment.autoSend':
+    '{rate, plural, =0 {Auto-send is off for {client}} other {{subject} is set to send automatically}}.',
+  'moment.autoSend.detail':
+    '{rate, plural, =0 {It completes the work that it has begun.} one {The target rate is # record/s.} other {The target rate is # records/s.}}',
+  'moment.connection':
+    '{subject} {change, select, connected {connected} reconnected {connected again} other {disconnected}}.{isOpen, select, true { Its transaction is still open.} other {}}',
+  'moment.connection.detail':
+    '{change, select, disconnected {A closed connection does not show whether the program has ended.} other {It runs outside the lab, so only its requests are recorded.}}',
+  'moment.rebalance':
+    '{subject} {change, select, joined {joined} replaced {replaced {previous} in} other {left}} the group {groupId}.',
+  'moment.rebalance.detail':
+    '{count, plural, =0 {The group assigns each partition to at most one member.} other {This rebalance moved {count, plural, one {# partition} other {# partitions}}. {to} took {partition} from {from}, and continues at the group’s committed offset.}}',
+  'moment.offsetsCommitted': '{subject} committed its offsets.',
+  'moment.offsetsCommitted.detail':
+    'After a restart or a rebalance, the group {groupId} continues at these offsets.',
+
+  'moment.readyToBegin': '{subject} is ready to begin a transaction.',
+  'moment.readyToBegin.detail':
+    '⟦The coordinator⟧ gave it epoch {epoch} of {transactionalId}. A transaction opens with its first record, and ends with a commit or an abort.',
+  'moment.restarted':
+    '{subject} restarted{abortEpoch, select, none { with a new epoch} other {, and the coordinator aborted its open transaction}}.',
+  'moment.restarted.detail':
+    '⟦The coordinator⟧ raised the epoch{abortEpoch, select, none {} other { to {abortEpoch} to abort the open transaction, then}} to {epoch} for the new instance.',
+  'moment.zombie': '{by} fenced {client}, which is now a zombie.',
+  'moment.zombie.detail':
+    'Both use the transactional.id {transactionalId}. ⟦The coordinator⟧ raised the epoch{abortEpoch, select, none {} other { to {abortEpoch} to abort the open transaction, then}} to {epoch} for {by}. The broker will reject the next write from ⟪{client}⟫.',
+  'moment.replaced':
+    '{subject} replaced {previous, select, unknown {an earlier instance} other {{previous}}}{abortEpoch, select, none {} other {, and the coordinator aborted the open transaction}}.',
+  'moment.replaced.detail':
+    'Both use the transactional.id {transactionalId}. ⟦The coordinator⟧ raised the epoch{abortEpoch, select, none {} other { to {abortEpoch} to abort the open transaction, then}} to {epoch} for the new instance.',
+  'moment.renewed': '{subject} renewed its own epoch.',
+  'moment.renewed.detail':
+    'The same instance continues with epoch {epoch}, whose sequence numbers start at 0.',
+
+  'moment.stored': 'The broker stored {count, plural, one {# record} other {# records}} from {client}.',
+  'moment.stored.detail':
+    'The {isWhole, select, true {} other {last }}batch is at offset {offset} of {partition}.',
+  'moment.storedLate': 'The broker stored a batch from {client} after its connection had closed.',
+  'moment.storedLate.detail':
+    'The batch is at offset {offset} of {partition}, but no ACK can reach the producer.',
+  'moment.retried': '{subject} retried, and the broker stored the batch once.',
+  'moment.retried.detail':
+    'The first attempt left nothing in the leader’s log. The retried batch is at offset {offset} of {partition}.',
+  'moment.duplicated':
+    '{subject} retried, and the broker {evidence, select, likely {probably stored} other {stored}} a duplicate.',
+  'moment.duplicated.detail':
+    'The duplicate starts at offset {offset} of {partition}. Without idempotence, a batch has no PID or sequence number to identify a retry.',
+  'moment.deduplicated': '{subject} retried, and idempotence prevented a duplicate.',
+  'moment.deduplicated.detail':
+    '{partition} already had the batch with this PID and sequence number {sequence}, so the broker returned its original offset {offset} without writing it again.',
+  'moment.reprocessing': 'The first output was aborted, and {client} read the input again.',
+  'moment.reprocessing.detail':
+    'The offsets in {topic} were not committed, so the same records were delivered again.',
+  'moment.outputDuplicated':
+    'The input was read {readCount, plural, =2 {twice} other {# times}}, and its output was duplicated.',
+  'moment.outputDuplicated.detail':
+    '{subject} wrote its output before it committed its offsets in {topic}. Without a transaction, the earlier output stays visible.',
+  'moment.fault':
+    'The {api} {phase, select, request {request from} other {response to}} {client} was {action, select, hold {held} delay {delayed} disconnect {cut off by a disconnect} error {replaced by an error} other {lost}}.',
+  'moment.fault.detail':
+    'The fault was injected {phase, select, request {before} other {after}} the broker handled the request.',
+  'moment.released':
+    'The held {api} {phase, select, request {request from} other {response to}} {client} was {outcome, select, dropped {dropped} other {released}}.',
+  'moment.released.detail':
+    '{outcome, select, dropped {Its connection was closed.} other {The client receives a response only if it is still waiting for one.}}',
+  'moment.ackLost': 'The ACK to {client} was lost.',
+  'moment.ackLost.detail':
+    'The batch is stored at offset {offset} of {partition}, but the producer gets no ACK. Its request times out after request.timeout.ms.',
+  'moment.requestLost': 'The request from {client} was lost.',
+  'moment.requestLost.detail':
+    'Nothing was stored. The producer waits for an ACK until request.timeout.ms expires.',
+  'moment.recordsLost': '{subject} lost {count, plural, one {# record} other {# records}} without an error.',
+  'moment.recordsLost.detail':
+    '{cause, select, network {The request never reached the broker} rejected {The broker did not store the batch} other {The leader failed before the batch was replicated}}. With acks=0 the producer expects no ACK, so it does not retry.',
+  'moment.lostInFailover':
+    '{subject} lost {count, plural, one {an acknowledged record} other {# acknowledged records}}.',
+  'moment.lostInFailover.detail':
+    'The leader of {partition} sent the ACK for offset {offset} and failed before the new leader had fetched it.',
+
+  'moment.rejected': 'The {call} from {client} returned an error.',
+  'moment.rejected.detail':
+    '{isInjected, select, true {An injected fault returned} other {The response was}} {error}.',
+  'moment.fenced':
+    'The broker rejected {client}’s {call}, because {cause, select, timeout {its transaction had timed out} both {it had timed out and {by} has replaced it} other {{by} has replaced {client}}}.',
+  'moment.fenced.detail':
+    '{cause, select, timeout {} other {Both use the transactional.id {transactionalId}. }}⟪{Client} sent epoch {epoch}⟫{checker, select, partition {, and the partition has already seen ⟦epoch {currentEpoch}⟧} coordinator {, and the coordinator is at ⟦epoch {currentEpoch}⟧} other {}}. The response was {error}.',
+  'moment.groupFenced': 'The group rejected {client}’s offset commit.',
+  'moment.groupFenced.detail':
+    'The commit did not come from a member of the group’s current generation. The response was {error}.',
+  'moment.sendFailed': 'A send() call by {client} failed.',
+  'moment.sendFailed.detail': 'The producer reported {error} and does not retry.',
+
+  'moment.decided':
+    'The coordinator decided to {marker, select, COMMIT {commit} other {abort}} {client}’s transaction{cause, select, fence {, because {by} is taking over} timeout {, because it timed out} late {, because of a delayed EndTxn} admin {, at an administrator’s request} renewal {, to renew its epoch} other {}}.',
+  'moment.decided.detail':
+    '⟦The coordinator⟧ recorded {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}}, and writes the markers even if the producer dies.',
+  'moment.marker': '{partition} received the {marker} marker of {client}’s transaction.',
+  'moment.marker.detail': 'The marker is at offset {offset}. It ends the transaction only in this partition.',
+  'moment.committed':
+    '{isAlive, select, true {{subject} committed its transaction} other {The coordinator completed {client}’s commit}}{unblocks, select, true {, unblocking the LSO} other {}}.',
+  'moment.committed.detail':
+    '{markers, plural, =0 {No topic needed a marker.} one {The {marker} marker is at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers receive {records, plural, one {its record} other {its # records}}{unblocks, select, true {} other { once the LSO allows it}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
+  'moment.aborted':
+    '{cause, select, abort {{subject} aborted its transaction} timeout {The transaction of {client} timed out and was aborted} fence {The coordinator aborted {client}’s transaction for {by}} other {The coordinator aborted {client}’s transaction}}{unblocks, select, true {, unblocking the LSO} other {}}.',
+  'moment.aborted.detail':
+    '{markers, plural, =0 {No topic needed a marker.} one {The {marker} marker is at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers skip {records, plural, one {its record} other {its # records}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
+  'moment.processed':
+    'The input was read {readCount, plural, =1 {once} =2 {twice} other {# times}} and its output committed once.',
+  'moment.processed.detail':
+    '{subject} committed its output and its offsets in {topic} in one transaction.{readCount, plural, =1 {} other { Earlier output was aborted, so read_committed consumers skip it.}}',
+  'moment.endReported':
+    '{cause, select, timeout {The transaction of {client} timed out and was aborted} commit {{subject} committed its transaction} other {{subject} aborted its transaction}}.',
+  'moment.endReported.detail':
+    'The remote coordinator reported its decision. The markers appear when the lab next reads the partitions.',
+  'moment.endRepeated': 'The coordinator confirmed {client}’s {call}.',
+  'moment.endRepeated.detail': 'It had no open transaction for this producer, so it wrote no further marker.',
+  'moment.lateApplied': 'The delayed EndTxn ended a later transaction of {client}.',
+  'moment.lateApplied.detail':
+    'With transaction.version 1, consecutive transactions share an epoch, so the coordinator cannot distinguish their requests.',
+  'moment.lateIgnored': 'The delayed EndTxn from {client} changed nothing.',
+  'moment.lateIgnored.detail':
+    'The transaction had already been committed or aborted as this EndTxn requested, so no further marker was written.',
+  'moment.lateRejected': 'The coordinator rejected the delayed EndTxn from {client}.',
+  'moment.lateRejected.detail':
+    'The EndTxn request belongs to an earlier transaction and returned {error}. No marker was written.',
+  'moment.newEpoch':
+    '{cause, select, commit {Under TV2, the commit} abort {Under TV2, the abort} other {The decision}} raised the epoch to {newEpoch}.',
+  'moment.indexFile':
+    'In {partition}, the records began in an earlier segment, but their entry is in {indexFile}, with the marker.',
+
+  'moment.broker':
+    '{nodeId, select, only {The broker} other {Broker {nodeId}}} {change, select, crashed {was killed} stopped {was stopped} paused {was paused} resumed {was resumed} other {started}}.',
+  'moment.broker.detail':
+    '{change, select, crashed {It had no clean shutdown, so it recovers its logs when it starts.} stopped {It shut down cleanly.} paused {Its connections stay open, but it handles no requests.} other {Clients and other brokers can reach it again.}}',
+  'moment.leader':
+    '{leader, plural, =-1 {{partition} has no leader} other {Broker {leader} became the leader of {partition}}}.',
+  'moment.leader.detail':
+    'The leader epoch is {leaderEpoch} and the ISR is [{isr}].{isUnclean, select, true { The election was unclean, so acknowledged records may be lost.} other {}}',
+  'moment.isr': 'The ISR of {partition} became [{isr}].',
+  'moment.isr.detail': 'A write with acks=all waits for these replicas.',
+  'moment.truncated': 'Broker {nodeId} truncated {partition} to match the leader.',
+  'moment.truncated.detail':
+    'Its LEO fell from {from} to {to}, because the leader’s log does not have those records at these offsets.',
+  'moment.rolled': '{partition} rolled a new segment at offset {offset}.',
+  'moment.rolled.detail':
+    'The previous file is closed. Later records and markers go to the new active segment, which is named after this offset.',
+  'moment.compacted':
+    'Compaction removed {count, plural, =0 {no records} one {# record} other {# records}} from {partition}.',
+  'moment.compacted.detail':
+    '{superseded, plural, =0 {} one {# had a later record with the same key. } other {# had a later record with the same key. }}{aborted, plural, =0 {} one {# was aborted. } other {# were aborted. }}{keyless, plural, =0 {} one {# had no key. } other {# had no key. }}{tombstones, plural, =0 {} one {# was an expired tombstone. } other {# were expired tombstones. }}{markers, plural, =0 {} one {# was an expired marker. } other {# were expired markers. }}{count, plural, =0 {It keeps the latest record of each key, and no key repeats below offset {offset}.} other {Offsets never change, so gaps remain.}}{retainedTombstones, plural, =0 {} other { A tombstone stays at least until its delete horizon, which its first compaction sets from delete.retention.ms.}}',
+  'moment.segmentsDeleted':
+    'Retention deleted {count, plural, one {# segment} other {# segments}} of {partition}.',
+  'moment.segmentsDeleted.detail':
+    '{cause, select, time {The records were older than retention.ms} size {The log exceeded retention.bytes} other {The records were below the log start offset}}. Everything below offset {offset} is gone, whether or not it was consumed.',
+  'moment.nothingCleaned': 'Nothing could be removed from {partition}.',
+  'moment.nothingCleaned.detail': 'The broker applied the topic’s cleanup.policy.',
+  'cleanup.compaction.logEnd':
+    'Everything is already compacted. The cleaner also runs by itself, and needs new records in a closed segment: send some, then roll it.',
+  'cleanup.compaction.activeSegment':
+    'The active segment, from offset {limitOffset}, is never compacted. Press “Roll segment” to close it.',
+  'cleanup.compaction.openTransaction':
+    'Compaction stops before the segment at offset {limitOffset}, where an open transaction holds the LSO. Commit or abort it.',
+  'cleanup.compaction.highWatermark':
+    'Compaction stops before the segment at offset {limitOffset} until the followers have replicated its records and their markers.',
+  'cleanup.compaction.minCompactionLag':
+    'The segment at offset {limitOffset} has records newer than min.compaction.lag.ms. Wait, or lower it in “Edit topic”.',
+  'cleanup.compaction.dirtyRatio':
+    'The uncompacted share of the log is {ratio}, which does not exceed min.cleanable.dirty.ratio. Send more and roll, or lower it in “Edit topic”.',
+  'cleanup.compaction.suspended':
+    'Compaction is suspended while the log is being exported or truncated. Try again afterwards.',
+  'cleanup.compaction.failed':
+    'Compaction failed. Check the disk and the log in Inspect, then restart the broker.',
+  'cleanup.retention.logEnd': 'The log is empty.',
+  'cleanup.retention.withinRetention':
+    'Retention deletes whole segments, and the oldest is not yet past retention.ms or retention.bytes. Change them or cleanup.policy in “Edit topic”.',
+  'cleanup.retention.highWatermark':
+    'Retention keeps the oldest segment until the high watermark has passed it.',
+  'cleanup.retention.suspended':
+    'Retention is suspended while the log is being exported or truncated. Try again afterwards.',
+  'moment.routine':
+    '{isCounted, select, true {{transactions, plural, =0 {{records, number} more records were stored in} one {# more transaction was committed to} other {# more transactions were committed to}} {topic}} other {The writes to {topic} continued}}.',
+  'moment.routine.detail':
+    '{isCounted, select, true {This step summarises the writes of {records, plural, one {# record} other {# records}}.} other {Only some requests of this period are recorded, so its writes are not counted.}}',
+  'moment.busy': '{subject} sent a series of writes to {topic}.',
+  'moment.busy.detail': 'They follow each other too quickly to describe here. The timeline has each of them.',
+
+  'condition.brokerDown':
+    'No broker is running. Clients keep reconnecting, and producers buffer their records until delivery.timeout.ms expires.',
+  'condition.noLeader':
+    '{partition} has no leader. No replica in the ISR or ELR is running, so clients cannot write or read.',
+  'condition.underMinIsr':
+    'The ISR of {partition} is too small. It has {count, plural, one {# replica} other {# replicas}}, but min.insync.replicas is {minIsr}. The leader rejects acks=all writes, and the high watermark does not advance.',
+  'condition.brokerPaused':
+    'Broker {nodeId} is paused. The controller removes it from the ISR and elects new leaders when its session times out.',
+  'condition.replicationHeld':
+    'Replication is held. With acks=1 the leader still acknowledges; with acks=all the producer waits. Followers leave the ISR after replica.lag.time.max.ms.',
+  'condition.markerHeld':
+    'A transaction marker is held. The outcome is decided, but the LSO cannot advance until the marker is written.',
+  'condition.held':
+    'The {api} {phase, select, request {request from} other {response to}} {client} is still held. A client stops waiting after request.timeout.ms.',
+  'condition.overtaken':
+    '{Client} retried EndTxn, and the original is still held. Released during the next transaction, it wrongly ends that one under TV1. TV2 prevents this.',
+  'condition.blocked':
+    'The {isDecided, select, true {} other {open }}transaction of {client} blocks the LSO. read_committed consumers wait at offset {offset} of {partition}.',
+  'condition.brokerAbsent':
+    '{count, plural, one {Broker {nodeIds} is} other {Brokers {nodeIds} are}} not running. Other replicas in the ISR lead the partitions, and a broker rejoins the ISR once it has caught up.',
+};

@@ -1,0 +1,71 @@
+/** Words moments and conditions, for the sandbox's headline, the slider, the presenter view and both exports. */
+import type { Condition, MomentText, NarrationValues } from '#core/lab-api/views/moment-views.ts';
+import { formatErrorLabel } from '../../../drawings/error-labels.ts';
+import type { Translate } from '../../../i18n/use-text.svelte.ts';
+
+/** A part of an explanation. One with a target refers to the client's card, or to its coordinator or partition. */
+export interface TextPart {
+  readonly text: string;
+  readonly target?: 'client' | 'broker';
+}
+
+const PHRASE = /(⟪.*?⟫|⟦.*?⟧)/;
+/** The values that add a sentence of their own to any moment. */
+const ADDITIONS = ['newEpoch', 'indexFile'] as const;
+const COMPACTION_LIMITS = [
+  ...['logEnd', 'activeSegment', 'openTransaction', 'highWatermark'],
+  ...['minCompactionLag', 'dirtyRatio', 'suspended', 'failed'],
+] as const;
+const RETENTION_LIMITS = ['logEnd', 'withinRetention', 'highWatermark', 'suspended'] as const;
+
+/** Returns the headline of a moment and its explanation. The values can come from an untrusted file. */
+export function formatMoment(
+  { name, values }: MomentText,
+  t: Translate,
+): { readonly headline: string; readonly detail: readonly TextPart[] } {
+  const params = toParams(values, t);
+  const compaction = COMPACTION_LIMITS.find((limit) => limit === values['compactionLimit']);
+  const retention = RETENTION_LIMITS.find((limit) => limit === values['retentionLimit']);
+  const sentences = [
+    t(`moment.${name}.detail`, params),
+    ...ADDITIONS.map((value) => value in values && t(`moment.${value}`, params)),
+    compaction && t(`cleanup.compaction.${compaction}`, params),
+    retention && t(`cleanup.retention.${retention}`, params),
+  ];
+  const detail = sentences
+    .filter(Boolean)
+    .join(' ')
+    .split(PHRASE)
+    .map(
+      (text, index): TextPart =>
+        index % 2 === 0
+          ? { text }
+          : { text: text.slice(1, -1), target: text.startsWith('⟪') ? 'client' : 'broker' },
+    );
+  return { headline: t(`moment.${name}`, params), detail };
+}
+
+/** Returns the sentences about a lasting state. */
+export function formatCondition({ name, values }: Condition, t: Translate): string {
+  return t(`condition.${name}`, toParams(values, t));
+}
+
+/** `Client` and `subject` begin a sentence. The latter has the role too, because a bare "A" is easy to misread there. */
+function toParams(values: NarrationValues, t: Translate): NarrationValues {
+  const { by, errorCode } = values;
+  // A process that took over from itself has two instances, which a sentence must not call by one name.
+  const isOwnSuccessor = by !== undefined && by !== '?' && by === values['client'];
+  const instance = isOwnSuccessor ? 'earlier' : (values['instance'] ?? 'current');
+  const successor = isOwnSuccessor ? 'restarted' : by === '?' ? 'unknown' : 'current';
+  const client = t('moment.client', { ...values, instance });
+  const Client = instance === 'current' ? client : client.charAt(0).toUpperCase() + client.slice(1);
+  return {
+    ...values,
+    client,
+    Client,
+    subject: instance === 'current' ? t('story.subject', values) : Client,
+    by: t('moment.client', { client: by ?? '', instance: successor }),
+    call: t('moment.call', values),
+    ...(typeof errorCode === 'number' && { error: formatErrorLabel(errorCode) }),
+  };
+}

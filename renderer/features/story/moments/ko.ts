@@ -1,0 +1,217 @@
+import type { momentsEn } from './en.ts';
+
+/** Korean text for moments and conditions. */
+export const momentsKo: Record<keyof typeof momentsEn, string> = {
+  'moment.client':
+    '{instance, select, earlier {이전 {client}} unknown {알 수 없는 클라이언트} restarted {새 {client}} other {{client}}}',
+  'moment.call':
+    '{call, select, write {쓰기} commit {커밋} abort {중단 요청} offsets {오프셋 커밋} init {InitProducerId 요청} other {요청}}',
+
+  'moment.process':
+    '{subject:이/가} {change, select, starting {시작하는 중입니다} killed {강제 종료되었습니다} exited {종료되었습니다} failed {치명적 오류로 멈췄습니다} paused {일시 정지되었습니다} resumed {재개되었습니다} other {재시작했습니다}}.{isOpen, select, true { 트랜잭션은 아직 열려 있습니다.} other {}}',
+  'moment.process.detail':
+    '{change, select, starting {별도의 OS 프로세스로 실행됩니다.} paused {긴 GC로 멈췄을 때처럼 요청을 보내지 않습니다.} resumed {메모리에 남아 있던 상태 그대로 이어서 실행합니다.} restarted {새 OS 프로세스는 설정이 같고 버퍼는 비어 있습니다.} other {더 이상 요청을 보내지 않습니다.}}{isOpen, select, true { 타임아웃되거나 새 인스턴스가 시작해야 코디네이터가 트랜잭션을 중단합니다.} other {}}',
+  'moment.ready': '{subject:이/가} {topic}에 전송할 준비가 되었습니다.',
+  'moment.ready.detail': 'batch.size가 차거나, linger.ms가 지나거나, 플러시하면 배치를 보냅니다.',
+  'moment.autoSend':
+    '{rate, plural, =0 {{client}의 자동 전송을 껐습니다} other {{subject}의 자동 전송을 켰습니다}}.',
+  'moment.autoSend.detail':
+    '{rate, plural, =0 {이미 시작한 작업은 마저 끝냅니다.} other {목표 전송량은 초당 레코드 #개입니다.}}',
+  'moment.connection':
+    '{change, select, connected {{subject:이/가} 연결했습니다} reconnected {{subject:이/가} 다시 연결했습니다} other {{subject}의 연결이 끊겼습니다}}.{isOpen, select, true { 트랜잭션은 아직 열려 있습니다.} other {}}',
+  'moment.connection.detail':
+    '{change, select, disconnected {연결이 끊긴 것만으로는 프로그램이 종료되었는지 알 수 없습니다.} other {실습 환경 밖에서 실행되는 프로그램이므로 요청만 기록됩니다.}}',
+  'moment.rebalance':
+    '{subject:이/가} {groupId} {change, select, joined {그룹에 참여했습니다} replaced {그룹에서 {previous:을/를} 대체했습니다} other {그룹에서 나갔습니다}}.',
+  'moment.rebalance.detail':
+    '{count, plural, =0 {그룹은 각 파티션을 한 멤버에게만 할당합니다.} other {리밸런스로 파티션 #개가 재할당되었습니다. {from:이/가} 읽던 {partition} 파티션은 {to:이/가} 커밋된 오프셋부터 이어서 읽습니다.}}',
+  'moment.offsetsCommitted': '{subject:이/가} 오프셋을 커밋했습니다.',
+  'moment.offsetsCommitted.detail': '재시작이나 리밸런스 뒤에 {groupId} 그룹은 이 오프셋부터 읽습니다.',
+
+  'moment.readyToBegin': '{subject:이/가} 트랜잭션을 시작할 준비가 되었습니다.',
+  'moment.readyToBegin.detail':
+    '⟦코디네이터⟧가 {transactionalId}의 에포크 {epoch:을/를} 부여했습니다. 트랜잭션은 첫 레코드를 보낼 때 열리고 커밋이나 중단으로 끝납니다.',
+  'moment.restarted':
+    '{subject:이/가} {abortEpoch, select, none {재시작해 새 에포크를 받았습니다} other {재시작하자 코디네이터가 열려 있던 트랜잭션을 중단했습니다}}.',
+  'moment.restarted.detail':
+    '⟦코디네이터⟧는 에포크를 {abortEpoch, select, none {} other {{abortEpoch:으로/로} 올려 열린 트랜잭션을 중단한 뒤 다시 }}{epoch:으로/로} 올렸습니다.',
+  'moment.zombie': '{by:이/가} {client:을/를} 펜싱했습니다. {client:은/는} 이제 좀비입니다.',
+  'moment.zombie.detail':
+    '둘 다 transactional.id로 {transactionalId:을/를} 사용합니다. ⟦코디네이터⟧는 에포크를 {abortEpoch, select, none {} other {{abortEpoch:으로/로} 올려 열린 트랜잭션을 중단한 뒤 다시 }}{epoch:으로/로} 올렸습니다. 새 에포크는 {by:이/가} 받았으므로 ⟪{client}⟫의 다음 쓰기는 거부됩니다.',
+  'moment.replaced':
+    '{subject:이/가} {previous, select, unknown {이전 인스턴스를} other {{previous:을/를}}} {abortEpoch, select, none {대체했습니다} other {대체하자 코디네이터가 열려 있던 트랜잭션을 중단했습니다}}.',
+  'moment.replaced.detail':
+    '둘 다 transactional.id로 {transactionalId:을/를} 사용합니다. ⟦코디네이터⟧는 에포크를 {abortEpoch, select, none {} other {{abortEpoch:으로/로} 올려 열린 트랜잭션을 중단한 뒤 다시 }}{epoch:으로/로} 올렸습니다.',
+  'moment.renewed': '{subject:이/가} 자신의 에포크를 갱신했습니다.',
+  'moment.renewed.detail':
+    '같은 인스턴스가 에포크 {epoch:으로/로} 계속 실행되며, 시퀀스 번호는 0부터 다시 시작합니다.',
+
+  'moment.stored': '브로커가 {client}의 레코드 {count, number}개를 저장했습니다.',
+  'moment.stored.detail':
+    '{isWhole, select, true {} other {마지막 }}배치는 {partition}의 오프셋 {offset}에 있습니다.',
+  'moment.storedLate': '{client}의 연결이 끊긴 뒤에 브로커가 배치를 저장했습니다.',
+  'moment.storedLate.detail':
+    '배치는 {partition}의 오프셋 {offset}에 저장되었지만, ACK는 프로듀서에게 전달되지 않습니다.',
+  'moment.retried': '{subject:이/가} 재전송했고 배치는 한 번만 저장되었습니다.',
+  'moment.retried.detail':
+    '처음 보낸 배치는 리더의 로그에 없습니다. 재전송한 배치는 {partition}의 오프셋 {offset}에 있습니다.',
+  'moment.duplicated':
+    '{subject:이/가} 재전송해 {evidence, select, likely {중복 저장된 것으로 보입니다} other {레코드가 중복 저장되었습니다}}.',
+  'moment.duplicated.detail':
+    '중복 레코드는 {partition}의 오프셋 {offset}부터 저장되었습니다. 멱등성을 켜야 브로커가 PID와 시퀀스 번호로 재전송을 감지합니다.',
+  'moment.deduplicated': '{subject:이/가} 재전송했지만 멱등성 덕분에 중복 저장되지 않았습니다.',
+  'moment.deduplicated.detail':
+    '{partition}에 이 PID의 시퀀스 번호 {sequence:이/가} 이미 있어, 브로커는 배치를 다시 저장하지 않고 기존 오프셋 {offset:을/를} 응답했습니다.',
+  'moment.reprocessing': '첫 출력이 중단되어 {client:이/가} 입력을 다시 읽었습니다.',
+  'moment.reprocessing.detail': '{topic} 토픽의 오프셋이 커밋되지 않아 같은 레코드를 다시 받았습니다.',
+  'moment.outputDuplicated': '입력을 {readCount, plural, =2 {두 번} other {#번}} 읽어 출력이 중복되었습니다.',
+  'moment.outputDuplicated.detail':
+    '{subject:이/가} {topic} 토픽의 오프셋을 커밋하기 전에 출력을 썼습니다. 트랜잭션이 없으면 이전 출력도 그대로 남습니다.',
+  'moment.fault':
+    '{client}의 {api} {phase, select, request {요청} other {응답}}이 {action, select, hold {보류되었습니다} delay {지연되었습니다} disconnect {연결이 끊겨 전달되지 않았습니다} error {오류로 대체되었습니다} other {유실되었습니다}}.',
+  'moment.fault.detail':
+    '브로커가 요청을 {phase, select, request {처리하기 전에} other {처리한 뒤에}} 장애가 주입되었습니다.',
+  'moment.released':
+    '보류했던 {client}의 {api} {phase, select, request {요청} other {응답}}을 {outcome, select, dropped {폐기} other {전달}}했습니다.',
+  'moment.released.detail':
+    '{outcome, select, dropped {해당 연결은 닫혔습니다.} other {클라이언트가 아직 기다리고 있어야 응답을 받습니다.}}',
+  'moment.ackLost': '{client}에게 보낸 ACK가 유실되었습니다.',
+  'moment.ackLost.detail':
+    '배치는 {partition}의 오프셋 {offset}에 저장되었지만, 프로듀서는 ACK를 받지 못합니다. request.timeout.ms가 지나면 요청이 타임아웃됩니다.',
+  'moment.requestLost': '{client}의 요청이 유실되었습니다.',
+  'moment.requestLost.detail':
+    '아무것도 저장되지 않았습니다. 프로듀서는 request.timeout.ms 동안 ACK를 기다립니다.',
+  'moment.recordsLost': '{subject}의 레코드 {count, number}개가 오류 없이 유실되었습니다.',
+  'moment.recordsLost.detail':
+    '{cause, select, network {요청이 브로커에 도착하지 않았습니다} rejected {브로커가 배치를 저장하지 않았습니다} other {배치가 복제되기 전에 리더가 멈췄습니다}}. acks=0에서는 ACK를 기다리지 않으므로 재전송하지 않습니다.',
+  'moment.lostInFailover': '{subject}의 레코드 {count, number}개가 ACK를 받고도 유실되었습니다.',
+  'moment.lostInFailover.detail':
+    '{partition}의 리더가 오프셋 {offset}에 대한 ACK를 보낸 뒤, 새 리더가 복제하기 전에 멈췄습니다.',
+
+  'moment.rejected': '{client}의 {call}에 오류가 반환되었습니다.',
+  'moment.rejected.detail':
+    '{isInjected, select, true {주입한 장애가 반환한 오류는} other {응답은}} {error}입니다.',
+  'moment.fenced':
+    '{cause, select, timeout {트랜잭션이 이미 타임아웃되어} both {타임아웃 뒤에 {by:이/가} {client:을/를} 대체했으므로} other {{by:이/가} {client:을/를} 대체했으므로}} 브로커가 {client}의 {call:을/를} 거부했습니다.',
+  'moment.fenced.detail':
+    '{cause, select, timeout {} other {둘 다 transactional.id로 {transactionalId:을/를} 사용합니다. }}⟪{Client:이/가} 보낸 에포크는 {epoch}⟫{checker, select, partition {인데 파티션에 기록된 ⟦에포크는 {currentEpoch}⟧} coordinator {인데 코디네이터의 ⟦에포크는 {currentEpoch}⟧} other {}}입니다. 응답은 {error}입니다.',
+  'moment.groupFenced': '그룹이 {client}의 오프셋 커밋을 거부했습니다.',
+  'moment.groupFenced.detail':
+    '그룹의 현재 세대에 속한 멤버가 보낸 커밋이 아니기 때문입니다. 응답은 {error}입니다.',
+  'moment.sendFailed': '{client}의 send()가 실패했습니다.',
+  'moment.sendFailed.detail': '프로듀서가 {error} 오류를 보고했으며 더 이상 재전송하지 않습니다.',
+
+  'moment.decided':
+    '{cause, select, fence {{by:이/가} 초기화를 요청해 } timeout {타임아웃이 지나 } late {EndTxn이 늦게 도착해 } admin {관리자의 요청으로 } renewal {에포크를 갱신하려고 } other {}}코디네이터가 {client}의 트랜잭션을 {marker, select, COMMIT {커밋} other {중단}}하기로 결정했습니다.',
+  'moment.decided.detail':
+    '⟦코디네이터⟧는 {marker, select, COMMIT {PrepareCommit을} other {PrepareAbort를}} 기록했으므로 프로듀서가 죽어도 마커를 씁니다.',
+  'moment.marker': '{partition}에 {client}의 트랜잭션을 끝내는 {marker} 마커가 기록되었습니다.',
+  'moment.marker.detail': '마커는 오프셋 {offset}에 있으며, 이 파티션에서만 트랜잭션을 끝냅니다.',
+  'moment.committed':
+    '{isAlive, select, true {{subject:이/가} 트랜잭션을 커밋했습니다} other {코디네이터가 {client}의 커밋을 완료했습니다}}.{unblocks, select, true { 더 이상 LSO를 막지 않습니다.} other {}}',
+  'moment.committed.detail':
+    '{markers, plural, =0 {마커가 필요한 토픽은 없었습니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 있습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 {unblocks, select, true {} other {LSO가 올라가면 }}레코드 {records, number}개를 받습니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
+  'moment.aborted':
+    '{cause, select, abort {{subject:이/가} 트랜잭션을 중단했습니다} timeout {{client}의 트랜잭션이 타임아웃되어 중단되었습니다} fence {{by}의 초기화로 코디네이터가 {client}의 트랜잭션을 중단했습니다} other {코디네이터가 {client}의 트랜잭션을 중단했습니다}}.{unblocks, select, true { 더 이상 LSO를 막지 않습니다.} other {}}',
+  'moment.aborted.detail':
+    '{markers, plural, =0 {마커가 필요한 토픽은 없었습니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 있습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 레코드 {records, number}개를 건너뜁니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
+  'moment.processed':
+    '입력은 {readCount, plural, =1 {한 번} =2 {두 번} other {#번}} 읽었고, 출력은 한 번만 커밋되었습니다.',
+  'moment.processed.detail':
+    '{subject:이/가} 출력과 {topic} 토픽의 오프셋을 한 트랜잭션으로 커밋했습니다.{readCount, plural, =1 {} other { 이전 출력은 중단되었으므로 read_committed 컨슈머가 건너뜁니다.}}',
+  'moment.endReported':
+    '{cause, select, timeout {{client}의 트랜잭션이 타임아웃되어 중단되었습니다} commit {{subject:이/가} 트랜잭션을 커밋했습니다} other {{subject:이/가} 트랜잭션을 중단했습니다}}.',
+  'moment.endReported.detail':
+    '원격 코디네이터가 결정을 알려 왔습니다. 마커는 파티션을 다시 읽을 때 나타납니다.',
+  'moment.endRepeated': '코디네이터가 {client}의 {call}에 성공으로 응답했습니다.',
+  'moment.endRepeated.detail': '열린 트랜잭션이 없었으므로 마커를 더 쓰지는 않았습니다.',
+  'moment.lateApplied': '이전 트랜잭션의 EndTxn이 늦게 도착해 {client}의 새 트랜잭션이 종료되었습니다.',
+  'moment.lateApplied.detail':
+    'transaction.version 1에서는 연속된 트랜잭션의 에포크가 같아 코디네이터가 어느 트랜잭션의 요청인지 구분하지 못합니다.',
+  'moment.lateIgnored': '늦게 도착한 {client}의 EndTxn은 아무것도 바꾸지 않았습니다.',
+  'moment.lateIgnored.detail':
+    '트랜잭션이 이미 이 EndTxn의 요청대로 커밋 또는 중단되었으므로 마커를 더 쓰지 않았습니다.',
+  'moment.lateRejected': '코디네이터가 늦게 도착한 {client}의 EndTxn을 거부했습니다.',
+  'moment.lateRejected.detail':
+    '이전 트랜잭션의 요청이므로 {error} 오류를 반환했습니다. 마커는 쓰지 않았습니다.',
+  'moment.newEpoch':
+    '{cause, select, commit {TV2이므로 커밋하면서} abort {TV2이므로 중단하면서} other {이때}} 에포크가 {newEpoch:으로/로} 올랐습니다.',
+  'moment.indexFile':
+    '{partition}의 레코드는 이전 세그먼트에서 시작했지만, 인덱스 항목은 마커가 있는 세그먼트의 {indexFile}에 기록됩니다.',
+
+  'moment.broker':
+    '{nodeId, select, only {} other {{nodeId}번 }}브로커가 {change, select, crashed {강제 종료되었습니다} stopped {중지되었습니다} paused {일시 정지되었습니다} resumed {재개되었습니다} other {시작되었습니다}}.',
+  'moment.broker.detail':
+    '{change, select, crashed {정상 종료가 아니므로 다시 시작할 때 로그를 복구합니다.} stopped {정상적으로 종료되었습니다.} paused {연결은 유지되지만 요청을 처리하지 않습니다.} other {클라이언트와 다른 브로커가 다시 통신할 수 있습니다.}}',
+  'moment.leader':
+    '{leader, plural, =-1 {{partition}에 리더가 없습니다} other {{leader}번 브로커가 {partition}의 리더가 되었습니다}}.',
+  'moment.leader.detail':
+    '리더 에포크는 {leaderEpoch}, ISR은 [{isr}]입니다.{isUnclean, select, true { 언클린 리더 선출이므로 ACK를 받은 레코드가 유실될 수 있습니다.} other {}}',
+  'moment.isr': '{partition}의 ISR이 바뀌어 이제 [{isr}]입니다.',
+  'moment.isr.detail': 'acks=all 쓰기는 이 레플리카들에 복제될 때까지 기다립니다.',
+  'moment.truncated': '{nodeId}번 브로커가 {partition} 로그를 리더에 맞춰 잘라 냈습니다.',
+  'moment.truncated.detail':
+    '해당 오프셋의 레코드가 리더의 로그에는 없어 LEO가 {from}에서 {to:으로/로} 줄었습니다.',
+  'moment.rolled': '{partition}의 오프셋 {offset}부터 새 세그먼트가 시작됩니다.',
+  'moment.rolled.detail':
+    '이전 파일은 닫혔습니다. 이후의 레코드와 마커는 새 활성 세그먼트에 기록되며, 파일 이름은 이 오프셋입니다.',
+  'moment.compacted':
+    '{count, plural, =0 {{partition}에서 컴팩션으로 삭제된 레코드가 없습니다} other {컴팩션으로 {partition}의 레코드 #개가 삭제되었습니다}}.',
+  'moment.compacted.detail':
+    '{superseded, plural, =0 {} other {#개는 같은 키의 더 새로운 레코드가 있었습니다. }}{aborted, plural, =0 {} other {#개는 중단된 레코드입니다. }}{keyless, plural, =0 {} other {#개는 키가 없었습니다. }}{tombstones, plural, =0 {} other {#개는 만료된 툼스톤입니다. }}{markers, plural, =0 {} other {#개는 만료된 마커입니다. }}{count, plural, =0 {컴팩션은 키마다 마지막 레코드를 남기는데, 오프셋 {offset} 앞에는 겹치는 키가 없습니다.} other {오프셋은 바뀌지 않으므로 갭이 남습니다.}}{retainedTombstones, plural, =0 {} other { 툼스톤은 적어도 첫 컴팩션 때의 delete.retention.ms로 정해진 시각까지 남습니다.}}',
+  'moment.segmentsDeleted': '보존 정책에 따라 {partition}의 세그먼트 {count, number}개가 삭제되었습니다.',
+  'moment.segmentsDeleted.detail':
+    '{cause, select, time {레코드가 retention.ms보다 오래되었습니다} size {로그 크기가 retention.bytes를 넘었습니다} other {레코드가 로그 시작 오프셋보다 앞에 있었습니다}}. 오프셋 {offset} 앞의 레코드는 컨슈머가 읽었는지와 관계없이 모두 사라졌습니다.',
+  'moment.nothingCleaned': '{partition}에는 지금 정리할 수 있는 레코드가 없습니다.',
+  'moment.nothingCleaned.detail': '브로커가 토픽의 cleanup.policy를 적용했습니다.',
+  'cleanup.compaction.logEnd':
+    '컴팩션이 이미 끝났습니다. 클리너는 자동으로도 실행되며, 닫힌 세그먼트에 새 레코드가 있어야 동작합니다. 레코드를 보낸 뒤 롤링하세요.',
+  'cleanup.compaction.activeSegment':
+    '활성 세그먼트(오프셋 {limitOffset}부터)는 컴팩션하지 않습니다. “세그먼트 롤링”을 눌러 닫으세요.',
+  'cleanup.compaction.openTransaction':
+    '열린 트랜잭션이 LSO를 막고 있어 오프셋 {limitOffset}의 세그먼트부터는 컴팩션할 수 없습니다. 트랜잭션을 커밋하거나 중단하세요.',
+  'cleanup.compaction.highWatermark':
+    '오프셋 {limitOffset}의 세그먼트부터는 팔로워가 레코드와 마커를 모두 복제해야 컴팩션할 수 있습니다.',
+  'cleanup.compaction.minCompactionLag':
+    '오프셋 {limitOffset}의 세그먼트에 min.compaction.lag.ms가 지나지 않은 레코드가 있습니다. 기다리거나 “토픽 수정”에서 값을 낮추세요.',
+  'cleanup.compaction.dirtyRatio':
+    '컴팩션하지 않은 부분의 비율({ratio})이 min.cleanable.dirty.ratio를 넘지 않습니다. 레코드를 더 보내고 롤링하거나 “토픽 수정”에서 값을 낮추세요.',
+  'cleanup.compaction.suspended':
+    '로그를 내보내거나 잘라 내는 동안에는 컴팩션하지 않습니다. 끝난 뒤에 다시 시도하세요.',
+  'cleanup.compaction.failed':
+    '컴팩션에 실패했습니다. 디스크 상태와 분석 화면의 로그를 확인한 뒤 브로커를 재시작하세요.',
+  'cleanup.retention.logEnd': '로그가 비어 있습니다.',
+  'cleanup.retention.withinRetention':
+    '보존 정책은 세그먼트 단위로 삭제하는데, 가장 오래된 세그먼트도 아직 retention.ms와 retention.bytes 한도 안에 있습니다. “토픽 수정”에서 이 값이나 cleanup.policy를 바꿔 보세요.',
+  'cleanup.retention.highWatermark':
+    '하이 워터마크가 지나가지 않은 세그먼트는 보존 정책으로 삭제하지 않습니다.',
+  'cleanup.retention.suspended':
+    '로그를 내보내거나 잘라 내는 동안에는 세그먼트를 삭제하지 않습니다. 끝난 뒤에 다시 시도하세요.',
+  'moment.routine':
+    '{topic}에 {isCounted, select, true {{transactions, plural, =0 {레코드 {records, number}개가 더 저장되었습니다} other {트랜잭션 #개가 더 커밋되었습니다}}} other {쓰기가 계속되었습니다}}.',
+  'moment.routine.detail':
+    '{isCounted, select, true {레코드 {records, number}개를 쓴 구간을 한 단계로 요약했습니다.} other {이 구간은 요청이 일부만 기록되어 있어 개수를 세지 않았습니다.}}',
+  'moment.busy': '{subject:이/가} {topic}에 연달아 레코드를 보냈습니다.',
+  'moment.busy.detail': '너무 빨라 여기에는 일일이 표시하지 않습니다. 타임라인에서 하나씩 볼 수 있습니다.',
+
+  'condition.brokerDown':
+    '실행 중인 브로커가 없습니다. 클라이언트는 연결을 계속 시도하고, 프로듀서는 delivery.timeout.ms까지 레코드를 버퍼에 보관합니다.',
+  'condition.noLeader':
+    '{partition}에 리더가 없습니다. ISR과 ELR에 실행 중인 레플리카가 없어 쓰기와 읽기가 모두 멈춥니다.',
+  'condition.underMinIsr':
+    '{partition}의 ISR이 최소 크기보다 작습니다. min.insync.replicas={minIsr}인데 ISR의 레플리카는 {count, number}개입니다. 리더는 acks=all 쓰기를 거부하고, 하이 워터마크는 올라가지 않습니다.',
+  'condition.brokerPaused':
+    '{nodeId}번 브로커가 일시 정지 상태입니다. 세션이 만료되면 컨트롤러가 이 브로커를 ISR에서 빼고 새 리더를 선출합니다.',
+  'condition.replicationHeld':
+    '복제가 보류 중입니다. acks=1이면 리더가 계속 ACK를 보내고, acks=all이면 프로듀서가 기다립니다. replica.lag.time.max.ms가 지나면 팔로워가 ISR에서 빠집니다.',
+  'condition.markerHeld':
+    '트랜잭션 마커가 보류 중입니다. 결과는 정해졌지만 마커가 쓰이기 전에는 LSO가 올라가지 않습니다.',
+  'condition.held':
+    '{client}의 {api} {phase, select, request {요청} other {응답}}이 아직 보류 중입니다. 클라이언트는 request.timeout.ms까지만 기다립니다.',
+  'condition.overtaken':
+    '{Client:이/가} EndTxn을 재전송했고 처음 요청은 아직 보류 중입니다. 다음 트랜잭션 도중에 전달되면 TV1에서는 그 트랜잭션이 잘못 종료되지만 TV2에서는 영향이 없습니다.',
+  'condition.blocked':
+    '{client}의 {isDecided, select, true {} other {열린 }}트랜잭션이 LSO를 막고 있습니다. read_committed 컨슈머는 {partition}의 오프셋 {offset}에서 기다립니다.',
+  'condition.brokerAbsent':
+    '{count, plural, other {{nodeIds}번}} 브로커가 멈춰 있습니다. ISR의 다른 레플리카가 리더를 맡으며, 멈춘 브로커는 다시 실행되어 리더를 따라잡으면 ISR에 복귀합니다.',
+};

@@ -1,0 +1,152 @@
+/** The accounts that the model of the buttons does not reach: holds, several partitions, retention, traffic and eviction. */
+import { expect, it } from 'vitest';
+import { sleep } from '#core/base/clock.ts';
+import type { CallName, InputOf } from '#core/lab-api/contract.ts';
+import { HOLD_MARKERS } from '#core/lab-api/replication-faults.ts';
+import { formatCaption } from '../../../../../renderer/features/story/format-caption.ts';
+import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
+
+const A = { process: 'A' };
+const template = { key: 'p-{n}', value: 'item', headers: [] };
+const english = createTranslator(() => 'en');
+
+async function start({ partitions = 1, brokers = 1 as 1 | 3, config = {} } = {}) {
+  const sandbox = await SequenceLab.start(2, partitions, brokers);
+  const { sim, calls } = sandbox;
+  const replay = new ReplayLab(sim);
+  replay.live = { subject: 'sandbox' };
+  await sandbox.startProducer({
+    transactionalId: 'pay',
+    config: { 'request.timeout.ms': '30000', ...config },
+  });
+  const wait = (ms: number) => sim.settle(sleep(sim.lab.clock, ms));
+  return {
+    sandbox,
+    replay,
+    wait,
+    /** Does not wait for the call, which a hold can block. */
+    async press<Name extends CallName>(name: Name, input: InputOf<Name>) {
+      Promise.resolve(calls[name](input as never)).catch(() => undefined);
+      await wait(1_500);
+    },
+    async read() {
+      const { moment, condition } = await calls['story.headline']({ skipsTraffic: true });
+      const text = moment && formatCaption({ kind: 'moment', ...moment, condition }, english);
+      return `${text?.headline} ${text?.body}`;
+    },
+  };
+}
+
+it('does not blame a takeover for an error from before it', async () => {
+  const { press, read } = await start({ config: { 'max.request.size': '50' } });
+  await press('producers.send', { ...A, count: 1, template });
+  expect(await read()).toMatch(/^A send\(\) call by A failed.+RecordTooLargeException/);
+  await press('producers.startSecondInstance', A);
+  expect(await read()).toMatch(/^B fenced A, which is now a zombie\.(?!.*RecordTooLarge)/);
+});
+
+it('tells the late request of a killed instance from its restarted process', async () => {
+  const { sandbox, press, read, replay } = await start();
+  await press('producers.send', { ...A, count: 1, template });
+  await sandbox.addFault('EndTxn', { kind: 'hold' });
+  for (const button of ['commit', 'kill', 'restart'] as const) await press(`producers.${button}`, A);
+  expect(await read()).toContain('The EndTxn request from the earlier A is still held.');
+  const [held] = (await sandbox.calls['faults.list']({})).value.held;
+  await press('faults.release', { frame: held?.frame ?? 0, outcome: 'released' });
+  const headline =
+    'The broker rejected the earlier A’s commit, because the new A has replaced the earlier A.';
+  expect(await read()).toContain(headline);
+  const system = await sandbox.calls['diagrams.system']({});
+  expect(system?.links.filter(({ message }) => message?.outcome === 'rejected')).toEqual([]);
+  expect((await replay.expectSameWhenReopened()).steps.at(-1)?.en.headline).toBe(headline);
+});
+
+it('credits the coordinator with a commit that was decided before a kill', async () => {
+  const { sandbox, press, replay } = await start({ brokers: 3 });
+  await press('producers.send', { ...A, count: 1, template });
+  await press('faults.add', HOLD_MARKERS);
+  for (const button of ['commit', 'kill', 'restart'] as const) await press(`producers.${button}`, A);
+  const [rule] = (await sandbox.calls['faults.list']({})).value.rules;
+  await press('faults.remove', { id: rule?.id ?? 0 });
+  const { steps } = await replay.expectSameWhenReopened();
+  expect(steps.slice(2).map(({ en }) => [en.headline, en.body.includes('marker is held')])).toEqual([
+    ['The coordinator decided to commit A’s transaction.', true],
+    ['Producer A was killed.', true],
+    ['Producer A restarted.', true],
+    ['The coordinator completed the earlier A’s commit, unblocking the LSO.', false],
+    ['Producer A restarted with a new epoch.', false],
+  ]);
+});
+
+it('does not take a repeated InitProducerId for a restart', async () => {
+  const { sandbox } = await start();
+  await sandbox.addFault('InitProducerId', { kind: 'loseResponse' });
+  const producer = await sandbox.startProducer({ transactionalId: 'refund' });
+  expect(await sandbox.readLatest(producer)).toMatchObject({ name: 'renewed', epoch: 1 });
+});
+
+it('counts the markers and the records of a transaction', async () => {
+  const { press, read } = await start({ partitions: 3 });
+  await press('producers.send', { ...A, count: 20, template });
+  expect(await read()).toContain('The broker stored 20 records from A.');
+  await press('producers.abort', A);
+  expect(await read()).toContain(
+    'It has ABORT markers in 3 partitions. read_committed consumers skip its 20 records.',
+  );
+});
+
+it('does not promise records that retention has deleted', async () => {
+  const { press, read } = await start();
+  const log = { topic: 'payments', partition: 0, isConfirmed: true };
+  await press('producers.send', { ...A, count: 1, template });
+  await press('topics.configure', { ...log, configs: { 'retention.ms': '1' } });
+  await press('topics.cleanLog', log);
+  await press('producers.commit', A);
+  expect(await read()).toMatch(/offset 1 of payments-0\. Retention had already deleted 1 of its records\./);
+});
+
+it('names the transaction that still blocks the LSO after another one commits', async () => {
+  const { sandbox, press, read } = await start();
+  const { id: process } = await sandbox.startProducer({ transactionalId: 'refund' });
+  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.send', { process, count: 1, template });
+  await press('producers.commit', { process });
+  expect(await read()).toMatch(
+    /^Producer B committed its transaction\. .+ once the LSO .+ of A blocks the LSO/,
+  );
+});
+
+it('does not take an injected epoch error for fencing', async () => {
+  const { sandbox, press, read } = await start();
+  await press('producers.startSecondInstance', A);
+  await sandbox.addFault('Produce', { kind: 'error', error: 'INVALID_PRODUCER_EPOCH' });
+  await press('producers.send', { ...A, count: 1, template });
+  expect(await read()).toContain('An injected fault returned 47 INVALID_PRODUCER_EPOCH.');
+});
+
+it('keeps a fault in the headline during routine traffic, also when its events are evicted', async () => {
+  const { sandbox, press, read, wait } = await start();
+  const { history } = sandbox.sim.lab;
+  const { id: process } = await sandbox.startProducer({ transactionalId: 'refund' });
+  await press('producers.startAuto', { process, count: 1, perSecond: 2, template });
+  await press('producers.kill', A);
+  expect((await sandbox.calls['story.headline']({})).moment?.process).toBe('B');
+  history.trim(history.last);
+  await wait(1_000);
+  expect(await read()).toMatch(/^Producer A was killed\./);
+  await press('lab.reset', { includeProgress: false });
+  expect(await sandbox.calls['story.headline']({})).toEqual({ moment: null, condition: null });
+});
+
+it('leaves the blocker of an excluded topic out of an export', async () => {
+  const { sandbox, press, read, replay } = await start();
+  await sandbox.sim.settle(sandbox.sim.lab.createTopic('shown', 1));
+  await press('producers.send', { ...A, count: 1, template });
+  await sandbox.send(await sandbox.startProducer({ topic: 'shown' }), 'x');
+  expect(await read()).toContain('payments-0');
+  const { steps } = await replay.read(await replay.open(await replay.export({ topics: ['shown'] })));
+  expect(steps.at(-1)?.en.headline).toBe('The broker stored 1 record from B.');
+  expect(JSON.stringify(steps)).not.toContain('payments');
+});
