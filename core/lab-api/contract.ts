@@ -524,8 +524,14 @@ export const labContract = {
   'story.read': query(
     object({ ...presentSourceRef, subject: optional(picklist(STORY_SUBJECTS)) }),
   ).returns<Story | null>(),
-  /** Returns everything that a figure draws at a position. */
-  'story.scene': query(object({ ...sourceRef, figure: FIGURE })).returns<Scene>(),
+  /** Returns everything that a figure draws at a position. With `previous`, the step before it or null, it has its `motion`. */
+  'story.scene': query(
+    object({
+      ...sourceRef,
+      figure: FIGURE,
+      previous: optional(nullable(object({ seq: sourceRef.at.wrapped, figure: FIGURE }))),
+    }),
+  ).returns<Scene>(),
   /** Returns the sandbox's latest moment. With `skipsTraffic`, routine traffic does not displace a fault or the user's own action. */
   'story.headline': query(
     object({ ...sourceRef, skipsTraffic: optional(boolean()) }),

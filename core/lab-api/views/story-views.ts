@@ -13,7 +13,7 @@ import type { MomentNarration, NarrationValues } from './moment-views.ts';
 import type { ProducerDiagramView } from './producer-diagram-views.ts';
 import type { ReplicaDiagramView } from './replica-views.ts';
 import type { SequenceView } from './sequence-views.ts';
-import type { SystemView } from './system-views.ts';
+import type { SystemMessage, SystemView } from './system-views.ts';
 
 /** The limits of a story, in items and characters. */
 export const STORY_LIMITS = { steps: 200, notes: 200, title: 200, text: 4_000 } as const;
@@ -206,11 +206,25 @@ export type SceneEpochs = {
 /** The state of one of the lab's processes. */
 export type SceneProcess = Pick<ProcessView, 'id' | 'role' | 'state'>;
 
+/** The maximum number of frames that lead to one picture. */
+export const FRAMES_MAX = 8;
+
+/** The picture just before a change, and the messages that cause the change. */
+export type MotionFrame<Picture> = { readonly picture: Picture; readonly messages: readonly SystemMessage[] };
+
+/** The frames that lead from one position to another, oldest first. */
+export type Motion = {
+  readonly afterSeq: number;
+  readonly seq: number;
+  readonly frames: readonly MotionFrame<Scene>[];
+};
+
 /** Everything that a figure draws at one position, as plain JSON. */
 export type Scene = {
   /** The time of the position (epoch ms), for countdowns. */
   readonly atMs: number;
   readonly omits?: FigureSpec['omits'];
+  readonly motion?: Motion | undefined;
 } & (
   | {
       readonly diagram: 'system';

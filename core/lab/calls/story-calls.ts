@@ -3,6 +3,7 @@ import type { MomentView } from '#core/lab-api/views/moment-views.ts';
 import { listHistories } from '../sources/recording.ts';
 import { findCondition } from '../views/moments/find-condition.ts';
 import { findHeadline, listMoments, type Moment } from '../views/moments/list-moments.ts';
+import { readMotion } from '../views/story/read-motion.ts';
 import { readScene } from '../views/story/read-scene.ts';
 import type { SourceQueries } from './source-queries.ts';
 
@@ -10,8 +11,12 @@ import type { SourceQueries } from './source-queries.ts';
 export const STORY_QUERIES: SourceQueries<'story'> = {
   'story.read': ({ subject }, { read }, control) =>
     read((_, task, source) => source.readStory(subject, task), control),
-  'story.scene': ({ figure, ...ref }, { read, getSource }) =>
-    read(() => readScene((at = ref.at) => getSource({ at }), figure)),
+  'story.scene': ({ figure, previous, ...ref }, { read, getSource }) =>
+    read(async () => {
+      const seek = (at = ref.at) => getSource({ at });
+      const scene = await readScene(seek, figure);
+      return previous === undefined ? scene : { ...scene, motion: await readMotion(seek, figure, previous) };
+    }),
   'story.headline': async ({ at = PRESENT, skipsTraffic = false }, { readRecording }) => {
     const history = (await readRecording())?.history;
     if (history === undefined) return { moment: null, condition: null };

@@ -13,6 +13,7 @@ import { writeFile } from '#core/snapshot/save/write-file.ts';
 import type { ResolvedSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { LogSource } from '../sources/logs/log-source.ts';
 import type { Source } from '../sources/source.ts';
+import { readMotion } from '../views/story/read-motion.ts';
 import { LANE_RECORDS, readScene } from '../views/story/read-scene.ts';
 import { readLogLane } from './replay-lanes.ts';
 
@@ -20,6 +21,8 @@ import { readLogLane } from './replay-lanes.ts';
 export const FIGURE_BYTES_MAX = 8_000_000;
 /** Limits the partitions of a page without steps. */
 export const LANES_MAX = 32;
+/** A frame passes too quickly to be scrolled, so it needs only the records that fit on screen. */
+const FRAME_RECORDS = 24;
 const DATA_START_TAG = '<script type="application/json" id="replay">';
 
 /** The contents of a replay page. */
@@ -71,7 +74,7 @@ export async function writeReplay(
   return checks.filter((check) => check !== false);
 }
 
-/** Draws every step. One that exceeds its share of the remaining `FIGURE_BYTES_MAX` shows fewer records, and at worst only its text. */
+/** Draws every step. One that exceeds its share of the remaining `FIGURE_BYTES_MAX` loses its motion, then records, then its figure. */
 async function drawSteps(
   steps: Story['steps'],
   getSource: ReplayContents['getSource'],
@@ -80,10 +83,13 @@ async function drawSteps(
   const drawn: ReplayStep[] = [];
   let bytesLeft = FIGURE_BYTES_MAX;
   for (const { seq, narration, figure } of steps) {
-    const fitted = await readFitting(bytesLeft / (steps.length - drawn.length), task, (recordsMax) =>
-      readScene((at = seq) => getSource(at), figure, recordsMax),
-    );
-    const step: ReplayStep = { seq, narration, scene: fitted ?? { diagram: 'lanes', atMs: 0, panels: [] } };
+    const bytesMax = bytesLeft / (steps.length - drawn.length);
+    const seek = (at = seq) => getSource(at);
+    const fitted = await readFitting(bytesMax, task, (recordsMax) => readScene(seek, figure, recordsMax));
+    const previous = steps[drawn.length - 1] ?? null;
+    const moving = fitted && { ...fitted, motion: await readMotion(seek, figure, previous, FRAME_RECORDS) };
+    const scene = moving && measureJson(moving) <= bytesMax ? moving : fitted;
+    const step: ReplayStep = { seq, narration, scene: scene ?? { diagram: 'lanes', atMs: 0, panels: [] } };
     drawn.push(step);
     bytesLeft -= measureJson(step);
   }

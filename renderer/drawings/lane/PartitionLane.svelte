@@ -18,7 +18,6 @@
   import { joinNames } from '../object-names.ts';
   import LaneDrawing from './LaneDrawing.svelte';
   import LaneGrid from './LaneGrid.svelte';
-  import { LaneAnimator } from './lane-animator.ts';
   import { BATCH_GAP, EARLIER_BUTTON_WIDTH, type LaneSize } from './lane-geometry.ts';
   import { layoutLane } from './lane-layout.ts';
   import { drawPointer, formatMemberName, POINTER_HEIGHT } from './lane-members.ts';
@@ -47,15 +46,12 @@
   const draws = useLayers();
   const text = useText();
   const descriptionId = $props.id();
-  const animator = new LaneAnimator();
 
   let width = $state(0);
   let scrollLeft = $state(0);
   let scroller: HTMLElement | undefined = $state();
   let isFollowing = $state(true);
   let lastFollowedEndOffset = $state(0);
-  let isBurst = $state(false);
-  let hasNewMarker = $state(false);
 
   const name = $derived(partitionName(lane));
   const scene = $derived.by(() => {
@@ -82,17 +78,6 @@
   const visiblePart = $derived(getVisiblePart(scene, drawn));
   const scrolls = $derived(scene.trackWidth > visibleWidth + 1);
   const newCount = $derived(isFollowing ? 0 : Math.max(0, lane.logEndOffset - lastFollowedEndOffset));
-
-  $effect.pre(() => {
-    animator.observe({
-      name,
-      logEndOffset: lane.logEndOffset,
-      rejectedCount: lane.rejectedWrites.at(-1)?.ordinal ?? 0,
-      nowMs: performance.now(),
-    });
-    isBurst = animator.isBurst;
-    hasNewMarker = lane.batches.some((batch) => batch.marker !== null && animator.isFresh(batch.baseOffset));
-  });
 
   let previousFromOffset = untrack(() => lane.fromOffset);
   let previousMaxScroll = 0;
@@ -176,7 +161,7 @@
     </svg>
     <div class={['scroller', { scrolls }]} bind:this={scroller} onscroll={onScroll}>
       <div class="track" style:width="{scene.trackWidth}px" style:height="{scene.height}px">
-        <LaneDrawing {visiblePart} {animator} {isBurst} {hasNewMarker} width={visibleWidth} {scrollLeft} />
+        <LaneDrawing {visiblePart} width={visibleWidth} {scrollLeft} />
         <LaneGrid
           {name}
           describedBy={descriptionId}

@@ -1,10 +1,9 @@
 <script lang="ts">
-  /** The layer of connectors above a system diagram. New messages travel along them, one after another. */
-  import { untrack } from 'svelte';
+  /** The layer of connectors above a system diagram, and the messages that travel along them. */
   import type { SystemMessage, SystemView } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useLayers } from '../figure-layers.ts';
-  import { imageCapture } from '../marks/image-capture.svelte.ts';
+  import { FRAME_MS } from '../player.svelte.ts';
   import { cutCurve, layoutCurves, toPath } from './connector-layout.ts';
   import { type ConnectorLine, drawConnectors, STOPS } from './connector-marks.ts';
   import { formatMessage, getMessageColour } from './message-labels.ts';
@@ -18,15 +17,10 @@
     readonly arrangement: unknown;
     readonly focus: Focus;
     readonly nowMs: number;
-    /** Whether new messages wait for those that are travelling. Otherwise they replace them, as on a story's next step. */
-    readonly isLive: boolean;
+    readonly travelling: readonly SystemMessage[];
   }
 
-  const TRAVEL_MS = 420;
-  const QUEUE_MAX = 5;
-  const KEYFRAMES = 12;
-
-  const { root, view, arrangement, focus, nowMs, isLive }: Props = $props();
+  const { root, view, arrangement, focus, nowMs, travelling }: Props = $props();
   const { t } = useText();
   const nodes = trackNodes(
     () => root,
@@ -44,32 +38,8 @@
     })),
   );
   const { lines, labels } = $derived(drawConnectors(links, nodes.boxes, focus, t));
-  let queue: readonly SystemMessage[] = $state.raw([]);
-  const travelling = $derived(queue[0]);
-  let shownSeq = untrack(() => view.seq);
 
-  $effect(() => {
-    if (view.seq === shownSeq) return;
-    const waiting = isLive && view.seq > shownSeq ? untrack(() => queue) : [];
-    const added = view.messages
-      .filter(({ seq }) => seq > Math.max(shownSeq, focus.afterSeq ?? 0))
-      .map(simplify);
-    shownSeq = view.seq;
-    if (!matchMedia('(prefers-reduced-motion: reduce)').matches)
-      queue = [...waiting, ...added].slice(-QUEUE_MAX);
-  });
-
-  function travel(element: HTMLElement, message: SystemMessage): () => void {
-    const curve = layoutCurves([message], nodes.boxes)[0]?.curve;
-    const [share = 1] = STOPS[message.outcome] ?? [];
-    const frames = Array.from({ length: KEYFRAMES + 1 }, (_, index) => {
-      const { x = 0, y = 0 } = curve ? cutCurve(curve, (share * index) / KEYFRAMES)[3] : {};
-      return { opacity: 1, transform: `translate(${x}px, ${y}px)` };
-    });
-    const animation = element.animate(frames, { duration: curve ? TRAVEL_MS : 0, easing: 'ease-in-out' });
-    animation.onfinish = () => (queue = queue.filter((each) => each !== message));
-    return () => animation.cancel();
-  }
+  const journeys = $derived(layoutCurves(travelling, nodes.boxes));
 
   function drawEnd({ curve: [, , control, { x, y }], end }: ConnectorLine): string {
     if (end === 'cross') return `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`;
@@ -90,28 +60,28 @@
       />
       <path class={line.end} d={drawEnd(line)} style:stroke={colour} style:fill={colour} />
     {/each}
+    {#each journeys as { curve }}
+      <path d={toPath(curve)} stroke="var(--text-3)" stroke-dasharray="2 4" />
+    {/each}
   </svg>
-  {#each labels as { x, y, lines: text, colour, seq }}
-    {#if imageCapture.isActive || !queue.some((message) => message.seq === seq)}
+  {#each journeys as { route: message, curve } (message)}
+    <div
+      class="label travelling truncate"
+      style:color="var(--{getMessageColour(message)})"
+      style:offset-path="path('{toPath(cutCurve(curve, STOPS[message.outcome]?.[0] ?? 1))}')"
+      style:animation-duration="{FRAME_MS}ms"
+    >
+      {formatMessage(simplify(message), t)}
+    </div>
+  {:else}
+    {#each labels as { x, y, lines: text, colour }}
       <div class="label" style:left="{x}px" style:top="{y}px" style:color="var(--{colour})">
         {#each text as line}
           <div class="truncate">{line}</div>
         {/each}
       </div>
-    {/if}
+    {/each}
   {/each}
-  {#if travelling}
-    {@const message = travelling}
-    {#key message}
-      <div
-        class="label travelling truncate"
-        style:color="var(--{getMessageColour(message)})"
-        {@attach (element) => untrack(() => travel(element, message))}
-      >
-        {formatMessage(message, t)}
-      </div>
-    {/key}
-  {/if}
 </div>
 
 <style>
@@ -148,7 +118,13 @@
   .travelling {
     top: 0;
     left: 0;
-    opacity: 0;
-    translate: -50% -50%;
+    translate: none;
+    offset-rotate: 0deg;
+    animation: travel ease-in-out forwards;
+  }
+  @keyframes travel {
+    to {
+      offset-distance: 100%;
+    }
   }
 </style>

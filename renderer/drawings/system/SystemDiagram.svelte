@@ -6,7 +6,12 @@
   import type { Snippet } from 'svelte';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import type { FigureScript } from '#core/lab-api/views/story-views.ts';
-  import type { SystemClient, SystemTransaction, SystemView } from '#core/lab-api/views/system-views.ts';
+  import type {
+    SystemClient,
+    SystemMessage,
+    SystemTransaction,
+    SystemView,
+  } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
   import { keyBy } from '../../ui/key-by.ts';
@@ -39,6 +44,8 @@
     /** Another transactional ID to show, because its open transaction blocks consumers. */
     readonly blockingId?: string | undefined;
     readonly script?: FigureScript | undefined;
+    /** The messages of the player's frame. */
+    readonly travelling?: readonly SystemMessage[] | undefined;
     readonly lane: Snippet<[LaneView]>;
     /** Without these, the diagram is a picture and leaves out an empty column. */
     readonly controls?: {
@@ -56,7 +63,18 @@
   /** Below these widths the columns are stacked, without connectors. Cards with buttons need more room. */
   const WIDTH_MIN = { twoColumns: 580, picture: 860, withControls: 1000 };
 
-  const { view, lanes, process, openTopics, nowMs, blockingId, script, lane, controls }: Props = $props();
+  const {
+    view,
+    lanes,
+    process,
+    openTopics,
+    nowMs,
+    blockingId,
+    script,
+    travelling = [],
+    lane,
+    controls,
+  }: Props = $props();
   const draws = useLayers();
   const { t } = useText();
   let root: HTMLElement | undefined = $state();
@@ -209,7 +227,7 @@
       arrangement={[lanes, choices, openTopics, blockingId]}
       {focus}
       {nowMs}
-      isLive={controls !== undefined}
+      {travelling}
     />
   {/if}
   <ul class="sr-only" aria-label={t('system.links')}>

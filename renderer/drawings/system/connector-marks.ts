@@ -28,8 +28,6 @@ export interface ConnectorLabel extends Point {
   readonly lines: readonly string[];
   readonly colour: string;
   readonly height: number;
-  /** The position of its message, if it has one. */
-  readonly seq?: number | undefined;
 }
 
 /** With more connectors than this, those of the other clients are left out. */
@@ -168,9 +166,7 @@ function drawLabelled(link: SystemLink, curve: Curve, t: Translate) {
   const stopsMidway = response !== undefined || line.curve[3].x === x;
   const isAbove = stopsMidway || Math.abs(curve[3].y - curve[0].y) < FLAT_RISE_MAX;
   const top = isAbove ? y - height - CLEARANCE : y - height / 2;
-  const labels: ConnectorLabel[] = [
-    { x, y: top, height, lines: text, colour: line.colour, seq: message?.seq },
-  ];
+  const labels: ConnectorLabel[] = [{ x, y: top, height, lines: text, colour: line.colour }];
   if (message === null || response === undefined) return { lines: [line], labels };
   const isLost = response === 'responseLost';
   const colour = isLost ? 'status-aborted' : 'status-open';

@@ -53,7 +53,6 @@ export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
         followsSource: true,
         invalidatedBy: ['topic', 'group', 'log', 'txn', 'process', 'producer'],
       },
-      { view: labStore.lanes, invalidatedBy: ['process', 'group', 'produce', 'log', 'topic'] },
       {
         view: labStore.system,
         invalidatedBy: [
@@ -69,6 +68,7 @@ export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
           'group',
         ],
       },
+      { view: labStore.lanes, invalidatedBy: ['process', 'group', 'produce', 'log', 'topic'] },
       { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },
     ],
     inspector: {

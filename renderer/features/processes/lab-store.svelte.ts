@@ -57,7 +57,10 @@ export class LabStore {
     );
     this.lanes = new SourceView(cluster, [], async (ref) => {
       const recordsMax = this.autoProducers.length > 0 ? AUTO_LANE_RECORDS : LANE_RECORDS;
-      return (await session.call('lanes.list', { ...ref, topics: [], recordsMax })).value;
+      const { seq, value } = await session.call('lanes.list', { ...ref, topics: [], recordsMax });
+      // A record must not be drawn before the message that carried it is known.
+      if (ref.at === undefined && seq > (this.system.value?.seq ?? seq)) await this.system.reload();
+      return value;
     });
   }
 

@@ -14,6 +14,7 @@
   import Lanes from '../processes/Lanes.svelte';
   import AddClient from './clients/AddClient.svelte';
   import ClientControls from './clients/ClientControls.svelte';
+  import { createLivePlayer, keepControls } from './live-motion.svelte.ts';
   import RecipeList from './recipes/RecipeList.svelte';
   import { useSandbox } from './sandbox-store.svelte.ts';
   import PartitionControls from './topics/PartitionControls.svelte';
@@ -23,6 +24,7 @@
   const { labStore, session, cursor, ticker } = labWindow;
   const sandbox = useSandbox();
   const { t } = useText();
+  const player = createLivePlayer(labWindow);
   let topicDialog: { readonly topic?: SandboxTopicView | undefined } | null = $state.raw(null);
   /** The transaction that the headline names as blocking the LSO, if it does so in a topic on screen. */
   const blockingId = $derived.by(() => {
@@ -87,11 +89,12 @@
   {/if}
 {/snippet}
 
-<figure class="fill-column" aria-label={t('system.name')}>
+<figure class="fill-column" aria-label={t('system.name')} {@attach player.attach}>
   {#if labStore.system.value}
     <SystemDiagram
-      view={labStore.system.value}
-      lanes={labStore.lanes.value}
+      view={keepControls(labStore.system.value, player.frame?.picture.system)}
+      lanes={player.frame?.picture.lanes ?? labStore.lanes.value}
+      travelling={player.frame?.messages}
       process={sandbox.selectedId}
       openTopics={sandbox.topic ? [sandbox.topic.name] : []}
       nowMs={ticker.nowMs}

@@ -31,13 +31,20 @@
   const isSource = $derived(source.id === run.source);
   const step = $derived(isCompared ? run.steps.at(-1) : lesson.page);
   const at = $derived((isSource ? cursor.target : null) ?? step?.seq);
-  const previousSeq = $derived(run.steps.findLast(({ seq }) => seq < (step?.seq ?? 0))?.seq ?? null);
+  const previous = $derived((!isCompared && run.steps.findLast(({ seq }) => seq < (step?.seq ?? 0))) || null);
   const selected = $derived(isSource ? selection.current : null);
 
   const query = new InputQuery<{ readonly at: number | undefined; readonly scene: Scene | undefined }>(
     async () => ({
       at,
-      scene: step && (await session.call('story.scene', { source: run.source, at, figure: step.figure })),
+      scene:
+        step &&
+        (await session.call('story.scene', {
+          source: run.source,
+          at,
+          figure: step.figure,
+          previous: at === step.seq ? previous : null,
+        })),
     }),
   );
   $effect(() => void query.run());
@@ -105,7 +112,7 @@
         {scene}
         size={isScaled ? 'stage' : 'normal'}
         isCompared={isCompared && lesson.edited !== null}
-        highlightAfterSeq={isCompared ? null : previousSeq}
+        highlightAfterSeq={previous?.seq ?? null}
         selected={selected?.kind === 'batch' || selected?.kind === 'rejectedWrite' ? selected : null}
         onSelect={(target) => inspect(() => selection.select(target))}
         onSelectRequest={(frame) => inspect(() => labWindow.selectFrame(frame))}

@@ -9,6 +9,7 @@
   import LaneStack from '../../../drawings/lane/LaneStack.svelte';
   import { countLaneCells } from '../../../drawings/lane/lane-layout.ts';
   import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
+  import { Player } from '../../../drawings/player.svelte.ts';
   import type { RecordTarget } from '../../../drawings/record-target.ts';
   import DiskDiagram from '../../../drawings/segments/DiskDiagram.svelte';
   import { alignSequences } from '../../../drawings/sequence/align-sequences.ts';
@@ -21,7 +22,6 @@
   import { countSceneCells, hasInsetTitles, measurePanels, measureScene } from './figure-size.ts';
   import PanelDiagram from './PanelDiagram.svelte';
   import ProcessStates from './ProcessStates.svelte';
-  import { createPlayer } from './play-changes.ts';
 
   interface Props {
     readonly scene: Scene;
@@ -51,7 +51,7 @@
   } as const;
 
   const {
-    scene,
+    scene: final,
     size = 'normal',
     isCompared = false,
     highlightAfterSeq = null,
@@ -61,7 +61,9 @@
   }: Props = $props();
   const text = useText();
   setOmittedLayers(() => scene.omits);
-  const play = createPlayer();
+  const player = new Player<Scene>();
+  const scene = $derived(player.frame?.picture ?? final);
+  let played: Scene['motion'];
   let width = $state(NARROW_WIDTH_PX);
   const isStage = $derived(size === 'stage');
   const laneSize = $derived(isStage || width < NARROW_WIDTH_PX ? 'stage' : 'normal');
@@ -69,6 +71,14 @@
   const isStacked = $derived(
     scene.diagram === 'lanes' || (!isStage && panels.length > 1 && measurePanels(scene) > width),
   );
+
+  $effect.pre(() => {
+    const { motion } = final;
+    if (motion?.afterSeq === played?.afterSeq && motion?.frames.length === played?.frames.length) return;
+    player.finish();
+    if (motion && motion.afterSeq >= (played?.seq ?? 0)) untrack(() => player.play(motion.frames));
+    played = motion;
+  });
 
   function isSelected(lane: LaneView, target: LaneTarget): boolean {
     if (selected === null || !isSamePartition(selected, lane)) return false;
@@ -86,12 +96,9 @@
     data-stage={isStage ? '' : undefined}
     data-after-seq={highlightAfterSeq}
     bind:clientWidth={width}
-    {@attach (element) =>
-      scene &&
-      play(
-        element,
-        untrack(() => highlightAfterSeq),
-      )}
+    aria-busy={scene !== final}
+    {@attach player.attach}
+    {@attach (element) => final && untrack(() => player.uncover(element, highlightAfterSeq))}
   >
     {#if scene.diagram === 'system'}
       <SystemDiagram
@@ -101,6 +108,7 @@
         openTopics={scene.system.topics.map(({ name }) => name)}
         nowMs={scene.atMs}
         script={scene.script}
+        travelling={player.frame?.messages}
       >
         {#snippet lane(view)}
           <LaneStack
@@ -141,7 +149,7 @@
                   <LaneStack
                     {lanes}
                     size={laneSize}
-                    cellCount={countSceneCells(scene)}
+                    cellCount={countSceneCells(final.diagram === 'lanes' ? final : scene)}
                     {isSelected}
                     {onSelect}
                   />
@@ -164,7 +172,7 @@
 {/snippet}
 
 {#if isStage}
-  <Scaled {...measureScene(scene, isCompared)}>{@render figure()}</Scaled>
+  <Scaled {...measureScene(final, isCompared)}>{@render figure()}</Scaled>
 {:else}
   {@render figure()}
 {/if}

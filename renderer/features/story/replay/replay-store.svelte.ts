@@ -101,14 +101,19 @@ export class ReplayStore {
     const step = this.steps[index];
     if (step === undefined) return null;
     const isPartway = this.#isPartway(ref.at ?? null);
-    const previousSeq = this.steps.findLast(({ seq }) => seq < step.seq)?.seq ?? null;
+    const previous = this.steps.findLast(({ seq }) => seq < step.seq) ?? null;
     const at = isPartway || (source.isLive && ref.at === undefined) ? ref.at : step.seq;
     // The pending batch and the positions of compared panels apply only at the end of a step.
     const figure = isPartway
       ? { ...step.figure, incoming: undefined, panels: step.figure.panels.map((panel) => ({ ...panel, at })) }
       : step.figure;
-    const scene = await session.call('story.scene', { ...ref, at, figure });
-    return { index, step, scene, previousSeq, isPartway };
+    const scene = await session.call('story.scene', {
+      ...ref,
+      at,
+      figure,
+      previous: isPartway ? null : previous,
+    });
+    return { index, step, scene, previousSeq: previous?.seq ?? null, isPartway };
   }
 
   /** The presenter view has no timeline, so it shows only whole steps. */

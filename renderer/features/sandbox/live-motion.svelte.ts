@@ -1,0 +1,50 @@
+import { untrack } from 'svelte';
+import { isSamePartition } from '#core/base/topic-partition.ts';
+import { FIGURE_NAMES_MAX, type Scene } from '#core/lab-api/views/story-views.ts';
+import type { SystemView } from '#core/lab-api/views/system-views.ts';
+import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import { Player } from '../../drawings/player.svelte.ts';
+
+type Picture = Pick<Extract<Scene, { diagram: 'system' }>, 'system' | 'lanes'>;
+
+/** Returns a player of the sandbox's new messages. It is still in the past and under load. Call it during component initialisation. */
+export function createLivePlayer({ labStore, session, cursor, source }: LabWindow): Player<Picture> {
+  const player = new Player<Picture>();
+  let latest: Picture | null = null;
+
+  async function loadFrames({ system: { seq }, lanes }: Picture, { seq: at, links }: SystemView) {
+    const partitions = links
+      .flatMap(({ from, to, message }) => (message && message.seq > seq ? [from, to] : []))
+      .flatMap((node) => /^partition:(.*)/.exec(node)?.[1] ?? [])
+      .slice(0, FIGURE_NAMES_MAX);
+    const figure = { diagram: 'system', panels: [{ clientIds: [], topics: [], partitions }] } as const;
+    const { motion } = await session.call('story.scene', {
+      ...source.cluster.ref,
+      at,
+      figure,
+      previous: { seq, figure },
+    });
+    return (motion?.frames ?? []).flatMap(({ picture, messages }) => {
+      if (picture.diagram !== 'system' || messages.length === 0) return [];
+      const merged = lanes.map((lane) => picture.lanes.find((each) => isSamePartition(each, lane)) ?? lane);
+      return { picture: { ...picture, lanes: merged }, messages };
+    });
+  }
+
+  $effect.pre(() => {
+    const [before, system] = [latest, cursor.isPast ? null : labStore.system.value];
+    latest = system && { system, lanes: labStore.lanes.value };
+    const sentSeq = system?.messages.at(-1)?.seq;
+    if (!before || !system || sentSeq === undefined) player.finish();
+    else if (sentSeq > before.system.seq)
+      untrack(() => void player.playLoaded(before, () => loadFrames(before, system)));
+  });
+  return player;
+}
+
+/** Returns the view of a frame with the present's cards, topics and brokers, so that their controls never wait for the player. */
+export function keepControls(present: SystemView, frame = present): SystemView {
+  if (frame === present) return present;
+  const clients = present.clients.map((client) => frame.clients.find(({ id }) => id === client.id) ?? client);
+  return { ...frame, clients, topics: present.topics, brokers: present.brokers };
+}
