@@ -216,6 +216,20 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
     });
   }
 
+  test('the next recipe removes only the clients of the previous one', async ({ ui, lab }) => {
+    await ui.complete('zombie', 'Send', 'Pause', 'Second instance', 'Resume', 'Send');
+    await ui.click('Add producer');
+    await expect(ui.client('C')).toBeVisible();
+    await ui.click('Things to try', ui.suggestion('Cause a duplicate'));
+    await expect(ui.client('D')).toBeVisible();
+    expect((await lab.call('producers.list', {})).value).toMatchObject([
+      { id: 'C', exit: null },
+      { id: 'D' },
+    ]);
+    const { value: lanes } = await lab.call('lanes.list', { topics: ['payments'], recordsMax: 10 });
+    expect(lanes[0]?.batches).toHaveLength(2);
+  });
+
   test('a recipe leads back to its client, and confirms a restart that would remove it', async ({ ui }) => {
     await ui.click(ui.suggestion('Cause a duplicate'));
     await ui.follow('Lose next ACK');

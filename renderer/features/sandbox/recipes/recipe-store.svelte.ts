@@ -21,6 +21,8 @@ export class RecipeStore {
   unconfirmed: Recipe | null = $state.raw(null);
   /** The next step in the present. Null if there is no recipe or its process was removed. */
   readonly step: LiveView<RecipeStep | null> = new LiveView(null, () => this.#loadStep());
+  /** The clients of the latest recipe, which outlast its guidance. */
+  #started: readonly ProcessView[] = [];
   readonly #labWindow: LabWindow;
   readonly #sandbox: SandboxStore;
 
@@ -102,7 +104,7 @@ export class RecipeStore {
     if (this.active.recipe.expandsCard) this.#sandbox.expanded.add(this.processId);
   }
 
-  /** Ends the guidance. The recipe's clients and topics stay. */
+  /** Ends the guidance. The recipe's topics stay, and so do its clients until the next recipe starts. */
   close(): void {
     this.active = null;
     this.step.clear();
@@ -126,15 +128,34 @@ export class RecipeStore {
       config: { ...defaults.config, ...recipe.config },
     };
     const topics = [{ name: topic, partitions: recipe.partitionCount ?? 1, configs: recipe.topicConfigs }];
+    await this.#removeClients();
     const [producer] = await session.call('sandbox.load', { topics, producers: [settings] });
     if (producer === undefined) return;
     const process = recipe.hasProcessor ? await this.#startProcessor(producer.settings.topic) : producer;
+    this.#started = [producer, process];
     await labStore.reloadClients();
     this.close();
     this.active = { recipe, process };
     await this.step.reload();
     selection.clear();
     this.show();
+  }
+
+  /** Removes the previous recipe's clients and their second instances, which have the same settings. */
+  async #removeClients(): Promise<void> {
+    const { session } = this.#labWindow;
+    const isOfRecipe = ({ id, startedAtMs, settings }: ProcessView) =>
+      this.#started.some((own) =>
+        own.id === id
+          ? own.startedAtMs === startedAtMs
+          : settings.transactionalId !== null && JSON.stringify(own.settings) === JSON.stringify(settings),
+      );
+    for (const { id: process, state } of (await session.call('producers.list', {})).value.filter(
+      isOfRecipe,
+    )) {
+      if (state !== 'dead') await session.call('producers.kill', { process });
+      await session.call('producers.dismiss', { process });
+    }
   }
 
   #startProcessor(topic: string): Promise<ProcessView> {
