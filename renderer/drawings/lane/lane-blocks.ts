@@ -3,7 +3,7 @@
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
 import { createCellPath, drawText, type Mark } from '../marks/mark.ts';
-import { findFittingLabel, fitText, measureText } from '../marks/text-width.ts';
+import { findFittingLabel, fitMiddle, measureText } from '../marks/text-width.ts';
 import { hasUnknownRecords, isTombstone } from '../record-facts.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { BATCH_GAP, MARKER_TIP, STAGE_TEXT_SIZE } from './lane-geometry.ts';
@@ -71,7 +71,7 @@ function drawCellContent({ geometry, cellWidth, showsValues, isStage }: LaneCont
   const indent = hasGlyph && !isStacked ? glyphSize + 3 : 0;
   const size =
     [keySize, 12].find((each) => measureText(key, { size: each }) <= room - indent) ?? STAGE_TEXT_SIZE;
-  const text = fitText(key, room - indent, { size });
+  const text = fitMiddle(key, room - indent, { size });
   const [centre, middle] = [cell.x + cell.width / 2, blockY + blockHeight / 2];
   const x = centre - (indent + measureText(text, { size })) / 2;
   const y = isStacked || value !== undefined ? middle - 7 : middle;
@@ -81,7 +81,7 @@ function drawCellContent({ geometry, cellWidth, showsValues, isStage }: LaneCont
     : { x, y: y - glyphSize / 2 };
   if (hasGlyph) marks.push({ kind: 'glyph', name, ...position, size: glyphSize });
   const style = { size: STAGE_TEXT_SIZE, anchor: 'middle', fill: 'text-2' } as const;
-  if (value !== undefined) marks.push(drawText(fitText(value, room, style), [centre, middle + 12], style));
+  if (value !== undefined) marks.push(drawText(fitMiddle(value, room, style), [centre, middle + 12], style));
   return marks;
 }
 
@@ -184,9 +184,11 @@ export function drawWriterLabels(context: LaneContext): MarkGroup[] {
     const width = count * cellWidth - BATCH_GAP;
     const tone = lane.duplicates?.[batch.baseOffset] ? 'fails' : batch.verdict;
     return createLazyGroup({ key: `w${first}`, x, width }, () => {
-      const labels = formatWriterLabels(context, batch);
+      const labels = formatWriterLabels(context, batch, (name, rest) =>
+        fitMiddle(name, width - measureText(rest, WRITER_STYLE), WRITER_STYLE),
+      );
       const text =
-        findFittingLabel(labels, width, WRITER_STYLE) ?? fitText(labels.at(-1) ?? '', width, WRITER_STYLE);
+        findFittingLabel(labels, width, WRITER_STYLE) ?? fitMiddle(labels.at(-1) ?? '', width, WRITER_STYLE);
       const fill = tone === 'plain' ? 'text-2' : GLYPH_COLOURS[tone];
       return text === '' ? [] : [drawText(text, [x + 2, geometry.labelY], { ...WRITER_STYLE, fill })];
     });

@@ -17,8 +17,15 @@ function formatProducer(
   return toProcessLabel(batch.process) ?? t('lane.writer', { pid: batch.producerId });
 }
 
-/** Returns the candidate labels above a batch's records, longest first. */
-export function formatWriterLabels({ lane, showsValues, draws, t }: LaneContext, batch: BatchView): string[] {
+/**
+ * Returns the candidate labels above a batch's records, longest first.
+ * @param shorten Fits a name into the room that the rest of its label leaves.
+ */
+export function formatWriterLabels(
+  { lane, showsValues, draws, t }: LaneContext,
+  batch: BatchView,
+  shorten: (name: string, rest: string) => string,
+): string[] {
   const evidence = lane.duplicates?.[batch.baseOffset];
   if (evidence !== undefined)
     return [t(`sequence.duplicate.${evidence}`), t('glyph.duplicate') + (evidence === 'certain' ? '' : '?')];
@@ -26,10 +33,12 @@ export function formatWriterLabels({ lane, showsValues, draws, t }: LaneContext,
   const writer = formatProducer(batch, t);
   if (!batch.isTransactional)
     return showsValues && batch.process !== null ? [t('lane.fromProducer', { writer }), writer] : [];
-  const params = { writer, epoch: batch.producerEpoch };
-  return draws('producerIds')
-    ? [t('lane.writerEpoch', params), t('lane.writerEpochShort', params), writer]
-    : [writer];
+  if (!draws('producerIds')) return [writer];
+  const epoch = batch.producerEpoch;
+  const addEpoch = (name: string) => t('lane.writerEpochShort', { writer: name, epoch });
+  // Any digit can be the one in which two PIDs differ.
+  const short = batch.process === null ? String(batch.producerId) : shorten(writer, addEpoch('')) || writer;
+  return [t('lane.writerEpoch', { writer, epoch }), addEpoch(writer), addEpoch(short), short];
 }
 
 /** Returns the lab process that sent a rejected write, or else its client ID or PID. */

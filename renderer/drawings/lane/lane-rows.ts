@@ -3,7 +3,7 @@
 import type { LaneMemberView } from '#core/lab-api/views/client-views.ts';
 import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
 import { drawRect, drawText, type Mark } from '../marks/mark.ts';
-import { findFittingLabel, fitText, measureText } from '../marks/text-width.ts';
+import { findFittingLabel, fitMiddle, measureText } from '../marks/text-width.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { createLazyGroup, type LaneContext, type MarkGroup } from './lane-scene.ts';
 
@@ -107,7 +107,7 @@ function drawDelivered(context: LaneContext, { column, y }: ConsumerCell): Mark[
   const key = column.record?.key ?? column.record?.value ?? '';
   const hasGlyph = isUncommitted && measureText(key, { size: LABEL_FONT_SIZE }) <= w - 21;
   marks.push(
-    drawText(fitText(key, w - (hasGlyph ? 21 : 9), { size: LABEL_FONT_SIZE }), [x + 6, middle + 3.7], {
+    drawText(fitMiddle(key, w - (hasGlyph ? 21 : 9), { size: LABEL_FONT_SIZE }), [x + 6, middle + 3.7], {
       size: LABEL_FONT_SIZE,
       fill: isUncommitted ? `status-${status}` : 'text-1',
     }),

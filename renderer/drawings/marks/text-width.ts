@@ -51,30 +51,20 @@ function countFittingMax(width: number, { size }: TextStyle): number {
 }
 
 /**
- * Truncates text with an ellipsis to fit a width. Returns an empty string if nothing fits. For labels use
- * `findFittingLabel`.
+ * Truncates text in the middle, so that names that differ only at the end stay distinct. A final number is kept first. Returns an
+ * empty string if nothing fits.
  */
-export function fitText(text: string, width: number, style: TextStyle): string {
-  if (measureText(text, style) <= width) return text;
-  const characters = [...text].slice(0, countFittingMax(width, style));
-  while (characters.length > 0) {
-    characters.pop();
-    const shorter = `${characters.join('')}…`;
-    if (characters.length > 0 && measureText(shorter, style) <= width) return shorter;
-  }
-  return '';
-}
-
-/** Truncates text in the middle, so that names that differ only at the end stay distinct. */
 export function fitMiddle(text: string, width: number, style: TextStyle): string {
   if (measureText(text, style) <= width) return text;
   const characters = [...text];
-  for (let kept = Math.min(characters.length - 1, countFittingMax(width, style)); kept > 2; kept--) {
-    const tail = Math.floor(kept * 0.4);
+  const keptMax = Math.min(characters.length - 1, countFittingMax(width, style));
+  const digits = /[1-9]\d{0,5}$/.exec(text.slice(-6))?.[0].length ?? 0;
+  for (let kept = keptMax; kept > 0; kept--) {
+    const tail = Math.min(kept, Math.max(2, digits, Math.floor(kept * 0.4)));
     const shorter = `${characters.slice(0, kept - tail).join('')}…${characters.slice(-tail).join('')}`;
     if (measureText(shorter, style) <= width) return shorter;
   }
-  return fitText(text, width, style);
+  return '';
 }
 
 /** Returns the first candidate that fits without truncation, or undefined if none does. */

@@ -8,6 +8,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Glyph from '../glyphs/Glyph.svelte';
   import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+  import ShortName from '../ShortName.svelte';
   import {
     classifyEpoch,
     describeStatus,
@@ -53,7 +54,7 @@
 </script>
 
 {#snippet header()}
-  <b class="truncate" title={name}>{name}</b>
+  <b class="truncate" title={name}><ShortName {name} /></b>
   {#if isOneLine && client.heldEpoch}
     <span class="held">{epoch}</span>
   {/if}

@@ -4,6 +4,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useLayers } from '../figure-layers.ts';
   import { FRAME_MS } from '../player.svelte.ts';
+  import ShortName from '../ShortName.svelte';
   import { cutCurve, layoutCurves, toPath } from './connector-layout.ts';
   import { type ConnectorLine, drawConnectors, STOPS } from './connector-marks.ts';
   import { formatMessage, getMessageColour } from './message-labels.ts';
@@ -77,7 +78,7 @@
     {#each labels as { x, y, lines: text, colour }}
       <div class="label" style:left="{x}px" style:top="{y}px" style:color="var(--{colour})">
         {#each text as line}
-          <div class="truncate">{line}</div>
+          <ShortName name={line} />
         {/each}
       </div>
     {/each}
@@ -114,6 +115,9 @@
     line-height: 14px;
     text-align: center;
     translate: -50%;
+  }
+  .label > :global(span) {
+    margin-inline: auto;
   }
   .travelling {
     top: 0;

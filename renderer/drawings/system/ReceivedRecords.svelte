@@ -7,6 +7,7 @@
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
   import { joinNames } from '../object-names.ts';
   import { isTombstone } from '../record-facts.ts';
+  import ShortName from '../ShortName.svelte';
 
   interface Props {
     /** Oldest first. */
@@ -35,7 +36,7 @@
       {#if status && status !== 'plain'}
         <Glyph name={status} size={10} /><span class="sr-only">{t(`glyph.${status}`)}</span>
       {/if}
-      <span class="truncate">{key ?? value ?? 'null'}</span>
+      <ShortName name={key ?? value ?? 'null'} />
       {#if isDeletion}
         <span class="sr-only">{t('lane.tombstone')}</span>
       {/if}
@@ -55,7 +56,7 @@
     align-items: center;
     gap: 3px;
     min-width: 0;
-    padding-inline: 6px;
+    padding-inline: 4px;
     border: 1px solid;
     border-radius: var(--r-1);
     font-size: var(--fs-dense);

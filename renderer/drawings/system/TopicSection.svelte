@@ -7,6 +7,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
   import Glyph from '../glyphs/Glyph.svelte';
+  import ShortName from '../ShortName.svelte';
 
   interface Props {
     readonly view: SystemView;
@@ -121,7 +122,7 @@
       data-node={toNode(lane)}
     >
       <div class="name" title={formatOffsets(lane)}>
-        <b class="truncate">{partitionName(lane)}</b>
+        <b class="truncate"><ShortName name={partitionName(lane)} /></b>
         {#if lane.replication}
           {@const { leader } = lane.replication}
           <span class="faint">{leader < 0 ? t('lane.offline') : t('system.leader', { leader })}</span>

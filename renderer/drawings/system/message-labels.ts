@@ -8,10 +8,11 @@ import type {
 } from '#core/lab-api/views/system-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { getErrorName } from '../error-labels.ts';
+import { fitMiddle } from '../marks/text-width.ts';
 import { formatClientName } from './client-labels.ts';
 
 /** A longer key would push the epoch out of a connector's label. */
-const KEY_LENGTH_MAX = 8;
+const KEY_WIDTH_MAX = 56;
 
 const OUTCOME_COLOURS: Readonly<Record<MessageOutcome, string>> = {
   sent: 'text-2',
@@ -49,7 +50,7 @@ export function formatMessage({ name, key, recordCount, epoch }: SystemMessage, 
   const suffix = epoch === undefined ? '' : `, e${epoch}`;
   if (recordCount === undefined) return name + suffix;
   if (!key) return t('message.records', { count: recordCount }) + suffix;
-  const shortKey = key.length > KEY_LENGTH_MAX ? `${[...key].slice(0, KEY_LENGTH_MAX - 1).join('')}…` : key;
+  const shortKey = fitMiddle(key, KEY_WIDTH_MAX, { size: 11.5 });
   return `${shortKey}${recordCount > 1 ? ` +${recordCount - 1}` : ''}${suffix}`;
 }
 

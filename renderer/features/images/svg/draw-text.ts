@@ -46,14 +46,16 @@ export function drawTextNode(
 function findLines(node: Text, { clip, hasEllipsis }: TextContext, ellipsisWidth: number): readonly Line[] {
   const range = document.createRange();
   range.selectNodeContents(node);
-  const isCut = hasEllipsis && range.getBoundingClientRect().right > clip.right;
+  const whole = range.getBoundingClientRect();
+  const isStartCut = hasEllipsis && whole.left < clip.left - 0.5;
+  const isCut = hasEllipsis && !isStartCut && whole.right > clip.right;
   const lines: Line[] = [];
   for (const { segment, index } of graphemes.segment(node.data)) {
     range.setStart(node, index);
     range.setEnd(node, index + segment.length);
     // Collapsed white space and line breaks have no width.
     const box = [...range.getClientRects()].findLast(({ width }) => width > 0);
-    if (box === undefined) continue;
+    if (box === undefined || (isStartCut && box.left < clip.left + ellipsisWidth)) continue;
     const line = lines.at(-1);
     const isHidden = isCut ? box.right > clip.right - ellipsisWidth : box.left > clip.right;
     if (isHidden || box.top + box.height / 2 > clip.bottom) {
@@ -68,5 +70,7 @@ function findLines(node: Text, { clip, hasEllipsis }: TextContext, ellipsisWidth
       line.right = Math.max(line.right, box.right);
     } else lines.push({ text, left: box.left, right: box.right, top: box.top });
   }
-  return lines;
+  return isStartCut
+    ? lines.map((line) => ({ ...line, text: ELLIPSIS + line.text, left: line.left - ellipsisWidth }))
+    : lines;
 }

@@ -4,12 +4,7 @@ import { getErrorColour, getErrorName } from '../../../../renderer/drawings/erro
 import { GLYPH_COLOURS } from '../../../../renderer/drawings/glyphs/glyph-name.ts';
 import { GLYPH_SHAPES } from '../../../../renderer/drawings/glyphs/glyph-shapes.ts';
 import { createCellPath } from '../../../../renderer/drawings/marks/mark.ts';
-import {
-  findFittingLabel,
-  fitMiddle,
-  fitText,
-  measureText,
-} from '../../../../renderer/drawings/marks/text-width.ts';
+import { findFittingLabel, fitMiddle, measureText } from '../../../../renderer/drawings/marks/text-width.ts';
 import {
   formatBytes,
   formatDateTime,
@@ -31,11 +26,12 @@ describe('text measurement', () => {
 
   it('truncates text with an ellipsis to fit a width', () => {
     const style = { size: 10 } as const;
-    expect(fitText('order-17', 48, style)).toBe('order-17');
-    expect(fitText('order-17', 36, style)).toBe('order…');
-    expect(fitText('order-17', 5, style)).toBe('');
+    expect(fitMiddle('order-17', 48, style)).toBe('order-17');
+    expect(fitMiddle('order-17', 36, style)).toBe('ord…17');
+    expect(fitMiddle('order-17', 5, style)).toBe('');
     expect(fitMiddle('order-service-1', 60, style)).toBe('order-…e-1');
-    expect(fitText('x'.repeat(1_000_000), 36, style)).toBe('xxxxx…');
+    expect(fitMiddle('p-1234', 30, style)).toBe('…1234');
+    expect(fitMiddle('0x000000000000002a', 36, style)).toBe('0x0…2a');
     expect(fitMiddle('x'.repeat(1_000_000), 36, style)).toBe('xxx…xx');
   });
 
