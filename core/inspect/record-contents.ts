@@ -53,7 +53,7 @@ function toContentView(
   decoded?: ContentView['decoded'],
 ): ContentView | null {
   if (bytes === null) return null;
-  const isText = decoded === undefined && isUtf8(bytes);
+  const isText = decoded === undefined && bytes[0] !== 0 && isUtf8(bytes);
   let end = Math.min(bytes.length, bytesMax);
   // Truncate at a character boundary.
   while (isText && end < bytes.length && ((bytes[end] as number) & CONTINUATION_MASK) === CONTINUATION) end--;

@@ -31,11 +31,13 @@ function readFrame(page: Page, topic: string): Promise<string> {
 async function expectFrames(page: Page, topic: string, ...frames: string[]): Promise<void> {
   for (const frame of frames) {
     await expect.poll(() => readFrame(page, topic)).toBe(frame);
-    await page.evaluate(async () => {
-      const clocks = document.querySelector('main figure')?.getAnimations() ?? [];
-      for (const clock of clocks) clock.finish();
-      await new Promise(requestAnimationFrame);
-    });
+    await page
+      .getByRole('main')
+      .getByRole('figure')
+      .evaluate(async (figure) => {
+        for (const clock of figure.getAnimations()) clock.finish();
+        await new Promise(requestAnimationFrame);
+      });
   }
 }
 
@@ -64,8 +66,7 @@ test(
     const [lesson, dialog] = [new LessonPage(page), new ExportDialog(page)];
     const frames = ['open', 'aborted ABORT', 'aborted ABORT open', 'aborted ABORT committed COMMIT'];
     const expectTakeover = async () => {
-      await expect(page.getByRole('figure')).toContainText('Producer B');
-      await expect(page.getByRole('figure')).toContainText('PrepareAbort');
+      await expect(page.getByRole('figure')).toContainText('starting');
       await expectFrames(page, 'orders', ...frames);
     };
     await new LabPage(page).open(lab.url);

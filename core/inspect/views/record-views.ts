@@ -19,7 +19,7 @@ export type RecordView = {
 
 /** A key, value or header value, possibly truncated. */
 export type ContentView = {
-  /** `hex` (two digits per byte) if the bytes are not valid UTF-8. */
+  /** `hex` (two digits per byte) if the bytes are not valid UTF-8 or, like a serialized number, begin with zero. */
   readonly form: 'text' | 'hex';
   readonly text: string;
   readonly sizeBytes: number;

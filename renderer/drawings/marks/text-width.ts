@@ -60,8 +60,9 @@ export function fitMiddle(text: string, width: number, style: TextStyle): string
   const keptMax = Math.min(characters.length - 1, countFittingMax(width, style));
   const digits = /[1-9]\d{0,5}$/.exec(text.slice(-6))?.[0].length ?? 0;
   for (let kept = keptMax; kept > 0; kept--) {
-    const tail = Math.min(kept, Math.max(2, digits, Math.floor(kept * 0.4)));
-    const shorter = `${characters.slice(0, kept - tail).join('')}…${characters.slice(-tail).join('')}`;
+    // The preview of a long value has already lost its end.
+    const tail = text.endsWith('…') ? 0 : Math.min(kept, Math.max(2, digits, Math.floor(kept * 0.4)));
+    const shorter = `${characters.slice(0, kept - tail).join('')}…${characters.slice(characters.length - tail).join('')}`;
     if (measureText(shorter, style) <= width) return shorter;
   }
   return '';

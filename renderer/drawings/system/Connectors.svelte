@@ -40,8 +40,6 @@
   );
   const { lines, labels } = $derived(drawConnectors(links, nodes.boxes, focus, t));
 
-  const journeys = $derived(layoutCurves(travelling, nodes.boxes));
-
   function drawEnd({ curve: [, , control, { x, y }], end }: ConnectorLine): string {
     if (end === 'cross') return `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`;
     if (end === 'bar') return `M${x} ${y - 7}v14m6 0v-14`;
@@ -61,11 +59,8 @@
       />
       <path class={line.end} d={drawEnd(line)} style:stroke={colour} style:fill={colour} />
     {/each}
-    {#each journeys as { curve }}
-      <path d={toPath(curve)} stroke="var(--text-3)" stroke-dasharray="2 4" />
-    {/each}
   </svg>
-  {#each journeys as { route: message, curve } (message)}
+  {#each layoutCurves(travelling, nodes.boxes) as { route: message, curve } (message)}
     <div
       class="label travelling truncate"
       style:color="var(--{getMessageColour(message)})"
