@@ -55,6 +55,8 @@ export async function readMotion(
     const listed = sentSeq === changeSeq ? latest : await listMessages(changeSeq);
     const messages = listed.filter((message) => message.seq === changeSeq);
     at = changeSeq - 1;
+    if (messages.some(({ to }) => figure.omits?.some((layer) => layer === `${to.split(':')[0]}Coordinator`)))
+      continue;
     if (isRepeated(messages[0], frames[0]?.messages[0])) frames.shift();
     frames.unshift({ messages, picture: await readScene(() => getSource(at), earlier, recordsMax) });
   }
