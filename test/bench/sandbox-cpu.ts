@@ -165,6 +165,7 @@ try {
   await new LabPage(page).goTo('Sandbox');
   const process = await startClients(callLab);
   await sleep(SETTLE_MS);
+  await expect.poll(() => page.evaluate('document.getAnimations().length'), WAIT).toBe(0);
   await measureCpu('Six idle clients', root, callLab);
   await callLab('producers.startAuto', { process, count: 3, perSecond: 1 });
   await measureCpu('One transaction per second', root, callLab);

@@ -75,7 +75,18 @@ export function createEmbeddedLogs(router: BrokerRouter, disk: Disk, directory: 
   };
 }
 
+/** The files of a log that was never written change only with its leader epoch. Most internal partitions stay so. */
+const unusedViews = new WeakMap<PartitionLog, PartitionView>();
+
 function toPartitionView(log: PartitionLog, disk: Disk): PartitionView {
+  if (log.logEndOffset > 0) return readPartitionView(log, disk);
+  const cached = unusedViews.get(log);
+  const view = cached?.leaderEpoch === log.leaderEpoch ? cached : readPartitionView(log, disk);
+  unusedViews.set(log, view);
+  return view;
+}
+
+function readPartitionView(log: PartitionLog, disk: Disk): PartitionView {
   const { topic, partition } = log.topicPartition;
   const shared = PARTITION_FILES.flatMap(({ name, kind }) => {
     const sizeBytes = disk.stat(`${log.directory}/${name}`)?.size;
