@@ -17,6 +17,8 @@ const TEMPLATE = { key: 'k', value: 'v', headers: [] };
 const REQUEST_TIMEOUT_MS = 300;
 /** The time between two clicks, in which a wrong moment could still follow the right ones. */
 const CLICK_INTERVAL_MS = 300;
+/** Most results arrive within this time, which saves a failed comparison. */
+const RESPONSE_MS = 30;
 const [en, ko] = [createTranslator(() => 'en'), createTranslator(() => 'ko')];
 
 /** Plays actions after "Add producer". Checks the headline and the cards after each, and every slide at the end. */
@@ -28,28 +30,30 @@ export async function checkAccount(
   const sim = await SimLab.start();
   const calls = createLabHandlers(sim.lab);
   const model = new ButtonModel(version, hasProcessor);
-  const click = async (result: unknown) => {
+  const click = async (result: unknown, expected = model) => {
     await sim.settle(Promise.resolve(result));
+    await sim.waitFor(() => checkPresent(calls, expected));
     await sim.settle(sleep(sim.lab.clock, CLICK_INTERVAL_MS));
   };
   sim.lab.cluster.control?.setTransactionVersion(version);
   await sim.settle(sim.lab.createTopic(topic, 1));
   const config = { 'request.timeout.ms': String(REQUEST_TIMEOUT_MS) };
-  await click(calls['producers.start']({ ...DEFAULT_SETTINGS, transactionalId: IDS.producer, config }));
-  await sim.waitFor(() => checkPresent(calls, new ButtonModel(version)));
+  await click(
+    calls['producers.start']({ ...DEFAULT_SETTINGS, transactionalId: IDS.producer, config }),
+    new ButtonModel(version),
+  );
   if (hasProcessor) {
     const output = { topic: 'receipts', transactionalId: IDS.processor };
     const input = { topic, groupId: 'enricher', isolation: 'read_committed', commitMode: 'manual' } as const;
     await click(calls['consumers.start']({ ...input, output }));
-    await sim.waitFor(() => checkPresent(calls, model));
   }
   for (const action of actions) {
     model.apply(action);
     // A call can fail or wait for the broker. The model says what must come of it.
     const result = press(calls, action).catch(() => undefined);
-    await click(action.startsWith('broker') && result);
-    await sim.waitFor(() => checkPresent(calls, model));
+    await click(action.startsWith('broker') ? result : sleep(sim.lab.clock, RESPONSE_MS));
   }
+  await sim.settle(checkPresent(calls, model));
   await sim.settle(checkSlides(calls, model));
 }
 

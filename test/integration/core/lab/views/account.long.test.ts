@@ -9,7 +9,7 @@ import { type Action, ButtonModel } from '../../../../support/account/button-mod
 import { checkAccount } from '../../../../support/account/check-account.ts';
 
 const DEPTH = Number(process.env['ACCOUNT_DEPTH'] ?? 2);
-const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['ACCOUNT_SEEDS'] ?? '1-20')
+const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['ACCOUNT_SEEDS'] ?? '1-30')
   .split('-')
   .map(Number);
 const RANDOM_ACTIONS = 30;
