@@ -5,7 +5,6 @@ import { shrinkSchedule } from '#core/checks/schedules.ts';
 import { isRetriable, isUnjudged } from '#core/lab-api/trial-attempts.ts';
 import type {
   Explanation,
-  RecordLocation,
   Schedule,
   TrialPurpose,
   TrialView,
@@ -168,12 +167,11 @@ export class FaultSearch {
     release();
     onChange();
     try {
-      const { explanation, isWithoutFault, otherOutputs = [], ...result } = await runTrial(trial);
+      const { explanation, isWithoutFault, ...result } = await runTrial(trial);
       Object.assign(trial, result, {
         anomaly: explanation?.anomaly ?? null,
         durationMs: Math.round(clock.monotonicMs() - startedMs),
       });
-      if (explanation) trial.violatingRecords = [...listViolatingRecords(explanation), ...otherOutputs];
       return explanation && { id: trial.id, schedule: isWithoutFault ? [] : trial.schedule, explanation };
     } catch (error) {
       Object.assign(trial, { status: 'notTried', anomaly: null, note: null });
@@ -236,13 +234,6 @@ export class FaultSearch {
     });
     return { ...smallest, reproduced };
   }
-}
-
-function listViolatingRecords({ input, outputs, story }: Explanation): readonly RecordLocation[] {
-  // Without IDs, the outputs can be all totals of a key, and it is unknown which of them are wrong.
-  if (story.some(({ text: { key } }) => key === 'verify.story.more' || key === 'verify.story.less'))
-    return [];
-  return outputs.length === 0 && input !== null ? [input] : outputs;
 }
 
 function isAtRandomMoment({ schedule }: Pick<Symptom, 'schedule'>): boolean {

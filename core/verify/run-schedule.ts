@@ -4,20 +4,18 @@ import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.t
 import type { Explanation, Schedule, TrialView } from '#core/lab-api/views/verify-views.ts';
 import { violationMessage } from '#core/lab-api/violation-messages.ts';
 import type { Baseline } from './baseline.ts';
-import { explain, listOtherOutputs } from './explain/explain.ts';
+import { explain, listViolatingRecords } from './explain/explain.ts';
 import { needs } from './faults/fault-table.ts';
 import { Judge, type LossReporter } from './trial/judge.ts';
 import { ScheduleRunner } from './trial/schedule-runner.ts';
 import type { Trial } from './trial/trial.ts';
 
 /** The result of running one schedule. */
-export interface TrialVerdict extends Pick<TrialView, 'status' | 'note'> {
+export interface TrialVerdict extends Pick<TrialView, 'status' | 'note' | 'violatingRecords'> {
   /** Set for a failed trial. */
   readonly explanation?: Explanation | undefined;
   /** True if the trial failed although none of its faults had begun. */
   readonly isWithoutFault?: boolean;
-  /** The violating records of the inputs that the explanation does not follow. */
-  readonly otherOutputs?: Explanation['outputs'];
 }
 
 /** The search's part in a trial. */
@@ -69,7 +67,7 @@ export async function runSchedule(
       note: restart ?? null,
       explanation: { ...explanation, story: [...preface, ...explanation.story] },
       isWithoutFault: !hasBegun,
-      otherOutputs: listOtherOutputs(finding),
+      violatingRecords: listViolatingRecords(finding, explanation),
     };
   }
   if (!allowsWeakAcks) rejectWeakAcks(trial, baseline, schedule);

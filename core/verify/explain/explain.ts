@@ -91,13 +91,19 @@ export async function explain(
   };
 }
 
-/** Returns the latest output records of the other inputs that have a finding's anomaly. */
-export function listOtherOutputs({ anomaly, others = [] }: Finding): readonly RecordLocation[] {
-  return others
+/** Returns the records to mark: those of the explained input, and the latest outputs of the other inputs with the same anomaly. */
+export function listViolatingRecords(
+  { id, anomaly, rejection, others = [] }: Finding,
+  { input, outputs }: Explanation,
+): readonly RecordLocation[] {
+  const ofOthers = others
     .flatMap((other) => (other.anomaly === anomaly && other.id !== null ? other.outputs : []))
     .filter((each) => !isRow(each))
     .slice(-OTHER_OUTPUTS_MAX)
     .map(toLocation);
+  // Without IDs, the outputs can be all totals of a key, and it is unknown which of them are wrong.
+  if (id === null && rejection === undefined && anomaly !== 'stuck') return ofOthers;
+  return [...(outputs.length === 0 && input !== null ? [input] : outputs), ...ofOthers];
 }
 
 /** Without IDs, a loss is told about the first input that the application's Fetch and commit requests show to be skipped. */
