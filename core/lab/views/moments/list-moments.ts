@@ -64,7 +64,8 @@ function getList(history: History): MomentList {
 
 /** Narrates each entry of a history once, when its moments are first needed. */
 class MomentList {
-  readonly first: Seq;
+  /** The history's horizon at the latest call of `advance`. */
+  first: Seq;
   readonly moments: GrowingMoment[] = [];
   readonly headlines = new Headlines();
   readonly #history: History;
@@ -84,9 +85,11 @@ class MomentList {
     const history = this.#history;
     for (const entry of history.listEntriesAfter(this.#lastEntry)) this.#add(entry);
     if (this.#open !== undefined) this.#open.seq = history.last;
+    if (this.first === history.first) return;
+    this.first = history.first;
     const kept = this.moments.findIndex(({ entry }) => entry.seq > history.first);
-    const evicted = this.moments.splice(0, kept < 0 ? Infinity : kept);
-    if (evicted.length > 0) this.headlines.trim(history.first);
+    this.moments.splice(0, kept < 0 ? Infinity : kept);
+    this.headlines.trim(history.first);
   }
 
   #add(entry: Entry): void {

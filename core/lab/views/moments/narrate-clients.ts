@@ -54,7 +54,9 @@ export function narrateConnection(
   const base = { name: 'connection', process } as const;
   if (kind !== 'clientDisconnected') {
     const values = { change: kind === 'clientAppeared' ? 'connected' : 'reconnected', isOpen: 'false' };
-    return { ...base, values, weight: 'arrival', key: toStartKey(process) };
+    // The headline of its disconnection says that its transaction is still open, which can now change.
+    const wasLost = context.findPrevious(process)?.values?.['isOpen'] === 'true';
+    return { ...base, values, weight: wasLost ? 'action' : 'arrival', key: toStartKey(process) };
   }
   const { transactionalId } = history.externalClients.find(process, at) ?? {};
   const isOpen = hasOpenTransaction(context, process, transactionalId);

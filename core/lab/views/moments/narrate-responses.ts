@@ -112,11 +112,14 @@ export function narrateReportedResponse(
   context: Context,
 ): Change | undefined {
   const { process, api, errorCode, transactionalId = null } = entry;
-  const { state, producerId = -1 } = context.history.processes.find(process, context.at)?.reported ?? {};
+  const { reported, settings } = context.history.processes.find(process, context.at) ?? {};
+  const { state, producerId = -1 } = reported ?? {};
   const call = findCall(api, state === 'COMMITTING_TRANSACTION');
   if (call === undefined || isPassing(errorCode)) return undefined;
   if (errorCode !== 0) return narrateFailure({ ...entry, call, transactionalId, producerId }, context);
-  return api === 'EndTxn' ? { name: 'endReported', process, values: { cause: call } } : undefined;
+  if (api !== 'EndTxn' || settings === undefined) return undefined;
+  const partition = { topic: settings.topic, partition: 0 };
+  return { name: 'endReported', process, partition, values: { cause: call }, isRoutine: call === 'commit' };
 }
 
 /** Narrates a failed `send()`, unless it only reports the rejection before it. */

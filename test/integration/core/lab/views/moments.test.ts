@@ -1,6 +1,8 @@
 /** The accounts that the model of the buttons does not reach: holds, several partitions, retention, traffic and eviction. */
+
 import { expect, it } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
+import { findHeadline } from '#core/lab/views/moments/list-moments.ts';
 import type { CallName, InputOf } from '#core/lab-api/contract.ts';
 import { HOLD_MARKERS } from '#core/lab-api/replication-faults.ts';
 import { formatCaption } from '../../../../../renderer/features/story/format-caption.ts';
@@ -138,6 +140,21 @@ it('keeps a fault in the headline during routine traffic, also when its events a
   expect(await read()).toMatch(/^Producer A was killed\./);
   await press('lab.reset', { includeProgress: false });
   expect(await sandbox.calls['story.headline']({})).toEqual({ moment: null, condition: null });
+});
+
+it('forgets the evicted states of a moment that never ends', async () => {
+  const { sandbox, press, wait } = await start();
+  const { history } = sandbox.sim.lab;
+  const { id: process } = await sandbox.startProducer({});
+  await press('producers.startAuto', { process, count: 1, perSecond: 10, template });
+  for (let round = 0; round < 2; round++) {
+    const at = history.last;
+    await wait(500);
+    expect(findHeadline(history, at, false)?.name).toBe('stored');
+    history.trim(history.last);
+    await wait(500);
+    expect(findHeadline(history, at, false)).toBeUndefined();
+  }
 });
 
 it('leaves the blocker of an excluded topic out of an export', async () => {
