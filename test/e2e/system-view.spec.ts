@@ -115,22 +115,22 @@ test.describe('in a used lab', () => {
     await ui.status.hover();
     await expect(a.button('Commit')).toHaveCount(0);
 
-    for (const id of ['C', 'D']) {
+    for (const id of ['D', 'E']) {
       await ui.button('Add consumer').click();
       await expect(new ProcessCard(page, id).region).toContainText(/owns (\d|payments)/);
     }
-    await expect(page.getByRole('region', { name: 'Group coordinator' })).toContainText('members C, D');
+    await expect(page.getByRole('region', { name: 'Group coordinator' })).toContainText('members D, E');
 
     await ui.button('Other producers').click();
     await ui.button('Processor…').click();
     await ui.button('Start').click();
-    await new ProcessCard(page, 'E').expectState('in a transaction');
+    await new ProcessCard(page, 'F').expectState('in a transaction');
     await expect(
       page.getByRole('region', { name: 'Topic payments-out' }).getByRole('gridcell').last(),
     ).toBeInViewport();
     await ui.button('Add producer').click();
-    await new ProcessCard(page, 'F').press('Send');
-    await expect(page.getByRole('list', { name: 'Connections' })).toContainText(/Producer F → payments-\d/);
+    await new ProcessCard(page, 'G').press('Send');
+    await expect(page.getByRole('list', { name: 'Connections' })).toContainText(/Producer G → payments-\d/);
   });
 });
 

@@ -108,7 +108,7 @@
     <ClientCard
       {client}
       node="client:{client.id}"
-      detail={hasDetailLine ? '' : formatDetail(client)}
+      detail={hasDetailLine || isExternalInstance(client.id) ? '' : formatDetail(client)}
       isTransactional={client.transactionalId !== null}
       isOneLine={size === 'line'}
       isSelected={client === selected}

@@ -193,11 +193,13 @@ async function runExternalTransaction(
   const key = ledger.nextKey();
   const request = { topic, messages: [{ key, value: 'from kafkajs' }] };
   const transaction = await client.beginTransaction(transactionalId);
+  ledger.externalCount++;
   await transaction.send(request);
   ledger.append(topic, key, transactionalId);
   ledger.endTransaction(transactionalId, ending === 'commit' ? 'commit' : 'abort');
   if (ending !== 'fence') return transaction[ending]();
   await client.beginTransaction(transactionalId);
+  ledger.externalCount++;
   // The page settles first, so that only the rejection itself can cause the next update.
   await expectAgreement(context);
   await expect(transaction.send(request)).rejects.toThrow(/old epoch/);

@@ -106,6 +106,8 @@ export class Ledger {
   killedBroker: number | undefined;
   /** The EndTxn request that is held. */
   held: { readonly producer: LedgerProducer; readonly result: 'commit' | 'abort' } | undefined;
+  /** The number of kafkajs producers, each of which takes a label. */
+  externalCount = 0;
   #keyCount = 0;
 
   /** The producers and consumers in start order. */
@@ -115,7 +117,10 @@ export class Ledger {
 
   /** The label of the next process. */
   get nextLabel(): string {
-    return String.fromCharCode('A'.charCodeAt(0) + this.processes.length);
+    const index = this.processes.length + this.externalCount;
+    return (
+      String.fromCharCode('A'.charCodeAt(0) + (index % 26)) + (index < 26 ? '' : Math.floor(index / 26) + 1)
+    );
   }
 
   get topics(): string[] {

@@ -97,7 +97,7 @@ export class InstanceTracker implements SenderTracker {
   }
 
   #match(sent: RequestEvent['data']): string | undefined {
-    const { clients, externalClients } = this.#history;
+    const { clients, externalClients, producerIds } = this.#history;
     const { api, clientId } = sent;
     const connection = this.#open.get(sent.connection) ?? this.#closed.get(sent.connection);
     const named = clients.findProcessId(clientId);
@@ -110,6 +110,7 @@ export class InstanceTracker implements SenderTracker {
     const [match, other] = matchInstances(sent, {
       own,
       list: () => this.#listInstances(clientId).filter((each) => !isOtherProcess(each, connection)),
+      findOwner: () => producerIds.findOwner(sent.producerId, sent.producerEpoch),
       isOccupied: ({ id }) =>
         this.#listConnections(id).some(
           ({ nodeId, purposes }) => nodeId === connection.nodeId && purpose && purposes.has(purpose),

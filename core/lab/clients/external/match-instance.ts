@@ -41,6 +41,8 @@ export interface Candidates {
   readonly own: ExternalClient | undefined;
   /** Returns the instances with the request's client.id, oldest first, except those of another OS process. */
   list(): readonly ExternalClient[];
+  /** Returns the process that has used the request's PID and epoch before. */
+  findOwner(): string | null;
   /** Returns true if an instance has another connection to this broker for the request's purpose. */
   isOccupied(client: ExternalClient): boolean;
   /** Returns the partitions whose committed offsets a consumer last requested. */
@@ -94,12 +96,12 @@ export function matchInstances(sent: Sent, candidates: Candidates): readonly Ext
 /** A transactional producer can lag behind its recorded epoch, if a response did not reach it. An idempotent one can be ahead. */
 function findHolder(
   { producerId, producerEpoch }: Sent,
-  { own, list }: Candidates,
+  { own, list, findOwner }: Candidates,
 ): ExternalClient | undefined {
   if (own?.producer?.producerId === producerId && own.producer.epoch === producerEpoch) return own;
   const holders = list().filter(({ producer }) => producer?.producerId === producerId);
   return (
     holders.find(({ producer }) => producer?.epoch === producerEpoch) ??
-    holders.find((each) => each.transactionalId === null || each.producer?.epoch === producerEpoch + 1)
+    holders.find((each) => each.transactionalId === null || each.id === findOwner())
   );
 }

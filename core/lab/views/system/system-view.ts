@@ -134,7 +134,8 @@ function findExternalStatus(client: ExternalClientView, { metadata }: LabState):
 }
 
 function toExternalClient(client: ExternalClientView, state: LabState): SystemClient {
-  const { id, clientId, role, transactionalId, groupId, heldEpoch, consumer, isShared } = client;
+  const { id, clientId, role, transactionalId, groupId, heldEpoch, consumer, consumerProcess, isShared } =
+    client;
   return {
     id,
     role,
@@ -142,12 +143,15 @@ function toExternalClient(client: ExternalClientView, state: LabState): SystemCl
     heldEpoch,
     clientId,
     consumer,
-    member: client.memberId === null ? client.consumerProcess : id,
+    member:
+      client.memberId === null
+        ? consumerProcess && state.history.externalClients.findCard(consumerProcess, state.at)
+        : id,
     isShared,
     transactionalId,
     groupId,
-    // An application's entry lists its producer's topics before its consumer's.
-    topics: consumer === null ? client.topics : client.topics.toReversed(),
+    // A processor's entry lists the topics that it writes before those whose offsets it commits.
+    topics: role === 'processor' ? client.topics.toReversed() : client.topics,
     settings: null,
     consumption: null,
   };

@@ -129,6 +129,18 @@ it('names both instances when one fences another between transactions', async ()
   ]);
 });
 
+it('does not take a zombie from before the recording for its successor', async () => {
+  const { sim, lab, launch, list } = await setUp();
+  const program = launch();
+  const zombie = program.createProducer({ 'transactional.id': 'till' });
+  await sim.settle(zombie.initTransactions());
+  lab.history.clear();
+  await program.openTransaction();
+  zombie.beginTransaction();
+  await expect(sim.settle(zombie.send(RECORD))).rejects.toThrow();
+  expect(await list()).toMatchObject([{ producer: { epoch: 1 } }, { producer: { epoch: 0 } }]);
+});
+
 it('does not attribute a timeout to the instance that starts after it', async () => {
   const { calls, launch, list } = await setUp();
   await launch().openTransaction();
