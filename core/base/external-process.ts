@@ -4,6 +4,9 @@
  */
 const EXTERNAL_PREFIX = /^(?:[A-Z]\d*@\d+)?@/;
 
+/** At this limit, the oldest disconnected client is evicted; if all are connected, a new client is not listed. */
+export const EXTERNAL_CLIENTS_MAX = 100;
+
 /** Returns the process ID that stands for a client.id, which is also its label. */
 export function createExternalProcessId(clientId: string): string {
   return `@${clientId}`;

@@ -35,9 +35,13 @@ async function openSandbox(page: Page, url: string, connect: Connect) {
   return {
     ui,
     cell: (name: string) => ui.lane('pay-0').getByRole('gridcell', { name }),
-    async start(label: string, requestTimeoutMs = 100_000) {
+    async connect(requestTimeoutMs = 100_000) {
       const producer = await connect({ bootstrap: String(bootstrap), clientId: 'pay', requestTimeoutMs });
       producers.push(producer);
+      return producer;
+    },
+    async start(label: string, requestTimeoutMs?: number) {
+      const producer = await this.connect(requestTimeoutMs);
       await ui.selectClient(label);
       await ui.showOptions();
       return producer;
@@ -91,18 +95,19 @@ export function defineExternalClientTests(software: string, connect: Connect): v
 
   test('fencing names both instances of one client.id', async ({ page, sandbox }) => {
     const { ui } = sandbox;
-    const zombie = await sandbox.start('A');
+    const zombie = await sandbox.connect();
     const aborted = await zombie.send('old');
-    const successor = await sandbox.start('B');
+    const successor = await sandbox.connect();
     const committed = await successor.send('new');
     await successor.commit();
     await expect(ui.client('A')).toContainText('zombie');
+    await expect(ui.status).toContainText('B fenced A');
     await expect(zombie.send('late')).rejects.toThrow(/epoch/i);
     await expect(sandbox.cell(`offset ${aborted}, aborted, key old, A`)).toBeVisible();
     await expect(sandbox.cell(`offset ${committed}, committed, key new, B`)).toBeVisible();
     await expect(ui.clients).toHaveText([/Producer A.*fenced/s, /Producer B.*\bconnected/s]);
-    await ui.selectClient('A');
-    await expect(ui.status).toContainText('B fenced A');
+    await expect(ui.status).toContainText('rejected A’s write, because B has replaced A');
+    await expect(ui.selectedClient).toContainText('Producer A');
     await expectNoViolations(page, 'external client');
     await ui.rejectedCell('pay-0').click();
     await expect(ui.inspector).toContainText('B fenced A');

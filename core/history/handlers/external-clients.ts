@@ -1,6 +1,7 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import {
   createExternalProcessId,
+  EXTERNAL_CLIENTS_MAX,
   isExternalInstance,
   isExternalProcess,
 } from '#core/base/external-process.ts';
@@ -14,8 +15,6 @@ import { PRESENT, type Seq, type Stamp, TimelineMap } from '../timeline.ts';
 import type { Clients } from './clients.ts';
 import { isEpochError } from './producer-responses.ts';
 
-/** At the limit, the oldest disconnected client is evicted; if all are connected, a new client is not listed. */
-const CLIENTS_MAX = 100;
 const MEMBERS_MAX = 4_096;
 const TOPICS_MAX = 20;
 const COMMIT_APIS = ['OffsetCommit', 'TxnOffsetCommit'];
@@ -86,7 +85,7 @@ export class ExternalClients {
 
   /** False if a new client would not be listed. */
   get hasRoom(): boolean {
-    return this.#present.size < CLIENTS_MAX || this.list().some(({ isConnected }) => !isConnected);
+    return this.#present.size < EXTERNAL_CLIENTS_MAX || this.list().some(({ isConnected }) => !isConnected);
   }
 
   /** Returns the clients at a position, in order of appearance. */
@@ -173,7 +172,7 @@ export class ExternalClients {
       role: (client.role ?? role) === role ? role : 'processor',
       isShared: client.isShared || !isExternalInstance(client.id),
       commitApi: COMMIT_APIS.find((each) => each === api),
-      topics: addTopics(client.topics, used),
+      topics: addTopics(client.topics, used, role === 'processor'),
       transactionalId: transactionalId ?? undefined,
       groupId: groupId ?? undefined,
       memberId: role === 'consumer' ? memberId : undefined,
@@ -207,7 +206,7 @@ export class ExternalClients {
   #create(seq: Seq, id: string, clientId: string): ExternalClient | undefined {
     const bootstrap = this.find(createExternalProcessId(clientId));
     if (bootstrap?.role === null) this.#remove(seq, bootstrap);
-    if (this.#present.size >= CLIENTS_MAX) {
+    if (this.#present.size >= EXTERNAL_CLIENTS_MAX) {
       const evicted = this.list().find(({ isConnected }) => !isConnected);
       if (evicted === undefined) return undefined;
       this.#remove(seq, evicted);
@@ -244,10 +243,10 @@ export class ExternalClients {
   }
 }
 
-/** Returns the same list if it does not change. */
-function addTopics(topics: readonly string[], used: readonly string[]): readonly string[] {
+/** Lists a processor's inputs first. Returns the same list if it does not change. */
+function addTopics(topics: readonly string[], used: readonly string[], isInput = false): readonly string[] {
   if (topics.length >= TOPICS_MAX || used.every((topic) => topics.includes(topic))) return topics;
-  return [...new Set([...topics, ...used])].slice(0, TOPICS_MAX);
+  return [...new Set(isInput ? [...used, ...topics] : [...topics, ...used])].slice(0, TOPICS_MAX);
 }
 
 function followEpoch({ producer }: ExternalClient, { type, data }: RequestEvent): Changes {

@@ -28,7 +28,7 @@ export function listExternalClients(state: LabState): readonly ExternalClientVie
           isConnected: client.isConnected || consumer.isConnected,
           hasLeft: client.hasLeft && consumer.hasLeft,
           memberId: consumer.memberId,
-          topics: [...new Set([...client.topics, ...consumer.topics])],
+          topics: [...new Set([...consumer.topics, ...client.topics])],
         }),
         heldEpoch:
           producer && transactionalId !== null ? compareEpoch(id, transactionalId, producer, state) : null,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { type Snippet, untrack } from 'svelte';
   /** A column of client cards, with a frame around the instances of each transactional ID and the members of each group. */
-  import { isExternalInstance } from '#core/base/external-process.ts';
+  import { EXTERNAL_CLIENTS_MAX, isExternalInstance } from '#core/base/external-process.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
@@ -42,6 +42,9 @@
   let isUnfolded = $state(false);
   const folded = $derived(
     programs ? [] : listFolded(view, selected).filter((each) => clients.includes(each)),
+  );
+  const isAtLimit = $derived(
+    view.clients.length + view.clients.filter(({ consumer }) => consumer).length >= EXTERNAL_CLIENTS_MAX,
   );
   const frames = $derived(listFrames(clients.filter((client) => !folded.includes(client))));
   const sizes = $derived(sizeCards(view, selected));
@@ -184,7 +187,7 @@
   {/each}
   {#if folded.length > 0}
     <details class="frame" bind:open={isUnfolded}>
-      <summary>{t('system.folded', { count: folded.length })}</summary>
+      <summary>{t(isAtLimit ? 'system.foldedMin' : 'system.folded', { count: folded.length })}</summary>
       <ul>
         {#each isUnfolded ? keyBy(folded.toReversed(), ({ id }) => id) : [] as [id, client] (id)}
           {@render card(client)}

@@ -6,6 +6,7 @@ export const systemEn = {
   'system.broker': '{count, plural, =0 {Remote cluster} one {Broker} other {# brokers}}',
   'system.otherClients': 'Clients that have neither produced nor consumed',
   'system.folded': '{count, plural, one {# other client has left} other {# other clients have left}}',
+  'system.foldedMin': 'At least {count, plural, one {# other client has} other {# other clients have}} left',
   'system.links': 'Connections',
   'system.node':
     '{type, select, transaction {coordinator of {name}} group {coordinator of group {name}} broker {broker} other {{name}}}',

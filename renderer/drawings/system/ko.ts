@@ -8,6 +8,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.broker': '{count, plural, =0 {원격 클러스터} =1 {브로커} other {브로커 #대}}',
   'system.otherClients': '레코드를 쓰거나 읽지 않은 클라이언트',
   'system.folded': '종료한 다른 클라이언트 {count, number}개',
+  'system.foldedMin': '종료한 다른 클라이언트 {count, number}개 이상',
   'system.links': '연결',
   'system.node':
     '{type, select, transaction {{name}의 코디네이터} group {{name} 그룹의 코디네이터} broker {브로커} other {{name}}}',

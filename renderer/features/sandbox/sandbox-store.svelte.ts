@@ -102,7 +102,7 @@ export class SandboxStore {
   readonly topic = $derived.by(() => {
     const topics = this.#labWindow.labStore.sandboxTopics.value;
     const find = (wanted: string | null | undefined) => topics.find(({ name }) => name === wanted);
-    const clientTopic = this.process?.settings.topic ?? this.external?.topics[0];
+    const clientTopic = this.process?.settings.topic ?? this.external?.topics.at(-1);
     const topic =
       find(this.selectedTopicName) ?? find(clientTopic) ?? find(this.#lastShownTopic) ?? topics[0];
     this.#lastShownTopic = topic?.name;

@@ -7,10 +7,9 @@ import { countBy, PRESENT } from '#core/history/timeline.ts';
 import { findApiByKey } from '#core/protocol/api-registry.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
-import { InstanceTracker } from '../../clients/external/instance-tracker.ts';
 import { FrameStore } from '../frames/frame-store.ts';
 import { EXCERPTS_MAX, type Recording, type RecordingExcerpt } from '../recording.ts';
-import { ONLY_NODE_ID, upgradeRecording } from './upgrade-recording.ts';
+import { createUpgradeTracker, ONLY_NODE_ID, upgradeRecording } from './upgrade-recording.ts';
 
 /** A recording as a log snapshot stores it. */
 interface StoredRecording {
@@ -41,9 +40,6 @@ export async function restoreRecording(
     await task.yieldIfDue();
   }
   const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
-  const hasInstances = lines.some(
-    ({ type, process }) => type === 'client.observed' || isExternalInstance(process ?? ''),
-  );
   const excerpts: RecordingExcerpt[] = [];
   const periods = splitIntoPeriods(baseline, upgradeRecording(baseline, lines));
   for (const { horizon, described, replayed } of periods) {
@@ -56,7 +52,7 @@ export async function restoreRecording(
     if (!isComplete || periods.length > 1) history.trim(horizon);
     // A complete recording has a baseline if it began with a reset of the lab.
     else if (described.length > 0) history.clear();
-    const tracker = hasInstances ? undefined : createUpgradeTracker(history);
+    const tracker = createUpgradeTracker(lines, history);
     for (const line of replayed) {
       // Successive processes can use one client.id.
       if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
@@ -87,16 +83,6 @@ export async function restoreRecording(
 /** Returns the process ID that stands for a request's client.id. */
 function findClientProcess({ process, data }: TimelineLine & { type: 'frame.exchanged' }) {
   return isExternalInstance(process ?? '') ? createExternalProcessId(data.clientId ?? '') : process;
-}
-
-/** Upgrades a recording from before instances were recorded, in which the connections of each client.id are one client. */
-function createUpgradeTracker(history: History): InstanceTracker {
-  return new InstanceTracker(
-    history,
-    (data) =>
-      history.add({ seq: history.last, atMs: history.timeAt(PRESENT) ?? 0, type: 'client.observed', data }),
-    createExternalProcessId,
-  );
 }
 
 /** Divides a timeline at each position that a baseline describes, other than the one before its first event. */

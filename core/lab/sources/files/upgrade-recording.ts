@@ -1,7 +1,11 @@
 /** Brings the events of earlier versions into today's form, so that the history and its views have no cases for them. */
+
+import { createExternalProcessId, isExternalInstance } from '#core/base/external-process.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
+import type { History } from '#core/history/history.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
+import { InstanceTracker } from '../../clients/external/instance-tracker.ts';
 
 const REQUESTED_CAUSES = ['initProducerId', 'fence', 'addPartitions', 'endTxn'];
 
@@ -90,4 +94,29 @@ function addTopicStates(lines: readonly TimelineLine[]): readonly TimelineLine[]
     }));
     return [line, { ...line, type: 'topic.described', data: { topic, state, changed } }];
   });
+}
+
+/**
+ * Upgrades a recording from before instances were recorded, in which the connections of each client.id are one client. The result must
+ * observe each event after `history`. Returns undefined for a later recording.
+ */
+export function createUpgradeTracker(
+  lines: readonly TimelineLine[],
+  history: History,
+): InstanceTracker | undefined {
+  if (
+    lines.some(({ type, process }) => type === 'client.observed' || (process && isExternalInstance(process)))
+  )
+    return undefined;
+  return new InstanceTracker(
+    history,
+    (data) =>
+      history.add({
+        seq: history.last,
+        atMs: history.timeAt(history.last) ?? 0,
+        type: 'client.observed',
+        data,
+      }),
+    createExternalProcessId,
+  );
 }

@@ -150,8 +150,7 @@ function toExternalClient(client: ExternalClientView, state: LabState): SystemCl
     isShared,
     transactionalId,
     groupId,
-    // A processor's entry lists the topics that it writes before those whose offsets it commits.
-    topics: role === 'processor' ? client.topics.toReversed() : client.topics,
+    topics: client.topics,
     settings: null,
     consumption: null,
   };

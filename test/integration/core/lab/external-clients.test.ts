@@ -3,6 +3,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { createBaseline } from '#core/history/baseline.ts';
+import { listMoments } from '#core/lab/views/moments/list-moments.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { listFolded, omitUnrelatedLinks } from '../../../../renderer/drawings/system/system-focus.ts';
@@ -20,6 +21,7 @@ async function setUp(brokerCount: BrokerCount = 1) {
     ...started,
     list: async () => (await calls['clients.external']({})).value,
     read: async () => requireNonNull(await calls['diagrams.system']({}), 'a system view'),
+    readHeadline: async (at?: number) => (await calls['story.headline']({ at, skipsTraffic: true })).moment,
     wait: (ms: number) => sim.settle(sleep(lab.clock, ms)),
     listChanges: () =>
       lab.history
@@ -51,7 +53,8 @@ describe.each([
   }
 
   it('separates a zombie from its successor in one OS process, live, rewound and exported', async () => {
-    const { driver, sim, lab, calls, launch, expectCards, listCards, listChanges } = await start();
+    const { driver, sim, lab, calls, launch, expectCards, listCards, listChanges, readHeadline } =
+      await start();
     const program = launch();
     const zombie = await program.openTransaction();
     await program.openTransaction();
@@ -62,6 +65,8 @@ describe.each([
     await sim.settle(zombie.close(0));
     await expectCards('producer A fencedAndLeft', 'producer B inTransaction');
     expect(await listCards({ at })).toEqual(['producer A zombie', 'producer B inTransaction']);
+    expect(await readHeadline(at)).toMatchObject({ name: 'zombie', process: A, values: { by: 'B' } });
+    expect(await readHeadline()).toMatchObject({ name: 'fenced', process: A, values: { by: 'B' } });
     expect(lab.history.rejections.listLatest()).toMatchObject([
       { process: A, fencing: { fenced: A, by: B } },
     ]);
@@ -139,6 +144,15 @@ it('does not take a zombie from before the recording for its successor', async (
   zombie.beginTransaction();
   await expect(sim.settle(zombie.send(RECORD))).rejects.toThrow();
   expect(await list()).toMatchObject([{ producer: { epoch: 1 } }, { producer: { epoch: 0 } }]);
+});
+
+it('does not take the retry of a lost InitProducerId for a takeover', async () => {
+  const { lab, calls, launch, list } = await setUp();
+  await launch().openTransaction('other');
+  await calls['faults.add']({ match: { api: 'InitProducerId' }, action: { kind: 'loseResponse' } });
+  await launch().openTransaction();
+  expect(await list()).toMatchObject([{ id: A }, { id: B, producer: { epoch: 1 }, fencing: null }]);
+  expect(listMoments(lab.history).map(({ name }) => name)).not.toContain('replaced');
 });
 
 it('does not attribute a timeout to the instance that starts after it', async () => {
