@@ -134,7 +134,8 @@ export class ExternalClients {
         )
       : clients.filter(({ consumerProcess }) => readers.length === 0 && consumerProcess === id);
     const [only, other] = prefer(producers, ({ hasLeft }) => !hasLeft);
-    return only && !other ? only.id : id;
+    // A consumer that outlives its producer gets its own card back.
+    return only && !other && (consumer.hasLeft || !only.hasLeft) ? only.id : id;
   }
 
   handle(event: AnyEvent): void {

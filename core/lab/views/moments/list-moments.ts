@@ -118,6 +118,7 @@ class MomentList {
     const replaced = isContinued ? this.moments.pop() : undefined;
     const values = {
       ...(process !== undefined && nameClient(context, process, change.actedSeq)),
+      ...(process !== change.process && { role: 'processor' }),
       ...change.values,
     };
     const weight = change.weight ?? (isUnattended(context, process ?? null) ? 'traffic' : 'action');

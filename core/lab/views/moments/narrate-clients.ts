@@ -7,6 +7,14 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { type Change, type Context, isAlive, type Weight } from './change.ts';
 import { isFailure } from './narrate-responses.ts';
 
+/** The weight of an external client's departure, by its previous moment. */
+const DEPARTURE_WEIGHTS = new Map<Change['name'] | undefined, Weight>([
+  // A program closes a producer that was fenced, which adds nothing to the rejection.
+  ['fenced', 'traffic'],
+  // The headline must stop calling it a zombie.
+  ['zombie', 'action'],
+]);
+
 /** Narrates a change of a lab process. */
 export function narrateProcess(entry: Entry<'processChanged'>, context: Context): Change | undefined {
   const { process, state, change = state } = entry;
@@ -60,8 +68,7 @@ export function narrateConnection(
   }
   const { transactionalId } = history.externalClients.find(process, at) ?? {};
   const isOpen = hasOpenTransaction(context, process, transactionalId);
-  // A program closes a producer that was fenced, which adds nothing to the rejection.
-  const weight = context.findPrevious(process)?.name === 'fenced' ? 'traffic' : 'notice';
+  const weight = DEPARTURE_WEIGHTS.get(context.findPrevious(process)?.name) ?? 'notice';
   return {
     ...base,
     values: { change: 'disconnected', isOpen: String(isOpen) },
@@ -123,14 +130,23 @@ export function narrateRebalance(
   // A transactional processor joins just after its takeover, which says more.
   const isOwn = history.processes.find(process, at)?.settings.transactionalId === null;
   const isArrival = isExternalProcess(process) && left.length === 0;
+  const isLoss = move !== undefined && left.some((member) => isUnfencedProgram({ history, at }, member));
   const key = last?.values?.['change'] === 'starting' && toStartKey(process);
   return {
     name: 'rebalance',
     process,
     values,
     ...(key && { key }),
-    weight: isOwn ? 'action' : isArrival ? 'arrival' : 'notice',
+    weight: isOwn || isLoss ? 'action' : isArrival ? 'arrival' : 'notice',
   };
+}
+
+/** Returns true for an external member whose loss is news, and not the consequence of a fencing. */
+function isUnfencedProgram({ history, at }: Pick<Context, 'history' | 'at'>, member: string): boolean {
+  const { externalClients, epochs } = history;
+  const card = externalClients.find(externalClients.findCard(member, at), at);
+  const { producerId = -1, epoch = -1 } = card?.producer ?? {};
+  return card !== undefined && epochs.findEndings(producerId, epoch, at).takeover === undefined;
 }
 
 function toStartKey(process: string): string {

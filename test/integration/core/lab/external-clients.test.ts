@@ -235,6 +235,35 @@ it("draws an application's only producer and consumer as one card", async () => 
   expect((await read()).groups).toMatchObject([{ members: [{ process: B }] }]);
 });
 
+it('returns its own card to a consumer that outlives its producer', async () => {
+  const { sim, launch, join, expectCards, readHeadline } = await setUp();
+  const program = launch();
+  const producer = await program.openTransaction();
+  await join(program.createConsumer());
+  expect(await readHeadline()).toMatchObject({
+    name: 'rebalance',
+    process: A,
+    values: { role: 'processor' },
+  });
+  await sim.settle(producer.close(0));
+  await expectCards('producer A left', 'consumer B connected');
+});
+
+it.each(['zombie', 'member'] as const)('follows the loss of a %s just after a fencing', async (lost) => {
+  const { sim, launch, join, readHeadline } = await setUp();
+  const programs = { zombie: launch(), member: launch() };
+  const survivor = launch().createConsumer();
+  await join(programs.member.createConsumer({ 'session.timeout.ms': '6000' }), survivor);
+  await programs.zombie.openTransaction();
+  await launch().openTransaction();
+  programs[lost].kill();
+  const expected = { zombie: { name: 'connection', process: C }, member: { name: 'rebalance', process: A } };
+  await sim.waitFor(async () => {
+    await survivor.poll(1_000);
+    expect(await readHeadline()).toMatchObject(expected[lost]);
+  });
+});
+
 it('names the listener whose offsets a producer commits, and no member if that is unknown', async () => {
   const { sim, launch, join, read } = await setUp();
   const program = launch();
