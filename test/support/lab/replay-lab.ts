@@ -136,6 +136,8 @@ export class ReplayLab {
     expect(
       page.steps.map(({ narration, ...step }) => ({
         ...step,
+        // `read` requests no motion, which a page also shortens or omits to fit its size limit.
+        scene: { ...step.scene, motion: undefined },
         ...formatInBothLanguages(requireNonNull(narration, 'a narration')),
       })),
     ).toEqual(steps);
