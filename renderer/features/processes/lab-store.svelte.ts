@@ -58,8 +58,10 @@ export class LabStore {
     this.lanes = new SourceView(cluster, [], async (ref) => {
       const recordsMax = this.autoProducers.length > 0 ? AUTO_LANE_RECORDS : LANE_RECORDS;
       const { seq, value } = await session.call('lanes.list', { ...ref, topics: [], recordsMax });
-      // A record must not be drawn before the message that carried it is known.
-      if (ref.at === undefined && seq > (this.system.value?.seq ?? seq)) await this.system.reload();
+      const system = this.system.value;
+      // A record must not be drawn before the message that carried it is known. Under load, links have rates and nothing travels.
+      if (ref.at === undefined && system && seq > system.seq && !system.links.some(({ rate }) => rate))
+        await this.system.reload();
       return value;
     });
   }

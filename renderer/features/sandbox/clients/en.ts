@@ -28,9 +28,9 @@ export const clientsEn = {
   'hint.fatalReplaced': '{error} is fatal. Kill this instance and use the newer one.',
   'hint.fatal': '{error} is fatal. Press Kill, then Restart.',
   'hint.callRetried':
-    'The {call, select, commit {commit} other {abort}} timed out, so its result is unknown to the producer. Retrying…',
+    'The {call, select, commit {commit} other {abort}} timed out, so its result is unknown. Retrying…',
   'hint.callTimedOut':
-    'The {call, select, commit {commit} other {abort}} timed out, so its result is unknown to the producer. Press {call, select, commit {Commit} other {Abort}} again.',
+    'The {call, select, commit {commit} other {abort}} timed out, so its result is unknown. Press {call, select, commit {Commit} other {Abort}} again.',
   'hint.replaced': 'It cannot commit new records with this epoch.',
   'hint.timedOutV1': 'After a timeout under TV1, even Abort is fatal. Press Kill, then Restart.',
   'hint.timedOutV2': 'The transaction timed out. Press Abort to continue with a new epoch.',
