@@ -8,8 +8,8 @@ import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { type Action, ButtonModel } from '../../../../support/account/button-model.ts';
 import { checkAccount } from '../../../../support/account/check-account.ts';
 
-const DEPTH = Number(process.env['ACCOUNT_DEPTH'] ?? 2);
-const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['ACCOUNT_SEEDS'] ?? '1-30')
+const DEPTH = Number(process.env['ACCOUNT_DEPTH'] ?? 3);
+const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['ACCOUNT_SEEDS'] ?? '1-20')
   .split('-')
   .map(Number);
 const RANDOM_ACTIONS = 30;
@@ -33,8 +33,7 @@ describe.each([1, 2] as const)('the account of a run under TV%i', (version) => {
     ['A send', 'A skip', 'A send', 'A second', 'A abort'],
     ['A send', 'A commit', 'A second', 'A second', 'A send', 'B send'],
   ];
-  const withoutSend = enumerate(version, [], DEPTH).filter(([first]) => first !== 'A send');
-  for (const actions of [...enumerate(version, ['A send'], DEPTH), ...withoutSend, ...longer])
+  for (const actions of [...enumerate(version, [], DEPTH), ...longer])
     it(actions.join(', '), () => checkAccount(version, actions));
 });
 
