@@ -137,7 +137,7 @@ test('the sandbox’s run has its unused topics and a crash, and an application 
     await sim.settle(Promise.resolve(calls[call](null)));
   expect(await listTopics()).toEqual(['exercise', USED_TOPIC]);
   const { steps } = await driver.read(await driver.open(await driver.export({ run: 'sandbox' })));
-  expect(steps.map(({ en }) => en.headline)).toContain('Broker 1 was killed.');
+  expect(steps.map(({ en }) => en.headline)).toContain('The broker was killed.');
   await calls['faults.add']({
     match: { api: 'EndTxn' },
     action: { kind: 'delay', delayMs: 1 },
