@@ -32,6 +32,8 @@ export interface Process extends Pick<Configuration, 'workspace' | 'clientId' | 
   /** The event with which it entered its state. Undefined while it is starting. */
   readonly change: EventPayload<'process.stateChanged'> | undefined;
   readonly sinceMs: number;
+  /** The position of its fatal error, if it has had one since its launch. */
+  readonly failedSeq: Seq | undefined;
   /** The producer ID, epoch and transaction state that it last reported. */
   readonly reported: EventPayload<'process.belief'> | undefined;
   readonly pendingRecords: number;
@@ -46,6 +48,7 @@ export interface Process extends Pick<Configuration, 'workspace' | 'clientId' | 
 const LAUNCHING = {
   osPid: null,
   change: undefined,
+  failedSeq: undefined,
   reported: undefined,
   pendingRecords: 0,
   member: undefined,
@@ -87,7 +90,8 @@ export class Processes {
       this.find(data.process)?.lines.push({ seq, atMs, text: data.text, tone: 'signal' });
     else if (type === 'process.stateChanged') {
       const hasEnded = data.state === 'dead' || data.state === 'fenced';
-      this.#update(event, { change: data, sinceMs: atMs, ...(hasEnded && { member: undefined }) });
+      const failedSeq = this.find(data.process)?.failedSeq ?? (data.state === 'fenced' ? seq : undefined);
+      this.#update(event, { change: data, sinceMs: atMs, failedSeq, ...(hasEnded && { member: undefined }) });
     } else if (type === 'topic.deleted') {
       // A new topic of the same name reuses the offsets.
       for (const { id, settings } of this.list())

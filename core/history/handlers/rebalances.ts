@@ -63,8 +63,12 @@ function compareMembers(
   findProcess: (member: Members[number]) => string,
 ): Omit<Rebalance, 'seq'> {
   const subtract = (members: Members, others: Members) => {
-    const otherIds = new Set(others.map(({ memberId }) => memberId));
-    return members.filter(({ memberId }) => !otherIds.has(memberId)).map(findProcess);
+    // A client that returns with another member ID, as a restarted static member does, has neither left nor joined.
+    const otherIds = new Set(others.flatMap((member) => [member.memberId, findProcess(member)]));
+    return members
+      .filter(({ memberId }) => !otherIds.has(memberId))
+      .map(findProcess)
+      .filter((process) => !otherIds.has(process));
   };
   const owners = new Map(
     before.flatMap((member) =>

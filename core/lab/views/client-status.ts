@@ -37,15 +37,17 @@ export function classifyOldEpoch(held: HeldEpoch | null): ClientStatus | undefin
 
 /** Returns the status of a lab process. A fatal error counts as fencing unless a timeout alone caused it. */
 export function findProcessStatus(
-  { change, osPid, reported }: Process,
+  { change, osPid, reported, failedSeq }: Process,
   held: HeldEpoch | null,
+  { history }: LabState,
 ): ClientStatus {
   if (change === undefined) return 'starting';
   const { state, signal, exception } = change;
   if (state === 'dead') return osPid === null ? 'stopped' : signal === null ? 'exited' : 'killed';
   if (state === 'fenced') {
     const isEpochError = exception === undefined || FENCING_EXCEPTIONS.includes(exception);
-    return isEpochError && held?.standing !== 'timedOut' ? 'fenced' : 'failed';
+    const endings = held && history.epochs.findEndings(held.producerId, held.epoch, failedSeq);
+    return isEpochError && (endings?.takeover || !endings?.timeout) ? 'fenced' : 'failed';
   }
   if (state !== 'running') return state;
   if (reported?.state === 'ABORTABLE_ERROR') return classifyOldEpoch(held) ?? 'mustAbort';

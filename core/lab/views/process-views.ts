@@ -23,7 +23,7 @@ export function toProcessView(process: Process, labState: LabState): ProcessView
     held && transactionalId !== null ? compareEpoch(id, transactionalId, held, labState) : null;
   return {
     id,
-    status: findProcessStatus(process, heldEpoch),
+    status: findProcessStatus(process, heldEpoch, labState),
     heldEpoch,
     workspace,
     name: settings.name,

@@ -100,7 +100,7 @@
   }
   .label {
     position: absolute;
-    max-width: calc(var(--link-width) + var(--label-overhang, 14px));
+    max-width: calc(var(--link-width) + var(--label-overhang, 36px));
     padding: 2px 6px;
     border: var(--edge) solid;
     border-radius: 10px;

@@ -36,6 +36,8 @@ interface Instance {
   epoch?: number;
   hasTimedOut?: boolean;
   replacedBy?: string;
+  /** True if it had been replaced by the time of its latest error. */
+  wasFenced?: boolean;
 }
 
 interface TransactionalId {
@@ -253,6 +255,7 @@ export class ButtonModel {
       ? `it had timed out and ${replacedBy} has replaced it`
       : `${replacedBy} has replaced ${name}`;
     instance.client = result;
+    instance.wasFenced = replacedBy !== undefined;
     this.#show(
       `The broker rejected ${name}’s ${call}, because ${replacedBy ? takeover : 'its transaction had timed out'}.`,
     );
@@ -310,9 +313,9 @@ function listCalls({ id, process, client }: Instance): readonly Button[] {
   return offered.filter((call) => call !== 'send' || id.role === 'Producer');
 }
 
-function getStatus({ process, client, replacedBy, hasTimedOut }: Instance): string {
+function getStatus({ process, client, replacedBy, hasTimedOut, wasFenced }: Instance): string {
   if (process !== 'running') return process === 'dead' ? 'killed' : 'paused';
-  if (client === 'fatal') return replacedBy ? 'fenced' : 'failed';
+  if (client === 'fatal') return wasFenced ? 'fenced' : 'failed';
   if (replacedBy) return 'zombie';
   if (hasTimedOut) return 'timedOut';
   return client === 'ready' ? 'running' : client === 'ending' ? 'inTransaction' : client;

@@ -76,7 +76,7 @@ export function isAlive({ history, at }: Position, process: string | null, acted
   if (isExternalProcess(process)) return history.externalClients.find(process, at)?.hasLeft === false;
   if (history.clients.hasEnded(process, at) || history.processes.hasRestarted(process, actedSeq, at))
     return false;
-  return history.processes.find(process, at)?.change?.state !== 'fenced';
+  return history.processes.find(process, at)?.failedSeq === undefined;
 }
 
 /** Returns true if a client is at work without the user: an external program, or a lab process in auto mode. */

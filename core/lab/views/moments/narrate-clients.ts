@@ -7,14 +7,6 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { type Change, type Context, isAlive, type Weight } from './change.ts';
 import { isFailure } from './narrate-responses.ts';
 
-/** The weight of an external client's departure, by its previous moment. */
-const DEPARTURE_WEIGHTS = new Map<Change['name'] | undefined, Weight>([
-  // A program closes a producer that was fenced, which adds nothing to the rejection.
-  ['fenced', 'traffic'],
-  // The headline must stop calling it a zombie.
-  ['zombie', 'action'],
-]);
-
 /** Narrates a change of a lab process. */
 export function narrateProcess(entry: Entry<'processChanged'>, context: Context): Change | undefined {
   const { process, state, change = state } = entry;
@@ -68,7 +60,16 @@ export function narrateConnection(
   }
   const { transactionalId } = history.externalClients.find(process, at) ?? {};
   const isOpen = hasOpenTransaction(context, process, transactionalId);
-  const weight = DEPARTURE_WEIGHTS.get(context.findPrevious(process)?.name) ?? 'notice';
+  const previous = context.findPrevious(process);
+  // The headline must stop calling it a zombie, and still tell of the takeover.
+  if (previous?.name === 'zombie')
+    return {
+      ...base,
+      weight: 'fault',
+      values: { change: 'fenced', by: previous.values?.['by'] ?? '?', isOpen: 'false' },
+    };
+  // A program closes a producer that was fenced, which adds nothing to the rejection.
+  const weight = previous?.name === 'fenced' ? 'traffic' : 'notice';
   return {
     ...base,
     values: { change: 'disconnected', isOpen: String(isOpen) },
@@ -116,13 +117,10 @@ export function narrateRebalance(
   if (process === null) return undefined;
   const { joined, left, moves } = rebalance;
   const [move] = moves;
-  // A static member that restarts only takes its own place (KIP-345).
-  if (move === undefined && joined.join() === left.join()) return undefined;
   const toLabel = (member: string) => toProcessLabel(history.externalClients.findCard(member, at));
   const values = {
     groupId,
-    change:
-      left.length === 0 || left.includes(process) ? (joined.length > 0 ? 'joined' : 'left') : 'replaced',
+    change: left.length === 0 ? 'joined' : joined.length === 0 ? 'left' : 'replaced',
     ...(left[0] && { previous: toLabel(left[0]) }),
     count: moves.length,
     ...(move && { partition: partitionName(move), from: toLabel(move.from), to: toLabel(move.to) }),

@@ -17,9 +17,9 @@ export const momentsEn = {
   'moment.autoSend.detail':
     '{rate, plural, =0 {It completes the work that it has begun.} one {The target rate is # record/s.} other {The target rate is # records/s.}}',
   'moment.connection':
-    '{subject} {change, select, connected {connected} reconnected {connected again} other {disconnected}}.{isOpen, select, true { Its transaction is still open.} other {}}',
+    '{subject} {change, select, connected {connected} reconnected {connected again} fenced {disconnected after {by} had fenced it} other {disconnected}}.{isOpen, select, true { Its transaction is still open.} other {}}',
   'moment.connection.detail':
-    '{change, select, disconnected {A closed connection does not show whether the program has ended.} other {It runs outside the lab, so only its requests are recorded.}}',
+    '{change, select, fenced {A zombie receives an error only when it next writes or commits.} disconnected {A closed connection does not show whether the program has ended.} other {It runs outside the lab, so only its requests are recorded.}}',
   'moment.rebalance':
     '{subject} {change, select, joined {joined} replaced {replaced {previous} in} other {left}} the group {groupId}.',
   'moment.rebalance.detail':

@@ -18,9 +18,9 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.autoSend.detail':
     '{rate, plural, =0 {이미 시작한 작업은 마저 끝냅니다.} other {목표 전송량은 초당 레코드 #개입니다.}}',
   'moment.connection':
-    '{change, select, connected {{subject:이/가} 연결했습니다} reconnected {{subject:이/가} 다시 연결했습니다} other {{subject}의 연결이 끊겼습니다}}.{isOpen, select, true { 트랜잭션은 아직 열려 있습니다.} other {}}',
+    '{change, select, connected {{subject:이/가} 연결했습니다} reconnected {{subject:이/가} 다시 연결했습니다} fenced {{by}에게 펜싱된 {subject}의 연결이 끊겼습니다} other {{subject}의 연결이 끊겼습니다}}.{isOpen, select, true { 트랜잭션은 아직 열려 있습니다.} other {}}',
   'moment.connection.detail':
-    '{change, select, disconnected {연결이 끊긴 것만으로는 프로그램이 종료되었는지 알 수 없습니다.} other {실습 환경 밖에서 실행되는 프로그램이므로 요청만 기록됩니다.}}',
+    '{change, select, fenced {좀비는 다음에 쓰거나 커밋할 때에야 오류를 받습니다.} disconnected {연결이 끊긴 것만으로는 프로그램이 종료되었는지 알 수 없습니다.} other {실습 환경 밖에서 실행되는 프로그램이므로 요청만 기록됩니다.}}',
   'moment.rebalance':
     '{subject:이/가} {groupId} {change, select, joined {그룹에 참여했습니다} replaced {그룹에서 {previous:을/를} 대체했습니다} other {그룹에서 나갔습니다}}.',
   'moment.rebalance.detail':

@@ -31,6 +31,7 @@ describe.each([1, 2] as const)('the account of a run under TV%i', (version) => {
     ['A send', 'A pause', 'A skip', 'A second', 'A resume', 'A send'],
     ['A send', 'A pause', 'A second', 'B send', 'B commit', 'A resume', 'A commit'],
     ['A send', 'A skip', 'A send', 'A second', 'A abort'],
+    ['A send', 'A skip', 'A commit', 'A second', 'A pause', 'A resume'],
     ['A send', 'A commit', 'A second', 'A second', 'A send', 'B send'],
   ];
   for (const actions of [...enumerate(version, [], DEPTH), ...longer])
