@@ -68,6 +68,7 @@ export async function createCrowdedEntries(): Promise<Entries> {
   };
   for (let index = 0; index < CONSUMER_COUNT; index++)
     add('process.configured', { ...settings, process: `C${index}` });
+  add('process.started', { ...list('process.started')[0], process: 'C0', clientId: NAME });
   const produce = list('frame.received').find(({ api }) => api === 'Produce');
   const batches = partitions.map((partition) => ({ ...produce?.batches[0], ...partition, records: [] }));
   add('frame.received', { ...produce, frame: seq, clientId: NAME, batches });
