@@ -4,7 +4,8 @@ import { isExternalProcess } from '#core/base/external-process.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import type { History } from '#core/history/history.ts';
-import type { Seq } from '#core/history/timeline.ts';
+import { findErrorCode } from '#core/history/request.ts';
+import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { listNames } from '#core/snapshot/scope/names.ts';
@@ -99,21 +100,20 @@ function findSandboxScope(lab: LabContext): RunScope {
 
 /** Returns the topics that the sandbox created or its clients use, and those of the external clients that a fault or a fencing hit. */
 function listUsedTopics(lab: LabContext, events: readonly AnyEvent[]): ReadonlySet<string> {
-  const hit = new Set(
-    events.flatMap(({ type, data }) =>
-      type === 'fault.applied' || (type === 'produce.rejected' && isEpochError(data.errorCode))
-        ? [data.clientId]
-        : [],
-    ),
-  );
-  const uses = events.filter(({ type, data }) =>
-    type === 'process.configured'
-      ? data.workspace === 'sandbox'
-      : type === 'frame.exchanged' &&
-        ['Produce', 'Fetch'].includes(data.api) &&
-        hit.has(data.clientId) &&
-        !lab.workspaces.isLabClient(data.clientId ?? ''),
-  );
+  const { externalClients } = lab.history;
+  const listed = externalClients.list();
+  const toCard = ({ process }: AnyEvent) => process && externalClients.findCard(process, PRESENT, listed);
+  const hits = events.filter(isHit);
+  const cards = new Set(hits.flatMap((event) => toCard(event) ?? []));
+  // Unrelated programs share a default client.id, so it counts only where the instance is unknown.
+  const clientIds = new Set(hits.flatMap(({ process, data }) => (process ? [] : [data.clientId])));
+  const uses = events.filter((event) => {
+    const { type, data } = event;
+    if (type === 'process.configured') return data.workspace === 'sandbox';
+    if (type !== 'frame.exchanged' || !['Produce', 'Fetch'].includes(data.api)) return false;
+    const wasHit = cards.has(toCard(event) ?? '') || clientIds.has(data.clientId);
+    return wasHit && !lab.workspaces.isLabClient(data.clientId ?? '');
+  });
   const earlier = listHistories(lab)
     .flatMap(({ processes, first }) => processes.list(first))
     .flatMap(({ workspace, settings }) => (workspace === 'sandbox' ? settings : []));
@@ -122,6 +122,15 @@ function listUsedTopics(lab: LabContext, events: readonly AnyEvent[]): ReadonlyS
     ...listCreatedTopics(lab),
     ...named.flatMap(([kind, name]) => (kind === 'topic' ? name : [])),
   ]);
+}
+
+/** Returns true if an event shows that a request met a fault or a newer epoch. */
+function isHit(
+  event: AnyEvent,
+): event is Extract<AnyEvent, { type: 'fault.applied' | 'produce.rejected' | 'frame.exchanged' }> {
+  const { type, data } = event;
+  if (type === 'frame.exchanged') return isEpochError(findErrorCode(data));
+  return type === 'fault.applied' || (type === 'produce.rejected' && isEpochError(data.errorCode));
 }
 
 /** Returns the workspace of the client that an event is about, or `external`. */

@@ -4,6 +4,8 @@ import type { Change, Weight } from './change.ts';
 
 /** The time for which a fault keeps the headline from clients that come and go, as they do when a program handles it. */
 const FAULT_HOLD_MS = 30_000;
+/** The time to read a notice while another program is at work. */
+const NOTICE_HOLD_MS = 10_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** The time after which a moment (row) displaces the headline (column). */
@@ -12,10 +14,10 @@ const HOLDS_MS: Readonly<Record<Weight, Readonly<Record<Weight, number>>>> = {
   action: { fault: 0, action: 0, notice: 0, arrival: 0, traffic: 0 },
   notice: { fault: FAULT_HOLD_MS, action: 0, notice: 0, arrival: 0, traffic: 0 },
   arrival: { fault: FAULT_HOLD_MS, action: 0, notice: 0, arrival: 0, traffic: 0 },
-  traffic: { fault: NEVER, action: NEVER, notice: NEVER, arrival: 0, traffic: 0 },
+  traffic: { fault: NEVER, action: NEVER, notice: NOTICE_HOLD_MS, arrival: 0, traffic: 0 },
 };
 
-/** More moments of one weight than this, within this time, are too many to read. */
+/** This many moments of traffic within this time are too many to read. */
 const PACE = { count: 12, periodMs: 10_000 };
 
 /** A moment in the headline. */
@@ -26,8 +28,8 @@ export class Headlines {
   readonly latest = new Timeline<Headline>();
   readonly leading = new Timeline<Headline>();
   #lead: { readonly weight: Weight; readonly atMs: number } = { weight: 'traffic', atMs: 0 };
-  /** The start times of the latest moments of each weight. */
-  readonly #startsMs = new Map<Weight, number[]>();
+  /** The latest moments of traffic. */
+  readonly #traffic: (Headline & { readonly atMs: number })[] = [];
 
   /** Adds a moment, or a later state of the last one. */
   add(
@@ -37,17 +39,15 @@ export class Headlines {
     const { name, values, weight, startSeq, process = null } = moment;
     const headline = { name, values, startSeq, process, topic: moment.partition?.topic ?? null };
     const leading = this.leading.latest;
-    const isTooFast = this.#measurePace(weight, atMs, startSeq !== this.latest.latest?.startSeq);
+    const isTooFast = weight === 'traffic' && this.#measurePace(headline, atMs);
+    // The next run of a program makes the epochs of its last fault out of date.
+    const isNextRun = name === 'replaced' && values['transactionalId'] === leading?.values['transactionalId'];
+    const isHeld = !isNextRun && Math.max(0, atMs - this.#lead.atMs) < HOLDS_MS[weight][this.#lead.weight];
     this.latest.set(seq, headline);
-    if (Math.max(0, atMs - this.#lead.atMs) < HOLDS_MS[weight][this.#lead.weight]) return;
-    if (!isTooFast) this.leading.set(seq, headline);
-    else if (moment.isRoutine && process !== null && leading?.name !== 'busy')
-      this.leading.set(seq, {
-        ...headline,
-        name: 'busy',
-        values: { ...values, topic: headline.topic ?? '' },
-      });
-    else return;
+    if (isHeld || (isTooFast && leading?.name === 'busy')) return;
+    const isBusy = isTooFast && moment.isRoutine && this.#isRepeated(headline);
+    const topic = headline.topic ?? '';
+    this.leading.set(seq, isBusy ? { ...headline, name: 'busy', values: { ...values, topic } } : headline);
     this.#lead = { weight, atMs };
   }
 
@@ -57,12 +57,17 @@ export class Headlines {
     this.leading.trim(horizon);
   }
 
-  /** Returns true if the moments of a weight follow each other too quickly. Faults and the user's actions never do. */
-  #measurePace(weight: Weight, atMs: number, isNew: boolean): boolean {
-    if (weight === 'fault' || weight === 'action') return false;
-    const startsMs = this.#startsMs.get(weight) ?? [];
-    this.#startsMs.set(weight, startsMs);
-    if (isNew && startsMs.push(atMs) > PACE.count) startsMs.shift();
-    return startsMs.length === PACE.count && atMs - (startsMs[0] ?? 0) < PACE.periodMs;
+  /** Adds a moment of traffic, and returns true if they follow each other too quickly. */
+  #measurePace(headline: Headline, atMs: number): boolean {
+    const traffic = this.#traffic;
+    if (traffic.at(-1)?.startSeq === headline.startSeq) traffic.pop();
+    if (traffic.push({ ...headline, atMs }) > PACE.count) traffic.shift();
+    return traffic.length === PACE.count && atMs - (traffic[0]?.atMs ?? 0) < PACE.periodMs;
+  }
+
+  /** Returns true if a client has done the same to the same topic earlier in the latest traffic. */
+  #isRepeated({ name, process, topic }: Headline): boolean {
+    const isSame = (each: Headline) => each.name === name && each.process === process && each.topic === topic;
+    return process !== null && this.#traffic.slice(0, -1).some(isSame);
   }
 }

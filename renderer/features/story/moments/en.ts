@@ -97,7 +97,7 @@ export const momentsEn = {
   'moment.fenced':
     'The broker rejected {client}’s {call}, because {cause, select, timeout {its transaction had timed out} both {it had timed out and {by} has replaced it} other {{by} has replaced {client}}}.',
   'moment.fenced.detail':
-    '{cause, select, timeout {} other {Both use the transactional.id {transactionalId}. }}⟪{Client} sent epoch {epoch}⟫{checker, select, partition {, and the partition has already seen ⟦epoch {currentEpoch}⟧} coordinator {, and the coordinator is at ⟦epoch {currentEpoch}⟧} other {}}. The response was {error}.',
+    '{cause, select, timeout {} other {Both use the transactional.id {transactionalId}. }}⟪{Client} sent epoch {epoch}⟫{checker, select, partition {, and the partition has already seen ⟦epoch {currentEpoch}⟧} coordinator {, and the coordinator was at ⟦epoch {currentEpoch}⟧} other {}}. The response was {error}.',
   'moment.groupFenced': 'The group rejected {client}’s offset commit.',
   'moment.groupFenced.detail':
     'The commit did not come from a member of the group’s current generation. The response was {error}.',

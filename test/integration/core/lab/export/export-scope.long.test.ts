@@ -147,6 +147,28 @@ test('the sandbox’s run has its unused topics and a crash, and an application 
   expect(await listTopics()).toEqual([EXTERNAL_APP.topic, 'exercise', USED_TOPIC]);
 });
 
+test('the sandbox’s run has a program whose commit was fenced, and not another one with its client.id', async () => {
+  const { sim, calls } = await startUsedLab(USAGE);
+  const { platform, cluster } = sim.lab;
+  const write = async (name: string) => {
+    const config = {
+      'bootstrap.servers': cluster.bootstrap,
+      'client.id': 'rdkafka',
+      'transactional.id': name,
+    };
+    const producer = new KafkaProducer({ platform, config });
+    await sim.settle(producer.initTransactions());
+    producer.beginTransaction();
+    await sim.settle(producer.send({ topic: name, partition: 0, key: null, value: 'v' }));
+    return producer;
+  };
+  const producers = [await write('till'), await write('till'), await write('bystander')] as const;
+  await expect(sim.settle(producers[0].commitTransaction())).rejects.toThrow();
+  const lists = await calls['snapshots.listNames']({ ...EVERYTHING, run: 'sandbox' });
+  expect(lists?.find(({ kind }) => kind === 'topic')?.names).toEqual([USED_TOPIC, 'till']);
+  await sim.settle(Promise.all(producers.map((producer) => producer.close())));
+});
+
 test('a run has no rehearsal, even one with the same transactional ID before a relaunch', async () => {
   const driver = await startUsedLab(USAGE);
   const demoNames = /demo-orders|order-service/g;
