@@ -145,6 +145,8 @@ type EntryFields = {
     readonly isPending: boolean;
     readonly request: Request | undefined;
   };
+  /** A stable group gained or lost a member, or must assign its partitions again. */
+  rebalanceBegun: { readonly groupId: string };
   groupRebalanced: {
     readonly groupId: string;
     readonly rebalance: Rebalance;

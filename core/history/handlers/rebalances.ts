@@ -30,6 +30,7 @@ export class Rebalances {
   handle({ seq, atMs, type, data }: AnyEvent): void {
     if (type === 'group.stateChanged') {
       this.generations.set(data.groupId, seq, data.generation);
+      if (data.from === 'Stable') this.#add({ kind: 'rebalanceBegun', seq, atMs, groupId: data.groupId });
       // A new group is first described after its first member has begun to join.
       if (data.from === 'Empty' && !this.#settled.has(data.groupId)) this.#settled.set(data.groupId, []);
     }

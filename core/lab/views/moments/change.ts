@@ -70,10 +70,10 @@ export function nameClient(
   };
 }
 
-/** Returns true if the instance that acted at `actedSeq` can still send requests, now or once it resumes. */
+/** Returns true if the instance that acted at `actedSeq` is known to be able to send requests, now or once it resumes. */
 export function isAlive({ history, at }: Position, process: string | null, actedSeq = at): boolean {
   if (process === null) return false;
-  if (isExternalProcess(process)) return history.externalClients.find(process, at)?.hasLeft === false;
+  if (isExternalProcess(process)) return history.externalClients.find(process, at)?.isConnected === true;
   if (history.clients.hasEnded(process, at) || history.processes.hasRestarted(process, actedSeq, at))
     return false;
   return history.processes.find(process, at)?.failedSeq === undefined;

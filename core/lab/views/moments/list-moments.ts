@@ -160,6 +160,6 @@ function isOpening(entry: Entry): boolean {
     case 'brokerChanged':
       return entry.state === 'stopping' || entry.state === 'starting';
     default:
-      return ['transactionBegun', 'processReplaced', 'timeSkipped'].includes(entry.kind);
+      return ['transactionBegun', 'rebalanceBegun', 'processReplaced', 'timeSkipped'].includes(entry.kind);
   }
 }

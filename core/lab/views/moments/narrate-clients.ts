@@ -111,18 +111,21 @@ export function narrateInitialization(entry: Entry<'epochAssigned'>, context: Co
 /** Narrates a completed rebalance. */
 export function narrateRebalance(
   entry: Entry<'groupRebalanced'>,
-  { history, at, last }: Context,
+  { history, at, last, findPrevious }: Context,
 ): Change | undefined {
   const { process, groupId, rebalance } = entry;
   if (process === null) return undefined;
   const { joined, left, moves } = rebalance;
   const [move] = moves;
+  const isRemoved = history.clients.hasEnded(process, at) && !history.processes.find(process, at);
+  if (isRemoved && move === undefined) return undefined;
   const toLabel = (member: string) => toProcessLabel(history.externalClients.findCard(member, at));
   const values = {
     groupId,
     change: left.length === 0 ? 'joined' : joined.length === 0 ? 'left' : 'replaced',
     ...(left[0] && { previous: toLabel(left[0]) }),
     count: moves.length,
+    ...(isRemoved && { role: findPrevious(process)?.values?.['role'] ?? 'unknown' }),
     ...(move && { partition: partitionName(move), from: toLabel(move.from), to: toLabel(move.to) }),
   };
   // A transactional processor joins just after its takeover, which says more.

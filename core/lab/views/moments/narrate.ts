@@ -49,6 +49,7 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   markerRejected: null,
   offsetCommitted: null,
   processReplaced: null,
+  rebalanceBegun: null,
   transactionBegun: null,
   processPrinted: null,
   commandObserved: null,

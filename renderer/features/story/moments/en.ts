@@ -21,7 +21,7 @@ export const momentsEn = {
   'moment.connection.detail':
     '{change, select, fenced {A zombie receives an error only when it next writes or commits.} disconnected {A closed connection does not show whether the program has ended.} other {It runs outside the lab, so only its requests are recorded.}}',
   'moment.rebalance':
-    '{subject} {change, select, joined {joined} replaced {replaced {previous} in} other {left}} the group {groupId}.',
+    '{subject} {change, select, joined {joined} replaced {replaced {previous} in} other {is no longer in}} the group {groupId}.',
   'moment.rebalance.detail':
     '{count, plural, =0 {The group assigns each partition to at most one member.} other {This rebalance moved {count, plural, one {# partition} other {# partitions}}. {to} took {partition} from {from}, and continues at the group’s committed offset.}}',
   'moment.offsetsCommitted': '{subject} committed its offsets.',
@@ -109,15 +109,16 @@ export const momentsEn = {
   'moment.decided.detail':
     '⟦The coordinator⟧ recorded {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}}, and writes the markers even if the producer dies.',
   'moment.marker': '{partition} received the {marker} marker of {client}’s transaction.',
-  'moment.marker.detail': 'The marker is at offset {offset}. It ends the transaction only in this partition.',
+  'moment.marker.detail':
+    'The marker was written at offset {offset}. It ends the transaction only in this partition.',
   'moment.committed':
     '{isAlive, select, true {{subject} committed its transaction} other {The coordinator completed {client}’s commit}}{unblocks, select, true {, unblocking the LSO} other {}}.',
   'moment.committed.detail':
-    '{markers, plural, =0 {No topic needed a marker.} one {The {marker} marker is at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers receive {records, plural, one {its record} other {its # records}}{unblocks, select, true {} other { once the LSO allows it}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
+    '{markers, plural, =0 {No topic needed a marker.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers receive {records, plural, one {its record} other {its # records}}{unblocks, select, true {} other { once the LSO allows it}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
   'moment.aborted':
     '{cause, select, abort {{subject} aborted its transaction} timeout {The transaction of {client} timed out and was aborted} fence {The coordinator aborted {client}’s transaction for {by}} other {The coordinator aborted {client}’s transaction}}{unblocks, select, true {, unblocking the LSO} other {}}.',
   'moment.aborted.detail':
-    '{markers, plural, =0 {No topic needed a marker.} one {The {marker} marker is at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers skip {records, plural, one {its record} other {its # records}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
+    '{markers, plural, =0 {No topic needed a marker.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers skip {records, plural, one {its record} other {its # records}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
   'moment.processed':
     'The input was read {readCount, plural, =1 {once} =2 {twice} other {# times}} and its output committed once.',
   'moment.processed.detail':

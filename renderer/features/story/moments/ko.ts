@@ -22,7 +22,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.connection.detail':
     '{change, select, fenced {좀비는 다음에 쓰거나 커밋할 때에야 오류를 받습니다.} disconnected {연결이 끊긴 것만으로는 프로그램이 종료되었는지 알 수 없습니다.} other {실습 환경 밖에서 실행되는 프로그램이므로 요청만 기록됩니다.}}',
   'moment.rebalance':
-    '{subject:이/가} {groupId} {change, select, joined {그룹에 참여했습니다} replaced {그룹에서 {previous:을/를} 대체했습니다} other {그룹에서 나갔습니다}}.',
+    '{subject:이/가} {groupId} {change, select, joined {그룹에 참여했습니다} replaced {그룹에서 {previous:을/를} 대체했습니다} other {그룹에서 빠졌습니다}}.',
   'moment.rebalance.detail':
     '{count, plural, =0 {그룹은 각 파티션을 한 멤버에게만 할당합니다.} other {리밸런스로 파티션 #개가 재할당되었습니다. {from:이/가} 읽던 {partition} 파티션은 {to:이/가} 커밋된 오프셋부터 이어서 읽습니다.}}',
   'moment.offsetsCommitted': '{subject:이/가} 오프셋을 커밋했습니다.',
@@ -110,11 +110,11 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.committed':
     '{isAlive, select, true {{subject:이/가} 트랜잭션을 커밋했습니다} other {코디네이터가 {client}의 커밋을 완료했습니다}}.{unblocks, select, true { 더 이상 LSO를 막지 않습니다.} other {}}',
   'moment.committed.detail':
-    '{markers, plural, =0 {마커가 필요한 토픽은 없었습니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 있습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 {unblocks, select, true {} other {LSO가 올라가면 }}레코드 {records, number}개를 받습니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
+    '{markers, plural, =0 {마커가 필요한 토픽은 없었습니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 {unblocks, select, true {} other {LSO가 올라가면 }}레코드 {records, number}개를 받습니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
   'moment.aborted':
     '{cause, select, abort {{subject:이/가} 트랜잭션을 중단했습니다} timeout {{client}의 트랜잭션이 타임아웃되어 중단되었습니다} fence {{by}의 초기화로 코디네이터가 {client}의 트랜잭션을 중단했습니다} other {코디네이터가 {client}의 트랜잭션을 중단했습니다}}.{unblocks, select, true { 더 이상 LSO를 막지 않습니다.} other {}}',
   'moment.aborted.detail':
-    '{markers, plural, =0 {마커가 필요한 토픽은 없었습니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 있습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 레코드 {records, number}개를 건너뜁니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
+    '{markers, plural, =0 {마커가 필요한 토픽은 없었습니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 레코드 {records, number}개를 건너뜁니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
   'moment.processed':
     '입력은 {readCount, plural, =1 {한 번} =2 {두 번} other {#번}} 읽었고, 출력은 한 번만 커밋되었습니다.',
   'moment.processed.detail':

@@ -100,6 +100,17 @@ describe.each([
     expect(listChanges()).toEqual(['clientAppeared A', 'clientDisconnected A', 'clientReconnected A']);
   });
 
+  it('does not call a program a zombie that has not returned since a broker crash', async () => {
+    const { sim, lab, calls, launch } = await start();
+    const producer = await launch().openTransaction();
+    await sim.settle(Promise.resolve(calls['broker.crash'](null)));
+    await sim.settle(producer.close(0));
+    await sim.settle(Promise.resolve(calls['broker.start'](null)));
+    await launch().openTransaction();
+    const takeovers = listMoments(lab.history).filter(({ entry }) => entry.kind === 'epochAssigned');
+    expect(takeovers.at(-1)).toMatchObject({ name: 'replaced', values: { previous: 'A' } });
+  });
+
   it('keeps one instance when a producer bumps its own epoch', async () => {
     const { sim, calls, launch, list } = await start();
     const producer = await launch().openTransaction();

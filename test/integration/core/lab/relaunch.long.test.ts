@@ -23,7 +23,7 @@ const listHeadlines = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
 /** Relaunches, and checks that the saved run has the sandbox's steps and the rejected write. */
 async function expectRunToSurvive(driver: ReplayLab) {
   // C is the external application, which is not saved.
-  const before = listHeadlines(await driver.read()).filter((headline) => !/\bC\b/.test(headline));
+  const before = listHeadlines(await driver.read()).filter((headline) => !/\bC\b|PRIVATE/.test(headline));
   await driver.relaunch();
   expect((await describeSaved(driver)).problems).toEqual([]);
   const saved = await driver.open(await getSavedPath(driver));

@@ -260,6 +260,21 @@ it('narrates a commit that an earlier transaction still blocks, and each rebalan
     'Consumer D joined the group billing.',
   ]);
   expect(steps.at(-1)?.scene).toMatchObject({ system: { groups: [{ generation: 2 }] } });
+
+  await lab.call('producers.kill', { process: 'D' });
+  await driver.sim.waitFor(() =>
+    expect(driver.sim.lab.history.rebalances.latest.get('billing')?.left).toEqual(['D']),
+  );
+  expect((await driver.read()).steps.slice(-2)).toMatchObject([
+    { en: { headline: 'Consumer D was killed.' }, scene: { system: { groups: [{ members: [{}, {}] }] } } },
+    { en: { headline: 'Consumer D is no longer in the group billing.' } },
+  ]);
+
+  await lab.call('producers.remove', { process: 'C' });
+  await driver.sim.waitFor(() =>
+    expect(driver.sim.lab.history.rebalances.latest.get('billing')?.left).toEqual(['C']),
+  );
+  expect((await driver.read()).steps.at(-1)?.en.headline).toBe('Consumer C was killed.');
 });
 
 it.each([200, 2])(
