@@ -55,7 +55,7 @@ test('a paused processor blocks a consumer until a second instance fences it', {
   await ui.selectClient('B');
   await press('Resume');
   await expect(ui.client('B')).toHaveAccessibleName('Processor B, fenced');
-  await expect(ui.status).toContainText('D fenced B');
+  await expect(ui.status).toContainText('because D has replaced B');
   await ui.selectClient('C');
   await expect(ui.client('C')).toContainText('· 1 received');
 });

@@ -182,7 +182,7 @@ describe('the lab API in the sandbox', () => {
   it("reads the timeline incrementally and omits the lab consumers' fetches", async () => {
     const first = await client.call('timeline.read', { sinceSeq: 0 });
     const kinds = new Set(first.value.map((item) => item.kind));
-    expect(kinds).toEqual(new Set(['process', 'frame', 'state', 'append']));
+    expect(kinds).toEqual(new Set(['process', 'frame', 'append']));
     expect(first.value.filter((item) => item.kind === 'frame' && item.frame.api === 'Fetch')).toEqual([]);
     expect(new Set(first.value.map((item) => item.seq)).size).toBe(first.value.length);
     const next = await client.call('timeline.read', { sinceSeq: first.seq });

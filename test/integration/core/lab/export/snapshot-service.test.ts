@@ -196,8 +196,10 @@ describe('the snapshot service', () => {
   it('reads the timeline of a snapshot that has no request arrivals', async () => {
     await withArchive(fixturePath('snapshots/failover-retry.fence'), async ({ archiveId }) => {
       const items = await readTimeline(archiveId);
-      expect(new Set(items.map(({ kind }) => kind))).toEqual(
-        new Set(['process', 'frame', 'append', 'fault', 'cluster']),
+      expect(new Set(items.map(({ kind }) => kind))).toEqual(new Set(['process', 'frame', 'append']));
+      const moments = await client.call('story.moments', { source: archiveId, sinceSeq: 0 });
+      expect(moments.value.map(({ name }) => name)).toEqual(
+        expect.arrayContaining(['fault', 'broker', 'leader']),
       );
       expect(items.flatMap((item) => (item.kind === 'append' ? item.mark : []))).toEqual([
         'plain',
