@@ -55,3 +55,6 @@ export type HeadlineView = {
   /** `fromMs` is the time (epoch ms) from which a live view shows it, so that a program's short transactions do not flicker. */
   readonly condition: (Condition & { readonly fromMs?: number }) | null;
 };
+
+/** A running program's transaction is ordinary until it has been open this long. */
+export const UNATTENDED_AGE_MIN_MS = 2_000;

@@ -3,6 +3,7 @@
   import Plus from '@lucide/svelte/icons/plus';
   import Sliders from '@lucide/svelte/icons/sliders-horizontal';
   import type { LaneView, SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
+  import { UNATTENDED_AGE_MIN_MS } from '#core/lab-api/views/moment-views.ts';
   import type { SystemClient, SystemTransaction } from '#core/lab-api/views/system-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import SystemDiagram from '../../drawings/system/SystemDiagram.svelte';
@@ -26,11 +27,21 @@
   const { t } = useText();
   const player = createLivePlayer(labWindow);
   let topicDialog: { readonly topic?: SandboxTopicView | undefined } | null = $state.raw(null);
-  /** The transaction that the headline names as blocking the LSO, if it does so in a topic on screen. */
+  /** The oldest other open transaction in the topics on screen. A short one gets no card, which would flicker. */
   const blockingId = $derived.by(() => {
-    const { topic, transactionalId } = sandbox.condition?.values ?? {};
-    const isShown = [...(sandbox.client?.topics ?? []), sandbox.topic?.name].includes(String(topic));
-    return isShown && transactionalId ? String(transactionalId) : undefined;
+    const topics = [...(sandbox.client?.topics ?? []), sandbox.topic?.name];
+    const open = labStore.lanes.value.flatMap((lane) =>
+      topics.includes(lane.topic) ? lane.openTransactions : [],
+    );
+    const isLasting = ({ transactionalId, startedAtMs }: SystemTransaction) =>
+      transactionalId === sandbox.condition?.values['transactionalId'] ||
+      cursor.isPast ||
+      ticker.nowMs - startedAtMs >= UNATTENDED_AGE_MIN_MS;
+    return labStore.system.value?.transactions
+      .filter(({ transactionalId }) => transactionalId !== sandbox.client?.transactionalId)
+      .filter(({ producerId }) => open.some((each) => each.producerId === producerId))
+      .sort((a, b) => a.startedAtMs - b.startedAtMs)
+      .find(isLasting)?.transactionalId;
   });
 </script>
 

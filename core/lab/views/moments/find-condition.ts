@@ -7,12 +7,9 @@ import type { BrokerState } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
 import { isBy, type Seq } from '#core/history/timeline.ts';
 import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
-import type { HeadlineView } from '#core/lab-api/views/moment-views.ts';
+import { type HeadlineView, UNATTENDED_AGE_MIN_MS } from '#core/lab-api/views/moment-views.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { isUnattended, nameClient } from './change.ts';
-
-/** A running program's transaction is ordinary until it has been open this long. */
-const UNATTENDED_AGE_MIN_MS = 2_000;
 
 type Found = NonNullable<HeadlineView['condition']> | undefined;
 
