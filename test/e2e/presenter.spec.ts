@@ -129,7 +129,7 @@ test('presents the sandbox while its controls stay available', { tag: '@long' },
   await a.press('Send');
   await expect(presenter.main.getByRole('gridcell', { name: /open/ }).first()).toBeVisible();
   await a.press('Kill');
-  await expect(presenter.headline).toHaveText('Producer A was killed.');
+  await expect(presenter.headline).toHaveText('Producer A was killed. Its transaction is still open.');
   await presenter.press('PageUp');
   await a.expectState('in a transaction');
   await expect(a.region.getByRole('button')).toHaveCount(0);

@@ -81,7 +81,9 @@ test('changes no view until all have loaded, and skips positions that were passe
   gate.release();
   await expect(ui.slider).toHaveAttribute('aria-valuetext', /Nothing has happened yet/);
   await expect(findCells(page, /offset/)).toHaveCount(0);
-  const positions = new Set(gate.sent.map((message) => JSON.parse(message).input?.at));
+  // Before the rewind, the player asked for the frames since a `previous` position.
+  const inputs = gate.sent.map((message) => JSON.parse(message).input).filter((input) => !input?.previous);
+  const positions = new Set(inputs.map((input) => input?.at));
   expect([...positions]).toEqual([undefined, first, start]);
   await ui.button('Back to live').click();
   await expect(findCells(page, /offset 0, committed/)).toBeVisible();

@@ -40,10 +40,12 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
   if (isBy(request.abandoned, context.at)) return { ...base, name: 'storedLate' };
   if (findRetryEvidence(request) !== null) {
     const cause = context.findPrevious(process);
+    // An earlier copy that is no duplicate was lost with its leader.
+    const wasLost = attempt.batch.attempts.some((each) => each.copy && each.copy.seq < copy.seq);
     return {
       ...base,
       name: 'retried',
-      weight: RETRY_CAUSES.includes(cause?.name) ? cause?.weight : 'traffic',
+      weight: wasLost || RETRY_CAUSES.includes(cause?.name) ? cause?.weight : 'traffic',
     };
   }
   const reads = context.inputs.findRepeat(copy);
