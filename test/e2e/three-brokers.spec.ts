@@ -31,7 +31,7 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
   await page.getByRole('tab', { name: 'Replicas' }).click();
   await ui.broker(1).getByRole('button', { name: 'Kill' }).click();
   await expect(ui.button('2 of 3 brokers running')).toBeVisible();
-  await expect(ui.status).toContainText(/The broker stored 1 record.*Broker 1 is not running/s);
+  await expect(ui.status).toContainText(/Broker 1 was killed.*Broker 1 is not running/s);
 
   await ui.goTo('Requests');
   await expect(page.getByRole('columnheader', { name: 'Broker' })).toBeVisible();
