@@ -270,6 +270,7 @@ it('narrates a commit that an earlier transaction still blocks, and each rebalan
     { en: { headline: 'Consumer D is no longer in the group billing.' } },
   ]);
 
+  await lab.call('producers.kill', { process: 'C' });
   await lab.call('producers.dismiss', { process: 'C' });
   await driver.sim.waitFor(() =>
     expect(driver.sim.lab.history.rebalances.latest.get('billing')?.left).toEqual(['C']),
