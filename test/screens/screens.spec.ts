@@ -194,7 +194,7 @@ async function testApplication({ page, guide, choose, draw }: Part): Promise<voi
   await guide.goTo('Sandbox');
   await runClient(code, async (send) => {
     await send('order-1');
-    await guide.find('button', 'More', new LabPage(page).client('payments')).click();
+    await guide.find('button', 'More', new LabPage(page).clients.filter({ hasText: 'payments' })).click();
     await loseNextAck();
     await send('order-2');
     await guide.find('tab', 'Sequence').click();

@@ -22,7 +22,9 @@
   const draft = $derived(process?.role === 'producer' ? sandbox.getDraft(process) : undefined);
   const records = $derived(draft && parseDraft(draft));
   const isSelected = $derived(sandbox.selectedId === client.id);
-  const isExpanded = $derived(sandbox.expanded.has(client.id));
+  // The options of an external program stay open for its next run.
+  const optionsKey = $derived(process ? client.id : client.clientId);
+  const isExpanded = $derived(sandbox.expanded.has(optionsKey));
   const isTransactional = $derived(client.transactionalId !== null);
   /** While auto-send runs the transactions, the user cannot. */
   const isManual = $derived(!isTransactional || !process?.settings.transactionsPerSecond);
@@ -129,7 +131,7 @@
         kind="quiet"
         title={t('sandbox.more.hint')}
         aria-expanded={isExpanded}
-        onclick={() => sandbox.expanded[isExpanded ? 'delete' : 'add'](client.id)}
+        onclick={() => sandbox.expanded[isExpanded ? 'delete' : 'add'](optionsKey)}
         >{t('sandbox.more')}</Button
       >
     </div>
