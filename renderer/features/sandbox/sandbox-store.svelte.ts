@@ -24,7 +24,7 @@ export function createClientScope({ id, clientId }: Pick<ProcessView, 'id' | 'cl
 /** The sandbox's selection, unsent records and open dialogs, which are kept while another area is shown. */
 export class SandboxStore {
   tab: (typeof TABS)[number] = $state('system');
-  /** The process ID of each card that shows its faults and settings while it is open. */
+  /** The process ID or external client.id of each card that shows its faults and settings while it is open. */
   readonly expanded = new SvelteSet<string>();
   /** Whether a client is being started without a dialog. */
   isAdding = $state(false);
