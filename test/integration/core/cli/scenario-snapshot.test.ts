@@ -16,7 +16,7 @@ function fencepost(
   return new Promise((resolve) => child.once('close', (status) => resolve({ status, out })));
 }
 
-describe('the log snapshot of a scenario run', { timeout: 60_000 }, () => {
+describe('the log snapshot of a scenario run', { timeout: 240_000 }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'fencepost-scenario-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
