@@ -1,6 +1,6 @@
 /** View types for the account of a run, which the sandbox's headline, the slider and stories share. */
 
-/** The changes that a user would recognise. Each has a headline and an explanation; `core/lab/views/moments` says when it applies. */
+/** The changes that a user would recognise. Each has a headline and an explanation; `core/lab/views/moments` defines when it applies. */
 export const MOMENT_NAMES = [
   ...['process', 'ready', 'autoSend', 'connection', 'rebalance', 'offsetsCommitted'],
   ...['readyToBegin', 'restarted', 'zombie', 'replaced', 'renewed'],

@@ -55,7 +55,7 @@ export function listFolded(view: SystemView, selected: SystemClient | undefined)
 }
 
 /**
- * Returns the size of each card that is more than a line, by process ID: the selected one, the other instances or members beside it,
+ * Returns the size of each card that is more than a line, by process ID: the selected one, its other instances or group members,
  * and the consumers of its output.
  */
 export function sizeCards(

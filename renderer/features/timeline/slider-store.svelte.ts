@@ -113,7 +113,7 @@ export class SliderStore {
     void this.#moveTo(value);
   }
 
-  /** Like `seek`, but a value within a moment moves to its last change, so that the picture shows all that its sentence says. */
+  /** Like `seek`, but a value within a moment moves to its last change, so that the picture matches its headline. */
   drag(value: number): void {
     this.seek(Math.max(value, this.findMoment(value)?.changedSeq ?? value));
   }

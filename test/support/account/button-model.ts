@@ -1,5 +1,5 @@
 /**
- * Says who did what, and why, from the sandbox's buttons and Kafka's rules alone. It is the oracle of the history and the narrator, so
+ * Derives who did what, and why, from the sandbox's buttons and Kafka's rules alone. It is the oracle of the history and the narrator, so
  * it must import nothing from the product.
  */
 

@@ -1,4 +1,4 @@
-/** Presses buttons in a lab on simulated time, and compares what it says about them with `ButtonModel`. */
+/** Presses buttons in a lab on simulated time, and compares its account of them with `ButtonModel`. */
 import { expect } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
@@ -49,7 +49,7 @@ export async function checkAccount(
   }
   for (const action of actions) {
     model.apply(action);
-    // A call can fail or wait for the broker. The model says what must come of it.
+    // A call can fail or wait for the broker. The model predicts the result.
     const result = press(calls, action).catch(() => undefined);
     await click(action.startsWith('broker') ? result : sleep(sim.lab.clock, RESPONSE_MS));
   }

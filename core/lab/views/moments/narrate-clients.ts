@@ -54,7 +54,7 @@ export function narrateConnection(
   const base = { name: 'connection', process } as const;
   if (kind !== 'clientDisconnected') {
     const values = { change: kind === 'clientAppeared' ? 'connected' : 'reconnected', isOpen: 'false' };
-    // The headline of its disconnection says that its transaction is still open, which can now change.
+    // The headline of its disconnection reports an open transaction, which can now change.
     const wasLost = context.findPrevious(process)?.values?.['isOpen'] === 'true';
     return { ...base, values, weight: wasLost ? 'action' : 'arrival', key: toStartKey(process) };
   }
