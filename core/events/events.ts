@@ -633,6 +633,10 @@ const DIRECT_EVENTS = {
     },
     'A group moved to another state.',
   ),
+  'group.sessionExpired': event(
+    { groupId: name, memberId: name },
+    'A member sent no heartbeat within its session timeout, and is being removed.',
+  ),
   'group.described': event(
     {
       groupId: name,

@@ -56,6 +56,8 @@ export interface Rebalance {
   readonly seq: Seq;
   readonly joined: readonly string[];
   readonly left: readonly string[];
+  /** Those of `left` whose sessions are known to have timed out. */
+  readonly expired: readonly string[];
   readonly moves: readonly (TopicPartition & { readonly from: string; readonly to: string })[];
 }
 
@@ -107,6 +109,7 @@ type EntryFields = {
   logChanged: { readonly partition: TopicPartition; readonly change: LogChange };
   /** A requested clean-up ended, after the entries of what it changed. */
   cleanupCompleted: { readonly partition: TopicPartition; readonly cleanup: LogCleanup };
+  topicDeleted: EventPayload<'topic.deleted'>;
   replicaTruncated: {
     readonly nodeId: number | undefined;
     readonly truncation: EventPayload<'log.truncated'>;

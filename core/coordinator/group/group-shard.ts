@@ -139,7 +139,8 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
   }
 
   #fence(fence: Parameters<FenceMember>[0]): void {
-    const { groupId, memberId, reason } = fence;
+    const { groupId, memberId, kind, reason } = fence;
+    if (kind === 'session') this.#deps.bus.publish('group.sessionExpired', { groupId, memberId });
     this.#writeWithRetry(
       `fence ${groupId} ${memberId}`,
       () =>

@@ -75,6 +75,7 @@ export class Partitions {
       this.#partitions.set(name, seq, undefined);
       if (partition.copies.length > 0) this.#reportRemoval(event, partition, 0);
     }
+    this.#add({ kind: 'topicDeleted', seq, atMs: event.atMs, ...data });
   }
 
   #onChanged({ seq, atMs, data: leadership }: LabEvent<'partition.changed'>): void {

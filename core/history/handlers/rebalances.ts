@@ -5,7 +5,7 @@ import type { AddEntry, Rebalance } from '../entry.ts';
 import { type Seq, TimelineMap } from '../timeline.ts';
 import type { ExternalClients } from './external-clients.ts';
 
-type Members = GroupState['members'];
+type Members = readonly (GroupState['members'][number] & { readonly hasExpired?: boolean })[];
 
 /** Returns true if no rebalance of a group is in progress. */
 export function isSettled({ state }: Pick<GroupState, 'state'>): boolean {
@@ -33,6 +33,12 @@ export class Rebalances {
       if (data.from === 'Stable') this.#add({ kind: 'rebalanceBegun', seq, atMs, groupId: data.groupId });
       // A new group is first described after its first member has begun to join.
       if (data.from === 'Empty' && !this.#settled.has(data.groupId)) this.#settled.set(data.groupId, []);
+    }
+    if (type === 'group.sessionExpired') {
+      const members = this.#settled
+        .get(data.groupId)
+        ?.map((member) => (member.memberId === data.memberId ? { ...member, hasExpired: true } : member));
+      if (members !== undefined) this.#settled.set(data.groupId, members);
     }
     if (type !== 'group.described') return;
     const { groupId, state } = data;
@@ -83,5 +89,9 @@ function compareMembers(
       return from === to ? [] : { ...partition, from, to };
     }),
   );
-  return { joined: subtract(after, before), left: subtract(before, after), moves };
+  const expired = subtract(
+    before.filter(({ hasExpired }) => hasExpired),
+    after,
+  );
+  return { joined: subtract(after, before), left: subtract(before, after), expired, moves };
 }

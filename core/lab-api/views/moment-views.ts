@@ -10,7 +10,7 @@ export const MOMENT_NAMES = [
   ...['decided', 'marker', 'committed', 'aborted', 'processed', 'endReported', 'endRepeated'],
   ...['lateApplied', 'lateIgnored', 'lateRejected'],
   ...['broker', 'leader', 'isr', 'truncated', 'rolled', 'compacted', 'segmentsDeleted', 'nothingCleaned'],
-  ...['routine', 'busy'],
+  ...['topicDeleted', 'routine', 'busy'],
 ] as const;
 export type MomentName = (typeof MOMENT_NAMES)[number];
 

@@ -208,7 +208,10 @@ export class ClassicRebalance {
       const member = group.members.get(memberId);
       if (group.pendingMembers.has(memberId)) group.remove(memberId);
       else if (member === undefined || hasSatisfiedHeartbeat(member)) return;
-      else this.removeMember(group, member);
+      else {
+        this.#deps.bus.publish('group.sessionExpired', { groupId: group.groupId, memberId });
+        this.removeMember(group, member);
+      }
       if (group.isInState('Stable', 'CompletingRebalance')) {
         if (member !== undefined) this.prepareOrCompleteJoin(group, 'a member session expired');
       } else if (group.isInState('PreparingRebalance') && group.haveAllMembersJoined) {

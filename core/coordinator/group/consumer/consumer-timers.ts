@@ -5,6 +5,7 @@ export type FenceMember = (fence: {
   readonly groupId: string;
   readonly memberId: string;
   readonly memberEpoch?: number;
+  readonly kind: TimerKind;
   readonly reason: string;
 }) => void;
 
@@ -81,7 +82,7 @@ export class ConsumerTimers {
   ): void {
     const { groupId, memberId } = memberKey;
     this.#timer.schedule(timerKey(kind, memberKey), timeoutMs, () =>
-      this.#fence({ groupId, memberId, ...fence }),
+      this.#fence({ groupId, memberId, kind, ...fence }),
     );
   }
 }

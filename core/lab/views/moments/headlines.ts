@@ -28,6 +28,8 @@ export class Headlines {
   readonly latest = new Timeline<Headline>();
   readonly leading = new Timeline<Headline>();
   #lead: { readonly weight: Weight; readonly atMs: number } = { weight: 'traffic', atMs: 0 };
+  /** The client whose arrival a fault kept from the headline. Its later traffic counts as that arrival. */
+  #unannounced: string | null | undefined;
   /** The latest moments of traffic. */
   readonly #traffic: (Headline & { readonly atMs: number })[] = [];
 
@@ -42,7 +44,9 @@ export class Headlines {
     const isTooFast = weight === 'traffic' && this.#measurePace(headline, atMs);
     // The next run of a program makes the epochs of its last fault out of date.
     const isNextRun = name === 'replaced' && values['transactionalId'] === leading?.values['transactionalId'];
-    const isHeld = !isNextRun && Math.max(0, atMs - this.#lead.atMs) < HOLDS_MS[weight][this.#lead.weight];
+    const claim = weight === 'traffic' && process === this.#unannounced ? 'arrival' : weight;
+    const isHeld = !isNextRun && Math.max(0, atMs - this.#lead.atMs) < HOLDS_MS[claim][this.#lead.weight];
+    if (!isHeld || weight === 'arrival') this.#unannounced = isHeld ? process : undefined;
     this.latest.set(seq, headline);
     if (isHeld || (isTooFast && leading?.name === 'busy')) return;
     const isBusy = isTooFast && moment.isRoutine && this.#isRepeated(headline);

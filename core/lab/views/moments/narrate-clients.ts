@@ -115,7 +115,7 @@ export function narrateRebalance(
 ): Change | undefined {
   const { process, groupId, rebalance } = entry;
   if (process === null) return undefined;
-  const { joined, left, moves } = rebalance;
+  const { joined, left, expired, moves } = rebalance;
   const [move] = moves;
   const isRemoved = history.clients.hasEnded(process, at) && !history.processes.find(process, at);
   if (isRemoved && move === undefined) return undefined;
@@ -124,6 +124,7 @@ export function narrateRebalance(
     groupId,
     change: left.length === 0 ? 'joined' : joined.length === 0 ? 'left' : 'replaced',
     ...(left[0] && { previous: toLabel(left[0]) }),
+    ...(expired[0] && { expired: toLabel(expired[0]) }),
     count: moves.length,
     ...(isRemoved && { role: findPrevious(process)?.values?.['role'] ?? 'unknown' }),
     ...(move && { partition: partitionName(move), from: toLabel(move.from), to: toLabel(move.to) }),

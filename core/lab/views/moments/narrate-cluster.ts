@@ -48,6 +48,16 @@ export function narrateTruncation({ nodeId = 1, truncation }: Entry<'replicaTrun
   return { name: 'truncated', partition: truncation, values, weight: 'fault' };
 }
 
+/** Narrates the deletion of a topic of the sandbox. */
+export function narrateDeletion(
+  { topic }: Entry<'topicDeleted'>,
+  { history, at }: Context,
+): Change | undefined {
+  const deleted = history.cluster.findTopic(topic, at - 1);
+  if (deleted === undefined || deleted.workspace === 'demo') return undefined;
+  return { name: 'topicDeleted', partition: { topic, partition: 0 }, values: { topic }, weight: 'action' };
+}
+
 /** Narrates a roll, a cleaning round or a deletion of segments. */
 export function narrateLogChange({ change, partition }: Entry<'logChanged'>): Change {
   const { name, ...values } = change;

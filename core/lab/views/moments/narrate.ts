@@ -39,6 +39,7 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   brokerChanged: cluster.narrateBroker,
   leadershipChanged: cluster.narrateLeadership,
   replicaTruncated: cluster.narrateTruncation,
+  topicDeleted: cluster.narrateDeletion,
   logChanged: cluster.narrateLogChange,
   cleanupCompleted: cluster.narrateCleanup,
 

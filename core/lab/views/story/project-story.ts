@@ -86,7 +86,7 @@ function chooseFigure(moment: Moment, topicName: string | undefined): FigureSpec
   const { clientId, transactionalId } = findClient(moment);
   const clientIds = clientId ? [clientId] : [];
   const own = topicName === undefined ? [] : [{ topic: topicName, partition: partition?.partition ?? 0 }];
-  const ofTransaction = listTransactionPartitions(history, transactionalId, seq);
+  const ofTransaction = listTransactionPartitions(moment, transactionalId);
   const written = partition || ofTransaction.length === 0 ? [...ofTransaction, ...own] : ofTransaction;
   // Earlier versions did not record the state of topics, without which lanes cannot be drawn.
   if (topic === undefined || SEQUENCE_MOMENTS.includes(name))
@@ -122,14 +122,14 @@ function chooseFigure(moment: Moment, topicName: string | undefined): FigureSpec
   };
 }
 
-/** Returns the partitions of user topics to which the latest transaction of an ID had written at a position. */
+/** Returns the partitions of user topics in the latest transaction of a moment's client or, if it has none, of its ID. */
 function listTransactionPartitions(
-  history: History,
+  { history, process, seq }: Moment,
   transactionalId: string | null | undefined,
-  at: Seq,
 ): readonly TopicPartition[] {
-  const copies = history.transactions.list(transactionalId ?? '', at).at(-1)?.copies ?? [];
-  return sliceBy(copies, at).flatMap(({ append }) => (isInternalTopic(append.topic) ? [] : append));
+  const all = history.transactions.list(transactionalId ?? '', seq);
+  const { copies = [] } = all.findLast((each) => each.process === process) ?? all.at(-1) ?? {};
+  return sliceBy(copies, seq).flatMap(({ append }) => (isInternalTopic(append.topic) ? [] : append));
 }
 
 /** Returns the first partitions with records of the topic that a consumer or processor reads. */

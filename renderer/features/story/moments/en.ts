@@ -24,6 +24,7 @@ export const momentsEn = {
     '{subject} {change, select, joined {joined} replaced {replaced {previous} in} other {is no longer in}} the group {groupId}.',
   'moment.rebalance.detail':
     '{count, plural, =0 {The group assigns each partition to at most one member.} other {This rebalance moved {count, plural, one {# partition} other {# partitions}}. {to} took {partition} from {from}, and continues at the group’s committed offset.}}',
+  'moment.expired': 'The coordinator removed {expired}, whose session had timed out without a heartbeat.',
   'moment.offsetsCommitted': '{subject} committed its offsets.',
   'moment.offsetsCommitted.detail':
     'After a restart or a rebalance, the group {groupId} continues at these offsets.',
@@ -156,6 +157,9 @@ export const momentsEn = {
   'moment.truncated': 'Broker {nodeId} truncated {partition} to match the leader.',
   'moment.truncated.detail':
     'Its LEO fell from {from} to {to}, because the leader’s log does not have those records at these offsets.',
+  'moment.topicDeleted': 'The topic {topic} was deleted.',
+  'moment.topicDeleted.detail':
+    'Its records and markers are gone. A new topic with this name starts at offset 0.',
   'moment.rolled': '{partition} rolled a new segment at offset {offset}.',
   'moment.rolled.detail':
     'The previous file is closed. Later records and markers go to the new active segment, which is named after this offset.',

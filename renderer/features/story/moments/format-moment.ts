@@ -11,7 +11,7 @@ export interface TextPart {
 
 const PHRASE = /(⟪.*?⟫|⟦.*?⟧)/;
 /** The values that add a sentence of their own to any moment. */
-const ADDITIONS = ['newEpoch', 'indexFile'] as const;
+const ADDITIONS = ['expired', 'newEpoch', 'indexFile'] as const;
 const COMPACTION_LIMITS = [
   ...['logEnd', 'activeSegment', 'openTransaction', 'highWatermark'],
   ...['minCompactionLag', 'dirtyRatio', 'suspended', 'failed'],

@@ -25,6 +25,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{subject:이/가} {groupId} {change, select, joined {그룹에 참여했습니다} replaced {그룹에서 {previous:을/를} 대체했습니다} other {그룹에서 빠졌습니다}}.',
   'moment.rebalance.detail':
     '{count, plural, =0 {그룹은 각 파티션을 한 멤버에게만 할당합니다.} other {리밸런스로 파티션 #개가 재할당되었습니다. {from:이/가} 읽던 {partition} 파티션은 {to:이/가} 커밋된 오프셋부터 이어서 읽습니다.}}',
+  'moment.expired': '하트비트가 끊겨 세션이 만료되었기 때문에 코디네이터가 {expired:을/를} 제외했습니다.',
   'moment.offsetsCommitted': '{subject:이/가} 오프셋을 커밋했습니다.',
   'moment.offsetsCommitted.detail': '재시작이나 리밸런스 뒤에 {groupId} 그룹은 이 오프셋부터 읽습니다.',
 
@@ -152,6 +153,9 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.truncated': '{nodeId}번 브로커가 {partition} 로그를 리더에 맞춰 잘라 냈습니다.',
   'moment.truncated.detail':
     '해당 오프셋의 레코드가 리더의 로그에는 없어 LEO가 {from}에서 {to:으로/로} 줄었습니다.',
+  'moment.topicDeleted': '{topic} 토픽이 삭제되었습니다.',
+  'moment.topicDeleted.detail':
+    '레코드와 마커도 함께 사라졌습니다. 같은 이름으로 다시 만든 토픽은 오프셋 0부터 시작합니다.',
   'moment.rolled': '{partition}의 오프셋 {offset}부터 새 세그먼트가 시작됩니다.',
   'moment.rolled.detail':
     '이전 파일은 닫혔습니다. 이후의 레코드와 마커는 새 활성 세그먼트에 기록되며, 파일 이름은 이 오프셋입니다.',

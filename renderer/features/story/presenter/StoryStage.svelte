@@ -34,13 +34,18 @@
   const story = $derived(store.story.value);
   const shown = $derived(store.shown.value);
   const isSandbox = $derived(labWindow.presented === 'sandbox');
+  /** Without its controls, the sandbox is the last step's figure, which is enlarged further. */
+  let showsControls = $state(true);
+  const isLive = $derived(isSandbox && showsControls && !labWindow.cursor.isPast);
   const { headline, body } = $derived.by(() => {
+    // The live picture follows the live headline, which routine traffic does not displace.
+    const { moment } = sandbox.headline.value;
+    if (isLive && moment)
+      return formatCaption({ kind: 'moment', ...moment, condition: sandbox.condition }, text);
     if (shown) return formatCaption(shown.step.narration, text, 1);
     if (!store.story.isLoaded || steps.length > 0) return { headline: '', body: '' };
     return { headline: t('presenter.empty'), body: isSandbox ? t('presenter.empty.sandbox') : '' };
   });
-  /** Without its controls, the sandbox is the last step's figure, which is enlarged further. */
-  let showsControls = $state(true);
   const lesson = $derived(labWindow.presented === 'lesson' ? labWindow.course.lesson : null);
   const lessonText = $derived(lesson?.view.text[text.language]);
   const paragraphs = $derived([
@@ -62,7 +67,7 @@
   sentence={body}
   scene={shown?.scene}
   highlightAfterSeq={shown?.previousSeq ?? null}
-  figure={isSandbox && showsControls && !labWindow.cursor.isPast ? liveSandbox : undefined}
+  figure={isLive ? liveSandbox : undefined}
 >
   <Button icon={ChevronLeft} disabled={index <= 0} onclick={() => void store.show(index - 1)}
     >{t('presenter.back')}</Button

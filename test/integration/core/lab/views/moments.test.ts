@@ -5,6 +5,7 @@ import { sleep } from '#core/base/clock.ts';
 import { findHeadline } from '#core/lab/views/moments/list-moments.ts';
 import type { CallName, InputOf } from '#core/lab-api/contract.ts';
 import { HOLD_MARKERS } from '#core/lab-api/replication-faults.ts';
+import { describeBatching } from '../../../../../renderer/features/sandbox/diagrams/describe-batching.ts';
 import { formatCaption } from '../../../../../renderer/features/story/format-caption.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
@@ -166,4 +167,37 @@ it('leaves the blocker of an excluded topic out of an export', async () => {
   const { steps } = await replay.read(await replay.open(await replay.export({ topics: ['shown'] })));
   expect(steps.at(-1)?.en.headline).toBe('The broker stored 1 record from B.');
   expect(JSON.stringify(steps)).not.toContain('payments');
+});
+
+it('exports a rejected commit although its successor wrote to an excluded topic', async () => {
+  const { sandbox, press, replay } = await start();
+  await sandbox.sim.settle(sandbox.sim.lab.createTopic('hidden', 1));
+  await press('producers.send', { ...A, count: 1, template });
+  const { id: process } = await sandbox.startProducer({ transactionalId: 'pay', topic: 'hidden' });
+  await press('producers.send', { process, count: 1, template });
+  await press('producers.commit', A);
+  const { steps } = await replay.read(await replay.open(await replay.export({ topics: ['payments'] })));
+  expect(steps.at(-1)?.en.headline).toBe('The broker rejected A’s commit, because B has replaced A.');
+  expect(JSON.stringify(steps)).not.toContain('hidden');
+});
+
+it('reports the deletion of a topic instead of an offset in it', async () => {
+  const { press, read } = await start();
+  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.commit', A);
+  await press('topics.delete', { topic: 'payments' });
+  expect(await read()).toMatch(/^The topic payments was deleted\./);
+});
+
+it('describes a sticky batch that its last record filled exactly', async () => {
+  const { sandbox, press } = await start({ config: { 'batch.size': '120', 'linger.ms': '60000' } });
+  for (const expected of ['A holds 1 record', 'A sent a batch of 2 records']) {
+    await press('producers.send', {
+      ...A,
+      count: 1,
+      template: { ...template, key: null, value: 'x'.repeat(22) },
+    });
+    const view = await sandbox.calls['diagrams.producer']({ clientIds: [], topics: [] });
+    expect(view && describeBatching(view, english.t)).toContain(expected);
+  }
 });

@@ -267,7 +267,12 @@ it('narrates a commit that an earlier transaction still blocks, and each rebalan
   );
   expect((await driver.read()).steps.slice(-2)).toMatchObject([
     { en: { headline: 'Consumer D was killed.' }, scene: { system: { groups: [{ members: [{}, {}] }] } } },
-    { en: { headline: 'Consumer D is no longer in the group billing.' } },
+    {
+      en: {
+        headline: 'Consumer D is no longer in the group billing.',
+        body: expect.stringContaining('removed D, whose session had timed out'),
+      },
+    },
   ]);
 
   await lab.call('producers.kill', { process: 'C' });

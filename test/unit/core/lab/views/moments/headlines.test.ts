@@ -22,6 +22,12 @@ it('keeps a fault while its program closes and opens clients, but not for ever',
   expect(lead(60_000, ['fault', 'arrival', 'traffic'])?.startSeq).toBe(2);
 });
 
+it('turns to a program that arrived soon after a fault, once the fault has been read', () => {
+  const weights = ['fault', 'arrival', 'traffic'] as const;
+  expect(lead(20_000, weights)?.startSeq).toBe(2);
+  expect(lead(20_000, weights, (index) => ({ process: `P${index}` }))?.startSeq).toBe(0);
+});
+
 it('describes the writes of a slow program, and stands still for a fast one', () => {
   const writes = Array<Weight>(100).fill('traffic');
   expect(lead(2_000, writes)).toMatchObject({ name: 'stored', startSeq: 99 });
