@@ -212,11 +212,7 @@ function createCoordinators(
     bus,
     config: { ...settings.values, ...getIdExpirationOverride(channel.state, options.config) },
     log,
-    markers: new TransactionMarkerChannel(
-      channelContext,
-      markers,
-      () => options.interceptor?.hasHooks === true && metadata.nodeIds.length > 1,
-    ),
+    markers: new TransactionMarkerChannel(channelContext, markers, options.interceptor),
     producerIds: {
       allocateBlock: (size) => channel.tryCall((controller) => controller.allocateProducerIds(size)),
     },

@@ -146,7 +146,7 @@ const DIRECT_EVENTS = {
       producerEpoch: integer,
       /** Up to 20 of the request's topic partitions. */
       partitions: list(name),
-      /** EndTxn only. */
+      /** EndTxn and WriteTxnMarkers only. */
       isCommit: optional(flag),
       /** Produce only. */
       acks: optional(integer),
@@ -271,8 +271,17 @@ const DIRECT_EVENTS = {
       action: oneOf('loseRequest', 'loseResponse', 'hold', 'disconnect', 'delay', 'error'),
       /** `request` if the broker has not handled the request, `response` if it has. */
       phase: oneOf('request', 'response'),
+      /** True if stepping held the message, and no rule of the user. */
+      isStep: optional(flag),
     },
     'A fault was injected into a request or its response.',
+  ),
+  'fault.steppingChanged': event(
+    {
+      isOn: flag,
+      target: nullable(struct({ process: name, clientId: nullable(name), transactionalId: nullable(name) })),
+    },
+    'Step by step was switched on or off, or turned to another producer.',
   ),
   'fault.released': event(
     { frame: integer, outcome: oneOf('released', 'dropped') },

@@ -1,3 +1,4 @@
+import type { Cancel } from '#core/base/clock.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
@@ -23,13 +24,16 @@ const HELD_REQUEST_BYTES_MAX = 128 * 1024 * 1024;
  */
 const CLOSE_AFTER_LOSS_MS = 5_000;
 
+/** Describes the holds of `holdWhere` in events. */
+const STEP_RULE: FaultRule = { match: {}, action: { kind: 'hold' } };
+
 type Message = Exchange['request'];
 type Outcome = 'released' | 'dropped';
 
 /** A request or response that waits for `FaultInjector.release`. */
 export interface HeldMessage {
-  /** The ID of the rule that held it. */
-  readonly faultId: number;
+  /** The ID of the rule that held it. Undefined if `holdWhere` did. */
+  readonly faultId: number | undefined;
   readonly exchange: Exchange;
   /** Undefined if the request itself is held. */
   readonly response: Message | undefined;
@@ -59,7 +63,8 @@ export class FaultInjector {
   readonly #rules = new Map<number, RuleState>();
   /** By frame number, oldest first. */
   readonly #held = new Map<number, HeldMessage & { readonly resume: (action: InterceptAction) => void }>();
-  #hooks = new Scope();
+  #hooks: Scope | undefined;
+  #isStep: ((exchange: Exchange, response?: Message) => boolean) | undefined;
   #lastId = 0;
 
   constructor(options: FaultInjectorOptions) {
@@ -83,18 +88,21 @@ export class FaultInjector {
 
   /** Activates a rule and returns its ID. */
   add(rule: FaultRule): number {
-    const { interceptor, bus } = this.#options;
-    if (this.#rules.size === 0) {
-      this.#hooks = new Scope();
-      this.#hooks.add(interceptor.onRequest(undefined, (exchange) => this.#intercept(exchange)));
-      this.#hooks.add(
-        interceptor.onResponse(undefined, (exchange, response) => this.#intercept(exchange, response)),
-      );
-    }
+    this.#attach();
     const id = ++this.#lastId;
     this.#rules.set(id, { id, rule, phase: getFaultPhase(rule), matchedCount: 0, appliedCount: 0 });
-    bus.publish('fault.added', { id, rule });
+    this.#options.bus.publish('fault.added', { id, rule });
     return id;
+  }
+
+  /** Holds each message that a function selects and that no rule applies to, until the result is called. */
+  holdWhere(isStep: (exchange: Exchange, response?: Message) => boolean): Cancel {
+    this.#attach();
+    this.#isStep = isStep;
+    return () => {
+      this.#isStep = undefined;
+      this.#detachIfUnused();
+    };
   }
 
   /** Removes a rule if it is still active. The messages that it held stay held, unless it is a `fromBroker` rule. */
@@ -102,7 +110,7 @@ export class FaultInjector {
     const state = this.#rules.get(id);
     if (state === undefined) return;
     this.#rules.delete(id);
-    if (this.#rules.size === 0) this.#hooks.close();
+    this.#detachIfUnused();
     this.#options.bus.publish('fault.removed', { id, rule: state.rule });
     if (!state.rule.match.fromBroker) return;
     for (const [frame, { faultId }] of this.#held) if (faultId === id) this.release(frame, 'released');
@@ -117,7 +125,7 @@ export class FaultInjector {
     if (held === undefined) return;
     this.#held.delete(frame);
     this.#options.bus.publish('fault.released', { frame, outcome });
-    held.resume(outcome === 'released' ? PASS : { kind: 'close' });
+    held.resume(toReleaseAction(held, outcome));
   }
 
   /** Drops the messages held at one broker, or all of them. */
@@ -132,6 +140,21 @@ export class FaultInjector {
     this.dropHeld();
   }
 
+  #attach(): void {
+    if (this.#hooks !== undefined) return;
+    const { interceptor } = this.#options;
+    const hooks = new Scope();
+    hooks.add(interceptor.onRequest(undefined, (exchange) => this.#intercept(exchange)));
+    hooks.add(interceptor.onResponse(undefined, (exchange, response) => this.#intercept(exchange, response)));
+    this.#hooks = hooks;
+  }
+
+  #detachIfUnused(): void {
+    if (this.#rules.size > 0 || this.#isStep !== undefined) return;
+    this.#hooks?.close();
+    this.#hooks = undefined;
+  }
+
   #intercept(exchange: Exchange, response?: Message): InterceptAction | Promise<InterceptAction> {
     const { bus, topics, isExempt, onApplied } = this.#options;
     const { frame, clientId, api } = exchange;
@@ -139,15 +162,15 @@ export class FaultInjector {
     const matching = [...this.#rules.values()].filter(
       (state) => state.phase === phase && matches(state.rule, exchange, topics),
     );
-    if (matching.length === 0 || isExempt?.(clientId, exchange, response)) return PASS;
+    if ((matching.length === 0 && !this.#isStep) || isExempt?.(clientId, exchange, response)) return PASS;
     for (const state of matching) state.matchedCount++;
     const due = matching.find(isDue);
-    if (due === undefined) return PASS;
-    const { id, rule } = due;
-    due.appliedCount++;
+    if (due !== undefined) due.appliedCount++;
+    else if (!this.#isStep?.(exchange, response)) return PASS;
+    const { id, rule = STEP_RULE } = due ?? {};
     onApplied?.(exchange);
     bus.publish('fault.applied', {
-      id,
+      ...(due ? { id } : { isStep: true }),
       rule,
       frame,
       connection: exchange.connection,
@@ -156,7 +179,7 @@ export class FaultInjector {
       action: rule.action.kind,
       phase,
     });
-    if (!isRepeating(rule)) this.remove(id);
+    if (due && !isRepeating(rule)) this.remove(due.id);
     return this.#apply(rule, { faultId: id, exchange, response });
   }
 
@@ -186,6 +209,14 @@ export class FaultInjector {
       this.release(frame, 'dropped');
     }
   }
+}
+
+function toReleaseAction({ faultId, exchange }: HeldMessage, outcome: Outcome): InterceptAction {
+  if (faultId !== undefined) return outcome === 'released' ? PASS : { kind: 'close' };
+  // The delay uses the broker's clock, so a paused broker handles the message only when it resumes.
+  if (outcome === 'released') return { kind: 'delay', delayMs: 0 };
+  // With acks=0, closing the connection would also lose the writes behind this one, which the user has not seen.
+  return { kind: exchange.request['acks'] === 0 ? 'drop' : 'close' };
 }
 
 function matches({ match }: FaultRule, exchange: Exchange, topics: TopicNameResolver): boolean {

@@ -13,7 +13,12 @@ import type { Seq } from './timeline.ts';
 const EPOCHS_MAX = 20;
 const OFFSETS_MAX = 1_000;
 
-type Emit = <T extends EventType>(type: T, data: EventPayload<T>, nodeId?: number) => void;
+type Emit = <T extends EventType>(
+  type: T,
+  data: EventPayload<T>,
+  nodeId?: number,
+  sender?: Pick<AnyEvent, 'process'>,
+) => void;
 
 /**
  * Returns events that recreate the brokers, topics, transactional IDs, groups and clients at a position. They all have that position.
@@ -22,7 +27,8 @@ type Emit = <T extends EventType>(type: T, data: EventPayload<T>, nodeId?: numbe
 export function createBaseline(history: History, at: Seq): readonly AnyEvent[] {
   const events: AnyEvent[] = [];
   const atMs = history.timeAt(at) ?? 0;
-  const emit: Emit = (type, data, nodeId) => events.push({ seq: at, atMs, nodeId, type, data } as AnyEvent);
+  const emit: Emit = (type, data, nodeId, sender) =>
+    events.push({ seq: at, atMs, nodeId, ...sender, type, data } as AnyEvent);
   const { cluster } = history;
   const transactionVersion = cluster.transactionVersion.at(at);
   if (transactionVersion !== undefined) emit('broker.featuresChanged', { transactionVersion });
@@ -34,7 +40,21 @@ export function createBaseline(history: History, at: Seq): readonly AnyEvent[] {
   for (const state of cluster.groups.values(at))
     emit('group.described', { groupId: state.groupId, topics: listTopics(state), state });
   for (const process of history.processes.list(at)) describeProcess(history, process, at, emit);
+  describeStepping(history, at, emit);
   return events;
+}
+
+function describeStepping({ faults }: History, at: Seq, emit: Emit): void {
+  const stepping = faults.stepping.at(at);
+  if (!stepping?.isOn) return;
+  emit('fault.steppingChanged', stepping);
+  for (const {
+    request: { arrival, nodeId, process },
+    applied,
+  } of faults.held.values(at)) {
+    if (arrival !== null) emit('frame.received', arrival, nodeId, { process });
+    emit('fault.applied', applied, nodeId, { process });
+  }
 }
 
 /** A transactional ID and a group get an event each, so that a filtered export can omit them and keep the client. */

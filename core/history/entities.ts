@@ -8,7 +8,7 @@ import type { SentBatch } from '#core/events/sent-batch.ts';
 import type { Seq, Stamp } from './timeline.ts';
 
 /** A fault that was injected into a request or its response. */
-export interface Fault extends Stamp, Pick<EventPayload<'fault.applied'>, 'action' | 'phase'> {
+export interface Fault extends Stamp, Pick<EventPayload<'fault.applied'>, 'action' | 'phase' | 'isStep'> {
   /** The end of a hold. */
   release?: Stamp & Pick<EventPayload<'fault.released'>, 'outcome'>;
 }

@@ -67,6 +67,7 @@ type EntryFields = {
   faultApplied: { readonly request: Request; readonly fault: Fault };
   /** A held request or response was delivered or dropped. */
   faultReleased: { readonly request: Request; readonly fault: Fault };
+  steppingChanged: EventPayload<'fault.steppingChanged'>;
   requestCompleted: { readonly request: Request; readonly completion: EventPayload<'frame.exchanged'> };
   /** The caller stopped waiting before the broker had responded. */
   requestAbandoned: { readonly request: Request };

@@ -57,7 +57,7 @@ export class History {
   readonly processes: Processes;
   readonly deliveries = new Deliveries();
   readonly rebalances: Rebalances;
-  readonly faults = new Faults();
+  readonly faults: Faults;
   readonly gaps: Gaps;
   /** In dependency order. */
   readonly #handlers: readonly Handler[];
@@ -86,6 +86,7 @@ export class History {
     this.externalClients = new ExternalClients((entry) => this.#entries.push(entry), this.clients);
     this.rebalances = new Rebalances(add, this.externalClients);
     this.processes = new Processes(add);
+    this.faults = new Faults(add, this);
     this.gaps = new Gaps(add);
     this.#handlers = [
       this.clients,

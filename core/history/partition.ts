@@ -230,6 +230,24 @@ export class Partition implements TopicPartition {
     return end === undefined ? 'open' : end === 'COMMIT' ? 'committed' : 'aborted';
   }
 
+  /** Returns the leader's state for a producer at a position, and the offset of its last batch. Undefined if it had none or it is unknown. */
+  findProducer(
+    producerId: number,
+    at: Seq,
+  ): { readonly epoch: number; readonly lastSequence: number | null; readonly offset: number } | undefined {
+    const sinceSeq = this.skippedSeq.at(at) ?? 0;
+    const own = this.copies.filter(
+      (copy) => copy.append.producerId === producerId && copy.seq > sinceSeq && this.isOnLeader(copy, at),
+    );
+    const last = own.at(-1)?.append;
+    if (last === undefined || producerId < 0) return undefined;
+    const data = own.findLast(
+      ({ append }) => append.marker === '' && append.producerEpoch === last.producerEpoch,
+    )?.append;
+    const lastSequence = data ? addSequence(data.baseSequence, data.recordCount - 1) : null;
+    return { epoch: last.producerEpoch, lastSequence, offset: last.baseOffset };
+  }
+
   /** Returns the leader's present producer state, as far as it concerns one producer. */
   describeProducers(producerId: number): ProducerStates {
     const own = this.#producers.get(producerId);

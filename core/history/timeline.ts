@@ -45,6 +45,11 @@ export class Timeline<T> {
     return this.#changes[countBy(this.#changes, at) - 1]?.value;
   }
 
+  /** Returns the retained values up to a position, oldest first. */
+  list(at: Seq): readonly T[] {
+    return sliceBy(this.#changes, at).map(({ value }) => value);
+  }
+
   /** Sets the value from `seq` on. Positions must not decrease. */
   set(seq: Seq, value: T): void {
     if (value !== this.latest) this.#changes.push({ seq, value });

@@ -249,10 +249,20 @@ export const labContract = {
   'faults.add': command(FAULT_RULE).returns<null>(),
   /** Removes a rule. Does nothing if it is no longer active. */
   'faults.remove': command(object({ id: integerBetween(1, OFFSET_MAX) })).returns<null>(),
-  /** Delivers or drops a held message. Does nothing if it is no longer held. */
+  /** Delivers or drops a held message. Does nothing if it is no longer held, so with `phase` a second click leaves its response. */
   'faults.release': command(
-    object({ frame: integerBetween(1, OFFSET_MAX), outcome: picklist(['released', 'dropped']) }),
+    object({
+      frame: integerBetween(1, OFFSET_MAX),
+      phase: optional(picklist(['request', 'response'])),
+      outcome: picklist(['released', 'dropped']),
+    }),
   ).returns<null>(),
+  /** Makes the messages of a producer's writes wait, or those of the next producer that sends. */
+  'faults.startStepping': command(object({ process: optional(processRef.entries.process) })).returns<null>(),
+  /** Delivers the messages that stepping holds, and lets later ones pass. */
+  'faults.stopStepping': command(noInput).returns<null>(),
+  /** Makes a lab producer stop waiting for a stepped message, which stays on its way. */
+  'faults.timeOut': command(object({ frame: integerBetween(1, OFFSET_MAX) })).returns<null>(),
 
   'lessons.list': query(noInput).returns<readonly LessonView[]>(),
   /** Returns the recording of a lesson with one option of its control, running it first if needed. Cancels any other lesson's run. */

@@ -51,6 +51,7 @@ import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab
 import type { SearchService } from './runs/verify/search-service.ts';
 import { createFaultInjector } from './sandbox/create-fault-injector.ts';
 import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
+import { Stepper } from './sandbox/stepper.ts';
 import { Workspaces } from './sandbox/workspaces.ts';
 import { type Cluster, createTopicResolver } from './sources/cluster.ts';
 import {
@@ -157,6 +158,7 @@ export class Lab implements LabContext {
   readonly topicResolver: TopicNameResolver;
   /** The user's faults. They apply to sandbox and external clients only. */
   readonly faults: FaultInjector;
+  readonly stepper: Stepper = new Stepper(this);
   readonly snapshots: SnapshotService | undefined;
   readonly searches: LabOptions['searches'];
   readonly history: History;
@@ -440,6 +442,7 @@ export class Lab implements LabContext {
     this.requireWritable();
     // On a full disk, the sandbox's producers would use up the released space.
     await this.processes.clear('sandbox');
+    this.stepper.stop('dropped');
     this.savedRuns?.clear();
     this.#diskReserve?.release();
     await this.#reset(options).finally(() => this.#diskReserve?.restore());

@@ -291,7 +291,7 @@ interface ErrorScope {
  * Returns every error code except NONE in a decoded response, with its topic and partition.
  * @param resolveTopicName Resolves topic IDs in responses that have no topic names.
  */
-function collectResponseErrors(
+export function collectResponseErrors(
   response: unknown,
   resolveTopicName: (topicId: string) => string | undefined,
 ): readonly ResponseError[] {

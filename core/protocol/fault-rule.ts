@@ -6,6 +6,16 @@ import { ERRORS, type ErrorName } from './errors.ts';
 
 /** The values of `match.api`. */
 export const FAULT_APIS = APIS.map(({ name }) => name);
+/** The APIs of a write, in the order of a transaction. */
+export const WRITE_APIS: readonly string[] = [
+  'InitProducerId',
+  'AddPartitionsToTxn',
+  'Produce',
+  'AddOffsetsToTxn',
+  'TxnOffsetCommit',
+  'EndTxn',
+  'WriteTxnMarkers',
+];
 /** The values of `action.error`. */
 export const FAULT_ERRORS = Object.keys(ERRORS).filter((name) => name !== 'NONE') as ErrorName[];
 /** The inclusive ranges of the numeric fields. */

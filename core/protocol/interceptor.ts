@@ -79,6 +79,7 @@ export class Interceptor {
   readonly #responseHooks = new Set<HookRegistration<ResponseHook>>();
   readonly #arrivalObservers = new Set<(exchange: Exchange) => void>();
   readonly #observers = new Set<ExchangeObserver>();
+  readonly #markerSelectors = new Set<(producerId: number) => boolean>();
   #alias: ClientAlias | undefined;
 
   /** True if no hook or observer is registered, which lets the broker take its fast path. */
@@ -99,6 +100,21 @@ export class Interceptor {
   /** Registers a hook that runs before each response is sent. An undefined `apiKey` matches every API. */
   onResponse(apiKey: number | undefined, hook: ResponseHook): Cancel {
     return register(this.#responseHooks, { apiKey, hook });
+  }
+
+  /**
+   * Makes coordinators send the markers of some producers as requests, each on its own connection and without a timeout. A hook can
+   * then hold them for any time without delaying the markers of other producers.
+   */
+  isolateMarkers(select: (producerId: number) => boolean): Cancel {
+    this.#markerSelectors.add(select);
+    return () => this.#markerSelectors.delete(select);
+  }
+
+  /** Returns true if `isolateMarkers` selects a producer. */
+  hasIsolatedMarkers(producerId: number): boolean {
+    for (const select of this.#markerSelectors) if (select(producerId)) return true;
+    return false;
   }
 
   /** Registers an observer that is called after each recorded exchange, in completion order. */

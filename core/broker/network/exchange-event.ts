@@ -31,6 +31,7 @@ export const ARRIVAL_APIS: ReadonlySet<string> = new Set([
   'AddPartitionsToTxn',
   'AddOffsetsToTxn',
   'EndTxn',
+  'WriteTxnMarkers',
   'TxnOffsetCommit',
   'OffsetCommit',
   'OffsetFetch',
@@ -46,6 +47,7 @@ export function toArrivalEvent(
   topics: TopicNameResolver,
 ): EventPayload<'frame.received'> {
   const { frame, connection, clientId, api, request } = exchange;
+  const markers = request['markers'] as readonly Message[] | undefined;
   return {
     frame,
     connection,
@@ -57,7 +59,7 @@ export function toArrivalEvent(
     memberId: (request['memberId'] as string | undefined) || undefined,
     ...findProducer({ request, response: null }),
     partitions: listPartitions(request, topics),
-    isCommit: request['committed'] as boolean | undefined,
+    isCommit: (request['committed'] ?? markers?.[0]?.['transactionResult']) as boolean | undefined,
     acks: request['acks'] as number | undefined,
     batches,
   };

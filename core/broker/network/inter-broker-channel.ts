@@ -32,10 +32,12 @@ export class InterBrokerChannel {
   readonly #connectionContext: ConnectionContext;
   readonly #connections = new Map<number, Promise<ClientConnection>>();
   readonly #stopListening: Cancel;
+  readonly #requestTimeoutMs: number;
   #isClosed = false;
 
   /** @param purpose The suffix of the client ID, such as `fetcher` in `broker-2-fetcher`. */
-  constructor(context: ChannelContext, purpose: string) {
+  constructor(context: ChannelContext, purpose: string, requestTimeoutMs = context.timeoutMs) {
+    this.#requestTimeoutMs = requestTimeoutMs;
     this.#context = context;
     let correlationId = 0;
     this.#connectionContext = {
@@ -73,7 +75,7 @@ export class InterBrokerChannel {
   ): Promise<ResponseData<A>> {
     if (this.#isClosed) throw new KafkaError('NETWORK_EXCEPTION', 'the channel is closed');
     const connecting = this.#connections.get(nodeId) ?? this.#connect(nodeId);
-    const { timeoutMs } = this.#context;
+    const timeoutMs = this.#requestTimeoutMs;
     const request = { api, version: this.getVersion(api), body, timeoutMs, expectsResponse: true };
     return (await (await connecting).send(request)) as ResponseData<A>;
   }

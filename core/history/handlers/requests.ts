@@ -82,7 +82,7 @@ export class Requests {
   #onFaultApplied(event: LabEvent<'fault.applied'>): void {
     const { seq, atMs, data } = event;
     const request = this.#open.get(data.frame) ?? this.#create(event, null, false);
-    const fault = { seq, atMs, action: data.action, phase: data.phase };
+    const fault = { seq, atMs, action: data.action, phase: data.phase, isStep: data.isStep };
     request.faults.push(fault);
     this.#add({ kind: 'faultApplied', seq, atMs, request, fault });
   }

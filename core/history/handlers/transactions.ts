@@ -40,6 +40,17 @@ export class Transactions {
     return this.#byId.get(transactionalId, at)?.states.at(at);
   }
 
+  /** Returns the recorded state records of an ID that were in `__transaction_state` at a position, oldest first. */
+  listRecords(transactionalId: string, at: Seq): readonly StateChange[] {
+    const records: StateChange[] = [];
+    for (const change of this.#byId.get(transactionalId, at)?.states.list(at) ?? []) {
+      // A coordinator reports the last record that it loaded. Any later ones were lost with its predecessor.
+      while ((records.at(-1)?.logOffset ?? -Infinity) > change.logOffset) records.pop();
+      if (records.at(-1)?.logOffset !== change.logOffset) records.push(change);
+    }
+    return records;
+  }
+
   /** Returns the transactions of an ID that had begun at a position, oldest first. */
   list(transactionalId: string, at: Seq = PRESENT): readonly Transaction[] {
     return sliceBy(this.#byId.get(transactionalId, at)?.transactions ?? [], at);

@@ -1,3 +1,4 @@
+import type { EventPayload } from '#core/events/events.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { ActiveFault, FAULT_RANGES, FaultPhase } from '#core/protocol/fault-rule.ts';
 
@@ -13,6 +14,8 @@ export type HeldMessageView = {
 export type FaultsView = {
   readonly rules: readonly ActiveFault[];
   readonly held: readonly HeldMessageView[];
+  /** The switch, and the producer that is stepped with the other instances of its ID. Without one, the next that sends is. */
+  readonly stepping: EventPayload<'fault.steppingChanged'>;
 };
 
 /** The API names, error names and numeric values that a fault rule may contain. */

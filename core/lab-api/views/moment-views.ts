@@ -8,6 +8,19 @@ export const MOMENT_NAMES = [
   ...['fault', 'released', 'ackLost', 'requestLost', 'recordsLost', 'lostInFailover'],
   ...['rejected', 'fenced', 'groupFenced', 'sendFailed'],
   ...['decided', 'marker', 'committed', 'aborted', 'processed', 'endReported', 'endRepeated'],
+  ...[
+    'stepping',
+    'sent',
+    'resent',
+    'delivered',
+    'responded',
+    'messageLost',
+    'gaveUp',
+    'outlived',
+    'overtook',
+  ],
+  ...['assigned', 'partitionAdded', 'offsetsPending', 'concurrent', 'completed'],
+  ...['markersWritten', 'markerRepeated', 'markersResent', 'markersRejected'],
   ...['lateApplied', 'lateIgnored', 'lateRejected'],
   ...['broker', 'leader', 'isr', 'truncated', 'rolled', 'compacted', 'segmentsDeleted', 'nothingCleaned'],
   ...['topicDeleted', 'routine', 'busy'],
@@ -17,7 +30,7 @@ export type MomentName = (typeof MOMENT_NAMES)[number];
 /** The lasting states that keep records from being written or read. */
 export const CONDITION_NAMES = [
   ...['brokerDown', 'noLeader', 'underMinIsr', 'brokerPaused', 'replicationHeld', 'markerHeld'],
-  ...['held', 'overtaken', 'blocked', 'brokerAbsent'],
+  ...['waiting', 'held', 'overtaken', 'blocked', 'brokerAbsent'],
 ] as const;
 
 /** The recorded values that fill the placeholders of a message. */

@@ -1,12 +1,9 @@
 /** View types for the system view: the clients, coordinators and topics at one position, and the messages between them. */
 import type { ClientSummary, ConsumptionView, ExternalClientView } from './client-views.ts';
 import type { BrokerView, EpochHistoryEntry, ProducerSettings, TransactionView } from './lab-views.ts';
+import type { ProtocolView, SystemNode } from './protocol-views.ts';
 
-/**
- * An end of a link. A client is named by its process ID, a coordinator by the transactional ID or group that it manages, and a
- * partition as in `orders-0`. `broker:` is the whole cluster.
- */
-export type SystemNode = `${'client' | 'transaction' | 'group' | 'topic' | 'partition' | 'broker'}:${string}`;
+export type { SystemNode };
 
 /** A lab process or an external client. */
 export type SystemClient = ClientSummary & {
@@ -131,4 +128,6 @@ export type SystemView = {
   readonly messages: readonly SystemMessage[];
   /** The time that the lab has skipped for these clients since their last write or, in a lesson, during the step. */
   readonly skippedMs: number;
+  /** Null unless stepping is on or a message is held, and in a lesson. */
+  readonly protocol: ProtocolView | null;
 };

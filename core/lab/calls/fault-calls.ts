@@ -1,3 +1,4 @@
+import { listHolds } from '#core/history/stepping.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { FAULT_APIS, FAULT_ERRORS, FAULT_RANGES } from '#core/protocol/fault-rule.ts';
@@ -13,16 +14,17 @@ export const FAULT_QUERIES: SourceQueries<'faults'> = {
   'faults.list': async (_, { getSource }) => {
     const { state, at, lastSeq } = await getSource();
     const recorded = state?.history.faults;
-    const held = recorded?.held
-      .values(at)
-      .map(({ frame, clientId, api, phase }) => ({ frame, clientId, api, phase }));
-    return { seq: lastSeq, value: { rules: recorded?.rules.values(at) ?? [], held: held ?? [] } };
+    const held = (state ? listHolds(state.history, at) : []).map(
+      ({ applied: { frame, clientId, api, phase } }) => ({ frame, clientId, api, phase }),
+    );
+    const stepping = recorded?.stepping.at(at) ?? { isOn: false, target: null };
+    return { seq: lastSeq, value: { rules: recorded?.rules.values(at) ?? [], held, stepping } };
   },
 };
 
 /** Returns the handlers of the `faults.*` calls. */
 export function createFaultCalls(lab: Lab): NamespaceHandlers<'faults'> {
-  const { faults, cluster } = lab;
+  const { faults, cluster, history, stepper } = lab;
   return {
     'faults.choices': () => ({
       apis: FAULT_APIS.toSorted(),
@@ -37,6 +39,12 @@ export function createFaultCalls(lab: Lab): NamespaceHandlers<'faults'> {
       faults.add(rule);
     },
     'faults.remove': ({ id }) => faults.remove(id),
-    'faults.release': ({ frame, outcome }) => faults.release(frame, outcome),
+    'faults.release': ({ frame, phase, outcome }) => {
+      if (phase === undefined || phase === history.faults.held.get(frame)?.fault.phase)
+        faults.release(frame, outcome);
+    },
+    'faults.startStepping': ({ process }) => stepper.start(process),
+    'faults.stopStepping': () => stepper.stop('released'),
+    'faults.timeOut': ({ frame }) => stepper.timeOut(frame),
   };
 }

@@ -52,7 +52,7 @@ export interface Cluster extends Partial<ClusterCapabilities> {
 export interface ClusterCapabilities {
   readonly files: ClusterFiles;
   /** Hooks that hold, delay, replace or drop requests and responses. */
-  readonly faults: Pick<Interceptor, 'onRequest' | 'onResponse'>;
+  readonly faults: Pick<Interceptor, 'onRequest' | 'onResponse' | 'isolateMarkers'>;
   /** Observers of every client's requests. With this capability, the broker also publishes its events on the lab's bus. */
   readonly brokerEvents: Pick<Interceptor, 'observe' | 'observeArrival' | 'setClientAlias'>;
   readonly control: BrokerControl;

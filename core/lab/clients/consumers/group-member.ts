@@ -45,6 +45,8 @@ export function createMemberConfig(
     'group.instance.id': connection.clientId.replace(/^.*[^\w.-]/s, 'member'),
     'session.timeout.ms': String(SESSION_TIMEOUT_MS.sandbox),
     'heartbeat.interval.ms': '2000',
+    // A processor does not poll while its message waits for the user.
+    'max.poll.interval.ms': '3600000',
     // New partitions and recreated topics are only discovered by a metadata refresh.
     'metadata.max.age.ms': '5000',
     'allow.auto.create.topics': 'false',

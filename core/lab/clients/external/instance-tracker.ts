@@ -150,7 +150,7 @@ export class InstanceTracker implements SenderTracker {
     const connection = this.#open.get(event.data.connection);
     const sender = this.#history.clients.findSender(event);
     if (connection === undefined || sender === null) return;
-    connection.isDisturbed = true;
+    connection.isDisturbed ||= !event.data.isStep;
     this.#bind(connection, sender);
   }
 
@@ -191,8 +191,14 @@ export class InstanceTracker implements SenderTracker {
     const connection = this.#open.get(data.connection);
     const isRunning = (this.#history.brokers.states.get(nodeId) ?? 'running') === 'running';
     const hasResumed = Math.abs(atMs - this.#resumedAtMs) < RESUME_MS;
+    const isHeld = this.#history.faults.held
+      .values()
+      .some(({ applied }) => applied.connection === data.connection);
     if (connection)
-      this.#close(connection, isRunning && !hasResumed && !data.isByBroker && !connection.isDisturbed);
+      this.#close(
+        connection,
+        isRunning && !hasResumed && !isHeld && !data.isByBroker && !connection.isDisturbed,
+      );
   }
 
   #close(connection: Connection, isVoluntary: boolean): void {

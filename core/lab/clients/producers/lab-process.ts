@@ -18,6 +18,7 @@ import {
 import type {
   AcknowledgedRecord,
   AutoSettings,
+  ClockCommand,
   OutputDetails,
   ProcessConnection,
   ProducerCommand,
@@ -93,6 +94,7 @@ export class LabProcess implements ProcessListener {
   #fatalException: string | undefined;
   #exit: ProcessExit | null = null;
   #isKillRequested = false;
+  #isWaiting = false;
   #ended: Promise<void> = Promise.resolve();
   #resolveEnded: () => void = () => undefined;
   #onResumed: () => void = () => undefined;
@@ -117,7 +119,11 @@ export class LabProcess implements ProcessListener {
   get isWorking(): boolean {
     const { transactionsPerSecond, consumer } = this.settings;
     const isAutomatic = transactionsPerSecond > 0 || consumer?.commitMode === 'auto';
-    return this.#state === 'running' && (this.#pending.size > 0 || this.#pendingRecords > 0 || isAutomatic);
+    return (
+      this.#state === 'running' &&
+      !this.#isWaiting &&
+      (this.#pending.size > 0 || this.#pendingRecords > 0 || isAutomatic)
+    );
   }
   /** The number of the last record that it generated. */
   get generatedCount(): number {
@@ -189,6 +195,7 @@ export class LabProcess implements ProcessListener {
     this.#configNotes = [];
     this.#pendingRecords = 0;
     this.#isKillRequested = false;
+    this.#isWaiting = false;
     this.#ended = new Promise((resolve) => {
       this.#resolveEnded = resolve;
     });
@@ -221,6 +228,21 @@ export class LabProcess implements ProcessListener {
     this.#publishSettings({ isLaunch: false });
     this.command({ kind: 'setCommitMode', commitMode }).catch(() => undefined);
     this.#print(`commit mode: ${commitMode}`);
+  }
+
+  /** Stops the producer's clock while it waits for the user, so that none of its timeouts expire. */
+  setWaiting(isWaiting: boolean): void {
+    if (isWaiting !== this.#isWaiting) this.#setClock(isWaiting ? 'suspend' : 'resume');
+    this.#isWaiting = isWaiting;
+  }
+
+  /** Makes the producer's requests in flight time out now. */
+  skipRequestTimeout(): void {
+    this.#setClock('skipRequestTimeout');
+  }
+
+  #setClock(action: ClockCommand['action']): void {
+    if (this.#state !== 'dead') this.#launched?.send({ kind: 'clock', action } satisfies ClockCommand);
   }
 
   #publishSettings({ isLaunch }: { readonly isLaunch: boolean }): void {

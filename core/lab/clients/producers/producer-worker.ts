@@ -24,6 +24,7 @@ import { createPipelineConsumerConfig, Pipeline, type PipelinePlan } from './pip
 import type {
   AcknowledgedRecord,
   AutoSettings,
+  ClockCommand,
   OutputDetails,
   PlannedRecord,
   ProducerCommand,
@@ -31,6 +32,7 @@ import type {
 } from './producer-messages.ts';
 import { buildProducerConfig, createSampleOrder, expandTemplate } from './producer-plan.ts';
 import { ResponseReporter } from './response-reporter.ts';
+import { SuspendableClock } from './suspendable-clock.ts';
 
 /** The platform of a producer process, and its channel to the lab. */
 export interface ProducerWorkerContext extends ClientPlatform {
@@ -55,6 +57,8 @@ const PENDING_RECORDS_MAX = 10_000;
 export class ProducerWorker {
   readonly #context: ProducerWorkerContext;
   readonly #batchReporter: BatchReporter;
+  /** The clock of the producer and of auto mode. A consumer must keep sending heartbeats, so it has the real one. */
+  readonly #producerClock: SuspendableClock;
   #producer: KafkaProducer | undefined;
   #startCommand: StartCommand | undefined;
   #pipeline: Pipeline | undefined;
@@ -79,14 +83,21 @@ export class ProducerWorker {
 
   constructor(context: ProducerWorkerContext) {
     this.#context = context;
+    this.#producerClock = new SuspendableClock(context.clock);
     this.#batchReporter = new BatchReporter(context.clock, (notices) =>
       context.report({ kind: 'batches', notices }),
     );
   }
 
-  receive(command: ProducerCommand): void {
-    if (command.kind === 'flush') void this.#handleCommand(command);
+  receive(command: ProducerCommand | ClockCommand): void {
+    if (command.kind === 'clock') this.#setClock(command);
+    else if (command.kind === 'flush') void this.#handleCommand(command);
     else this.#enqueue(() => this.#handleCommand(command));
+  }
+
+  #setClock({ action }: ClockCommand): void {
+    if (action !== 'skipRequestTimeout') this.#producerClock.setSuspended(action === 'suspend');
+    else this.#producerClock.advance(this.#producer?.config['request.timeout.ms'] ?? 0);
   }
 
   async #handleCommand(command: ProducerCommand): Promise<void> {
@@ -221,7 +232,7 @@ export class ProducerWorker {
     };
     const { report } = this.#context;
     this.#producer = new KafkaProducer({
-      platform: this.#platform,
+      platform: { ...this.#platform, clock: this.#producerClock },
       config: buildProducerConfig(command),
       observer: command.reportsResponses
         ? new ResponseReporter(settings, (event) => report({ kind: 'response', event })).wrap(observer)
@@ -416,7 +427,7 @@ export class ProducerWorker {
     this.#stopAuto();
     this.#auto = auto;
     if (auto.transactionsPerSecond <= 0) return;
-    this.#stopAuto = repeat(this.#context.clock, 1000 / auto.transactionsPerSecond, () => {
+    this.#stopAuto = repeat(this.#producerClock, 1000 / auto.transactionsPerSecond, () => {
       // Skip the tick while busy, so that transactions do not queue up when the broker is slower than the rate.
       if (this.#queuedCommandCount > 0 || this.#pendingRecords >= PENDING_RECORDS_MAX) return;
       this.#enqueue(() => this.#runAutoTransaction());

@@ -1,7 +1,10 @@
 /** The result of narrating one entry of a history, and the facts about its client that every narration uses. */
+
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { Request } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
+import { isStepped } from '#core/history/stepping.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { MomentName, NarrationValues } from '#core/lab-api/views/moment-views.ts';
@@ -31,6 +34,8 @@ export interface Change {
   readonly partition?: TopicPartition | undefined;
   /** Consecutive changes with the same key, such as the markers of one transaction, are one moment. The last one describes it. */
   readonly key?: unknown;
+  /** A request that the broker is handling. Its first effect replaces this change. */
+  readonly awaits?: Request;
   /** True for a write or a commit that went as usual. A story summarises long stretches of these. */
   readonly isRoutine?: boolean;
   /** The position of the request, or of the first attempt of its batch, from which the result can be explained. */
@@ -50,7 +55,8 @@ export interface Context {
   findPrevious(subject: string | null): Change | undefined;
 }
 
-type Position = Pick<Context, 'history' | 'at'>;
+/** A position in a history. */
+export type Position = Pick<Context, 'history' | 'at'>;
 
 /** Returns the values that name a client. An export filters them by `process`. */
 export function nameClient(
@@ -79,9 +85,10 @@ export function isAlive({ history, at }: Position, process: string | null, acted
   return history.processes.find(process, at)?.failedSeq === undefined;
 }
 
-/** Returns true if a client is at work without the user: an external program, or a lab process in auto mode. */
+/** Returns true if a client is at work without the user: an external program, or a lab process in auto mode, unless it is stepped. */
 export function isUnattended({ history, at }: Position, process: string | null): boolean {
   if (process === null) return true;
+  if (isStepped(history, process, at)) return false;
   if (isExternalProcess(process)) return !history.externalClients.find(process, at)?.hasLeft;
   const found = history.processes.find(process, at);
   if (found?.change?.state !== 'running') return false;

@@ -1,15 +1,18 @@
 /** Finds the state that keeps the sandbox's records from being written or read, which is the second line of a headline. */
+
 import { findLsoBlocker } from '#core/base/lso-blocker.ts';
 import { getEffectiveMinIsr } from '#core/base/min-isr.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { PartitionState } from '#core/events/cluster-fields.ts';
 import type { BrokerState } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
+import { listHolds } from '#core/history/stepping.ts';
 import { isBy, type Seq } from '#core/history/timeline.ts';
 import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import { type HeadlineView, UNATTENDED_AGE_MIN_MS } from '#core/lab-api/views/moment-views.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { isUnattended, nameClient } from './change.ts';
+import { describeMessage } from './narrate-steps.ts';
 
 type Found = NonNullable<HeadlineView['condition']> | undefined;
 
@@ -62,20 +65,29 @@ function findOutage({ brokers }: Sandbox): Found {
 
 function findHeldMessage(sandbox: Sandbox): Found {
   const { history, at } = sandbox;
-  const [held] = history.faults.held.values(at);
-  if (held === undefined) return undefined;
-  const { api, phase, frame } = held;
-  const request = history
-    .listEntries(at)
-    .filter((entry) => entry.kind === 'faultApplied')
-    .findLast((entry) => entry.request.frame === frame)?.request;
-  const { process = null, seq = at, arrival } = request ?? {};
+  const holds = listHolds(history, at);
+  if (holds[0] === undefined) return undefined;
+  const {
+    request,
+    fault: { phase, isStep },
+  } = holds[0];
+  const { api, seq, arrival } = request;
+  const { process = null, actedSeq, values } = describeMessage(request, sandbox);
   const { decision } = history.transactions.list(arrival?.transactionalId ?? '', seq).at(-1) ?? {};
   const isOvertaken =
-    api === 'EndTxn' && phase === 'request' && isBy(decision, at) && decision?.request?.api === api;
+    api === 'EndTxn' &&
+    phase === 'request' &&
+    isBy(decision, at) &&
+    decision?.request?.api === api &&
+    decision.request.seq > seq;
   return {
-    name: isOvertaken ? 'overtaken' : 'held',
-    values: { ...nameClient(sandbox, process, seq), api, phase },
+    name: isOvertaken ? 'overtaken' : isStep ? 'waiting' : 'held',
+    values: {
+      ...nameClient(sandbox, process, actedSeq),
+      api,
+      phase,
+      ...(isStep && { ...values, others: holds.length - 1 }),
+    },
   };
 }
 

@@ -1,8 +1,11 @@
 /** Divides a history into moments. The headline, the slider, stories and the choice of excerpts all read this one list. */
+
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
+import { getBrokerOutcome } from '#core/history/request.ts';
+import { isStepped } from '#core/history/stepping.ts';
 import { countBy, type Seq } from '#core/history/timeline.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { type Change, isUnattended, nameClient, type Weight } from './change.ts';
@@ -114,16 +117,20 @@ class MomentList {
     const { name, key, partition } = change;
     // An application's consumer has the name of the card that it shares with its producer.
     const process = change.process && history.externalClients.findCard(change.process, entry.seq);
-    const isContinued = last?.entry.seq === entry.seq || (key !== undefined && key === last?.key);
-    const replaced = isContinued ? this.moments.pop() : undefined;
+    const isStep = isStepped(history, process, entry.seq);
+    const usual = change.weight ?? (isUnattended(context, process ?? null) ? 'traffic' : 'action');
+    // The user has asked for every message of a stepped client.
+    const weight =
+      isStep && (usual === 'traffic' || usual === 'arrival') && name !== 'connection' ? 'action' : usual;
+    const replaced = last && continues(last, entry, key, isStep) ? this.moments.pop() : undefined;
     const values = {
       ...(process !== undefined && nameClient(context, process, change.actedSeq)),
       ...(process !== change.process && { role: 'processor' }),
       ...change.values,
     };
-    const weight = change.weight ?? (isUnattended(context, process ?? null) ? 'traffic' : 'action');
     const moment = {
       ...change,
+      ...(isStep && { isRoutine: false }),
       process,
       history,
       entry,
@@ -147,6 +154,17 @@ class MomentList {
   readonly #findPrevious = (subject: string | null) => this.#bySubject.get(subject);
 }
 
+/** Returns true if the change of an entry is a later state of a moment. Each release of a message begins a new one. */
+function continues(last: Moment, { kind, seq }: Entry, key: unknown, isStep: boolean): boolean {
+  if (kind === 'faultReleased') return false;
+  const isEffect =
+    isStep &&
+    kind !== 'processChanged' &&
+    last.awaits &&
+    getBrokerOutcome(last.awaits, seq - 1) === 'handling';
+  return isEffect || last.entry.seq === seq || (key !== undefined && key === last.key);
+}
+
 function isOfDemo(history: History, { process, partition }: Change, at: Seq): boolean {
   const owner =
     history.processes.find(process ?? '', at) ?? history.cluster.findTopic(partition?.topic ?? '', at);
@@ -157,6 +175,8 @@ function isOpening(entry: Entry): boolean {
   switch (entry.kind) {
     case 'requestReceived':
       return entry.request.process !== null && OPENING_APIS.includes(entry.request.api);
+    case 'faultReleased':
+      return entry.fault.isStep === true;
     case 'brokerChanged':
       return entry.state === 'stopping' || entry.state === 'starting';
     default:

@@ -1,11 +1,14 @@
 /** The moments in the life of a client: its start, its takeover of a transactional ID, its group and its end. */
+
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { Entry } from '#core/history/entry.ts';
+import { isStepped } from '#core/history/stepping.ts';
 import { getTransactionStatus } from '#core/history/transaction.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { type Change, type Context, isAlive, type Weight } from './change.ts';
 import { isFailure } from './narrate-responses.ts';
+import { narrateOutlived } from './narrate-steps.ts';
 
 /** Narrates a change of a lab process. */
 export function narrateProcess(entry: Entry<'processChanged'>, context: Context): Change | undefined {
@@ -31,6 +34,8 @@ export function narrateProcess(entry: Entry<'processChanged'>, context: Context)
     case 'killed':
     case 'exited': {
       if (change === 'failed' && isFailure(previous)) return undefined;
+      const outlived = change === 'killed' && narrateOutlived(process, context);
+      if (outlived) return outlived;
       const isOpen = hasOpenTransaction(context, process, settings?.transactionalId);
       return { name: 'process', process, weight: 'fault', values: { change, isOpen: String(isOpen) } };
     }
@@ -82,6 +87,7 @@ export function narrateConnection(
  *
  * | The caller     | The ID's previous holder             | Moment       | About      |
  * | -------------- | ------------------------------------ | ------------ | ---------- |
+ * | is stepped     |                                      | assigned     | the caller |
  * | held the ID    |                                      | renewed      | the caller |
  * | a new instance | an earlier instance of its process   | restarted    | the caller |
  * | a new instance | is alive                             | zombie       | the holder |
@@ -93,6 +99,12 @@ export function narrateInitialization(entry: Entry<'epochAssigned'>, context: Co
   const { process, epoch, isNewInstance } = entry.epoch;
   if (process === null) return undefined;
   const values = { transactionalId, epoch, abortEpoch: hasAborted ? epoch - 1 : 'none' };
+  // The new instance is not ready until the response is delivered.
+  if (isStepped(context.history, process, context.at)) {
+    const previous =
+      isNewInstance && takeover?.fenced !== process && toProcessLabel(takeover?.fenced ?? null);
+    return { name: 'assigned', process, values: { ...values, previous: previous || 'none' } };
+  }
   if (!isNewInstance) return { name: 'renewed', process, values, weight: 'traffic' };
   const usual: Weight = isExternalProcess(process) ? 'arrival' : 'action';
   const base = { process, values, key: toStartKey(process), weight: hasAborted ? 'fault' : usual } as const;

@@ -1,13 +1,16 @@
 /** The moments that only a response shows: rejections, and requests that succeed without a change of a transaction. */
+
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
-import { findErrorCode, isDiscarded } from '#core/history/request.ts';
+import { findErrorCode, getCallerOutcome, isDiscarded } from '#core/history/request.ts';
+import { isAbandoned, isStepped } from '#core/history/stepping.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { type Change, type Context, isUnattended } from './change.ts';
+import { describeMessage, narrateBlocked } from './narrate-steps.ts';
 import { describeRequest } from './narrate-writes.ts';
 
 /** The application's call behind each request to a coordinator. */
@@ -59,6 +62,8 @@ export function narrateRejectedWrite(
   const { process, recordCount, acks, currentEpoch } = write;
   // A broker that resumes rejects the requests that their clients have long retried elsewhere.
   if (process === null || (attempt?.request.isLate && isPassing(write.errorCode))) return undefined;
+  if (attempt && isStepBlocked(attempt.request, write.errorCode, context))
+    return narrateBlocked(attempt.request, context);
   const base = { ...(attempt && describeRequest(attempt.request, attempt)), process, partition: write };
   if (acks === 0 && recordCount !== null)
     return {
@@ -78,6 +83,8 @@ export function narrateRejectedWrite(
  *
  * | The response                                   | Moment               |
  * | ---------------------------------------------- | -------------------- |
+ * | an error for stepped markers                   | markersRejected      |
+ * | CONCURRENT_TRANSACTIONS for a stepped client   | see `narrateBlocked` |
  * | an error that the client does not retry        | see `narrateFailure` |
  * | to an OffsetCommit that the user requested     | offsetsCommitted     |
  * | to an EndTxn that decided nothing and was held | lateIgnored          |
@@ -87,13 +94,23 @@ export function narrateResponse(entry: Entry<'requestCompleted'>, context: Conte
   const { request, completion } = entry;
   const { api, process, arrival, faults } = request;
   const call = findCall(api, arrival?.isCommit);
-  if (call === undefined || process === null || !wasHandled(request, context)) return undefined;
-  const base = describeRequest(request);
   const errorCode = findErrorCode(completion);
+  const isStep = faults[0]?.isStep === true;
+  if (!wasHandled(request, context)) return undefined;
+  if (isStep && process === null && errorCode !== 0) {
+    const markers = describeMessage(request, context);
+    return { ...markers, name: 'markersRejected', values: { ...markers.values, errorCode } };
+  }
+  if (call === undefined || process === null) return undefined;
+  if (isStepBlocked(request, errorCode, context)) return narrateBlocked(request, context);
+  const base = describeRequest(request);
+  const hold = faults.find(({ action, phase }) => action === 'hold' && phase === 'request');
   const isLate =
-    api === 'EndTxn' && faults.some(({ action, phase }) => action === 'hold' && phase === 'request');
+    api === 'EndTxn' &&
+    hold !== undefined &&
+    (!isStep || isAbandoned(context.history, request, hold.release?.seq ?? 0));
   if (errorCode !== 0) {
-    if (isPassing(errorCode)) return undefined;
+    if (isPassing(errorCode) && !isStep) return undefined;
     const isInjected = faults.some(({ action }) => action === 'error');
     const failure = narrateFailure({ ...completion, process, call, errorCode, isInjected, isLate }, context);
     return failure && { ...base, ...failure };
@@ -101,6 +118,7 @@ export function narrateResponse(entry: Entry<'requestCompleted'>, context: Conte
   if (api === 'OffsetCommit' && !isUnattended(context, process))
     return { ...base, name: 'offsetsCommitted', values: { groupId: completion.groupId ?? '' } };
   if (api !== 'EndTxn' || arrival === null || request.hasDecided) return undefined;
+  if (isStep && !isLate && getCallerOutcome(request, context.at) !== 'ok') return undefined;
   return isLate
     ? { ...base, name: 'lateIgnored', weight: 'action' }
     : { ...base, name: 'endRepeated', values: { call } };
@@ -166,13 +184,21 @@ function explainFailure(failure: Failure, context: Context): Pick<Change, 'name'
   if (MEMBER_ERRORS.includes(error)) return { name: 'groupFenced' };
   const { timeout, takeover } = context.history.epochs.findEndings(producerId, epoch, context.at);
   const ending = isEpochError(errorCode) ? (timeout ?? takeover) : error === 'INVALID_TXN_STATE' && timeout;
-  if (!ending) return { name: failure.isLate ? 'lateRejected' : 'rejected', values: { isInjected: 'false' } };
+  const sent = { transactionalId: transactionalId ?? '', epoch };
+  const comparison = describeComparison(failure, context);
+  if (!ending) {
+    const values = {
+      isInjected: 'false',
+      ...(isEpochError(errorCode) &&
+        comparison['checker'] !== 'unknown' && { ...sent, ...comparison, staleEpoch: epoch }),
+    };
+    return { name: failure.isLate ? 'lateRejected' : 'rejected', values };
+  }
   const values = {
     cause: timeout && takeover ? 'both' : ending.cause,
-    transactionalId: transactionalId ?? '',
-    epoch,
+    ...sent,
     ...(takeover && { by: toProcessLabel(takeover.by) ?? '?' }),
-    ...describeComparison(failure, context),
+    ...comparison,
   };
   return { name: 'fenced', values };
 }
@@ -183,6 +209,10 @@ function describeComparison(failure: Failure, { history, at }: Context): Narrati
   if (typeof partitionEpoch === 'number') return { checker: 'partition', currentEpoch: partitionEpoch };
   const currentEpoch = history.epochs.list(transactionalId ?? '', at).at(-1)?.epoch ?? -1;
   return { checker: currentEpoch > producerEpoch ? 'coordinator' : 'unknown', currentEpoch };
+}
+
+function isStepBlocked({ process }: Request, errorCode: number, { history, at }: Context): boolean {
+  return errorCode === ERRORS.CONCURRENT_TRANSACTIONS.code && isStepped(history, process, at);
 }
 
 function findCall(api: string, isCommit: boolean | undefined): string | undefined {

@@ -1,8 +1,10 @@
 /** The moments at the end of a transaction: the coordinator's decision, each marker, and its completion. */
+
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { Copy, Transaction } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
-import { sliceBy } from '#core/history/timeline.ts';
+import { isInScope } from '#core/history/stepping.ts';
+import { isBy, sliceBy } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
@@ -15,6 +17,7 @@ import { type Change, type Context, isAlive, locate } from './change.ts';
  * | --------- | ------------------------------------------- | ----------- |
  * | Prepare…  |                                             | decided     |
  * | Complete… | was ended by the EndTxn of an earlier one   | lateApplied |
+ * | Complete… | is stepped, so its markers had their moment | completed   |
  * | Complete… | is aborted                                  | aborted     |
  * | Complete… | committed the input of a live lab processor | processed   |
  * | Complete… | is committed                                | committed   |
@@ -34,6 +37,7 @@ export function narrateState(entry: Entry<'transactionChanged'>, context: Contex
   const isOwnerAlive = isAlive(context, process, transaction.seq);
   const result = { ...values, ...describeResult(transaction, context), isAlive: String(isOwnerAlive) };
   if (values['cause'] === 'late') return { ...base, name: 'lateApplied', values: result };
+  if (isInScope(context.history, { ...change, clientId: null }, seq)) return { ...base, name: 'completed' };
   if (!decision.isCommit) return { ...base, name: 'aborted', values: result };
   const reads = context.inputs.findCommitted(transaction);
   if (reads === undefined || !isOwnerAlive) return { ...base, name: 'committed', values: result };
@@ -42,12 +46,57 @@ export function narrateState(entry: Entry<'transactionChanged'>, context: Contex
 }
 
 /** Narrates a marker. The next marker or the completion of its transaction replaces it. */
-export function narrateMarker({ copy: { append, transaction } }: Entry<'appended'>): Change | undefined {
+export function narrateMarker({ copy }: Entry<'appended'>, context: Context): Change | undefined {
+  const { append, transaction } = copy;
+  const transactionalId = context.history.producerIds.findTransactionalId(append.producerId);
+  if (transactionalId !== null && isInScope(context.history, { transactionalId, clientId: null }, context.at))
+    return narrateSteppedMarker(copy, context);
   if (isInternalTopic(append.topic)) return undefined;
   const values = { ...locate(append), marker: append.marker };
   // Without a decision, an administrator wrote it (KIP-664).
   const base = transaction?.decision ? describeTransaction(transaction) : ({ weight: 'action' } as const);
   return { ...base, name: 'marker', process: transaction?.process ?? null, partition: append, values };
+}
+
+/** Narrates how many of a transaction's partitions have their marker, or a marker that its transaction did not need. */
+function narrateSteppedMarker(copy: Copy, { history, at }: Context): Change {
+  const { append, transaction } = copy;
+  const values = { ...locate(append), marker: append.marker, epoch: append.producerEpoch };
+  const markers = sliceBy(transaction?.copies ?? [], at).filter(
+    (each) => each.append.marker !== '' && each.partition.isOnLeader(each, at),
+  );
+  if (
+    !transaction ||
+    !isBy(transaction.decision, at) ||
+    markers.some((each) => each !== copy && each.partition === copy.partition)
+  ) {
+    const previous = copy.partition.copies.findLast(
+      (each) => each.seq < copy.seq && each.append.producerId === append.producerId,
+    );
+    const hasEnded = String(previous?.append.marker === '');
+    const process = history.producerIds.findOwner(
+      append.producerId,
+      previous?.append.producerEpoch ?? -1,
+      at,
+    );
+    const partition = isInternalTopic(append.topic) ? undefined : append;
+    return {
+      name: 'markerRepeated',
+      process: transaction?.process ?? process,
+      partition,
+      key: transaction ?? append.producerId,
+      weight: 'action',
+      values: { ...values, hasEnded },
+    };
+  }
+  const total = history.transactions.findState(transaction.transactionalId, at)?.partitions.length ?? 0;
+  const count = new Set(markers.map(({ partition }) => partition)).size;
+  return {
+    ...describeTransaction(transaction),
+    name: 'markersWritten',
+    weight: 'action',
+    values: { ...values, count, total, missing: total - count },
+  };
 }
 
 /** Narrates a timeout on a remote cluster. */

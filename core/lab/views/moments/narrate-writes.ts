@@ -80,9 +80,18 @@ export function narrateStored(
 }
 
 /** Narrates a retry that the leader recognised. */
-export function narrateDeduplication({ attempt, duplicate }: Entry<'deduplicated'>): Change | undefined {
+export function narrateDeduplication({
+  attempt,
+  duplicate,
+  producers,
+}: Entry<'deduplicated'>): Change | undefined {
   if (!attempt?.request.process) return undefined;
-  const values = { ...locate(duplicate), sequence: duplicate.baseSequence };
+  const [state] = producers.producers;
+  const values = {
+    ...locate(duplicate),
+    sequence: duplicate.baseSequence,
+    ...(state && { lastSequence: state.lastSequence }),
+  };
   return { ...describeRequest(attempt.request, attempt), name: 'deduplicated', weight: 'fault', values };
 }
 
@@ -147,20 +156,10 @@ export function narrateFault(
 }
 
 /** Narrates the end of a hold. The effect of the message replaces it. */
-export function narrateRelease(
-  { request, fault }: Entry<'faultReleased'>,
-  context: Context,
-): Change | undefined {
+export function narrateRelease({ request, fault }: Entry<'faultReleased'>): Change | undefined {
   if (request.process === null) return undefined;
   const values = { api: request.api, phase: fault.phase, outcome: fault.release?.outcome ?? 'released' };
-  return (
-    narrateSilentLoss(request, context) ?? {
-      ...describeRequest(request),
-      name: 'released',
-      weight: 'action',
-      values,
-    }
-  );
+  return { ...describeRequest(request), name: 'released', weight: 'action', values };
 }
 
 /** Returns the fields that relate a change to a request, by default to its first batch. */
@@ -172,7 +171,8 @@ export function describeRequest(
   return { process: request.process, actedSeq: originSeq, partition: attempt?.sent, key: request, originSeq };
 }
 
-function narrateSilentLoss(request: Request, { at }: Context): Change | undefined {
+/** Narrates a write with acks=0 that a fault has discarded. */
+export function narrateSilentLoss(request: Request, { at }: Context): Change | undefined {
   if (request.arrival?.acks !== 0 || !isDiscarded(request, 'request', at)) return undefined;
   const count = request.attempts.reduce((sum, { sent }) => sum + sent.recordCount, 0);
   return {

@@ -1,9 +1,11 @@
 /** The narrator: turns one entry of a history into at most one change. It words recorded actors and causes, and infers none. */
+
 import type { Entry } from '#core/history/entry.ts';
 import type { Change, Context } from './change.ts';
 import * as clients from './narrate-clients.ts';
 import * as cluster from './narrate-cluster.ts';
 import * as responses from './narrate-responses.ts';
+import * as steps from './narrate-steps.ts';
 import * as transactions from './narrate-transactions.ts';
 import * as writes from './narrate-writes.ts';
 
@@ -25,10 +27,18 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   deduplicated: writes.narrateDeduplication,
   copiesRemoved: writes.narrateRemoval,
   requestsSkipped: writes.narrateGap,
-  faultApplied: writes.narrateFault,
-  faultReleased: writes.narrateRelease,
+  faultApplied: (entry, context) =>
+    (entry.fault.isStep ? steps.narrateStop : writes.narrateFault)(entry, context),
+  faultReleased: (entry, context) =>
+    writes.narrateSilentLoss(entry.request, context) ??
+    (entry.fault.isStep ? steps.narrateStep : writes.narrateRelease)(entry, context),
 
-  transactionChanged: transactions.narrateState,
+  steppingChanged: steps.narrateStepping,
+  requestAbandoned: steps.narrateAbandonment,
+  offsetCommitted: steps.narratePendingOffsets,
+
+  transactionChanged: (entry, context) =>
+    (entry.change.to === 'Ongoing' ? steps.narrateAddition : transactions.narrateState)(entry, context),
   timeoutPolled: transactions.narratePolledTimeout,
 
   rejected: responses.narrateRejectedWrite,
@@ -44,11 +54,9 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   cleanupCompleted: cluster.narrateCleanup,
 
   requestReceived: null,
-  requestAbandoned: null,
   verified: null,
   coordinatorRejected: null,
   markerRejected: null,
-  offsetCommitted: null,
   processReplaced: null,
   rebalanceBegun: null,
   transactionBegun: null,

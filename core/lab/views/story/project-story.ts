@@ -19,7 +19,7 @@ import { chooseMoments } from './choose-moments.ts';
 
 /** A topic with more partitions is drawn only with those that a step concerns. */
 const LANES_MAX = 4;
-/** The moments that are about the order of requests, which the system view does not show. */
+/** The moments that are about the order of requests, which the system view shows only while stepping. */
 const SEQUENCE_MOMENTS: readonly MomentName[] = [
   ...(['fault', 'released', 'ackLost', 'requestLost', 'recordsLost', 'sendFailed'] as const),
   ...(['retried', 'deduplicated', 'duplicated', 'storedLate'] as const),
@@ -88,13 +88,14 @@ function chooseFigure(moment: Moment, topicName: string | undefined): FigureSpec
   const own = topicName === undefined ? [] : [{ topic: topicName, partition: partition?.partition ?? 0 }];
   const ofTransaction = listTransactionPartitions(moment, transactionalId);
   const written = partition || ofTransaction.length === 0 ? [...ofTransaction, ...own] : ofTransaction;
+  const isStepping = history.faults.stepping.at(seq)?.isOn;
   // Earlier versions did not record the state of topics, without which lanes cannot be drawn.
-  if (topic === undefined || SEQUENCE_MOMENTS.includes(name))
+  if (topic === undefined || (SEQUENCE_MOMENTS.includes(name) && !isStepping))
     return {
       diagram: 'sequence',
       panels: [{ clientIds, process: process ?? undefined, topics: listTopics(written) }],
     };
-  if (topic.minIsr !== null && REPLICA_MOMENTS.includes(name))
+  if (topic.minIsr !== null && REPLICA_MOMENTS.includes(name) && !isStepping)
     return {
       diagram: 'replicas',
       panels: [{ clientIds: [], topics: [topic.name], partition: partition?.partition ?? 0 }],

@@ -15,7 +15,7 @@ import type { LabState } from '../../sources/lab-state.ts';
 import { listDeliveries, listReportedRequests } from './client-reports.ts';
 import { listMarkers, listRequests, NODE_LINKS_MAX } from './recorded-requests.ts';
 
-type Parts = Omit<SystemView, 'seq' | 'links' | 'messages' | 'skippedMs'>;
+type Parts = Omit<SystemView, 'seq' | 'links' | 'messages' | 'skippedMs' | 'protocol'>;
 type Route = Pick<SystemLink, 'from' | 'to' | 'kind'>;
 
 /** The period over which rates are measured. */

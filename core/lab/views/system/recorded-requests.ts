@@ -81,6 +81,19 @@ export function listMarkers({ history, at }: LabState, transactionalId: string):
     }));
 }
 
+/** Returns the coordinator that handles an API for a client, or else the whole cluster. */
+export function findReceiver(
+  api: string,
+  { transactionalId, groupId }: Pick<SystemClient, 'transactionalId' | 'groupId'>,
+): SystemNode {
+  const nodes = {
+    leader: 'broker:',
+    transactionCoordinator: `transaction:${transactionalId}`,
+    groupCoordinator: `group:${groupId}`,
+  } as const;
+  return nodes[findBrokerRole(api, transactionalId)];
+}
+
 function toWrite(attempt: Attempt, client: SystemClient, at: Seq): SystemMessage {
   const { request, sent, batch } = attempt;
   const previous = request.isLate ? undefined : batch.attempts[batch.attempts.indexOf(attempt) - 1];
@@ -104,14 +117,11 @@ function describeRequest(
   apis: readonly string[],
 ): SystemMessage[] {
   const { api, faults, completed } = request;
-  const role = findBrokerRole(api, client.transactionalId);
-  const nodes = {
-    leader: 'broker:',
-    transactionCoordinator: `transaction:${client.transactionalId}`,
-    groupCoordinator: `group:${client.groupId}`,
-  } as const;
-  const message = { ...toMessage(request, client, nodes[role], at), ...findResult(request, at) };
-  if (message.outcome !== 'delivered' && isBy(faults[0], at)) return [message];
+  const receiver = findReceiver(api, client);
+  const message = { ...toMessage(request, client, receiver, at), ...findResult(request, at) };
+  const isRetriable = message.outcome === 'rejected' && ERRORS[errorName(message.errorCode ?? 0)].retriable;
+  if (message.outcome !== 'delivered' && isBy(faults[0], at) && !(isRetriable && faults[0]?.isStep))
+    return [message];
   if (api === 'Fetch') {
     // The lab's own consumers report the records that reached the application.
     const isObserved = client.settings === null && message.outcome === 'delivered';
@@ -121,7 +131,7 @@ function describeRequest(
       to: message.from,
     }));
   }
-  if (role === 'leader') return [];
+  if (receiver === 'broker:') return [];
   if (apis.length > 0) return apis.includes(api) ? [message] : [];
   const error = errorName(message.errorCode ?? 0);
   if (error !== 'NONE' && !ERRORS[error].retriable && !JOIN_ERRORS.includes(error)) return [message];

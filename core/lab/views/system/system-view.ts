@@ -8,6 +8,7 @@ import { listExternalClients } from '../external-client-views.ts';
 import { toProcessView } from '../process-views.ts';
 import { listGroups, listTransactions } from './coordinators.ts';
 import { connect } from './links.ts';
+import { buildProtocolView } from './protocol-view.ts';
 
 /** Only a crafted file has more. */
 const CLIENTS_MAX = 128;
@@ -56,7 +57,8 @@ export function buildSystemView(
   const { links, messages } = connect(state, parts, script?.apis);
   const writeSeqs = links.map(({ kind, message }) => (kind === 'write' && message?.seq) || 0);
   const skippedMs = sumSkips(state, parts, script?.afterSeq ?? Math.max(0, ...writeSeqs));
-  return { seq: Math.min(at, history.last), ...parts, links, messages, skippedMs };
+  const protocol = script ? null : buildProtocolView(state, parts);
+  return { seq: Math.min(at, history.last), ...parts, links, messages, skippedMs, protocol };
 }
 
 /** Adds up the skips of the client that was skipped last. Those of different clients overlap. */

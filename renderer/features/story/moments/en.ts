@@ -144,6 +144,77 @@ export const momentsEn = {
   'moment.indexFile':
     'In {partition}, the records began in an earlier segment, but their entry is in {indexFile}, with the marker.',
 
+  'moment.request': '{api, select, Produce {write} WriteTxnMarkers {marker request} other {{api} request}}',
+  'moment.response': '{api, select, Produce {ACK} other {{api} response}}',
+  'moment.stepping':
+    'Step by step is {scope, select, off {off} next {on for the next producer that sends} other {on for {client}}}.',
+  'moment.stepping.detail':
+    '{scope, select, off {Messages no longer wait.} id {Its messages wait until you deliver them, and so do its markers and the other instances of its transactional.id.} other {The messages of its writes wait until you deliver them.}}',
+  'moment.sent':
+    '{subject} sent {api, select, Produce {a write to {count, plural, one {{partition}} other {# partitions}}} EndTxn {EndTxn to {marker, select, COMMIT {commit} other {abort}}} other {{api}}}.',
+  'moment.sent.detail':
+    '{api, select, InitProducerId {It requests a PID and an epoch.} AddPartitionsToTxn {Under TV1, a producer adds each partition to its transaction before it writes there.} AddOffsetsToTxn {Under TV1, it adds the group’s partition of __consumer_offsets before it sends offsets.} TxnOffsetCommit {It puts the consumer’s offsets into the transaction.} EndTxn {Only ⟦the coordinator⟧ decides the outcome.} other {The leader has not received it yet.}}',
+  'moment.resent':
+    '{cause, select, requestLost {The {request} was lost, so {client} sent it again} responseLost {The {response} was lost, so {client} sent its {request} again} timeout {{subject} timed out and sent its {request} again} noResponse {{subject} stopped waiting and sent its {request} again} other {{subject} sent its {request} again}}.',
+  'moment.resent.detail':
+    '{cause, select, error {The earlier attempt returned a retriable error.} brokerDown {The broker went down before it had responded.} other {Without a response, a producer cannot distinguish a request that took effect from one that did not.}}',
+  'moment.delivered':
+    'The {request} {api, select, WriteTxnMarkers {for} other {from}} {client} reached the broker.',
+  'moment.delivered.detail': 'It has added nothing to a log so far.',
+  'moment.responded':
+    '{receiver, select, gone {The {response} came too late for {api, select, WriteTxnMarkers {the coordinator} other {{client}}}} paused {The {response} reached {client}, which is paused} coordinator {A leader confirmed the {marker} {count, plural, one {marker} other {markers}} to the coordinator} other {{subject} received the {response}}}.',
+  'moment.responded.detail':
+    '{receiver, select, gone {The connection is closed. That does not undo the request.} paused {It reads the response when it resumes.} coordinator {⟦The coordinator⟧ completes the transaction once every leader has responded.} other {{api, select, InitProducerId {It has a PID and an epoch, and its sequence numbers start at 0.} Produce {The send is complete, so the producer will not retry it.} EndTxn {The response confirms the decision. It does not depend on the markers.} TxnOffsetCommit {The offsets take effect only if the transaction commits.} other {It can now send to that partition.}}}}',
+  'moment.messageLost':
+    'The {phase, select, request {{request}} other {{response}}} {api, select, WriteTxnMarkers {for} other {{phase, select, request {from} other {to}}}} {client} was lost.',
+  'moment.messageLost.detail':
+    '{phase, select, request {The broker never handled it.} other {The broker had already handled the request.}} Its connection is closed, because TCP cannot skip a message.',
+  'moment.gaveUp':
+    '{subject} stopped waiting, but {phase, select, request {its {request}} other {the {response}}} is still on its way.',
+  'moment.gaveUp.detail':
+    'It closed its connection after {seconds} s. Either one of its own timeouts expired or the program ended.',
+  'moment.outlived':
+    '{subject} was killed, but its {api, select, WriteTxnMarkers {transaction will {marker, select, COMMIT {commit} other {be aborted}}} other {{request} is still on its way}}.',
+  'moment.outlived.detail':
+    '{api, select, WriteTxnMarkers {⟦The coordinator⟧ has written {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}}, and needs no producer to finish.} other {The broker handles a request whether or not its sender is alive.}}',
+  'moment.overtook':
+    '{Client} is {isDead, select, true {dead} other {fenced}}, but its {request} is still on its way.',
+  'moment.overtook.detail':
+    'It carries epoch {epoch}, and {by} has now received a newer one from ⟦the coordinator⟧.',
+  'moment.assigned': 'The coordinator assigned epoch {epoch} to {client}.',
+  'moment.assigned.detail':
+    '⟦The coordinator⟧ recorded it for {transactionalId}, with the state Empty.{previous, select, none {} other { {previous} is fenced.}}',
+  'moment.partitionAdded':
+    'The coordinator added {count, plural, =0 {the group’s offsets} one {{partition}} other {# partitions}} to {client}’s transaction.',
+  'moment.partitionAdded.detail':
+    '⟦The coordinator⟧ recorded Ongoing. Each partition in that record gets a marker when the transaction ends.',
+  'moment.offsetsPending': 'The group coordinator stored {client}’s offsets as pending.',
+  'moment.offsetsPending.detail':
+    'Offset {offset} of {partition} takes effect when a COMMIT marker reaches __consumer_offsets.',
+  'moment.concurrent':
+    '{owner, select, caller {{subject} must wait until its transaction is complete} dead {{Client} is dead, but {by} must wait for its {marker, select, COMMIT {commit} other {abort}}} other {{Client}’s {marker, select, COMMIT {commit} other {abort}} is decided, so {by} must wait for it}}.',
+  'moment.concurrent.detail':
+    '⟦The coordinator⟧ has written {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}}. {api} returns CONCURRENT_TRANSACTIONS until every marker is confirmed.',
+  'moment.markersWritten':
+    '{total, plural, one {{partition} has} other {{missing, plural, =0 {{total, plural, =2 {Both} other {All #}} partitions have} other {{count} of {total} partitions {count, plural, one {has} other {have}}}}}} the {marker} marker of {client}’s transaction.',
+  'moment.markersWritten.detail':
+    'The marker has epoch {epoch}. {missing, plural, =0 {The transaction no longer blocks the LSO.} other {It ends the transaction only in its own partition{marker, select, COMMIT {, so read_committed consumers can see a part of it} other {}}.}}',
+  'moment.markerRepeated':
+    '{partition} received {hasEnded, select, true {an unexpected} other {another}} {marker} marker.',
+  'moment.markerRepeated.detail':
+    '{hasEnded, select, true {It ended the open transaction in this partition, although the coordinator had not decided that one.} other {It takes offset {offset} and ends nothing, because this producer has no open transaction there.}}',
+  'moment.markersResent':
+    '{cause, select, loaded {The new coordinator sent the {marker} markers of {client}’s transaction} requestLost {The marker request was lost, so the coordinator sent it again} responseLost {The response was lost, so the coordinator sent its marker request again} other {The coordinator sent its marker request again}}.',
+  'moment.markersResent.detail':
+    '{cause, select, loaded {⟦It loaded {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}}⟧ from __transaction_state, which does not record the markers that were written.} other {⟦The coordinator⟧ retries until the leader confirms the markers.}}',
+  'moment.markersRejected': 'The marker request for {client}’s transaction returned an error.',
+  'moment.markersRejected.detail': 'The response was {error}.',
+  'moment.completed':
+    'The coordinator completed the {marker, select, COMMIT {commit} other {abort}} of {client}’s transaction.',
+  'moment.completed.detail':
+    '⟦The coordinator⟧ recorded {marker, select, COMMIT {CompleteCommit} other {CompleteAbort}}, so {transactionalId} can have a new transaction or a new instance.',
+  'moment.staleEpoch': 'The request had epoch {staleEpoch}, and the {checker} was at ⟦epoch {currentEpoch}⟧.',
+
   'moment.broker':
     '{nodeId, select, only {The broker} other {Broker {nodeId}}} {change, select, crashed {was killed} stopped {was stopped} paused {was paused} resumed {was resumed} other {started}}.',
   'moment.broker.detail':
@@ -215,6 +286,8 @@ export const momentsEn = {
     'Replication is held. With acks=1 the leader still acknowledges; with acks=all the producer waits. Followers leave the ISR after replica.lag.time.max.ms.',
   'condition.markerHeld':
     'A transaction marker is held. The outcome is decided, but the LSO cannot advance until the marker is written.',
+  'condition.waiting':
+    'Next: {api, select, WriteTxnMarkers {{phase, select, request {the {marker} {count, plural, one {marker} other {markers}}} other {the response to the coordinator}}} other {{phase, select, request {the {request} from} other {the {response} to}} {client}}}{others, plural, =0 {} other {, and # more}}.',
   'condition.held':
     'The {api} {phase, select, request {request from} other {response to}} {client} is still held. A client stops waiting after request.timeout.ms.',
   'condition.overtaken':

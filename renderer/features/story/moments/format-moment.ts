@@ -11,7 +11,7 @@ export interface TextPart {
 
 const PHRASE = /(⟪.*?⟫|⟦.*?⟧)/;
 /** The values that add a sentence of their own to any moment. */
-const ADDITIONS = ['expired', 'newEpoch', 'indexFile'] as const;
+const ADDITIONS = ['expired', 'staleEpoch', 'newEpoch', 'indexFile'] as const;
 const COMPACTION_LIMITS = [
   ...['logEnd', 'activeSegment', 'openTransaction', 'highWatermark'],
   ...['minCompactionLag', 'dirtyRatio', 'suspended', 'failed'],
@@ -66,6 +66,7 @@ function toParams(values: NarrationValues, t: Translate): NarrationValues {
     subject: instance === 'current' ? t('story.subject', values) : Client,
     by: t('moment.client', { client: by ?? '', instance: successor }),
     call: t('moment.call', values),
+    ...('api' in values && { request: t('moment.request', values), response: t('moment.response', values) }),
     ...(typeof errorCode === 'number' && { error: formatErrorLabel(errorCode) }),
   };
 }

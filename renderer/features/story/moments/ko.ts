@@ -140,6 +140,77 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.indexFile':
     '{partition}의 레코드는 이전 세그먼트에서 시작했지만, 인덱스 항목은 마커가 있는 세그먼트의 {indexFile}에 기록됩니다.',
 
+  'moment.request': '{api, select, Produce {쓰기 요청} WriteTxnMarkers {마커 요청} other {{api} 요청}}',
+  'moment.response': '{api, select, Produce {ACK} other {{api} 응답}}',
+  'moment.stepping':
+    '{scope, select, off {단계별 실행을 껐습니다} next {다음에 전송하는 프로듀서를 단계별로 실행합니다} other {{client:을/를} 단계별로 실행합니다}}.',
+  'moment.stepping.detail':
+    '{scope, select, off {이제 메시지가 멈추지 않습니다.} id {이 프로듀서와 같은 transactional.id를 쓰는 인스턴스의 메시지, 그리고 마커는 직접 전달할 때까지 멈춰 있습니다.} other {쓰기에 필요한 메시지는 직접 전달할 때까지 멈춰 있습니다.}}',
+  'moment.sent':
+    '{subject:이/가} {api, select, Produce {{count, plural, =1 {{partition}} other {파티션 #개}}에 쓰기} EndTxn {{marker, select, COMMIT {커밋} other {중단}}하려고 EndTxn} other {{api}}} 요청을 보냈습니다.',
+  'moment.sent.detail':
+    '{api, select, InitProducerId {PID와 에포크를 받기 위한 요청입니다.} AddPartitionsToTxn {TV1에서는 파티션에 쓰기 전에 그 파티션을 트랜잭션에 먼저 등록합니다.} AddOffsetsToTxn {TV1에서는 오프셋을 보내기 전에 그룹의 __consumer_offsets 파티션을 먼저 등록합니다.} TxnOffsetCommit {컨슈머의 오프셋을 트랜잭션에 넣는 요청입니다.} EndTxn {결과는 ⟦코디네이터⟧만 결정할 수 있습니다.} other {아직 리더에 도착하지 않았습니다.}}',
+  'moment.resent':
+    '{cause, select, requestLost {요청이 유실되어 } responseLost {{response:이/가} 유실되어 } timeout {타임아웃이 나서 } noResponse {응답이 오지 않아 } other {}}{subject:이/가} {request:을/를} 다시 보냈습니다.',
+  'moment.resent.detail':
+    '{cause, select, error {앞선 요청은 재시도할 수 있는 오류를 받았습니다.} brokerDown {응답을 보내기 전에 브로커가 내려갔습니다.} other {응답을 받지 못한 프로듀서는 요청이 처리되었는지 알 수 없습니다.}}',
+  'moment.delivered': '{client}의 {request:이/가} 브로커에 도착했습니다.',
+  'moment.delivered.detail': '이 요청으로 로그에 기록된 것은 아직 없습니다.',
+  'moment.responded':
+    '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터} other {{client}}}에 너무 늦게 도착했습니다} paused {{response:이/가} 일시 정지된 {client}에 도착했습니다} coordinator {리더가 {marker} 마커를 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
+  'moment.responded.detail':
+    '{receiver, select, gone {연결은 이미 끊겼지만, 처리된 요청이 취소되지는 않습니다.} paused {재개되면 이 응답을 읽습니다.} coordinator {모든 리더가 응답하면 ⟦코디네이터⟧가 트랜잭션을 완료합니다.} other {{api, select, InitProducerId {PID와 에포크를 받았고, 시퀀스 번호는 0부터 시작합니다.} Produce {전송이 끝났으므로 프로듀서는 재시도하지 않습니다.} EndTxn {이 응답은 결과가 결정되었다는 뜻이며, 마커가 기록되기를 기다리지 않습니다.} TxnOffsetCommit {오프셋은 트랜잭션이 커밋되어야 반영됩니다.} other {이제 그 파티션으로 보낼 수 있습니다.}}}}',
+  'moment.messageLost':
+    '{client}의 {phase, select, request {{request:이/가}} other {{response:이/가}}} 유실되었습니다.',
+  'moment.messageLost.detail':
+    '{phase, select, request {브로커는 이 요청을 처리하지 않았습니다.} other {브로커는 요청을 이미 처리했습니다.}} TCP는 메시지를 건너뛸 수 없으므로 연결도 끊어집니다.',
+  'moment.gaveUp':
+    '{subject:이/가} 기다리기를 그만두었지만, {phase, select, request {{request:은/는}} other {{response:은/는}}} 아직 가는 중입니다.',
+  'moment.gaveUp.detail':
+    '{seconds}초 만에 연결을 닫았습니다. 클라이언트의 타임아웃이 지났거나 프로그램이 종료된 것입니다.',
+  'moment.outlived':
+    '{subject:이/가} 강제 종료되었지만, {api, select, WriteTxnMarkers {트랜잭션은 결정대로 {marker, select, COMMIT {커밋} other {중단}}됩니다} other {{request:은/는} 아직 가는 중입니다}}.',
+  'moment.outlived.detail':
+    '{api, select, WriteTxnMarkers {⟦코디네이터⟧가 {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}} 상태를 기록했으므로 프로듀서 없이도 끝까지 진행합니다.} other {브로커는 보낸 쪽이 살아 있는지와 상관없이 요청을 처리합니다.}}',
+  'moment.overtook':
+    '{client:은/는} {isDead, select, true {죽었지만} other {펜싱되었지만}}, {request:은/는} 아직 가는 중입니다.',
+  'moment.overtook.detail':
+    '이 요청의 에포크는 {epoch}이고, {by:은/는} 방금 ⟦코디네이터⟧에서 더 높은 에포크를 받았습니다.',
+  'moment.assigned': '코디네이터가 {client}에 {epoch}번 에포크를 할당했습니다.',
+  'moment.assigned.detail':
+    '⟦코디네이터⟧는 {transactionalId}의 새 에포크를 Empty 상태와 함께 기록했습니다.{previous, select, none {} other { {previous:은/는} 펜싱되었습니다.}}',
+  'moment.partitionAdded':
+    '코디네이터가 {client}의 트랜잭션에 {count, plural, =0 {그룹의 오프셋 파티션을} =1 {{partition} 파티션을} other {파티션 #개를}} 등록했습니다.',
+  'moment.partitionAdded.detail':
+    '⟦코디네이터⟧가 Ongoing 상태를 기록했습니다. 트랜잭션이 끝나면 여기에 등록된 파티션마다 마커가 기록됩니다.',
+  'moment.offsetsPending': '그룹 코디네이터가 {client}의 오프셋을 미확정 상태로 저장했습니다.',
+  'moment.offsetsPending.detail':
+    '{partition}의 {offset}번 오프셋은 __consumer_offsets에 COMMIT 마커가 기록되어야 반영됩니다.',
+  'moment.concurrent':
+    '{owner, select, caller {{subject:은/는} 트랜잭션이 완료될 때까지 기다려야 합니다} dead {{client:은/는} 죽었지만, {by:은/는} 그 {marker, select, COMMIT {커밋} other {중단}}이 끝나기를 기다려야 합니다} other {{client}의 {marker, select, COMMIT {커밋} other {중단}}이 결정되어 {by:은/는} 기다려야 합니다}}.',
+  'moment.concurrent.detail':
+    '⟦코디네이터⟧가 {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}} 상태를 기록했습니다. 모든 마커가 확인될 때까지 {api} 요청은 CONCURRENT_TRANSACTIONS를 받습니다.',
+  'moment.markersWritten':
+    '{total, plural, =1 {{partition}} other {파티션 {total}개 {missing, plural, =0 {모두} other {중 {count}개}}}}에 {client}의 {marker} 마커가 기록되었습니다.',
+  'moment.markersWritten.detail':
+    '마커의 에포크는 {epoch}입니다. {missing, plural, =0 {이 트랜잭션은 더 이상 LSO를 막지 않습니다.} other {마커는 기록된 파티션에서만 트랜잭션을 끝냅니다.{marker, select, COMMIT { 그래서 read_committed 컨슈머에게 트랜잭션의 일부만 보일 수 있습니다.} other {}}}}',
+  'moment.markerRepeated':
+    '{partition}에 {hasEnded, select, true {예정에 없던 {marker} 마커가} other {{marker} 마커가 한 번 더}} 기록되었습니다.',
+  'moment.markerRepeated.detail':
+    '{hasEnded, select, true {코디네이터가 결정하지 않은 트랜잭션이 이 파티션에서만 끝났습니다.} other {이 프로듀서의 열린 트랜잭션이 없으므로 {offset}번 오프셋만 차지합니다.}}',
+  'moment.markersResent':
+    '{cause, select, loaded {새 코디네이터가 {client}의 {marker} 마커를 보냈습니다} requestLost {마커 요청이 유실되어 코디네이터가 다시 보냈습니다} responseLost {응답이 유실되어 코디네이터가 마커 요청을 다시 보냈습니다} other {코디네이터가 마커 요청을 다시 보냈습니다}}.',
+  'moment.markersResent.detail':
+    '{cause, select, loaded {__transaction_state에서 ⟦{marker, select, COMMIT {PrepareCommit} other {PrepareAbort}} 상태⟧를 읽었습니다. 어느 마커가 이미 기록되었는지는 여기에 남지 않습니다.} other {⟦코디네이터⟧는 리더가 마커를 확인해 줄 때까지 재시도합니다.}}',
+  'moment.markersRejected': '{client}의 트랜잭션을 끝내려던 마커 요청이 오류를 받았습니다.',
+  'moment.markersRejected.detail': '응답은 {error}입니다.',
+  'moment.completed':
+    '코디네이터가 {client}의 트랜잭션 {marker, select, COMMIT {커밋} other {중단}}을 완료했습니다.',
+  'moment.completed.detail':
+    '⟦코디네이터⟧가 {marker, select, COMMIT {CompleteCommit} other {CompleteAbort}} 상태를 기록했습니다. 이제 {transactionalId}의 새 트랜잭션이나 새 인스턴스를 시작할 수 있습니다.',
+  'moment.staleEpoch':
+    '요청의 에포크는 {staleEpoch}, {checker, select, partition {파티션} other {코디네이터}}의 ⟦에포크는 {currentEpoch}⟧입니다.',
+
   'moment.broker':
     '{nodeId, select, only {} other {{nodeId}번 }}브로커가 {change, select, crashed {강제 종료되었습니다} stopped {중지되었습니다} paused {일시 정지되었습니다} resumed {재개되었습니다} other {시작되었습니다}}.',
   'moment.broker.detail':
@@ -210,6 +281,8 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '복제가 보류 중입니다. acks=1이면 리더가 계속 ACK를 보내고, acks=all이면 프로듀서가 기다립니다. replica.lag.time.max.ms가 지나면 팔로워가 ISR에서 빠집니다.',
   'condition.markerHeld':
     '트랜잭션 마커가 보류 중입니다. 결과는 정해졌지만 마커가 쓰이기 전에는 LSO가 올라가지 않습니다.',
+  'condition.waiting':
+    '다음 메시지: {api, select, WriteTxnMarkers {{phase, select, request {{marker} 마커} other {코디네이터로 가는 응답}}} other {{client}의 {phase, select, request {{request}} other {{response}}}}}{others, plural, =0 {} other { 외 #개}}.',
   'condition.held':
     '{client}의 {api} {phase, select, request {요청} other {응답}}이 아직 보류 중입니다. 클라이언트는 request.timeout.ms까지만 기다립니다.',
   'condition.overtaken':

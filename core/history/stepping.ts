@@ -1,0 +1,66 @@
+/** The facts about held messages on which the stepper, the narrator and the system view must agree. */
+import { isExternalProcess } from '#core/base/external-process.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
+import type { Request } from './entities.ts';
+import type { Hold } from './handlers/faults.ts';
+import type { History } from './history.ts';
+import { findErrorCode } from './request.ts';
+import { isBy, type Seq } from './timeline.ts';
+
+type Sender = { readonly clientId: string | null; readonly transactionalId: string | null };
+
+/** Returns true if a producer was being stepped at a position. Without a transactional ID, its client.id selects it. */
+export function isInScope({ faults }: History, { clientId, transactionalId }: Sender, at: Seq): boolean {
+  const target = faults.stepping.at(at)?.target;
+  return (
+    target?.transactionalId === transactionalId && (transactionalId !== null || target.clientId === clientId)
+  );
+}
+
+/** Returns true if a lab process or an external client was being stepped at a position. */
+export function isStepped(history: History, process: string | null | undefined, at: Seq): boolean {
+  if (!process || !history.faults.stepping.at(at)?.target) return false;
+  const own = history.processes.find(process, at);
+  const sender = own
+    ? { ...own.settings, clientId: own.clientId }
+    : history.externalClients.find(process, at);
+  return sender !== undefined && isInScope(history, sender, at);
+}
+
+/** Returns true if the lab process that sent a request had died by a position. The death of an external client is not observed. */
+export function hasSenderDied({ clients, processes }: History, { process, seq }: Request, at: Seq): boolean {
+  return process !== null && (clients.hasEnded(process, at) || processes.hasRestarted(process, seq, at));
+}
+
+/** Returns true if the sender of a request is known to have stopped waiting for its response. */
+export function isAbandoned(history: History, request: Request, at: Seq): boolean {
+  return isBy(request.abandoned, at) || hasSenderDied(history, request, at);
+}
+
+/** Returns true if the sender of an incomplete request waits for a response. */
+export function isAwaited(history: History, request: Request, at: Seq): boolean {
+  return request.arrival?.acks !== 0 && !isAbandoned(history, request, at);
+}
+
+/** Returns true if the lab can make the sender of a held message time out. */
+export function canTimeOut(history: History, { request, fault }: Hold, at: Seq): boolean {
+  const { process } = request;
+  if (!fault.isStep || process === null || isExternalProcess(process)) return false;
+  return history.processes.find(process, at)?.change?.state !== 'paused' && isAwaited(history, request, at);
+}
+
+/** Returns true if a stepped client got CONCURRENT_TRANSACTIONS for a transaction that is still being completed. */
+export function isBlocked(history: History, process: string | null, at: Seq): boolean {
+  const request = history.faults.lastCompleted.get(process, at);
+  if (!request?.completed || findErrorCode(request.completed.data) !== ERRORS.CONCURRENT_TRANSACTIONS.code)
+    return false;
+  const { decision, completed } =
+    history.transactions.list(request.arrival?.transactionalId ?? '', at).at(-1) ?? {};
+  const isCompleting = isBy(decision, request.completed.seq) && !isBy(completed, at);
+  return isCompleting && isStepped(history, process, at) && !isAbandoned(history, request, at);
+}
+
+/** Returns the messages that were held at a position, oldest first. */
+export function listHolds({ faults }: History, at: Seq): readonly Hold[] {
+  return faults.held.values(at).sort((a, b) => a.fault.seq - b.fault.seq);
+}

@@ -1,0 +1,123 @@
+import { Scope } from '#core/base/scope.ts';
+import type { FaultInjector } from '#core/faults/fault-injector.ts';
+import type { Request } from '#core/history/entities.ts';
+import { canTimeOut, isAwaited, isBlocked, isInScope } from '#core/history/stepping.ts';
+import { PRESENT } from '#core/history/timeline.ts';
+import { collectResponseErrors } from '#core/protocol/client-connection.ts';
+import { WRITE_APIS } from '#core/protocol/fault-rule.ts';
+import type { Exchange } from '#core/protocol/interceptor.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+import { requireCapability } from '../sources/cluster.ts';
+
+/** The events at which a producer can begin or cease to wait. */
+const WAIT_EVENTS = /^(fault|txn|connection)\.|^producer\.requestFailed$|^frame\.exchanged$/;
+
+type SteppedLab = Pick<LabContext, 'bus' | 'cluster' | 'history' | 'processes'> & {
+  readonly faults: FaultInjector;
+};
+
+/**
+ * Holds the messages of one producer's writes until the user delivers them, with those of the other instances of its transactional ID
+ * and their markers. The clock of a lab producer stands still while it waits for the user, so none of its timeouts expire.
+ */
+export class Stepper {
+  readonly #lab: SteppedLab;
+  /** The hooks and the subscription, which exist only while it is on. */
+  #scope: Scope | undefined;
+
+  constructor(lab: SteppedLab) {
+    this.#lab = lab;
+  }
+
+  /**
+   * Starts stepping, or turns to another producer. Messages that already wait stay.
+   * @param process Unless this is a producer or a processor, the next one that sends is stepped.
+   * @throws {LabError} On a remote cluster.
+   */
+  start(process = ''): void {
+    const { bus, cluster, faults, history } = this.#lab;
+    const interceptor = requireCapability(cluster, 'faults');
+    if (this.#scope === undefined) {
+      this.#scope = new Scope();
+      this.#scope.add(faults.holdWhere((exchange, response) => this.#mustWait(exchange, response)));
+      this.#scope.add(interceptor.isolateMarkers((producerId) => this.#hasProducerId(producerId)));
+      this.#scope.add(bus.subscribe(({ type }) => WAIT_EVENTS.test(type) && this.#updateClocks()));
+    }
+    const own = history.processes.find(process);
+    const client = own
+      ? { ...own.settings, clientId: own.clientId, role: own.settings.consumer?.role ?? 'producer' }
+      : history.externalClients.find(process);
+    const { clientId = null, transactionalId = null, role } = client ?? {};
+    const target = role && role !== 'consumer' ? { process, clientId, transactionalId } : null;
+    if (history.faults.stepping.latest?.target?.process !== process)
+      bus.publish('fault.steppingChanged', { isOn: true, target });
+  }
+
+  /** Stops stepping, and delivers or drops the messages that wait, oldest first. */
+  stop(outcome: 'released' | 'dropped'): void {
+    const { bus, faults } = this.#lab;
+    if (this.#scope === undefined) return;
+    this.#scope.close();
+    this.#scope = undefined;
+    bus.publish('fault.steppingChanged', { isOn: false, target: null });
+    for (const { faultId, exchange } of faults.held)
+      if (faultId === undefined) faults.release(exchange.frame, outcome);
+    this.#updateClocks();
+  }
+
+  /** Lets `request.timeout.ms` pass for the lab producer that waits for a held message. Does nothing if none does. */
+  timeOut(frame: number): void {
+    const { history, processes } = this.#lab;
+    const hold = history.faults.held.get(frame);
+    if (hold?.request.process && canTimeOut(history, hold, PRESENT))
+      processes.get(hold.request.process).skipRequestTimeout();
+  }
+
+  /**
+   * Returns true if a message of a write is a stop. These are not:
+   * - a response with an error, so that a rejection is shown together with its request;
+   * - a response that its sender no longer awaits;
+   * - a retry that would get CONCURRENT_TRANSACTIONS again.
+   */
+  #mustWait({ frame }: Exchange, response: object | undefined): boolean {
+    const { history } = this.#lab;
+    const request = history.requests.findOpen(frame);
+    if (!request?.arrival || !WRITE_APIS.includes(request.api)) return false;
+    if (history.brokers.states.get(request.nodeId) === 'stopping' || !this.#selects(request)) return false;
+    if (response === undefined) return !isBlocked(history, request.process, PRESENT);
+    return (
+      isAwaited(history, request, PRESENT) && collectResponseErrors(response, () => undefined).length === 0
+    );
+  }
+
+  /** Returns true for a request of the stepped producers. Its sender becomes the target if there is none. */
+  #selects({ api, process, clientId, arrival }: Request): boolean {
+    const { bus, history } = this.#lab;
+    const { producerId = -1, transactionalId = null } = arrival ?? {};
+    if (process === null || api === 'WriteTxnMarkers')
+      return process === null && api === 'WriteTxnMarkers' && this.#hasProducerId(producerId);
+    const sender = { process, clientId, transactionalId };
+    const target = history.faults.stepping.latest?.target;
+    // A lab producer can be restarted with another transactional ID.
+    if (!target || (target.process === process && !isInScope(history, sender, PRESENT)))
+      bus.publish('fault.steppingChanged', { isOn: true, target: sender });
+    return isInScope(history, sender, PRESENT);
+  }
+
+  #hasProducerId(producerId: number): boolean {
+    const { history } = this.#lab;
+    const transactionalId = history.producerIds.findTransactionalId(producerId);
+    return transactionalId !== null && isInScope(history, { transactionalId, clientId: null }, PRESENT);
+  }
+
+  #updateClocks(): void {
+    const { history, processes } = this.#lab;
+    const awaited = history.faults.held
+      .values()
+      .flatMap(({ request, fault }) => (fault.isStep && isAwaited(history, request, PRESENT) ? request : []));
+    for (const process of processes.all())
+      process.setWaiting(
+        awaited.some((request) => request.process === process.id) || isBlocked(history, process.id, PRESENT),
+      );
+  }
+}

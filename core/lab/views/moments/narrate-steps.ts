@@ -1,0 +1,212 @@
+/** The moments of a producer that is stepped: each message that it sends, and what the user does with it. */
+import { isExternalProcess } from '#core/base/external-process.ts';
+import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import type { Request } from '#core/history/entities.ts';
+import type { Entry } from '#core/history/entry.ts';
+import { getCallerOutcome, isDiscarded } from '#core/history/request.ts';
+import { hasSenderDied, isAbandoned, listHolds } from '#core/history/stepping.ts';
+import { isBy } from '#core/history/timeline.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { type Change, type Context, isAlive, type Position } from './change.ts';
+
+/** Narrates the switch. */
+export function narrateStepping({ isOn, target }: Entry<'steppingChanged'>): Change {
+  const scope = !isOn ? 'off' : target === null ? 'next' : target.transactionalId === null ? 'client' : 'id';
+  return {
+    name: 'stepping',
+    process: target?.process,
+    values: { scope },
+    key: 'stepping',
+    weight: isOn ? 'action' : 'notice',
+  };
+}
+
+/** Narrates a request that begins to wait. A response, and the first request with markers, belong to the moment that caused them. */
+export function narrateStop({ request, fault }: Entry<'faultApplied'>, context: Context): Change | undefined {
+  const { history, at } = context;
+  const { repeats } = history.faults.held.get(request.frame, at) ?? {};
+  if (
+    fault.phase === 'response' ||
+    (request.process === null && !repeats && !isFromNewCoordinator(request, context))
+  )
+    return undefined;
+  const base = describeMessage(request, context);
+  if (request.process === null) {
+    const cause =
+      repeats && !isFromNewCoordinator(request, context, repeats)
+        ? findRetryCause(repeats, context)
+        : 'loaded';
+    return { ...base, name: 'markersResent', values: { ...base.values, cause } };
+  }
+  if (repeats === undefined) return { ...base, name: 'sent' };
+  return { ...base, name: 'resent', values: { ...base.values, cause: findRetryCause(repeats, context) } };
+}
+
+/**
+ * Narrates the end of a stop. The first row that applies decides.
+ *
+ * | The message                                                            | Moment                               |
+ * | ---------------------------------------------------------------------- | ------------------------------------ |
+ * | was dropped                                                            | messageLost                          |
+ * | is a request                                                           | delivered, until its effect is known |
+ * | gives an epoch while a request of an earlier instance is still waiting | overtook                             |
+ * | is any other response                                                  | responded                            |
+ */
+export function narrateStep(
+  { request, fault }: Entry<'faultReleased'>,
+  context: Context,
+): Change | undefined {
+  const { history, at } = context;
+  if (!history.faults.stepping.at(at)?.isOn) return undefined;
+  const base = describeMessage(request, context);
+  const { phase, release } = fault;
+  if (release?.outcome === 'dropped')
+    return { ...base, name: 'messageLost', weight: 'fault', values: { ...base.values, phase } };
+  if (phase === 'request') return { ...base, name: 'delivered', awaits: request };
+  const isPaused = history.processes.find(request.process ?? '', at)?.change?.state === 'paused';
+  const receiver = isAbandoned(history, request, at)
+    ? 'gone'
+    : isPaused
+      ? 'paused'
+      : request.process
+        ? 'client'
+        : 'coordinator';
+  const late = receiver === 'client' && request.api === 'InitProducerId' && findOvertaken(request, context);
+  if (late) {
+    const overtaken = describeMessage(late, context);
+    const values = {
+      by: toProcessLabel(request.process) ?? '?',
+      isDead: String(hasSenderDied(history, late, at)),
+    };
+    return { ...overtaken, name: 'overtook', values: { ...overtaken.values, ...values } };
+  }
+  const key = history.faults.markerTransactions.get(request) ?? request;
+  return { ...base, name: 'responded', key, values: { ...base.values, receiver } };
+}
+
+/** Narrates an external client that stops waiting. For a lab process, its retry or its death says why. */
+export function narrateAbandonment(
+  { request }: Entry<'requestAbandoned'>,
+  context: Context,
+): Change | undefined {
+  const { fault } = context.history.faults.held.get(request.frame, context.at) ?? {};
+  if (!fault?.isStep || !isExternalProcess(request.process ?? '') || isBy(request.interrupted, context.at))
+    return undefined;
+  const base = describeMessage(request, context);
+  const seconds = Math.round(((context.history.timeAt(context.at) ?? 0) - request.atMs) / 1000);
+  return {
+    ...base,
+    name: 'gaveUp',
+    weight: 'fault',
+    values: { ...base.values, phase: fault.phase, seconds },
+  };
+}
+
+/** Narrates the offsets of a stepped TxnOffsetCommit. */
+export function narratePendingOffsets(entry: Entry<'offsetCommitted'>, context: Context): Change | undefined {
+  const { request, offset } = entry;
+  if (!request?.faults[0]?.isStep) return undefined;
+  const values = { partition: partitionName(entry), offset };
+  return { ...describeMessage(request, context), name: 'offsetsPending', key: request, values };
+}
+
+/** Narrates the state record of a stepped AddPartitionsToTxn or AddOffsetsToTxn. */
+export function narrateAddition(
+  { request }: Entry<'transactionChanged'>,
+  context: Context,
+): Change | undefined {
+  if (!request?.faults[0]?.isStep || !request.api.startsWith('Add')) return undefined;
+  return { ...describeMessage(request, context), name: 'partitionAdded' };
+}
+
+/** Narrates CONCURRENT_TRANSACTIONS for a stepped request. Its retries, which are no stops, add nothing. */
+export function narrateBlocked(request: Request, context: Context): Change | undefined {
+  const { history, at } = context;
+  if (!request.faults[0]?.isStep || request.hasDecided) return undefined;
+  const {
+    process = null,
+    seq,
+    decision,
+  } = history.transactions.list(request.arrival?.transactionalId ?? '', at).at(-1) ?? {};
+  const isOwn =
+    process === request.process && !history.processes.hasRestarted(process ?? '', seq ?? at, request.seq);
+  const isDead = process !== null && !isExternalProcess(process) && !isAlive(context, process, seq);
+  const values = {
+    api: request.api,
+    transactionalId: request.arrival?.transactionalId ?? '',
+    marker: decision?.isCommit ? 'COMMIT' : 'ABORT',
+    owner: isOwn ? 'caller' : isDead ? 'dead' : 'other',
+    ...(!isOwn && { by: toProcessLabel(request.process) ?? '?' }),
+  };
+  return { name: 'concurrent', process, actedSeq: seq, key: request, weight: 'action', values };
+}
+
+/** Narrates the kill of a lab process whose request, or whose transaction's markers, are still on their way. */
+export function narrateOutlived(process: string, context: Context): Change | undefined {
+  const { history, at } = context;
+  const own = listHolds(history, at)
+    .filter(
+      ({ request, fault }) =>
+        fault.isStep && fault.phase === 'request' && (request.process !== null || !request.abandoned),
+    )
+    .map(({ request }) => describeMessage(request, context))
+    .find(
+      (each) => each.process === process && !history.processes.hasRestarted(process, each.actedSeq ?? at, at),
+    );
+  return own && { ...own, name: 'outlived', weight: 'fault' };
+}
+
+/** Returns the client and the values of a message. Markers are about the owner of their transaction. */
+export function describeMessage(
+  request: Request,
+  { history }: Position,
+): Omit<Change, 'name'> & { values: NarrationValues } {
+  const { api, arrival } = request;
+  const transaction = history.faults.markerTransactions.get(request);
+  const { process, seq: actedSeq } = transaction ?? request;
+  const { partitions = [], isCommit, producerEpoch = -1 } = arrival ?? {};
+  const transactionalId = transaction?.transactionalId ?? arrival?.transactionalId ?? '';
+  const written =
+    api === 'TxnOffsetCommit' ? [] : partitions.flatMap((name) => parsePartitionName(name) ?? []);
+  return {
+    process,
+    actedSeq,
+    partition: written.find(({ topic }) => !isInternalTopic(topic)),
+    weight: 'action',
+    values: {
+      api,
+      transactionalId,
+      epoch: producerEpoch,
+      count: partitions.length,
+      partition: partitions[0] ?? '',
+      marker: isCommit ? 'COMMIT' : 'ABORT',
+    },
+  };
+}
+
+function findRetryCause(previous: Request, { at }: Context): string {
+  if (isBy(previous.interrupted, at)) return 'brokerDown';
+  if (previous.report?.failure?.isTimeout) return 'timeout';
+  if (isDiscarded(previous, 'request', at)) return 'requestLost';
+  if (isDiscarded(previous, 'response', at)) return 'responseLost';
+  return getCallerOutcome(previous, at) === 'failed' ? 'error' : 'noResponse';
+}
+
+/** Returns true if a coordinator has loaded the transaction of a marker request since its decision, or since an earlier request. */
+function isFromNewCoordinator(request: Request, { history, at }: Context, earlier?: Request): boolean {
+  const { transactionalId = '' } = history.faults.markerTransactions.get(request) ?? {};
+  const state = history.transactions.findState(transactionalId, at);
+  return (
+    state?.cause === 'loaded' && state !== history.transactions.findState(transactionalId, earlier?.seq ?? 0)
+  );
+}
+
+/** Returns a waiting request whose epoch the sender of an InitProducerId has fenced. */
+function findOvertaken({ process }: Request, { history, at }: Context): Request | undefined {
+  return listHolds(history, at).find(({ request: { arrival, process: sender }, fault }) => {
+    if (fault.phase !== 'request' || sender === null || arrival === null) return false;
+    return history.epochs.findEndings(arrival.producerId, arrival.producerEpoch, at).takeover?.by === process;
+  })?.request;
+}

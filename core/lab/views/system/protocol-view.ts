@@ -1,0 +1,193 @@
+/** The details that the system view adds while a producer is stepped. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { Request } from '#core/history/entities.ts';
+import type { Hold } from '#core/history/handlers/faults.ts';
+import { findErrorCode, getCallerOutcome } from '#core/history/request.ts';
+import { canTimeOut, isAbandoned, isBlocked, isStepped, listHolds } from '#core/history/stepping.ts';
+import type {
+  Comparison,
+  ProducerCall,
+  ProtocolView,
+  StateRecord,
+  WaitingMessage,
+} from '#core/lab-api/views/protocol-views.ts';
+import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
+import { ERRORS, errorName } from '#core/protocol/errors.ts';
+import type { LabState } from '../../sources/lab-state.ts';
+import { findHeadline } from '../moments/list-moments.ts';
+import { findReceiver } from './recorded-requests.ts';
+
+/** From one InitProducerId to the next, with an aborted transaction in two partitions. */
+const RECORDS_MAX = 6;
+/** The call behind each request. An EndTxn can also be an abort. */
+const CALLS_BY_API = new Map<string, ProducerCall['name']>([
+  ['InitProducerId', 'initTransactions'],
+  ['AddPartitionsToTxn', 'send'],
+  ['Produce', 'send'],
+  ['AddOffsetsToTxn', 'sendOffsetsToTransaction'],
+  ['TxnOffsetCommit', 'sendOffsetsToTransaction'],
+  ['EndTxn', 'commitTransaction'],
+]);
+/** The call that a producer is in while it reports a state. */
+const CALLS_BY_STATE = new Map<string | undefined, ProducerCall['name']>([
+  ['INITIALIZING', 'initTransactions'],
+  ['COMMITTING_TRANSACTION', 'commitTransaction'],
+  ['ABORTING_TRANSACTION', 'abortTransaction'],
+]);
+
+/** Returns null unless stepping is on or a message is held. */
+export function buildProtocolView(
+  state: LabState,
+  { clients, transactions, topics }: Pick<SystemView, 'clients' | 'transactions' | 'topics'>,
+): ProtocolView | null {
+  const { history, at } = state;
+  const { isOn, target } = history.faults.stepping.at(at) ?? {};
+  const waiting = listHolds(history, at).map((hold) => toWaitingMessage(state, hold));
+  if (!isOn && waiting.length === 0) return null;
+  const senders = clients.filter(
+    ({ id }) => isStepped(history, id, at) || waiting.some(({ from }) => from === `client:${id}`),
+  );
+  const coordinated = transactions.filter(({ transactionalId }) =>
+    [target, ...senders].some((each) => each?.transactionalId === transactionalId),
+  );
+  const producers = senders.map(
+    ({ id }) => history.processes.find(id, at)?.reported ?? history.externalClients.find(id, at)?.producer,
+  );
+  const producerIds = new Set(
+    [...coordinated, ...producers, ...waiting].flatMap((each) => each?.producerId ?? []),
+  );
+  const partitions = history.partitions
+    .list(at)
+    .filter(({ topic }) => topics.some(({ name }) => name === topic));
+  return {
+    waiting,
+    retries: senders.flatMap(({ id, status }) => {
+      const request = history.faults.lastCompleted.get(id, at);
+      const isActive = !['paused', 'left', 'disconnected'].includes(status);
+      return request && isActive && isBlocked(history, id, at) ? toRoute(state, request) : [];
+    }),
+    records: coordinated.flatMap(({ transactionalId }) => listStateRecords(state, transactionalId)),
+    producerStates: partitions.flatMap((partition) =>
+      [...producerIds].flatMap((producerId) => {
+        const found = partition.findProducer(producerId, at);
+        return found ? { partition: partitionName(partition), producerId, ...found } : [];
+      }),
+    ),
+    calls: senders.flatMap((client) => findCall(state, client) ?? []),
+    comparison: findComparison(state),
+  };
+}
+
+function toRoute(
+  { history, at }: LabState,
+  { api, process, arrival }: Request,
+): ProtocolView['retries'][number] {
+  const { producerId = -1, partitions = [], transactionalId = null, groupId = null } = arrival ?? {};
+  const coordinated = api === 'WriteTxnMarkers' && history.producerIds.findTransactionalId(producerId);
+  const broker = coordinated ? (`transaction:${coordinated}` as const) : 'broker:';
+  const receiver = findReceiver(api, { transactionalId, groupId });
+  return {
+    api,
+    from: process === null ? broker : `client:${history.externalClients.findCard(process, at)}`,
+    to:
+      receiver === 'broker:' && partitions.length > 0
+        ? partitions.map((name) => `partition:${name}` as const)
+        : [receiver],
+  };
+}
+
+function toWaitingMessage(state: LabState, hold: Hold): WaitingMessage {
+  const { history, at } = state;
+  const {
+    request,
+    fault: { phase },
+  } = hold;
+  const { frame, nodeId, arrival, attempts } = request;
+  const [first] = attempts;
+  const omitNone = (value = -1) => (value < 0 ? undefined : value);
+  return {
+    ...toRoute(state, request),
+    frame,
+    phase,
+    nodeId,
+    producerId: omitNone(arrival?.producerId),
+    epoch: omitNone(arrival?.producerEpoch),
+    sequence: omitNone(first?.sent.baseSequence),
+    key: first?.sent.records[0]?.key,
+    recordCount: first && attempts.reduce((sum, { sent }) => sum + sent.recordCount, 0),
+    ...(arrival?.isCommit !== undefined && { marker: arrival.isCommit ? 'COMMIT' : 'ABORT' }),
+    offset: phase === 'response' && attempts.length === 1 ? first?.baseOffset : undefined,
+    isRetry: hold.repeats !== undefined,
+    isAbandoned: isAbandoned(history, request, at),
+    canTimeOut: canTimeOut(history, hold, at),
+  };
+}
+
+function listStateRecords({ history, at }: LabState, transactionalId: string): readonly StateRecord[] {
+  const changes = history.transactions.listRecords(transactionalId, at);
+  const epochs = history.epochs.list(transactionalId, at);
+  return changes.slice(-RECORDS_MAX).map((change) => {
+    const { from, to: state, producerEpoch: epoch, cause, partitions } = change;
+    const before = from === 'Ongoing' ? (changes[changes.indexOf(change) - 1]?.partitions ?? partitions) : [];
+    return {
+      transactionalId,
+      state,
+      epoch,
+      added: state === 'Ongoing' ? partitions.filter((name) => !before.includes(name)) : [],
+      process:
+        (cause === 'initProducerId' && epochs.findLast((each) => each.epoch === epoch)?.process) || null,
+      partition: change.logPartition,
+      offset: change.logOffset,
+    };
+  });
+}
+
+/** Derives a lab producer's latest call from the state that it reported, or else from its latest request. */
+function findCall(state: LabState, { id: process, transactionalId }: SystemClient): ProducerCall | undefined {
+  const { history, at } = state;
+  const own = history.processes.find(process, at);
+  if (own === undefined) return undefined;
+  const pending = own.change?.state === 'dead' ? 'interrupted' : 'pending';
+  const { state: reported, timedOutCall } = own.reported ?? {};
+  if (timedOutCall) return { process, name: `${timedOutCall}Transaction`, status: 'failed' };
+  const current =
+    (transactionalId !== null && CALLS_BY_STATE.get(reported)) || (own.pendingRecords > 0 && 'send');
+  if (current) return { process, name: current, status: pending };
+  const entry = history
+    .listEntries(at)
+    .findLast((each) =>
+      each.kind === 'requestReceived'
+        ? each.request.process === process && !each.request.isLate && CALLS_BY_API.has(each.request.api)
+        : (each.kind === 'processReplaced' || each.kind === 'sendFailed') && each.process === process,
+    );
+  if (entry?.kind === 'sendFailed') return { process, name: 'send', status: 'failed' };
+  if (entry?.kind !== 'requestReceived') return undefined;
+  const { api, arrival, completed } = entry.request;
+  const name = arrival?.isCommit === false ? 'abortTransaction' : CALLS_BY_API.get(api);
+  // An idempotent producer requests its PID in the background.
+  if (name === undefined || (name === 'initTransactions' && transactionalId === null)) return undefined;
+  const outcome = getCallerOutcome(entry.request, at);
+  if (outcome === 'ok' && !api.startsWith('Add')) return { process, name, status: 'returned' };
+  const hasFailed =
+    outcome === 'failed' && completed && !ERRORS[errorName(findErrorCode(completed.data))].retriable;
+  return { process, name, status: hasFailed ? 'failed' : pending };
+}
+
+/** Reads the headline's own values, so that the sentence and the picture cannot differ. */
+function findComparison({ history, at }: LabState): Comparison | null {
+  const { checker, partition, transactionalId, epoch, currentEpoch, sequence, lastSequence } =
+    findHeadline(history, at, true)?.values ?? {};
+  if (lastSequence !== undefined)
+    return {
+      node: `partition:${partition}`,
+      field: 'sequence',
+      sent: Number(sequence),
+      current: Number(lastSequence),
+    };
+  if (checker !== 'partition' && checker !== 'coordinator') return null;
+  const node =
+    checker === 'partition'
+      ? (`partition:${partition}` as const)
+      : (`transaction:${transactionalId}` as const);
+  return { node, field: 'epoch', sent: Number(epoch), current: Number(currentEpoch) };
+}
