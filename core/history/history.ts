@@ -83,7 +83,11 @@ export class History {
     this.rejections = new Rejections(add, this);
     this.brokers = new Brokers(add);
     this.cluster = new ClusterState(this.producerIds);
-    this.externalClients = new ExternalClients((entry) => this.#entries.push(entry), this.clients);
+    this.externalClients = new ExternalClients(
+      (entry) => this.#entries.push(entry),
+      this.clients,
+      this.requests,
+    );
     this.rebalances = new Rebalances(add, this.externalClients);
     this.processes = new Processes(add);
     this.faults = new Faults(add, this);

@@ -14,6 +14,7 @@ import { findErrorCode } from '../request.ts';
 import { PRESENT, type Seq, type Stamp, TimelineMap } from '../timeline.ts';
 import type { Clients } from './clients.ts';
 import { isEpochError } from './producer-responses.ts';
+import type { Requests } from './requests.ts';
 
 const MEMBERS_MAX = 4_096;
 const TOPICS_MAX = 20;
@@ -73,12 +74,14 @@ export function isEstablished({ transactionalId, groupId, topics }: ExternalClie
 export class ExternalClients {
   readonly #add: AddEntry;
   readonly #clients: Clients;
+  readonly #requests: Requests;
   readonly #byId = new TimelineMap<string, ExternalClient>();
   readonly #present = new Map<string, ExternalClient>();
   /** By member ID. A consumer that joins again has several. */
   readonly #members = new BoundedMap<string, { readonly seq: Seq; readonly id: string }>(MEMBERS_MAX);
 
-  constructor(add: AddEntry, clients: Clients) {
+  constructor(add: AddEntry, clients: Clients, requests: Requests) {
+    this.#requests = requests;
     this.#add = add;
     this.#clients = clients;
   }
@@ -178,7 +181,7 @@ export class ExternalClients {
       groupId: groupId ?? undefined,
       memberId: role === 'consumer' ? memberId : undefined,
       consumerProcess: role === 'processor' ? this.#members.get(memberId ?? '')?.id : undefined,
-      ...followEpoch(client, event),
+      ...followEpoch(client, event, !this.#requests.findOpen(event.data.frame)?.abandoned),
     });
   }
 
@@ -250,8 +253,14 @@ function addTopics(topics: readonly string[], used: readonly string[], isInput =
   return [...new Set(isInput ? [...used, ...topics] : [...topics, ...used])].slice(0, TOPICS_MAX);
 }
 
-function followEpoch({ producer }: ExternalClient, { type, data }: RequestEvent): Changes {
+function followEpoch(
+  { producer }: ExternalClient,
+  { type, data }: RequestEvent,
+  isAwaited: boolean,
+): Changes {
   const completion = type === 'frame.exchanged' ? data : undefined;
+  // The client never reads the epoch in a response that it has stopped waiting for.
+  if (completion?.assigned && !isAwaited) return {};
   const { producerId, producerEpoch: epoch } = completion?.assigned ?? data;
   if (producerId < 0) return data.api === 'InitProducerId' && !completion ? { producer: null } : {};
   // An idempotent producer bumps its epoch locally, without InitProducerId (KIP-360), so requests count too.

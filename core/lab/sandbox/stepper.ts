@@ -1,3 +1,4 @@
+import { isExternalProcess } from '#core/base/external-process.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { FaultInjector } from '#core/faults/fault-injector.ts';
 import type { Request } from '#core/history/entities.ts';
@@ -98,8 +99,9 @@ export class Stepper {
       return process === null && api === 'WriteTxnMarkers' && this.#hasProducerId(producerId);
     const sender = { process, clientId, transactionalId };
     const target = history.faults.stepping.latest?.target;
-    // A lab producer can be restarted with another transactional ID.
-    if (!target || (target.process === process && !isInScope(history, sender, PRESENT)))
+    // A lab producer can be restarted with other settings, and kafkajs first requests a PID without its transactional ID.
+    const isOwn = target?.process === process && (transactionalId !== null || !isExternalProcess(process));
+    if (!target || (isOwn && !isInScope(history, sender, PRESENT)))
       bus.publish('fault.steppingChanged', { isOn: true, target: sender });
     return isInScope(history, sender, PRESENT);
   }

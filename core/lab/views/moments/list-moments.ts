@@ -176,7 +176,8 @@ function isOpening(entry: Entry): boolean {
     case 'requestReceived':
       return entry.request.process !== null && OPENING_APIS.includes(entry.request.api);
     case 'faultReleased':
-      return entry.fault.isStep === true;
+    case 'requestAbandoned':
+      return entry.request.faults.some(({ isStep }) => isStep);
     case 'brokerChanged':
       return entry.state === 'stopping' || entry.state === 'starting';
     default:

@@ -173,7 +173,7 @@ function narrateFailure(failure: Failure, context: Context): Change | undefined 
  * | was injected              |                                            | rejected     |
  * | is about a group member   |                                            | groupFenced  |
  * | is about the epoch        | a takeover or a timeout ended that epoch   | fenced       |
- * | INVALID_TXN_STATE         | a timeout ended that epoch                 | fenced       |
+ * | INVALID_TXN_STATE         | likewise                                   | fenced       |
  * | any, for a held EndTxn    |                                            | lateRejected |
  * | any other                 |                                            | rejected     |
  */
@@ -183,7 +183,7 @@ function explainFailure(failure: Failure, context: Context): Pick<Change, 'name'
   if (failure.isInjected) return { name: 'rejected', values: { isInjected: 'true' } };
   if (MEMBER_ERRORS.includes(error)) return { name: 'groupFenced' };
   const { timeout, takeover } = context.history.epochs.findEndings(producerId, epoch, context.at);
-  const ending = isEpochError(errorCode) ? (timeout ?? takeover) : error === 'INVALID_TXN_STATE' && timeout;
+  const ending = (isEpochError(errorCode) || error === 'INVALID_TXN_STATE') && (timeout ?? takeover);
   const sent = { transactionalId: transactionalId ?? '', epoch };
   const comparison = describeComparison(failure, context);
   if (!ending) {
@@ -211,8 +211,12 @@ function describeComparison(failure: Failure, { history, at }: Context): Narrati
   return { checker: currentEpoch > producerEpoch ? 'coordinator' : 'unknown', currentEpoch };
 }
 
-function isStepBlocked({ process }: Request, errorCode: number, { history, at }: Context): boolean {
-  return errorCode === ERRORS.CONCURRENT_TRANSACTIONS.code && isStepped(history, process, at);
+function isStepBlocked(request: Request, errorCode: number, { history, at }: Context): boolean {
+  return (
+    errorCode === ERRORS.CONCURRENT_TRANSACTIONS.code &&
+    isStepped(history, request.process, at) &&
+    !isAbandoned(history, request, at)
+  );
 }
 
 function findCall(api: string, isCommit: boolean | undefined): string | undefined {

@@ -5,7 +5,7 @@ import type { Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { getCallerOutcome, isDiscarded } from '#core/history/request.ts';
 import { hasSenderDied, isAbandoned, listHolds } from '#core/history/stepping.ts';
-import { isBy } from '#core/history/timeline.ts';
+import { isBy, sliceBy } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
@@ -38,7 +38,7 @@ export function narrateStop({ request, fault }: Entry<'faultApplied'>, context: 
       repeats && !isFromNewCoordinator(request, context, repeats)
         ? findRetryCause(repeats, context)
         : 'loaded';
-    return { ...base, name: 'markersResent', values: { ...base.values, cause } };
+    return { ...base, name: 'markersResent', key: cause, values: { ...base.values, cause } };
   }
   if (repeats === undefined) return { ...base, name: 'sent' };
   return { ...base, name: 'resent', values: { ...base.values, cause: findRetryCause(repeats, context) } };
@@ -59,7 +59,7 @@ export function narrateStep(
   context: Context,
 ): Change | undefined {
   const { history, at } = context;
-  if (!history.faults.stepping.at(at)?.isOn) return undefined;
+  if (!history.faults.stepping.at(at)?.isOn || isLostWithBroker(request, context)) return undefined;
   const base = describeMessage(request, context);
   const { phase, release } = fault;
   if (release?.outcome === 'dropped')
@@ -186,12 +186,23 @@ export function describeMessage(
   };
 }
 
-function findRetryCause(previous: Request, { at }: Context): string {
-  if (isBy(previous.interrupted, at)) return 'brokerDown';
+function isLostWithBroker({ nodeId, faults, interrupted }: Request, { history, at }: Context): boolean {
+  const { release } = sliceBy(faults, at).at(-1) ?? {};
+  return (
+    isBy(interrupted, at) ||
+    (isBy(release, at) && history.brokers.states.get(nodeId, release?.seq) === 'stopping')
+  );
+}
+
+function findRetryCause(previous: Request, context: Context): string {
+  const { history, at } = context;
+  if (isLostWithBroker(previous, context)) return 'brokerDown';
   if (previous.report?.failure?.isTimeout) return 'timeout';
   if (isDiscarded(previous, 'request', at)) return 'requestLost';
   if (isDiscarded(previous, 'response', at)) return 'responseLost';
-  return getCallerOutcome(previous, at) === 'failed' ? 'error' : 'noResponse';
+  if (getCallerOutcome(previous, at) !== 'failed') return 'noResponse';
+  const { completed } = history.transactions.list(previous.arrival?.transactionalId ?? '', at).at(-1) ?? {};
+  return isBy(completed, at) && !isBy(completed, previous.completed?.seq ?? at) ? 'completed' : 'error';
 }
 
 /** Returns true if a coordinator has loaded the transaction of a marker request since its decision, or since an earlier request. */

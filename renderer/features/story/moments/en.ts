@@ -155,9 +155,9 @@ export const momentsEn = {
   'moment.sent.detail':
     '{api, select, InitProducerId {It requests a PID and an epoch.} AddPartitionsToTxn {Under TV1, a producer adds each partition to its transaction before it writes there.} AddOffsetsToTxn {Under TV1, it adds the group’s partition of __consumer_offsets before it sends offsets.} TxnOffsetCommit {It puts the consumer’s offsets into the transaction.} EndTxn {Only ⟦the coordinator⟧ decides the outcome.} other {The leader has not received it yet.}}',
   'moment.resent':
-    '{cause, select, requestLost {The {request} was lost, so {client} sent it again} responseLost {The {response} was lost, so {client} sent its {request} again} timeout {{subject} timed out and sent its {request} again} noResponse {{subject} stopped waiting and sent its {request} again} other {{subject} sent its {request} again}}.',
+    '{cause, select, requestLost {The {request} was lost, so {client} sent it again} responseLost {The {response} was lost, so {client} sent its {request} again} completed {The transaction is complete, and {client} sent its {request} again} timeout {{subject} timed out and sent its {request} again} noResponse {{subject} stopped waiting and sent its {request} again} other {{subject} sent its {request} again}}.',
   'moment.resent.detail':
-    '{cause, select, error {The earlier attempt returned a retriable error.} brokerDown {The broker went down before it had responded.} other {Without a response, a producer cannot distinguish a request that took effect from one that did not.}}',
+    '{cause, select, completed {⟦The coordinator⟧ could not accept it until every marker was confirmed.} error {The earlier attempt returned a retriable error.} brokerDown {The broker went down before it had responded.} other {Without a response, a producer cannot distinguish a request that took effect from one that did not.}}',
   'moment.delivered':
     'The {request} {api, select, WriteTxnMarkers {for} other {from}} {client} reached the broker.',
   'moment.delivered.detail': 'It has added nothing to a log so far.',
@@ -192,7 +192,7 @@ export const momentsEn = {
   'moment.offsetsPending.detail':
     'Offset {offset} of {partition} takes effect when a COMMIT marker reaches __consumer_offsets.',
   'moment.concurrent':
-    '{owner, select, caller {{subject} must wait until its transaction is complete} dead {{Client} is dead, but {by} must wait for its {marker, select, COMMIT {commit} other {abort}}} other {{Client}’s {marker, select, COMMIT {commit} other {abort}} is decided, so {by} must wait for it}}.',
+    '{owner, select, caller {{subject} must wait until its transaction is complete} other {{owner, select, dead {{Client} is dead, but its} other {{Client}’s}} transaction will {marker, select, COMMIT {commit} other {be aborted}}, so {by} must wait}}.',
   'moment.concurrent.detail':
     '⟦The coordinator⟧ has written {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}}. {api} returns CONCURRENT_TRANSACTIONS until every marker is confirmed.',
   'moment.markersWritten':
@@ -200,15 +200,16 @@ export const momentsEn = {
   'moment.markersWritten.detail':
     'The marker has epoch {epoch}. {missing, plural, =0 {The transaction no longer blocks the LSO.} other {It ends the transaction only in its own partition{marker, select, COMMIT {, so read_committed consumers can see a part of it} other {}}.}}',
   'moment.markerRepeated':
-    '{partition} received {hasEnded, select, true {an unexpected} other {another}} {marker} marker.',
+    '{hasEnded, select, true {{partition} received an unexpected {marker} marker} other {The {marker} marker was written again}}.',
   'moment.markerRepeated.detail':
-    '{hasEnded, select, true {It ended the open transaction in this partition, although the coordinator had not decided that one.} other {It takes offset {offset} and ends nothing, because this producer has no open transaction there.}}',
+    '{hasEnded, select, true {It ended the open transaction in this partition, although the coordinator had not decided that one.} other {It takes offset {offset} of {partition} and ends nothing, because this producer has no open transaction there.}}',
   'moment.markersResent':
     '{cause, select, loaded {The new coordinator sent the {marker} markers of {client}’s transaction} requestLost {The marker request was lost, so the coordinator sent it again} responseLost {The response was lost, so the coordinator sent its marker request again} other {The coordinator sent its marker request again}}.',
   'moment.markersResent.detail':
     '{cause, select, loaded {⟦It loaded {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}}⟧ from __transaction_state, which does not record the markers that were written.} other {⟦The coordinator⟧ retries until the leader confirms the markers.}}',
   'moment.markersRejected': 'The marker request for {client}’s transaction returned an error.',
-  'moment.markersRejected.detail': 'The response was {error}.',
+  'moment.markersRejected.detail':
+    'The response was {error}.{errorCode, plural, =52 { The partition has already seen the epoch of a newer coordinator.} other {}}',
   'moment.completed':
     'The coordinator completed the {marker, select, COMMIT {commit} other {abort}} of {client}’s transaction.',
   'moment.completed.detail':

@@ -151,9 +151,9 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.sent.detail':
     '{api, select, InitProducerId {PID와 에포크를 받기 위한 요청입니다.} AddPartitionsToTxn {TV1에서는 파티션에 쓰기 전에 그 파티션을 트랜잭션에 먼저 등록합니다.} AddOffsetsToTxn {TV1에서는 오프셋을 보내기 전에 그룹의 __consumer_offsets 파티션을 먼저 등록합니다.} TxnOffsetCommit {컨슈머의 오프셋을 트랜잭션에 넣는 요청입니다.} EndTxn {결과는 ⟦코디네이터⟧만 결정할 수 있습니다.} other {아직 리더에 도착하지 않았습니다.}}',
   'moment.resent':
-    '{cause, select, requestLost {요청이 유실되어 } responseLost {{response:이/가} 유실되어 } timeout {타임아웃이 나서 } noResponse {응답이 오지 않아 } other {}}{subject:이/가} {request:을/를} 다시 보냈습니다.',
+    '{cause, select, requestLost {요청이 유실되어 } responseLost {{response:이/가} 유실되어 } completed {트랜잭션이 완료되자 } timeout {타임아웃이 나서 } noResponse {응답이 오지 않아 } other {}}{subject:이/가} {request:을/를} 다시 보냈습니다.',
   'moment.resent.detail':
-    '{cause, select, error {앞선 요청은 재시도할 수 있는 오류를 받았습니다.} brokerDown {응답을 보내기 전에 브로커가 내려갔습니다.} other {응답을 받지 못한 프로듀서는 요청이 처리되었는지 알 수 없습니다.}}',
+    '{cause, select, completed {모든 마커가 확인되기 전에는 ⟦코디네이터⟧가 이 요청을 받아들일 수 없었습니다.} error {앞선 요청은 재시도할 수 있는 오류를 받았습니다.} brokerDown {응답을 보내기 전에 브로커가 내려갔습니다.} other {응답을 받지 못한 프로듀서는 요청이 처리되었는지 알 수 없습니다.}}',
   'moment.delivered': '{client}의 {request:이/가} 브로커에 도착했습니다.',
   'moment.delivered.detail': '이 요청으로 로그에 기록된 것은 아직 없습니다.',
   'moment.responded':
@@ -187,7 +187,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.offsetsPending.detail':
     '{partition}의 {offset}번 오프셋은 __consumer_offsets에 COMMIT 마커가 기록되어야 반영됩니다.',
   'moment.concurrent':
-    '{owner, select, caller {{subject:은/는} 트랜잭션이 완료될 때까지 기다려야 합니다} dead {{client:은/는} 죽었지만, {by:은/는} 그 {marker, select, COMMIT {커밋} other {중단}}이 끝나기를 기다려야 합니다} other {{client}의 {marker, select, COMMIT {커밋} other {중단}}이 결정되어 {by:은/는} 기다려야 합니다}}.',
+    '{owner, select, caller {{subject:은/는} 트랜잭션이 완료될 때까지} other {{owner, select, dead {{client:은/는} 죽었지만} other {{client}의}} 트랜잭션은 {marker, select, COMMIT {커밋} other {중단}}됩니다. {by:은/는} 그때까지}} 기다려야 합니다.',
   'moment.concurrent.detail':
     '⟦코디네이터⟧가 {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}} 상태를 기록했습니다. 모든 마커가 확인될 때까지 {api} 요청은 CONCURRENT_TRANSACTIONS를 받습니다.',
   'moment.markersWritten':
@@ -195,15 +195,16 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.markersWritten.detail':
     '마커의 에포크는 {epoch}입니다. {missing, plural, =0 {이 트랜잭션은 더 이상 LSO를 막지 않습니다.} other {마커는 기록된 파티션에서만 트랜잭션을 끝냅니다.{marker, select, COMMIT { 그래서 read_committed 컨슈머에게 트랜잭션의 일부만 보일 수 있습니다.} other {}}}}',
   'moment.markerRepeated':
-    '{partition}에 {hasEnded, select, true {예정에 없던 {marker} 마커가} other {{marker} 마커가 한 번 더}} 기록되었습니다.',
+    '{hasEnded, select, true {{partition}에 예정에 없던 {marker} 마커가} other {{marker} 마커가 한 번 더}} 기록되었습니다.',
   'moment.markerRepeated.detail':
-    '{hasEnded, select, true {코디네이터가 결정하지 않은 트랜잭션이 이 파티션에서만 끝났습니다.} other {이 프로듀서의 열린 트랜잭션이 없으므로 {offset}번 오프셋만 차지합니다.}}',
+    '{hasEnded, select, true {코디네이터가 결정하지 않은 트랜잭션이 이 파티션에서만 끝났습니다.} other {이 프로듀서의 열린 트랜잭션이 없으므로 {partition}의 {offset}번 오프셋만 차지합니다.}}',
   'moment.markersResent':
     '{cause, select, loaded {새 코디네이터가 {client}의 {marker} 마커를 보냈습니다} requestLost {마커 요청이 유실되어 코디네이터가 다시 보냈습니다} responseLost {응답이 유실되어 코디네이터가 마커 요청을 다시 보냈습니다} other {코디네이터가 마커 요청을 다시 보냈습니다}}.',
   'moment.markersResent.detail':
     '{cause, select, loaded {__transaction_state에서 ⟦{marker, select, COMMIT {PrepareCommit} other {PrepareAbort}} 상태⟧를 읽었습니다. 어느 마커가 이미 기록되었는지는 여기에 남지 않습니다.} other {⟦코디네이터⟧는 리더가 마커를 확인해 줄 때까지 재시도합니다.}}',
   'moment.markersRejected': '{client}의 트랜잭션을 끝내려던 마커 요청이 오류를 받았습니다.',
-  'moment.markersRejected.detail': '응답은 {error}입니다.',
+  'moment.markersRejected.detail':
+    '응답은 {error}입니다.{errorCode, plural, =52 { 파티션이 이미 새 코디네이터의 에포크를 받았기 때문입니다.} other {}}',
   'moment.completed':
     '코디네이터가 {client}의 트랜잭션 {marker, select, COMMIT {커밋} other {중단}}을 완료했습니다.',
   'moment.completed.detail':

@@ -1,0 +1,296 @@
+/** Stepping beside the rest of the lab. The stops themselves are compared with Kafka and with a model in the long tests. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
+import { GUARANTEES } from '../../../../renderer/features/sandbox/producer/producer-form.ts';
+import { ReplayLab } from '../../../support/lab/replay-lab.ts';
+import { StepLab } from '../../../support/lab/step-lab.ts';
+
+const A = { process: 'A' };
+const MARKERS = 'WriteTxnMarkers request';
+
+/** Writes a record to each partition and calls commit. */
+async function commit(options?: Parameters<typeof StepLab.start>[0]): Promise<StepLab> {
+  const lab = await StepLab.start(options);
+  for (const partition of [0, 1]) {
+    await lab.send(partition);
+    await lab.deliverAll();
+  }
+  await lab.press('producers.commit', A);
+  return lab;
+}
+
+async function decide(): Promise<StepLab> {
+  const lab = await commit();
+  await lab.deliverAll(MARKERS);
+  return lab;
+}
+
+function toReplay({ sim }: StepLab): ReplayLab {
+  return Object.assign(new ReplayLab(sim), { live: { subject: 'sandbox' } as const });
+}
+
+it('lets the user think while a response, the markers and a new instance wait', async () => {
+  const lab = await commit({ version: 1 });
+  await lab.act('deliver');
+  await lab.press('producers.startSecondInstance', A);
+  await lab.act('deliver', 2);
+  const read = async () => [
+    await lab.read(),
+    await lab.readProtocol(),
+    lab.sim.lab.history.listEntries().length,
+  ];
+  const before = await read();
+  expect(before[1]).toMatchObject({
+    retries: [{ api: 'InitProducerId', from: 'client:B', to: ['transaction:shop'] }],
+    records: [
+      { state: 'Empty', process: 'A' },
+      { added: ['payments-0'] },
+      { added: ['payments-1'] },
+      { state: 'PrepareCommit' },
+    ],
+    producerStates: [{ partition: 'payments-0', epoch: 0, lastSequence: 0 }, { partition: 'payments-1' }],
+    calls: [
+      { name: 'commitTransaction', status: 'pending' },
+      { name: 'initTransactions', status: 'pending' },
+    ],
+  });
+  await lab.think(130_000);
+  expect(await read()).toEqual(before);
+  await lab.deliverAll();
+  expect((await lab.readProtocol()).calls.map(({ status }) => status)).toEqual(['returned', 'returned']);
+});
+
+it.each([
+  [0, { node: 'partition:payments-0', current: 1 }],
+  [1, { node: 'transaction:shop', current: 2 }],
+])('shows who rejected a late write to partition %i, also in both exports', async (partition, comparison) => {
+  const lab = await StepLab.start();
+  await lab.send();
+  await lab.deliverAll();
+  await lab.send(partition);
+  await lab.press('producers.kill', A);
+  expect((await lab.readProtocol()).calls).toEqual([{ ...A, name: 'send', status: 'interrupted' }]);
+  await lab.press('producers.restart', A);
+  await lab.deliverAll('A Produce request');
+  expect((await lab.read()).headline).toBe('The earlier A is dead, but its write is still on its way.');
+  await lab.act('deliver');
+  expect(await lab.readProtocol()).toMatchObject({
+    comparison: { ...comparison, field: 'epoch', sent: 0 },
+    producerStates: [{ epoch: 1, lastSequence: null }],
+    calls: [{ name: 'initTransactions', status: 'returned' }],
+  });
+  await toReplay(lab).expectSameWhenReopened();
+});
+
+it.each([
+  [
+    'idempotent',
+    'idempotence prevented a duplicate',
+    { node: 'partition:payments-0', field: 'sequence', sent: 0, current: 0 },
+  ],
+  ['atLeastOnce', 'the broker stored a duplicate', null],
+] as const)('loses the ACK of an %s producer', async (guarantee, result, comparison) => {
+  const lab = await StepLab.start({ transactionalId: null, config: GUARANTEES[guarantee] });
+  await lab.send();
+  await lab.deliverAll('A Produce response');
+  await lab.act('lose');
+  expect((await lab.read()).headline).toBe('The ACK was lost, so A sent its write again.');
+  await lab.act('deliver');
+  expect((await lab.read()).headline).toContain(result);
+  expect((await lab.readProtocol()).comparison).toEqual(comparison);
+});
+
+it('loses only the chosen write of a producer that expects no ACK', async () => {
+  const lab = await StepLab.start({ transactionalId: null, config: GUARANTEES.atMostOnce });
+  for (const partition of [0, 1]) await lab.send(partition);
+  expect(await lab.readProtocol()).toMatchObject({
+    waiting: [{ canTimeOut: false }],
+    calls: [{ status: 'returned' }],
+  });
+  await lab.act('lose');
+  expect((await lab.read()).headline).toBe('Producer A lost 1 record without an error.');
+  await lab.deliverAll();
+  expect((await lab.readLogs()).logs).toEqual(['', 'p-2 e-1']);
+});
+
+it.each([
+  [1, 'The delayed EndTxn ended a later transaction of A.'],
+  [2, 'The coordinator rejected the delayed EndTxn from A.'],
+] as const)('delivers an EndTxn during the next transaction under TV%i', async (version, headline) => {
+  const lab = await commit({ version });
+  await lab.act('timeOut');
+  await lab.deliverAll('A EndTxn request');
+  await lab.send();
+  await lab.deliverAll('A EndTxn request');
+  await lab.deliverAll();
+  expect((await lab.read()).headline).toBe(headline);
+});
+
+it('ignores a second click on a request whose response now waits', async () => {
+  const lab = await commit();
+  const [{ frame = 0 } = {}] = (await lab.readProtocol()).waiting;
+  for (const outcome of ['released', 'dropped'] as const)
+    await lab.press('faults.release', { frame, phase: 'request', outcome });
+  expect(await lab.listWaiting()).toEqual(['A EndTxn response', MARKERS]);
+});
+
+it('steps the next producer that sends if none is selected', async () => {
+  const lab = await StepLab.start();
+  await lab.press('faults.startStepping', {});
+  await lab.press('producers.start', { ...DEFAULT_SETTINGS, transactionalId: 'refund' });
+  await lab.send();
+  expect(await lab.listWaiting()).toEqual(['B InitProducerId request']);
+});
+
+it.each(['skip', 'wait'])('times a transaction out while its EndTxn waits (%s)', async (how) => {
+  const lab = await commit({ transactionTimeoutMs: 20_000 });
+  await (how === 'skip'
+    ? lab.press('transactions.skipToTimeout', { transactionalId: 'shop' })
+    : lab.think(30_000));
+  await lab.deliverAll('A EndTxn request');
+  await lab.deliverAll();
+  expect((await lab.read()).headline).toBe(
+    'The broker rejected A’s commit, because its transaction had timed out.',
+  );
+});
+
+it('holds one message of a producer in auto mode, which continues afterwards', async () => {
+  const lab = await StepLab.start({ transactionalId: null });
+  await lab.press('producers.startAuto', { ...A, count: 1, perSecond: 20 });
+  await lab.think(10_000);
+  expect((await lab.calls['producers.list']({})).value[0]?.pendingRecords).toBe(1);
+  await lab.press('faults.stopStepping', null);
+  expect((await lab.readLogs()).logs.join().split(',').length).toBeGreaterThan(4);
+});
+
+describe('with three brokers', () => {
+  it.each([0, 1])(
+    'shows half a transaction after marker %i, and a new coordinator completes it',
+    async (index) => {
+      const lab = await commit({ brokers: 3 });
+      for (let count = 0; count < 2; count++) await lab.act('deliver');
+      expect(await lab.listWaiting()).toEqual([MARKERS, MARKERS]);
+      await lab.act('deliver', index);
+      expect((await lab.read()).headline).toBe('1 of 2 partitions has the COMMIT marker of A’s transaction.');
+      expect((await lab.readLogs()).reads).toHaveLength(1);
+      const nodeId = (await lab.calls['diagrams.system']({}))?.transactions[0]?.nodeId ?? 0;
+      await lab.press('broker.crash', { nodeId });
+      await lab.sim.waitFor(async () =>
+        expect((await lab.read()).headline).toMatch(/^The new coordinator sent/),
+      );
+      await lab.deliverAll(MARKERS);
+      await lab.deliverAll();
+      expect((await lab.readProtocol()).records.slice(-2).map(({ state }) => state)).toEqual([
+        'PrepareCommit',
+        'CompleteCommit',
+      ]);
+      expect((await lab.readLogs()).reads).toEqual(['p-1', 'p-2']);
+    },
+  );
+
+  it('does not let a paused broker handle a delivered write', async () => {
+    const lab = await StepLab.start({ brokers: 3, transactionalId: null });
+    await lab.send();
+    const [{ nodeId = 0 } = {}] = (await lab.readProtocol()).waiting;
+    await lab.press('broker.pause', { nodeId });
+    await lab.act('deliver');
+    expect((await lab.read()).headline).toBe('The write from A reached the broker.');
+    await lab.press('broker.resume', { nodeId });
+    expect(await lab.listWaiting()).toEqual(['A Produce response']);
+  });
+});
+
+describe('while the markers of an acknowledged commit wait', () => {
+  const expectCommitted = (lab: StepLab) =>
+    lab.sim.waitFor(async () => {
+      expect((await lab.readLogs()).reads).toEqual(['p-1', 'p-2']);
+      expect((await lab.calls['diagrams.system']({}))?.protocol).toBeNull();
+    });
+
+  it('switching off delivers them', async () => {
+    const lab = await decide();
+    await lab.press('faults.stopStepping', null);
+    await expectCommitted(lab);
+    expect((await lab.read()).headline).toBe('Producer A committed its transaction, unblocking the LSO.');
+  });
+
+  it('the lab quits, and the next launch writes them', async () => {
+    const { sim } = await decide();
+    await sim.relaunch();
+    await expectCommitted(new StepLab(sim));
+  });
+
+  it('a stopped broker sends them again', async () => {
+    const lab = await decide();
+    await lab.press('broker.stop', null);
+    expect(await lab.listWaiting()).toEqual([]);
+    await lab.press('broker.start', null);
+    expect(await lab.listWaiting()).toEqual([MARKERS]);
+  });
+
+  it('Reset leaves an empty lab', async () => {
+    const lab = await decide();
+    await lab.press('lab.reset', { includeProgress: false });
+    expect(await lab.calls['diagrams.system']({})).toMatchObject({ protocol: null, topics: [] });
+    expect(lab.sim.lab.cluster.metadata.transactions()).toEqual([]);
+  });
+
+  it('their topic can be deleted', async () => {
+    const lab = await decide();
+    await lab.press('topics.delete', { topic: 'payments' });
+    await lab.deliverAll();
+    expect((await lab.readProtocol()).records.at(-1)?.state).toBe('CompleteCommit');
+  });
+
+  it('the next write is one stop until the transaction is complete', async () => {
+    const lab = await decide();
+    await lab.send();
+    await lab.deliverAll(MARKERS);
+    expect((await lab.read()).headline).toBe('Producer A must wait until its transaction is complete.');
+    await lab.deliverAll();
+    expect((await lab.readLogs()).logs[0]).toBe('p-1 e0, COMMIT e1, p-1 e1');
+  });
+
+  it('another producer commits, and its export does not name them', async () => {
+    const lab = await decide();
+    const replay = toReplay(lab);
+    await lab.press('producers.start', {
+      ...DEFAULT_SETTINGS,
+      name: 'other',
+      topic: 'refunds',
+      transactionalId: 'refund',
+    });
+    await lab.send(0, 'B');
+    await lab.press('producers.commit', { process: 'B' });
+    expect((await lab.read()).headline).toBe('Producer B committed its transaction, unblocking the LSO.');
+    const story = await replay.read(await replay.open(await replay.export({ topics: ['refunds'] })));
+    const page = readFileSync(await replay.export({ topics: ['refunds'], format: 'html' }), 'utf8');
+    expect(JSON.stringify(story) + page).not.toMatch(/payment|shop/);
+  });
+
+  it('the demo and a lesson run', async () => {
+    const lab = await decide();
+    await toReplay(lab).user.playDemo('pause');
+    await lab.sim.runLesson('zombie-producer');
+    expect(await lab.listWaiting()).toEqual([MARKERS]);
+  });
+
+  it('an export shows them, also after their events were evicted', async () => {
+    const lab = await decide();
+    const replay = toReplay(lab);
+    await replay.expectSameWhenReopened();
+    const { bus, history } = lab.sim.lab;
+    const { last } = history;
+    for (let count = 0; count < 30_000; count++) bus.publish('process.output', { ...A, text: 'filler' });
+    await lab.think(100);
+    expect(history.first).toBeGreaterThan(last);
+    const { waiting } = await lab.readProtocol();
+    expect(waiting).toMatchObject([{ from: 'transaction:shop', marker: 'COMMIT' }]);
+    expect(
+      (await lab.calls['diagrams.system'](await replay.open(await replay.export())))?.protocol?.waiting,
+    ).toEqual(waiting);
+    await lab.deliverAll();
+    expect((await lab.read()).headline).toBe('The coordinator completed the commit of A’s transaction.');
+  });
+});
