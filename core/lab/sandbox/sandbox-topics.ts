@@ -1,4 +1,6 @@
 import { isExternalProcess } from '#core/base/external-process.ts';
+import { isStepped } from '#core/history/stepping.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -78,7 +80,9 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
       ({ workspace, settings }) =>
         workspace === 'sandbox' && settings.topic === topic && settings.consumer?.role !== 'consumer',
     );
+  const isStepping = writers.some(({ id }) => isStepped(lab.history, id, PRESENT));
   await Promise.all(writers.map((process) => lab.processes.remove(process)));
+  if (isStepping) lab.stepper.stop('dropped');
   await abortTransactions(lab, topic, writers);
   if (lab.cluster.metadata.topic(topic) !== undefined) await lab.cluster.admin.deleteTopics([topic]);
 }

@@ -11,6 +11,9 @@ import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { type Change, type Context, isAlive, type Position } from './change.ts';
 
+/** A request that follows a fault within this time is not the user's, and leaves the fault in the headline. */
+const REACTION_MS = 250;
+
 /** Narrates the switch. */
 export function narrateStepping({ isOn, target }: Entry<'steppingChanged'>): Change {
   const scope = !isOn ? 'off' : target === null ? 'next' : target.transactionalId === null ? 'client' : 'id';
@@ -40,7 +43,8 @@ export function narrateStop({ request, fault }: Entry<'faultApplied'>, context: 
         : 'loaded';
     return { ...base, name: 'markersResent', key: cause, values: { ...base.values, cause } };
   }
-  if (repeats === undefined) return { ...base, name: 'sent' };
+  const followsFault = context.last?.weight === 'fault' && context.sinceLastMs < REACTION_MS;
+  if (repeats === undefined) return { ...base, name: 'sent', weight: followsFault ? 'notice' : 'action' };
   return { ...base, name: 'resent', values: { ...base.values, cause: findRetryCause(repeats, context) } };
 }
 

@@ -26,8 +26,18 @@ async function decide(): Promise<StepLab> {
   return lab;
 }
 
-function toReplay({ sim }: StepLab): ReplayLab {
-  return Object.assign(new ReplayLab(sim), { live: { subject: 'sandbox' } as const });
+/** An export waits briefly for the markers of a decided transaction, so simulated time must pass. */
+async function outlastMarkerWait<T>(sim: StepLab['sim'], exporting: T): Promise<Awaited<T>> {
+  await new StepLab(sim).think(2_000);
+  return await exporting;
+}
+
+class SteppedReplay extends ReplayLab {
+  override live = { subject: 'sandbox' } as const;
+
+  override export(input?: Parameters<ReplayLab['export']>[0]): Promise<string> {
+    return outlastMarkerWait(this.sim, super.export(input));
+  }
 }
 
 it('lets the user think while a response, the markers and a new instance wait', async () => {
@@ -80,7 +90,7 @@ it.each([
     producerStates: [{ epoch: 1, lastSequence: null }],
     calls: [{ name: 'initTransactions', status: 'returned' }],
   });
-  await toReplay(lab).expectSameWhenReopened();
+  await new SteppedReplay(lab.sim).expectSameWhenReopened();
 });
 
 it.each([
@@ -190,7 +200,7 @@ describe('with three brokers', () => {
   );
 
   it('does not let a paused broker handle a delivered write', async () => {
-    const lab = await StepLab.start({ brokers: 3, transactionalId: null });
+    const lab = await StepLab.start({ brokers: 3, transactionalId: null, config: GUARANTEES.atLeastOnce });
     await lab.send();
     const [{ nodeId = 0 } = {}] = (await lab.readProtocol()).waiting;
     await lab.press('broker.pause', { nodeId });
@@ -217,6 +227,8 @@ describe('while the markers of an acknowledged commit wait', () => {
 
   it('the lab quits, and the next launch writes them', async () => {
     const { sim } = await decide();
+    await sim.settle(sim.lab.stop());
+    await outlastMarkerWait(sim, sim.lab.savedRuns?.save());
     await sim.relaunch();
     await expectCommitted(new StepLab(sim));
   });
@@ -239,8 +251,7 @@ describe('while the markers of an acknowledged commit wait', () => {
   it('their topic can be deleted', async () => {
     const lab = await decide();
     await lab.press('topics.delete', { topic: 'payments' });
-    await lab.deliverAll();
-    expect((await lab.readProtocol()).records.at(-1)?.state).toBe('CompleteCommit');
+    expect((await lab.calls['faults.list']({})).value).toMatchObject({ held: [], stepping: { isOn: false } });
   });
 
   it('the next write is one stop until the transaction is complete', async () => {
@@ -254,7 +265,7 @@ describe('while the markers of an acknowledged commit wait', () => {
 
   it('another producer commits, and its export does not name them', async () => {
     const lab = await decide();
-    const replay = toReplay(lab);
+    const replay = new SteppedReplay(lab.sim);
     await lab.press('producers.start', {
       ...DEFAULT_SETTINGS,
       name: 'other',
@@ -271,14 +282,14 @@ describe('while the markers of an acknowledged commit wait', () => {
 
   it('the demo and a lesson run', async () => {
     const lab = await decide();
-    await toReplay(lab).user.playDemo('pause');
+    await new SteppedReplay(lab.sim).user.playDemo('pause');
     await lab.sim.runLesson('zombie-producer');
     expect(await lab.listWaiting()).toEqual([MARKERS]);
   });
 
   it('an export shows them, also after their events were evicted', async () => {
     const lab = await decide();
-    const replay = toReplay(lab);
+    const replay = new SteppedReplay(lab.sim);
     await replay.expectSameWhenReopened();
     const { bus, history } = lab.sim.lab;
     const { last } = history;
