@@ -154,14 +154,15 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{cause, select, requestLost {요청이 유실되어 } responseLost {{response:이/가} 유실되어 } completed {트랜잭션이 완료되자 } timeout {타임아웃이 나서 } noResponse {응답이 오지 않아 } other {}}{subject:이/가} {request:을/를} 다시 보냈습니다.',
   'moment.resent.detail':
     '{cause, select, completed {모든 마커가 확인되기 전에는 ⟦코디네이터⟧가 이 요청을 받아들일 수 없었습니다.} error {앞선 요청은 재시도할 수 있는 오류를 받았습니다.} brokerDown {응답을 보내기 전에 브로커가 내려갔습니다.} other {응답을 받지 못한 프로듀서는 요청이 처리되었는지 알 수 없습니다.}}',
-  'moment.delivered': '{client}의 {request:이/가} 브로커에 도착했습니다.',
+  'moment.delivered':
+    '{client}{api, select, WriteTxnMarkers {의 트랜잭션에 대한} other {의}} {request:이/가} 브로커에 도착했습니다.',
   'moment.delivered.detail': '이 요청으로 로그에 기록된 것은 아직 없습니다.',
   'moment.responded':
-    '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터} other {{client}}}에 너무 늦게 도착했습니다} paused {{response:이/가} 일시 정지된 {client}에 도착했습니다} coordinator {리더가 {marker} 마커를 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
+    '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터} other {{client}}}에 너무 늦게 도착했습니다} paused {{response:이/가} 일시 정지된 {client}에 도착했습니다} coordinator {리더가 {marker} 마커 {count}개를 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
   'moment.responded.detail':
     '{receiver, select, gone {연결은 이미 끊겼지만, 처리된 요청이 취소되지는 않습니다.} paused {재개되면 이 응답을 읽습니다.} coordinator {모든 리더가 응답하면 ⟦코디네이터⟧가 트랜잭션을 완료합니다.} other {{api, select, InitProducerId {PID와 에포크를 받았고, 시퀀스 번호는 0부터 시작합니다.} Produce {전송이 끝났으므로 프로듀서는 재시도하지 않습니다.} EndTxn {이 응답은 결과가 결정되었다는 뜻이며, 마커가 기록되기를 기다리지 않습니다.} TxnOffsetCommit {오프셋은 트랜잭션이 커밋되어야 반영됩니다.} other {이제 그 파티션으로 보낼 수 있습니다.}}}}',
   'moment.messageLost':
-    '{client}의 {phase, select, request {{request:이/가}} other {{response:이/가}}} 유실되었습니다.',
+    '{client}{api, select, WriteTxnMarkers {의 트랜잭션에 대한} other {의}} {phase, select, request {{request:이/가}} other {{response:이/가}}} 유실되었습니다.',
   'moment.messageLost.detail':
     '{phase, select, request {브로커는 이 요청을 처리하지 않았습니다.} other {브로커는 요청을 이미 처리했습니다.}} TCP는 메시지를 건너뛸 수 없으므로 연결도 끊어집니다.',
   'moment.gaveUp':
@@ -283,7 +284,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'condition.markerHeld':
     '트랜잭션 마커가 보류 중입니다. 결과는 정해졌지만 마커가 쓰이기 전에는 LSO가 올라가지 않습니다.',
   'condition.waiting':
-    '다음 메시지: {api, select, WriteTxnMarkers {{phase, select, request {{marker} 마커} other {코디네이터로 가는 응답}}} other {{client}의 {phase, select, request {{request}} other {{response}}}}}{others, plural, =0 {} other { 외 #개}}.',
+    '다음 메시지: {api, select, WriteTxnMarkers {{phase, select, request {{count, plural, =1 {} other {파티션 #개로 가는 }}{marker} 마커} other {코디네이터로 가는 응답}}} other {{phase, select, request {{client}의 {request}} other {{client:이/가} 받을 {response}}}}}{others, plural, =0 {} other { 외 #개}}.',
   'condition.held':
     '{client}의 {api} {phase, select, request {요청} other {응답}}이 아직 보류 중입니다. 클라이언트는 request.timeout.ms까지만 기다립니다.',
   'condition.overtaken':

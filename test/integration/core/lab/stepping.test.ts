@@ -28,7 +28,14 @@ async function decide(): Promise<StepLab> {
 
 /** An export waits briefly for the markers of a decided transaction, so simulated time must pass. */
 async function outlastMarkerWait<T>(sim: StepLab['sim'], exporting: T): Promise<Awaited<T>> {
-  await new StepLab(sim).think(2_000);
+  const lab = new StepLab(sim);
+  let isSettled = false;
+  void Promise.allSettled([exporting]).then(() => {
+    isSettled = true;
+  });
+  await lab.think(2_000);
+  // Compression takes real time, in which simulated timeouts must not expire.
+  while (!isSettled) await lab.think(0);
   return await exporting;
 }
 

@@ -465,6 +465,7 @@ describe("the sandbox's story", () => {
       'Producer A was killed.',
       'Producer C replaced A.',
       'Producer B was killed.',
+      'The topic other was deleted.',
     ]);
   });
 });
