@@ -115,9 +115,7 @@
       {#if isInspectTab(labWindow.area)}
         <InspectTabs {features} />
       {/if}
-      {#if source.isLive}
-        <FaultBanner />
-      {/if}
+      <FaultBanner />
       {#if !source.isCleaningUp}
         <StatusBanners />
       {/if}

@@ -27,7 +27,7 @@ const KEY_NAMES: { readonly [key: string]: string } = {
   ArrowRight: '→',
 };
 const TEXT_FIELDS =
-  'input:not([type="range"]), textarea, select, [contenteditable="true"], [role="combobox"]';
+  'input:not([type="range"], [role="switch"]), textarea, select, [contenteditable="true"], [role="combobox"]';
 const OPEN_DIALOG = ':is([data-dialog-content], [role="menu"])[data-state="open"]';
 
 /** Returns whether an event's target is inside an element that matches a selector. */

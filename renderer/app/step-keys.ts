@@ -4,7 +4,7 @@ import type { MessageKey } from '../i18n/en.ts';
 import { findShortcut, isTargetWithin, type Shortcut } from './keyboard-shortcuts.ts';
 
 const SPACE_CONTROLS =
-  ':is(button, [role="button"], [role="radio"]):not([data-primary], [role="radio"][aria-checked="true"]), [role="gridcell"], a';
+  ':is(button, [role="button"], [role="radio"]):not([data-primary], [role="radio"][aria-checked="true"]), [role="gridcell"], [role="switch"], summary, a';
 const ARROW_CONTROLS =
   '[role="grid"], [role="radiogroup"], [role="tablist"], [role="separator"], [type="range"], table';
 
@@ -19,7 +19,7 @@ interface StepKeysOptions {
   /** Whether the presenter view is open. Elsewhere, ↑ and ↓ scroll. */
   readonly isPresenting?: () => boolean;
   readonly next: () => unknown;
-  readonly back: () => unknown;
+  readonly back?: () => unknown;
 }
 
 /** Creates the shortcut that changes the step. It needs `captureStepKeys`. */
@@ -33,8 +33,14 @@ export function createStepKeys({
   return {
     description,
     // Presentation remotes send PageUp and PageDown, or a pair of arrow keys.
-    keys: { Space: next, '→': next, '←': back, ArrowDown: next, ArrowUp: back, PageDown: next, PageUp: back },
-    labels: ['Space', '→', '←'],
+    keys: {
+      Space: next,
+      '→': next,
+      ArrowDown: next,
+      PageDown: next,
+      ...(back && { '←': back, ArrowUp: back, PageUp: back }),
+    },
+    labels: ['Space', '→', ...(back ? ['←'] : [])],
     precedesClickedControl: true,
     when(event) {
       if ((event.key === 'ArrowDown' || event.key === 'ArrowUp') && !isPresenting?.()) return false;

@@ -1,19 +1,22 @@
 /** Lets the parts of a diagram leave out the layers that the enclosing figure omits. */
 
 import { getContext, setContext } from 'svelte';
-import type { FigureLayer, FigureSpec } from '#core/lab-api/views/story-views.ts';
+import type { FigureLayer } from '#core/lab-api/views/story-views.ts';
 
-type GetOmitted = () => FigureSpec['omits'];
+/** A layer that a figure can omit, or the epochs on markers, which a system view omits by itself. */
+export type Layer = FigureLayer | 'markerEpochs';
+
+type Draws = (layer: Layer) => boolean;
 
 const KEY = Symbol('omitted layers');
 
-/** Sets the omitted layers for a component's descendants. Call it during component initialisation. */
-export function setOmittedLayers(getOmitted: GetOmitted): void {
-  setContext(KEY, getOmitted);
+/** Omits further layers in a component's descendants. Call it during component initialisation. */
+export function setOmittedLayers(getOmitted: () => readonly Layer[] | undefined): void {
+  const draws = useLayers();
+  setContext<Draws>(KEY, (layer) => draws(layer) && !getOmitted()?.includes(layer));
 }
 
 /** Returns a reactive test of whether a layer is drawn. Call it during component initialisation. */
-export function useLayers(): (layer: FigureLayer) => boolean {
-  const getOmitted = getContext<GetOmitted | undefined>(KEY);
-  return (layer) => !getOmitted?.()?.includes(layer);
+export function useLayers(): Draws {
+  return getContext<Draws | undefined>(KEY) ?? (() => true);
 }

@@ -11,6 +11,7 @@ import { createProcessesFeature } from './processes/feature.ts';
 import { createRequestsFeature } from './requests/feature.ts';
 import { createDiagramsFeature } from './sandbox/diagrams/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
+import { createSteppingFeature } from './sandbox/stepping/feature.ts';
 import { createSettingsFeature } from './settings/feature.ts';
 import { createSnapshotsFeature } from './snapshots/feature.ts';
 import { createSourcesFeature } from './sources/feature.ts';
@@ -25,10 +26,11 @@ export const FEATURES: readonly FeatureFactory[] = [
   createNavigationFeature,
   createPresenterFeature,
   createDemoFeature,
-  createReplayFeature,
   createProcessesFeature,
-  createSandboxFeature,
   createFaultsFeature,
+  createSandboxFeature,
+  createSteppingFeature,
+  createReplayFeature,
   createDiagramsFeature,
   createSourcesFeature,
   createLogsFeature,

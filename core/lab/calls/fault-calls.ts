@@ -1,7 +1,7 @@
 import { listHolds } from '#core/history/stepping.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { FAULT_APIS, FAULT_ERRORS, FAULT_RANGES } from '#core/protocol/fault-rule.ts';
+import { FAULT_APIS, FAULT_ERRORS, FAULT_RANGES, WRITE_APIS } from '#core/protocol/fault-rule.ts';
 import type { Lab } from '../lab.ts';
 import { requireCapability } from '../sources/cluster.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -27,7 +27,10 @@ export function createFaultCalls(lab: Lab): NamespaceHandlers<'faults'> {
   const { faults, cluster, history, stepper } = lab;
   return {
     'faults.choices': () => ({
-      apis: FAULT_APIS.toSorted(),
+      // The editor's rules apply to clients, and markers come from a coordinator.
+      apis: [...new Set([...WRITE_APIS, ...FAULT_APIS.toSorted()])].filter(
+        (api) => api !== 'WriteTxnMarkers',
+      ),
       errors: FAULT_ERRORS.toSorted(),
       ranges: FAULT_RANGES,
     }),

@@ -216,13 +216,13 @@ function drawGap(context: LaneContext, column: LaneColumn): Mark[] {
   });
 }
 
-/** Draws a marker as a post below its type. Except in a card, the post shows the marker's producer epoch. */
-function drawMarker({ columns, geometry, isCard, draws }: LaneContext, batch: LaneBlock['batch']): Mark[] {
+/** Draws a marker as a post below its type. The post shows the marker's producer epoch. */
+function drawMarker({ columns, geometry, draws }: LaneContext, batch: LaneBlock['batch']): Mark[] {
   const { labelY, blockY, blockHeight } = geometry;
   const x = columns.getCentreX(batch.baseOffset);
   const fill = batch.marker?.type === 'COMMIT' ? 'status-committed' : 'status-aborted';
   const style = { size: STAGE_TEXT_SIZE, weight: 600, anchor: 'middle' } as const;
-  const epoch = !isCard && draws('producerIds') ? `e${batch.producerEpoch}` : '';
+  const epoch = draws('markerEpochs') && draws('producerIds') ? `e${batch.producerEpoch}` : '';
   const half = Math.max(8, measureText(epoch, style) / 2 + 3);
   return [
     {

@@ -2,8 +2,8 @@
 
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
-import type { FigureLayer } from '#core/lab-api/views/story-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
+import type { Layer } from '../figure-layers.ts';
 import type { Mark } from '../marks/mark.ts';
 import type { LaneColumns } from './lane-columns.ts';
 import type { LaneGeometry } from './lane-geometry.ts';
@@ -35,7 +35,7 @@ export interface LaneContext {
   /** Whether a batch belongs to the same transaction as the selection. */
   readonly isLinked: (batch: BatchView) => boolean;
   /** Returns false for a layer that the enclosing figure omits. */
-  readonly draws: (layer: FigureLayer) => boolean;
+  readonly draws: (layer: Layer) => boolean;
   readonly t: Translate;
 }
 

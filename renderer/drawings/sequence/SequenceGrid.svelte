@@ -27,7 +27,7 @@
     readonly selectedKey: string | null;
     readonly onSelect: (placed: PlacedItem) => void;
     /** The buttons of a request or response that is still held. */
-    readonly heldControls?: Snippet<[frame: number]> | undefined;
+    readonly heldControls?: Snippet<[frame: number, phase: 'request' | 'response']> | undefined;
     /** Shown after the last item. */
     readonly future?: Snippet | undefined;
   }
@@ -223,7 +223,7 @@
           item.delivery === 'held' &&
           view.heldFrames.includes(item.frame)}
           <div class="button-row">
-            {@render heldControls(item.frame)}
+            {@render heldControls(item.frame, item.kind)}
           </div>
         {/if}
       </div>

@@ -4,6 +4,7 @@
   import type { Snippet } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ClientSummary } from '#core/lab-api/views/client-views.ts';
+  import type { ProducerCall } from '#core/lab-api/views/protocol-views.ts';
   import type { SystemNode } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Glyph from '../glyphs/Glyph.svelte';
@@ -24,6 +25,8 @@
     readonly title?: string | undefined;
     /** Keeps the line of the epoch while there is none, so that the content below does not move. */
     readonly isTransactional?: boolean;
+    /** The Java call of a producer that is stepped. */
+    readonly call?: ProducerCall | undefined;
     /** Shown after the name. */
     readonly detail?: string | undefined;
     /** Wraps a header that does not fit instead of truncating its detail, which moves the content below. */
@@ -40,6 +43,7 @@
     node,
     title,
     isTransactional = true,
+    call,
     detail = '',
     wrapsHeader = false,
     isOneLine = false,
@@ -50,7 +54,11 @@
   const { t } = useText();
   const name = $derived(title ?? formatClientName(client, t));
   const { glyph, label } = $derived(describeStatus(client, t));
-  const epoch = $derived(t('process.epoch', { epoch: client.heldEpoch?.epoch ?? t('process.noValue') }));
+  const epoch = $derived(
+    call?.status === 'pending' && !client.heldEpoch
+      ? t('client.epoch.none')
+      : t('process.epoch', { epoch: client.heldEpoch?.epoch ?? t('process.noValue') }),
+  );
 </script>
 
 {#snippet header()}
@@ -84,6 +92,14 @@
   {#if !isOneLine}
     {#if isTransactional}
       <p class="epoch"><b title={t('term.epoch')}>{epoch}</b> {formatEpochComparison(client, t)}</p>
+    {/if}
+    {#if call}
+      <p class="mono call">
+        {t('client.call', {
+          status: call.status,
+          call: call.name === 'send' ? 'send().get()' : `${call.name}()`,
+        })}
+      </p>
     {/if}
     {@render children?.()}
   {/if}
@@ -185,6 +201,10 @@
     justify-content: space-between;
     gap: 0 6px;
     color: var(--tone, var(--text-3));
+  }
+  .call {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
   }
   .epoch b {
     font-size: var(--epoch-size, 1.5rem);

@@ -113,6 +113,7 @@
       node="client:{client.id}"
       detail={hasDetailLine || isExternalInstance(client.id) ? '' : formatDetail(client)}
       isTransactional={client.transactionalId !== null}
+      call={view.protocol?.calls.find(({ process }) => process === client.id)}
       isOneLine={size === 'line'}
       isSelected={client === selected}
       onSelect={onSelect && (() => onSelect(client))}

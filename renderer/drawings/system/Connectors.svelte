@@ -1,12 +1,13 @@
 <script lang="ts">
   /** The layer of connectors above a system diagram, and the messages that travel along them. */
-  import type { SystemMessage, SystemView } from '#core/lab-api/views/system-views.ts';
+  import type { SystemLink, SystemMessage, SystemView } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useLayers } from '../figure-layers.ts';
   import { FRAME_MS } from '../player.svelte.ts';
   import ShortName from '../ShortName.svelte';
   import { cutCurve, layoutCurves, toPath } from './connector-layout.ts';
-  import { type ConnectorLine, drawConnectors, STOPS } from './connector-marks.ts';
+  import { type ConnectorLine, drawCardConnectors, drawConnectors, STOPS } from './connector-marks.ts';
+  import type { MessageCard } from './message-cards.ts';
   import { formatMessage, getMessageColour } from './message-labels.ts';
   import { trackNodes } from './node-boxes.svelte.ts';
   import type { Focus } from './system-focus.ts';
@@ -16,12 +17,13 @@
     readonly view: SystemView;
     /** Changes whenever nodes may have been added, removed or reordered for another reason than a new view. */
     readonly arrangement: unknown;
+    readonly cards: readonly MessageCard[];
     readonly focus: Focus;
     readonly nowMs: number;
     readonly travelling: readonly SystemMessage[];
   }
 
-  const { root, view, arrangement, focus, nowMs, travelling }: Props = $props();
+  const { root, view, arrangement, cards, focus, nowMs, travelling }: Props = $props();
   const { t } = useText();
   const nodes = trackNodes(
     () => root,
@@ -30,8 +32,13 @@
   const draws = useLayers();
   const simplify = (message: SystemMessage) =>
     draws('producerIds') ? message : { ...message, epoch: undefined };
+  /** Cards take the room of every link but those to consumers. While stepping, each marker has had its card. */
+  const hasRoom = ({ kind, to }: SystemLink) =>
+    cards.length > 0
+      ? view.clients.some(({ id, role }) => to === `client:${id}` && role === 'consumer')
+      : !(view.protocol && kind === 'marker');
   const links = $derived(
-    view.links.map(({ rate, message, ...link }) => ({
+    view.links.filter(hasRoom).map(({ rate, message, ...link }) => ({
       ...link,
       message: message && simplify(message),
       // A lesson's script is faster than the program that it describes.
@@ -50,7 +57,7 @@
 
 <div class="layer" aria-hidden="true">
   <svg aria-hidden="true">
-    {#each lines as line}
+    {#each [...lines, ...drawCardConnectors(cards, nodes.boxes)] as line}
       {@const colour = `var(--${line.colour})`}
       <path
         d={toPath(line.curve)}

@@ -15,9 +15,10 @@
     readonly isMinor?: boolean;
     /** The state, after the counter. */
     readonly children?: Snippet;
+    readonly footer?: Snippet;
   }
 
-  const { title, node, identity, counter, changes = [], isMinor = false, children }: Props = $props();
+  const { title, node, identity, counter, changes = [], isMinor = false, children, footer }: Props = $props();
 </script>
 
 <section class={{ minor: isMinor }} aria-label={node ? `${title}, ${identity[0]}` : title} data-node={node}>
@@ -35,6 +36,7 @@
       </ul>
     {/if}
   </div>
+  {@render footer?.()}
 </section>
 
 <style>

@@ -2,6 +2,7 @@
   /** The coordinators' cards for some transactional IDs and a group. */
   import type { Snippet } from 'svelte';
   import { joinFirst } from '#core/base/join-first.ts';
+  import type { TopicPartition } from '#core/base/topic-partition.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type {
@@ -13,8 +14,10 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useLayers } from '../figure-layers.ts';
   import StateGlyph from '../glyphs/StateGlyph.svelte';
+  import ComparisonNote from './ComparisonNote.svelte';
   import CoordinatorCard from './CoordinatorCard.svelte';
   import { formatRiseReason } from './client-labels.ts';
+  import StateRecords from './StateRecords.svelte';
 
   interface Props {
     readonly view: SystemView;
@@ -25,16 +28,24 @@
     readonly nowMs: number;
     /** The controls of an open transaction. */
     readonly controls?: Snippet<[SystemTransaction]> | undefined;
+    readonly onSelectBatch?: ((partition: TopicPartition, offset: number) => void) | undefined;
   }
 
   const NAMES_MAX = 6;
   const RISES_MAX = 2;
+  const OTHERS_MAX = 2;
 
-  const { view, selected, blockingId, nowMs, controls }: Props = $props();
+  const { view, selected, blockingId, nowMs, controls, onSelectBatch }: Props = $props();
   const { t } = useText();
   const draws = useLayers();
   const ownId = $derived(draws('transactionCoordinator') ? (selected?.transactionalId ?? null) : null);
   const groupId = $derived(draws('groupCoordinator') ? (selected?.groupId ?? null) : null);
+  const records = $derived(view.protocol?.records ?? []);
+  const otherIds = $derived(
+    [...new Set([...records.map(({ transactionalId }) => transactionalId), blockingId])]
+      .flatMap((id) => (id === undefined || id === ownId ? [] : id))
+      .slice(0, OTHERS_MAX),
+  );
 
   function listBroker({ nodeId }: SystemGroup | SystemTransaction): string[] {
     return view.brokers.length === 1 ? [] : [t('system.onBroker', { nodeId: nodeId ?? 'unknown' })];
@@ -79,6 +90,7 @@
 
 {#snippet transactionCard(id: string)}
   {@const transaction = view.transactions.find(({ transactionalId }) => transactionalId === id)}
+  {@const ownRecords = records.filter(({ transactionalId }) => transactionalId === id)}
   <CoordinatorCard
     title={t('system.transactionCoordinator')}
     node="transaction:{id}"
@@ -86,7 +98,7 @@
       ? [id, t('process.pid', { pid: transaction.producerId }), ...listBroker(transaction)]
       : [id]}
     counter={t('process.epoch', { epoch: transaction?.producerEpoch ?? t('process.noValue') })}
-    changes={transaction && id === ownId ? listRises(transaction) : []}
+    changes={transaction && id === ownId && ownRecords.length === 0 ? listRises(transaction) : []}
     isMinor={id !== ownId}
   >
     {#if transaction === undefined}
@@ -103,6 +115,12 @@
         {@render controls?.(transaction)}
       {/if}
     {/if}
+    {#snippet footer()}
+      {#if ownRecords.length > 0}
+        <StateRecords records={ownRecords} onSelect={onSelectBatch} />
+      {/if}
+      <ComparisonNote {view} node="transaction:{id}" />
+    {/snippet}
   </CoordinatorCard>
 {/snippet}
 
@@ -129,6 +147,6 @@
     </span>
   </CoordinatorCard>
 {/if}
-{#if blockingId !== undefined && blockingId !== ownId}
-  {@render transactionCard(blockingId)}
-{/if}
+{#each otherIds as id (id)}
+  {@render transactionCard(id)}
+{/each}

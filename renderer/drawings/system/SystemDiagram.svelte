@@ -4,7 +4,9 @@
    * the translator; the sandbox adds its controls. It fills a flex parent.
    */
   import type { Snippet } from 'svelte';
+  import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+  import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
   import type { FigureScript } from '#core/lab-api/views/story-views.ts';
   import type {
     SystemClient,
@@ -15,13 +17,15 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
   import { keyBy } from '../../ui/key-by.ts';
-  import { useLayers } from '../figure-layers.ts';
+  import { setOmittedLayers, useLayers } from '../figure-layers.ts';
   import { formatSkip } from '../skip-label.ts';
   import ClientStack from './ClientStack.svelte';
   import Connectors from './Connectors.svelte';
   import Coordinators from './Coordinators.svelte';
   import DatabaseCard from './DatabaseCard.svelte';
   import IsolationCard from './IsolationCard.svelte';
+  import MessageCards from './MessageCards.svelte';
+  import { CARDS_WIDTH, listMessageCards } from './message-cards.ts';
   import { describeLink } from './message-labels.ts';
   import {
     type CardSize,
@@ -55,6 +59,8 @@
       readonly transaction: Snippet<[SystemTransaction]>;
       readonly topic: Snippet<[string]>;
       readonly partition: Snippet<[LaneView]>;
+      readonly message: Snippet<[WaitingMessage]>;
+      readonly onSelectBatch: (partition: TopicPartition, offset: number) => void;
       readonly onSelectClient: (client: SystemClient) => void;
       readonly onOpenTopic: (name: string) => void;
     };
@@ -76,14 +82,17 @@
     controls,
   }: Props = $props();
   const draws = useLayers();
+  setOmittedLayers(() => (view.protocol ? [] : ['markerEpochs']));
   const { t } = useText();
   let root: HTMLElement | undefined = $state();
   let width = $state(WIDTH_MIN.withControls);
+  const cards = $derived(listMessageCards(view.protocol));
+  const columnsWidth = $derived(width - (view.protocol ? CARDS_WIDTH : 0));
   const hasTwoColumns = $derived(
     script !== undefined && new Set(view.clients.map(({ role }) => role === 'consumer')).size < 2,
   );
   const isStacked = $derived(
-    width < WIDTH_MIN[controls ? 'withControls' : hasTwoColumns ? 'twoColumns' : 'picture'],
+    columnsWidth < WIDTH_MIN[controls ? 'withControls' : hasTwoColumns ? 'twoColumns' : 'picture'],
   );
   const selected = $derived(view.clients.find(({ id }) => id === process));
   const selectedId = $derived(selected?.id);
@@ -97,8 +106,13 @@
     ...ownTopics.flatMap((name) => view.topics.find((topic) => topic.name === name) ?? []),
     ...view.topics.filter(({ name }) => !ownTopics.includes(name)),
   ]);
+  const awaitingTopics = $derived.by(() => {
+    const nodes = new Set(view.protocol?.waiting.flatMap(({ to }) => to));
+    return lanes.flatMap((each) => (nodes.has(`partition:${partitionName(each)}`) ? each.topic : []));
+  });
   const isOpen = (name: string) =>
-    choices.get(name)?.isOpen ?? (ownTopics.includes(name) || openTopics.includes(name));
+    choices.get(name)?.isOpen ??
+    [ownTopics, openTopics, awaitingTopics].some((names) => names.includes(name));
   const listLanes = (name: string | undefined) => lanes.filter(({ topic }) => topic === name);
   const producers = $derived(view.clients.filter(({ role }) => role === 'producer' || role === 'processor'));
   const others = $derived(view.clients.filter(({ role }) => role === null));
@@ -163,6 +177,7 @@
       stacked: isStacked,
       narrow: width < 560,
       picture: !controls,
+      stepped: view.protocol,
       lesson: script,
       tight: script && width < 700,
     },
@@ -172,6 +187,11 @@
   bind:offsetWidth={width}
 >
   {@render clientColumn('producers', producers)}
+  {#if view.protocol}
+    <div class="messages" data-scroller>
+      <MessageCards cards={cards.filter((card) => !card.isBetweenBrokers)} controls={controls?.message} />
+    </div>
+  {/if}
   <section class="broker" aria-label={t('system.broker', { count: view.brokers.length })}>
     <header data-node="broker:">
       <b>{t('system.broker', { count: view.brokers.length })}</b>
@@ -187,7 +207,15 @@
     </header>
     <div data-scroller>
       <div class="list">
-        <Coordinators {view} {selected} {blockingId} {nowMs} controls={controls?.transaction} />
+        <Coordinators
+          {view}
+          {selected}
+          {blockingId}
+          {nowMs}
+          controls={controls?.transaction}
+          onSelectBatch={controls?.onSelectBatch}
+        />
+        <MessageCards cards={cards.filter((card) => card.isBetweenBrokers)} controls={controls?.message} />
         {#each keyBy(topics, ({ name }) => name) as [key, topic] (key)}
           <TopicSection
             {view}
@@ -218,13 +246,14 @@
   {@render clientColumn(
     'consumers',
     consumers,
-    controls || isStacked || width >= WIDTH_MIN.withControls ? unread : undefined,
+    controls || isStacked || columnsWidth >= WIDTH_MIN.withControls ? unread : undefined,
   )}
   {#if root && !isStacked}
     <Connectors
       {root}
       view={script ? view : omitUnrelatedLinks(view, selected)}
       arrangement={[lanes, choices, openTopics, blockingId]}
+      {cards}
       {focus}
       {nowMs}
       {travelling}
@@ -328,6 +357,24 @@
     padding-top: 6px;
     overflow-wrap: anywhere;
   }
+  .messages {
+    display: grid;
+    flex: 0 0 12.25rem;
+    grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
+    align-content: start;
+    gap: 8px;
+    margin: 58px 26px 0;
+  }
+  .stepped .producers {
+    margin-right: 0;
+  }
+  .stepped .consumers {
+    flex-basis: 11.5rem;
+  }
+  /* Without a consumer, no label needs room beside the broker. */
+  .stepped .consumers:not(:has(:global([data-node]))) {
+    --link-saving: 60px;
+  }
   .stacked {
     display: grid;
     flex: none;
@@ -336,6 +383,19 @@
   }
   .narrow {
     grid-template: "producers" "broker" "consumers" / minmax(0, 1fr);
+  }
+  .stacked.stepped {
+    grid-template: "producers messages" min-content "producers broker" auto "consumers broker" 1fr / 17.5rem minmax(
+        0,
+        1fr
+      );
+  }
+  .narrow.stepped {
+    grid-template: "producers" "messages" "broker" "consumers" / minmax(0, 1fr);
+  }
+  .stacked .messages {
+    grid-area: messages;
+    margin: 0;
   }
   .stacked .producers {
     grid-area: producers;

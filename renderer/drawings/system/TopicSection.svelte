@@ -8,6 +8,7 @@
   import { keyBy } from '../../ui/key-by.ts';
   import Glyph from '../glyphs/Glyph.svelte';
   import ShortName from '../ShortName.svelte';
+  import ComparisonNote from './ComparisonNote.svelte';
 
   interface Props {
     readonly view: SystemView;
@@ -25,7 +26,11 @@
     readonly onToggle: (() => void) | undefined;
     readonly lane: Snippet<[LaneView]>;
     readonly controls?:
-      | { readonly topic: Snippet<[string]>; readonly partition: Snippet<[LaneView]> }
+      | {
+          readonly topic: Snippet<[string]>;
+          readonly partition: Snippet<[LaneView]>;
+          readonly onSelectBatch: (lane: LaneView, offset: number) => void;
+        }
       | undefined;
   }
 
@@ -129,6 +134,23 @@
         {/if}
         {@render controls?.partition(lane)}
       </div>
+      {#each view.protocol?.producerStates.filter(({ partition }) => partition === partitionName(lane)) ??
+        [] as state}
+        {@const label = t('system.producerState', { ...state, lastSequence: String(state.lastSequence) })}
+        {#if controls}
+          <button
+            type="button"
+            class="state"
+            title={t('system.producerState.hint')}
+            onclick={() => controls.onSelectBatch(lane, state.offset)}
+          >
+            {label}
+          </button>
+        {:else}
+          <p class="state">{label}</p>
+        {/if}
+      {/each}
+      <ComparisonNote {view} node={toNode(lane)} />
       {@render drawLane(lane)}
     </div>
   {/each}
@@ -169,6 +191,20 @@
   }
   span {
     font-size: var(--fs-dense);
+  }
+  .state {
+    display: block;
+    padding: 0;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    text-align: left;
+  }
+  button.state {
+    min-height: var(--hit-min);
+    margin-block: -3px;
+  }
+  button.state:hover {
+    text-decoration: underline;
   }
   .blocked {
     color: var(--status-open);

@@ -68,7 +68,8 @@ export function formatEpochComparison(client: ClientSummary, t: Translate): stri
   const { standing, epoch, coordinatorEpoch } = client.heldEpoch;
   if (coordinatorEpoch === null || standing === 'unknown') return t('client.epoch.unknown');
   if (standing === 'current') return t(isAbsent(client) ? 'client.epoch.last' : 'client.epoch.current');
-  if (standing === 'renewing' && !isAbsent(client)) return t('client.epoch.renewing', { coordinatorEpoch });
+  if (standing === 'renewing')
+    return t(isAbsent(client) ? 'client.epoch.last' : 'client.epoch.renewing', { coordinatorEpoch });
   return t(epoch < coordinatorEpoch ? 'client.epoch.older' : 'client.epoch.otherPid', { coordinatorEpoch });
 }
 

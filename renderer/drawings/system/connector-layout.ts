@@ -1,7 +1,9 @@
 /** Places the connectors of a system view between measured boxes. All lengths are CSS pixels from the diagram's top left corner. */
 import { groupBy } from '#core/base/group-by.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
-import type { SystemLink, SystemNode } from '#core/lab-api/views/system-views.ts';
+import type { SystemNode } from '#core/lab-api/views/system-views.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
+import type { MessageCard } from './message-cards.ts';
 
 /** The visible part of a node. It has no height if the node is scrolled out of view. */
 export interface Box {
@@ -11,12 +13,13 @@ export interface Box {
   readonly bottom: number;
 }
 
+type DrawnNode = SystemNode | MessageCard['node'];
 /** The boxes of the nodes that are drawn. */
-export type Boxes = { readonly [node: SystemNode]: Box };
+export type Boxes = { readonly [node: DrawnNode]: Box };
 export type Point = { x: number; y: number };
 /** The four control points of a cubic Bézier curve. */
 export type Curve = readonly [Point, Point, Point, Point];
-type Route = Pick<SystemLink, 'from' | 'to'>;
+type Route = { readonly from: DrawnNode; readonly to: DrawnNode };
 
 /** Connectors meet a tall card near its epoch or its records, not among its buttons. */
 const ANCHOR_DEPTH_MAX = 56;
@@ -26,10 +29,14 @@ const VISIBLE_HEIGHT_MIN = 14;
 const ARC_WIDTH = 56;
 const LABEL_GAP = 3;
 
-/** Returns the node that stands for another: itself if it is drawn, or else the topic of a partition. */
-export function resolveNode(node: SystemNode, boxes: Boxes): SystemNode {
+/** Returns the node that stands for another: itself if it is drawn, or else a partition's topic or group coordinator. */
+export function resolveNode(node: DrawnNode, boxes: Boxes): DrawnNode {
   if (boxes[node] || !node.startsWith('partition:')) return node;
-  return `topic:${parsePartitionName(node.slice('partition:'.length))?.topic}`;
+  const topic = parsePartitionName(node.slice('partition:'.length))?.topic;
+  const group =
+    topic === CONSUMER_OFFSETS &&
+    Object.keys(boxes).find((each): each is DrawnNode => each.startsWith('group:'));
+  return group || `topic:${topic}`;
 }
 
 /** Returns a curve for each route whose ends are both visible. Ends on the same edge of a box are spread out so that they do not cross. */

@@ -12,6 +12,7 @@ import {
   reverseCurve,
   stackLabels,
 } from './connector-layout.ts';
+import type { MessageCard } from './message-cards.ts';
 import { formatMessage, formatOutcome, formatRate, getMessageColour, isRoutine } from './message-labels.ts';
 import type { Focus } from './system-focus.ts';
 
@@ -80,6 +81,27 @@ export function drawConnectors(
       boxes['broker:']?.left ?? 0,
     ),
   };
+}
+
+/** Returns the connectors of the cards that are drawn: solid as far as a message has come, and dashed from there. */
+export function drawCardConnectors(cards: readonly MessageCard[], boxes: Boxes): ConnectorLine[] {
+  const resolve = (nodes: MessageCard['origins']) => [
+    ...new Set(nodes.map((node) => resolveNode(node, boxes))),
+  ];
+  const routes = cards.flatMap(({ node, origins, destinations, message }) => {
+    const colour = message ? 'accent' : 'status-open';
+    return [
+      ...resolve(origins).map((from) => ({ from, to: node, colour, end: 'none' as const, isDashed: false })),
+      ...resolve(destinations).map((to) => ({
+        from: node,
+        to,
+        colour,
+        end: 'arrow' as const,
+        isDashed: message !== undefined,
+      })),
+    ];
+  });
+  return layoutCurves(routes, boxes).map(({ route, curve }) => ({ ...route, curve }));
 }
 
 interface Emphasis {

@@ -32,6 +32,14 @@ export const systemEn = {
   'system.rise.endTxnAbort': '{client} aborted under TV2',
   'system.rise.producerIdRotated': 'the PID was replaced',
   'system.rise.unknown': 'cause not recorded',
+  'system.decided': 'decided, e{epoch}',
+  'system.epochFor': 'epoch {epoch}, for {client}',
+  'system.producerState':
+    'Producer state: PID {producerId}, epoch {epoch}{lastSequence, select, null {} other {, last sequence {lastSequence}}}',
+  'system.producerState.hint': 'The leader keeps this in memory. Opens the batch that last changed it.',
+  'system.compared.epoch':
+    'Rejected: request’s epoch {sent} {sign} {type, select, partition {partition’s} other {coordinator’s}} epoch {current}',
+  'system.compared.sequence': 'Retry, not stored again: sequence {sent} {sign} last sequence {current}',
   'system.generation': 'generation {generation}',
   'system.members': '{count, plural, =0 {no members} one {member {members}} other {members {members}}}',
   'system.joined': '{members} joined',
@@ -74,6 +82,19 @@ export const systemEn = {
   'client.assignment.unknown': 'assignment unknown',
   'client.assignment.commitsFor': 'commits the offsets of {client}',
   'client.received': '{count, number} received',
+  'client.epoch.none': 'no epoch yet',
+  'client.call':
+    '{status, select, pending {in {call}} returned {{call} returned} failed {{call} failed} other {died in {call}}}',
+  'waiting.end':
+    '{type, select, transaction {coordinator} group {group coordinator} broker {broker} other {{name}}}',
+  'waiting.response': '{api, select, Produce {ACK} other {{api} response}}',
+  'waiting.field':
+    '{field, select, producerId {PID} epoch {epoch} sequence {sequence} other {offset}} {value}',
+  'waiting.next': 'next',
+  'waiting.retry': '{phase, select, request {sent again} other {for the retry}}',
+  'waiting.abandoned': 'its {phase, select, request {sender} other {receiver}} no longer waits',
+  'waiting.repeated': 'retries until the transaction is complete',
+  'waiting.more': 'and {count, number} more',
   'message.records': '{count, plural, one {# record} other {# records}}',
   'message.retry': 'sent again',
   'message.revoked': 'revoked',

@@ -34,6 +34,15 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.rise.endTxnAbort': '{client:이/가} TV2에서 중단',
   'system.rise.producerIdRotated': 'PID 교체',
   'system.rise.unknown': '원인 기록 없음',
+  'system.decided': '결정됨, e{epoch}',
+  'system.epochFor': '{client}의 에포크 {epoch}',
+  'system.producerState':
+    '프로듀서 상태: PID {producerId}, 에포크 {epoch}{lastSequence, select, null {} other {, 마지막 시퀀스 {lastSequence}}}',
+  'system.producerState.hint':
+    '리더가 메모리에 보관하는 상태입니다. 이 상태를 마지막으로 바꾼 배치를 엽니다.',
+  'system.compared.epoch':
+    '거부: 요청의 에포크 {sent} {sign} {type, select, partition {파티션} other {코디네이터}}의 에포크 {current}',
+  'system.compared.sequence': '재전송이므로 저장하지 않음: 시퀀스 {sent} {sign} 마지막 시퀀스 {current}',
   'system.generation': '{generation, select, unknown {세대 알 수 없음} other {세대 {generation}}}',
   'system.members': '{count, plural, =0 {멤버 없음} other {멤버 {members}}}',
   'system.joined': '{members} 참여',
@@ -76,6 +85,19 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'client.assignment.unknown': '할당 알 수 없음',
   'client.assignment.commitsFor': '{client}의 오프셋을 커밋',
   'client.received': '{count, number}개 수신',
+  'client.epoch.none': '아직 에포크 없음',
+  'client.call':
+    '{call} {status, select, pending {실행 중} returned {반환됨} failed {실패} other {도중 종료}}',
+  'waiting.end':
+    '{type, select, transaction {코디네이터} group {그룹 코디네이터} broker {브로커} other {{name}}}',
+  'waiting.response': '{api, select, Produce {ACK} other {{api} 응답}}',
+  'waiting.field':
+    '{field, select, producerId {PID} epoch {에포크} sequence {시퀀스} other {오프셋}} {value}',
+  'waiting.next': '다음',
+  'waiting.retry': '{phase, select, request {재전송} other {재전송에 대한 응답}}',
+  'waiting.abandoned': '{phase, select, request {보낸} other {받을}} 쪽은 더 기다리지 않음',
+  'waiting.repeated': '트랜잭션이 완료될 때까지 재시도',
+  'waiting.more': '외 {count, number}개',
   'message.records': '레코드 {count, number}개',
   'message.retry': '재전송',
   'message.revoked': '할당 해제',

@@ -76,7 +76,7 @@ export function sizeCards(
   return new Map([...summarised.map(({ id }): [string, CardSize] => [id, 'summary']), [selected.id, 'open']]);
 }
 
-/** Returns a view without the links and messages of folded clients and, unless they are held, of those unrelated to the selected one. */
+/** Returns a view without the links and messages of folded clients and of those unrelated to the selected one. */
 export function omitUnrelatedLinks(view: SystemView, selected: SystemClient | undefined): SystemView {
   const toNodes = (clients: readonly SystemClient[]) => new Set(clients.map(({ id }) => `client:${id}`));
   const hidden = toNodes([
@@ -86,16 +86,9 @@ export function omitUnrelatedLinks(view: SystemView, selected: SystemClient | un
   const unrelated = toNodes(
     view.clients.filter((each) => selected && each !== selected && !isRelated(each, selected)),
   );
-  const isDrawn = ({ from, to }: Pick<SystemMessage, 'from' | 'to'>, outcome?: SystemMessage['outcome']) =>
-    [from, to].every(
-      (node) =>
-        !hidden.has(node) && (!unrelated.has(node) || outcome === 'held' || outcome === 'responseHeld'),
-    );
-  return {
-    ...view,
-    links: view.links.filter((link) => isDrawn(link, link.message?.outcome)),
-    messages: view.messages.filter((message) => isDrawn(message, message.outcome)),
-  };
+  const isDrawn = ({ from, to }: Pick<SystemMessage, 'from' | 'to'>) =>
+    [from, to].every((node) => !hidden.has(node) && !unrelated.has(node));
+  return { ...view, links: view.links.filter(isDrawn), messages: view.messages.filter(isDrawn) };
 }
 
 /** The nodes whose connectors are emphasised: the cards that are more than a line, and the selected client's coordinator. */

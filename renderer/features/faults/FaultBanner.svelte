@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The banner above every screen: brokers that are down, held messages and active fault rules. */
+  /** The banner above every screen: brokers that are down, active fault rules and, outside the sandbox, waiting messages. */
   import Clock from '@lucide/svelte/icons/clock';
   import PowerOff from '@lucide/svelte/icons/power-off';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
@@ -7,38 +7,33 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
+  import { useSandbox } from '../sandbox/sandbox-store.svelte.ts';
   import { describeFault } from './fault-rules.ts';
   import { useFaults } from './feature.ts';
 
   const labWindow = useLabWindow();
-  const { session, cursor } = labWindow;
+  const { session, cursor, source } = labWindow;
   const { t } = useText();
   const faults = useFaults();
-  const { rules, held } = $derived(faults.value);
+  const sandbox = useSandbox();
+  const { held, stepping } = $derived(faults.value);
+  const rules = $derived(source.isLive ? faults.value.rules : []);
+  const isWaiting = $derived(labWindow.workspace !== 'sandbox' && (stepping.isOn || held.length > 0));
   const brokerState = $derived(session.lab?.broker.state ?? 'running');
   const brokers = $derived(session.lab?.brokers ?? []);
   const count = $derived(brokers.length || 1);
   // The transaction log has min.insync.replicas=2 on a cluster.
   const isAlone = $derived(count > 1 && brokers.filter(({ state }) => state === 'running').length === 1);
-  const isDown = $derived(brokerState !== 'running' || isAlone);
-  const isExpanded = $state({ rules: false, held: false });
+  const isDown = $derived(source.isLive && (brokerState !== 'running' || isAlone));
+  let isExpanded = $state(false);
+
+  function showMessages(): void {
+    sandbox.tab = 'system';
+    labWindow.openLab('sandbox');
+  }
 </script>
 
-{#snippet expander(list: 'rules' | 'held', index: number)}
-  {@const count = faults.value[list].length - 1}
-  {#if index === 0 && count > 0}
-    <Button
-      size="small"
-      kind="quiet"
-      aria-expanded={isExpanded[list]}
-      onclick={() => (isExpanded[list] = !isExpanded[list])}
-    >
-      {isExpanded[list] ? t('fault.collapse') : t('fault.expand', { list, count })}
-    </Button>
-  {/if}
-{/snippet}
-
-{#if session.connectionState === 'connected' && (isDown || rules.length + held.length > 0)}
+{#if session.connectionState === 'connected' && (isDown || isWaiting || rules.length > 0)}
   <section aria-label={t('fault.banner')}>
     {#if isDown}
       <div class="down">
@@ -62,23 +57,19 @@
         </Button>
       </div>
     {/if}
-    {#each isExpanded.held ? held : held.slice(0, 1) as { frame, api, clientId, phase }, index (frame)}
+    {#if isWaiting}
       <div>
         <Clock size={16} aria-hidden="true" />
-        <p role="status">{t(`fault.held.${phase}`, { api, client: String(clientId) })}</p>
-        {@render expander('held', index)}
-        {#each ['released', 'dropped'] as const as outcome (outcome)}
-          <Button
-            size="small"
-            disabled={cursor.isPast}
-            onclick={() => labWindow.attempt(() => session.call('faults.release', { frame, outcome }))}
-          >
-            {t(`fault.outcome.${outcome}`)}
-          </Button>
-        {/each}
+        <p role="status">
+          {#if stepping.isOn}
+            <b>{t('stepping.isOn')}</b>
+          {/if}
+          {t('stepping.count', { count: held.length })}
+        </p>
+        <Button size="small" onclick={showMessages}>{t('stepping.show')}</Button>
       </div>
-    {/each}
-    {#each isExpanded.rules ? rules : rules.slice(0, 1) as fault, index (fault.id)}
+    {/if}
+    {#each isExpanded ? rules : rules.slice(0, 1) as fault, index (fault.id)}
       <div>
         <TriangleAlert size={16} aria-hidden="true" />
         <p>
@@ -87,7 +78,16 @@
           {/if}
           {describeFault(fault, t)}
         </p>
-        {@render expander('rules', index)}
+        {#if index === 0 && rules.length > 1}
+          <Button
+            size="small"
+            kind="quiet"
+            aria-expanded={isExpanded}
+            onclick={() => (isExpanded = !isExpanded)}
+          >
+            {isExpanded ? t('fault.collapse') : t('fault.expand', { count: rules.length - 1 })}
+          </Button>
+        {/if}
         <Button
           size="small"
           kind="quiet"

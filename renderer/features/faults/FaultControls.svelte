@@ -12,8 +12,7 @@
 
   interface Props {
     readonly clientId: string;
-    readonly isTransactional: boolean;
-    /** False for a consumer, to which the Produce and EndTxn faults do not apply. */
+    /** False for a consumer, to which the Produce faults do not apply. */
     readonly isProducer: boolean;
     /** Omit it unless the client is an external member of a group. */
     readonly offsetCommit?: ExternalClientView['offsetCommit'] | undefined;
@@ -21,17 +20,12 @@
     readonly expectsAcks?: boolean;
   }
 
-  const { clientId, isTransactional, isProducer, offsetCommit, expectsAcks = true }: Props = $props();
+  const { clientId, isProducer, offsetCommit, expectsAcks = true }: Props = $props();
   const labWindow = useLabWindow();
   const { session } = labWindow;
   const { t } = useText();
   const faults = useFaults();
   const toggle = useFaultToggle();
-  const isPresetApplicable = $derived({
-    loseResponse: expectsAcks,
-    loseRequest: true,
-    hold: isTransactional,
-  });
   /** The APIs, errors and ranges that the fault editor offers. Undefined while it is closed. */
   let choices: FaultChoicesView | undefined = $state.raw();
 
@@ -51,7 +45,7 @@
         size="small"
         name={preset.kind}
         isPressed={active !== undefined}
-        disabled={!isPresetApplicable[preset.kind] && active === undefined}
+        disabled={preset.kind === 'loseResponse' && !expectsAcks && active === undefined}
         title={t(`fault.hint.${preset.kind}`)}
         onclick={() =>
           toggle({ match: { api: preset.api, clientId }, action: { kind: preset.kind } }, active?.id)}

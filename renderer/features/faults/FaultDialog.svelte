@@ -8,6 +8,7 @@
   import Select from '../../ui/controls/Select.svelte';
   import TextField from '../../ui/controls/TextField.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
+  import { limitFaultForm } from './fault-options.ts';
   import {
     ANY_API,
     createFaultForm,
@@ -33,11 +34,17 @@
   const { t } = useText();
   const formId = $props.id();
   const form = $state(untrack(() => createFaultForm(clientId, api)));
+  const sender = $derived(
+    labWindow.labStore.sandboxProcesses.find((each) => each.clientId === form.clientId),
+  );
+  const { apis, hasTopic, hasTransactionalId, hasResponse, values } = $derived(
+    limitFaultForm(form, choices.apis, sender),
+  );
   const invalid = $derived(listInvalidFields(form, choices));
 
   async function add(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    if (await labWindow.attempt(() => session.call('faults.add', toFaultRule(form)))) onClose();
+    if (await labWindow.attempt(() => session.call('faults.add', toFaultRule(values)))) onClose();
   }
 </script>
 
@@ -57,26 +64,40 @@
         label="API"
         options={[
           { value: ANY_API, label: t('fault.anyApi') },
-          ...choices.apis.map((value) => ({ value, label: value })),
+          ...apis.map((value) => ({ value, label: value })),
         ]}
-        bind:value={form.api}
+        value={values.api}
+        onChange={(chosen) => (form.api = chosen)}
       />
       <TextField label="client.id" isMono placeholder={t('fault.any')} bind:value={form.clientId} />
-      <TextField label={t('fault.field.topic')} isMono placeholder={t('fault.any')} bind:value={form.topic} />
-      <TextField
-        label="transactional.id"
-        isMono
-        placeholder={t('fault.any')}
-        bind:value={form.transactionalId}
-      />
+      {#if hasTopic}
+        <TextField
+          label={t('fault.field.topic')}
+          isMono
+          placeholder={t('fault.any')}
+          bind:value={form.topic}
+        />
+      {/if}
+      {#if hasTransactionalId}
+        <TextField
+          label="transactional.id"
+          isMono
+          placeholder={t('fault.any')}
+          bind:value={form.transactionalId}
+        />
+      {/if}
     </div>
     <div>
       <Select
         label={t('fault.field.action')}
-        options={ACTIONS.map((value) => ({ value, label: t(`fault.action.${value}`) }))}
-        bind:value={form.action}
+        options={ACTIONS.filter((each) => hasResponse || each !== 'loseResponse').map((value) => ({
+          value,
+          label: t(`fault.action.${value}`),
+        }))}
+        value={values.action}
+        onChange={(chosen) => (form.action = chosen)}
       />
-      {#if form.action !== 'loseRequest' && form.action !== 'loseResponse'}
+      {#if hasResponse && form.action !== 'loseRequest' && form.action !== 'loseResponse'}
         <Select
           label={t('fault.field.phase')}
           options={PHASES.map((value) => ({ value, label: t(`fault.phase.${value}`) }))}

@@ -1,43 +1,45 @@
 /** English text for fault injection and the broker controls. */
 export const faultsEn = {
+  'stepping.name': 'Step by step',
+  'stepping.hint':
+    'Each message of the selected producer’s writes waits until you deliver it. Switching off delivers them all.',
+  'stepping.toggle': 'Turn {isOn, select, true {off} other {on}} Step by step',
+  'stepping.isOn': 'Step by step is on.',
+  'stepping.count': '{count, plural, =0 {No message waits} one {# message waits} other {# messages wait}}',
+  'stepping.target': 'Applies to {name}',
+  'stepping.noTarget': 'Applies to the next producer that sends',
+  'stepping.show': 'Show in the sandbox',
+  'stepping.deliverNext': 'Deliver next',
+  'stepping.deliver': 'Deliver',
+  'stepping.lose': 'Lose',
+  'stepping.timeOut': 'Let it time out',
+  'stepping.timeOut.hint':
+    'The producer stops waiting, as after request.timeout.ms. The message stays on its way.',
+  'keys.deliverNext': 'deliver the next waiting message in the sandbox',
   'fault.title': 'Faults',
   'fault.more': 'More faults',
   'fault.preset.loseResponse': 'Lose next ACK',
   'fault.preset.loseRequest': 'Lose next request',
-  'fault.preset.hold': 'Hold next EndTxn',
   'fault.preset.offsetCommit': 'Hold next offset commit',
   'fault.preset.replication': 'Hold replication',
-  'fault.preset.marker': 'Hold marker',
   'fault.hint.offsetCommit':
-    'The next {api} request waits. Kill your application and drop the request to simulate a crash just before it.',
+    'The next {api} request waits. Kill your application and lose the request to simulate a crash just before it.',
   'fault.hint.noOffsetCommit':
     'Available after the first offset commit, which shows whether the application commits offsets in its transaction.',
   'fault.hint.replication':
     'Followers receive no Fetch responses, in any topic, until you press this button again.',
-  'fault.hint.marker':
-    'WriteTxnMarkers requests wait until you press this button again. Commit or abort a transaction to send one.',
   'fault.pending.replication': 'Replication is held: followers receive no records.',
-  'fault.pending.marker': 'Transaction markers (WriteTxnMarkers) are held.',
   'fault.hint.loseResponse':
     'The broker stores the batch, but the producer gets no response. With acks=0 there is no ACK to lose.',
   'fault.hint.loseRequest': 'The next Produce request does not reach the broker.',
-  'fault.hint.hold':
-    'The next commit or abort request waits until you release it. The producer must have a transactional.id.',
   'fault.pending.loseResponse': 'The next ACK to {client} will be lost.',
   'fault.pending.loseRequest': 'The next Produce request from {client} will be lost.',
-  'fault.pending.hold': 'The next EndTxn request from {client} will be held.',
   'fault.pending.offsetCommit': 'The next offset commit from {client} will be held.',
   'fault.banner': 'Active faults',
   'fault.count': '{count, plural, one {# active fault} other {# active faults}}',
   'fault.clear': 'Clear fault',
-  'fault.expand':
-    '+ {count} more {list, select, held {message} other {fault}}{count, plural, one {} other {s}}',
+  'fault.expand': '+ {count} more {count, plural, one {fault} other {faults}}',
   'fault.collapse': 'Show fewer',
-  'fault.held.request':
-    'The {api} request from {client} is held. The client may send it again after request.timeout.ms.',
-  'fault.held.response': 'The {api} response to {client} is held. The broker has handled the request.',
-  'fault.outcome.released': 'Release',
-  'fault.outcome.dropped': 'Drop',
   'fault.summary':
     '{phase, select, request {Request} other {Response}} {kind, select, delay {delayed by {delayMs} ms} hold {held} error {fails with {error}} disconnect {lost as the connection closes} other {lost}}',
   'fault.trigger':
@@ -60,7 +62,7 @@ export const faultsEn = {
   'fault.action.loseRequest': 'Lose the request',
   'fault.action.loseResponse': 'Lose the response',
   'fault.action.delay': 'Delay',
-  'fault.action.hold': 'Hold until released',
+  'fault.action.hold': 'Hold until delivered',
   'fault.action.error': 'Return an error',
   'fault.action.disconnect': 'Disconnect',
   'fault.phase.request': 'Request (before the broker handles it)',

@@ -1,6 +1,6 @@
 /** Builds fault injection rules from the editor’s fields, and formats active rules for display. */
 import type { InputOf } from '#core/lab-api/contract.ts';
-import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
+import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { FaultChoicesView, FaultsView } from '#core/lab-api/views/fault-views.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
@@ -12,7 +12,6 @@ type Fault = FaultsView['rules'][number];
 export const PRESETS = [
   { kind: 'loseResponse', api: 'Produce' },
   { kind: 'loseRequest', api: 'Produce' },
-  { kind: 'hold', api: 'EndTxn' },
 ] as const;
 
 /** Returns the one-click fault that a rule is equivalent to, if any. */
@@ -39,24 +38,15 @@ function isOneClick({ rule: { match, action, when }, phase }: Fault): boolean {
   return isForOneClient && !holdsResponse && (when?.kind ?? 'once') === 'once';
 }
 
-/** The one-click faults for requests between brokers. */
-export const BROKER_HOLDS = [
-  { name: 'replication', rule: HOLD_REPLICATION },
-  { name: 'marker', rule: HOLD_MARKERS },
-] as const;
-
-/** Returns the name of the entry in `BROKER_HOLDS` from which a rule was added, if any. */
-export function findBrokerHold({
-  rule: { match },
-}: Fault): (typeof BROKER_HOLDS)[number]['name'] | undefined {
-  return match.fromBroker ? BROKER_HOLDS.find(({ rule }) => rule.match.api === match.api)?.name : undefined;
+/** Returns whether a rule is `HOLD_REPLICATION`. */
+export function holdsReplication({ rule: { match } }: Fault): boolean {
+  return match.fromBroker === true && match.api === HOLD_REPLICATION.match.api;
 }
 
 /** Describes an active rule in one line. */
 export function describeFault(fault: Fault, t: Translate): string {
   const { match, action, when = { kind: 'once' } } = fault.rule;
-  const hold = findBrokerHold(fault);
-  if (hold !== undefined) return t(`fault.pending.${hold}`);
+  if (holdsReplication(fault)) return t('fault.pending.replication');
   const preset = holdsOffsetCommit(fault) ? 'offsetCommit' : findPreset(fault)?.kind;
   if (preset !== undefined) return t(`fault.pending.${preset}`, { client: match.clientId ?? '' });
   const conditions = Object.entries({
@@ -93,7 +83,8 @@ export function createFaultForm(clientId: string, api: string) {
   };
 }
 
-type FaultForm = ReturnType<typeof createFaultForm>;
+/** The editor's values. */
+export type FaultForm = ReturnType<typeof createFaultForm>;
 
 /** The numeric fields of the editor. */
 export type NumberField = keyof FaultChoicesView['ranges'];

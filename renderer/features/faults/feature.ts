@@ -12,6 +12,12 @@ export { useFaults };
 /** Keeps the list of faults up to date. */
 export const createFaultsFeature: FeatureFactory = ({ session, source }) => {
   const load = async (ref: SourceRef) => (await session.call('faults.list', ref)).value;
-  const view = setFaults(new SourceView<FaultsView>(source.cluster, { rules: [], held: [] }, load));
+  const view = setFaults(
+    new SourceView<FaultsView>(
+      source.cluster,
+      { rules: [], held: [], stepping: { isOn: false, target: null } },
+      load,
+    ),
+  );
   return { views: [{ view, invalidatedBy: ['fault'] }] };
 };

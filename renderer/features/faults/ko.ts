@@ -2,42 +2,45 @@ import type { faultsEn } from './en.ts';
 
 /** Korean text for fault injection and the broker controls. */
 export const faultsKo: Record<keyof typeof faultsEn, string> = {
+  'stepping.name': '단계별 실행',
+  'stepping.hint':
+    '선택한 프로듀서의 쓰기 메시지가 전달 버튼을 누를 때까지 하나씩 대기합니다. 끄면 모두 전달됩니다.',
+  'stepping.toggle': '단계별 실행 {isOn, select, true {끄기} other {켜기}}',
+  'stepping.isOn': '단계별 실행이 켜져 있습니다.',
+  'stepping.count': '{count, plural, =0 {대기 메시지 없음} other {메시지 #개 대기 중}}',
+  'stepping.target': '대상: {name}',
+  'stepping.noTarget': '대상: 다음에 전송하는 프로듀서',
+  'stepping.show': '샌드박스에서 보기',
+  'stepping.deliverNext': '다음 메시지 전달',
+  'stepping.deliver': '전달',
+  'stepping.lose': '유실',
+  'stepping.timeOut': '타임아웃시키기',
+  'stepping.timeOut.hint':
+    'request.timeout.ms가 지난 것처럼 프로듀서가 대기를 멈춥니다. 메시지는 전송 중인 채로 남습니다.',
+  'keys.deliverNext': '샌드박스에서 대기 중인 다음 메시지 전달',
   'fault.title': '장애',
   'fault.more': '다른 장애',
   'fault.preset.loseResponse': '다음 ACK 유실',
   'fault.preset.loseRequest': '다음 요청 유실',
-  'fault.preset.hold': '다음 EndTxn 보류',
   'fault.preset.offsetCommit': '다음 오프셋 커밋 보류',
   'fault.preset.replication': '복제 보류',
-  'fault.preset.marker': '마커 보류',
   'fault.hint.offsetCommit':
-    '다음 {api} 요청을 보류합니다. 애플리케이션을 강제 종료하고 요청을 버리면 커밋 직전에 죽은 상황이 됩니다.',
+    '다음 {api} 요청을 보류합니다. 애플리케이션을 강제 종료하고 요청을 유실시키면 커밋 직전에 죽은 상황이 됩니다.',
   'fault.hint.noOffsetCommit':
     '오프셋을 트랜잭션 안에서 커밋하는지 알아야 하므로 첫 오프셋 커밋 이후에 사용할 수 있습니다.',
   'fault.hint.replication': '이 버튼을 다시 누를 때까지 모든 토픽의 팔로워가 Fetch 응답을 받지 못합니다.',
-  'fault.hint.marker':
-    '이 버튼을 다시 누를 때까지 WriteTxnMarkers 요청을 보류합니다. 이 요청은 트랜잭션을 커밋하거나 중단할 때 전송됩니다.',
   'fault.pending.replication': '복제 보류 중: 팔로워가 레코드를 받지 못합니다.',
-  'fault.pending.marker': '트랜잭션 마커(WriteTxnMarkers)를 보류합니다.',
   'fault.hint.loseResponse':
     '브로커는 배치를 저장하지만 프로듀서는 응답을 받지 못합니다. acks=0이면 유실될 ACK가 없습니다.',
   'fault.hint.loseRequest': '다음 Produce 요청이 브로커에 도달하지 않습니다.',
-  'fault.hint.hold':
-    '다음 커밋 또는 중단 요청을 사용자가 전달 버튼을 누를 때까지 보류합니다. transactional.id가 필요합니다.',
   'fault.pending.loseResponse': '{client}에 보내는 다음 ACK가 유실됩니다.',
   'fault.pending.loseRequest': '{client}의 다음 Produce 요청이 유실됩니다.',
-  'fault.pending.hold': '{client}의 다음 EndTxn 요청이 보류됩니다.',
   'fault.pending.offsetCommit': '{client}의 다음 오프셋 커밋이 보류됩니다.',
   'fault.banner': '활성 장애',
   'fault.count': '활성 장애 {count}개',
   'fault.clear': '장애 해제',
-  'fault.expand': '{list, select, held {메시지} other {장애}} {count}개 더 보기',
+  'fault.expand': '장애 {count}개 더 보기',
   'fault.collapse': '접기',
-  'fault.held.request':
-    '{client}의 {api} 요청이 보류 중입니다. request.timeout.ms가 지나면 클라이언트가 재전송할 수 있습니다.',
-  'fault.held.response': '{client}에 보내는 {api} 응답이 보류 중입니다. 브로커는 요청을 이미 처리했습니다.',
-  'fault.outcome.released': '전달',
-  'fault.outcome.dropped': '폐기',
   'fault.summary':
     '{phase, select, request {요청} other {응답}} {kind, select, delay {{delayMs} ms 지연} hold {보류} error {{error} 오류} disconnect {도중 연결 끊김} other {유실}}',
   'fault.trigger':
@@ -59,7 +62,7 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'fault.action.loseRequest': '요청 유실',
   'fault.action.loseResponse': '응답 유실',
   'fault.action.delay': '지연',
-  'fault.action.hold': '직접 해제할 때까지 보류',
+  'fault.action.hold': '직접 전달할 때까지 보류',
   'fault.action.error': '오류 반환',
   'fault.action.disconnect': '연결 끊기',
   'fault.phase.request': '요청(브로커 처리 전)',

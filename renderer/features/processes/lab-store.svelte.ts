@@ -110,7 +110,8 @@ export class LabStore {
     await this.reloadClients();
     if (result.status === 'fulfilled') return;
     const { workspace, timedOutCall, fatalException } = this.findProcess(process) ?? {};
-    const isShown = timedOutCall === action || fatalException === toLabFailure(result.reason).exception;
+    const { code, exception } = toLabFailure(result.reason);
+    const isShown = code === 'PROCESS_ENDED' || timedOutCall === action || fatalException === exception;
     if (workspace !== 'sandbox' || !isShown) throw result.reason;
   }
 

@@ -9,7 +9,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Select from '../../ui/controls/Select.svelte';
-  import ReplicationHolds from '../faults/ReplicationHolds.svelte';
+  import ReplicationHold from '../faults/ReplicationHold.svelte';
   import ReplicaDiagram from './diagrams/ReplicaDiagram.svelte';
 
   const { topic }: { readonly topic: SandboxTopicView } = $props();
@@ -84,7 +84,7 @@
 {/snippet}
 
 {#snippet tools()}
-  <ReplicationHolds />
+  <ReplicationHold />
 {/snippet}
 
 {#if shown}

@@ -4,6 +4,7 @@
   import Sliders from '@lucide/svelte/icons/sliders-horizontal';
   import type { LaneView, SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
   import { UNATTENDED_AGE_MIN_MS } from '#core/lab-api/views/moment-views.ts';
+  import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
   import type { SystemClient, SystemTransaction } from '#core/lab-api/views/system-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import SystemDiagram from '../../drawings/system/SystemDiagram.svelte';
@@ -18,6 +19,7 @@
   import { createLivePlayer, keepControls } from './live-motion.svelte.ts';
   import RecipeList from './recipes/RecipeList.svelte';
   import { useSandbox } from './sandbox-store.svelte.ts';
+  import MessageControls from './stepping/MessageControls.svelte';
   import PartitionControls from './topics/PartitionControls.svelte';
   import TopicDialog from './topics/TopicDialog.svelte';
 
@@ -100,6 +102,10 @@
   {/if}
 {/snippet}
 
+{#snippet message({ frame, phase }: WaitingMessage)}
+  <MessageControls {frame} {phase} />
+{/snippet}
+
 <figure class="fill-column" aria-label={t('system.name')} {@attach player.attach}>
   {#if labStore.system.value}
     <SystemDiagram
@@ -117,6 +123,8 @@
         transaction,
         topic,
         partition,
+        message,
+        onSelectBatch: (log, offset) => labWindow.selection.selectBatch(log, offset),
         onSelectClient: (selected) => sandbox.pinClient(selected),
         onOpenTopic: (name) => (sandbox.selectedTopicName = name),
       }}

@@ -17,6 +17,7 @@
   import ReplicasTab from './ReplicasTab.svelte';
   import SandboxSystem from './SandboxSystem.svelte';
   import { createClientScope, TABS, useSandbox } from './sandbox-store.svelte.ts';
+  import SteppingControls from './stepping/SteppingControls.svelte';
 
   /** `children` follow the tabs in their bar. */
   const { children }: { readonly children: Snippet } = $props();
@@ -56,6 +57,7 @@
       selected={tab}
       onSelect={(id) => (sandbox.tab = id)}
     />
+    <SteppingControls />
     {@render children()}
     {#if tab === 'replicas' && topic}
       <Select

@@ -38,7 +38,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
       },
       {
         view: recipes.step,
-        invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'group', 'topic'],
+        invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'group', 'topic', 'frame'],
       },
     ],
     onEvents({ isIdle }) {

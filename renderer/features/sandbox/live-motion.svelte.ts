@@ -7,7 +7,7 @@ import { Player } from '../../drawings/player.svelte.ts';
 
 type Picture = Pick<Extract<Scene, { diagram: 'system' }>, 'system' | 'lanes'>;
 
-/** Returns a player of the sandbox's new messages. It is still in the past and under load. Call it during component initialisation. */
+/** Returns a player of the sandbox's new messages. It is still in the past, under load and while messages wait. Call it during component initialisation. */
 export function createLivePlayer({ labStore, session, cursor, source }: LabWindow): Player<Picture> {
   const player = new Player<Picture>();
   let latest: Picture | null = null;
@@ -35,7 +35,8 @@ export function createLivePlayer({ labStore, session, cursor, source }: LabWindo
     const [before, system] = [latest, cursor.isPast ? null : labStore.system.value];
     latest = system && { system, lanes: labStore.lanes.value };
     const sentSeq = system?.messages.at(-1)?.seq;
-    if (!before || !system || sentSeq === undefined) player.finish();
+    if (!before || !system || sentSeq === undefined || before.system.protocol || system.protocol)
+      player.finish();
     else if (sentSeq > before.system.seq)
       untrack(() => void player.playLoaded(before, () => loadFrames(before, system)));
   });

@@ -12,6 +12,7 @@ import type { Guarantee } from '../../drawings/system/guarantee.ts';
 import { ADDITIONAL_PRODUCER_NAMES, DEFAULT_SETTINGS } from './producer/producer-defaults.ts';
 import { GUARANTEES } from './producer/producer-form.ts';
 import { createDraft, parseDraft, type RecordDraft } from './producer/record-draft.ts';
+import { SteppingStore } from './stepping/stepping-store.svelte.ts';
 
 /** The tabs of the main panel. */
 export const TABS = ['system', 'sequence', 'batches', 'replicas'] as const;
@@ -36,6 +37,7 @@ export class SandboxStore {
   } | null = $state.raw(null);
   readonly externalClients: SourceView<readonly ExternalClientView[]>;
   readonly headline: SourceView<HeadlineView>;
+  readonly stepping: SteppingStore;
   /** Whether the user has chosen the selected card, so that the view no longer follows the headline. */
   #isPinned = $state(false);
   readonly #drafts = new Map<string, RecordDraft>();
@@ -44,6 +46,7 @@ export class SandboxStore {
 
   constructor(labWindow: LabWindow) {
     this.#labWindow = labWindow;
+    this.stepping = new SteppingStore(labWindow, this);
     const { session, source } = labWindow;
     this.externalClients = new SourceView(
       source.cluster,
@@ -111,6 +114,11 @@ export class SandboxStore {
 
   /** Selects the client that the user operates, and shows its topic. */
   selectClient({ id }: { readonly id: string }): void {
+    this.#select(id);
+    this.stepping.follow(id);
+  }
+
+  #select(id: string): void {
     if (id !== this.selectedId) {
       this.#labWindow.selection.removeWhere(({ kind }) => kind === 'process');
       this.selectedTopicName = null;
@@ -131,7 +139,7 @@ export class SandboxStore {
     const id = this.headline.value.moment?.process;
     const hasSelection = labStore.selectedProcessId === this.selectedId;
     if (!id || cursor.isPast || (hasSelection && this.#isPinned)) return;
-    if (isExternalProcess(id) || this.process === undefined || !hasSelection) this.selectClient({ id });
+    if (isExternalProcess(id) || this.process === undefined || !hasSelection) this.#select(id);
   }
 
   /** Returns the reactive composer fields of a producer. */

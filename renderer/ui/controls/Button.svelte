@@ -59,7 +59,7 @@
   class={['button', kind, size]}
   aria-pressed={isPressed}
   aria-busy={isBusy || undefined}
-  aria-disabled={isBusy || undefined}
+  aria-disabled={isBusy || rest['aria-disabled'] || undefined}
   {disabled}
   onclickcapture={ignoreRepeatedClick}
   onkeydowncapture={ignoreHeldEnter}
@@ -136,7 +136,8 @@
     gap: 5px;
     font-size: var(--fs-dense);
   }
-  .button:disabled {
+  .button:disabled,
+  .button[aria-disabled]:where(:not([aria-busy])) {
     color: var(--text-off);
     border-color: var(--line);
     background: transparent;
@@ -167,8 +168,8 @@
       0 0 0 7px color-mix(in srgb, var(--accent) 30%, transparent);
   }
   .primary kbd {
-    border-color: color-mix(in srgb, var(--brand-text) 40%, transparent);
+    border-color: color-mix(in srgb, currentColor 40%, transparent);
     background: transparent;
-    color: var(--brand-text);
+    color: inherit;
   }
 </style>

@@ -36,9 +36,10 @@ export async function readMotion(
   if (!previous || !panel || panel.at !== undefined || !STATE_DIAGRAMS.includes(diagram)) return motion;
   const listMessages = async (at: Seq) => {
     const past = diagram === 'system' && (await getSource(at)).state;
-    return past ? buildSystemView(past, panel, script).messages : [];
+    const view = past && buildSystemView(past, panel, script);
+    return view && !view.protocol ? view.messages : [];
   };
-  // A system view has no messages under load.
+  // A system view has no messages under load, and a message that waits does not travel.
   if (diagram === 'system' && (await listMessages(seq)).length === 0) return motion;
   const created = panel.topics.map(
     (topic) => history.partitions.find({ topic, partition: 0 }, seq)?.createdSeq ?? 0,

@@ -29,7 +29,10 @@
   /** While auto-send runs the transactions, the user cannot. */
   const isManual = $derived(!isTransactional || !process?.settings.transactionsPerSecond);
   const next = $derived(process && isSelected ? findNextAction(process) : undefined);
-  const hint = $derived(process && session.lab && findCardHint(process, session.lab));
+  const isStepped = $derived(
+    labStore.system.value?.protocol?.calls.some((call) => call.process === client.id),
+  );
+  const hint = $derived(process && session.lab && findCardHint(process, session.lab, isStepped));
   const getHighlighted = useHighlight();
   setHighlight(() => (isSelected ? getHighlighted?.() : undefined));
   let focused: HTMLElement | undefined;

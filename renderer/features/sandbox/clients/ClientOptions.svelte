@@ -29,7 +29,6 @@
     expectsAcks={client.settings?.config['acks'] !== '0'}
     clientId={client.clientId}
     offsetCommit={client.groupId === null ? undefined : external?.offsetCommit}
-    isTransactional={client.transactionalId !== null}
   />
 </div>
 <div class="part">

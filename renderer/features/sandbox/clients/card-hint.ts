@@ -1,7 +1,7 @@
 import type { LabView, ProcessView } from '#core/lab-api/views/lab-views.ts';
 
 type Cluster = Pick<LabView, 'broker' | 'transactionVersion'>;
-type Facts = ReturnType<typeof listFacts>;
+type Facts = ReturnType<typeof listFacts> & { readonly isStepped: boolean };
 type Rule = readonly [name: string, tone: 'error' | 'note', applies: (facts: Facts) => unknown];
 
 /** The hints of each process state, most important first. Their texts are `hint.<name>`. */
@@ -10,7 +10,7 @@ const HINTS = {
   starting: [['brokerDown', 'note', (it) => it.isBrokerDown]],
   dead: [
     ['wouldFence', 'note', (it) => it.standing === 'replaced'],
-    ['bufferLost', 'error', (it) => it.pendingRecords > 0],
+    ['bufferLost', 'error', (it) => it.pendingRecords > 0 && !it.isStepped],
     ['leftOpen', 'note', (it) => it.openTransaction],
     ['noHeartbeats', 'note', (it) => it.consumption && it.osPid !== null],
   ],
@@ -26,6 +26,7 @@ const HINTS = {
     ['timedOutV1', 'error', (it) => it.standing === 'timedOut' && it.transactionVersion === 1],
     ['timedOutV2', 'error', (it) => it.standing === 'timedOut' && it.transactionVersion === 2],
     ['mustAbort', 'error', (it) => it.status === 'mustAbort' && !it.isAutomatic && !it.consumption],
+    ['unacknowledged', 'note', (it) => it.pendingRecords > 0 && it.isStepped],
     // In automatic mode, a count changes too quickly to read.
     ['pending', 'note', (it) => it.pendingRecords > 0 && (!it.isAutomatic || it.isBrokerDown)],
     ['brokerDown', 'note', (it) => it.consumption && it.isBrokerDown],
@@ -40,8 +41,8 @@ const HINTS = {
 } as const satisfies Record<ProcessView['state'], readonly Rule[]>;
 
 /** Returns the line below the buttons of a process's card, if any: what is true of the process now, and how to continue. */
-export function findCardHint(process: ProcessView, cluster: Cluster) {
-  const facts = listFacts(process, cluster);
+export function findCardHint(process: ProcessView, cluster: Cluster, isStepped = false) {
+  const facts = { ...listFacts(process, cluster), isStepped };
   const rule = HINTS[process.state].find(([, , applies]) => applies(facts));
   const params = {
     count: process.pendingRecords,

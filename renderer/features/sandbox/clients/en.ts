@@ -36,6 +36,7 @@ export const clientsEn = {
   'hint.timedOutV2': 'The transaction timed out. Press Abort to continue with a new epoch.',
   'hint.mustAbort': 'The transaction failed. Press Abort.',
   'hint.pending': '{count, plural, one {# record waits} other {# records wait}} in the buffer.',
+  'hint.unacknowledged': '{count, plural, one {# record has} other {# records have}} no ACK yet.',
   'hint.begun': 'beginTransaction() sends no request. The first record opens the transaction.',
   'hint.noTopic': 'Create the input topic to continue.',
   'hint.joining': 'Joining the group…',

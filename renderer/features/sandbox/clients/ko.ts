@@ -38,6 +38,7 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'hint.timedOutV2': '트랜잭션이 타임아웃되었습니다. 중단을 누르면 새 에포크로 계속합니다.',
   'hint.mustAbort': '트랜잭션이 실패했습니다. 중단을 누르세요.',
   'hint.pending': '레코드 {count, number}개가 버퍼에서 대기 중입니다.',
+  'hint.unacknowledged': '레코드 {count, number}개가 아직 ACK를 받지 못했습니다.',
   'hint.begun': 'beginTransaction()은 요청을 보내지 않습니다. 첫 레코드를 보내야 트랜잭션이 열립니다.',
   'hint.noTopic': '입력 토픽을 만들면 이어서 읽습니다.',
   'hint.joining': '그룹에 참여하는 중…',

@@ -12,9 +12,9 @@
   import { formatMermaid } from '../../../drawings/sequence/sequence-mermaid.ts';
   import { formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import Button from '../../../ui/controls/Button.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
+  import MessageControls from '../stepping/MessageControls.svelte';
   import DiagramFrame from './DiagramFrame.svelte';
   import { useDiagrams } from './diagrams-store.svelte.ts';
 
@@ -46,9 +46,6 @@
     isLive && view?.openTransaction && ticker.nowMs - view.openTransaction.startedAtMs > COUNTDOWN_AFTER_MS,
   );
   const followKey = $derived(JSON.stringify(scope));
-
-  const release = (frame: number, outcome: 'released' | 'dropped') =>
-    labWindow.attempt(() => session.call('faults.release', { frame, outcome }));
 
   function togglePolling(): void {
     showsPolling = !showsPolling;
@@ -100,9 +97,8 @@
   }
 </script>
 
-{#snippet heldControls(frame: number)}
-  <Button size="small" onclick={() => release(frame, 'released')}>{text.t('fault.outcome.released')}</Button>
-  <Button size="small" onclick={() => release(frame, 'dropped')}>{text.t('fault.outcome.dropped')}</Button>
+{#snippet heldControls(frame: number, phase: 'request' | 'response')}
+  <MessageControls {frame} {phase} />
 {/snippet}
 
 {#snippet future()}

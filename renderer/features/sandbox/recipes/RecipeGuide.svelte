@@ -3,12 +3,15 @@
   import X from '@lucide/svelte/icons/x';
   import { untrack } from 'svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatTitle } from '../../../drawings/system/message-cards.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import IconButton from '../../../ui/controls/IconButton.svelte';
   import { useRecipes } from './recipe-store.svelte.ts';
+  import type { Recipe } from './recipes.ts';
 
-  const { cursor, inspected } = useLabWindow();
+  const labWindow = useLabWindow();
+  const { cursor, inspected, session, labStore } = labWindow;
   const recipes = useRecipes();
   const { t } = useText();
   const step = $derived(recipes.step.value);
@@ -24,6 +27,15 @@
   $effect(() => {
     if (selectedOffset !== undefined) untrack(() => recipes.step.invalidate());
   });
+
+  const otherVersion = $derived(
+    labStore.findProcess(recipes.processId ?? '')?.transactionVersion === 1 ? 2 : 1,
+  );
+
+  async function repeat(recipe: Recipe): Promise<void> {
+    await labWindow.setTransactionVersion(otherVersion);
+    await recipes.start(recipe);
+  }
 </script>
 
 <div class="guide space">
@@ -32,12 +44,23 @@
       <b>{t(`recipe.${recipes.starting.id}`)}</b> {t('recipe.starting')}
     {:else if recipes.active && step && !cursor.isPast}
       <b>{t(`recipe.${recipes.active.recipe.id}`)}</b>
-      {t(`recipe.step.${step.name}`, { nodeId: step.nodeId ?? 0 })}
+      {t(`recipe.step.${step.name}`, {
+        nodeId: step.nodeId ?? 0,
+        message: step.message ? formatTitle(step.message, t) : '',
+        isRetry: String(step.message?.isRetry && step.message.phase === 'request'),
+      })}
     {/if}
   </p>
   {#if step && !recipes.starting && !cursor.isPast}
     {#if step.name !== 'done' && !recipes.isShown}
       <Button size="small" name="showRecipe" onclick={() => recipes.show()}>{t('recipe.show')}</Button>
+    {:else if step.name === 'done' &&
+      recipes.active?.recipe.comparesVersions &&
+      session.lab?.profile === '4.x'}
+      {@const { recipe } = recipes.active}
+      <Button size="small" kind="primary" onclick={() => repeat(recipe)}
+        >{t('recipe.repeat', { version: otherVersion })}</Button
+      >
     {/if}
     <IconButton size="small" icon={X} label={t('recipe.close')} onclick={() => recipes.close()} />
   {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { groupBy } from '#core/base/group-by.ts';
   /** The sandbox's recipes. Each starts with one click. */
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -12,37 +13,51 @@
 </script>
 
 <ul aria-label={text.t('sandbox.suggestions')}>
-  {#each RECIPES as recipe (recipe.id)}
-    {@const isUnsupported = recipe.needs !== undefined && session.lacks(recipe.needs)}
+  {#each groupBy(RECIPES, ({ subject }) => subject) as [subject, members] (subject)}
     <li>
-      <button
-        type="button"
-        disabled={isUnsupported || cursor.isPast || recipes.starting !== null}
-        onclick={() => {
-          onSelect?.();
-          void recipes.start(recipe);
-        }}
-      >
-        <b>{text.t(`recipe.${recipe.id}`)}</b>
-        <span>{text.t(isUnsupported ? 'recipe.unsupported' : `recipe.${recipe.id}.about`)}</span>
-      </button>
+      <h3>{text.t(`recipe.subject.${subject}`)}</h3>
+      <ul>
+        {#each members as recipe (recipe.id)}
+          {@const isUnsupported = recipe.needs !== undefined && session.lacks(recipe.needs)}
+          <li>
+            <button
+              type="button"
+              disabled={isUnsupported || cursor.isPast || recipes.starting !== null}
+              onclick={() => {
+                onSelect?.();
+                void recipes.start(recipe);
+              }}
+            >
+              <b>{text.t(`recipe.${recipe.id}`)}</b>
+              <span>{text.t(isUnsupported ? 'recipe.unsupported' : `recipe.${recipe.id}.about`)}</span>
+            </button>
+          </li>
+        {/each}
+      </ul>
     </li>
   {/each}
 </ul>
 
 <style>
-  ul {
+  h3 {
+    margin-bottom: 3px;
+    color: var(--text-2);
+    font-size: var(--fs-base);
+  }
+  li + li > h3 {
+    margin-top: 8px;
+  }
+  ul ul {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 240px), 1fr));
-    gap: 10px;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 240px), 1fr));
+    gap: 6px;
   }
   button {
     display: grid;
     align-content: start;
-    gap: 4px;
     width: 100%;
     height: 100%;
-    padding: 12px 14px;
+    padding: 6px 10px;
     border: 1px solid var(--line-strong);
     border-radius: var(--r-3);
     background: var(--bg-2);

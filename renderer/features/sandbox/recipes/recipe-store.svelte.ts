@@ -129,6 +129,7 @@ export class RecipeStore {
     };
     const topics = [{ name: topic, partitions: recipe.partitionCount ?? 1, configs: recipe.topicConfigs }];
     await this.#removeClients();
+    if (this.#sandbox.stepping.state.isOn) await this.#sandbox.stepping.toggle();
     const [producer] = await session.call('sandbox.load', { topics, producers: [settings] });
     if (producer === undefined) return;
     const process = recipe.hasProcessor ? await this.#startProcessor(producer.settings.topic) : producer;
@@ -181,7 +182,7 @@ export class RecipeStore {
     if (active === null || this.step.value?.name === 'done') return this.step.value;
     const { session } = this.#labWindow;
     const { id, clientId, settings } = active.process;
-    const [processes, moments, diagram, faults, lab, topics, lanes] = await Promise.all([
+    const [processes, moments, diagram, faults, lab, topics, lanes, { protocol }] = await Promise.all([
       session.call('producers.list', {}),
       session.call('story.moments', { sinceSeq: 0, process: id }),
       session.call('diagrams.producer', { clientIds: [clientId], topics: [] }),
@@ -189,6 +190,7 @@ export class RecipeStore {
       session.call('lab.describe', null),
       session.call('topics.list', {}),
       session.call('lanes.list', { topics: [settings.topic], recordsMax: RECORDS_MAX }),
+      session.call('diagrams.system', {}),
     ]);
     const process = processes.value.find((each) => each.id === id);
     if (process === undefined) return null;
@@ -199,6 +201,9 @@ export class RecipeStore {
       moments: moments.value,
       stickyRuns: diagram?.stickyRuns ?? [],
       rules: faults.value.rules,
+      isStepping: faults.value.stepping.isOn,
+      waiting: protocol?.waiting ?? [],
+      retries: protocol?.retries ?? [],
       brokers: lab.brokers,
       topic: topics.find(({ name }) => name === settings.topic),
       lanes: lanes.value,

@@ -12,12 +12,14 @@ import type {
 } from '#core/lab-api/views/lab-views.ts';
 import type { MomentName, MomentText } from '#core/lab-api/views/moment-views.ts';
 import type { ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
+import type { ProtocolView, WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
 import { isTombstone } from '../../../drawings/record-facts.ts';
-import { findBrokerHold, findPreset } from '../../faults/fault-rules.ts';
+import { findPreset, holdsReplication } from '../../faults/fault-rules.ts';
 import { GUARANTEES } from '../producer/producer-form.ts';
 
 /** The recorded state of a recipe's process and of the topic that it writes to. */
-export interface RecipeState {
+export interface RecipeState extends Pick<ProtocolView, 'waiting' | 'retries'> {
+  readonly isStepping: boolean;
   readonly process: ProcessView;
   readonly processes: readonly ProcessView[];
   /** The process's moments, oldest first. */
@@ -51,6 +53,9 @@ export interface RecipeStep {
     | 'pause'
     | 'resume'
     | 'startSecondInstance'
+    | 'startStepping'
+    | 'deliver'
+    | 'timeOut'
     | 'holdReplication'
     | 'releaseReplication'
     | 'killBroker'
@@ -60,6 +65,8 @@ export interface RecipeStep {
   readonly processId?: string;
   /** The broker to act on. */
   readonly nodeId?: number;
+  /** The message to act on. */
+  readonly message?: WaitingMessage;
 }
 
 /** An exercise under "Things to try", with the producer settings that differ from the defaults. */
@@ -71,10 +78,16 @@ export interface Recipe extends Partial<Pick<ProducerSettings, 'config' | 'templ
     | 'batch'
     | 'lso'
     | 'zombie'
+    | 'lateWrite'
+    | 'decided'
+    | 'lateEndTxn'
     | 'processor'
     | 'failover'
     | 'segments'
     | 'compaction';
+  readonly subject: 'fencing' | 'transactions' | 'delivery' | 'storage';
+  /** Whether its result depends on the transaction version, so that it offers a second run. */
+  readonly comparesVersions?: boolean;
   readonly isTransactional?: boolean;
   /** Whether a processor reads the producer's topic. The processor is then the recipe's process. */
   readonly hasProcessor?: boolean;
@@ -94,11 +107,40 @@ export interface Recipe extends Partial<Pick<ProducerSettings, 'config' | 'templ
 
 const WAIT: RecipeStep = { name: 'wait' };
 const DONE: RecipeStep = { name: 'done' };
+const STEPPED = { isTransactional: true, needs: 'control' } as const;
+const LATE_RESULTS: readonly MomentName[] = ['lateApplied', 'lateRejected', 'lateIgnored'];
 
 /** The recipes, in the order shown. */
 export const RECIPES: readonly Recipe[] = [
+  { id: 'zombie', subject: 'fencing', isTransactional: true, findStep: findZombieStep },
+  { id: 'lateWrite', subject: 'fencing', topic: 'invoices', ...STEPPED, findStep: findLateWriteStep },
+  {
+    id: 'decided',
+    subject: 'fencing',
+    topic: 'receipts',
+    partitionCount: 2,
+    ...STEPPED,
+    findStep: findDecidedStep,
+  },
+  {
+    id: 'lateEndTxn',
+    subject: 'fencing',
+    topic: 'refunds',
+    comparesVersions: true,
+    ...STEPPED,
+    findStep: findLateEndTxnStep,
+  },
+  { id: 'lso', subject: 'transactions', isTransactional: true, findStep: findLsoStep },
+  {
+    id: 'processor',
+    subject: 'transactions',
+    hasProcessor: true,
+    needs: 'brokerEvents',
+    findStep: findProcessorStep,
+  },
   {
     id: 'duplicate',
+    subject: 'delivery',
     config: GUARANTEES.atLeastOnce,
     needs: 'faults',
     expandsCard: true,
@@ -106,6 +148,7 @@ export const RECIPES: readonly Recipe[] = [
   },
   {
     id: 'idempotence',
+    subject: 'delivery',
     config: GUARANTEES.idempotent,
     needs: 'faults',
     expandsCard: true,
@@ -113,6 +156,7 @@ export const RECIPES: readonly Recipe[] = [
   },
   {
     id: 'loss',
+    subject: 'delivery',
     config: GUARANTEES.atMostOnce,
     needs: 'faults',
     expandsCard: true,
@@ -120,6 +164,7 @@ export const RECIPES: readonly Recipe[] = [
   },
   {
     id: 'batch',
+    subject: 'storage',
     config: { 'batch.size': '120', 'linger.ms': '60000' },
     template: { key: null, value: 'item-{n}', headers: [] },
     partitionCount: 4,
@@ -127,19 +172,25 @@ export const RECIPES: readonly Recipe[] = [
     findStep: ({ process, stickyRuns }) =>
       stickyRuns.length > 1 ? DONE : (findRecoveryStep(process) ?? { name: 'fill' }),
   },
-  { id: 'lso', isTransactional: true, findStep: findLsoStep },
-  { id: 'zombie', isTransactional: true, findStep: findZombieStep },
-  { id: 'processor', hasProcessor: true, needs: 'brokerEvents', findStep: findProcessorStep },
   {
     id: 'failover',
+    subject: 'delivery',
     config: { ...GUARANTEES.atLeastOnce, acks: '1' },
     tab: 'replicas',
     needs: 'faults',
     findStep: findFailoverStep,
   },
-  { id: 'segments', topic: 'transfers', isTransactional: true, needs: 'control', findStep: findSegmentsStep },
+  {
+    id: 'segments',
+    subject: 'storage',
+    topic: 'transfers',
+    isTransactional: true,
+    needs: 'control',
+    findStep: findSegmentsStep,
+  },
   {
     id: 'compaction',
+    subject: 'storage',
     topic: 'profiles',
     template: { key: 'alice', value: 'v{n}', headers: [] },
     // With the defaults, a second clean-up would often be skipped, and the tombstone would stay for a day.
@@ -156,6 +207,7 @@ export const RECIPES: readonly Recipe[] = [
 
 /** Returns the `name` of the button that performs a step, if there is one. */
 export function getControlName(step: RecipeStep): string | undefined {
+  if (step.message) return `${step.name}-${step.message.frame}-${step.message.phase}`;
   if (step.nodeId !== undefined) return `${step.name}-${step.nodeId}`;
   if (step.name === 'holdReplication' || step.name === 'releaseReplication') return 'replication';
   if (step.name === 'wait' || step.name === 'done' || step.name === 'selectMarker') return undefined;
@@ -243,6 +295,79 @@ function findZombieStep({ process, processes }: RecipeState): RecipeStep {
   return findOpeningStep(process) ?? { name: 'pause' };
 }
 
+/** Returns the step that delivers a message, if there is one. */
+function toDelivery(message: WaitingMessage | undefined): RecipeStep | undefined {
+  return message && { name: 'deliver', message };
+}
+
+function findRequest({ waiting }: RecipeState, api: string): WaitingMessage | undefined {
+  return waiting.find((each) => each.api === api && each.phase === 'request');
+}
+
+/** Returns the newest live instance of the recipe's transactional ID. */
+function findSuccessor({ process, processes }: RecipeState): ProcessView | undefined {
+  return processes.findLast(
+    ({ state, settings }) =>
+      state !== 'dead' && settings.transactionalId === process.settings.transactionalId,
+  );
+}
+
+/** Returns the step towards a stepped call in an open transaction. The records before it need no deliveries. */
+function findSteppedCall(
+  { process, waiting, lanes, isStepping }: RecipeState,
+  name: 'send' | 'commit',
+): RecipeStep {
+  if (waiting.length > 0 || process.coordinatorState?.transaction.startsWith('Prepare'))
+    return toDelivery(waiting[0]) ?? WAIT;
+  const needsRecords = lanes.reduce((sum, { logEndOffset }) => sum + logEndOffset, 0) < lanes.length;
+  return (
+    findOpeningStep(process) ??
+    (needsRecords ? { name: 'send' } : { name: isStepping ? name : 'startStepping' })
+  );
+}
+
+function findLateWriteStep(state: RecipeState): RecipeStep {
+  if (state.lanes.some(({ rejectedWrites }) => rejectedWrites.length > 0)) return DONE;
+  const [late, successor] = [findRequest(state, 'Produce'), findSuccessor(state)];
+  if (late === undefined) return findSteppedCall(state, 'send');
+  if (successor === undefined) return { name: 'startSecondInstance' };
+  if (!late.isAbandoned && state.process.state !== 'dead') return { name: 'kill' };
+  return (
+    toDelivery(state.waiting.find((each) => each !== late)) ??
+    (successor.state === 'starting' ? WAIT : { name: 'deliver', message: late })
+  );
+}
+
+function findDecidedStep(state: RecipeState): RecipeStep {
+  const { process, moments, waiting, retries } = state;
+  const hasMarkers = findRequest(state, 'WriteTxnMarkers')?.marker === 'COMMIT';
+  const wasKilled = moments.some(
+    ({ name, values }) =>
+      name === 'outlived' && values['api'] === 'WriteTxnMarkers' && values['marker'] === 'COMMIT',
+  );
+  if (!wasKilled)
+    return hasMarkers && process.state !== 'dead' ? { name: 'kill' } : findSteppedCall(state, 'commit');
+  const successor = findSuccessor(state);
+  if (successor === undefined) return { name: 'startSecondInstance' };
+  if (successor.clientState) return DONE;
+  // The markers wait until the new instance has received CONCURRENT_TRANSACTIONS.
+  return (
+    toDelivery(hasMarkers && retries.length === 0 ? findRequest(state, 'InitProducerId') : waiting[0]) ?? WAIT
+  );
+}
+
+function findLateEndTxnStep(state: RecipeState): RecipeStep {
+  const { process, moments, waiting } = state;
+  if (moments.some(({ name }) => LATE_RESULTS.includes(name))) return DONE;
+  const late = findRequest(state, 'EndTxn');
+  if (late?.canTimeOut) return { name: 'timeOut', message: late };
+  if (!late?.isAbandoned) return findSteppedCall(state, 'commit');
+  return (
+    toDelivery(waiting.find((each) => each !== late)) ??
+    findOpeningStep(process) ?? { name: 'deliver', message: late }
+  );
+}
+
 function findProcessorStep({ process, processes, moments }: RecipeState): RecipeStep {
   if (moments.some(({ name, values }) => name === 'processed' && values['readCount'] !== 1)) return DONE;
   const recovery = findRecoveryStep(process);
@@ -261,7 +386,7 @@ function findProcessorStep({ process, processes, moments }: RecipeState): Recipe
 
 function findFailoverStep({ process, moments, rules, brokers, topic, lanes }: RecipeState): RecipeStep {
   const [partition] = topic?.replication?.partitions ?? [];
-  const isHeld = rules.some((fault) => findBrokerHold(fault) === 'replication');
+  const isHeld = rules.some(holdsReplication);
   const isLost = moments.some(({ name }) => name === 'lostInFailover');
   const isInSync = partition !== undefined && partition.isr.length === partition.replicas.length;
   const absent = brokers.find(({ state }) => state !== 'running');

@@ -1,11 +1,13 @@
 /** The room that a scene needs, in CSS pixels before it is enlarged. */
 
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+import type { ProtocolView } from '#core/lab-api/views/protocol-views.ts';
 import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import type { FigureScript, Scene } from '#core/lab-api/views/story-views.ts';
 import { CELL_WIDTH_MIN } from '../../../drawings/lane/lane-geometry.ts';
 import { countLaneCells, measureStageLane } from '../../../drawings/lane/lane-layout.ts';
 import { findRejectionAtEnd } from '../../../drawings/lane/lane-rejected-writes.ts';
+import { CARDS_WIDTH } from '../../../drawings/system/message-cards.ts';
 
 /** On a stage of 1280×720, these widths enlarge the smallest text of a lane or of a diagram to 18 px. */
 const LANES_WIDTH = 700;
@@ -19,6 +21,8 @@ const THREE_COLUMNS_WIDTH = 1080;
 const COORDINATOR_HEIGHT = 170;
 const TOPIC_HEIGHT = 80;
 const LOG_HEIGHT = 125;
+/** The coordinator's records, the card of its markers and the partitions' producer states. */
+const PROTOCOL_HEIGHT = 110;
 const EPOCHS_HEIGHT = 132;
 const TITLE_HEIGHT = 18;
 const PROCESSES_HEIGHT = 30;
@@ -63,13 +67,15 @@ export function measureScene(
       const { width, height } = measureScript(scene, scene.script);
       return { width: isCompared ? width : Math.max(width, SCRIPT.widthMin), height };
     }
-    const { clients, topics } = scene.system;
+    const { clients, topics, protocol } = scene.system;
     const hasConsumers = clients.some(({ role }) => role === 'consumer');
     const logCount = scene.lanes.filter(({ logEndOffset }) => logEndOffset > 0).length;
-    return {
-      width: hasConsumers ? THREE_COLUMNS_WIDTH : DIAGRAM_WIDTH,
-      height: measureSystemHeight(topics.length, logCount),
-    };
+    return measureSystem(
+      hasConsumers ? THREE_COLUMNS_WIDTH : DIAGRAM_WIDTH,
+      topics.length,
+      logCount,
+      protocol,
+    );
   }
   if (scene.diagram === 'lanes') {
     const heights = scene.panels.flatMap(({ title, view }) => [
@@ -123,9 +129,18 @@ function measureScript(
   };
 }
 
-/** Returns the height of a system view with a number of open topics, and of partitions with records in them. */
-export function measureSystemHeight(topicCount: number, logCount: number): number {
-  return COORDINATOR_HEIGHT + topicCount * TOPIC_HEIGHT + Math.max(1, logCount) * LOG_HEIGHT;
+/**
+ * Returns the size of a system view with a number of open topics, and of partitions with records in them.
+ * @param width The width of its columns without waiting messages.
+ */
+export function measureSystem(
+  width: number,
+  topicCount: number,
+  logCount: number,
+  protocol: ProtocolView | null = null,
+) {
+  const height = COORDINATOR_HEIGHT + topicCount * TOPIC_HEIGHT + Math.max(1, logCount) * LOG_HEIGHT;
+  return protocol ? { width: width + CARDS_WIDTH, height: height + PROTOCOL_HEIGHT } : { width, height };
 }
 
 /** Returns the number of cells in the longest lane, so that all lanes of a scene share one scale. */

@@ -68,9 +68,7 @@
   }
 </script>
 
-{#if labWindow.source.isLive}
-  <FaultBanner />
-{/if}
+<FaultBanner />
 <StatusBanners />
 <div class="stage">
   <div class="slide">

@@ -13,7 +13,8 @@
   import LessonControl from '../../course/lesson/LessonControl.svelte';
   import SandboxSystem from '../../sandbox/SandboxSystem.svelte';
   import { useSandbox } from '../../sandbox/sandbox-store.svelte.ts';
-  import { measureSystemHeight } from '../figure/figure-size.ts';
+  import SteppingControls from '../../sandbox/stepping/SteppingControls.svelte';
+  import { measureSystem } from '../figure/figure-size.ts';
   import { formatCaption } from '../format-caption.ts';
   import { useReplay } from '../replay/replay-store.svelte.ts';
   import StepNotes from '../replay/StepNotes.svelte';
@@ -37,6 +38,7 @@
   /** Without its controls, the sandbox is the last step's figure, which is enlarged further. */
   let showsControls = $state(true);
   const isLive = $derived(isSandbox && showsControls && !labWindow.cursor.isPast);
+  const delivers = $derived(sandbox.stepping.isEnabled && sandbox.stepping.isActive);
   const { headline, body } = $derived.by(() => {
     // The live picture follows the live headline, which routine traffic does not displace.
     const { moment } = sandbox.headline.value;
@@ -56,7 +58,13 @@
 </script>
 
 {#snippet liveSandbox()}
-  <Scaled width={SANDBOX_WIDTH} height={measureSystemHeight(sandbox.client?.topics.length ?? 1, SANDBOX_LOGS)}
+  <Scaled
+    {...measureSystem(
+      SANDBOX_WIDTH,
+      sandbox.client?.topics.length ?? 1,
+      SANDBOX_LOGS,
+      labWindow.labStore.system.value?.protocol,
+    )}
     ><SandboxSystem /></Scaled
   >
 {/snippet}
@@ -78,8 +86,8 @@
   <Button
     icon={ChevronRight}
     data-primary
-    disabled={index >= steps.length - 1}
-    onclick={() => void store.show(index + 1)}
+    disabled={index >= steps.length - 1 && !delivers}
+    onclick={() => (delivers ? sandbox.stepping.deliverNext() : store.show(index + 1))}
   >
     {t('presenter.next')}
   </Button>
@@ -87,6 +95,7 @@
     <Button kind="quiet" isPressed={showsControls} onclick={() => (showsControls = !showsControls)}
       >{t('presenter.controls')}</Button
     >
+    <SteppingControls />
   {/if}
   {#if lesson}
     <span>{lessonText?.title}</span>

@@ -1,0 +1,114 @@
+<script lang="ts">
+  /** The oldest of some waiting messages. Each card names its ends, because a connector needs both on screen. */
+  import type { Snippet } from 'svelte';
+  import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
+  import { CARDS_MAX, formatFields, formatRoute, formatTitle, type MessageCard } from './message-cards.ts';
+
+  interface Props {
+    readonly cards: readonly MessageCard[];
+    readonly controls: Snippet<[WaitingMessage]> | undefined;
+  }
+
+  const { cards, controls }: Props = $props();
+  const { t } = useText();
+</script>
+
+{#each keyBy(cards.slice(0, CARDS_MAX), ({ node }) => node) as [key, card] (key)}
+  {@const { message } = card}
+  {@const title = message ? formatTitle(message, t) : card.api}
+  {@const route = formatRoute(card, t)}
+  <article class={message?.phase ?? 'repeated'} aria-label="{title}, {route}" data-node={card.node}>
+    <div class="text">
+      <p class="title">
+        <b class="truncate" {title}>{title}</b>
+        {#if card.isNext}
+          <span class="next">{t('waiting.next')}</span>
+        {/if}
+      </p>
+      <p>
+        {route}
+        {#if card.isBetweenBrokers && message?.nodeId !== undefined}
+          ({t('system.leader', { leader: message.nodeId })})
+        {/if}
+      </p>
+      {#if message}
+        <p>{formatFields(message, t)}</p>
+        {#if message.isRetry}
+          <p class="note">{t('waiting.retry', { phase: message.phase })}</p>
+        {/if}
+        {#if message.isAbandoned}
+          <p class="note">{t('waiting.abandoned', { phase: message.phase })}</p>
+        {/if}
+      {:else}
+        <p class="mono error">CONCURRENT_TRANSACTIONS</p>
+        <p>{t('waiting.repeated')}</p>
+      {/if}
+    </div>
+    {#if message}
+      {@render controls?.(message)}
+    {/if}
+  </article>
+{/each}
+{#if cards.length > CARDS_MAX}
+  <p class="more">{t('waiting.more', { count: cards.length - CARDS_MAX })}</p>
+{/if}
+
+<style>
+  article {
+    --tone: var(--accent);
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px;
+    padding: 4px 6px 6px;
+    border: 2px solid var(--tone);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+    font-size: var(--fs-dense);
+    overflow-wrap: anywhere;
+  }
+  .request {
+    background: color-mix(in srgb, var(--accent) 10%, var(--bg-2));
+  }
+  .repeated {
+    --tone: var(--status-open);
+  }
+  .text {
+    display: flex;
+    flex: 1 1 11rem;
+    flex-wrap: wrap;
+    gap: 0 10px;
+    min-width: 0;
+  }
+  .title {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 6px;
+    width: 100%;
+  }
+  b {
+    color: var(--tone);
+    font-size: var(--fs-base);
+  }
+  .next {
+    padding-inline: 5px;
+    border-radius: var(--r-3);
+    background: var(--accent);
+    color: var(--accent-text);
+    line-height: 1.25;
+  }
+  .error {
+    letter-spacing: -0.03em;
+  }
+  .note,
+  .more {
+    font-weight: var(--fw-strong);
+  }
+  .more {
+    color: var(--accent);
+    text-align: center;
+  }
+</style>

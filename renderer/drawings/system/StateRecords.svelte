@@ -1,0 +1,91 @@
+<script lang="ts">
+  /** A transactional ID's latest records in `__transaction_state`. The decision of its current transaction is the strongest mark. */
+  import { joinFirst } from '#core/base/join-first.ts';
+  import type { TopicPartition } from '#core/base/topic-partition.ts';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { StateRecord } from '#core/lab-api/views/protocol-views.ts';
+  import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { getStateStyle } from '../glyphs/state-style.ts';
+
+  interface Props {
+    readonly records: readonly StateRecord[];
+    readonly onSelect: ((partition: TopicPartition, offset: number) => void) | undefined;
+  }
+
+  const { records, onSelect }: Props = $props();
+  const { t } = useText();
+
+  function formatDetail({ state, epoch, added, process }: StateRecord): string {
+    if (state.startsWith('Prepare')) return t('system.decided', { epoch });
+    if (added.length > 0) return `+ ${joinFirst(added, 1)}`;
+    return process
+      ? t('system.epochFor', { epoch, client: toProcessLabel(process) })
+      : t('process.epoch', { epoch });
+  }
+</script>
+
+{#snippet content(record: StateRecord)}
+  <b>{record.state}</b> <span class="truncate">{formatDetail(record)}</span>
+{/snippet}
+
+<p class="mono" aria-hidden="true">{TRANSACTION_STATE}</p>
+<ul aria-label={TRANSACTION_STATE}>
+  {#each records as record}
+    {@const { state, partition, offset } = record}
+    <li class={{ decided: state.startsWith('Prepare') }} style:--tone="var(--{getStateStyle(state).colour})">
+      {#if onSelect}
+        <button type="button" onclick={() => onSelect({ topic: TRANSACTION_STATE, partition }, offset)}>
+          {@render content(record)}
+        </button>
+      {:else}
+        <div>{@render content(record)}</div>
+      {/if}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  p {
+    color: var(--text-3);
+    font-size: var(--fs-dense);
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 3px;
+    margin-block: 2px;
+  }
+  li {
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-1);
+  }
+  li:last-child {
+    border-color: var(--tone);
+    box-shadow: 0 0 0 1px var(--tone);
+  }
+  .decided b {
+    color: var(--tone);
+  }
+  .decided:last-child {
+    background: var(--tone);
+  }
+  .decided:last-child :is(b, span) {
+    color: var(--status-on);
+  }
+  button,
+  div {
+    display: grid;
+    max-width: 11rem;
+    padding: 2px 4px;
+    font-size: var(--fs-dense);
+    text-align: center;
+  }
+  button:hover b {
+    text-decoration: underline;
+  }
+  span {
+    color: var(--text-2);
+    font-size: var(--fs-micro);
+  }
+</style>

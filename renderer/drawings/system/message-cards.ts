@@ -1,0 +1,76 @@
+/** The cards of the messages that wait in a system view. */
+import { joinFirst } from '#core/base/join-first.ts';
+import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { ProtocolView, SystemNode, WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
+
+/** The width that the column of cards adds to a system view, in CSS pixels. */
+export const CARDS_WIDTH = 150;
+/** The number of cards that are drawn beside the producers, and again below the coordinator. */
+export const CARDS_MAX = 4;
+const ENDS_MAX = 3;
+
+/** A waiting message or, without `message`, a request that its client repeats. */
+export interface MessageCard {
+  readonly node: `message:${string}`;
+  readonly api: string;
+  /** Its ends, in the direction in which it travels. */
+  readonly origins: readonly SystemNode[];
+  readonly destinations: readonly SystemNode[];
+  readonly isBetweenBrokers: boolean;
+  /** True for the oldest of several messages. */
+  readonly isNext: boolean;
+  readonly message: WaitingMessage | undefined;
+}
+
+/** Returns the cards of the waiting messages, oldest first, and then those of the repeated requests. */
+export function listMessageCards(protocol: ProtocolView | null): MessageCard[] {
+  const { waiting = [], retries = [] } = protocol ?? {};
+  return [...waiting, ...retries].map(({ api, from, to }, index) => {
+    const message = waiting[index];
+    const [origins, destinations] = message?.phase === 'response' ? [to, [from]] : [[from], to];
+    return {
+      node: `message:${message ? `${message.frame} ${message.phase}` : from}`,
+      api,
+      origins,
+      destinations,
+      isBetweenBrokers: !from.startsWith('client:'),
+      isNext: index === 0 && waiting.length > 1,
+      message,
+    };
+  });
+}
+
+/** Returns the ends of a card, such as `A → payments-0`. */
+export function formatRoute({ origins, destinations }: MessageCard, t: Translate): string {
+  const formatEnd = (node: SystemNode): string => {
+    const [type = '', ...rest] = node.split(':');
+    const name = rest.join(':');
+    return type === 'client'
+      ? toProcessLabel(name)
+      : t('waiting.end', { type, name: abbreviateNamePrefix(name) });
+  };
+  return [origins, destinations].map((nodes) => joinFirst(nodes.map(formatEnd), ENDS_MAX)).join(' → ');
+}
+
+/** Returns the name of a message, such as `Produce o-2`, `EndTxn COMMIT` or `EndTxn response`. */
+export function formatTitle(
+  { api, phase, marker, key, recordCount = 1 }: WaitingMessage,
+  t: Translate,
+): string {
+  const records = key && `${key}${recordCount > 1 ? ` +${recordCount - 1}` : ''}`;
+  const parts = phase === 'request' ? [api, marker, records] : [t('waiting.response', { api }), records];
+  return parts.filter(Boolean).join(' ');
+}
+
+/** Returns the fields of a request that its receiver checks, or the offset in an ACK. */
+export function formatFields(message: WaitingMessage, t: Translate): string {
+  const fields =
+    message.phase === 'request' ? (['producerId', 'epoch', 'sequence'] as const) : (['offset'] as const);
+  return fields
+    .flatMap((field) =>
+      message[field] === undefined ? [] : t('waiting.field', { field, value: message[field] }),
+    )
+    .join(', ');
+}

@@ -1,0 +1,48 @@
+<script lang="ts">
+  /** The buttons of a waiting message. */
+  import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { useSandbox } from '../sandbox-store.svelte.ts';
+
+  const ACTIONS = ['deliver', 'lose', 'timeOut'] as const;
+
+  const { frame, phase }: Pick<WaitingMessage, 'frame' | 'phase'> = $props();
+  const { stepping } = useSandbox();
+  const { t } = useText();
+  const canTimeOut = $derived(stepping.waiting.some((each) => each.frame === frame && each.canTimeOut));
+
+  function run(action: (typeof ACTIONS)[number], button: HTMLElement): void {
+    // The pressed button is about to be removed.
+    button
+      .closest('main')
+      ?.querySelector<HTMLElement>('[name="deliverNext"]')
+      ?.focus({ preventScroll: true });
+    void stepping.apply(action, { frame, phase });
+  }
+</script>
+
+{#if stepping.isEnabled}
+  <div data-no-image>
+    {#each ACTIONS.filter((action) => action !== 'timeOut' || canTimeOut) as action (action)}
+      <Button
+        size="small"
+        name="{action}-{frame}-{phase}"
+        title={action === 'timeOut' ? t('stepping.timeOut.hint') : undefined}
+        onclick={({ currentTarget }) => run(action, currentTarget)}
+        >{t(`stepping.${action}`)}</Button
+      >
+    {/each}
+  </div>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 3px;
+  }
+  div > :global(.button.small) {
+    padding-inline: 4px;
+  }
+</style>

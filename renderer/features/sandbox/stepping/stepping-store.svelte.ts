@@ -1,0 +1,91 @@
+import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
+import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
+import type { SystemClient } from '#core/lab-api/views/system-views.ts';
+import type { LiveView } from '../../../app/connection/live-view.svelte.ts';
+import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import { useFaults } from '../../faults/feature.ts';
+
+interface SteppedSandbox {
+  readonly client: SystemClient | undefined;
+  readonly headline: LiveView<unknown>;
+}
+
+/** The Step by step switch, and the commands for waiting messages. Create it during component initialisation. */
+export class SteppingStore {
+  readonly #faults = useFaults();
+  readonly #labWindow: LabWindow;
+  readonly #sandbox: SteppedSandbox;
+
+  constructor(labWindow: LabWindow, sandbox: SteppedSandbox) {
+    this.#labWindow = labWindow;
+    this.#sandbox = sandbox;
+  }
+
+  get state(): FaultsView['stepping'] {
+    return this.#faults.value.stepping;
+  }
+
+  /** The messages on screen, oldest first. */
+  get waiting(): readonly WaitingMessage[] {
+    return this.#labWindow.labStore.system.value?.protocol?.waiting ?? [];
+  }
+
+  /** Whether the switch is on or a fault rule holds a message. */
+  get isActive(): boolean {
+    return this.state.isOn || this.waiting.length > 0;
+  }
+
+  /** Whether the present of a sandbox with fault injection is on screen. */
+  get isEnabled(): boolean {
+    const { workspace, cursor, session } = this.#labWindow;
+    return workspace === 'sandbox' && !cursor.isPast && !session.lacks('faults');
+  }
+
+  /** Switches stepping on for the selected producer, or off. */
+  toggle(): Promise<void> {
+    const { client } = this.#sandbox;
+    if (this.state.isOn) return this.#show(this.#labWindow.session.call('faults.stopStepping', null));
+    // The next run of an external program can have another ID.
+    return this.#start(client?.status === 'left' ? undefined : client?.id);
+  }
+
+  /** Turns to a producer with another ID that the user has selected, unless a message waits. */
+  follow(process: string): void {
+    const { isOn, target } = this.state;
+    const client = this.#labWindow.labStore.system.value?.clients.find(({ id }) => id === process);
+    if (!isOn || !this.isEnabled || this.waiting.length > 0 || !client?.role || client.role === 'consumer')
+      return;
+    if ((client.transactionalId ?? client.clientId) !== (target?.transactionalId ?? target?.clientId))
+      void this.#start(process);
+  }
+
+  /** Delivers the oldest message on screen, if any. */
+  async deliverNext(): Promise<void> {
+    if (this.waiting[0]) await this.apply('deliver', this.waiting[0]);
+  }
+
+  /** Acts on a message. The phase keeps a repeated command from reaching a response that is not on screen yet. */
+  apply(
+    action: 'deliver' | 'lose' | 'timeOut',
+    { frame, phase }: Pick<WaitingMessage, 'frame' | 'phase'>,
+  ): Promise<void> {
+    const { session } = this.#labWindow;
+    if (action === 'timeOut') return this.#show(session.call('faults.timeOut', { frame }));
+    return this.#show(
+      session.call('faults.release', { frame, phase, outcome: action === 'lose' ? 'dropped' : 'released' }),
+    );
+  }
+
+  #start(process: string | undefined): Promise<void> {
+    return this.#show(this.#labWindow.session.call('faults.startStepping', { process }));
+  }
+
+  /** Shows the result of a call without waiting for its events. */
+  async #show(call: Promise<unknown>): Promise<void> {
+    const { system, lanes, processes } = this.#labWindow.labStore;
+    await this.#labWindow.attempt(() => call);
+    await Promise.all(
+      [system, this.#sandbox.headline, lanes, processes, this.#faults].map((view) => view.reload()),
+    );
+  }
+}
