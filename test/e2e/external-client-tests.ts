@@ -80,16 +80,19 @@ export function defineExternalClientTests(software: string, connect: Connect): v
     await expect(sandbox.ui.clients).toHaveText(/left/);
   });
 
-  test('a commit returns only after its held EndTxn is released', async ({ sandbox }) => {
+  test('a commit returns only after its waiting EndTxn is delivered', async ({ sandbox }) => {
     const producer = await sandbox.start('A');
     const offset = await producer.send('k');
-    await sandbox.inject('Hold next EndTxn');
+    await sandbox.ui.stepSwitch.click();
+    await expect(sandbox.ui.stepSwitch).toBeChecked();
     const commit = producer.commit();
-    await expect(sandbox.ui.button('Release')).toBeVisible();
+    await expect(sandbox.ui.message('EndTxn COMMIT')).toBeVisible();
     await expect(sandbox.cell(`offset ${offset}, open`)).toBeVisible();
     expect(await Promise.race([commit, 'pending'])).toBe('pending');
-    await sandbox.ui.button('Release').click();
+    for (const name of ['EndTxn COMMIT', 'EndTxn response'])
+      await sandbox.ui.message(name).getByRole('button', { name: 'Deliver' }).click();
     await commit;
+    await sandbox.ui.stepSwitch.click();
     await expect(sandbox.cell(`offset ${offset}, committed`)).toBeVisible();
   });
 

@@ -12,11 +12,27 @@ test('adds, applies, releases and clears faults', { tag: '@long' }, async ({ pag
   await ui.openSandbox();
   const producer = await ui.addProducer();
   await ui.showOptions();
-  for (const name of ['Hold next EndTxn', 'Kill', 'Restart']) await producer.press(name);
-  await expect(ui.button('Hold next EndTxn')).toHaveAttribute('aria-pressed', 'true');
-  for (const name of ['Send', 'Commit', 'Lose next ACK']) await producer.press(name);
-  await expect(banner).toContainText(/The EndTxn request from .* is held/);
-  await expect(ui.button('Hold next EndTxn')).toHaveAttribute('aria-pressed', 'false');
+  await producer.press('Send');
+  await expect(ui.status).toContainText('blocks the LSO');
+  await ui.button('More faults').click();
+  await page.getByLabel('API', { exact: true }).click();
+  await expect(page.getByRole('option')).toHaveText([
+    'Any API',
+    'InitProducerId',
+    'Produce',
+    'EndTxn',
+    'ApiVersions',
+    'FindCoordinator',
+    'Metadata',
+  ]);
+  await page.getByRole('option', { name: 'EndTxn' }).click();
+  await expect(page.getByRole('dialog').getByLabel('Topic')).toHaveCount(0);
+  await page.getByLabel('Fault type', { exact: true }).click();
+  await page.getByRole('option', { name: 'Hold until delivered' }).click();
+  await ui.button('Add fault').click();
+  for (const name of ['Commit', 'Lose next ACK', 'Kill', 'Restart']) await producer.press(name);
+  await expect(ui.button('Lose next ACK')).toHaveAttribute('aria-pressed', 'true');
+  await expect(ui.message('EndTxn COMMIT')).toBeVisible();
 
   await ui.button('More faults').click();
   await page.getByLabel('Delay (ms)').fill('0');
@@ -34,8 +50,11 @@ test('adds, applies, releases and clears faults', { tag: '@long' }, async ({ pag
   await ui.button('Lose next ACK').click();
   await expect(banner).toContainText('1 active fault');
   await ui.goTo('Logs');
-  await ui.button('Release').click();
   await ui.button('Clear fault').click();
+  await expect(banner).toContainText('1 message waits');
+  await ui.button('Show in the sandbox').click();
+  await ui.button('Deliver').click();
+  await ui.goTo('Logs');
   await expect(banner).toBeHidden();
 });
 
@@ -48,7 +67,7 @@ test('keeps every area usable after a crash, and commits after the restart', { t
   await ui.openSandbox();
   const producer = await ui.addProducer();
   await producer.press('Send');
-  await expect(page.getByRole('gridcell', { name: /p-1/ })).toBeVisible();
+  await expect(page.getByRole('gridcell', { name: /o-1/ })).toBeVisible();
   await ui.button('Crash broker').click();
   await expect(page.getByRole('banner')).toContainText('Broker crashed');
   await page.reload();

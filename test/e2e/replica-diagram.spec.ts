@@ -113,11 +113,13 @@ test.describe('on three brokers', () => {
 
     // The marker is written after PrepareCommit is replicated, and then reaches only the leader.
     await producer.press('Send');
-    await ui.button('Hold marker').click();
-    await producer.press('Commit');
-    await producer.expectState('running');
+    await expect(diagram.getByText('HW = LEO 7')).toHaveCount(3);
+    await ui.stepSwitch.click();
+    await producer.button('Commit').click();
+    await ui.button('Deliver next').click();
+    await expect(page.getByText('2 messages wait')).toBeVisible();
     await ui.button('Hold replication').click();
-    await ui.button('Hold marker').click();
+    await ui.stepSwitch.click();
     const leader = diagram.getByRole('listitem').filter({ hasText: 'LEO 8' });
     await leader.getByRole('button', { name: 'Kill' }).click();
     await expect(page.getByRole('tabpanel')).toContainText('Leader epoch 1');

@@ -169,7 +169,9 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
         await ui.click(ui.suggestion('Abort across two segments'));
         await ui.follow('Send', 'Roll segment', 'Send', 'Abort');
       } else {
-        await ui.click('Add producer', 'Send', 'Roll segment');
+        await ui.click('Add producer', ui.page.getByLabel('Key', { exact: true }));
+        await ui.page.getByLabel('Key', { exact: true }).fill('alice');
+        await ui.click('Send', 'Roll segment');
         await expect(ui.status).toContainText('rolled a new segment at offset 1');
         await ui.click('Roll segment');
         await expect(ui.page.getByText(/active segment.* is empty/)).toBeVisible();

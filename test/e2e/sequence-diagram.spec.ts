@@ -19,10 +19,11 @@ test('draws a lost ACK and a held EndTxn, and opens their marks', { tag: '@long'
   await expect(mark('Duplicate sequence 0: not appended')).toBeInViewport();
   await expect(diagram).toContainText('Stored once');
 
-  await producer.press('Hold next EndTxn');
+  await ui.stepSwitch.click();
   await producer.button('Commit').click();
-  await mark(/^Release$/).click();
+  await mark(/^Deliver$/).click();
   await expect(mark(/EndTxn: COMMIT.*Released/)).toBeVisible();
+  await ui.stepSwitch.click();
   await expect(mark('CompleteCommit')).toBeInViewport();
   await mark('CompleteCommit').click();
   await expect(ui.inspector).toContainText('__transaction_state');

@@ -1,26 +1,10 @@
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
+import { INPUTS } from './inputs.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage, ProcessCard } from './pages/lab-page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
-
-const INPUTS = {
-  mouse: (button: Locator) => button.click(),
-  async keyboard(button: Locator) {
-    const { keyboard } = button.page();
-    await expect(button).toBeEnabled();
-    const findKey = () =>
-      button.evaluate((target) => {
-        const position = (document.activeElement ?? document.body).compareDocumentPosition(target);
-        return position === 0 ? 'Enter' : position & Node.DOCUMENT_POSITION_FOLLOWING ? 'Tab' : 'Shift+Tab';
-      });
-    for (let presses = 0; presses < 30 && (await findKey()) !== 'Enter'; presses++)
-      await keyboard.press(await findKey());
-    await expect(button).toBeFocused();
-    await keyboard.press('Enter');
-  },
-};
 
 async function openSandbox(page: Page, url: string) {
   const ui = new LabPage(page);
@@ -73,7 +57,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
     await expect(b.region).toContainText('epoch 2 current');
     await press(a.button('Resume'));
     await press(a.button('Send'));
-    await expect(ui.rejectedCell('payments-0')).toBeInViewport();
+    await expect(ui.rejectedCell('payments-1')).toBeInViewport();
     await a.expectState('zombie');
     await expect(a.region.locator(':focus:enabled')).toHaveCount(1);
     await expect(a.region).toContainText('epoch 0 older than 2');

@@ -36,7 +36,7 @@ for (const [example, api] of [
       await ui.button('Hold next offset commit').click();
       await expect(page.getByText(/The next offset commit from \S+ will be held/)).toBeVisible();
       await sendOrder();
-      await expect(page.getByLabel('Active faults')).toContainText(`The ${api} request from`);
+      await expect(page.getByRole('article')).toHaveAccessibleName(new RegExp(`^${api},`));
     } finally {
       application.kill();
     }

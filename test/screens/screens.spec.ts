@@ -116,6 +116,10 @@ async function killAndFence({ page, guide, choose, draw }: Part): Promise<void> 
   await draw('sandbox');
   await guide.press('More');
   await expect(a.getByRole('button', { name: 'ACK' })).toBeEnabled();
+  await guide.find('switch', 'Step by step').click();
+  await guide.find('button', 'Send', producers.getByRole('region', { name: / B,/ })).click();
+  await guide.press('Deliver next');
+  await expect(page.getByRole('article', { name: 'ACK' })).toBeVisible();
 }
 
 async function inspectSegments({ page, guide, choose, draw }: Part): Promise<void> {

@@ -2,7 +2,7 @@ import { isExternalProcess } from '#core/base/external-process.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { FaultInjector } from '#core/faults/fault-injector.ts';
 import type { Request } from '#core/history/entities.ts';
-import { canTimeOut, isAwaited, isBlocked, isInScope } from '#core/history/stepping.ts';
+import { canTimeOut, isAwaited, isBlocked, isInScope, isStepped } from '#core/history/stepping.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { collectResponseErrors } from '#core/protocol/client-connection.ts';
 import { WRITE_APIS } from '#core/protocol/fault-rule.ts';
@@ -42,6 +42,9 @@ export class Stepper {
       this.#scope = new Scope();
       this.#scope.add(faults.holdWhere((exchange, response) => this.#mustWait(exchange, response)));
       this.#scope.add(interceptor.isolateMarkers((producerId) => this.#hasProducerId(producerId)));
+      this.#scope.add(
+        bus.subscribe(({ type, data }) => type === 'process.removed' && this.#replace(data.process)),
+      );
       this.#scope.add(bus.subscribe(({ type }) => WAIT_EVENTS.test(type) && this.#updateClocks()));
     }
     const own = history.processes.find(process);
@@ -104,6 +107,13 @@ export class Stepper {
     if (!target || (isOwn && !isInScope(history, sender, PRESENT)))
       bus.publish('fault.steppingChanged', { isOn: true, target: sender });
     return isInScope(history, sender, PRESENT);
+  }
+
+  /** Turns from a removed target to another instance of its ID, or else to the next producer that sends. */
+  #replace(removed: string): void {
+    const { history, processes } = this.#lab;
+    if (history.faults.stepping.latest?.target?.process === removed)
+      this.start(processes.all().findLast(({ id }) => isStepped(history, id, PRESENT))?.id);
   }
 
   #hasProducerId(producerId: number): boolean {

@@ -79,4 +79,8 @@
     --epoch-size: 1em;
     min-height: 0;
   }
+  /* A list in the footer needs the height. */
+  section:has(> :global(ul)) > :is(.title, .state) {
+    min-height: 0;
+  }
 </style>

@@ -4,7 +4,7 @@
   import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
-  import { CARDS_MAX, formatFields, formatRoute, formatTitle, type MessageCard } from './message-cards.ts';
+  import { CARDS_MAX, formatEnds, formatFields, formatTitle, type MessageCard } from './message-cards.ts';
 
   interface Props {
     readonly cards: readonly MessageCard[];
@@ -18,8 +18,12 @@
 {#each keyBy(cards.slice(0, CARDS_MAX), ({ node }) => node) as [key, card] (key)}
   {@const { message } = card}
   {@const title = message ? formatTitle(message, t) : card.api}
-  {@const route = formatRoute(card, t)}
-  <article class={message?.phase ?? 'repeated'} aria-label="{title}, {route}" data-node={card.node}>
+  {@const [origin, destination] = formatEnds(card, t)}
+  <article
+    class={message?.phase ?? 'repeated'}
+    aria-label="{title}, {origin} → {destination}"
+    data-node={card.node}
+  >
     <div class="text">
       <p class="title">
         <b class="truncate" {title}>{title}</b>
@@ -28,15 +32,17 @@
         {/if}
       </p>
       <p>
-        {route}
+        <!-- A replay page's fonts have no arrow. -->
+        {origin} <svg viewBox="0 0 12 8" aria-hidden="true"><path d="M0 3.3h7V.5L12 4 7 7.5V4.7H0z" /></svg>
+        {destination}
         {#if card.isBetweenBrokers && message?.nodeId !== undefined}
           ({t('system.leader', { leader: message.nodeId })})
         {/if}
       </p>
       {#if message}
-        <p>{formatFields(message, t)}</p>
+        <p class="fields">{formatFields(message, t)}</p>
         {#if message.isRetry}
-          <p class="note">{t('waiting.retry', { phase: message.phase })}</p>
+          <p class="note">{t('message.retry')}</p>
         {/if}
         {#if message.isAbandoned}
           <p class="note">{t('waiting.abandoned', { phase: message.phase })}</p>
@@ -62,7 +68,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 4px;
-    padding: 4px 6px 6px;
+    padding: 2px 6px 4px;
     border: 2px solid var(--tone);
     border-radius: var(--r-3);
     background: var(--bg-2);
@@ -92,6 +98,14 @@
   b {
     color: var(--tone);
     font-size: var(--fs-base);
+  }
+  svg {
+    width: 12px;
+    height: 8px;
+    fill: var(--tone);
+  }
+  .fields {
+    color: var(--text-2);
   }
   .next {
     padding-inline: 5px;

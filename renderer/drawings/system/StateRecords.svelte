@@ -31,9 +31,12 @@
 
 <p class="mono" aria-hidden="true">{TRANSACTION_STATE}</p>
 <ul aria-label={TRANSACTION_STATE}>
-  {#each records as record}
+  {#each records as record, index}
     {@const { state, partition, offset } = record}
-    <li class={{ decided: state.startsWith('Prepare') }} style:--tone="var(--{getStateStyle(state).colour})">
+    <li
+      class={{ latest: index === records.length - 1, decided: state.startsWith('Prepare') }}
+      style:--tone="var(--{getStateStyle(state).colour})"
+    >
       {#if onSelect}
         <button type="button" onclick={() => onSelect({ topic: TRANSACTION_STATE, partition }, offset)}>
           {@render content(record)}
@@ -43,6 +46,9 @@
       {/if}
     </li>
   {/each}
+  {#if records.at(-1)?.state === 'Ongoing'}
+    <li class="undecided">{t('system.undecided')}</li>
+  {/if}
 </ul>
 
 <style>
@@ -60,17 +66,24 @@
     border: 1px solid var(--line-strong);
     border-radius: var(--r-1);
   }
-  li:last-child {
+  .latest {
     border-color: var(--tone);
     box-shadow: 0 0 0 1px var(--tone);
+  }
+  .undecided {
+    align-self: center;
+    padding-left: 4px;
+    border: 0;
+    color: var(--status-open);
+    font-weight: var(--fw-strong);
   }
   .decided b {
     color: var(--tone);
   }
-  .decided:last-child {
+  .decided.latest {
     background: var(--tone);
   }
-  .decided:last-child :is(b, span) {
+  .decided.latest :is(b, span) {
     color: var(--status-on);
   }
   button,

@@ -94,6 +94,8 @@
   const isStacked = $derived(
     columnsWidth < WIDTH_MIN[controls ? 'withControls' : hasTwoColumns ? 'twoColumns' : 'picture'],
   );
+  /** Stacked columns are long, so they have all cards at the top. */
+  const brokerCards = $derived(isStacked ? [] : cards.filter((card) => card.isBetweenBrokers));
   const selected = $derived(view.clients.find(({ id }) => id === process));
   const selectedId = $derived(selected?.id);
   /** The topics that the user opened or closed and the partitions that they chose, until another client is selected. */
@@ -189,7 +191,10 @@
   {@render clientColumn('producers', producers)}
   {#if view.protocol}
     <div class="messages" data-scroller>
-      <MessageCards cards={cards.filter((card) => !card.isBetweenBrokers)} controls={controls?.message} />
+      <MessageCards
+        cards={cards.filter((card) => !brokerCards.includes(card))}
+        controls={controls?.message}
+      />
     </div>
   {/if}
   <section class="broker" aria-label={t('system.broker', { count: view.brokers.length })}>
@@ -215,7 +220,7 @@
           controls={controls?.transaction}
           onSelectBatch={controls?.onSelectBatch}
         />
-        <MessageCards cards={cards.filter((card) => card.isBetweenBrokers)} controls={controls?.message} />
+        <MessageCards cards={brokerCards} controls={controls?.message} />
         {#each keyBy(topics, ({ name }) => name) as [key, topic] (key)}
           <TopicSection
             {view}
@@ -369,7 +374,7 @@
     margin-right: 0;
   }
   .stepped .consumers {
-    flex-basis: 11.5rem;
+    flex-basis: 11.75rem;
   }
   /* Without a consumer, no label needs room beside the broker. */
   .stepped .consumers:not(:has(:global([data-node]))) {

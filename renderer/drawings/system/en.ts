@@ -33,6 +33,7 @@ export const systemEn = {
   'system.rise.producerIdRotated': 'the PID was replaced',
   'system.rise.unknown': 'cause not recorded',
   'system.decided': 'decided, e{epoch}',
+  'system.undecided': 'not decided yet',
   'system.epochFor': 'epoch {epoch}, for {client}',
   'system.producerState':
     'Producer state: PID {producerId}, epoch {epoch}{lastSequence, select, null {} other {, last sequence {lastSequence}}}',
@@ -91,7 +92,6 @@ export const systemEn = {
   'waiting.field':
     '{field, select, producerId {PID} epoch {epoch} sequence {sequence} other {offset}} {value}',
   'waiting.next': 'next',
-  'waiting.retry': '{phase, select, request {sent again} other {for the retry}}',
   'waiting.abandoned': 'its {phase, select, request {sender} other {receiver}} no longer waits',
   'waiting.repeated': 'retries until the transaction is complete',
   'waiting.more': 'and {count, number} more',

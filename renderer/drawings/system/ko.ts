@@ -35,6 +35,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.rise.producerIdRotated': 'PID 교체',
   'system.rise.unknown': '원인 기록 없음',
   'system.decided': '결정됨, e{epoch}',
+  'system.undecided': '아직 결정 전',
   'system.epochFor': '{client}의 에포크 {epoch}',
   'system.producerState':
     '프로듀서 상태: PID {producerId}, 에포크 {epoch}{lastSequence, select, null {} other {, 마지막 시퀀스 {lastSequence}}}',
@@ -94,7 +95,6 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'waiting.field':
     '{field, select, producerId {PID} epoch {에포크} sequence {시퀀스} other {오프셋}} {value}',
   'waiting.next': '다음',
-  'waiting.retry': '{phase, select, request {재전송} other {재전송에 대한 응답}}',
   'waiting.abandoned': '{phase, select, request {보낸} other {받을}} 쪽은 더 기다리지 않음',
   'waiting.repeated': '트랜잭션이 완료될 때까지 재시도',
   'waiting.more': '외 {count, number}개',

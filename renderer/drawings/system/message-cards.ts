@@ -42,8 +42,8 @@ export function listMessageCards(protocol: ProtocolView | null): MessageCard[] {
   });
 }
 
-/** Returns the ends of a card, such as `A → payments-0`. */
-export function formatRoute({ origins, destinations }: MessageCard, t: Translate): string {
+/** Returns the names of a card's two ends, such as `A` and `payments-0`. */
+export function formatEnds({ origins, destinations }: MessageCard, t: Translate): string[] {
   const formatEnd = (node: SystemNode): string => {
     const [type = '', ...rest] = node.split(':');
     const name = rest.join(':');
@@ -51,7 +51,7 @@ export function formatRoute({ origins, destinations }: MessageCard, t: Translate
       ? toProcessLabel(name)
       : t('waiting.end', { type, name: abbreviateNamePrefix(name) });
   };
-  return [origins, destinations].map((nodes) => joinFirst(nodes.map(formatEnd), ENDS_MAX)).join(' → ');
+  return [origins, destinations].map((nodes) => joinFirst(nodes.map(formatEnd), ENDS_MAX));
 }
 
 /** Returns the name of a message, such as `Produce o-2`, `EndTxn COMMIT` or `EndTxn response`. */

@@ -196,7 +196,7 @@ export const sandboxEn = {
   'recipe.step.resume': 'Press “Resume”.',
   'recipe.step.startSecondInstance': 'Press “Second instance”.',
   'recipe.step.startStepping': 'Turn on “Step by step”.',
-  'recipe.step.deliver': 'Press “Deliver” on {isRetry, select, true {the retry} other {{message}}}.',
+  'recipe.step.deliver': 'Press “Deliver” on {isRetry, select, true {the resent } other {}}{message}.',
   'recipe.step.timeOut': 'Press “Let it time out”.',
   'recipe.step.holdReplication': 'Press “Hold replication”.',
   'recipe.step.releaseReplication': 'Press “Hold replication” again to release the followers.',

@@ -192,7 +192,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'recipe.step.resume': '“재개”를 누르세요.',
   'recipe.step.startSecondInstance': '“같은 ID의 새 프로듀서”를 누르세요.',
   'recipe.step.startStepping': '“단계별 실행”을 켜세요.',
-  'recipe.step.deliver': '{isRetry, select, true {재전송} other {{message}}} 카드의 “전달”을 누르세요.',
+  'recipe.step.deliver': '{isRetry, select, true {재전송된 } other {}}{message} 카드의 “전달”을 누르세요.',
   'recipe.step.timeOut': '“타임아웃시키기”를 누르세요.',
   'recipe.step.holdReplication': '“복제 보류”를 누르세요.',
   'recipe.step.releaseReplication': '“복제 보류”를 다시 눌러 보류를 해제하세요.',

@@ -64,7 +64,7 @@ function listOnlineActions(context: ModelContext): ModelAction[] {
       weight: isHealthy && 1,
       run: () => stopBroker(context, name),
     })),
-    ...['Release', 'Drop'].map((name) => ({
+    ...['Deliver', 'Lose'].map((name) => ({
       name,
       weight: isHeld && 6,
       run: () =>

@@ -220,7 +220,8 @@ export function checkConnectors(
       'group' in process
         ? findAssignment(process)
         : [...process.writes].flatMap(([partition, { outcome }]) =>
-            /stored|deduplicated/.test(outcome) ? formatName(partition) : [],
+            // The card of a held request takes the place of these arrows.
+            !ledger.held && /stored|deduplicated/.test(outcome) ? formatName(partition) : [],
           );
     if (expected === undefined) continue;
     const drawn = connectors.flatMap(({ from, to, isArrow }) => {

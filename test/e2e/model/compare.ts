@@ -125,14 +125,11 @@ function predictOverview(ledger: Ledger) {
     ledger.brokerCount === 1
       ? `^Broker ${brokerState}`
       : `^No broker is running .*${brokerState === 'crashed' ? 'log recovery' : 'last known state'}\\.$`;
-  const banner = [
-    brokerState !== 'running' && outage,
-    held && `^The EndTxn request from .*-${held.producer.label} is held`,
-    faultCount > 0 && `^${faultCount} active fault`,
-  ];
+  const banner = [brokerState !== 'running' && outage, faultCount > 0 && `^${faultCount} active fault`];
   return {
     protocol: `TV${transactionVersion}`,
     cards: predictCards(ledger),
+    waiting: held ? [`EndTxn ${held.result.toUpperCase()}, ${held.producer.label} → coordinator`] : [],
     banner: banner.flatMap((pattern) => (pattern ? [expect.stringMatching(pattern)] : [])),
   };
 }

@@ -1,4 +1,5 @@
 import type { SeededRandom } from '#core/sim/seeded-random.ts';
+import type { LabFixture } from '../lab-fixture.ts';
 import type { LabPage } from '../pages/lab-page.ts';
 import type { Ledger } from './ledger.ts';
 import type { ReferenceClient } from './reference-client.ts';
@@ -7,6 +8,7 @@ import type { PageHistory } from './rewind.ts';
 /** The state of one run. */
 export interface ModelContext {
   readonly ui: LabPage;
+  readonly lab: LabFixture;
   readonly client: ReferenceClient;
   readonly ledger: Ledger;
   readonly history: PageHistory;

@@ -36,7 +36,7 @@ const test = labTest.extend<{ sandbox: Omit<ModelContext, 'random'> }>({
     }));
     await client.createTopics(topics);
     for (const { topic, numPartitions } of topics) ledger.addTopic(topic, numPartitions);
-    await use({ ui, client, ledger, history });
+    await use({ ui, lab, client, ledger, history });
     await client.disconnect();
   },
 });
@@ -104,7 +104,7 @@ test('shows consumers correctly through every fault, a broker crash and rebalanc
       'add a consumer: read_committed',
       'add a consumer: read_uncommitted',
     ],
-    ...['A: Lose next ACK', 'A: Send', 'B: Pause', 'C: Kill', 'A: Commit, held', 'Release'],
+    ...['A: Lose next ACK', 'A: Send', 'B: Pause', 'C: Kill', 'A: Commit, held', 'Deliver'],
     ...['Stop broker', 'B: Resume', 'A: Send', 'C: Restart', 'A: Abort, held', 'Crash broker'],
     ...['add a producer: At least once', 'D: Lose next ACK', 'D: Send'],
     ...['add a producer: At most once', 'E: Lose next request', 'E: Send', 'E: Send'],

@@ -116,7 +116,7 @@ async function send(context: ModelContext, card: ProcessCard, producer: LedgerPr
 }
 
 function listTransactionActions(
-  { ui, ledger }: ModelContext,
+  { ui, lab, ledger }: ModelContext,
   card: ProcessCard,
   producer: LedgerProducer,
 ): ModelAction[] {
@@ -134,8 +134,7 @@ function listTransactionActions(
       name: `${button}, held`,
       weight: isRunning && isWritten && !isStale && !ledger.held && 3,
       run: async () => {
-        await card.press('Hold next EndTxn');
-        await expect(card.button('Hold next EndTxn')).toHaveAttribute('aria-pressed', 'true');
+        await lab.call('faults.add', { match: { api: 'EndTxn', transactionalId }, action: { kind: 'hold' } });
         await card.button(button).click();
         ledger.held = { producer, result };
         producer.request = new RegExp(`^\\(EndTxn, e${producer.identity?.epoch}: held\\)$`);

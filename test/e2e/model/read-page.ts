@@ -75,6 +75,7 @@ export function readPage(page: Page, topics: readonly string[] | null) {
           listTexts('.header b, .status', card).concat(listTexts('.held, .detail, .epoch b', card).join('')),
         )
         .sort(),
+      waiting: [...document.querySelectorAll('article[data-node]')].map(({ ariaLabel }) => ariaLabel),
       banner: listTexts('[aria-label="Active faults"] p'),
     };
     return { overview, lanes, clients, coordinators: topics === null ? readCoordinators() : [] };

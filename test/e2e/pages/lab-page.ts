@@ -167,6 +167,15 @@ export class LabPage {
     return this.page.getByRole('status', { name: 'Sandbox state' });
   }
 
+  get stepSwitch(): Locator {
+    return this.page.getByRole('main').getByRole('switch', { name: 'Step by step' }).last();
+  }
+
+  /** Locates the card of a waiting message. */
+  message(name: string): Locator {
+    return this.page.getByRole('article', { name });
+  }
+
   /** The sandbox's client cards, on any of its tabs. */
   get clients(): Locator {
     return this.page.locator('[data-node^="client:"]');

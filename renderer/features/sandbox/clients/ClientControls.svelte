@@ -28,7 +28,9 @@
   const isTransactional = $derived(client.transactionalId !== null);
   /** While auto-send runs the transactions, the user cannot. */
   const isManual = $derived(!isTransactional || !process?.settings.transactionsPerSecond);
-  const next = $derived(process && isSelected ? findNextAction(process) : undefined);
+  const next = $derived(
+    process && isSelected && sandbox.stepping.waiting.length === 0 ? findNextAction(process) : undefined,
+  );
   const isStepped = $derived(
     labStore.system.value?.protocol?.calls.some((call) => call.process === client.id),
   );

@@ -47,7 +47,7 @@
       {t(`recipe.step.${step.name}`, {
         nodeId: step.nodeId ?? 0,
         message: step.message ? formatTitle(step.message, t) : '',
-        isRetry: String(step.message?.isRetry && step.message.phase === 'request'),
+        isRetry: String(step.message?.isRetry),
       })}
     {/if}
   </p>
@@ -71,8 +71,10 @@
     display: flex;
     align-items: center;
     gap: 6px;
-    min-width: 240px;
     color: var(--accent);
+  }
+  .guide:has(b) {
+    min-width: 240px;
   }
   b {
     margin-inline: 8px 4px;

@@ -10,7 +10,7 @@
   const { frame, phase }: Pick<WaitingMessage, 'frame' | 'phase'> = $props();
   const { stepping } = useSandbox();
   const { t } = useText();
-  const canTimeOut = $derived(stepping.waiting.some((each) => each.frame === frame && each.canTimeOut));
+  const message = $derived(stepping.waiting.find((each) => each.frame === frame && each.phase === phase));
 
   function run(action: (typeof ACTIONS)[number], button: HTMLElement): void {
     // The pressed button is about to be removed.
@@ -22,9 +22,9 @@
   }
 </script>
 
-{#if stepping.isEnabled}
+{#if message && stepping.isEnabled}
   <div data-no-image>
-    {#each ACTIONS.filter((action) => action !== 'timeOut' || canTimeOut) as action (action)}
+    {#each ACTIONS.filter((action) => action !== 'timeOut' || message.canTimeOut) as action (action)}
       <Button
         size="small"
         name="{action}-{frame}-{phase}"

@@ -1,0 +1,164 @@
+import { expect, type Locator } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { INPUTS } from './inputs.ts';
+import { test as base } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+/** The messages between the start of a second instance and its epoch, if it must abort a transaction. */
+const TAKEOVER = [
+  'InitProducerId',
+  'WriteTxnMarkers ABORT',
+  'WriteTxnMarkers response',
+  'InitProducerId',
+  'InitProducerId response',
+];
+
+const test = base.extend<{ ui: LabPage }>({
+  ui: async ({ page, lab }, use) => {
+    const ui = new LabPage(page);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    await use(ui);
+    await expect(page.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
+  },
+});
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const findDeliver = (ui: LabPage, title: string): Locator =>
+  ui.message(`${title},`).getByRole('button', { name: 'Deliver' });
+
+for (const [input, press] of Object.entries(INPUTS)) {
+  const colorScheme = input === 'mouse' ? 'light' : 'dark';
+
+  test(`shows a dead producer's late write after 11 actions by ${input}`, { tag: '@long' }, async ({
+    page,
+    ui,
+  }) => {
+    for (const name of ['Add producer', 'Send']) await press(ui.button(name));
+    await expect(ui.status).toContainText('blocks the LSO');
+    for (const control of [ui.stepSwitch, ui.button('Send')]) await press(control);
+    await expect(ui.message('Produce o-2, A → payments-1')).toContainText('PID 0, epoch 0, sequence 0');
+    for (const name of ['Kill', 'Second instance']) await press(ui.button(name));
+    for (const title of TAKEOVER) await press(findDeliver(ui, title));
+    await expect(ui.status).toContainText('A is dead, but its write is still on its way');
+    await expect(ui.client('A')).toContainText('died in send().get()');
+    await expect(ui.button('Producer state: PID 0, epoch 1')).toBeVisible();
+
+    await press(ui.button('Deliver next'));
+    await expect(page.getByRole('region', { name: 'Transaction coordinator' })).toContainText(
+      'request’s epoch 0 < coordinator’s epoch 2',
+    );
+    await expect(ui.button('Deliver next')).toBeFocused();
+    await page.emulateMedia({ colorScheme });
+    await expectNoViolations(page, 'rejected');
+  });
+
+  test(`shows a dead producer's decided commit after 8 actions by ${input}`, { tag: '@long' }, async ({
+    page,
+    ui,
+  }) => {
+    for (const name of ['Add producer', 'Send', 'Send']) await press(ui.button(name));
+    await expect(page.getByRole('gridcell', { name: /offset 0, open/ })).toHaveCount(2);
+    for (const control of [ui.stepSwitch, ui.button('Commit'), ui.button('Deliver next')])
+      await press(control);
+    await expect(ui.client('A')).toContainText(/awaits 1\s+in commitTransaction/);
+    for (const control of [
+      ui.button('Kill'),
+      ui.button('Second instance'),
+      findDeliver(ui, 'InitProducerId'),
+    ])
+      await press(control);
+    await expect(ui.message('InitProducerId')).toContainText('CONCURRENT_TRANSACTIONS');
+    await expect(ui.message('WriteTxnMarkers COMMIT')).toBeInViewport({ ratio: 1 });
+    await expect(ui.client('B')).toContainText('no epoch yet');
+    await page.emulateMedia({ colorScheme });
+    await expectNoViolations(page, 'decided');
+
+    await press(page.getByRole('button', { name: 'PrepareCommit decided' }));
+    await expect(ui.inspector).toContainText(/__transaction_state.+PrepareCommit/s);
+  });
+}
+
+test('follows the selected producer, and delivers one message for each press', async ({ page, ui }) => {
+  const bar = page.getByRole('group', { name: 'Step by step' });
+  const a = await ui.addProducer();
+  const b = await ui.addProducer();
+  await ui.stepSwitch.click();
+  await expect(bar).toContainText('Applies to order-service-1');
+  for (const name of ['Kill', 'Remove']) await b.press(name);
+  await expect(bar).toContainText('Applies to the next producer');
+  await ui.selectClient('A');
+  await expect(bar).toContainText('Applies to payment-service-1');
+  await a.press('Send');
+  await ui.button('Deliver next').dblclick({ delay: 100 });
+  await expect(ui.message('ACK o-1')).toBeVisible();
+
+  await ui.button('Present').click();
+  const stage = page.getByRole('main', { name: 'Presenter view' });
+  await stage.getByRole('button', { name: 'Back' }).click();
+  await expect(ui.message('Produce o-1')).toBeVisible();
+  await expect(ui.button('Deliver')).toHaveCount(0);
+  await expect(ui.stepSwitch).toBeDisabled();
+  await page.keyboard.press('PageDown');
+  await expect(findDeliver(ui, 'ACK o-1')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(stage.getByRole('heading', { level: 1 })).toContainText('received the ACK');
+});
+
+test('guides through the recipes, each of which leaves the switch on', { tag: '@long' }, async ({
+  page,
+  ui,
+}) => {
+  const guide = page.getByRole('status', { name: 'Recipe' });
+  async function start(name: string): Promise<void> {
+    await ui.button('Things to try').click();
+    await page.getByRole('dialog').getByRole('button', { name }).click();
+  }
+  async function follow(...steps: string[]): Promise<void> {
+    for (const step of steps) {
+      await expect(guide).toContainText(new RegExp(`${step}”?\\.`));
+      await page.locator('main [aria-current="step"]').click();
+    }
+  }
+
+  await start('Deliver a late write');
+  await follow('Send', 'Step by step', 'Send', 'Kill', 'Second instance', ...TAKEOVER, 'Produce o-2');
+  await expect(guide).toContainText('Done.');
+
+  const markers = ['WriteTxnMarkers COMMIT', 'WriteTxnMarkers response'];
+  await start('Kill after the decision');
+  await follow(
+    'Send',
+    'Send',
+    'Step by step',
+    'Commit',
+    'EndTxn COMMIT',
+    'Kill',
+    'Second instance',
+    'InitProducerId',
+  );
+  await follow('EndTxn response', ...markers, 'InitProducerId', 'InitProducerId response');
+  await expect(guide).toContainText('Done.');
+  await expect(page.getByRole('region', { name: 'read_committed' })).toContainText('2 records');
+
+  const retry = [
+    'Send',
+    'Step by step',
+    'Commit',
+    'Let it time out',
+    'resent EndTxn COMMIT',
+    'EndTxn response',
+    ...markers,
+    'Send',
+  ];
+  const late = ['Produce o-2', 'ACK o-2', 'EndTxn COMMIT'];
+  await start('Deliver a late EndTxn');
+  await follow(...retry, ...late);
+  await expect(ui.status).toContainText('rejected the delayed EndTxn');
+  await ui.button('Repeat under TV1').click();
+  await follow(...retry, 'AddPartitionsToTxn', 'AddPartitionsToTxn response', ...late, ...markers);
+  await expect(ui.status).toContainText('ended a later transaction');
+  await expect(guide).toContainText('Done.');
+});
