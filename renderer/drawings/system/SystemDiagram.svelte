@@ -103,7 +103,8 @@
     void selectedId;
     return new Map<string, { readonly isOpen: boolean; readonly partition?: number }>();
   });
-  const ownTopics = $derived(selected?.topics ?? []);
+  /** While stepping, a processor's output comes first, because its messages go there. */
+  const ownTopics = $derived((view.protocol ? selected?.topics.toReversed() : selected?.topics) ?? []);
   const topics = $derived([
     ...ownTopics.flatMap((name) => view.topics.find((topic) => topic.name === name) ?? []),
     ...view.topics.filter(({ name }) => !ownTopics.includes(name)),
@@ -119,9 +120,9 @@
   const producers = $derived(view.clients.filter(({ role }) => role === 'producer' || role === 'processor'));
   const others = $derived(view.clients.filter(({ role }) => role === null));
   const consumers = $derived(view.clients.filter(({ role }) => role === 'consumer'));
-  /** The last open topic, if no consumer reads it and all its lanes are loaded. */
+  /** The last open topic or, while stepping, the first, if no consumer reads it and all its lanes are loaded. */
   const unread = $derived.by(() => {
-    const topic = topics.findLast(({ name }) => isOpen(name));
+    const topic = topics.filter(({ name }) => isOpen(name)).at(view.protocol ? 0 : -1);
     if (!draws('consumers') || topic?.partitionCount !== listLanes(topic?.name).length) return undefined;
     return consumers.some((client) => client.topics.includes(topic.name)) ? undefined : topic.name;
   });

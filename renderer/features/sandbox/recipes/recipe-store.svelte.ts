@@ -182,7 +182,7 @@ export class RecipeStore {
     if (active === null || this.step.value?.name === 'done') return this.step.value;
     const { session } = this.#labWindow;
     const { id, clientId, settings } = active.process;
-    const [processes, moments, diagram, faults, lab, topics, lanes, { protocol }] = await Promise.all([
+    const [processes, moments, diagram, faults, lab, topics, lanes, system] = await Promise.all([
       session.call('producers.list', {}),
       session.call('story.moments', { sinceSeq: 0, process: id }),
       session.call('diagrams.producer', { clientIds: [clientId], topics: [] }),
@@ -202,8 +202,8 @@ export class RecipeStore {
       stickyRuns: diagram?.stickyRuns ?? [],
       rules: faults.value.rules,
       isStepping: faults.value.stepping.isOn,
-      waiting: protocol?.waiting ?? [],
-      retries: protocol?.retries ?? [],
+      waiting: system?.protocol?.waiting ?? [],
+      retries: system?.protocol?.retries ?? [],
       brokers: lab.brokers,
       topic: topics.find(({ name }) => name === settings.topic),
       lanes: lanes.value,

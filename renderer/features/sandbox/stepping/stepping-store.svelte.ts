@@ -84,8 +84,9 @@ export class SteppingStore {
   async #show(call: Promise<unknown>): Promise<void> {
     const { system, lanes, processes } = this.#labWindow.labStore;
     await this.#labWindow.attempt(() => call);
-    await Promise.all(
-      [system, this.#sandbox.headline, lanes, processes, this.#faults].map((view) => view.reload()),
-    );
+    const views = [system, this.#sandbox.headline];
+    await Promise.all([...views, lanes, processes, this.#faults].map((view) => view.reload()));
+    // The messages that a delivery causes, such as markers, arrive just after it.
+    await Promise.all(views.map((view) => view.reload()));
   }
 }
