@@ -39,6 +39,7 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
   await expect(ui.status).toContainText(/stored 1 record from A.+blocks the LSO/s);
   await ui.showOptions();
   await expect(ui.button('Lose next ACK')).toBeDisabled();
+  await expect(ui.stepSwitch).toBeDisabled();
   await expect(page.getByRole('button', { name: /^Skip/ })).toBeDisabled();
   await expectNoViolations(page, 'sandbox');
   await producer.press('Commit');

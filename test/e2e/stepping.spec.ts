@@ -76,6 +76,10 @@ for (const [input, press] of Object.entries(INPUTS)) {
     await page.emulateMedia({ colorScheme });
     await expectNoViolations(page, 'decided');
 
+    await press(page.getByRole('button', { name: 'Producer state' }).first());
+    await expect(ui.inspector).toContainText('Ongoing → PrepareCommit');
+    await expect(ui.inspector).not.toContainText(/abort/i);
+    await page.keyboard.press('Escape');
     await press(page.getByRole('button', { name: 'PrepareCommit decided' }));
     await expect(ui.inspector).toContainText(/__transaction_state.+PrepareCommit/s);
   });

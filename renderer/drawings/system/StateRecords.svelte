@@ -4,7 +4,6 @@
   import type { TopicPartition } from '#core/base/topic-partition.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { StateRecord } from '#core/lab-api/views/protocol-views.ts';
-  import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { getStateStyle } from '../glyphs/state-style.ts';
 
@@ -12,6 +11,8 @@
     readonly records: readonly StateRecord[];
     readonly onSelect: ((partition: TopicPartition, offset: number) => void) | undefined;
   }
+
+  const TOPIC = '__transaction_state';
 
   const { records, onSelect }: Props = $props();
   const { t } = useText();
@@ -29,8 +30,8 @@
   <b>{record.state}</b> <span class="truncate">{formatDetail(record)}</span>
 {/snippet}
 
-<p class="mono" aria-hidden="true">{TRANSACTION_STATE}</p>
-<ul aria-label={TRANSACTION_STATE}>
+<p class="mono" aria-hidden="true">{TOPIC}</p>
+<ul aria-label={TOPIC}>
   {#each records as record, index}
     {@const { state, partition, offset } = record}
     <li
@@ -38,7 +39,7 @@
       style:--tone="var(--{getStateStyle(state).colour})"
     >
       {#if onSelect}
-        <button type="button" onclick={() => onSelect({ topic: TRANSACTION_STATE, partition }, offset)}>
+        <button type="button" onclick={() => onSelect({ topic: TOPIC, partition }, offset)}>
           {@render content(record)}
         </button>
       {:else}

@@ -371,6 +371,9 @@
     gap: 8px;
     margin: 58px 26px 0;
   }
+  .messages:has(> :global(:nth-child(4))) {
+    margin-top: 0;
+  }
   .stepped .producers {
     margin-right: 0;
   }

@@ -2,7 +2,6 @@
 import { groupBy } from '#core/base/group-by.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { SystemNode } from '#core/lab-api/views/system-views.ts';
-import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import type { MessageCard } from './message-cards.ts';
 
 /** The visible part of a node. It has no height if the node is scrolled out of view. */
@@ -34,7 +33,7 @@ export function resolveNode(node: DrawnNode, boxes: Boxes): DrawnNode {
   if (boxes[node] || !node.startsWith('partition:')) return node;
   const topic = parsePartitionName(node.slice('partition:'.length))?.topic;
   const group =
-    topic === CONSUMER_OFFSETS &&
+    topic === '__consumer_offsets' &&
     Object.keys(boxes).find((each): each is DrawnNode => each.startsWith('group:'));
   return group || `topic:${topic}`;
 }

@@ -89,7 +89,7 @@ export function checkClients(ledger: Ledger, clients: ShownPage['clients']): voi
   for (const group of ledger.groups) checkReceived(ledger, group, ledger.listMembers(group).map(getShown));
 }
 
-/** Returns a process's own coordinator, and that of the oldest other open transaction in its topic. */
+/** Returns a process's own coordinator, that of a held request, and that of the oldest other open transaction in its topic. */
 function predictCoordinators(ledger: Ledger, process: Process): string[] {
   const [topic, ownId] =
     'group' in process ? [process.group.topic, null] : [process.topic, process.transactionalId];
@@ -101,7 +101,9 @@ function predictCoordinators(ledger: Ledger, process: Process): string[] {
   );
   return [
     ...('group' in process ? [`group:${process.group.id}`] : []),
-    ...[ownId, blockingId].flatMap((id) => (id ? `transaction:${id}` : [])),
+    ...[...new Set([ownId, ledger.held?.producer.transactionalId, blockingId])].flatMap((id) =>
+      id ? `transaction:${id}` : [],
+    ),
   ];
 }
 

@@ -35,7 +35,7 @@ export function readPage(page: Page, topics: readonly string[] | null) {
         state: listTexts('.title span, div > :is(b, span)', card)
           .join(' · ')
           .replace(/ in \d+:\d\d/, ''),
-        changes: listTexts('li', card),
+        changes: listTexts('.state li', card),
       }));
     const readClient = async (card: Element) => {
       await click('.header', card);

@@ -201,7 +201,7 @@
       {/if}
     </InspectorSection>
   {/if}
-  {#if isOpen}
+  {#if isOpen && !transaction?.state.startsWith('Prepare')}
     <InspectorSection><p class="prose">{text.t('inspector.abortHint')}</p></InspectorSection>
   {/if}
 {/if}
