@@ -26,7 +26,7 @@
     /** Another ID to show, because its open transaction blocks consumers. */
     readonly blockingId: string | undefined;
     readonly nowMs: number;
-    /** The controls of an open transaction. */
+    /** The controls of a transaction coordinator. */
     readonly controls?: Snippet<[SystemTransaction]> | undefined;
     readonly onSelectBatch?: ((partition: TopicPartition, offset: number) => void) | undefined;
   }
@@ -112,8 +112,8 @@
           title="transaction.timeout.ms={transaction.timeoutMs}. {t('timeout.hint')}"
           >{formatTimeLeft(transaction)}</span
         >
-        {@render controls?.(transaction)}
       {/if}
+      {@render controls?.(transaction)}
     {/if}
     {#snippet footer()}
       {#if ownRecords.length > 0}

@@ -1,10 +1,10 @@
 <script lang="ts">
-  /** The oldest of some waiting messages. Each card names its ends, because a connector needs both on screen. */
+  /** The cards of waiting messages. Each card names its ends, because a connector needs both on screen. */
   import type { Snippet } from 'svelte';
   import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
-  import { CARDS_MAX, formatEnds, formatFields, formatTitle, type MessageCard } from './message-cards.ts';
+  import { formatEnds, formatFields, formatTitle, type MessageCard } from './message-cards.ts';
 
   interface Props {
     readonly cards: readonly MessageCard[];
@@ -15,7 +15,7 @@
   const { t } = useText();
 </script>
 
-{#each keyBy(cards.slice(0, CARDS_MAX), ({ node }) => node) as [key, card] (key)}
+{#each keyBy(cards, ({ node }) => node) as [key, card] (key)}
   {@const { message } = card}
   {@const title = message ? formatTitle(message, t) : card.api}
   {@const [origin, destination] = formatEnds(card, t)}
@@ -34,10 +34,7 @@
       <p>
         <!-- A replay page's fonts have no arrow. -->
         {origin} <svg viewBox="0 0 12 8" aria-hidden="true"><path d="M0 3.3h7V.5L12 4 7 7.5V4.7H0z" /></svg>
-        {destination}
-        {#if card.isBetweenBrokers && message?.nodeId !== undefined}
-          ({t('system.leader', { leader: message.nodeId })})
-        {/if}
+        <span class="end">{destination}</span>
       </p>
       {#if message}
         <p class="fields">{formatFields(message, t)}</p>
@@ -57,9 +54,6 @@
     {/if}
   </article>
 {/each}
-{#if cards.length > CARDS_MAX}
-  <p class="more">{t('waiting.more', { count: cards.length - CARDS_MAX })}</p>
-{/if}
 
 <style>
   article {
@@ -104,6 +98,9 @@
     height: 8px;
     fill: var(--tone);
   }
+  .end {
+    display: inline-block;
+  }
   .fields {
     color: var(--text-2);
   }
@@ -117,12 +114,7 @@
   .error {
     letter-spacing: -0.03em;
   }
-  .note,
-  .more {
+  .note {
     font-weight: var(--fw-strong);
-  }
-  .more {
-    color: var(--accent);
-    text-align: center;
   }
 </style>

@@ -25,7 +25,8 @@
   import DatabaseCard from './DatabaseCard.svelte';
   import IsolationCard from './IsolationCard.svelte';
   import MessageCards from './MessageCards.svelte';
-  import { CARDS_WIDTH, listMessageCards } from './message-cards.ts';
+  import MessageColumn from './MessageColumn.svelte';
+  import { CARDS_MAX, CARDS_WIDTH, listMessageCards } from './message-cards.ts';
   import { describeLink } from './message-labels.ts';
   import {
     type CardSize,
@@ -86,7 +87,8 @@
   const { t } = useText();
   let root: HTMLElement | undefined = $state();
   let width = $state(WIDTH_MIN.withControls);
-  const cards = $derived(listMessageCards(view.protocol));
+  const allCards = $derived(listMessageCards(view.protocol));
+  const cards = $derived(allCards.slice(0, CARDS_MAX));
   const columnsWidth = $derived(width - (view.protocol ? CARDS_WIDTH : 0));
   const hasTwoColumns = $derived(
     script !== undefined && new Set(view.clients.map(({ role }) => role === 'consumer')).size < 2,
@@ -94,8 +96,10 @@
   const isStacked = $derived(
     columnsWidth < WIDTH_MIN[controls ? 'withControls' : hasTwoColumns ? 'twoColumns' : 'picture'],
   );
-  /** Stacked columns are long, so they have all cards at the top. */
-  const brokerCards = $derived(isStacked ? [] : cards.filter((card) => card.isBetweenBrokers));
+  /** The markers below the coordinator. There, a card for each leader would push the partitions out of view. */
+  const brokerCards = $derived(
+    isStacked || view.brokers.length > 1 ? [] : cards.filter(({ sender }) => !sender.startsWith('client:')),
+  );
   const selected = $derived(view.clients.find(({ id }) => id === process));
   const selectedId = $derived(selected?.id);
   /** The topics that the user opened or closed and the partitions that they chose, until another client is selected. */
@@ -190,13 +194,14 @@
   bind:offsetWidth={width}
 >
   {@render clientColumn('producers', producers)}
-  {#if view.protocol}
-    <div class="messages" data-scroller>
-      <MessageCards
-        cards={cards.filter((card) => !brokerCards.includes(card))}
-        controls={controls?.message}
-      />
-    </div>
+  {#if root && view.protocol}
+    <MessageColumn
+      {root}
+      cards={cards.filter((card) => !brokerCards.includes(card))}
+      omittedCount={allCards.length - cards.length}
+      {isStacked}
+      controls={controls?.message}
+    />
   {/if}
   <section class="broker" aria-label={t('system.broker', { count: view.brokers.length })}>
     <header data-node="broker:">
@@ -228,7 +233,7 @@
             {topic}
             lanes={listLanes(topic.name)}
             isOpen={isOpen(topic.name)}
-            isShared={!script && ownTopics.length > 1}
+            isShared={!script && !view.protocol && ownTopics.length > 1}
             client={focus.selected}
             chosen={choices.get(topic.name)?.partition}
             onChoose={(partition) => choose(topic.name, { isOpen: true, partition })}
@@ -363,17 +368,6 @@
     padding-top: 6px;
     overflow-wrap: anywhere;
   }
-  .messages {
-    display: grid;
-    flex: 0 0 12.25rem;
-    grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
-    align-content: start;
-    gap: 8px;
-    margin: 58px 26px 0;
-  }
-  .messages:has(> :global(:nth-child(4))) {
-    margin-top: 0;
-  }
   .stepped .producers {
     margin-right: 0;
   }
@@ -401,10 +395,6 @@
   }
   .narrow.stepped {
     grid-template: "producers" "messages" "broker" "consumers" / minmax(0, 1fr);
-  }
-  .stacked .messages {
-    grid-area: messages;
-    margin: 0;
   }
   .stacked .producers {
     grid-area: producers;

@@ -88,7 +88,11 @@ export function drawCardConnectors(cards: readonly MessageCard[], boxes: Boxes):
   const resolve = (nodes: MessageCard['origins']) => [
     ...new Set(nodes.map((node) => resolveNode(node, boxes))),
   ];
-  const routes = cards.flatMap(({ node, origins, destinations, message }) => {
+  const markers = cards.filter(({ api }) => api === 'WriteTxnMarkers');
+  const routes = cards.flatMap((card) => {
+    const { node, destinations, message } = card;
+    // Both ends of a marker are on the same side, so several get only their arrows.
+    const origins = markers.length > 1 && markers.includes(card) ? [] : card.origins;
     const colour = message ? 'accent' : 'status-open';
     return [
       ...resolve(origins).map((from) => ({ from, to: node, colour, end: 'none' as const, isDashed: false })),

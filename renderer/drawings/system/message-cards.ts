@@ -7,8 +7,8 @@ import type { Translate } from '../../i18n/use-text.svelte.ts';
 
 /** The width that the column of cards adds to a system view, in CSS pixels. */
 export const CARDS_WIDTH = 150;
-/** The number of cards that are drawn beside the producers, and again below the coordinator. */
-export const CARDS_MAX = 4;
+/** The number of cards that are drawn. A commit on three brokers needs four, and a new instance one more. */
+export const CARDS_MAX = 5;
 const ENDS_MAX = 3;
 
 /** A waiting message or, without `message`, a request that its client repeats. */
@@ -18,7 +18,8 @@ export interface MessageCard {
   /** Its ends, in the direction in which it travels. */
   readonly origins: readonly SystemNode[];
   readonly destinations: readonly SystemNode[];
-  readonly isBetweenBrokers: boolean;
+  /** The client or coordinator that sent the request. */
+  readonly sender: SystemNode;
   /** True for the oldest of several messages. */
   readonly isNext: boolean;
   readonly message: WaitingMessage | undefined;
@@ -35,7 +36,7 @@ export function listMessageCards(protocol: ProtocolView | null): MessageCard[] {
       api,
       origins,
       destinations,
-      isBetweenBrokers: !from.startsWith('client:'),
+      sender: from,
       isNext: index === 0 && waiting.length > 1,
       message,
     };
@@ -43,7 +44,7 @@ export function listMessageCards(protocol: ProtocolView | null): MessageCard[] {
 }
 
 /** Returns the names of a card's two ends, such as `A` and `payments-0`. */
-export function formatEnds({ origins, destinations }: MessageCard, t: Translate): string[] {
+export function formatEnds({ origins, destinations, message }: MessageCard, t: Translate): string[] {
   const formatEnd = (node: SystemNode): string => {
     const [type = '', ...rest] = node.split(':');
     const name = rest.join(':');
@@ -51,7 +52,11 @@ export function formatEnds({ origins, destinations }: MessageCard, t: Translate)
       ? toProcessLabel(name)
       : t('waiting.end', { type, name: abbreviateNamePrefix(name) });
   };
-  return [origins, destinations].map((nodes) => joinFirst(nodes.map(formatEnd), ENDS_MAX));
+  return [origins, destinations].map((nodes) => {
+    const names = joinFirst(nodes.map(formatEnd), ENDS_MAX);
+    const nodeId = nodes[0]?.startsWith('partition:') ? message?.nodeId : undefined;
+    return nodeId === undefined ? names : `${names} (${t('system.onBroker', { nodeId })})`;
+  });
 }
 
 /** Returns the name of a message, such as `Produce o-2`, `EndTxn COMMIT` or `EndTxn response`. */

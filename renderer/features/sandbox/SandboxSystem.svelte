@@ -74,14 +74,24 @@
   <ClientControls client={shown} isOpen={size === 'open'} />
 {/snippet}
 
-{#snippet transaction({ transactionalId }: SystemTransaction)}
-  <Button
-    size="small"
-    disabled={session.lacks('control') || cursor.isPast}
-    title={t(session.lacks('control') ? 'remoteLab.noSkip' : 'timeout.skipHint')}
-    onclick={() => void labWindow.attempt(() => labStore.skipToTimeout(transactionalId))}
-    >{t('timeout.skip')}</Button
-  >
+{#snippet transaction({ transactionalId, state, nodeId }: SystemTransaction)}
+  {#if state === 'Ongoing'}
+    <Button
+      size="small"
+      disabled={session.lacks('control') || cursor.isPast}
+      title={t(session.lacks('control') ? 'remoteLab.noSkip' : 'timeout.skipHint')}
+      onclick={() => void labWindow.attempt(() => labStore.skipToTimeout(transactionalId))}
+      >{t('timeout.skip')}</Button
+    >
+  {/if}
+  {#if sandbox.stepping.state.isOn && session.brokerCount > 1 && nodeId !== null}
+    <Button
+      size="small"
+      disabled={cursor.isPast}
+      onclick={() => labWindow.attempt(() => session.call('broker.crash', { nodeId }))}
+      >{t('broker.kill', { nodeId })}</Button
+    >
+  {/if}
 {/snippet}
 
 {#snippet topic(name: string)}

@@ -115,7 +115,10 @@ function predictProducer(ledger: Ledger, producer: LedgerProducer) {
   const current = state === 'dead' ? 'last held' : 'current';
   return {
     frame: `transactional.id = ${transactionalId}`,
-    lines: [`epoch ${identity?.epoch} ${isStale ? `older than ${coordinator?.epoch}` : current}`],
+    lines: [
+      `epoch ${identity?.epoch} ${isStale ? `older than ${coordinator?.epoch}` : current}`,
+      ...(ledger.held?.producer === producer ? [`in ${ledger.held.result}Transaction()`] : []),
+    ],
     identities: [identity, coordinator].map((item) => `PID ${item?.producerId}, epoch ${item?.epoch}`),
     fault,
     hasOpenTransaction,

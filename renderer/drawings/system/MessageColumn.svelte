@@ -1,0 +1,75 @@
+<script lang="ts">
+  /** The cards between the producers and the broker. Where there is room, each is level with its client or just below its coordinator. */
+  import type { Snippet } from 'svelte';
+  import { groupBy } from '#core/base/group-by.ts';
+  import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import MessageCards from './MessageCards.svelte';
+  import type { MessageCard } from './message-cards.ts';
+  import { trackNodes } from './node-boxes.svelte.ts';
+
+  interface Props {
+    readonly root: HTMLElement;
+    readonly cards: readonly MessageCard[];
+    readonly omittedCount: number;
+    readonly isStacked: boolean;
+    readonly controls: Snippet<[WaitingMessage]> | undefined;
+  }
+
+  const { root, cards, omittedCount, isStacked, controls }: Props = $props();
+  const { t } = useText();
+  const nodes = trackNodes(
+    () => root,
+    () => cards,
+  );
+  const groups = $derived(
+    [...groupBy(cards, ({ sender }) => sender)]
+      .map(([sender, members]) => {
+        const box = isStacked ? undefined : nodes.boxes[sender];
+        return { sender, members, top: box?.[sender.startsWith('client:') ? 'top' : 'bottom'] ?? 0 };
+      })
+      .sort((a, b) => a.top - b.top),
+  );
+</script>
+
+<div class={['column', { stacked: isStacked }]} data-scroller>
+  <div style:flex-basis="{groups[0]?.top ?? 0}px"></div>
+  {#each groups as { sender, members, top }, index (sender)}
+    <div class="group" style:flex-basis="{(groups[index + 1]?.top ?? top) - top}px">
+      <MessageCards cards={members} {controls} />
+    </div>
+  {/each}
+  {#if omittedCount > 0}
+    <p>{t('waiting.more', { count: omittedCount })}</p>
+  {/if}
+</div>
+
+<style>
+  .column {
+    display: flex;
+    flex: 0 0 12.25rem;
+    flex-direction: column;
+    margin-inline: 26px;
+    overflow: hidden auto;
+  }
+  .stacked {
+    display: block;
+    grid-area: messages;
+    margin: 0;
+  }
+  .group {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
+    align-content: start;
+    gap: 6px;
+    padding-bottom: 6px;
+  }
+  p {
+    position: sticky;
+    bottom: 0;
+    background: var(--bg-2);
+    color: var(--accent);
+    font-weight: var(--fw-strong);
+    text-align: center;
+  }
+</style>
