@@ -73,7 +73,10 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
       await processes.restart(process);
       return toView(process);
     },
-    'producers.dismiss': ({ process }) => processes.dismiss(process),
+    'producers.dismiss': ({ process }) => {
+      processes.dismiss(process);
+      lab.stepper.forget(process);
+    },
   };
 }
 

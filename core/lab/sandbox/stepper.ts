@@ -42,9 +42,6 @@ export class Stepper {
       this.#scope = new Scope();
       this.#scope.add(faults.holdWhere((exchange, response) => this.#mustWait(exchange, response)));
       this.#scope.add(interceptor.isolateMarkers((producerId) => this.#hasProducerId(producerId)));
-      this.#scope.add(
-        bus.subscribe(({ type, data }) => type === 'process.removed' && this.#replace(data.process)),
-      );
       this.#scope.add(bus.subscribe(({ type }) => WAIT_EVENTS.test(type) && this.#updateClocks()));
     }
     const own = history.processes.find(process);
@@ -67,6 +64,13 @@ export class Stepper {
     for (const { faultId, exchange } of faults.held)
       if (faultId === undefined) faults.release(exchange.frame, outcome);
     this.#updateClocks();
+  }
+
+  /** Turns from a removed target to another instance of its ID, or else to the next producer that sends. */
+  forget(removed: string): void {
+    const { history, processes } = this.#lab;
+    if (history.faults.stepping.latest?.target?.process === removed)
+      this.start(processes.all().findLast(({ id }) => isStepped(history, id, PRESENT))?.id);
   }
 
   /** Lets `request.timeout.ms` pass for the lab producer that waits for a held message. Does nothing if none does. */
@@ -107,13 +111,6 @@ export class Stepper {
     if (!target || (isOwn && !isInScope(history, sender, PRESENT)))
       bus.publish('fault.steppingChanged', { isOn: true, target: sender });
     return isInScope(history, sender, PRESENT);
-  }
-
-  /** Turns from a removed target to another instance of its ID, or else to the next producer that sends. */
-  #replace(removed: string): void {
-    const { history, processes } = this.#lab;
-    if (history.faults.stepping.latest?.target?.process === removed)
-      this.start(processes.all().findLast(({ id }) => isStepped(history, id, PRESENT))?.id);
   }
 
   #hasProducerId(producerId: number): boolean {

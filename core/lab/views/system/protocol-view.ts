@@ -19,6 +19,10 @@ import { findReceiver } from './recorded-requests.ts';
 
 /** From one InitProducerId to the next, with an aborted transaction in two partitions. */
 const RECORDS_MAX = 6;
+/** Only a crafted file has more. */
+const WAITING_MAX = 128;
+/** Producers without a transactional ID are stepped by client.id, which many can share. */
+const PRODUCERS_MAX = 4;
 /** The call behind each request. An EndTxn can also be an abort. */
 const CALLS_BY_API = new Map<string, ProducerCall['name']>([
   ['InitProducerId', 'initTransactions'],
@@ -42,7 +46,9 @@ export function buildProtocolView(
 ): ProtocolView | null {
   const { history, at } = state;
   const { isOn, target } = history.faults.stepping.at(at) ?? {};
-  const waiting = listHolds(history, at).map((hold) => toWaitingMessage(state, hold));
+  const waiting = listHolds(history, at)
+    .slice(0, WAITING_MAX)
+    .map((hold) => toWaitingMessage(state, hold));
   if (!isOn && waiting.length === 0) return null;
   const senders = clients.filter(
     ({ id }) => isStepped(history, id, at) || waiting.some(({ from }) => from === `client:${id}`),
@@ -50,9 +56,11 @@ export function buildProtocolView(
   const coordinated = transactions.filter(({ transactionalId }) =>
     [target, ...senders].some((each) => each?.transactionalId === transactionalId),
   );
-  const producers = senders.map(
-    ({ id }) => history.processes.find(id, at)?.reported ?? history.externalClients.find(id, at)?.producer,
-  );
+  const producers = senders
+    .toReversed()
+    .map(
+      ({ id }) => history.processes.find(id, at)?.reported ?? history.externalClients.find(id, at)?.producer,
+    );
   const producerIds = new Set(
     [...coordinated, ...producers, ...waiting].flatMap((each) => each?.producerId ?? []),
   );
@@ -68,7 +76,7 @@ export function buildProtocolView(
     }),
     records: coordinated.flatMap(({ transactionalId }) => listStateRecords(state, transactionalId)),
     producerStates: partitions.flatMap((partition) =>
-      [...producerIds].flatMap((producerId) => {
+      [...producerIds].slice(0, PRODUCERS_MAX).flatMap((producerId) => {
         const found = partition.findProducer(producerId, at);
         return found ? { partition: partitionName(partition), producerId, ...found } : [];
       }),

@@ -75,7 +75,7 @@ export const momentsEn = {
   'moment.fault.detail':
     'The fault was injected {phase, select, request {before} other {after}} the broker handled the request.',
   'moment.released':
-    'The held {api} {phase, select, request {request from} other {response to}} {client} was {outcome, select, dropped {dropped} other {released}}.',
+    'The held {api} {phase, select, request {request from} other {response to}} {client} was {outcome, select, dropped {lost} other {delivered}}.',
   'moment.released.detail':
     '{outcome, select, dropped {Its connection was closed.} other {The client receives a response only if it is still waiting for one.}}',
   'moment.ackLost': 'The ACK to {client} was lost.',
@@ -292,7 +292,7 @@ export const momentsEn = {
   'condition.held':
     'The {api} {phase, select, request {request from} other {response to}} {client} is still held. A client stops waiting after request.timeout.ms.',
   'condition.overtaken':
-    '{Client} retried EndTxn, and the original is still held. Released during the next transaction, it wrongly ends that one under TV1. TV2 prevents this.',
+    '{Client} retried EndTxn, and the original is still held. Delivered during the next transaction, it wrongly ends that one under TV1. TV2 prevents this.',
   'condition.blocked':
     'The {isDecided, select, true {} other {open }}transaction of {client} blocks the LSO. read_committed consumers wait at offset {offset} of {partition}.',
   'condition.brokerAbsent':

@@ -73,7 +73,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.fault.detail':
     '브로커가 요청을 {phase, select, request {처리하기 전에} other {처리한 뒤에}} 장애가 주입되었습니다.',
   'moment.released':
-    '보류했던 {client}의 {api} {phase, select, request {요청} other {응답}}을 {outcome, select, dropped {폐기} other {전달}}했습니다.',
+    '보류했던 {client}의 {api} {phase, select, request {요청} other {응답}}을 {outcome, select, dropped {유실시켰} other {전달했}}습니다.',
   'moment.released.detail':
     '{outcome, select, dropped {해당 연결은 닫혔습니다.} other {클라이언트가 아직 기다리고 있어야 응답을 받습니다.}}',
   'moment.ackLost': '{client}에게 보낸 ACK가 유실되었습니다.',
@@ -174,7 +174,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.outlived.detail':
     '{api, select, WriteTxnMarkers {⟦코디네이터⟧가 {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}} 상태를 기록했으므로 프로듀서 없이도 끝까지 진행합니다.} other {브로커는 보낸 쪽이 살아 있는지와 상관없이 요청을 처리합니다.}}',
   'moment.overtook':
-    '{client:은/는} {isDead, select, true {죽었지만} other {펜싱되었지만}}, {request:은/는} 아직 가는 중입니다.',
+    '{Client:은/는} {isDead, select, true {죽었지만} other {펜싱되었지만}}, {request:은/는} 아직 가는 중입니다.',
   'moment.overtook.detail':
     '이 요청의 에포크는 {epoch}이고, {by:은/는} 방금 ⟦코디네이터⟧에서 더 높은 에포크를 받았습니다.',
   'moment.assigned': '코디네이터가 {client}에 {epoch}번 에포크를 할당했습니다.',
@@ -188,7 +188,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.offsetsPending.detail':
     '{partition}의 {offset}번 오프셋은 __consumer_offsets에 COMMIT 마커가 기록되어야 반영됩니다.',
   'moment.concurrent':
-    '{owner, select, caller {{subject:은/는} 트랜잭션이 완료될 때까지} other {{owner, select, dead {{client:은/는} 죽었지만} other {{client}의}} 트랜잭션은 {marker, select, COMMIT {커밋} other {중단}}됩니다. {by:은/는} 그때까지}} 기다려야 합니다.',
+    '{owner, select, caller {{subject:은/는} 트랜잭션이 완료될 때까지} other {{owner, select, dead {{Client:은/는} 죽었지만} other {{Client}의}} 트랜잭션은 {marker, select, COMMIT {커밋} other {중단}}됩니다. {by:은/는} 그때까지}} 기다려야 합니다.',
   'moment.concurrent.detail':
     '⟦코디네이터⟧가 {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}} 상태를 기록했습니다. 모든 마커가 확인될 때까지 {api} 요청은 CONCURRENT_TRANSACTIONS를 받습니다.',
   'moment.markersWritten':

@@ -160,6 +160,12 @@ it('steps the next producer that sends if none is selected', async () => {
   expect(await lab.listWaiting()).toEqual(['B InitProducerId request']);
 });
 
+it('turns to the next producer that sends when the stepped one is removed', async () => {
+  const lab = await StepLab.start();
+  for (const call of ['producers.kill', 'producers.dismiss'] as const) await lab.press(call, A);
+  expect((await lab.calls['faults.list']({})).value.stepping).toEqual({ isOn: true, target: null });
+});
+
 it.each(['skip', 'wait'])('times a transaction out while its EndTxn waits (%s)', async (how) => {
   const lab = await commit({ transactionTimeoutMs: 20_000 });
   await (how === 'skip'
