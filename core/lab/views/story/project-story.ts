@@ -89,6 +89,8 @@ function chooseFigure(moment: Moment, topicName: string | undefined): FigureSpec
   const ofTransaction = listTransactionPartitions(moment, transactionalId);
   const written = partition || ofTransaction.length === 0 ? [...ofTransaction, ...own] : ofTransaction;
   const isStepping = history.faults.stepping.at(seq)?.isOn;
+  if (name === 'topicDeleted')
+    return { diagram: 'system', panels: [{ clientIds, topics: listTopics(own), partitions: [] }] };
   // Earlier versions did not record the state of topics, without which lanes cannot be drawn.
   if (topic === undefined || (SEQUENCE_MOMENTS.includes(name) && !isStepping))
     return {
