@@ -143,6 +143,8 @@ export interface Transaction extends Stamp {
   readonly epoch: number;
   /** The process that began it, if known. */
   readonly process: string | null;
+  /** The position at which its epoch began. This identifies the instance, because a late request can begin it after a restart. */
+  readonly epochSeq: Seq;
   /** Its data batches and markers in all partitions, in order of appending. */
   readonly copies: Copy[];
   /** The change to PrepareCommit or PrepareAbort. */

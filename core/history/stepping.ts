@@ -19,12 +19,13 @@ export function isInScope({ faults }: History, { clientId, transactionalId }: Se
 
 /** Returns true if a lab process or an external client was being stepped at a position. */
 export function isStepped(history: History, process: string | null | undefined, at: Seq): boolean {
-  if (!process || !history.faults.stepping.at(at)?.target) return false;
+  const target = history.faults.stepping.at(at)?.target;
+  if (!process || !target) return false;
   const own = history.processes.find(process, at);
   const sender = own
     ? { ...own.settings, clientId: own.clientId }
     : history.externalClients.find(process, at);
-  return sender !== undefined && isInScope(history, sender, at);
+  return sender === undefined ? target.process === process : isInScope(history, sender, at);
 }
 
 /** Returns true if the lab process that sent a request had died by a position. The death of an external client is not observed. */
@@ -54,8 +55,7 @@ export function isBlocked(history: History, process: string | null, at: Seq): bo
   const request = history.faults.lastCompleted.get(process, at);
   if (!request?.completed || findErrorCode(request.completed.data) !== ERRORS.CONCURRENT_TRANSACTIONS.code)
     return false;
-  const { decision, completed } =
-    history.transactions.list(request.arrival?.transactionalId ?? '', at).at(-1) ?? {};
+  const { decision, completed } = history.transactions.findLatest(request.arrival?.transactionalId, at) ?? {};
   const isCompleting = isBy(decision, request.completed.seq) && !isBy(completed, at);
   return isCompleting && isStepped(history, process, at) && !isAbandoned(history, request, at);
 }

@@ -18,6 +18,8 @@ export interface Exchange {
   readonly request: { readonly [field: string]: unknown };
   /** Wall clock, ms since the Unix epoch. */
   readonly receivedAtMs: number;
+  /** Lets the broker notice a disconnect while a hook holds this request. The requests queued behind it are then discarded. */
+  readonly readAhead?: () => void;
 }
 
 /** A completed request with its response. */

@@ -67,7 +67,7 @@ test('keeps every area usable after a crash, and commits after the restart', { t
   await ui.openSandbox();
   const producer = await ui.addProducer();
   await producer.press('Send');
-  await expect(page.getByRole('gridcell', { name: /pay-1/ })).toBeVisible();
+  await expect(page.getByRole('gridcell', { name: /x-1/ })).toBeVisible();
   await ui.button('Crash broker').click();
   await expect(page.getByRole('banner')).toContainText('Broker crashed');
   await page.reload();

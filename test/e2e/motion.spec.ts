@@ -94,11 +94,11 @@ test('the sandbox draws a record after its message, and its controls do not wait
   await stopClock(page);
   await a.button('Send').click();
   await expect(a.button('Commit')).toBeEnabled();
-  await expectFrames(page, 'payments', 'pay-1, e0 → ', 'open');
+  await expectFrames(page, 'payments', 'x-1, e0 → ', 'open');
   await a.button('Abort').click();
   await expectFrames(page, 'payments', 'EndTxn, e0 → open', 'ABORT → open', 'aborted ABORT');
   await a.button('Send').click();
-  await expect(page.locator('.travelling')).toHaveText('pay-2, e1');
+  await expect(page.locator('.travelling')).toHaveText('x-2, e1');
   await a.button('Kill').click();
   await expectFrames(page, 'payments', 'killed aborted ABORT open');
   await a.button('Restart').click();

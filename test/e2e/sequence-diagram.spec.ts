@@ -22,7 +22,7 @@ test('draws a lost ACK and a held EndTxn, and opens their marks', { tag: '@long'
   await ui.stepSwitch.click();
   await producer.button('Commit').click();
   await mark(/^Deliver$/).click();
-  await expect(mark(/EndTxn: COMMIT.*Released/)).toBeVisible();
+  await expect(mark(/EndTxn: COMMIT.*Delivered/)).toBeVisible();
   await ui.stepSwitch.click();
   await expect(mark('CompleteCommit')).toBeInViewport();
   await mark('CompleteCommit').click();

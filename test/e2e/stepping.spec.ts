@@ -39,7 +39,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
     for (const name of ['Add producer', 'Send']) await press(ui.button(name));
     await expect(ui.status).toContainText('blocks the LSO');
     for (const control of [ui.stepSwitch, ui.button('Send')]) await press(control);
-    await expect(ui.message('Produce pay-2, A → payments-1')).toContainText('PID 0, epoch 0, sequence 0');
+    await expect(ui.message('Produce x-2, A → payments-1')).toContainText('PID 0, epoch 0, sequence 0');
     for (const name of ['Kill', 'Second instance']) await press(ui.button(name));
     for (const title of TAKEOVER) await press(findDeliver(ui, title));
     await expect(ui.status).toContainText('A is dead, but its write is still on its way');
@@ -97,16 +97,16 @@ test('follows the selected producer, and delivers one message for each press', a
   await expect(bar).toContainText('Applies to payment-service-1');
   await a.press('Send');
   await ui.button('Deliver next').dblclick({ delay: 100 });
-  await expect(ui.message('ACK pay-1')).toBeVisible();
+  await expect(ui.message('ACK x-1')).toBeVisible();
 
   await ui.button('Present').click();
   const stage = page.getByRole('main', { name: 'Presenter view' });
   await stage.getByRole('button', { name: 'Back' }).click();
-  await expect(ui.message('Produce pay-1')).toBeVisible();
+  await expect(ui.message('Produce x-1')).toBeVisible();
   await expect(ui.button('Deliver')).toHaveCount(0);
   await expect(ui.stepSwitch).toBeDisabled();
   await page.keyboard.press('PageDown');
-  await expect(findDeliver(ui, 'ACK pay-1')).toBeVisible();
+  await expect(findDeliver(ui, 'ACK x-1')).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(stage.getByRole('heading', { level: 1 })).toContainText('received the ACK');
 });
@@ -128,7 +128,7 @@ test('guides through the recipes, each of which leaves the switch on', { tag: '@
   }
 
   await start('Deliver a late write');
-  await follow('Send', 'Step by step', 'Send', 'Kill', 'Second instance', ...TAKEOVER, 'Produce pay-2');
+  await follow('Send', 'Step by step', 'Send', 'Kill', 'Second instance', ...TAKEOVER, 'Produce x-2');
   await expect(guide).toContainText('Done.');
 
   const markers = ['WriteTxnMarkers COMMIT', 'WriteTxnMarkers response'];
@@ -157,7 +157,7 @@ test('guides through the recipes, each of which leaves the switch on', { tag: '@
     ...markers,
     'Send',
   ];
-  const late = ['Produce pay-2', 'ACK pay-2', 'EndTxn COMMIT'];
+  const late = ['Produce x-2', 'ACK x-2', 'EndTxn COMMIT'];
   await start('Deliver a late EndTxn');
   await follow(...retry, ...late);
   await expect(ui.status).toContainText('rejected the delayed EndTxn');

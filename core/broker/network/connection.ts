@@ -45,6 +45,8 @@ const LINGER_MS = 1000;
 const UNRESERVED_BYTES_MAX = 65536;
 /** While others wait for memory, a reserved request must arrive at a rate that completes it within this time. */
 const TRANSFER_MS_MAX = 10_000;
+/** See `readAhead`. */
+const READ_AHEAD_BYTES_MAX = 1024 * 1024;
 /** Estimated memory of a queued request in addition to its bytes. */
 const QUEUED_REQUEST_OVERHEAD_BYTES = 128;
 
@@ -82,6 +84,7 @@ export class Connection implements BufferHolder {
   #isRequestInFlight = false;
   #isStalled = false;
   #isDelayed = false;
+  #readAheadBytes = 0;
   #hasFrameError = false;
   #isProcessingQueue = false;
   #isPaused = false;
@@ -166,6 +169,11 @@ export class Connection implements BufferHolder {
     this.#isDelayed = true;
   }
 
+  /** Keeps reading, up to a limit, while the request in progress is held. A socket reports its end only after its data is read. */
+  readAhead(): void {
+    this.#readAheadBytes = READ_AHEAD_BYTES_MAX;
+  }
+
   #receive(chunk: Buffer): void {
     if (this.#isClosed || this.#hasFrameError) return;
     this.#lastActiveMs = this.#clock.monotonicMs();
@@ -209,7 +217,8 @@ export class Connection implements BufferHolder {
     this.#flush();
     if (this.#isDraining) this.#handleSocketClose();
     if (this.#isClosed) return;
-    if (this.#requestQueue.length === 0 && this.#reserveIfLarge()) this.#resume();
+    const hasRoom = this.#requestQueue.length === 0 || this.#queuedBytes < this.#readAheadBytes;
+    if (hasRoom && this.#reserveIfLarge()) this.#resume();
     else this.#pause();
     const isPartialFrameReserved = this.#isReservationGranted && !this.#isRequestInFlight;
     const partialBytes = isPartialFrameReserved ? 0 : this.#splitter.bufferedBytes;
@@ -273,6 +282,7 @@ export class Connection implements BufferHolder {
     const finish = (resolved: ResponseAction): void => {
       this.#isRequestInFlight = false;
       this.#isDelayed = false;
+      this.#readAheadBytes = 0;
       this.#inFlightBytes = 0;
       this.#releaseReservation();
       this.#lastActiveMs = this.#clock.monotonicMs();

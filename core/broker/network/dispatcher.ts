@@ -328,6 +328,7 @@ export class Dispatcher {
       request: body,
       receivedAtMs: this.#clock.nowMs(),
       disconnect: () => connection.close(),
+      readAhead: () => connection.readAhead(),
       markLongRunning: () => connection.markLongRunning(retainedBytes),
       isCounted,
       startedMs: this.#clock.monotonicMs(),

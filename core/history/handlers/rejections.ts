@@ -42,13 +42,14 @@ export class Rejections {
 
   /**
    * Returns the latest rejected writes of a partition at a position, oldest first. Omits retriable errors, such as
-   * NOT_LEADER_OR_FOLLOWER, once the partition has accepted a later write.
+   * NOT_LEADER_OR_FOLLOWER, once the partition has accepted a later write, and CONCURRENT_TRANSACTIONS, which is only a wait.
    */
   list(topicPartition: TopicPartition, at: Seq = PRESENT): readonly RejectedWrite[] {
     const { copies = [], skippedSeq } = this.#sources.partitions.find(topicPartition, at) ?? {};
     const lastAppendSeq = Math.max(copies[countBy(copies, at) - 1]?.seq ?? 0, skippedSeq?.at(at) ?? 0);
     return this.#writes
       .filter((write) => isSamePartition(write, topicPartition) && this.isCurrent(write, at))
+      .filter(({ errorCode, isInjected }) => isInjected || errorCode !== ERRORS.CONCURRENT_TRANSACTIONS.code)
       .slice(-LISTED_WRITES_MAX)
       .filter(({ seq, errorCode }) => seq > lastAppendSeq || !ERRORS[errorName(errorCode)].retriable);
   }

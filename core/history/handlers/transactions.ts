@@ -16,6 +16,8 @@ type StateChange = EventPayload<'txn.stateChanged'>;
 interface TransactionalId {
   readonly states: Timeline<StateChange>;
   readonly transactions: Transaction[];
+  /** The position at which its present epoch was first recorded. */
+  epochSeq: Seq;
 }
 
 /** Follows the coordinator's state of each transactional ID, and divides it into transactions. */
@@ -56,6 +58,11 @@ export class Transactions {
     return sliceBy(this.#byId.get(transactionalId, at)?.transactions ?? [], at);
   }
 
+  /** Returns the last transaction of an ID that had begun at a position. */
+  findLatest(transactionalId: string | null | undefined, at: Seq): Transaction | undefined {
+    return this.#byId.get(transactionalId ?? '', at)?.transactions.findLast(({ seq }) => seq <= at);
+  }
+
   /** Returns the transaction of a PID that is now open or completing. */
   findCurrent(producerId: number): Transaction | undefined {
     return this.#current.get(producerId);
@@ -92,17 +99,19 @@ export class Transactions {
     const id = this.#byId.get(change.transactionalId) ?? {
       states: new Timeline<StateChange>(),
       transactions: [],
+      epochSeq: seq,
     };
+    if (id.states.latest?.producerEpoch !== change.producerEpoch) id.epochSeq = seq;
     this.#byId.set(change.transactionalId, seq, change.to === 'Dead' ? undefined : id);
     id.states.set(seq, change);
     const request = this.#requests.findOpen(change.frame);
-    const transaction = this.#advance(id.transactions, event, request);
+    const transaction = this.#advance(id, event, request);
     this.#add({ kind: 'transactionChanged', seq, atMs, change, transaction, request, nodeId });
   }
 
   /** Applies a state change to the transaction that it begins, continues or ends, and returns that transaction. */
   #advance(
-    transactions: Transaction[],
+    { transactions, epochSeq }: TransactionalId,
     { seq, atMs, data }: LabEvent<'txn.stateChanged'>,
     request: Request | undefined,
   ): Transaction | undefined {
@@ -116,7 +125,7 @@ export class Transactions {
     const isLoaded = isPrepared && transaction === undefined && data.partitions.length > 0;
     if (isLoaded || (to === 'Ongoing' && (transaction === undefined || transaction.decision !== undefined))) {
       const process = this.#producerIds.findOwner(producerId, epoch);
-      transaction = { seq, atMs, transactionalId, producerId, epoch, process, copies: [] };
+      transaction = { seq, atMs, transactionalId, producerId, epoch, process, epochSeq, copies: [] };
       transactions.push(transaction);
       this.#current.set(producerId, transaction);
     }

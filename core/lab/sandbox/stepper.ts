@@ -40,7 +40,14 @@ export class Stepper {
     const interceptor = requireCapability(cluster, 'faults');
     if (this.#scope === undefined) {
       this.#scope = new Scope();
-      this.#scope.add(faults.holdWhere((exchange, response) => this.#mustWait(exchange, response)));
+      this.#scope.add(
+        faults.holdWhere((exchange, response) => {
+          const mustWait = this.#mustWait(exchange, response);
+          // With acks=0, a program can end as soon as it has written to the socket, and those requests must still arrive.
+          if (mustWait && exchange.request['acks'] !== 0) exchange.readAhead?.();
+          return mustWait;
+        }),
+      );
       this.#scope.add(interceptor.isolateMarkers((producerId) => this.#hasProducerId(producerId)));
       this.#scope.add(bus.subscribe(({ type }) => WAIT_EVENTS.test(type) && this.#updateClocks()));
     }
@@ -66,11 +73,12 @@ export class Stepper {
     this.#updateClocks();
   }
 
-  /** Turns from a removed target to another instance of its ID, or else to the next producer that sends. */
+  /** Turns from a removed target to another instance of its ID, or, unless a message waits, to the next producer that sends. */
   forget(removed: string): void {
     const { history, processes } = this.#lab;
-    if (history.faults.stepping.latest?.target?.process === removed)
-      this.start(processes.all().findLast(({ id }) => isStepped(history, id, PRESENT))?.id);
+    if (history.faults.stepping.latest?.target?.process !== removed) return;
+    const other = processes.all().findLast(({ id }) => isStepped(history, id, PRESENT));
+    if (other !== undefined || history.faults.held.values().length === 0) this.start(other?.id);
   }
 
   /** Lets `request.timeout.ms` pass for the lab producer that waits for a held message. Does nothing if none does. */

@@ -43,7 +43,7 @@ export const sequenceEn = {
   'sequence.delivery.lost': '{what, select, request {Request} ack {ACK} other {Response}} lost',
   'sequence.delivery.held': '{what, select, request {Request} ack {ACK} other {Response}} held',
   'sequence.delivery.waiting': 'Waiting',
-  'sequence.delivery.released': 'Released',
+  'sequence.delivery.released': 'Delivered',
   'sequence.delivery.delayed': 'Delayed',
 
   'sequence.appended': 'Appended at {count, plural, one {offset} other {offsets}} {offsets}',

@@ -45,7 +45,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.delivery.lost': '{what, select, request {요청} ack {ACK} other {응답}} 유실',
   'sequence.delivery.held': '{what, select, request {요청} ack {ACK} other {응답}} 보류',
   'sequence.delivery.waiting': '대기 중',
-  'sequence.delivery.released': '보류 해제',
+  'sequence.delivery.released': '전달됨',
   'sequence.delivery.delayed': '지연',
 
   'sequence.appended': '{count, plural, other {오프셋}} {offsets}에 저장',

@@ -88,7 +88,8 @@
   let root: HTMLElement | undefined = $state();
   let width = $state(WIDTH_MIN.withControls);
   const allCards = $derived(listMessageCards(view.protocol));
-  const cards = $derived(allCards.slice(0, CARDS_MAX));
+  /** The oldest, and the newest, which after several timeouts is the only one that its sender awaits. */
+  const cards = $derived(allCards.filter((card, index) => index < CARDS_MAX - 1 || card === allCards.at(-1)));
   const columnsWidth = $derived(width - (view.protocol ? CARDS_WIDTH : 0));
   const hasTwoColumns = $derived(
     script !== undefined && new Set(view.clients.map(({ role }) => role === 'consumer')).size < 2,

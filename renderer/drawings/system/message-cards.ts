@@ -59,7 +59,7 @@ export function formatEnds({ origins, destinations, message }: MessageCard, t: T
   });
 }
 
-/** Returns the name of a message, such as `Produce pay-2`, `EndTxn COMMIT` or `EndTxn response`. */
+/** Returns the name of a message, such as `Produce x-2`, `EndTxn COMMIT` or `EndTxn response`. */
 export function formatTitle(
   { api, phase, marker, key, recordCount = 1 }: WaitingMessage,
   t: Translate,

@@ -18,7 +18,7 @@
   /** Null once the user has removed every client that it could be about. */
   const moment = $derived.by(() => {
     const { moment } = sandbox.headline.value;
-    return moment?.process && !hasClients ? null : moment;
+    return moment?.process && !hasClients && !sandbox.stepping.isActive ? null : moment;
   });
   const { headline, detail } = $derived(moment ? formatMoment(moment, t) : formatInvitation());
   const { checker, partition, transactionalId, errorCode } = $derived(moment?.values ?? {});

@@ -111,14 +111,25 @@ export class InstanceTracker implements SenderTracker {
       own,
       list: () => this.#listInstances(clientId).filter((each) => !isOtherProcess(each, connection)),
       findOwner: () => producerIds.findOwner(sent.producerId, sent.producerEpoch),
+      // A flood of unread writes behind a held one hides that the client has closed the connection.
       isOccupied: ({ id }) =>
         this.#listConnections(id).some(
-          ({ nodeId, purposes }) => nodeId === connection.nodeId && purpose && purposes.has(purpose),
+          ({ number, nodeId, purposes }) =>
+            nodeId === connection.nodeId &&
+            purpose &&
+            purposes.has(purpose) &&
+            !(purpose === 'produce' && this.#isStepHeld(number)),
         ),
       listPartitions: ({ id }) => this.#listConnections(id).flatMap(({ partitions = [] }) => partitions),
     });
     if (match !== undefined) return other === undefined ? match.id : undefined;
     return this.#open.has(sent.connection) && externalClients.hasRoom ? this.#createId(clientId) : undefined;
+  }
+
+  #isStepHeld(connection: number): boolean {
+    return this.#history.faults.held
+      .values()
+      .some(({ applied }) => applied.isStep && applied.connection === connection);
   }
 
   #add(number: number, nodeId: number | undefined): Connection {
@@ -151,6 +162,12 @@ export class InstanceTracker implements SenderTracker {
     const sender = this.#history.clients.findSender(event);
     if (connection === undefined || sender === null) return;
     connection.isDisturbed ||= !event.data.isStep;
+    // Two producers of one program look like one that has replaced a connection whose end is hidden.
+    const writers = this.#listConnections(sender).filter(
+      ({ nodeId, purposes }) => nodeId === connection.nodeId && purposes.has('produce'),
+    );
+    const hasPid = this.#history.externalClients.find(sender)?.producer;
+    if (event.data.isStep && writers.length > 1 && !hasPid) this.#report(sender, { isShared: true });
     this.#bind(connection, sender);
   }
 
@@ -191,9 +208,7 @@ export class InstanceTracker implements SenderTracker {
     const connection = this.#open.get(data.connection);
     const isRunning = (this.#history.brokers.states.get(nodeId) ?? 'running') === 'running';
     const hasResumed = Math.abs(atMs - this.#resumedAtMs) < RESUME_MS;
-    const isHeld = this.#history.faults.held
-      .values()
-      .some(({ applied }) => applied.connection === data.connection);
+    const isHeld = this.#isStepHeld(data.connection);
     if (connection)
       this.#close(
         connection,

@@ -73,7 +73,7 @@ function findHeldMessage(sandbox: Sandbox): Found {
   } = holds[0];
   const { api, seq, arrival } = request;
   const { process = null, actedSeq, values } = describeMessage(request, sandbox);
-  const { decision } = history.transactions.list(arrival?.transactionalId ?? '', seq).at(-1) ?? {};
+  const { decision } = history.transactions.findLatest(arrival?.transactionalId, seq) ?? {};
   const isOvertaken =
     api === 'EndTxn' &&
     phase === 'request' &&
@@ -130,11 +130,12 @@ function findBlockedLso(sandbox: Sandbox): Found {
     const open = findLsoBlocker(partition);
     if (open === undefined) return [];
     const process = history.producerIds.findOwner(open.producerId, open.epoch, at);
+    if (process !== null && isLeftBehind(sandbox, process, partition.topic)) return [];
     const transactionalId = history.producerIds.findTransactionalId(open.producerId) ?? '';
     const { startedAtMs = 0, isCompleting = false } =
       history.cluster.transactionalIds.get(transactionalId, at) ?? {};
     const values = {
-      ...nameClient(sandbox, process, history.transactions.list(transactionalId, at).at(-1)?.seq),
+      ...nameClient(sandbox, process, history.transactions.findLatest(transactionalId, at)?.epochSeq),
       transactionalId,
       topic: partition.topic,
       partition: partitionName(partition),
@@ -145,6 +146,20 @@ function findBlockedLso(sandbox: Sandbox): Found {
     return { name: 'blocked' as const, values, fromMs };
   });
   return blocked.sort((a, b) => a.fromMs - b.fromMs)[0];
+}
+
+/** Returns true if a lab process was removed, as at the end of a recipe, and the remaining clients use other topics. */
+function isLeftBehind({ history, at }: Sandbox, process: string, topic: string): boolean {
+  if (!history.clients.hasEnded(process, at) || history.processes.find(process, at)) return false;
+  const used = [
+    ...history.processes
+      .list(at)
+      .flatMap(({ workspace, settings }) =>
+        workspace === 'sandbox' ? [settings.topic, settings.consumer?.topic] : [],
+      ),
+    ...history.externalClients.list(at).flatMap(({ topics }) => topics),
+  ];
+  return used.length > 0 && !used.includes(topic);
 }
 
 function findAbsentBrokers({ brokers }: Sandbox): Found {

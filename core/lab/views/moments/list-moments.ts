@@ -8,7 +8,7 @@ import { getBrokerOutcome } from '#core/history/request.ts';
 import { isStepped } from '#core/history/stepping.ts';
 import { countBy, type Seq } from '#core/history/timeline.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
-import { type Change, isUnattended, nameClient, type Weight } from './change.ts';
+import { type Change, isUnattended, nameClient, type Position, type Weight } from './change.ts';
 import { type Headline, Headlines } from './headlines.ts';
 import { InputReads } from './input-reads.ts';
 import { narrate } from './narrate.ts';
@@ -118,10 +118,7 @@ class MomentList {
     // An application's consumer has the name of the card that it shares with its producer.
     const process = change.process && history.externalClients.findCard(change.process, entry.seq);
     const isStep = isStepped(history, process, entry.seq);
-    const usual = change.weight ?? (isUnattended(context, process ?? null) ? 'traffic' : 'action');
-    // The user has asked for every message of a stepped client.
-    const weight =
-      isStep && (usual === 'traffic' || usual === 'arrival') && name !== 'connection' ? 'action' : usual;
+    const weight = weigh({ ...change, process }, context);
     const replaced = last && continues(last, entry, key, isStep) ? this.moments.pop() : undefined;
     const values = {
       ...(process !== undefined && nameClient(context, process, change.actedSeq)),
@@ -152,6 +149,15 @@ class MomentList {
   }
 
   readonly #findPrevious = (subject: string | null) => this.#bySubject.get(subject);
+}
+
+/** The user has requested every message of a stepped client, and other programs must not take the headline from one that waits. */
+function weigh({ name, process = null, weight }: Change, position: Position): Weight {
+  const { history, at } = position;
+  const usual = weight ?? (isUnattended(position, process) ? 'traffic' : 'action');
+  if (usual === 'fault' || usual === 'action' || !history.faults.stepping.at(at)?.isOn) return usual;
+  if (isStepped(history, process, at)) return usual === 'notice' || name === 'connection' ? usual : 'action';
+  return history.faults.held.values(at).length > 0 ? 'traffic' : usual;
 }
 
 /** Returns true if the change of an entry is a later state of a moment. Each release of a message begins a new one. */

@@ -172,7 +172,7 @@ function hasOpenTransaction(
   process: string,
   transactionalId: string | null | undefined,
 ): boolean {
-  const last = history.transactions.list(transactionalId ?? '', at).at(-1);
-  if (last?.process !== process || history.processes.hasRestarted(process, last.seq, at)) return false;
+  const last = history.transactions.findLatest(transactionalId, at);
+  if (last?.process !== process || history.processes.hasRestarted(process, last.epochSeq, at)) return false;
   return getTransactionStatus(last, at) === 'open';
 }

@@ -90,7 +90,7 @@ export function narrateStep(
   return { ...base, name: 'responded', key, values: { ...base.values, receiver } };
 }
 
-/** Narrates an external client that stops waiting. For a lab process, its retry or its death says why. */
+/** Narrates an external client that stops waiting. For a lab process, its retry or its death gives the reason. */
 export function narrateAbandonment(
   { request }: Entry<'requestAbandoned'>,
   context: Context,
@@ -99,12 +99,11 @@ export function narrateAbandonment(
   if (!fault?.isStep || !isExternalProcess(request.process ?? '') || isBy(request.interrupted, context.at))
     return undefined;
   const base = describeMessage(request, context);
-  const seconds = Math.round(((context.history.timeAt(context.at) ?? 0) - request.atMs) / 1000);
   return {
     ...base,
     name: 'gaveUp',
     weight: 'fault',
-    values: { ...base.values, phase: fault.phase, seconds },
+    values: { ...base.values, phase: fault.phase },
   };
 }
 
@@ -131,9 +130,9 @@ export function narrateBlocked(request: Request, context: Context): Change | und
   if (!request.faults[0]?.isStep || request.hasDecided) return undefined;
   const {
     process = null,
-    seq,
+    epochSeq: seq,
     decision,
-  } = history.transactions.list(request.arrival?.transactionalId ?? '', at).at(-1) ?? {};
+  } = history.transactions.findLatest(request.arrival?.transactionalId, at) ?? {};
   const isOwn =
     process === request.process && !history.processes.hasRestarted(process ?? '', seq ?? at, request.seq);
   const isDead = process !== null && !isExternalProcess(process) && !isAlive(context, process, seq);
@@ -169,14 +168,14 @@ export function describeMessage(
 ): Omit<Change, 'name'> & { values: NarrationValues } {
   const { api, arrival } = request;
   const transaction = history.faults.markerTransactions.get(request);
-  const { process, seq: actedSeq } = transaction ?? request;
+  const { process } = transaction ?? request;
   const { partitions = [], isCommit, producerEpoch = -1 } = arrival ?? {};
   const transactionalId = transaction?.transactionalId ?? arrival?.transactionalId ?? '';
   const written =
     api === 'TxnOffsetCommit' ? [] : partitions.flatMap((name) => parsePartitionName(name) ?? []);
   return {
     process,
-    actedSeq,
+    actedSeq: transaction?.epochSeq ?? request.seq,
     partition: written.find(({ topic }) => !isInternalTopic(topic)),
     weight: 'action',
     values: {
@@ -205,7 +204,7 @@ function findRetryCause(previous: Request, context: Context): string {
   if (isDiscarded(previous, 'request', at)) return 'requestLost';
   if (isDiscarded(previous, 'response', at)) return 'responseLost';
   if (getCallerOutcome(previous, at) !== 'failed') return 'noResponse';
-  const { completed } = history.transactions.list(previous.arrival?.transactionalId ?? '', at).at(-1) ?? {};
+  const { completed } = history.transactions.findLatest(previous.arrival?.transactionalId, at) ?? {};
   return isBy(completed, at) && !isBy(completed, previous.completed?.seq ?? at) ? 'completed' : 'error';
 }
 

@@ -34,7 +34,7 @@ export function narrateState(entry: Entry<'transactionChanged'>, context: Contex
   if (decision.seq === seq && change.to.startsWith('Prepare'))
     return { ...base, name: 'decided', values, key: decision.request };
   if (completed?.seq !== seq || !change.to.startsWith('Complete')) return undefined;
-  const isOwnerAlive = isAlive(context, process, transaction.seq);
+  const isOwnerAlive = isAlive(context, process, transaction.epochSeq);
   const result = { ...values, ...describeResult(transaction, context), isAlive: String(isOwnerAlive) };
   if (values['cause'] === 'late') return { ...base, name: 'lateApplied', values: result };
   if (isInScope(context.history, { ...change, clientId: null }, seq)) return { ...base, name: 'completed' };
@@ -105,12 +105,12 @@ export function narratePolledTimeout({ process, epoch }: Entry<'timeoutPolled'>)
 }
 
 function describeTransaction(transaction: Transaction): Omit<Change, 'name'> & { values: NarrationValues } {
-  const { process, seq, decision, copies } = transaction;
+  const { process, epochSeq, decision, copies } = transaction;
   const cause = findCause(transaction);
   const isRequested = cause === 'commit' || cause === 'abort';
   return {
     process,
-    actedSeq: seq,
+    actedSeq: epochSeq,
     partition: copies.find(({ append }) => !isInternalTopic(append.topic))?.append,
     key: transaction,
     isRoutine: cause === 'commit',

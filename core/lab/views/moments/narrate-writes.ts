@@ -24,8 +24,8 @@ type StoredBatch = TopicPartition & { readonly baseOffset: number; readonly reco
  * | -------------------------------------------------- | ------------------------------- |
  * | is in the log already                              | duplicated                      |
  * | arrived after its sender had closed the connection | storedLate                      |
- * | is a retry                                         | retried                         |
  * | is a processor's second output for the same input  | reprocessing, outputDuplicated  |
+ * | is a retry                                         | retried                         |
  * | any other                                          | stored                          |
  */
 export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Change | undefined {
@@ -38,7 +38,10 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
   const evidence = toConfidence(findDuplicateEvidence(copy, context.at));
   if (evidence) return { ...base, name: 'duplicated', weight: 'fault', values: { ...base.values, evidence } };
   if (isBy(request.abandoned, context.at)) return { ...base, name: 'storedLate' };
-  if (findRetryEvidence(request) !== null) {
+  const reads = context.inputs.findRepeat(copy);
+  // The other batches of a request that repeats input belong to its moment.
+  if (!reads && context.last?.key === request && context.last.name === 'reprocessing') return undefined;
+  if (!reads && findRetryEvidence(request) !== null) {
     const cause = context.findPrevious(process);
     // An earlier copy that is no duplicate was lost with its leader.
     const wasLost = attempt.batch.attempts.some((each) => each.copy && each.copy.seq < copy.seq);
@@ -48,7 +51,6 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
       weight: wasLost || RETRY_CAUSES.includes(cause?.name) ? cause?.weight : 'traffic',
     };
   }
-  const reads = context.inputs.findRepeat(copy);
   if (reads === undefined) return { ...base, ...narrateStored({ ...append, process }, context) };
   return {
     ...base,

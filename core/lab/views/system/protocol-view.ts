@@ -17,8 +17,8 @@ import type { LabState } from '../../sources/lab-state.ts';
 import { findHeadline } from '../moments/list-moments.ts';
 import { findReceiver } from './recorded-requests.ts';
 
-/** From one InitProducerId to the next, with an aborted transaction in two partitions. */
-const RECORDS_MAX = 6;
+/** From one InitProducerId to the next, with an aborted transaction between them. */
+const RECORDS_MAX = 5;
 /** Only a crafted file has more. */
 const WAITING_MAX = 128;
 /** Producers without a transactional ID are stepped by client.id, which many can share. */
@@ -71,7 +71,9 @@ export function buildProtocolView(
     waiting,
     retries: senders.flatMap(({ id, status }) => {
       const request = history.faults.lastCompleted.get(id, at);
-      const isActive = !['paused', 'left', 'disconnected'].includes(status);
+      const isActive =
+        !['paused', 'left', 'disconnected'].includes(status) &&
+        (history.brokers.states.get(request?.nodeId, at) ?? 'running') === 'running';
       return request && isActive && isBlocked(history, id, at) ? toRoute(state, request) : [];
     }),
     records: coordinated.flatMap(({ transactionalId }) => listStateRecords(state, transactionalId)),

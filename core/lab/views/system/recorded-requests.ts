@@ -65,7 +65,7 @@ export function listRequests(
 
 /** Returns the markers of a transactional ID's latest transaction. */
 export function listMarkers({ history, at }: LabState, transactionalId: string): SystemMessage[] {
-  const copies = history.transactions.list(transactionalId, at).at(-1)?.copies ?? [];
+  const copies = history.transactions.findLatest(transactionalId, at)?.copies ?? [];
   return sliceBy(copies, at)
     .filter(
       ({ append, partition }) => append.marker !== '' && history.partitions.find(append, at) === partition,

@@ -31,10 +31,10 @@
   const next = $derived(
     process && isSelected && sandbox.stepping.waiting.length === 0 ? findNextAction(process) : undefined,
   );
-  const isStepped = $derived(
-    labStore.system.value?.protocol?.calls.some((call) => call.process === client.id),
+  const latestCall = $derived(
+    labStore.system.value?.protocol?.calls.find((each) => each.process === client.id),
   );
-  const hint = $derived(process && session.lab && findCardHint(process, session.lab, isStepped));
+  const hint = $derived(process && session.lab && findCardHint(process, session.lab, latestCall));
   const getHighlighted = useHighlight();
   setHighlight(() => (isSelected ? getHighlighted?.() : undefined));
   let focused: HTMLElement | undefined;

@@ -1,7 +1,8 @@
 import type { LabView, ProcessView } from '#core/lab-api/views/lab-views.ts';
+import type { ProducerCall } from '#core/lab-api/views/protocol-views.ts';
 
 type Cluster = Pick<LabView, 'broker' | 'transactionVersion'>;
-type Facts = ReturnType<typeof listFacts> & { readonly isStepped: boolean };
+type Facts = ReturnType<typeof listFacts> & { readonly call: ProducerCall | undefined };
 type Rule = readonly [name: string, tone: 'error' | 'note', applies: (facts: Facts) => unknown];
 
 /** The hints of each process state, most important first. Their texts are `hint.<name>`. */
@@ -10,8 +11,9 @@ const HINTS = {
   starting: [['brokerDown', 'note', (it) => it.isBrokerDown]],
   dead: [
     ['wouldFence', 'note', (it) => it.standing === 'replaced'],
-    ['bufferLost', 'error', (it) => it.pendingRecords > 0 && !it.isStepped],
-    ['leftOpen', 'note', (it) => it.openTransaction],
+    ['bufferLost', 'error', (it) => it.pendingRecords > 0 && !it.call],
+    // Its EndTxn can still arrive.
+    ['leftOpen', 'note', (it) => it.openTransaction && it.call?.name !== 'commitTransaction'],
     ['noHeartbeats', 'note', (it) => it.consumption && it.osPid !== null],
   ],
   paused: [['noHeartbeats', 'note', (it) => it.consumption]],
@@ -24,9 +26,14 @@ const HINTS = {
     ['callTimedOut', 'error', (it) => it.timedOutCall],
     ['replaced', 'note', (it) => it.standing === 'replaced'],
     ['timedOutV1', 'error', (it) => it.standing === 'timedOut' && it.transactionVersion === 1],
-    ['timedOutV2', 'error', (it) => it.standing === 'timedOut' && it.transactionVersion === 2],
+    [
+      'timedOutV2',
+      'error',
+      (it) =>
+        it.standing === 'timedOut' && it.transactionVersion === 2 && it.availableCommands.includes('abort'),
+    ],
     ['mustAbort', 'error', (it) => it.status === 'mustAbort' && !it.isAutomatic && !it.consumption],
-    ['unacknowledged', 'note', (it) => it.pendingRecords > 0 && it.isStepped],
+    ['unacknowledged', 'note', (it) => it.pendingRecords > 0 && it.call],
     // In automatic mode, a count changes too quickly to read.
     ['pending', 'note', (it) => it.pendingRecords > 0 && (!it.isAutomatic || it.isBrokerDown)],
     ['brokerDown', 'note', (it) => it.consumption && it.isBrokerDown],
@@ -35,14 +42,17 @@ const HINTS = {
     ['unassigned', 'note', (it) => it.assigned?.length === 0],
     ['findingOffsets', 'note', (it) => it.assigned?.some(({ position }) => position === null)],
     ['otherVersion', 'note', (it) => it.transactionVersion && it.transactionVersion !== it.versionAtRestart],
-    ['begun', 'note', (it) => it.isOnlyBegun && !it.isAutomatic && !it.consumption],
+    ['begun', 'note', (it) => it.isOnlyBegun && !it.call && !it.isAutomatic && !it.consumption],
     ['lag', 'note', (it) => it.consumption?.lag],
   ],
 } as const satisfies Record<ProcessView['state'], readonly Rule[]>;
 
-/** Returns the line below the buttons of a process's card, if any: what is true of the process now, and how to continue. */
-export function findCardHint(process: ProcessView, cluster: Cluster, isStepped = false) {
-  const facts = { ...listFacts(process, cluster), isStepped };
+/**
+ * Returns the line below the buttons of a process's card, if any: what is true of the process now, and how to continue.
+ * @param call Its latest call, if it is stepped.
+ */
+export function findCardHint(process: ProcessView, cluster: Cluster, call?: ProducerCall) {
+  const facts = { ...listFacts(process, cluster), call };
   const rule = HINTS[process.state].find(([, , applies]) => applies(facts));
   const params = {
     count: process.pendingRecords,

@@ -304,11 +304,13 @@ function findRequest({ waiting }: RecipeState, api: string): WaitingMessage | un
   return waiting.find((each) => each.api === api && each.phase === 'request');
 }
 
-/** Returns the newest live instance of the recipe's transactional ID. */
+/** Returns the newest instance of the recipe's transactional ID that is neither dead nor fenced. */
 function findSuccessor({ process, processes }: RecipeState): ProcessView | undefined {
   return processes.findLast(
-    ({ state, settings }) =>
-      state !== 'dead' && settings.transactionalId === process.settings.transactionalId,
+    ({ state, settings, fencing }) =>
+      state !== 'dead' &&
+      fencing === undefined &&
+      settings.transactionalId === process.settings.transactionalId,
   );
 }
 
@@ -327,7 +329,7 @@ function findSteppedCall(
 }
 
 function findLateWriteStep(state: RecipeState): RecipeStep {
-  if (state.lanes.some(({ rejectedWrites }) => rejectedWrites.length > 0)) return DONE;
+  if (state.moments.some(({ name, values }) => name === 'fenced' && values['call'] === 'write')) return DONE;
   const [late, successor] = [findRequest(state, 'Produce'), findSuccessor(state)];
   if (late === undefined) return findSteppedCall(state, 'send');
   if (successor === undefined) return { name: 'startSecondInstance' };

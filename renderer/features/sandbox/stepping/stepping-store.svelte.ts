@@ -49,10 +49,14 @@ export class SteppingStore {
     return this.#start(client?.status === 'left' ? undefined : client?.id);
   }
 
-  /** Turns to a producer with another ID that the user has selected, unless a message waits. */
+  /** Turns to a producer with another ID that the user has selected, unless a message waits or it writes the stepped processor's input. */
   follow(process: string): void {
     const { isOn, target } = this.state;
-    const client = this.#labWindow.labStore.system.value?.clients.find(({ id }) => id === process);
+    const { clients = [] } = this.#labWindow.labStore.system.value ?? {};
+    const [client, stepped] = [process, target?.process].map((wanted) =>
+      clients.find(({ id }) => id === wanted),
+    );
+    if (stepped?.role === 'processor' && client?.topics.at(-1) === stepped.topics[0]) return;
     if (!isOn || !this.isEnabled || this.waiting.length > 0 || !client?.role || client.role === 'consumer')
       return;
     if ((client.transactionalId ?? client.clientId) !== (target?.transactionalId ?? target?.clientId))

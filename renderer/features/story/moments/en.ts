@@ -8,7 +8,7 @@ export const momentsEn = {
   'moment.process':
     '{subject} {change, select, starting {is starting} killed {was killed} exited {exited} failed {received a fatal error} paused {was paused} resumed {was resumed} other {restarted}}.{isOpen, select, true { Its transaction is still open.} other {}}',
   'moment.process.detail':
-    '{change, select, starting {It runs in an OS process of its own.} paused {It sends no requests, as in a long garbage collection pause.} resumed {It continues with the state that it had in memory.} restarted {The new OS process has the same settings and an empty buffer.} other {It sends no more requests.}}{isOpen, select, true { The coordinator aborts the transaction only at its timeout or for a new instance.} other {}}',
+    '{change, select, starting {It runs in an OS process of its own.} paused {It sends no requests, as in a long garbage collection pause.} resumed {It continues with the state that it had in memory.} restarted {The new OS process has an empty buffer.} other {It sends no more requests.}}{isOpen, select, true { The coordinator aborts the transaction only at its timeout or for a new instance.} other {}}',
   'moment.ready': '{subject} is ready to send to {topic}.',
   'moment.ready.detail':
     'It sends a batch when the batch reaches batch.size, when linger.ms expires, or at a flush.',
@@ -132,7 +132,7 @@ export const momentsEn = {
   'moment.endRepeated.detail': 'It had no open transaction for this producer, so it wrote no further marker.',
   'moment.lateApplied': 'The delayed EndTxn ended a later transaction of {client}.',
   'moment.lateApplied.detail':
-    'With transaction.version 1, consecutive transactions share an epoch, so the coordinator cannot distinguish their requests.',
+    'With transaction.version 1, consecutive transactions share an epoch, so the coordinator cannot distinguish their requests. No call of the producer ended this one.',
   'moment.lateIgnored': 'The delayed EndTxn from {client} changed nothing.',
   'moment.lateIgnored.detail':
     'The transaction had already been committed or aborted as this EndTxn requested, so no further marker was written.',
@@ -172,7 +172,7 @@ export const momentsEn = {
   'moment.gaveUp':
     '{subject} stopped waiting, but {phase, select, request {its {request}} other {the {response}}} is still on its way.',
   'moment.gaveUp.detail':
-    'It closed its connection after {seconds} s. Either one of its own timeouts expired or the program ended.',
+    'Its connection closed, as it does when one of the client’s own timeouts expires or the program ends.',
   'moment.outlived':
     '{subject} was killed, but its {api, select, WriteTxnMarkers {transaction will {marker, select, COMMIT {commit} other {be aborted}}} other {{request} is still on its way}}.',
   'moment.outlived.detail':

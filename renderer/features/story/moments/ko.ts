@@ -10,7 +10,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.process':
     '{subject:이/가} {change, select, starting {시작하는 중입니다} killed {강제 종료되었습니다} exited {종료되었습니다} failed {치명적 오류로 멈췄습니다} paused {일시 정지되었습니다} resumed {재개되었습니다} other {재시작했습니다}}.{isOpen, select, true { 트랜잭션은 아직 열려 있습니다.} other {}}',
   'moment.process.detail':
-    '{change, select, starting {별도의 OS 프로세스로 실행됩니다.} paused {긴 GC로 멈췄을 때처럼 요청을 보내지 않습니다.} resumed {메모리에 남아 있던 상태 그대로 이어서 실행합니다.} restarted {새 OS 프로세스는 설정이 같고 버퍼는 비어 있습니다.} other {더 이상 요청을 보내지 않습니다.}}{isOpen, select, true { 타임아웃되거나 새 인스턴스가 시작해야 코디네이터가 트랜잭션을 중단합니다.} other {}}',
+    '{change, select, starting {별도의 OS 프로세스로 실행됩니다.} paused {긴 GC로 멈췄을 때처럼 요청을 보내지 않습니다.} resumed {메모리에 남아 있던 상태 그대로 이어서 실행합니다.} restarted {새 OS 프로세스의 버퍼는 비어 있습니다.} other {더 이상 요청을 보내지 않습니다.}}{isOpen, select, true { 타임아웃되거나 새 인스턴스가 시작해야 코디네이터가 트랜잭션을 중단합니다.} other {}}',
   'moment.ready': '{subject:이/가} {topic}에 전송할 준비가 되었습니다.',
   'moment.ready.detail': 'batch.size가 차거나, linger.ms가 지나거나, 플러시하면 배치를 보냅니다.',
   'moment.autoSend':
@@ -128,7 +128,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.endRepeated.detail': '열린 트랜잭션이 없었으므로 마커를 더 쓰지는 않았습니다.',
   'moment.lateApplied': '이전 트랜잭션의 EndTxn이 늦게 도착해 {client}의 새 트랜잭션이 종료되었습니다.',
   'moment.lateApplied.detail':
-    'transaction.version 1에서는 연속된 트랜잭션의 에포크가 같아 코디네이터가 어느 트랜잭션의 요청인지 구분하지 못합니다.',
+    'transaction.version 1에서는 연속된 트랜잭션의 에포크가 같아 코디네이터가 어느 트랜잭션의 요청인지 구분하지 못합니다. 프로듀서는 이 트랜잭션을 끝내지 않았습니다.',
   'moment.lateIgnored': '늦게 도착한 {client}의 EndTxn은 아무것도 바꾸지 않았습니다.',
   'moment.lateIgnored.detail':
     '트랜잭션이 이미 이 EndTxn의 요청대로 커밋 또는 중단되었으므로 마커를 더 쓰지 않았습니다.',
@@ -168,7 +168,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.gaveUp':
     '{subject:이/가} 기다리기를 그만두었지만, {phase, select, request {{request:은/는}} other {{response:은/는}}} 아직 가는 중입니다.',
   'moment.gaveUp.detail':
-    '{seconds}초 만에 연결을 닫았습니다. 클라이언트의 타임아웃이 지났거나 프로그램이 종료된 것입니다.',
+    '연결이 닫혔습니다. 클라이언트의 타임아웃이 지나거나 프로그램이 종료되면 이렇게 됩니다.',
   'moment.outlived':
     '{subject:이/가} 강제 종료되었지만, {api, select, WriteTxnMarkers {트랜잭션은 결정대로 {marker, select, COMMIT {커밋} other {중단}}됩니다} other {{request:은/는} 아직 가는 중입니다}}.',
   'moment.outlived.detail':

@@ -327,3 +327,15 @@ it("omits the lab's own clients", async () => {
   await sim.settle(sim.lab.demo.act({ kind: 'start', producer: 'A' }));
   expect(await list()).toEqual([]);
 });
+
+it('keeps a stop in the headline when another program starts', async () => {
+  const { calls, launch, wait, readHeadline } = await setUp();
+  await calls['faults.startStepping']({});
+  launch()
+    .createProducer(PLAIN)
+    .send(RECORD)
+    .catch(() => undefined);
+  await wait(500);
+  await launch().openTransaction();
+  expect(await readHeadline()).toMatchObject({ name: 'sent', process: A });
+});

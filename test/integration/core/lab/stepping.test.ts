@@ -1,6 +1,8 @@
 /** Stepping beside the rest of the lab. The stops themselves are compared with Kafka and with a model in the long tests. */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { findCardHint } from '../../../../renderer/features/sandbox/clients/card-hint.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../renderer/features/sandbox/producer/producer-form.ts';
 import { ReplayLab } from '../../../support/lab/replay-lab.ts';
@@ -142,6 +144,52 @@ it.each([
   await lab.deliverAll('A EndTxn request');
   await lab.deliverAll();
   expect((await lab.read()).headline).toBe(headline);
+});
+
+it('keeps a processor’s repeated output to two partitions in the headline', async () => {
+  const lab = await commit();
+  await lab.deliverAll();
+  const input = {
+    topic: 'payments',
+    groupId: 'g',
+    isolation: 'read_committed',
+    commitMode: 'manual',
+  } as const;
+  await lab.press('consumers.start', { ...input, output: { topic: 'out', transactionalId: 'g' } });
+  await lab.think(5_000);
+  await lab.press('faults.startStepping', { process: 'B' });
+  await lab.press('producers.abort', { process: 'B' });
+  for (let round = 0; round < 2; round++)
+    await lab.deliverAll('B Produce response').then(() => lab.think(1_000));
+  expect((await lab.read()).headline).toBe('The first output was aborted, and B read the input again.');
+});
+
+it('still steps the commit of a producer that was removed', async () => {
+  const lab = await commit();
+  for (const call of ['producers.kill', 'producers.dismiss'] as const) await lab.press(call, A);
+  await lab.act('deliver');
+  expect(await lab.listWaiting()).toEqual([MARKERS]);
+  expect((await lab.read()).headline).toBe('The coordinator decided to commit A’s transaction.');
+});
+
+it.each(['producers.kill', 'transactions.skipToTimeout'] as const)(
+  'advises no abort after %s while a commit waits',
+  async (call) => {
+    const lab = await commit();
+    await lab.press(call, { ...A, transactionalId: 'shop' });
+    const [process] = (await lab.calls['producers.list']({})).value;
+    const { calls } = await lab.readProtocol();
+    expect(calls).toHaveLength(1);
+    expect(process && findCardHint(process, await lab.calls['lab.describe'](null), calls[0])).toBeUndefined();
+  },
+);
+
+it('attributes a transaction that a late write opened to the instance that sent it', async () => {
+  const lab = await StepLab.start();
+  await lab.send();
+  for (const call of ['producers.kill', 'producers.restart'] as const) await lab.press(call, A);
+  for (let count = 0; count < 2; count++) await lab.act('deliver');
+  expect((await lab.calls['story.headline']({})).condition?.values['instance']).toBe('earlier');
 });
 
 it('ignores a second click on a request whose response now waits', async () => {
