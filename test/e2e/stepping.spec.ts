@@ -111,6 +111,18 @@ test('follows the selected producer, and delivers one message for each press', a
   await expect(stage.getByRole('heading', { level: 1 })).toContainText('received the ACK');
 });
 
+test('keeps stepping a processor while the user sends its input', { tag: '@long' }, async ({ page, ui }) => {
+  const a = await ui.addProducer();
+  for (const name of ['Other producers', 'Processor…', 'Start']) await ui.button(name).click();
+  await expect(ui.client('B')).toContainText('owns');
+  await ui.stepSwitch.click();
+  await expect(page.getByRole('group', { name: 'Step by step' })).toContainText('Applies to enricher');
+  await ui.selectClient('A');
+  for (const name of ['Send', 'Commit']) await a.press(name);
+  await findDeliver(ui, 'Produce x-1').click();
+  await expect(ui.client('B')).toContainText('in send().get()');
+});
+
 test('guides through the recipes, each of which leaves the switch on', { tag: '@long' }, async ({
   page,
   ui,
@@ -170,10 +182,16 @@ test('guides through the recipes, each of which leaves the switch on', { tag: '@
 test.describe('on three brokers', () => {
   test.use({ brokerCount: 3 });
 
-  test('shows half a commit, which a new coordinator completes', { tag: '@long' }, async ({ page, ui }) => {
+  test('shows half a commit, which a new coordinator completes', { tag: '@long' }, async ({
+    page,
+    ui,
+    lab,
+  }) => {
     const cells = (status: string) => page.getByRole('gridcell', { name: `offset 0, ${status}` });
     for (const name of ['Add producer', 'Send', 'Send']) await ui.button(name).click();
     await expect(cells('open')).toHaveCount(2);
+    // An ACK that still awaits replication would be the first stop.
+    await expect.poll(() => lab.call('producers.list', {})).toMatchObject({ value: [{ pendingRecords: 0 }] });
     for (const control of [ui.stepSwitch, ui.button('Commit'), ui.button('Deliver next')])
       await control.click();
     await expect(ui.message('WriteTxnMarkers COMMIT')).toHaveCount(2);

@@ -9,9 +9,10 @@
   interface Props {
     readonly isolation: ConsumerView['isolation'];
     readonly lanes: readonly LaneView[];
+    readonly shownMax: number;
   }
 
-  const { isolation, lanes }: Props = $props();
+  const { isolation, lanes, shownMax }: Props = $props();
   const { t } = useText();
   const readable = $derived(lanes.map((lane) => listReadable(lane, isolation)));
   const records = $derived(
@@ -22,7 +23,7 @@
 <section aria-label={isolation}>
   <b class="mono"><TermText text={isolation} /></b>
   {#if records.length > 0}
-    <ReceivedRecords {records} />
+    <ReceivedRecords {records} {shownMax} />
   {/if}
   <p>
     {t(readable.every(({ isExact }) => isExact) ? 'message.records' : 'system.recordsMin', {

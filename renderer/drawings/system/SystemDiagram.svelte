@@ -165,10 +165,11 @@
           <DatabaseCard {database} isWritten={clients.length > 0} />
         {/each}
         {#if preview !== undefined}
+          {@const shownMax = view.protocol ? 2 : 3}
           <div class="list preview">
             <p class="faint">{t('system.preview', { topic: preview })}</p>
-            <IsolationCard isolation="read_committed" lanes={listLanes(preview)} />
-            <IsolationCard isolation="read_uncommitted" lanes={listLanes(preview)} />
+            <IsolationCard isolation="read_committed" lanes={listLanes(preview)} {shownMax} />
+            <IsolationCard isolation="read_uncommitted" lanes={listLanes(preview)} {shownMax} />
           </div>
         {:else if clients.length === 0}
           {@render controls?.placeholder(column)}

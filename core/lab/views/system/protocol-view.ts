@@ -136,20 +136,26 @@ function toWaitingMessage(state: LabState, hold: Hold): WaitingMessage {
 function listStateRecords({ history, at }: LabState, transactionalId: string): readonly StateRecord[] {
   const changes = history.transactions.listRecords(transactionalId, at);
   const epochs = history.epochs.list(transactionalId, at);
-  return changes.slice(-RECORDS_MAX).map((change) => {
-    const { from, to: state, producerEpoch: epoch, cause, partitions } = change;
-    const before = from === 'Ongoing' ? (changes[changes.indexOf(change) - 1]?.partitions ?? partitions) : [];
-    return {
-      transactionalId,
-      state,
-      epoch,
-      added: state === 'Ongoing' ? partitions.filter((name) => !before.includes(name)) : [],
-      process:
-        (cause === 'initProducerId' && epochs.findLast((each) => each.epoch === epoch)?.process) || null,
-      partition: change.logPartition,
-      offset: change.logOffset,
-    };
-  });
+  // The decision of an earlier transaction would be taken for that of the latest.
+  const begin = changes.findLastIndex(({ from, to }) => to === 'Ongoing' && from !== to);
+  return changes
+    .slice(Math.max(0, begin - 1))
+    .slice(-RECORDS_MAX)
+    .map((change) => {
+      const { from, to: state, producerEpoch: epoch, cause, partitions } = change;
+      const before =
+        from === 'Ongoing' ? (changes[changes.indexOf(change) - 1]?.partitions ?? partitions) : [];
+      return {
+        transactionalId,
+        state,
+        epoch,
+        added: state === 'Ongoing' ? partitions.filter((name) => !before.includes(name)) : [],
+        process:
+          (cause === 'initProducerId' && epochs.findLast((each) => each.epoch === epoch)?.process) || null,
+        partition: change.logPartition,
+        offset: change.logOffset,
+      };
+    });
 }
 
 /** Derives a lab producer's latest call from the state that it reported, or else from its latest request. */

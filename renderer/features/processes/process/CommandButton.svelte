@@ -21,6 +21,13 @@
   const labWindow = useLabWindow();
   const text = useText();
   let runningAction = $state<ProcessAction | null>(null);
+  /** A stepped commit or abort waits for the user, and its card names the call. */
+  const isStepped = $derived(
+    ['commit', 'abort'].includes(action) &&
+      labWindow.labStore.system.value?.protocol?.calls.some(
+        (call) => call.process === process.id && call.status === 'pending',
+      ),
+  );
 
   async function run(): Promise<void> {
     runningAction = action;
@@ -35,7 +42,7 @@
   name={action}
   {icon}
   {title}
-  isBusy={runningAction === action}
+  isBusy={runningAction === action && !isStepped}
   disabled={labWindow.cursor.isPast ||
     !(isEnabled ?? process.availableCommands.some((command) => command === action))}
   onclick={run}

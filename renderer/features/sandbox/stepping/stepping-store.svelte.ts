@@ -8,6 +8,7 @@ import { useFaults } from '../../faults/feature.ts';
 interface SteppedSandbox {
   readonly client: SystemClient | undefined;
   readonly headline: LiveView<unknown>;
+  selectClient(client: SystemClient): void;
 }
 
 /** The Step by step switch, and the commands for waiting messages. Create it during component initialisation. */
@@ -59,8 +60,7 @@ export class SteppingStore {
     if (stepped?.role === 'processor' && client?.topics.at(-1) === stepped.topics[0]) return;
     if (!isOn || !this.isEnabled || this.waiting.length > 0 || !client?.role || client.role === 'consumer')
       return;
-    if ((client.transactionalId ?? client.clientId) !== (target?.transactionalId ?? target?.clientId))
-      void this.#start(process);
+    if (!this.#isStepped(client)) void this.#start(process);
   }
 
   /** Delivers the oldest message on screen, if any. */
@@ -73,11 +73,20 @@ export class SteppingStore {
     action: 'deliver' | 'lose' | 'timeOut',
     { frame, phase }: Pick<WaitingMessage, 'frame' | 'phase'>,
   ): Promise<void> {
-    const { session } = this.#labWindow;
+    const { session, labStore } = this.#labWindow;
+    const stepped = labStore.system.value?.clients.findLast((client) => this.#isStepped(client));
+    // The picture has the selected client's topics, and must show the result.
+    if (stepped && !this.#isStepped(this.#sandbox.client)) this.#sandbox.selectClient(stepped);
     if (action === 'timeOut') return this.#show(session.call('faults.timeOut', { frame }));
     return this.#show(
       session.call('faults.release', { frame, phase, outcome: action === 'lose' ? 'dropped' : 'released' }),
     );
+  }
+
+  #isStepped(client: SystemClient | undefined): boolean {
+    const { target } = this.state;
+    if (!client || !target || client.role === 'consumer') return false;
+    return (client.transactionalId ?? client.clientId) === (target.transactionalId ?? target.clientId);
   }
 
   #start(process: string | undefined): Promise<void> {

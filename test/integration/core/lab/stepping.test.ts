@@ -322,6 +322,10 @@ describe('while the markers of an acknowledged commit wait', () => {
     expect((await lab.read()).headline).toBe('Producer A must wait until its transaction is complete.');
     await lab.deliverAll();
     expect((await lab.readLogs()).logs[0]).toBe('p-1 e0, COMMIT e1, p-1 e1');
+    expect((await lab.readProtocol()).records.map(({ state }) => state)).toEqual([
+      'CompleteCommit',
+      'Ongoing',
+    ]);
   });
 
   it('another producer commits, and its export does not name them', async () => {
