@@ -77,7 +77,7 @@
   highlightAfterSeq={shown?.previousSeq ?? null}
   figure={isLive ? liveSandbox : undefined}
 >
-  <Button icon={ChevronLeft} disabled={index <= 0} onclick={() => void store.show(index - 1)}
+  <Button icon={ChevronLeft} disabled={index <= 0} onclick={() => void store.showPrevious()}
     >{t('presenter.back')}</Button
   >
   {#if steps.length > 0}

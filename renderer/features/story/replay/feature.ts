@@ -11,7 +11,7 @@ export const createReplayFeature: FeatureFactory = (labWindow) => {
     isPresenting: () => labWindow.presented !== null,
     isActive: () => replay.isActive,
     next: () => replay.show(replay.nextIndex),
-    back: () => replay.show(replay.index - 1),
+    back: () => replay.showPrevious(),
   });
 
   return {

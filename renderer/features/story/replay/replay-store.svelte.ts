@@ -90,6 +90,13 @@ export class ReplayStore {
     if (this.shown.value?.index !== this.index) await this.shown.reload();
   }
 
+  /** Moves the cursor to the previous step. A live headline can be ahead of the loaded steps, so they are read again first. */
+  async showPrevious(): Promise<void> {
+    const { cursor, source } = this.#labWindow;
+    if (source.isLive && cursor.target === null) await this.story.reload();
+    await this.show(this.index - 1);
+  }
+
   clear(): void {
     this.story.clear();
     this.shown.clear();
