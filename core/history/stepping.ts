@@ -17,14 +17,29 @@ export function isInScope({ faults }: History, { clientId, transactionalId }: Se
   );
 }
 
+/** Returns the IDs and the role of a lab process or an external client at a position. */
+export function findClient(
+  history: History,
+  process: string,
+  at: Seq,
+): (Sender & { readonly role: string | null }) | undefined {
+  const own = history.processes.find(process, at);
+  if (own === undefined) return history.externalClients.find(process, at);
+  const { transactionalId, consumer } = own.settings;
+  return { clientId: own.clientId, transactionalId, role: consumer?.role ?? 'producer' };
+}
+
+/** Returns true if the markers of a PID were being stepped at a position. */
+export function hasSteppedMarkers(history: History, producerId: number, at: Seq): boolean {
+  const transactionalId = history.producerIds.findTransactionalId(producerId);
+  return transactionalId !== null && isInScope(history, { transactionalId, clientId: null }, at);
+}
+
 /** Returns true if a lab process or an external client was being stepped at a position. */
 export function isStepped(history: History, process: string | null | undefined, at: Seq): boolean {
   const target = history.faults.stepping.at(at)?.target;
   if (!process || !target) return false;
-  const own = history.processes.find(process, at);
-  const sender = own
-    ? { ...own.settings, clientId: own.clientId }
-    : history.externalClients.find(process, at);
+  const sender = findClient(history, process, at);
   return sender === undefined ? target.process === process : isInScope(history, sender, at);
 }
 

@@ -2,7 +2,15 @@ import { isExternalProcess } from '#core/base/external-process.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { FaultInjector } from '#core/faults/fault-injector.ts';
 import type { Request } from '#core/history/entities.ts';
-import { canTimeOut, isAwaited, isBlocked, isInScope, isStepped } from '#core/history/stepping.ts';
+import {
+  canTimeOut,
+  findClient,
+  hasSteppedMarkers,
+  isAwaited,
+  isBlocked,
+  isInScope,
+  isStepped,
+} from '#core/history/stepping.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { collectResponseErrors } from '#core/protocol/client-connection.ts';
 import { WRITE_APIS } from '#core/protocol/fault-rule.ts';
@@ -48,14 +56,12 @@ export class Stepper {
           return mustWait;
         }),
       );
-      this.#scope.add(interceptor.isolateMarkers((producerId) => this.#hasProducerId(producerId)));
+      this.#scope.add(
+        interceptor.isolateMarkers((producerId) => hasSteppedMarkers(history, producerId, PRESENT)),
+      );
       this.#scope.add(bus.subscribe(({ type }) => WAIT_EVENTS.test(type) && this.#updateClocks()));
     }
-    const own = history.processes.find(process);
-    const client = own
-      ? { ...own.settings, clientId: own.clientId, role: own.settings.consumer?.role ?? 'producer' }
-      : history.externalClients.find(process);
-    const { clientId = null, transactionalId = null, role } = client ?? {};
+    const { clientId = null, transactionalId = null, role } = findClient(history, process, PRESENT) ?? {};
     const target = role && role !== 'consumer' ? { process, clientId, transactionalId } : null;
     if (history.faults.stepping.latest?.target?.process !== process)
       bus.publish('fault.steppingChanged', { isOn: true, target });
@@ -111,7 +117,7 @@ export class Stepper {
     const { bus, history } = this.#lab;
     const { producerId = -1, transactionalId = null } = arrival ?? {};
     if (process === null || api === 'WriteTxnMarkers')
-      return process === null && api === 'WriteTxnMarkers' && this.#hasProducerId(producerId);
+      return process === null && api === 'WriteTxnMarkers' && hasSteppedMarkers(history, producerId, PRESENT);
     const sender = { process, clientId, transactionalId };
     const target = history.faults.stepping.latest?.target;
     // A lab producer can be restarted with other settings, and kafkajs first requests a PID without its transactional ID.
@@ -119,12 +125,6 @@ export class Stepper {
     if (!target || (isOwn && !isInScope(history, sender, PRESENT)))
       bus.publish('fault.steppingChanged', { isOn: true, target: sender });
     return isInScope(history, sender, PRESENT);
-  }
-
-  #hasProducerId(producerId: number): boolean {
-    const { history } = this.#lab;
-    const transactionalId = history.producerIds.findTransactionalId(producerId);
-    return transactionalId !== null && isInScope(history, { transactionalId, clientId: null }, PRESENT);
   }
 
   #updateClocks(): void {

@@ -69,14 +69,7 @@ export function narrateStep(
   if (release?.outcome === 'dropped')
     return { ...base, name: 'messageLost', weight: 'fault', values: { ...base.values, phase } };
   if (phase === 'request') return { ...base, name: 'delivered', awaits: request };
-  const isPaused = history.processes.find(request.process ?? '', at)?.change?.state === 'paused';
-  const receiver = isAbandoned(history, request, at)
-    ? 'gone'
-    : isPaused
-      ? 'paused'
-      : request.process
-        ? 'client'
-        : 'coordinator';
+  const receiver = classifyReceiver(request, context);
   const late = receiver === 'client' && request.api === 'InitProducerId' && findOvertaken(request, context);
   if (late) {
     const overtaken = describeMessage(late, context);
@@ -187,6 +180,15 @@ export function describeMessage(
       marker: isCommit ? 'COMMIT' : 'ABORT',
     },
   };
+}
+
+function classifyReceiver(
+  request: Request,
+  { history, at }: Context,
+): 'gone' | 'coordinator' | 'paused' | 'client' {
+  if (isAbandoned(history, request, at)) return 'gone';
+  if (request.process === null) return 'coordinator';
+  return history.processes.find(request.process, at)?.change?.state === 'paused' ? 'paused' : 'client';
 }
 
 function isLostWithBroker({ nodeId, faults, interrupted }: Request, { history, at }: Context): boolean {

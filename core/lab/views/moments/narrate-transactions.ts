@@ -3,12 +3,12 @@
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { Copy, Transaction } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
-import { isInScope } from '#core/history/stepping.ts';
+import { hasSteppedMarkers, isInScope } from '#core/history/stepping.ts';
 import { isBy, sliceBy } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { type Change, type Context, isAlive, locate } from './change.ts';
+import { type Change, type Context, isAlive, locate, type Position } from './change.ts';
 
 /**
  * Narrates a state of a transaction. The first row that applies decides.
@@ -48,8 +48,7 @@ export function narrateState(entry: Entry<'transactionChanged'>, context: Contex
 /** Narrates a marker. The next marker or the completion of its transaction replaces it. */
 export function narrateMarker({ copy }: Entry<'appended'>, context: Context): Change | undefined {
   const { append, transaction } = copy;
-  const transactionalId = context.history.producerIds.findTransactionalId(append.producerId);
-  if (transactionalId !== null && isInScope(context.history, { transactionalId, clientId: null }, context.at))
+  if (hasSteppedMarkers(context.history, append.producerId, context.at))
     return narrateSteppedMarker(copy, context);
   if (isInternalTopic(append.topic)) return undefined;
   const values = { ...locate(append), marker: append.marker };
@@ -65,30 +64,9 @@ function narrateSteppedMarker(copy: Copy, { history, at }: Context): Change {
   const markers = sliceBy(transaction?.copies ?? [], at).filter(
     (each) => each.append.marker !== '' && each.partition.isOnLeader(each, at),
   );
-  if (
-    !transaction ||
-    !isBy(transaction.decision, at) ||
-    markers.some((each) => each !== copy && each.partition === copy.partition)
-  ) {
-    const previous = copy.partition.copies.findLast(
-      (each) => each.seq < copy.seq && each.append.producerId === append.producerId,
-    );
-    const hasEnded = String(previous?.append.marker === '');
-    const process = history.producerIds.findOwner(
-      append.producerId,
-      previous?.append.producerEpoch ?? -1,
-      at,
-    );
-    const partition = isInternalTopic(append.topic) ? undefined : append;
-    return {
-      name: 'markerRepeated',
-      process: transaction?.process ?? process,
-      partition,
-      key: transaction ?? append.producerId,
-      weight: 'action',
-      values: { ...values, hasEnded },
-    };
-  }
+  const isRepeated = markers.some((each) => each !== copy && each.partition === copy.partition);
+  if (!transaction || !isBy(transaction.decision, at) || isRepeated)
+    return narrateExtraMarker(copy, values, { history, at });
   const total = history.transactions.findState(transaction.transactionalId, at)?.partitions.length ?? 0;
   const count = new Set(markers.map(({ partition }) => partition)).size;
   return {
@@ -96,6 +74,25 @@ function narrateSteppedMarker(copy: Copy, { history, at }: Context): Change {
     name: 'markersWritten',
     weight: 'action',
     values: { ...values, count, total, missing: total - count },
+  };
+}
+
+/** Narrates a marker that no decision required, and whether it ended an open transaction. */
+function narrateExtraMarker(copy: Copy, values: NarrationValues, { history, at }: Position): Change {
+  const { append, transaction } = copy;
+  const previous = copy.partition.copies.findLast(
+    (each) => each.seq < copy.seq && each.append.producerId === append.producerId,
+  );
+  const hasEnded = String(previous?.append.marker === '');
+  const process = history.producerIds.findOwner(append.producerId, previous?.append.producerEpoch ?? -1, at);
+  const partition = isInternalTopic(append.topic) ? undefined : append;
+  return {
+    name: 'markerRepeated',
+    process: transaction?.process ?? process,
+    partition,
+    key: transaction ?? append.producerId,
+    weight: 'action',
+    values: { ...values, hasEnded },
   };
 }
 

@@ -1,4 +1,4 @@
-/** Stepping beside the rest of the lab. The stops themselves are compared with Kafka and with a model in the long tests. */
+/** Tests stepping with other clients, exports and restarts. The stops themselves are compared with Kafka and with a model in the long tests. */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
