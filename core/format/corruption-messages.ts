@@ -5,7 +5,7 @@ import { defineMessages, type Message } from '#core/base/message.ts';
  * `lab.side` messages follow the name of an auxiliary file. The keys, parameter names and
  * English texts appear in `--json` output and in snapshots, so they are fixed.
  */
-export const corruptionMessage = defineMessages({
+export const corruptionMessage = /* @__PURE__ */ defineMessages({
   'lab.corruption.bytes': '{count} bytes',
   'lab.corruption.batch': 'a batch',
   'lab.corruption.header': 'a batch header of {size} bytes',
