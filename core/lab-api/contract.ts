@@ -58,7 +58,7 @@ import { FIGURE } from './story-schema.ts';
 import { verifyContract } from './verify-contract.ts';
 import type { ForeignRecords, LogConfigs } from './views/cleanup-views.ts';
 import type { ExternalClientView } from './views/client-views.ts';
-import type { KeyPartitionsView, ProducerValidationView, SettingView } from './views/config-views.ts';
+import type { KeyPartitionsView, ProducerValidationView, ReferenceView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoView } from './views/demo-views.ts';
 import { type AbortPlanView, type DiagnosisView, ERROR_TEXT_MAX } from './views/diagnosis-views.ts';
 import type { FaultChoicesView, FaultsView } from './views/fault-views.ts';
@@ -508,8 +508,8 @@ export const labContract = {
       springProfile: optional(pipe(string(), maxLength(65_536))),
     }),
   ).returns<ConfigAnalysis>(),
-  /** Lists the settings of producers, consumers, topics and brokers, in that order. */
-  'config.list': query(noInput).returns<readonly SettingView[]>(),
+  /** Lists Kafka's settings, APIs and coordinator states. */
+  'config.reference': query(noInput).returns<ReferenceView>(),
   /** Returns the partitions that several client libraries choose for up to 1,000 keys. */
   'keys.partition': query(
     object({

@@ -101,3 +101,23 @@ export type SettingView = {
   /** A one-sentence description in English. */
   readonly about: string;
 };
+
+/** The names that the glossary derives from the config tables, the message schemas and the coordinators. */
+export type ReferenceView = {
+  /** Those of producers, consumers, topics and brokers, in that order. */
+  readonly settings: readonly SettingView[];
+  readonly apis: readonly {
+    readonly name: string;
+    readonly key: number;
+    /** The top-level fields of all versions, here and in `response`. */
+    readonly request: readonly string[];
+    readonly response: readonly string[];
+  }[];
+  readonly states: readonly {
+    readonly name: string;
+    /** A transactional ID, or a group of the classic protocol. */
+    readonly owner: 'transaction' | 'group';
+    /** The other states that can precede it. */
+    readonly previous: readonly string[];
+  }[];
+};

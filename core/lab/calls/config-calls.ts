@@ -4,6 +4,8 @@ import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
 import { CONSUMER_CONFIG } from '#core/config/client/consumer-config.ts';
 import { PRODUCER_CONFIG } from '#core/config/client/producer-config.ts';
 import type { ConfigTable } from '#core/config/definition/config-def.ts';
+import { VALID_PREVIOUS_GROUP_STATES } from '#core/coordinator/group/classic/classic-group.ts';
+import { VALID_PREVIOUS_STATES } from '#core/coordinator/transaction/transaction-state.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
@@ -12,6 +14,7 @@ import type {
   PartitionKeysInput,
   SettingView,
 } from '#core/lab-api/views/config-views.ts';
+import { APIS } from '#core/protocol/api-registry.ts';
 import { estimateMovedFraction, partitionKeys } from '../views/keys/partition-keys.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
@@ -23,12 +26,24 @@ export function createConfigCalls(): NamespaceHandlers<'config' | 'keys'> {
       const { analyzeConfig } = await import('#core/config/analysis/analyze-config.ts');
       return analyzeConfig(text, profile, selection);
     },
-    'config.list': () => [
-      ...listSettings('producer', PRODUCER_CONFIG),
-      ...listSettings('consumer', CONSUMER_CONFIG),
-      ...listSettings('topic', TOPIC_CONFIG),
-      ...listSettings('broker', BROKER_CONFIG),
-    ],
+    'config.reference': () => ({
+      settings: [
+        ...listSettings('producer', PRODUCER_CONFIG),
+        ...listSettings('consumer', CONSUMER_CONFIG),
+        ...listSettings('topic', TOPIC_CONFIG),
+        ...listSettings('broker', BROKER_CONFIG),
+      ],
+      apis: APIS.map(({ name, key, request, response }) => ({
+        name,
+        key,
+        request: Object.keys(request),
+        response: Object.keys(response),
+      })),
+      states: [
+        ...listStates('transaction', VALID_PREVIOUS_STATES),
+        ...listStates('group', VALID_PREVIOUS_GROUP_STATES),
+      ],
+    }),
     'keys.partition': computeKeyPartitions,
   };
 }
@@ -39,6 +54,14 @@ function listSettings(scope: SettingView['scope'], table: ConfigTable): readonly
     scope,
     default: scope === 'broker' ? null : key.default,
     about: key.about,
+  }));
+}
+
+function listStates(owner: 'transaction' | 'group', table: { readonly [state: string]: readonly string[] }) {
+  return Object.entries(table).map(([name, previous]) => ({
+    name,
+    owner,
+    previous: previous.filter((each) => each !== name),
   }));
 }
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Lists all terms, or the terms, settings and errors that match a filter, with the lessons that teach them. */
+  /** Lists all terms, or the definitions that match a filter, with the lessons that teach them. */
   import Search from '@lucide/svelte/icons/search';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';

@@ -1,8 +1,8 @@
-/** Builds the glossary from the terms, the lab's config tables and Kafka's errors, and searches it. */
+/** Builds the glossary from the terms, Kafka's settings, errors, APIs and states, and searches it. */
 import { groupBy } from '#core/base/group-by.ts';
 import { parseErrorText } from '#core/doctor/errors/parse-error-text.ts';
 import { describeWithHint, diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
-import type { SettingView } from '#core/lab-api/views/config-views.ts';
+import type { ReferenceView, SettingView } from '#core/lab-api/views/config-views.ts';
 import { CLIENT_ERROR_IDS } from '#core/lab-api/views/diagnosis-views.ts';
 import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
@@ -12,16 +12,16 @@ import { findTerms, SPELLINGS, type TermId } from '../../ui/terms/terms.ts';
 import { SETTINGS_KO } from './settings-ko.ts';
 import { createPattern, normalise, removeJavaSuffixes, searchTexts } from './text-search.ts';
 
-/** A term, a setting or an error, described in the window's language. */
+/** A term, a setting, an error, or an API or state of the protocol, described in the window's language. */
 export interface Definition {
-  readonly kind: 'term' | 'setting' | 'error';
+  readonly kind: 'term' | 'setting' | 'error' | 'protocol';
   /** Unique among the definitions of its kind. For a term, its `TermId`; for an error, its Java class or else Doctor's ID. */
   readonly id: string;
   readonly name: string;
   /** Its names in both languages. */
   readonly spellings: readonly string[];
   readonly meaning: string;
-  /** A setting's scope and default, or an error's code. */
+  /** A setting's scope and default, an error's code or an API's key. */
   readonly facts: string;
 }
 
@@ -35,8 +35,9 @@ const CLIENT_EXCEPTIONS: { readonly [error: string]: string } = {
 /** A shorter query names a subject, and does not describe a symptom. */
 const QUESTION_WORDS_MIN = 4;
 
-/** Returns the terms in alphabetical order, then the settings that no term covers, then the errors. */
-export function listDefinitions(settings: readonly SettingView[], text: Translator): readonly Definition[] {
+/** Returns the terms in alphabetical order, then the settings that no term covers, the errors, the APIs and the states. */
+export function listDefinitions(reference: ReferenceView, text: Translator): readonly Definition[] {
+  const { settings } = reference;
   const terms = (Object.keys(SPELLINGS) as TermId[]).map((id) => defineTerm(id, settings, text));
   const covered = new Set(terms.flatMap(({ spellings }) => spellings));
   const others = groupBy(
@@ -47,6 +48,7 @@ export function listDefinitions(settings: readonly SettingView[], text: Translat
     ...terms.sort((a, b) => a.name.localeCompare(b.name, text.language)),
     ...[...others].map(([name, scopes]) => defineSetting(name, scopes, text)),
     ...defineErrors(text),
+    ...defineProtocol(reference, text),
   ];
 }
 
@@ -110,6 +112,23 @@ function defineErrors(text: Translator): readonly Definition[] {
         define(id, ERRORS[id].exception, format(describeWithHint(id)), `${id} (${ERRORS[id].code})`),
       ),
   ];
+}
+
+function defineProtocol({ apis, states }: ReferenceView, { t }: Translator): readonly Definition[] {
+  return [
+    ...apis.map(({ name, key, request, response }) => ({
+      id: name,
+      name,
+      facts: t('glossary.api', { key }),
+      meaning: t('glossary.api.fields', { request: request.join(', '), response: response.join(', ') }),
+    })),
+    ...states.map(({ name, owner, previous }) => ({
+      id: `${owner} ${name}`,
+      name,
+      facts: t('glossary.state', { owner }),
+      meaning: t('glossary.state.previous', { previous: previous.join(', ') }),
+    })),
+  ].map((each) => ({ ...each, kind: 'protocol', spellings: [each.name] }));
 }
 
 /** Returns the ID of the error that Doctor recognises in a text. A number alone is more likely an offset or a PID than an error code. */

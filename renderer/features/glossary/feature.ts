@@ -26,7 +26,10 @@ export const createGlossaryFeature: FeatureFactory = (labWindow, text) => {
   function listDefinitionEntries(query: string, place: 'before' | 'after') {
     const found = searchDefinitions(glossary.definitions, query).slice(0, DEFINITIONS_MAX);
     const isGlossary = createPattern(query).test(GLOSSARY_NAMES);
-    const isBefore = isGlossary || found[0]?.kind === 'term' || findNamed(found, query).length > 0;
+    const isBefore =
+      isGlossary ||
+      found[0]?.kind === 'term' ||
+      findNamed(found, query).some(({ kind }) => kind !== 'protocol');
     if (place !== (isBefore ? 'before' : 'after')) return [];
     const entries = found.map(({ id, name, facts, meaning }) => ({
       id,
@@ -77,7 +80,7 @@ export const createGlossaryFeature: FeatureFactory = (labWindow, text) => {
 
   return {
     overlays: [GlossaryDialog],
-    views: [{ view: glossary.settings }],
+    views: [{ view: glossary.reference }],
     paletteGroups: () => [
       { title: t('glossary.definitions'), search: (query) => listDefinitionEntries(query, 'before') },
       { title: t('area.course'), search: listLessonEntries },

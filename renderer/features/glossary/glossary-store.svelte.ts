@@ -1,5 +1,5 @@
 import { createContext } from 'svelte';
-import type { SettingView } from '#core/lab-api/views/config-views.ts';
+import type { ReferenceView } from '#core/lab-api/views/config-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
@@ -9,8 +9,8 @@ import { type IndexedLesson, type IndexedStatement, indexLesson, indexStatements
 
 /** The search's index, and the state of the dialog that lists the definitions. */
 export class GlossaryStore {
-  /** Loaded from the lab, which keeps the config tables out of the window's bundle. */
-  readonly settings: LiveView<readonly SettingView[]>;
+  /** Loaded from the lab, which keeps the config tables and schemas out of the window's bundle. */
+  readonly reference: LiveView<ReferenceView>;
   readonly definitions: readonly Definition[];
   readonly statements: readonly IndexedStatement[];
   readonly lessons: readonly IndexedLesson[];
@@ -18,8 +18,10 @@ export class GlossaryStore {
   query = $state('');
 
   constructor(session: LabSession, { claimText, lessons }: CourseStore, text: Translator) {
-    this.settings = new LiveView<readonly SettingView[]>([], () => session.call('config.list', null));
-    this.definitions = $derived(listDefinitions(this.settings.value, text));
+    this.reference = new LiveView<ReferenceView>({ settings: [], apis: [], states: [] }, () =>
+      session.call('config.reference', null),
+    );
+    this.definitions = $derived(listDefinitions(this.reference.value, text));
     this.statements = $derived(claimText.value ? indexStatements(claimText.value) : []);
     this.lessons = $derived(lessons.value.map((lesson) => indexLesson(lesson, this.statements)));
   }

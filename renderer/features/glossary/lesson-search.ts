@@ -89,7 +89,7 @@ export function indexLesson(lesson: LessonView, statements: readonly IndexedStat
   };
 }
 
-/** Returns the lessons that teach a term, setting or error, best first. */
+/** Returns the lessons that teach a definition, best first. */
 export function findLessons(
   lessons: readonly IndexedLesson[],
   { kind, id, spellings }: Pick<Definition, 'kind' | 'id' | 'spellings'>,
@@ -114,7 +114,9 @@ export function searchLessons(
   query: string,
 ): readonly LessonView[] {
   const byId = lessons.filter(({ lesson }) => lesson.id === query);
-  const byText = findNamed(definitions, query).length > 0 ? [] : searchTexts(lessons, query);
+  // The names of APIs and states, such as Fetch and Empty, are also ordinary words.
+  const isDefined = findNamed(definitions, query).some(({ kind }) => kind !== 'protocol');
+  const byText = isDefined ? [] : searchTexts(lessons, query);
   const [definition] = byText.length > 0 ? [] : searchDefinitions(definitions, query);
   const found = [...byId, ...byText].map(({ lesson }) => lesson);
   return [...new Set([...found, ...(definition ? findLessons(lessons, definition) : [])])];

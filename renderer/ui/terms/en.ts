@@ -38,7 +38,7 @@ export const termsEn = {
     'transactional.id: a name that identifies a producer across restarts. A new producer with the same name fences the previous one.',
   'term.fencing': 'Fencing: rejecting the requests of a producer whose epoch is out of date.',
   'term.groupFencing':
-    'Group fencing: rejecting the offset commit of a consumer that is no longer a member of its group, or whose generation is out of date. It does not use the producer epoch. It covers offsets in a transaction too, so with subscribe(), a transactional.id only has to differ between running instances.',
+    'Group fencing: rejecting the offset commit of a consumer that is no longer a member of its group, or whose generation is out of date. It does not use the producer epoch. It covers offsets in a transaction too, so with subscribe() and consumer.groupMetadata(), a transactional.id only has to differ between running instances.',
   'term.fencedBroker':
     'Fenced broker: a broker that the controller has excluded from leadership and ISRs. This is unrelated to producer epochs.',
   'term.zombie': 'Zombie: a producer that still runs after a new instance took over its transactional.id.',

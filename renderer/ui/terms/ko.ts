@@ -40,7 +40,7 @@ export const termsKo: Record<keyof typeof termsEn, string> = {
     'transactional.id: 재시작 후에도 프로듀서를 식별하는 이름입니다. 같은 이름의 새 프로듀서는 이전 프로듀서를 펜싱합니다.',
   'term.fencing': '펜싱: 이전 에포크를 쓰는 프로듀서의 요청을 거부하는 것입니다.',
   'term.groupFencing':
-    '그룹 펜싱: 그룹에서 제외되었거나 이전 세대에 속한 컨슈머의 오프셋 커밋을 거부하는 것입니다. 프로듀서 에포크와는 관계가 없습니다. 트랜잭션의 오프셋 커밋에도 적용되므로, subscribe()를 쓰면 transactional.id는 실행 중인 인스턴스끼리만 다르면 됩니다.',
+    '그룹 펜싱: 그룹에서 제외되었거나 이전 세대에 속한 컨슈머의 오프셋 커밋을 거부하는 것입니다. 프로듀서 에포크와는 관계가 없습니다. 트랜잭션의 오프셋 커밋에도 적용되므로, subscribe()와 consumer.groupMetadata()를 쓰면 transactional.id는 실행 중인 인스턴스끼리만 다르면 됩니다.',
   'term.fencedBroker':
     '펜싱된 브로커: 컨트롤러가 리더 자격을 박탈하고 ISR에서 제외한 브로커입니다. 프로듀서 에포크와는 관계가 없습니다.',
   'term.zombie': '좀비: 새 인스턴스가 transactional.id를 넘겨받은 뒤에도 실행 중인 프로듀서입니다.',

@@ -11,7 +11,7 @@ import type { ClassicMember } from './classic-member.ts';
  */
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead';
 
-const VALID_PREVIOUS_GROUP_STATES: { readonly [S in GroupState]: readonly GroupState[] } = {
+export const VALID_PREVIOUS_GROUP_STATES: { readonly [S in GroupState]: readonly GroupState[] } = {
   /** No members; committed offsets may remain. */
   Empty: ['PreparingRebalance'],
   /** Waiting for the members to join the next generation. */

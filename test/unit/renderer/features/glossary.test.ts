@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { COURSE_TEXT } from '#core/course/scenarios/catalogue.ts';
 import { createConfigCalls } from '#core/lab/calls/config-calls.ts';
+import { APIS } from '#core/protocol/api-registry.ts';
 import {
   findNamed,
   listDefinitions,
@@ -17,13 +18,13 @@ import { SETTINGS_KO } from '../../../../renderer/features/glossary/settings-ko.
 import { searchTexts } from '../../../../renderer/features/glossary/text-search.ts';
 import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
 
-const settings = await createConfigCalls()['config.list'](null);
+const reference = await createConfigCalls()['config.reference'](null);
 const en = listDefinitions(
-  settings,
+  reference,
   createTranslator(() => 'en'),
 );
 const ko = listDefinitions(
-  settings,
+  reference,
   createTranslator(() => 'ko'),
 );
 const statements = indexStatements(COURSE_TEXT);
@@ -34,6 +35,9 @@ test.each([
   ['segment', 'segment'],
   ['Segments', 'segment'],
   ['lag', 'lag'],
+  ['DescribeProducersRequest', 'DescribeProducers'],
+  ['PREPARE_EPOCH_FENCE', 'transaction PrepareEpochFence'],
+  ['CompletingRebalance', 'group CompletingRebalance'],
   ['TID', 'transactionalId'],
   ['ProducerConfig.ACKS_CONFIG', 'acks'],
   ['segment.ms', 'segment.ms'],
@@ -99,6 +103,13 @@ test.each([
   ['org.apache.kafka.common.errors.OutOfOrderSequenceException', 'ordering'],
 ])('a search for "%s" finds the lesson %s first', (query, id) => {
   expect(findLessonIds(query)[0]).toBe(id);
+});
+
+test('finds every API by its name, with its key and fields', () => {
+  expect(APIS.filter(({ name }) => !findNamed(en, name).some(({ id }) => id === name))).toEqual([]);
+  expect(findNamed(en, 'EndTxn')).toMatchObject([
+    { facts: 'Request, API key 26', meaning: expect.stringContaining('producerEpoch, committed.') },
+  ]);
 });
 
 test('omits a lesson that mentions the subject only in passing or in its code', () => {
