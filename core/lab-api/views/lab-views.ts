@@ -401,41 +401,18 @@ export type FrameView = {
   readonly partitions: readonly string[];
 };
 
-/** A change of a process, a request or a batch, with its position, by which the inspector follows the cursor. */
-export type TimelineItem =
-  | {
-      readonly kind: 'process';
-      readonly process: string;
-      readonly state: ProcessState;
-      readonly atMs: number;
-      readonly seq: number;
-    }
-  | {
-      readonly kind: 'frame';
-      readonly frame: FrameView;
-      readonly atMs: number;
-      readonly seq: number;
-    }
+/** A change of a process, a request, a batch or a rejected write, with its position, by which the inspector follows the cursor. */
+export type TimelineItem = { readonly atMs: number; readonly seq: number } & (
+  | { readonly kind: 'process'; readonly process: string; readonly state: ProcessState }
+  | { readonly kind: 'frame'; readonly frame: FrameView }
   | {
       readonly kind: 'append';
       readonly topic: string;
       readonly partition: number;
       readonly baseOffset: number;
-      readonly lastOffset: number;
-      readonly producerId: number;
-      readonly producerEpoch: number;
-      /** A `duplicate` was written a second time. A `deduplicated` retry was acknowledged without being written again. */
-      readonly mark:
-        | 'plain'
-        | 'transactional'
-        | 'marker-commit'
-        | 'marker-abort'
-        | 'rejected'
-        | 'duplicate'
-        | 'deduplicated';
-      readonly atMs: number;
-      readonly seq: number;
-    };
+    }
+  | { readonly kind: 'rejection' }
+);
 
 /** A user-facing description of a failed call. */
 export type LabFailure = {

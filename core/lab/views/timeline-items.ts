@@ -1,37 +1,12 @@
-import { findDuplicateEvidence } from '#core/history/batch.ts';
-import type { Completion, Copy } from '#core/history/entities.ts';
+import type { Completion } from '#core/history/entities.ts';
 import type { Entry, Gap } from '#core/history/entry.ts';
 import { findErrorCode } from '#core/history/request.ts';
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { GapView } from '#core/lab-api/views/sequence-views.ts';
-import { NONE } from '#core/protocol/records/record-batch.ts';
-
-type AppendItem = Extract<TimelineItem, { kind: 'append' }>;
 
 /** Converts an entry of the history to its timeline item, if it has one. At most one entry of each position does. */
 export function toTimelineItem(entry: Entry): TimelineItem | undefined {
   const stamp = { seq: entry.seq, atMs: entry.atMs };
-  const toAppendItem = (
-    mark: AppendItem['mark'],
-    {
-      topic,
-      partition,
-      producerId,
-      producerEpoch,
-    }: Pick<AppendItem, 'topic' | 'partition' | 'producerId' | 'producerEpoch'>,
-    baseOffset: number,
-    lastOffset = baseOffset,
-  ): AppendItem => ({
-    kind: 'append',
-    ...stamp,
-    topic,
-    partition,
-    baseOffset,
-    lastOffset,
-    producerId,
-    producerEpoch,
-    mark,
-  });
   switch (entry.kind) {
     case 'processChanged':
       // A restored client is dead without ever having run.
@@ -42,24 +17,14 @@ export function toTimelineItem(entry: Entry): TimelineItem | undefined {
       return { kind: 'frame', ...stamp, atMs: frame.atMs, frame };
     }
     case 'appended': {
-      const { append } = entry.copy;
-      return toAppendItem(toMark(entry.copy), append, append.baseOffset, append.lastOffset);
+      const { topic, partition, baseOffset } = entry.copy.append;
+      return { kind: 'append', ...stamp, topic, partition, baseOffset };
     }
-    case 'deduplicated':
-      return toAppendItem('deduplicated', entry.duplicate, entry.duplicate.baseOffset);
     case 'rejected':
-      return toAppendItem('rejected', entry.write, NONE);
+      return { kind: 'rejection', ...stamp };
     default:
       return undefined;
   }
-}
-
-/** Returns the mark of a copy as of its append, because the window loads each item only once. */
-function toMark(copy: Copy): AppendItem['mark'] {
-  if (findDuplicateEvidence(copy, copy.seq) !== null) return 'duplicate';
-  const { marker, isTransactional } = copy.append;
-  if (marker !== '') return marker === 'COMMIT' ? 'marker-commit' : 'marker-abort';
-  return isTransactional ? 'transactional' : 'plain';
 }
 
 /** Converts a gap for the window. */

@@ -8,7 +8,6 @@ function matchesSelection(selected: SelectedItem, item: TimelineItem): boolean {
     case 'batch':
       return (
         item.kind === 'append' &&
-        item.mark !== 'rejected' &&
         item.topic === selected.topic &&
         item.partition === selected.partition &&
         item.baseOffset === selected.baseOffset

@@ -4,7 +4,6 @@ import { getFate } from '#core/history/batch.ts';
 import { getBrokerOutcome, getCallerOutcome } from '#core/history/request.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { buildSequenceView } from '#core/lab/views/diagrams/sequence/sequence-view.ts';
-import { toTimelineItem } from '#core/lab/views/timeline-items.ts';
 import { listDuplicates } from '#core/lab/views/write-views.ts';
 import { EventScript, ORDERS } from '../../../support/history/events.ts';
 
@@ -17,17 +16,12 @@ beforeEach(() => {
 const findAttempt = (offset: number, at = PRESENT) =>
   requireNonNull(script.history.partitions.find(ORDERS)?.findCopy(offset, at)?.attempt, 'an attempt');
 
-/** Returns the duplicates by offset, after checking that the lane, the sequence diagram and the timeline agree on them. */
+/** Returns the duplicates by offset, after checking that the lane and the sequence diagram agree on them. */
 function findDuplicates() {
   const inLane = listDuplicates(script.history.partitions.find(ORDERS), 0, PRESENT);
   const { logs } = buildSequenceView(script.history, { clientIds: [], topics: [] }, { startedAtMs: 0 });
   const cells = logs[0]?.cells.filter(({ duplicate }) => duplicate !== null) ?? [];
   expect(Object.fromEntries(cells.map(({ offset, duplicate }) => [offset, duplicate]))).toEqual(inLane);
-  const marked = script.history
-    .listEntries()
-    .map(toTimelineItem)
-    .flatMap((item) => (item?.kind === 'append' && item.mark === 'duplicate' ? String(item.baseOffset) : []));
-  expect(marked).toEqual(Object.keys(inLane));
   return inLane;
 }
 

@@ -201,11 +201,8 @@ describe('the snapshot service', () => {
       expect(moments.value.map(({ name }) => name)).toEqual(
         expect.arrayContaining(['fault', 'broker', 'leader']),
       );
-      expect(items.flatMap((item) => (item.kind === 'append' ? item.mark : []))).toEqual([
-        'plain',
-        'plain',
-        'deduplicated',
-      ]);
+      // An item for the deduplicated retry would date its batch too late.
+      expect(items.flatMap((item) => (item.kind === 'append' ? item.baseOffset : []))).toEqual([0, 1]);
     });
   });
 

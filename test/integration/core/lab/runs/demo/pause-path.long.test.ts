@@ -188,10 +188,10 @@ describe.each<TransactionVersion>([1, 2])(
       const { startedAtMs } = (await client.call('demo.describe', {})).value;
       const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
       const shown = items.filter((item) => item.atMs >= Number(startedAtMs));
-      const plain = shown.filter(
-        (item) => item.kind === 'append' && item.mark === 'plain' && item.topic === 'demo-orders',
+      const seeds = shown.filter(
+        (item) => item.kind === 'append' && item.baseOffset === 0 && item.topic === 'demo-orders',
       );
-      expect(plain).toHaveLength(2);
+      expect(seeds).toHaveLength(2);
       const ids = shown.flatMap((item) => (item.kind === 'frame' && item.frame.transactionalId) || []);
       expect(new Set(ids)).toEqual(new Set(['demo-order-service-2']));
     });
