@@ -59,6 +59,8 @@ export interface RequestHistory {
   /** The requests that failed with an error that clients do not retry, oldest first. */
   readonly rejections: readonly Rejection[];
   readonly redeliveries: readonly Redelivery[];
+  /** The PIDs whose WriteTxnMarkers request, or its response, waits for the user. */
+  readonly heldMarkers: readonly number[];
   /** False if only the lab's own producers were observed. */
   readonly hasAllClients: boolean;
   /** False if older requests were evicted. */

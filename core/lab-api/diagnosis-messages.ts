@@ -11,6 +11,7 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.title.hanging-transaction': 'Hanging transaction',
   'diagnosis.title.lso-blocked': 'Blocked LSO',
   'diagnosis.title.stuck-in-prepare': 'Transaction stuck in Prepare',
+  'diagnosis.title.held-markers': 'Transaction waiting for a held message',
   'diagnosis.title.fencing-loop': 'Transactional ID repeatedly taken over',
   'diagnosis.title.producer-fenced': 'Fenced producer',
   'diagnosis.title.transactional-id-expired': 'Expired transactional ID',
@@ -80,6 +81,8 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.hanging.advice':
     'A transaction that no coordinator tracks never times out, so it blocks read_committed consumers and compaction until you abort it. A two-phase sink such as Flink’s may still need to commit it, and aborting then loses its data.',
   'diagnosis.prepare': '{transactionalId} has been in {state} for at least {age}.',
+  'diagnosis.prepare.held':
+    'A WriteTxnMarkers request or its response is held in the sandbox, and the coordinator waits until it is delivered.',
   'diagnosis.prepare.advice':
     'The outcome is decided but the coordinator has not completed it, so check that the coordinator is running and that these partitions have a leader and enough in-sync replicas: {partitions}.',
   'diagnosis.ending.fenced':

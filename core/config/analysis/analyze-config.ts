@@ -40,8 +40,8 @@ export type AnalyzedSetting = {
   readonly type: ConfigType;
   /** The effective value, or null if there is none. Passwords are masked. */
   readonly value: string | null;
-  /** `changed`: the client overrides the configured value or the default. */
-  readonly source: 'default' | 'given' | 'changed';
+  /** `spring`: a default of Spring. `changed`: the client overrides the configured value or the default. */
+  readonly source: 'default' | 'spring' | 'given' | 'changed';
   /** The configured value before any override, or null if not set. */
   readonly given: string | null;
   /** The 1-based line that sets it. */
@@ -94,7 +94,7 @@ export type ConfigAnalysis = {
   readonly idempotence: IdempotenceStatus | null;
   /** Whether the producer has a transactional ID. Null whenever `idempotence` is. */
   readonly isTransactional: boolean | null;
-  /** All settings of this version, sorted by name. If the configuration is invalid, no overrides are applied. */
+  /** All settings of this version. If the configuration is invalid, no overrides are applied. */
   readonly settings: readonly AnalyzedSetting[];
   /** In file order. */
   readonly unknown: readonly UnknownSetting[];
@@ -122,6 +122,8 @@ const UNREAD_LISTED_MAX = 50;
 interface ConfigInput {
   readonly client: ClientAnalyzer;
   readonly given: ReadonlyMap<string, PropertyEntry>;
+  /** The keys in `given` that Spring sets, and not the input. */
+  readonly springKeys: readonly string[];
   /** Whether to assume a valid `bootstrap.servers`. */
   readonly assumesBootstrap: boolean;
 }
@@ -158,7 +160,8 @@ function analyzeClient(
   if (pasted.unread.length > 0) return decline(text, pasted, profile);
   const given = new Map(pasted.entries.map((entry) => [entry.key, entry]));
   const assumesBootstrap = ![...given.keys()].some((key) => stripBom(key) === BOOTSTRAP_KEY);
-  const input: ConfigInput = { client: CLIENT_ANALYZERS[client], given, assumesBootstrap };
+  const springKeys = pasted.findings?.find(({ code }) => code === 'spring-defaults')?.keys ?? [];
+  const input: ConfigInput = { client: CLIENT_ANALYZERS[client], given, springKeys, assumesBootstrap };
   const current = evaluateProfile(input, profile);
   const { resolved, startupError } = current;
   // A client logs its settings after it has validated them, so the emulated release differs from the logged one.
@@ -256,10 +259,12 @@ function describeSettings(input: ConfigInput, result: ProfileResult): readonly A
 function describeSetting(
   key: string,
   definition: ConfigKey,
-  { client, given }: ConfigInput,
+  { client, given, springKeys }: ConfigInput,
   result: ProfileResult,
 ): AnalyzedSetting {
   const entry = given.get(key);
+  const written = springKeys.includes(key) ? undefined : entry;
+  const origin = written ? 'given' : entry ? 'spring' : 'default';
   const configured =
     entry === undefined ? definition.default : (normalizeValue(key, definition, entry.value) ?? entry.value);
   const value = formatEffectiveValue(key, given, result, configured);
@@ -269,9 +274,9 @@ function describeSetting(
     key,
     type: definition.type,
     value: maskPassword(value),
-    source: value === configured ? (entry === undefined ? 'default' : 'given') : 'changed',
-    given: maskPassword(entry?.value ?? null),
-    line: entry?.line ?? null,
+    source: value === configured ? origin : 'changed',
+    given: maskPassword(written?.value ?? null),
+    line: written?.line ?? null,
     defaults: {
       '2.x': getDefault(CLIENT_TABLES[client.name]['2.x'], key),
       '3.x': getDefault(CLIENT_TABLES[client.name]['3.x'], key),

@@ -17,6 +17,7 @@ export const findStuckInPrepare: Rule = ({
   origin,
   observedAtMs,
   target,
+  requests,
 }) =>
   (transactions ?? []).flatMap((transaction) => {
     const { transactionalId, producerId, state, startedAtMs, lastUpdateMs, timeoutMs } = transaction;
@@ -44,5 +45,10 @@ export const findStuckInPrepare: Rule = ({
       }),
       evidence: prepared ? [toStateLink(prepared)] : [],
       command: formatDescribeCommand(target, transactionalId),
+      ...(requests?.heldMarkers.includes(producerId) && {
+        severity: 'info',
+        title: diagnosisMessage('diagnosis.title.held-markers'),
+        advice: diagnosisMessage('diagnosis.prepare.held'),
+      }),
     };
   });

@@ -24,7 +24,7 @@ const IGNORED_CODES: readonly number[] = [
 ];
 const REJECTIONS_MAX = 200;
 
-/** Extracts the latest rejected producer requests, and the records that a group received twice, from a source's history. */
+/** Extracts the latest rejected producer requests, the held markers and the records that a group received twice from a source's history. */
 export function readRequestHistory(
   history: History,
   cluster?: Pick<Cluster, 'brokerEvents'>,
@@ -61,6 +61,11 @@ export function readRequestHistory(
   return {
     rejections: [...rejections.values()].slice(-REJECTIONS_MAX).map((toRejection) => toRejection()),
     redeliveries: findRedeliveries(entries),
+    heldMarkers: history.faults.held
+      .values()
+      .flatMap(({ request: { api, arrival } }) =>
+        api === 'WriteTxnMarkers' && arrival ? arrival.producerId : [],
+      ),
     hasAllClients: cluster
       ? Boolean(cluster.brokerEvents)
       : entries.some(({ kind }) => kind === 'requestCompleted'),

@@ -19,7 +19,6 @@
   const rows = $derived(
     doctor.showsAll ? result.settings : result.settings.filter(({ source }) => source !== 'default'),
   );
-  const springDefaults = $derived(result.findings.find(({ code }) => code === 'spring-defaults')?.keys);
   const columns: readonly TableColumn<AnalyzedSetting>[] = $derived([
     createMonoColumn(text.t('doctor.key'), ({ key }) => key, { width: '30%' }),
     createMonoColumn(text.t('doctor.value'), ({ value }) => formatValue(value)),
@@ -37,8 +36,7 @@
   function formatValue(value: string | null): string {
     return value === null ? 'null' : value === '' ? '""' : value;
   }
-  function formatSource({ key, source, given }: AnalyzedSetting): string {
-    if (source === 'given' && springDefaults?.includes(key)) return text.t('doctor.source.spring');
+  function formatSource({ source, given }: AnalyzedSetting): string {
     if (source !== 'changed' || given === null) return text.t(`doctor.source.${source}`);
     return text.t('doctor.source.changedFrom', { given });
   }

@@ -26,8 +26,7 @@
     const status = text.t(isOn ? 'doctor.idempotent' : 'doctor.notIdempotent');
     // Omit the reason for a client log, which does not show whether a value was set explicitly.
     if (result.format === 'client-log' && reason !== 'disabled') return status;
-    const springDefaults = result.findings.find(({ code }) => code === 'spring-defaults');
-    if (springDefaults?.keys.includes('enable.idempotence')) return status;
+    if (result.settings.find(({ key }) => key === 'enable.idempotence')?.source === 'spring') return status;
     return `${status} ${text.t(`doctor.idempotence.${reason}`, { because: because.join(', ') })}`;
   }
 </script>

@@ -20,6 +20,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.title.hanging-transaction': '행잉 트랜잭션',
   'diagnosis.title.lso-blocked': '멈춘 LSO',
   'diagnosis.title.stuck-in-prepare': 'Prepare 상태에 멈춘 트랜잭션',
+  'diagnosis.title.held-markers': '보류된 메시지를 기다리는 트랜잭션',
   'diagnosis.title.fencing-loop': '소유자가 반복해서 바뀐 트랜잭션 ID',
   'diagnosis.title.producer-fenced': '펜싱된 프로듀서',
   'diagnosis.title.transactional-id-expired': '만료된 트랜잭션 ID',
@@ -80,6 +81,8 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.hanging.advice':
     '코디네이터가 추적하지 않는 트랜잭션은 타임아웃되지 않으므로, 직접 중단할 때까지 read_committed 컨슈머의 읽기와 컴팩션이 멈춥니다. Flink처럼 2단계 커밋을 쓰는 싱크가 아직 커밋해야 하는 트랜잭션이라면 중단할 때 데이터가 유실됩니다.',
   'diagnosis.prepare': '{transactionalId} 트랜잭션이 {age} 이상 {state} 상태에 머물러 있습니다.',
+  'diagnosis.prepare.held':
+    '샌드박스에서 WriteTxnMarkers 요청이나 그 응답이 보류되어 있습니다. 코디네이터는 이 메시지가 전달될 때까지 기다립니다.',
   'diagnosis.prepare.advice':
     '트랜잭션은 결과가 정해졌지만 아직 완료되지 않았습니다. 코디네이터가 실행 중인지, 다음 파티션에 리더와 충분한 ISR이 있는지 확인하세요: {partitions}.',
   'diagnosis.ending.fenced':

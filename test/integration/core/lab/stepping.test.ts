@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import { findCardHint } from '../../../../renderer/features/sandbox/clients/card-hint.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../renderer/features/sandbox/producer/producer-form.ts';
@@ -255,6 +256,19 @@ it('delivers a response to a paused producer', async () => {
   expect((await lab.read()).headline).toMatch(/reached A, which is paused/);
 });
 
+it('reports a marker that ends a transaction without a decision', async () => {
+  const lab = await commit();
+  const [{ producerId = -1 } = {}] = (await lab.readProtocol()).waiting;
+  const marker = { topic: 'payments', partition: 0, producerId, producerEpoch: 0, coordinatorEpoch: 0 };
+  const { platform, cluster } = lab.sim.lab;
+  const admin = new KafkaAdmin({ platform, config: { 'bootstrap.servers': cluster.bootstrap } });
+  await lab.sim.settle(admin.abortTransaction(marker).finally(() => admin.close()));
+  expect(await lab.read()).toMatchObject({
+    headline: 'payments-0 received an unexpected ABORT marker.',
+    body: expect.stringContaining('It ended the open transaction in this partition'),
+  });
+});
+
 describe('with three brokers', () => {
   it.each([0, 1])(
     'shows half a transaction after marker %i, and a new coordinator completes it',
@@ -314,6 +328,19 @@ describe('while the markers of an acknowledged commit wait', () => {
       expect((await lab.readLogs()).reads).toEqual(['p-1', 'p-2']);
       expect((await lab.calls['diagrams.system']({}))?.protocol).toBeNull();
     });
+
+  it('Doctor reports them, and then their response, as held and not as stuck', async () => {
+    const lab = await decide();
+    await lab.think(15_000);
+    for (const _ of ['request', 'response']) {
+      const { findings } = await lab.sim.settle(
+        Promise.resolve(lab.calls['doctor.diagnose']({ verifiesFiles: false })),
+      );
+      expect(findings.filter(({ severity }) => severity !== 'info')).toEqual([]);
+      expect(findings.map(({ title }) => title.key)).toContain('diagnosis.title.held-markers');
+      await lab.act('deliver');
+    }
+  });
 
   it('switching off delivers them', async () => {
     const lab = await decide();

@@ -80,6 +80,14 @@ describe('Spring', () => {
   });
 });
 
+test('does not attribute a default of Spring to the input', () => {
+  const { settings } = analyzeConfig('spring.kafka.producer.acks=all', '4.x');
+  expect(settings.filter(({ key }) => ['acks', 'bootstrap.servers'].includes(key))).toMatchObject([
+    { source: 'spring', value: 'localhost:9092', given: null, line: null },
+    { source: 'given', given: 'all', line: 1 },
+  ]);
+});
+
 test.each([
   ['spring.kafka.producer.transaction-id-prefix=till-${random.uuid}-', 'random.uuid'],
   ['spring.kafka.producer.transaction-id-prefix=${HOSTNAME}', 'HOSTNAME'],
