@@ -6,6 +6,7 @@ import { SerialQueue } from '#core/base/serial-queue.ts';
 import { Task } from '#core/base/task.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
+import type { LabProcess } from '../clients/producers/lab-process.ts';
 import type { StartedProcess } from '../clients/producers/process-manager.ts';
 import type { LabContext, TemporaryLab, TemporaryLabOptions } from './lab-context.ts';
 
@@ -122,6 +123,13 @@ export class Run {
     }
     this.onStop(() => void started.process.kill());
     return started;
+  }
+
+  /** Starts a producer process and waits until it is initialised. */
+  async startReadyProducer(settings: RunProducerSettings, workspace?: Workspace): Promise<LabProcess> {
+    const { process, ready } = await this.startProducer(settings, workspace);
+    await ready;
+    return process;
   }
 
   /** Polls `probe` for a value. Returns undefined after `timeoutMs` or once the run has stopped. */

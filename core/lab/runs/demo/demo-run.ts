@@ -118,7 +118,7 @@ export class DemoRun {
   /** Returns true if the lab's consumers have received what they can of the run's latest transaction, in every partition. */
   isDelivered(): boolean {
     const { history, cluster } = this.run.lab;
-    const copies = history.transactions.list(this.transactionalId).at(-1)?.copies ?? [];
+    const copies = history.transactions.findLatest(this.transactionalId, PRESENT)?.copies ?? [];
     return copies.every(({ append }) => {
       const { lastStableOffset = 0, highWatermark = 0 } = cluster.metadata.partition(append) ?? {};
       const hasRead = (isolation: 'read_committed' | 'read_uncommitted', limit: number) =>

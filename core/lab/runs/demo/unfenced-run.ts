@@ -25,11 +25,8 @@ export async function prepareUnfencedRun({ lab }: Run, baseId: string): Promise<
  */
 export async function playUnfencedRun(run: Run, { topic, transactionalIds }: UnfencedNames): Promise<number> {
   const { processes, history, cluster } = run.lab;
-  const start = async (transactionalId: string) => {
-    const { process, ready } = await run.startProducer({ ...PRODUCER, topic, transactionalId }, 'demo');
-    await ready;
-    return process;
-  };
+  const start = (transactionalId: string) =>
+    run.startReadyProducer({ ...PRODUCER, topic, transactionalId }, 'demo');
   processes.restartLabels('demo');
   const a = await start(transactionalIds[0]);
   await runTransaction(a, FIRST_ORDERS, 'commit');
@@ -38,7 +35,8 @@ export async function playUnfencedRun(run: Run, { topic, transactionalIds }: Unf
   await a.pause();
   await runTransaction(await start(transactionalIds[1]), OPEN_ORDERS, 'commit');
   // EndTxn returns before the markers are written, and A's records must not overtake B's marker.
-  await run.waitFor(() => cluster.metadata.transaction(transactionalIds[1])?.state === 'CompleteCommit');
+  const isComplete = () => cluster.metadata.transaction(transactionalIds[1])?.state === 'CompleteCommit';
+  if (!(await run.waitFor(isComplete))) throw new Error('the commit of B was not completed');
   await a.resume();
   const last = requireNonNull((await send(a, ZOMBIE_ORDERS)).at(-1), 'an acknowledged record');
   await a.command({ kind: 'commit' });

@@ -94,10 +94,8 @@ export class ScriptContext {
   }
 
   /** Starts a producer process with the variant's client profile and waits until it is initialised. */
-  async startReadyProducer(settings: RunProducerSettings): Promise<LabProcess> {
-    const { process, ready } = await this.startProducer(settings);
-    await ready;
-    return process;
+  startReadyProducer(settings: RunProducerSettings): Promise<LabProcess> {
+    return this.#run.startReadyProducer({ profile: this.variant.profile, ...settings });
   }
 
   /** Like `startReadyProducer`, but does not wait for initialisation. Use it when initialisation may fail. */

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Scene } from '#core/lab-api/views/story-views.ts';
 import { ReplayLab } from '../../../../../support/lab/replay-lab.ts';
 import { startUsedLab } from '../../../../../support/lab/used-lab.ts';
@@ -63,6 +63,17 @@ test('is not offered after a timeout, which would also have stopped a zombie wit
   ] as const)
     await sim.settle(sim.lab.demo.act({ kind, producer }));
   expect(await sim.lab.demo.describe()).toMatchObject({ situation: 'rejected', actions: [] });
+});
+
+test('does not resume the zombie unless its successor’s commit is known to be complete', async () => {
+  const { sim } = await ReplayLab.playDemo('pause', 2);
+  const { cluster, demo } = sim.lab;
+  const { transaction } = cluster.metadata;
+  vi.spyOn(cluster.metadata, 'transaction').mockImplementation((id) =>
+    id.endsWith('-b') ? undefined : transaction(id),
+  );
+  await sim.settle(demo.act(COMPARE));
+  await sim.waitFor(async () => expect((await demo.describe()).situation).toBe('notCompared'));
 });
 
 test.each(['running', 'finished', 'failed'])(
