@@ -1,6 +1,7 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { Network } from '#core/base/network.ts';
+import { withTimeoutSignal } from '#core/base/task.ts';
 import { formatBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { ClientConnection, type ConnectionContext } from '#core/protocol/client-connection.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
@@ -104,29 +105,26 @@ export class InterBrokerChannel {
     const remove = (): void => {
       if (this.#connections.get(nodeId) === connecting) this.#connections.delete(nodeId);
     };
-    const attempt = new AbortController();
-    const cancelTimer = clock.schedule(timeoutMs, () => attempt.abort());
-    const connecting = network
-      .connect(host, port, { signal: attempt.signal })
-      .finally(cancelTimer)
-      .then(
-        (socket) => {
-          const connection: ClientConnection = new ClientConnection(
-            this.#connectionContext,
-            socket,
-            { id: nodeId, host, port },
-            () => {
-              if (connection.isClosed) remove();
-            },
-          );
-          if (this.#isClosed) connection.close('NETWORK_EXCEPTION');
-          return connection;
-        },
-        (cause: unknown) => {
-          remove();
-          throw new KafkaError('NETWORK_EXCEPTION', `cannot connect to broker ${nodeId}`, { cause });
-        },
-      );
+    const connecting = withTimeoutSignal(clock, timeoutMs, (signal) =>
+      network.connect(host, port, { signal }),
+    ).then(
+      (socket) => {
+        const connection: ClientConnection = new ClientConnection(
+          this.#connectionContext,
+          socket,
+          { id: nodeId, host, port },
+          () => {
+            if (connection.isClosed) remove();
+          },
+        );
+        if (this.#isClosed) connection.close('NETWORK_EXCEPTION');
+        return connection;
+      },
+      (cause: unknown) => {
+        remove();
+        throw new KafkaError('NETWORK_EXCEPTION', `cannot connect to broker ${nodeId}`, { cause });
+      },
+    );
     this.#connections.set(nodeId, connecting);
     return connecting;
   }

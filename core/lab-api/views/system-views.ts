@@ -128,6 +128,6 @@ export type SystemView = {
   readonly messages: readonly SystemMessage[];
   /** The time that the lab has skipped for these clients since their last write or, in a lesson, during the step. */
   readonly skippedMs: number;
-  /** Null unless stepping is on or a message is held, and in a lesson. */
+  /** Set while stepping is on or a message is held. In a lesson, `showsState` decides instead. */
   readonly protocol: ProtocolView | null;
 };

@@ -32,25 +32,8 @@ export const STORY_QUERIES: SourceQueries<'story'> = {
   },
 };
 
-function toMomentView({
-  name,
-  values,
-  startSeq,
-  seq,
-  entry,
-  process = null,
-  weight,
-  isOfDemo,
-}: Moment): MomentView {
-  return {
-    name,
-    values,
-    startSeq,
-    seq,
-    changedSeq: entry.seq,
-    atMs: entry.atMs,
-    process,
-    isFault: weight === 'fault',
-    isOfDemo,
-  };
+function toMomentView(moment: Moment): MomentView {
+  const { name, values, startSeq, seq, entry, process = null, weight, isOfDemo } = moment;
+  const { seq: changedSeq, atMs } = entry;
+  return { name, values, startSeq, seq, changedSeq, atMs, process, isFault: weight === 'fault', isOfDemo };
 }

@@ -2,10 +2,11 @@
 
 import type { Task } from '#core/base/task.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
-import type { BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
+import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import type { LogSource } from '../sources/logs/log-source.ts';
+import { clipBatch, getSlice } from '../views/lane-views.ts';
 
 type RecordRange = Pick<SnapshotSelection, 'fromMs' | 'toMs'> & { readonly recordsMax: number };
 
@@ -26,30 +27,17 @@ export async function readLogLane(
       ? ({ direction: 'down', fromOffset: end - 1 } as const)
       : ({ direction: 'up', fromOffset: start } as const);
   const page = start < end ? await readBatchPage(reader, { ...request, recordsMax }, task) : [];
-  const batches = (fromMs === null ? page.toReversed() : page).flatMap((batch) => clip(batch, start, end));
+  const batches = (fromMs === null ? page.toReversed() : page)
+    .map((batch) => clipBatch(batch, start, end - 1))
+    .filter(({ slice }) => !slice || slice.from <= slice.to);
   const [first, last] = [batches[0], batches.at(-1)];
   return {
     ...view,
     segments: [],
-    fromOffset: first === undefined ? end : getOffsets(first).from,
-    untilOffset: last === undefined ? end : getOffsets(last).to + 1,
+    fromOffset: first === undefined ? end : getSlice(first).from,
+    untilOffset: last === undefined ? end : getSlice(last).to + 1,
     batches,
     rejectedWrites: [],
     consumers: [],
   };
-}
-
-function getOffsets({ slice, baseOffset, lastOffset }: BatchView) {
-  return slice ?? { from: baseOffset, to: lastOffset, index: 0 };
-}
-
-/** Returns the part of a batch from the offset `start` up to `end`, if it has one. */
-function clip(batch: BatchView, start: number, end: number): readonly BatchView[] {
-  const loaded = getOffsets(batch);
-  const [from, to] = [Math.max(loaded.from, start), Math.min(loaded.to, end - 1)];
-  if (from > to) return [];
-  if (from === loaded.from && to === loaded.to) return [batch];
-  const index = loaded.index + batch.records.filter(({ offset }) => offset < from).length;
-  const records = batch.records.filter(({ offset }) => offset >= from && offset <= to);
-  return [{ ...batch, records, slice: { from, to, index } }];
 }

@@ -104,14 +104,17 @@ function ignoreLaterMarker(batch: BatchView, { openTransactions }: PartitionView
   return findStart(openTransactions, batch) ? { ...batch, verdict: 'open', markerOffset: null } : batch;
 }
 
-/** Omits the records of a batch that are below an offset. */
-export function clipBatch(batch: BatchView, fromOffset: number): BatchView {
-  const { from, to, index } = batch.slice ?? { from: batch.baseOffset, to: batch.lastOffset, index: 0 };
-  if (from >= fromOffset) return batch;
-  const records = batch.records.filter(({ offset }) => offset >= fromOffset);
-  return {
-    ...batch,
-    records,
-    slice: { from: fromOffset, to, index: index + batch.records.length - records.length },
-  };
+/** Returns the offsets of a batch's loaded records, and the index of the first. */
+export function getSlice({ slice, baseOffset, lastOffset }: BatchView): NonNullable<BatchView['slice']> {
+  return slice ?? { from: baseOffset, to: lastOffset, index: 0 };
+}
+
+/** Omits the records of a batch that are outside an inclusive offset range. */
+export function clipBatch(batch: BatchView, fromOffset: number, toOffset = Infinity): BatchView {
+  const loaded = getSlice(batch);
+  const [from, to] = [Math.max(loaded.from, fromOffset), Math.min(loaded.to, toOffset)];
+  if (from === loaded.from && to === loaded.to) return batch;
+  const index = loaded.index + batch.records.filter(({ offset }) => offset < from).length;
+  const records = batch.records.filter(({ offset }) => offset >= from && offset <= to);
+  return { ...batch, records, slice: { from, to, index } };
 }

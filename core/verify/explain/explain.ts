@@ -93,11 +93,11 @@ export async function explain(
 
 /** Returns the records to mark: those of the explained input, and the latest outputs of the other inputs with the same anomaly. */
 export function listViolatingRecords(
-  { id, anomaly, rejection, others = [] }: Finding,
+  { id, anomaly, rejection, others }: Finding,
   { input, outputs }: Explanation,
 ): readonly RecordLocation[] {
   const ofOthers = others
-    .flatMap((other) => (other.anomaly === anomaly && other.id !== null ? other.outputs : []))
+    .flatMap((other) => other.outputs)
     .filter((each) => !isRow(each))
     .slice(-OTHER_OUTPUTS_MAX)
     .map(toLocation);

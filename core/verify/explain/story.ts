@@ -154,7 +154,7 @@ function* listLostWriteLines({ lostCopies }: RecordTrail): Iterable<StoryLine> {
 }
 
 function describeResult({ trial, finding }: RecordTrail): Message {
-  const { anomaly, ids, outputs, isMissing, quietMs, rejection } = finding;
+  const { anomaly, outputs, isMissing, quietMs, rejection } = finding;
   const seconds = Math.round(quietMs / 1000);
   if (rejection !== undefined) return violationMessage('verify.story.rejected', { line: rejection, seconds });
   if (anomaly === 'stuck')
@@ -176,6 +176,7 @@ function describeResult({ trial, finding }: RecordTrail): Message {
     counts,
     seconds,
   });
+  const ids = [finding, ...finding.others].map((each) => each.id);
   if (ids.length === 1) return result;
   const others = ids.slice(1, LISTED_IDS_MAX).join(', ') + (ids.length > LISTED_IDS_MAX ? ', …' : '');
   return violationMessage('verify.story.others', { result, count: ids.length, others });

@@ -24,10 +24,8 @@ const BACKOFF = { factor: 2, msMax: 150_000 };
 
 /** An anomaly in a trial. */
 export interface Finding extends DeliveryFinding {
-  /** The IDs of all inputs with this anomaly. */
-  readonly ids: readonly string[];
-  /** The findings of the other inputs. */
-  readonly others?: readonly DeliveryFinding[];
+  /** The findings of the other identified inputs with this anomaly. */
+  readonly others: readonly DeliveryFinding[];
   /** The time for which the application had made no progress. */
   readonly quietMs: number;
   /** The first line of the user's check, if that rejected the output. */
@@ -89,11 +87,9 @@ export class TrialEvidence {
     return first && this.toFinding(first, others);
   }
 
-  toFinding(finding: DeliveryFinding, others: readonly DeliveryFinding[] = []): Finding {
-    const ids = [finding, ...others].flatMap(({ anomaly, id }) =>
-      anomaly === finding.anomaly ? (id ?? []) : [],
-    );
-    return { ...finding, ids, others, quietMs: this.#trial.quietMs };
+  toFinding(finding: DeliveryFinding, rest: readonly DeliveryFinding[] = []): Finding {
+    const others = rest.filter(({ anomaly, id }) => anomaly === finding.anomaly && id !== null);
+    return { ...finding, others, quietMs: this.#trial.quietMs };
   }
 
   /** True if the application is past its last input, and no output is missing. */

@@ -6,7 +6,7 @@ import type { Entry } from '#core/history/entry.ts';
 import { isStepped } from '#core/history/stepping.ts';
 import { getTransactionStatus } from '#core/history/transaction.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import { type Change, type Context, isAlive, type Weight } from './change.ts';
+import { type Change, type Context, isAlive, type Position, type Weight } from './change.ts';
 import { isFailure } from './narrate-responses.ts';
 import { narrateOutlived } from './narrate-steps.ts';
 
@@ -156,7 +156,7 @@ export function narrateRebalance(
 }
 
 /** Returns true for an external member whose loss is news, and not the consequence of a fencing. */
-function isUnfencedProgram({ history, at }: Pick<Context, 'history' | 'at'>, member: string): boolean {
+function isUnfencedProgram({ history, at }: Position, member: string): boolean {
   const { externalClients, epochs } = history;
   const card = externalClients.find(externalClients.findCard(member, at), at);
   const { producerId = -1, epoch = -1 } = card?.producer ?? {};

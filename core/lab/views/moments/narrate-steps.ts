@@ -30,17 +30,12 @@ export function narrateStepping({ isOn, target }: Entry<'steppingChanged'>): Cha
 export function narrateStop({ request, fault }: Entry<'faultApplied'>, context: Context): Change | undefined {
   const { history, at } = context;
   const { repeats } = history.faults.held.get(request.frame, at) ?? {};
-  if (
-    fault.phase === 'response' ||
-    (request.process === null && !repeats && !isFromNewCoordinator(request, context))
-  )
-    return undefined;
+  if (fault.phase === 'response') return undefined;
   const base = describeMessage(request, context);
   if (request.process === null) {
-    const cause =
-      repeats && !isFromNewCoordinator(request, context, repeats)
-        ? findRetryCause(repeats, context)
-        : 'loaded';
+    const isLoaded = isFromNewCoordinator(request, context, repeats);
+    const cause = isLoaded ? 'loaded' : repeats && findRetryCause(repeats, context);
+    if (cause === undefined) return undefined;
     return { ...base, name: 'markersResent', key: cause, values: { ...base.values, cause } };
   }
   const followsFault = context.last?.weight === 'fault' && context.sinceLastMs < REACTION_MS;
