@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { formatMessage } from '#core/base/format-message.ts';
   /** The exported replay. It stores nothing, because a sandboxed frame has no storage. */
+  import { formatMessage } from '#core/base/format-message.ts';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { Replay } from '#core/lab-api/views/replay-views.ts';
   import type { Bilingual } from '#core/lab-api/views/story-views.ts';

@@ -44,6 +44,11 @@ export class SelectionStore {
   #index = $state(-1);
   #default: SelectedItem | null = null;
 
+  /** The selected item, if a lane can show it. */
+  get record(): RecordTarget | null {
+    return this.current?.kind === 'batch' || this.current?.kind === 'rejectedWrite' ? this.current : null;
+  }
+
   get canGoBack(): boolean {
     return this.#index > 0;
   }

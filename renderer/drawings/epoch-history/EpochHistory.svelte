@@ -5,21 +5,18 @@
   import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { formatFencing } from '../fencing-label.ts';
-  import { type EpochHolder, getEpochRowHeight, layoutEpochHistory } from './epoch-history-layout.ts';
+  import { type EpochHolder, layoutEpochHistory } from './epoch-history-layout.ts';
 
   interface Props {
     /** Oldest first. */
     readonly entries: readonly EpochHistoryEntry[];
-    /** Available height in pixels. A row is at most 30 px high. */
-    readonly height?: number | undefined;
     readonly isSelected?: (entry: EpochHistoryEntry) => boolean;
     readonly onOpen: (entry: EpochHistoryEntry) => void;
   }
 
-  const { entries, height, isSelected = () => false, onOpen }: Props = $props();
+  const { entries, isSelected = () => false, onOpen }: Props = $props();
   const text = useText();
   const rows = $derived(layoutEpochHistory(entries));
-  const rowHeight = $derived(height === undefined ? 26 : getEpochRowHeight(rows.length, height));
 
   function formatCause(entry: EpochHistoryEntry): string {
     const { fencing } = entry;
@@ -51,7 +48,7 @@
   {/each}
 {/snippet}
 
-<ol class="epoch-history" aria-label={text.t('epochHistory.name')} style:--row="{rowHeight}px">
+<ol class="epoch-history" aria-label={text.t('epochHistory.name')}>
   {#each rows as row (row.key)}
     <li>
       {#if row.kind === 'epochEntry'}
@@ -114,7 +111,7 @@
     align-items: center;
     gap: 3px;
     width: 100%;
-    height: var(--row);
+    height: 26px;
     padding: 0 3px 0 12px;
     border-radius: var(--r-1);
     color: var(--text-2);

@@ -82,8 +82,3 @@ function collapseEarlierProducerIds(
     return { kind: 'earlier', key: `earlier${producerId}`, producerId, count: list.length, holders };
   });
 }
-
-/** Returns the row height that fits all rows, clamped to 18–30 px. */
-export function getEpochRowHeight(rowCount: number, height: number): number {
-  return Math.max(18, Math.min(30, (height - 8) / Math.max(1, rowCount)));
-}

@@ -5,30 +5,23 @@
   import { useLayers } from '../figure-layers.ts';
   import { FRAME_MS } from '../player.svelte.ts';
   import ShortName from '../ShortName.svelte';
-  import { cutCurve, layoutCurves, toPath } from './connector-layout.ts';
+  import { type Boxes, cutCurve, layoutCurves, toPath } from './connector-layout.ts';
   import { type ConnectorLine, drawCardConnectors, drawConnectors, STOPS } from './connector-marks.ts';
   import type { MessageCard } from './message-cards.ts';
   import { formatMessage, getMessageColour } from './message-labels.ts';
-  import { trackNodes } from './node-boxes.svelte.ts';
   import type { Focus } from './system-focus.ts';
 
   interface Props {
-    readonly root: HTMLElement;
+    readonly boxes: Boxes;
     readonly view: SystemView;
-    /** Changes whenever nodes may have been added, removed or reordered for another reason than a new view. */
-    readonly arrangement: unknown;
     readonly cards: readonly MessageCard[];
     readonly focus: Focus;
     readonly nowMs: number;
     readonly travelling: readonly SystemMessage[];
   }
 
-  const { root, view, arrangement, cards, focus, nowMs, travelling }: Props = $props();
+  const { boxes, view, cards, focus, nowMs, travelling }: Props = $props();
   const { t } = useText();
-  const nodes = trackNodes(
-    () => root,
-    () => [view, arrangement],
-  );
   const draws = useLayers();
   const simplify = (message: SystemMessage) =>
     draws('producerIds') ? message : { ...message, epoch: undefined };
@@ -45,7 +38,7 @@
       rate: rate && focus.afterSeq === undefined && rate.untilMs >= nowMs ? rate : null,
     })),
   );
-  const { lines, labels } = $derived(drawConnectors(links, nodes.boxes, focus, t));
+  const { lines, labels } = $derived(drawConnectors(links, boxes, focus, t));
 
   function drawEnd({ curve: [, , control, { x, y }], end }: ConnectorLine): string {
     if (end === 'cross') return `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`;
@@ -57,7 +50,7 @@
 
 <div class="layer" aria-hidden="true">
   <svg aria-hidden="true">
-    {#each [...lines, ...drawCardConnectors(cards, nodes.boxes)] as line}
+    {#each [...lines, ...drawCardConnectors(cards, boxes)] as line}
       {@const colour = `var(--${line.colour})`}
       <path
         d={toPath(line.curve)}
@@ -67,7 +60,7 @@
       <path class={line.end} d={drawEnd(line)} style:stroke={colour} style:fill={colour} />
     {/each}
   </svg>
-  {#each layoutCurves(travelling, nodes.boxes) as { route: message, curve } (message)}
+  {#each layoutCurves(travelling, boxes) as { route: message, curve } (message)}
     <div
       class="label travelling truncate"
       style:color="var(--{getMessageColour(message)})"

@@ -4,28 +4,24 @@
   import { groupBy } from '#core/base/group-by.ts';
   import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import type { Boxes } from './connector-layout.ts';
   import MessageCards from './MessageCards.svelte';
   import type { MessageCard } from './message-cards.ts';
-  import { trackNodes } from './node-boxes.svelte.ts';
 
   interface Props {
-    readonly root: HTMLElement;
+    readonly boxes: Boxes;
     readonly cards: readonly MessageCard[];
     readonly omittedCount: number;
     readonly isStacked: boolean;
     readonly controls: Snippet<[WaitingMessage]> | undefined;
   }
 
-  const { root, cards, omittedCount, isStacked, controls }: Props = $props();
+  const { boxes, cards, omittedCount, isStacked, controls }: Props = $props();
   const { t } = useText();
-  const nodes = trackNodes(
-    () => root,
-    () => cards,
-  );
   const groups = $derived(
     [...groupBy(cards, ({ sender }) => sender)]
       .map(([sender, members]) => {
-        const box = isStacked ? undefined : nodes.boxes[sender];
+        const box = isStacked ? undefined : boxes[sender];
         return { sender, members, top: box?.[sender.startsWith('client:') ? 'top' : 'bottom'] ?? 0 };
       })
       .sort((a, b) => a.top - b.top),

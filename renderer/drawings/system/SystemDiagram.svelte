@@ -30,6 +30,7 @@
   import MessageColumn from './MessageColumn.svelte';
   import { CARDS_MAX, CARDS_WIDTH, listMessageCards } from './message-cards.ts';
   import { describeLink } from './message-labels.ts';
+  import { trackNodes } from './node-boxes.svelte.ts';
   import {
     type ActionSite,
     type CardSize,
@@ -90,7 +91,7 @@
   const draws = useLayers();
   setOmittedLayers(() => (view.protocol ? [] : ['markerEpochs']));
   const { t } = useText();
-  let root: HTMLElement | undefined = $state();
+  let root: HTMLElement;
   let width = $state(WIDTH_MIN.withControls);
   const allCards = $derived(listMessageCards(view.protocol));
   /** The oldest, and the newest, which after several timeouts is the only one that its sender awaits. */
@@ -140,6 +141,10 @@
     return consumers.some((client) => client.topics.includes(topic.name)) ? undefined : topic.name;
   });
   const focus = $derived(script ? findStepFocus(view, script.afterSeq) : findFocus(view, selected));
+  const drawn = trackNodes(
+    () => root,
+    () => [view, selectedId, lanes, choices, openTopics, blockingId, isStacked],
+  );
 
   function choose(name: string, choice: { readonly isOpen: boolean; readonly partition?: number }): void {
     choices = new Map(choices).set(name, choice);
@@ -217,9 +222,9 @@
   bind:offsetWidth={width}
 >
   {@render clientColumn('producers', producers)}
-  {#if root && hasStops}
+  {#if hasStops}
     <MessageColumn
-      {root}
+      boxes={drawn.boxes}
       cards={cards.filter((card) => !brokerCards.includes(card))}
       omittedCount={allCards.length - cards.length}
       {isStacked}
@@ -282,11 +287,10 @@
     consumers,
     controls || script || isStacked || columnsWidth >= WIDTH_MIN.withControls ? unread : undefined,
   )}
-  {#if root && !isStacked}
+  {#if !isStacked}
     <Connectors
-      {root}
+      boxes={drawn.boxes}
       view={script ? view : omitUnrelatedLinks(view, selected)}
-      arrangement={[lanes, choices, openTopics, blockingId]}
       {cards}
       {focus}
       {nowMs}

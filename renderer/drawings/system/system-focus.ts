@@ -1,11 +1,6 @@
 /** Derives what a system view shows in detail from the selected client. */
 import { groupBy } from '#core/base/group-by.ts';
-import type {
-  SystemClient,
-  SystemMessage,
-  SystemNode,
-  SystemView,
-} from '#core/lab-api/views/system-views.ts';
+import type { SystemClient, SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
 
 /** `open` has all controls, `summary` the epoch or the received records and the main controls, and `line` only a header. */
 export type CardSize = 'open' | 'summary' | 'line';
@@ -79,19 +74,13 @@ export function sizeCards(
   return new Map([...summarised.map(({ id }): [string, CardSize] => [id, 'summary']), [selected.id, 'open']]);
 }
 
-/** Returns a view without the links and messages of folded clients and of those unrelated to the selected one. */
+/** Returns a view without the links of folded clients and of those unrelated to the selected one. */
 export function omitUnrelatedLinks(view: SystemView, selected: SystemClient | undefined): SystemView {
-  const toNodes = (clients: readonly SystemClient[]) => new Set(clients.map(({ id }) => `client:${id}`));
-  const hidden = toNodes([
-    ...listFolded(view, selected),
-    ...view.clients.filter(({ role }) => role === null),
-  ]);
-  const unrelated = toNodes(
-    view.clients.filter((each) => selected && each !== selected && !isRelated(each, selected)),
+  const unrelated = view.clients.filter(
+    (each) => each.role === null || (selected && each !== selected && !isRelated(each, selected)),
   );
-  const isDrawn = ({ from, to }: Pick<SystemMessage, 'from' | 'to'>) =>
-    [from, to].every((node) => !hidden.has(node) && !unrelated.has(node));
-  return { ...view, links: view.links.filter(isDrawn), messages: view.messages.filter(isDrawn) };
+  const hidden = new Set([...listFolded(view, selected), ...unrelated].map(({ id }) => `client:${id}`));
+  return { ...view, links: view.links.filter(({ from, to }) => !hidden.has(from) && !hidden.has(to)) };
 }
 
 /** The nodes whose connectors are emphasised: the cards that are more than a line, and the selected client's coordinator. */

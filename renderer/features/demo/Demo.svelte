@@ -60,17 +60,16 @@
   {#if demo.showsDetails}
     <div class="details"><DemoDetails /></div>
   {:else}
-    {@const selected = selection.current}
     <div class="stage fill-column">
       <KnownContent known={labStore.lanes.known}>
         <SceneFigure
           scene={demo.scene}
           size="stage"
-          selected={selected?.kind === 'batch' || selected?.kind === 'rejectedWrite' ? selected : null}
+          selected={selection.record}
           onSelect={(target) => selection.select(target)}
         />
       </KnownContent>
-      {#if ['zombie', 'rejected'].includes(view.situation) && !selected}
+      {#if ['zombie', 'rejected'].includes(view.situation) && !selection.current}
         <PredictQuestion values={view.values} />
       {/if}
     </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
   /** The button that holds and releases replication. */
+  import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';

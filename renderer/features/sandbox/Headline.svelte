@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The sandbox's latest moment, and what is still so. It does not depend on the selection. */
   import { type Snippet, untrack } from 'svelte';
-  import { findErrorName, getErrorDescription } from '#core/protocol/errors.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Phrase from '../../drawings/Phrase.svelte';
+  import { formatErrorCode } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import TermText from '../../ui/terms/TermText.svelte';
   import { formatCondition, formatMoment } from '../story/moments/format-moment.ts';
@@ -13,7 +13,8 @@
   const labWindow = useLabWindow();
   const { labStore, session } = labWindow;
   const sandbox = useSandbox();
-  const { t, format } = useText();
+  const translator = useText();
+  const { t } = translator;
   const hasClients = $derived(Boolean(labStore.system.value?.clients.length));
   /** Null once the user has removed every client that it could be about. */
   const moment = $derived.by(() => {
@@ -22,7 +23,9 @@
   });
   const { headline, detail } = $derived(moment ? formatMoment(moment, t) : formatInvitation());
   const { checker, partition, transactionalId, errorCode } = $derived(moment?.values ?? {});
-  const error = $derived(moment?.name === 'rejected' ? findErrorName(Number(errorCode)) : undefined);
+  const error = $derived(
+    moment?.name === 'rejected' ? formatErrorCode(Number(errorCode), translator) : undefined,
+  );
   const nodes = $derived({
     client: `client:${moment?.process}`,
     broker: checker === 'partition' ? `partition:${partition}` : `transaction:${transactionalId}`,
@@ -55,7 +58,7 @@
           <TermText {text} />
         {/if}
       {/each}
-      {error ? format(getErrorDescription(error)) : ''}
+      {error}
       {#if sandbox.condition}
         <span class="condition"><TermText text={formatCondition(sandbox.condition, t)} /></span>
       {/if}

@@ -1,8 +1,8 @@
 <script lang="ts">
+  /** Prompts for a path to open and lists the recent ones. The desktop application also offers native file dialogs. */
   import FileIcon from '@lucide/svelte/icons/file';
   import FolderOpen from '@lucide/svelte/icons/folder-open';
   import { desktop } from '../../app/connection/desktop.ts';
-  /** Prompts for a path to open and lists the recent ones. The desktop application also offers native file dialogs. */
   import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailureLine } from '../../i18n/format-errors.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
+  /** Replaces an area that the selected source cannot provide. */
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  /** Replaces an area that the selected source cannot provide. */
   import EmptyState from '../../ui/EmptyState.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';

@@ -138,13 +138,12 @@ export class PresenterPage {
       await this.#page.screenshot({ path: test.info().outputPath(`${this.#pictureCount++}.png`) });
   }
 
-  /** Checks each slide in English, from the end of the story that is on screen to the other, and then back in Korean. */
+  /** Checks each slide in English, from the last to the first, and then forwards in Korean. */
   async expectLegibleStory(): Promise<void> {
     const counter = await this.main.getByText(/^Step \d+ of \d+$/).textContent();
-    const [first, count = 0] = counter?.match(/\d+/g)?.map(Number) ?? [];
-    const keys = ['PageDown', 'PageUp'] as const;
+    const count = Number(counter?.split(' ').at(-1));
     expect(count).toBeGreaterThan(1);
-    for (const key of first === 1 ? keys : keys.toReversed()) {
+    for (const key of ['PageUp', 'PageDown'] as const) {
       await this.expectLegible();
       for (let step = 1; step < count; step++) {
         await this.press(key);

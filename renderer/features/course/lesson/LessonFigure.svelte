@@ -43,7 +43,6 @@
   const previous = $derived(
     (!isExperiment && run.steps.findLast(({ seq }) => seq < (step?.seq ?? 0))) || null,
   );
-  const selected = $derived(isSource ? selection.current : null);
 
   const query = new InputQuery<{ readonly at: number | undefined; readonly scene: Scene | undefined }>(
     async () => ({
@@ -138,7 +137,7 @@
         {isCompared}
         {actions}
         highlightAfterSeq={previous?.seq ?? null}
-        selected={selected?.kind === 'batch' || selected?.kind === 'rejectedWrite' ? selected : null}
+        selected={isSource ? selection.record : null}
         onSelect={(target) => inspect(() => selection.select(target))}
         onSelectRequest={(frame) => inspect(() => labWindow.selectFrame(frame))}
       />

@@ -137,7 +137,7 @@
 {/if}
 {#if page?.kind === 'takeaway'}
   <Takeaway lesson={view} disk={page.figure.disk} />
-{:else if page && !isTextOnly}
+{:else if page && !isTextOnly && !labWindow.isPresenting}
   <div class={['figures', { coded: page.code }]} {@attach objects.track}>
     {#each runs as each (each.source)}
       <LessonFigure {lesson} run={each} isCompared={runs.length > 1} />

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   /** The dialog that starts a consumer or a processor. */
+  import { untrack } from 'svelte';
   import { TOPIC_NAME } from '#core/base/topic-partition.ts';
   import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';

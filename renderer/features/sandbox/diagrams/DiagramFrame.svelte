@@ -1,8 +1,8 @@
 <script lang="ts">
+  /** Fills its parent with a diagram or with the table of the same data, above a footer that switches between them. */
   import type { Snippet } from 'svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  /** Fills its parent with a diagram or with the table of the same data, above a footer that switches between them. */
   import ImageMenu from '../../images/ImageMenu.svelte';
   import { useDiagrams } from './diagrams-store.svelte.ts';
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  /** The messages between a scope's clients and the broker, and the resulting log. */
   import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
   import type { EventRange, LogCell } from '#core/lab-api/views/sequence-views.ts';
@@ -8,7 +9,6 @@
   import SequenceLogs from '../../../drawings/sequence/SequenceLogs.svelte';
   import SequenceTable from '../../../drawings/sequence/SequenceTable.svelte';
   import type { PlacedItem } from '../../../drawings/sequence/sequence-layout.ts';
-  /** The messages between a scope's clients and the broker, and the resulting log. */
   import { formatMermaid } from '../../../drawings/sequence/sequence-mermaid.ts';
   import { formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { groupBy } from '#core/base/group-by.ts';
   /** The sandbox's recipes. Each starts with one click. */
+  import { groupBy } from '#core/base/group-by.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import { useRecipes } from './recipe-store.svelte.ts';

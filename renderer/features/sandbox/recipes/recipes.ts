@@ -278,18 +278,15 @@ function findCompactionStep({ process, lanes: [lane] }: RecipeState): RecipeStep
 }
 
 function findZombieStep({ process, processes }: RecipeState): RecipeStep {
-  const { heldEpoch, state, clientState, settings } = process;
+  const { heldEpoch, state, clientState } = process;
   if (heldEpoch?.standing === 'replaced' && state !== 'dead') {
     if (state === 'fenced' || clientState?.transaction === 'ABORTABLE_ERROR') return DONE;
     return findOpeningStep(process) ?? WAIT;
   }
-  const isBeingReplaced = processes.some(
-    (other) =>
-      other.id !== process.id &&
-      other.settings.transactionalId === settings.transactionalId &&
-      other.state !== 'dead' &&
-      other.fencing === undefined,
-  );
+  const isBeingReplaced = findSuccessor({
+    process,
+    processes: processes.filter(({ id }) => id !== process.id),
+  });
   if (isBeingReplaced && state !== 'dead') return WAIT;
   if (state === 'paused' && process.openTransaction) return { name: 'startSecondInstance' };
   return findOpeningStep(process) ?? { name: 'pause' };
@@ -305,7 +302,10 @@ function findRequest({ waiting }: RecipeState, api: string): WaitingMessage | un
 }
 
 /** Returns the newest instance of the recipe's transactional ID that is neither dead nor fenced. */
-function findSuccessor({ process, processes }: RecipeState): ProcessView | undefined {
+function findSuccessor({
+  process,
+  processes,
+}: Pick<RecipeState, 'process' | 'processes'>): ProcessView | undefined {
   return processes.findLast(
     ({ state, settings, fencing }) =>
       state !== 'dead' &&

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   /** The dialog that creates, edits or deletes a topic. */
+  import { untrack } from 'svelte';
   import { TOPIC_NAME } from '#core/base/topic-partition.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ForeignRecords, LogConfigs } from '#core/lab-api/views/cleanup-views.ts';
@@ -89,7 +89,6 @@
       // Otherwise Add producer could still offer the previous topic.
       await Promise.all([labStore.sandboxTopics.reload(), labStore.system.reload()]);
       sandbox.selectedTopicName = name;
-      // Its explanation may rest on the previous settings.
       onClose();
     } catch (error) {
       const failure = toLabFailure(error);

@@ -77,7 +77,6 @@
   {features}
   {headline}
   sentence={isCompared && !showsBoth ? '' : body}
-  scene={undefined}
   {figure}
   sentenceSize={page?.figure.panels.length === 0 ? 32 : 20}
 >

@@ -25,7 +25,7 @@
     readonly question?: string;
     /** Shown below the figure, unless the side panel needs the room. */
     readonly answers?: Snippet;
-    readonly scene: Scene | undefined;
+    readonly scene?: Scene | undefined;
     /** Replaces the figure of the scene. */
     readonly figure?: Snippet | undefined;
     readonly highlightAfterSeq?: number | null;
@@ -95,7 +95,7 @@
           {scene}
           size="stage"
           {highlightAfterSeq}
-          selected={selected?.kind === 'batch' || selected?.kind === 'rejectedWrite' ? selected : null}
+          selected={selection.record}
           onSelect={(target) => selection.select(target)}
           onSelectRequest={(frame) => labWindow.selectFrame(frame)}
         />

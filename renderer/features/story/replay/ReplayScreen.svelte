@@ -28,10 +28,6 @@
   const shownIndex = $derived(shown?.index ?? index);
   const step = $derived(shown?.step ?? steps[index]);
   const isLast = $derived(replay.nextIndex === steps.length);
-  const selected = $derived.by(() => {
-    const { current } = selection;
-    return current?.kind === 'batch' || current?.kind === 'rejectedWrite' ? current : null;
-  });
   let figure: HTMLElement | undefined = $state();
 </script>
 
@@ -98,7 +94,7 @@
             <SceneFigure
               scene={shown.scene}
               highlightAfterSeq={shown.previousSeq}
-              {selected}
+              selected={selection.record}
               onSelect={(target) => selection.select(target)}
               onSelectRequest={(frame) => labWindow.selectFrame(frame)}
             />

@@ -1,4 +1,5 @@
 <script lang="ts">
+  /** Inspector panel for a transactional ID: its timeout, epoch history and coordinator state. */
   import { javaStringHash } from '#core/base/java-hash.ts';
   import { formatDescribeCommand } from '#core/doctor/kafka-commands.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
@@ -13,7 +14,6 @@
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
-  /** Inspector panel for a transactional ID: its timeout, epoch history and coordinator state. */
   import ImageMenu from '../../images/ImageMenu.svelte';
   import OpenTransactionTimer from './OpenTransactionTimer.svelte';
 
@@ -25,7 +25,6 @@
   const labWindow = useLabWindow();
   const { transactions, selection } = labWindow;
   const text = useText();
-  const EPOCH_ROW_HEIGHT = 30;
   const transaction = $derived(transactions.find(transactionalId));
   /** Returns `formatted`, or a placeholder if `value` is negative because a remote cluster does not report it. */
   const ifKnown = (value: number, formatted: string) => (value < 0 ? text.t('ui.notKnown') : formatted);
@@ -50,7 +49,6 @@
       {/snippet}
       <EpochHistory
         entries={transaction.epochHistory}
-        height={Math.max(2, Math.min(9, transaction.epochHistory.length)) * EPOCH_ROW_HEIGHT + 8}
         onOpen={({ producerId, epoch }) =>
           selection.select({ kind: 'epochEntry', transactionalId, producerId, epoch })}
       />

@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
-import {
-  getEpochRowHeight,
-  layoutEpochHistory,
-} from '../../../../renderer/drawings/epoch-history/epoch-history-layout.ts';
+import { layoutEpochHistory } from '../../../../renderer/drawings/epoch-history/epoch-history-layout.ts';
 
 function createEntry(epoch: number, options: Partial<EpochHistoryEntry> = {}): EpochHistoryEntry {
   return {
@@ -74,11 +71,5 @@ describe('the epoch history layout', () => {
 
   it('has no rows for an empty history', () => {
     expect(layoutEpochHistory([])).toEqual([]);
-  });
-
-  it('keeps the row height between 18 and 30 pixels', () => {
-    expect([getEpochRowHeight(2, 138), getEpochRowHeight(5, 138), getEpochRowHeight(40, 138)]).toEqual([
-      30, 26, 18,
-    ]);
   });
 });
