@@ -1,5 +1,6 @@
 /** The facts about held messages on which the stepper, the narrator and the system view must agree. */
 import { isExternalProcess } from '#core/base/external-process.ts';
+import { isSameProducer, type Sender } from '#core/base/same-producer.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import type { Request } from './entities.ts';
 import type { Hold } from './handlers/faults.ts';
@@ -7,14 +8,9 @@ import type { History } from './history.ts';
 import { findErrorCode } from './request.ts';
 import { isBy, type Seq } from './timeline.ts';
 
-type Sender = { readonly clientId: string | null; readonly transactionalId: string | null };
-
-/** Returns true if a producer was being stepped at a position. Without a transactional ID, its client.id selects it. */
-export function isInScope({ faults }: History, { clientId, transactionalId }: Sender, at: Seq): boolean {
-  const target = faults.stepping.at(at)?.target;
-  return (
-    target?.transactionalId === transactionalId && (transactionalId !== null || target.clientId === clientId)
-  );
+/** Returns true if a producer was being stepped at a position. */
+export function isInScope({ faults }: History, sender: Sender, at: Seq): boolean {
+  return isSameProducer(sender, faults.stepping.at(at)?.target);
 }
 
 /** Returns the IDs and the role of a lab process or an external client at a position. */

@@ -1,3 +1,4 @@
+import { isSameProducer } from '#core/base/same-producer.ts';
 import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
 import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
 import type { SystemClient } from '#core/lab-api/views/system-views.ts';
@@ -84,9 +85,7 @@ export class SteppingStore {
   }
 
   #isStepped(client: SystemClient | undefined): boolean {
-    const { target } = this.state;
-    if (!client || !target || client.role === 'consumer') return false;
-    return (client.transactionalId ?? client.clientId) === (target.transactionalId ?? target.clientId);
+    return client !== undefined && client.role !== 'consumer' && isSameProducer(client, this.state.target);
   }
 
   #start(process: string | undefined): Promise<void> {
