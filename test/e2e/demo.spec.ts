@@ -93,6 +93,7 @@ test.describe('in a used lab', () => {
       /o-20\s*o-21\s*o-20\s*again\s*o-21\s*again/,
     ]);
     await expect(main.locator('.lane .edge'), 'Both logs are whole').toHaveCount(0);
+    await expect(ui.step('Inspect the first run’s rejection')).toBeVisible();
     for (const _ of [1, 2]) await page.keyboard.press('PageDown');
     expect(await ui.step('Try killing A').isEnabled(), 'Next keeps a finished run').toBe(true);
 

@@ -416,6 +416,7 @@ test.describe('in a used lab', () => {
       await expect(page.getByRole('status', { name: 'Recipe' })).toContainText(
         'Kill a processor Press “Send”',
       );
+      await expect(page.getByRole('main')).toBeFocused();
       await ui.button('Back to the lesson').click();
     }
     await ui.goTo('Sandbox');

@@ -232,6 +232,17 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
     expect(lanes[0]?.batches).toHaveLength(2);
   });
 
+  test('the next recipe ends the transaction of an abandoned one', async ({ ui, lab }) => {
+    await ui.click(ui.suggestion('zombie'));
+    await ui.follow('Send');
+    await expect(ui.status).toContainText('blocks the LSO');
+    await ui.click('Things to try', ui.suggestion('Cause a duplicate'));
+    await expect(ui.status).toContainText('B is ready to send');
+    await expect
+      .poll(() => lab.call('transactions.list', {}))
+      .toMatchObject({ value: [{ state: 'CompleteAbort' }] });
+  });
+
   test('a recipe leads back to its client, and confirms a restart that would remove it', async ({ ui }) => {
     await ui.click(ui.suggestion('Cause a duplicate'));
     await ui.follow('Lose next ACK');

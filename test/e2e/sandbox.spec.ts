@@ -27,7 +27,7 @@ test.describe('the sandbox', () => {
     await ui.openSandbox();
     const first = await ui.addProducer({ name: 'billing', transactionalId: 'billing-1' });
     await ui.pressOption('Begin');
-    await expect(ui.client('A')).toContainText('beginTransaction() sends no request');
+    await expect(ui.client('A')).toContainText('The coordinator has none open');
     await first.press('Send');
     const lane = ui.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();

@@ -111,6 +111,16 @@ test('follows the selected producer, and delivers one message for each press', a
   await expect(stage.getByRole('heading', { level: 1 })).toContainText('received the ACK');
 });
 
+test('attributes a waiting write to the instance before a restart', async ({ ui }) => {
+  const a = await ui.addProducer();
+  await ui.stepSwitch.click();
+  await a.press('Send');
+  await expect(ui.message('Produce x-1, A →')).toBeVisible();
+  for (const name of ['Kill', 'Restart']) await a.button(name).click();
+  await expect(ui.message('InitProducerId, A →')).toBeVisible();
+  await expect(ui.message('Produce x-1, the earlier A →')).toBeVisible();
+});
+
 test('keeps stepping a processor while the user sends its input', { tag: '@long' }, async ({ page, ui }) => {
   const a = await ui.addProducer();
   for (const name of ['Other producers', 'Processor…', 'Start']) await ui.button(name).click();
@@ -177,6 +187,8 @@ test('guides through the recipes, each of which leaves the switch on', { tag: '@
   await follow(...retry, 'AddPartitionsToTxn', 'AddPartitionsToTxn response', ...late, ...markers);
   await expect(ui.status).toContainText('ended a later transaction');
   await expect(guide).toContainText('Done.');
+  await ui.stepSwitch.click();
+  await expect(ui.clients).toContainText('The coordinator has none open');
 });
 
 test.describe('on three brokers', () => {

@@ -30,6 +30,8 @@ export type WaitingMessage = {
   readonly isRetry: boolean;
   /** True if the sender has died or stopped waiting for the response. */
   readonly isAbandoned: boolean;
+  /** True if the sender's process has restarted since, so that its card is that of another instance. */
+  readonly hasSenderRestarted: boolean;
   /** True if `faults.timeOut` applies to it. */
   readonly canTimeOut: boolean;
 };

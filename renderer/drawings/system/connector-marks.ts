@@ -118,7 +118,7 @@ export function drawCardConnectors(cards: readonly MessageCard[], boxes: Boxes):
         end: 'arrow' as const,
         isDashed: message !== undefined && !isDelivered,
       })),
-    ];
+    ].filter(({ from, to }) => !(message?.hasSenderRestarted && [from, to].includes(card.sender)));
   });
   return layoutCurves(routes, boxes).map(({ route, curve }) => ({ ...route, curve }));
 }

@@ -48,11 +48,12 @@ export function listMessageCards(protocol: ProtocolView | null): MessageCard[] {
 
 /** Returns the names of a card's two ends, such as `A` and `payments-0`. */
 export function formatEnds({ origins, destinations, message }: MessageCard, t: Translate): string[] {
+  const instance = message?.hasSenderRestarted ? 'earlier' : 'current';
   const formatEnd = (node: SystemNode): string => {
     const [type = '', ...rest] = node.split(':');
     const name = rest.join(':');
     return type === 'client'
-      ? toProcessLabel(name)
+      ? t('moment.client', { instance, client: toProcessLabel(name) })
       : t('waiting.end', { type, name: abbreviateNamePrefix(name) });
   };
   return [origins, destinations].map((nodes) => {

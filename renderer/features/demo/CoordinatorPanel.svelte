@@ -20,7 +20,7 @@
 </script>
 
 <CoordinatorCard
-  title={t('figure.coordinator')}
+  title={t(demo.view?.unfenced ? 'demo.firstCoordinator' : 'figure.coordinator')}
   identity={[transactionalId, ...(transaction ? [t('process.pid', { pid: transaction.producerId })] : [])]}
   counter={t('process.epoch', { epoch: transaction?.producerEpoch ?? t('process.noValue') })}
 >

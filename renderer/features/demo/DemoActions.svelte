@@ -57,7 +57,9 @@
     const { untriedPath } = demo;
     return [
       {
-        label: text.t(next.target.kind === 'batch' ? 'demo.inspectMarker' : 'demo.inspectRejection'),
+        label: text.t(next.target.kind === 'batch' ? 'demo.inspectMarker' : 'demo.inspectRejection', {
+          situation: view.situation,
+        }),
         icon: Search,
         ...(demo.comparison && { run: () => demo.inspect() }),
       },

@@ -125,7 +125,7 @@ function toWaitingMessage(state: LabState, hold: Hold): WaitingMessage {
     request,
     fault: { phase },
   } = hold;
-  const { frame, nodeId, arrival, attempts } = request;
+  const { frame, nodeId, arrival, attempts, process, seq } = request;
   const [first] = attempts;
   const omitNone = (value = -1) => (value < 0 ? undefined : value);
   return {
@@ -142,6 +142,7 @@ function toWaitingMessage(state: LabState, hold: Hold): WaitingMessage {
     offset: phase === 'response' && attempts.length === 1 ? first?.baseOffset : undefined,
     isRetry: hold.repeats !== undefined,
     isAbandoned: isAbandoned(history, request, at),
+    hasSenderRestarted: process !== null && history.processes.hasRestarted(process, seq, at),
     canTimeOut: canTimeOut(history, hold, at),
   };
 }

@@ -41,7 +41,8 @@
   }
 </script>
 
-<div>
+<!-- Either button removes this page, which would leave the focus on the body. -->
+<div onclickcapture={({ currentTarget }) => currentTarget.closest('main')?.focus()}>
   {#if recipe}
     <p>
       <Button icon={FlaskConical} onclick={() => void recipes.open(recipe)}>{t('lesson.sandbox')}</Button>

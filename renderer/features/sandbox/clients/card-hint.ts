@@ -42,6 +42,7 @@ const HINTS = {
     ['unassigned', 'note', (it) => it.assigned?.length === 0],
     ['findingOffsets', 'note', (it) => it.assigned?.some(({ position }) => position === null)],
     ['otherVersion', 'note', (it) => it.transactionVersion && it.transactionVersion !== it.versionAtRestart],
+    // After Begin, and after a delayed EndTxn has ended the transaction.
     ['begun', 'note', (it) => it.isOnlyBegun && !it.call && !it.isAutomatic && !it.consumption],
     ['lag', 'note', (it) => it.consumption?.lag],
   ],

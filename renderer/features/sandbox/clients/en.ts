@@ -37,7 +37,7 @@ export const clientsEn = {
   'hint.mustAbort': 'The transaction failed. Press Abort.',
   'hint.pending': '{count, plural, one {# record waits} other {# records wait}} in the buffer.',
   'hint.unacknowledged': '{count, plural, one {# record has} other {# records have}} no ACK yet.',
-  'hint.begun': 'beginTransaction() sends no request. The first record opens the transaction.',
+  'hint.begun': 'Only the producer is in a transaction. The coordinator has none open.',
   'hint.noTopic': 'Create the input topic to continue.',
   'hint.joining': 'Joining the group…',
   'hint.unassigned': 'Each partition has only one consumer in a group, and none is left.',

@@ -40,7 +40,7 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'hint.mustAbort': '트랜잭션이 실패했습니다. 중단을 누르세요.',
   'hint.pending': '레코드 {count, number}개가 버퍼에서 대기 중입니다.',
   'hint.unacknowledged': '레코드 {count, number}개의 ACK를 아직 받지 못했습니다.',
-  'hint.begun': 'beginTransaction()은 요청을 보내지 않습니다. 첫 레코드를 보내야 트랜잭션이 열립니다.',
+  'hint.begun': '프로듀서만 트랜잭션을 진행 중입니다. 코디네이터에는 열린 트랜잭션이 없습니다.',
   'hint.noTopic': '입력 토픽을 만들면 이어서 읽습니다.',
   'hint.joining': '그룹에 참여하는 중…',
   'hint.unassigned':

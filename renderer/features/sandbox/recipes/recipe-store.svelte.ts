@@ -128,8 +128,8 @@ export class RecipeStore {
       config: { ...defaults.config, ...recipe.config },
     };
     const topics = [{ name: topic, partitions: recipe.partitionCount ?? 1, configs: recipe.topicConfigs }];
-    await this.#removeClients();
     if (this.#sandbox.stepping.state.isOn) await this.#sandbox.stepping.toggle();
+    await this.#removeClients();
     const [producer] = await session.call('sandbox.load', { topics, producers: [settings] });
     if (producer === undefined) return;
     const process = recipe.hasProcessor ? await this.#startProcessor(producer.settings.topic) : producer;
@@ -144,17 +144,19 @@ export class RecipeStore {
 
   /** Removes the previous recipe's clients and their second instances, which have the same settings. */
   async #removeClients(): Promise<void> {
-    const { session } = this.#labWindow;
+    const { session, labStore } = this.#labWindow;
     const isOfRecipe = ({ id, startedAtMs, settings }: ProcessView) =>
       this.#started.some((own) =>
         own.id === id
           ? own.startedAtMs === startedAtMs
           : settings.transactionalId !== null && JSON.stringify(own.settings) === JSON.stringify(settings),
       );
-    for (const { id: process, state } of (await session.call('producers.list', {})).value.filter(
-      isOfRecipe,
-    )) {
+    const { value: processes } = await session.call('producers.list', {});
+    for (const { id: process, state, settings, openTransaction } of processes.filter(isOfRecipe)) {
       if (state !== 'dead') await session.call('producers.kill', { process });
+      // Its timeout would take the next recipe's headline. A remote or stopped coordinator cannot skip to it.
+      if (openTransaction)
+        await labStore.skipToTimeout(settings.transactionalId ?? '').catch(() => undefined);
       await session.call('producers.dismiss', { process });
     }
   }
