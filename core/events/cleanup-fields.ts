@@ -1,7 +1,7 @@
 /** The fields with which events describe compaction and retention. */
 import type { InferOutput } from 'valibot';
 import { SEGMENTS } from './cluster-fields.ts';
-import { decimal, flag, integer, list, nullable, oneOf, struct } from './event-fields.ts';
+import { decimal, flag, integer, list, nullable, oneOf, optional, struct } from './event-fields.ts';
 
 /** The effect of one cleaning round. It describes the log as the round left it, which a later round overwrites. */
 export type CleaningEffect = InferOutput<typeof CLEANING_EFFECT>;
@@ -15,6 +15,8 @@ export const CLEANING_EFFECT = struct({
     markers: integer,
   }),
   retainedTombstones: integer,
+  /** The retained tombstone that expires first. `delete.retention.ms` can put its horizon beyond any date. */
+  nextTombstone: optional(struct({ offset: integer, deleteHorizonMs: decimal })),
   /** The segments that the round wrote. */
   segments: SEGMENTS,
   /** The offset from which `batches` is complete. */
@@ -41,7 +43,6 @@ export type LogChange = { readonly offset: number } & (
   | ({
       readonly name: 'compacted';
       readonly count: number;
-      readonly retainedTombstones: number;
     } & CleaningEffect['removed'])
   | {
       readonly name: 'segmentsDeleted';

@@ -1,4 +1,4 @@
-import { boolean, exactOptional, type InferOutput, maxLength, object, picklist, pipe, string } from 'valibot';
+import { exactOptional, type InferOutput, maxLength, object, picklist, pipe, string } from 'valibot';
 
 const AREA_LENGTH_MAX = 64;
 
@@ -6,8 +6,6 @@ const AREA_LENGTH_MAX = 64;
 export const WINDOW_SETTINGS = object({
   theme: exactOptional(picklist(['system', 'dark', 'light'])),
   language: exactOptional(picklist(['en', 'ko'])),
-  /** Whether Logs shows the hex view below the records. */
-  isHexViewOpen: exactOptional(boolean()),
   /** The area that a new window opens. Any ID is valid, because other versions have other areas. */
   area: exactOptional(pipe(string(), maxLength(AREA_LENGTH_MAX))),
 });

@@ -55,7 +55,7 @@ export class LabWindow {
   readonly labStore = new LabStore(this.session, this.source);
   readonly timeline = new TimelineStore(this.session, this.source);
   readonly transactions = new TransactionsStore(this.session, this.source);
-  readonly logs = new LogsStore(this.session, this.source, this.settings);
+  readonly logs = new LogsStore(this.session, this.source);
   readonly offsetSummary = new OffsetSummaryStore(this.session, this.source);
   readonly snapshots: SnapshotsStore = new SnapshotsStore(this);
   readonly opener: SourceOpener = new SourceOpener(this);
@@ -275,22 +275,25 @@ export class LabWindow {
   /** Opens the selection in its own area: a batch in the hex view, or a transaction in Transactions. */
   async openSelection(): Promise<void> {
     const selected = this.selection.current;
-    if (selected?.kind === 'batch') await this.openBytes(selected, selected.baseOffset);
+    if (selected?.kind === 'batch') await this.openBytes(selected);
     if (selected?.kind === 'transaction') await this.openTransaction(selected.transactionalId);
     if (selected?.kind === 'epochEntry') await this.openTransaction(selected.transactionalId);
   }
 
-  /** Selects a batch in Logs. */
+  /** Selects a batch in the table of Logs. */
   async openBatch(ref: TopicPartition, baseOffset: number, offset = baseOffset): Promise<void> {
     const { topic, partition } = ref;
     this.goTo('logs');
+    this.logs.showTable();
     this.selection.select({ kind: 'batch', topic, partition, baseOffset, offset });
     await this.attempt(() => this.logs.follow({ topic, partition, baseOffset }));
   }
 
   /** Selects a batch in Logs and opens the hex view. */
-  async openBytes(ref: TopicPartition, baseOffset: number): Promise<void> {
-    await this.openBatch(ref, baseOffset);
+  async openBytes(
+    ref: TopicPartition & { readonly baseOffset: number; readonly offset: number },
+  ): Promise<void> {
+    await this.openBatch(ref, ref.baseOffset, ref.offset);
     await this.attempt(() => this.logs.openHexView());
   }
 
@@ -309,6 +312,7 @@ export class LabWindow {
       );
       if (batch !== undefined) return this.openBatch(ref, batch.baseOffset, offset);
       this.goTo('logs');
+      this.logs.showTable();
       await this.logs.openPartition(ref);
     });
   }
@@ -361,6 +365,7 @@ export class LabWindow {
     // Deselect a batch of another partition, which would make Logs switch back to that partition.
     if (selected?.kind === 'batch' && !isSamePartition(selected, ref)) this.selection.clear();
     this.goTo('logs');
+    this.logs.showTable();
     await this.attempt(() => this.logs.openPartition(ref));
   }
 

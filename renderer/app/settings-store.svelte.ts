@@ -21,7 +21,6 @@ const STORED_SETTINGS = v.pipe(
 interface SavedSettings {
   theme: Theme;
   language: Language;
-  isHexViewOpen: boolean;
   /** The inspector's width in pixels, by area. For an area without an entry, it is derived from the window size. */
   inspectorWidth: { [area in Area]?: number };
 }
@@ -30,7 +29,6 @@ function createDefaults(): SavedSettings {
   return {
     theme: 'system',
     language: navigator.language.startsWith('ko') ? 'ko' : 'en',
-    isHexViewOpen: false,
     inspectorWidth: {},
   };
 }
@@ -91,10 +89,6 @@ export class SettingsStore {
     return this.#saved.language;
   }
 
-  get isHexViewOpen(): boolean {
-    return this.#saved.isHexViewOpen;
-  }
-
   /** Switches between the dark and the light theme. */
   toggleTheme(): void {
     this.setTheme(this.shownTheme === 'dark' ? 'light' : 'dark');
@@ -106,10 +100,6 @@ export class SettingsStore {
 
   setLanguage(language: Language): void {
     this.#change({ language });
-  }
-
-  setHexViewOpen(isHexViewOpen: boolean): void {
-    if (isHexViewOpen !== this.isHexViewOpen) this.#change({ isHexViewOpen });
   }
 
   /** Returns the inspector's width in pixels that the user has set, if any. */

@@ -58,6 +58,7 @@ export const drawingsEn = {
   'lane.violating': 'part of the violation',
   'lane.tombstone': 'tombstone',
   'lane.empty': 'empty',
+  'lane.deleted': 'records deleted',
   'lane.memberWaits': '{name} waits at the LSO',
   'lane.rejectedShort': 'error {code}',
   'lane.moreRejected': '{count, number} more rejected',

@@ -60,6 +60,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'lane.violating': '위반에 해당하는 레코드',
   'lane.tombstone': '툼스톤',
   'lane.empty': '비어 있음',
+  'lane.deleted': '레코드 삭제됨',
   'lane.memberWaits': '{name}: LSO에서 대기',
   'lane.rejectedShort': '오류 {code}',
   'lane.moreRejected': '외 {count, number}건 거부',

@@ -48,6 +48,14 @@ export function formatDateTime(ms: number): string {
   return `${day} ${time}.${pad(date.getMilliseconds(), 3)}`;
 }
 
+/** Formats a timestamp as `2026-11-30 20:50:01 GMT+9`, for text that may be read in another time zone. */
+export function formatZonedTime(ms: number): string {
+  const isDate = ms >= 0 && ms <= MAX_DATE_MS;
+  if (!isDate) return `${formatId(ms)} ms`;
+  const zone = new Intl.DateTimeFormat('en', { timeZoneName: 'shortOffset' }).formatToParts(ms).at(-1)?.value;
+  return formatDateTime(ms).replace(/\.\d+$/, ` ${zone}`);
+}
+
 /** Formats a timestamp as the time elapsed since `startMs`, or as a date and time if it is earlier. */
 export function formatRelativeTime(ms: number, startMs: number): string {
   return ms < startMs ? formatDateTime(ms) : formatRunTime(ms - startMs);

@@ -7,6 +7,8 @@
 
   interface Props {
     readonly title: string;
+    /** Controls that take the place of the visible title. */
+    readonly heading?: Snippet | undefined;
     readonly subtitle?: string | undefined;
     readonly count?: number | undefined;
     readonly tools?: Snippet | undefined;
@@ -20,6 +22,7 @@
 
   const {
     title,
+    heading,
     subtitle,
     count,
     tools,
@@ -58,7 +61,8 @@
 
 <section class={['panel', { filled: isFilled }]} aria-label={title} aria-busy={known === null || undefined}>
   <header class={{ scrolled: scrollTop > 0 }}>
-    <h2 class="truncate" {id} {title}>{title}</h2>
+    <h2 class={heading ? 'sr-only' : 'truncate'} {id} {title}>{title}</h2>
+    {@render heading?.()}
     {#if count !== undefined}
       <span class="count">{count}</span>
     {/if}

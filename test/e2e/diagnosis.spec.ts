@@ -56,11 +56,10 @@ test.describe('an opened directory', () => {
     await expect(ui.inspector).toContainText('tx-open');
     await expect(page.getByRole('row', { selected: true })).toBeInViewport();
 
-    await test.step('a narrow panel shortens its subtitle, not its title', async () => {
+    await test.step('a narrow panel shortens its subtitle, not its choice of views', async () => {
       await page.setViewportSize({ width: 1366, height: 768 });
-      const title = page.getByRole('heading', { name: 'Records', exact: true });
-      // scrollWidth is rounded, but an overflow of a fraction of a pixel already shows an ellipsis.
-      const overflow = await title.evaluate((element) => {
+      const views = page.getByRole('radiogroup', { name: 'View', exact: true });
+      const overflow = await views.evaluate((element) => {
         const text = document.createRange();
         text.selectNodeContents(element);
         return text.getBoundingClientRect().width - element.getBoundingClientRect().width;

@@ -101,7 +101,7 @@ test('opens and inspects a corrupt .log file without modifying it (INV-16)', {
 
   await test.step('show the corrupt bytes', async () => {
     await page.getByRole('button', { name: 'Show the bytes' }).click();
-    await expect(page.getByRole('tab', { name: '.log byte 175' })).toHaveAttribute('aria-selected', 'true');
+    await expect(ui.hexView).toContainText(/bytes 175\.\.\d+ of …027\.log/);
   });
 
   expect(fs.readFileSync(file).equals(before)).toBe(true);

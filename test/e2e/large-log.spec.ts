@@ -110,6 +110,7 @@ test('scrolls and jumps through a log of 100,000 records', {
     await expect(grid.locator('tr[tabindex="0"]')).toBeVisible();
     await page.keyboard.press('Enter');
     await expect(page.getByRole('listbox', { name: /^Fields of / })).toBeFocused();
+    await page.keyboard.press('Escape');
     await expect(locateRow(grid, nextOffset - 3)).toHaveAttribute('aria-selected', 'true');
   });
 

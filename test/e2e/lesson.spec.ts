@@ -383,7 +383,7 @@ test('a lesson on files ends in Inspect, on the file that it opened', { tag: '@l
   await expectNoViolations(page, 'a figure of files');
   await lesson.steps.last().click();
   await ui.button('Open in Inspect').click();
-  await expect(page.getByRole('tab', { name: '.txnindex' })).toHaveAttribute('aria-selected', 'true');
+  await expect(ui.hexView).toContainText('.txnindex');
   await expect(page.getByRole('group', { name: 'Segments of orders-0' })).toContainText('across 2 files');
   await expectNoViolations(page, 'the segment map');
   await ui.button('Back to the lesson').click();

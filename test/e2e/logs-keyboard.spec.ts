@@ -119,7 +119,9 @@ test('navigates into legacy wrapper messages and shows their absolute offsets', 
     await test.step(`${partition}, ${codec}`, () =>
       navigateToByteAndBack(page, { grid, offset, codec, element: 'messages[1].' }));
   }
-  for (const key of ['Enter', 'End', 'Enter', 'ArrowDown', 'ArrowUp']) await page.keyboard.press(key);
+  await page.keyboard.press('Enter');
+  await expectVisibleFocus(locateFields(page));
+  for (const key of ['End', 'Enter', 'ArrowDown', 'ArrowUp']) await page.keyboard.press(key);
   const explanation = page.getByText(/its relative offset 1 plus/);
   await expect(explanation).toContainText('has offset 7: its relative offset 1 plus 6');
 });
@@ -145,7 +147,6 @@ test('decodes, summarises and filters records of the internal topics', {
 
   await test.step('offset commit records and their fields', async () => {
     await ui.button('__consumer_offsets').click();
-    await ui.button('Show the hex view').click();
     const grid = await openPartition(page, '__consumer_offsets-42');
     await expect(locateRow(grid, 1)).toContainText('group g1, orders-0');
     await expect(locateRow(grid, 1)).toContainText('offset 5');
@@ -155,6 +156,7 @@ test('decodes, summarises and filters records of the internal topics', {
       .getByRole('option', { name: /value\.offset / })
       .click();
     await expect(page.getByText(/^The committed offset: the group resumes consuming at 5/)).toBeVisible();
+    await ui.showInLogs('Records');
     const filter = page.getByRole('searchbox', { name: 'filter' });
     await filter.fill('key:orders-0');
     await expect(grid.getByRole('row')).toHaveCount(1 + 3);
@@ -237,7 +239,7 @@ test('the field list keeps focus when the clicked field scrolls out of view', { 
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
   const grid = await openPartition(page, 'plain-2');
   await locateRow(grid, 3).click();
-  await ui.button('Show the hex view').click();
+  await ui.showInLogs('Hex view');
   await locateFields(page)
     .getByRole('option', { name: /batchLength/ })
     .click();
@@ -253,7 +255,7 @@ test('G opens "Go to byte" from the fields or the bytes, and Escape focuses the 
   await new LabPage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
   await openPartition(page, 'plain-1');
-  await page.getByRole('button', { name: 'Show the hex view' }).click();
+  await new LabPage(page).showInLogs('Hex view');
   const position = page.getByRole('textbox', { name: 'Go to byte' });
   for (const target of [locateFields(page), locateBytes(page)]) {
     await target.focus();

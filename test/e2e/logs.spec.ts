@@ -1,7 +1,4 @@
 import { expect } from '@playwright/test';
-import { StateStore } from '#core/lab/state-store.ts';
-import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
-import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
@@ -22,7 +19,7 @@ test('the Logs area shows the records, markers and index entries written by the 
       .getByRole('row', { name: /COMMIT marker/ })
       .first()
       .click();
-    await ui.button('Show the hex view').click();
+    await ui.showInLogs('Hex view');
     const field = page.getByRole('option', { name: /producerEpoch/ });
     await field.click();
     await expect(field).toContainText('51–52');
@@ -36,7 +33,7 @@ test('the Logs area shows the records, markers and index entries written by the 
   });
 
   await test.step('inspect the aborted transaction in .txnindex', async () => {
-    await page.getByRole('tab', { name: '.txnindex' }).click();
+    await page.getByRole('button', { name: '.txnindex' }).click();
     await page.getByRole('option', { name: /lastOffset/ }).click();
     await expect(page.getByText('The transaction’s ABORT marker is at offset 7.')).toBeVisible();
   });
@@ -81,21 +78,11 @@ test('a record in a lane links to the record table and the hex view', {
   await ui.goTo('Demo');
   await record.dblclick();
   const fields = page.getByRole('listbox', { name: /^Fields of / });
-  await expect(ui.button('Show the hex view')).toBeVisible();
+  await expect(page.getByRole('radio', { name: 'Records' })).toBeChecked();
   await expect(fields).toHaveCount(0);
   await ui.inspector.getByRole('button', { name: 'Open in hex view' }).click();
   await expect(fields).toContainText('baseOffset');
-
-  await test.step('the hex view stays open or closed after a reload', async () => {
-    await page.reload();
-    await expect(fields).toBeVisible();
-    await ui.button('Hide the hex view').click();
-    await expect(ui.button('Show the hex view')).toBeFocused();
-    await expect(fields).toHaveCount(0);
-    const readStored = () =>
-      new StateStore(new NodeDisk(), lab.dataDirectory).read('windowSettings', WINDOW_SETTINGS);
-    await expect.poll(readStored).toMatchObject({ isHexViewOpen: false });
-    await page.reload();
-    await expect(ui.button('Show the hex view')).toBeVisible();
-  });
+  await ui.goTo('Demo');
+  await record.dblclick();
+  await expect(page.getByRole('grid', { name: 'Records of demo-orders-1' })).toBeVisible();
 });

@@ -15,9 +15,10 @@ test('browses and exports the logs of a remote cluster', { tag: '@long' }, async
   await ui.goTo('Logs');
   const aborted = page.getByRole('row', { name: /aborted/ }).first();
   await aborted.click();
-  await ui.button('Show the hex view').click();
-  await expect(page.locator('[data-log-bytes]')).toContainText('orders-0');
-  await expect(page.locator('[data-log-bytes]').getByRole('tab')).toHaveText(/^\s*Offset \d+\s*$/);
+  await ui.showInLogs('Hex view');
+  await expect(ui.hexView).toContainText('orders-0');
+  await expect(ui.hexView.locator('header')).toContainText(/batch at offset \d+/);
+  await expect(ui.hexView).not.toContainText('.log');
   await expect(page.getByRole('radio', { name: 'Offset summary' })).toBeDisabled();
   await expect(ui.inspector).not.toContainText('.log');
   await expectNoViolations(page, 'remote logs');
@@ -62,12 +63,13 @@ test('follows what another application does on a remote cluster', { tag: '@long'
     await ui.goTo('Logs');
     await page.getByRole('button', { name: `${topic}-0`, exact: true }).click();
     await expect(ui.inspector).toContainText('stuck');
-    await ui.button('Show the hex view').click();
+    await ui.showInLogs('Hex view');
     await admin.deleteTopics({ topics: [topic] });
     await expect.soft(page.getByText(`${topic}-0 was not found`)).toBeVisible();
     await expect.soft(ui.inspector.getByText('stuck')).toHaveCount(0);
     await admin.createTopics({ topics: [{ topic, numPartitions: 1 }] });
     await expect(page.getByText('This log is empty')).toBeVisible();
+    await ui.showInLogs('Hex view');
     await expect(page.getByText('Select a batch to see its bytes.')).toBeVisible();
   });
   await Promise.all([admin.disconnect(), producer.disconnect()]);

@@ -87,8 +87,8 @@ test('names the partitions that a search skipped, and shows their records once t
     await expect.soft(offline).toBeVisible();
     await cluster.control('start 2');
     await expect(page.getByRole('row', { name: /order-1/ })).toBeVisible();
-    await ui.button('Show the hex view').click();
-    await expect(page.locator('[data-log-bytes]')).toContainText('orders-1');
+    await ui.showInLogs('Hex view');
+    await expect(ui.hexView).toContainText('orders-1');
   });
 
   await test.step('open a partition while all brokers are down', async () => {

@@ -31,8 +31,9 @@ function assessOpenTransactions(evidence: Evidence) {
       ? origin !== 'changing-files' || isOlderThan(LONG_OPEN_MS)
       : hasCoordinatorState && isOlderThan(TIMEOUT_MAX_MS);
     const isConfirmedHanging = isUntracked && isCertain && !isStale;
-    const isStalled =
-      isConfirmedHanging || isOlderThan(LONG_OPEN_MS) || (origin === 'final-files' && open.blocksOthers);
+    const isStuck = isConfirmedHanging || (origin === 'final-files' && open.blocksOthers);
+    const isStalled = isStuck || isOlderThan(LONG_OPEN_MS);
+    const isWithinTimeout = !isStuck && owner?.state === 'Ongoing' && !isOlderThan(owner.timeoutMs);
     const transactionalId = owner?.transactionalId;
     const history = (owner && histories.get(owner.transactionalId)) ?? [];
     const params = {
@@ -48,6 +49,7 @@ function assessOpenTransactions(evidence: Evidence) {
       transactionalId,
       producerId,
       openTransaction: { topic, partition, startOffset: firstOffset },
+      ...(isWithinTimeout && { isWithinTimeout }),
       sinceMs: startMs < 0 ? undefined : startMs,
       evidence: [
         { label: diagnosisMessage('diagnosis.link.firstRecord'), topic, partition, offset: firstOffset },

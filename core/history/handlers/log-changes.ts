@@ -37,7 +37,7 @@ function toChange({ type, data }: AnyEvent): LogChange | undefined {
   if (type === 'log.segmentsDeleted')
     return { name: 'segmentsDeleted', offset: data.endOffset, count: data.count, cause: data.cause };
   if (type !== 'log.cleaned' || data.effect === undefined) return undefined;
-  const { removed, retainedTombstones } = data.effect;
+  const { removed } = data.effect;
   const count = Object.values(removed).reduce((sum, each) => sum + each);
-  return { name: 'compacted', offset: data.endOffset, count, retainedTombstones, ...removed };
+  return { name: 'compacted', offset: data.endOffset, count, ...removed };
 }

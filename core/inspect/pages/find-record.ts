@@ -65,10 +65,12 @@ export async function readRecordAt(
         ? findLegacyRecord(batch, request.offset)
         : batch && (await findRecord(batch, request.offset, task.yieldIfDue));
     if (!found) return null;
-    return toRecordContentsView(
+    const view = toRecordContentsView(
       { headers: [], ...found },
       { ...request, schemas: reader.schemas, isControl: head.isControl },
     );
+    if (batch instanceof LegacyMessage || !batch?.hasDeleteHorizon) return view;
+    return { ...view, deleteHorizonMs: batch.baseTimestamp };
   }
   return null;
 }

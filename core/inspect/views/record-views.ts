@@ -61,6 +61,8 @@ export type RecordContentsView = {
   readonly key: ContentView | null;
   readonly value: ContentView | null;
   readonly headers: readonly { readonly key: string; readonly value: ContentView | null }[];
+  /** The time from which compaction can remove the tombstones of the record's batch, if a compaction has set one. */
+  readonly deleteHorizonMs?: number | undefined;
   /** The decoded contents, for records of internal topics. */
   readonly stored?: StoredContents | undefined;
 };

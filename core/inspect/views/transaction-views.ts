@@ -60,8 +60,9 @@ export type CoordinatorRecordsView = {
   /**
    * The evidence that identifies them: an `epoch` of their own (TV2), the marker's `time`, or being the ID's `open` transaction.
    * With `ambiguous`, the epoch has records, but none is certain to be of this transaction.
+   * With `unsearched`, the transactional ID or the outcome to search for is unknown.
    */
-  readonly match: 'epoch' | 'time' | 'open' | 'ambiguous' | 'notFound' | 'unavailable';
+  readonly match: 'epoch' | 'time' | 'open' | 'ambiguous' | 'notFound' | 'unsearched' | 'unavailable';
   /** Oldest first. Empty unless they were identified. */
   readonly records: readonly TransactionRecordView[];
 };

@@ -69,6 +69,8 @@ export type DiagnosisDetail = {
   readonly producerId?: number | undefined;
   /** When the state began or the event occurred, in ms since the Unix epoch. */
   readonly sinceMs?: number | undefined;
+  /** Set for an open transaction that its producer can still end, or else its coordinator will. */
+  readonly isWithinTimeout?: true | undefined;
 };
 
 /** A problem or notable state of a log source. */

@@ -54,9 +54,17 @@ async function readCoordinatorRecords(
   task: YieldingTask,
 ): Promise<CoordinatorRecordsView> {
   const states = await logs.listTransactions(task);
-  const state = states?.find(({ transactionalId }) => transactionalId === ref.transactionalId);
-  if (state === undefined || transaction.status === null)
-    return { match: states === null ? 'unavailable' : 'notFound', records: [] };
+  if (states === null) return { match: 'unavailable', records: [] };
+  if (transaction.status === null) return { match: 'unsearched', records: [] };
+  // A directory's batches have no transactional ID until the background scan has reached the state log.
+  const state = states.find(({ transactionalId, producerId }) =>
+    ref.transactionalId === null
+      ? producerId === transaction.producerId
+      : transactionalId === ref.transactionalId,
+  );
+  if (state === undefined)
+    return { match: ref.transactionalId === null ? 'unsearched' : 'notFound', records: [] };
+  const { transactionalId } = state;
   const partition = state.coordinatorPartition;
   const reader = await logs.openPartition({ topic: TRANSACTION_STATE, partition });
   const findOffset = async (timeMs = -1) =>
@@ -66,7 +74,7 @@ async function readCoordinatorRecords(
     const { batches } = reader.scan(Math.max(from, reader.logStartOffset), task);
     for await (const record of decodeTransactionLog(batches, partition)) {
       if (record.offset > to || records.length === STATE_OFFSETS.max) break;
-      if (record.offset >= from && record.transactionalId === ref.transactionalId) records.push(record);
+      if (record.offset >= from && record.transactionalId === transactionalId) records.push(record);
     }
     return matchStateRecords(records, partitionName(ref), transaction);
   }

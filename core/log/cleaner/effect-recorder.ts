@@ -12,12 +12,13 @@ export class EffectRecorder {
   readonly #segments: CleaningEffect['segments'][number][] = [];
   readonly #batches: CleaningEffect['batches'][number][] = [];
   #retainedTombstones = 0;
+  #nextTombstone: CleaningEffect['nextTombstone'];
   #fromOffset = 0;
   #position = 0;
 
   /** Adds a batch to the segment that is being written. */
   addBatch(bytes: Buffer, records: readonly StoredRecord[]): void {
-    const { baseOffset, lastOffset } = new RecordBatch(bytes);
+    const { baseOffset, lastOffset, baseTimestamp } = new RecordBatch(bytes);
     this.#batches.push({
       baseOffset,
       lastOffset,
@@ -29,7 +30,13 @@ export class EffectRecorder {
     const dropped = this.#batches.length > BATCHES_MAX ? this.#batches.shift() : undefined;
     if (dropped !== undefined) this.#fromOffset = dropped.lastOffset + 1;
     this.#position += bytes.length;
-    for (const { value } of records) if (value === null) this.#retainedTombstones++;
+    for (const { offset, value } of records) {
+      if (value !== null) continue;
+      this.#retainedTombstones++;
+      // The base timestamp of a cleaned batch with a tombstone is its delete horizon.
+      if (baseTimestamp < (this.#nextTombstone?.deleteHorizonMs ?? Infinity))
+        this.#nextTombstone = { offset, deleteHorizonMs: baseTimestamp };
+    }
   }
 
   /** Completes the segment that is being written. */
@@ -42,6 +49,7 @@ export class EffectRecorder {
     return {
       removed: this.removed,
       retainedTombstones: this.#retainedTombstones,
+      ...(this.#nextTombstone && { nextTombstone: this.#nextTombstone }),
       segments: this.#segments,
       fromOffset: this.#fromOffset,
       batches: this.#batches,

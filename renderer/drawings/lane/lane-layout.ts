@@ -332,7 +332,12 @@ function drawBackground(context: LaneContext): Mark[] {
   const { lane, columns, geometry, trackWidth, t } = context;
   if (context.isCard)
     return isBlank(context)
-      ? [drawText(t('lane.empty'), [0, 16], { ...CAPTION_STYLE, size: geometry.keySize })]
+      ? [
+          drawText(t(lane.logStartOffset > 0 ? 'lane.deleted' : 'lane.empty'), [0, 16], {
+            ...CAPTION_STYLE,
+            size: geometry.keySize,
+          }),
+        ]
       : [];
   const y = geometry.blockY + geometry.blockHeight + 0.5;
   const endX = findRejectionAtEnd(lane) ? columns.endX : trackWidth - 4;

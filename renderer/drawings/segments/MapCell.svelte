@@ -22,7 +22,7 @@
   {:else}
     <button
       type="button"
-      class={['box', cell.kind, { marker: isMarker(cell) }]}
+      class={['box', cell.kind, cell.kind === 'fold' && cell.abort, { marker: isMarker(cell) }]}
       style:--tone={status && `var(--${GLYPH_COLOURS[status]})`}
       style:--tint={status && `var(--${GLYPH_BACKGROUNDS[status]})`}
       title={cell.name}
@@ -93,6 +93,9 @@
   }
   .fold {
     --tint: var(--bg-3);
+  }
+  .certain b {
+    color: var(--status-aborted);
   }
   .corruption {
     --tone: var(--status-aborted);

@@ -9,6 +9,7 @@
   import { attachRovingRow } from '../../ui/roving-buttons.ts';
   import Glyph from '../glyphs/Glyph.svelte';
   import MapCell from './MapCell.svelte';
+  import { countIndexedAborts } from './segment-cells.ts';
   import { type FileLabel, formatSegmentState, shortenFileName } from './segment-labels.ts';
   import { CARD_GAP, layoutSegments, type PlacedCell, STACK_WIDTH } from './segment-map-layout.ts';
 
@@ -48,9 +49,11 @@
     onFile,
   }: Props = $props();
   const { t } = useText();
+  const MORE_WIDTH = 28;
+  let showsMoreFiles = $state(false);
   let width = $state(0);
   const { cards, brackets, earlierCount, laterCount } = $derived(
-    layoutSegments(log, { width, focusOffset, corruptions, t }),
+    layoutSegments(log, { width, focusOffset, corruptions, moreWidth: onFile ? MORE_WIDTH : 0, t }),
   );
 
   function select(cell: PlacedCell): void {
@@ -61,11 +64,17 @@
 </script>
 
 {#snippet stack(side: 'earlier' | 'later', count: number, offset: number)}
+  {@const isHidden = (baseOffset: number) =>
+    side === 'earlier' ? baseOffset <= offset : baseOffset >= offset}
   <button type="button" class="stack" style:width="{STACK_WIDTH}px" onclick={() => onReveal(offset)}>
     {t(`segments.${side}`, { count })}
-    {#if corruptions.some(
-      ({ segment }) => segment >= 0 && (side === 'earlier' ? segment <= offset : segment >= offset),
-    )}
+    {#if log.batches.some(({ baseOffset, verdict }) => isHidden(baseOffset) && verdict === 'marker-abort') ||
+      log.segments.some(
+        (segment) => isHidden(segment.baseOffset) && countIndexedAborts(segment, corruptions) > 0,
+      )}
+      <br><b class="aborted">{t('segments.abort.certain')}</b>
+    {/if}
+    {#if corruptions.some(({ segment }) => segment >= 0 && isHidden(segment))}
       <br><Glyph name="fails" /><span class="sr-only">{t('opened.corrupt')}</span>
     {/if}
   </button>
@@ -88,6 +97,7 @@
     {@render stack('earlier', earlierCount, (cards[0]?.segment.baseOffset ?? 0) - 1)}
   {/if}
   {#each keyBy(cards, ({ fileName }) => fileName) as [key, card] (key)}
+    {@const { files, moreFiles = [] } = card}
     <div class="card" style:width="{card.width}px">
       <p>
         <b title={card.fileName}
@@ -111,7 +121,7 @@
         {/each}
       </div>
       <div class="files">
-        {#each card.files as file}
+        {#each showsMoreFiles ? [...files, ...moreFiles] : files as file}
           {@const classes = ['file', { corrupt: file.isCorrupt, shown: file.name === openFile }]}
           {#if onFile && file.sizeBytes !== null}
             <button
@@ -119,6 +129,7 @@
               class={classes}
               title="{file.name}, {formatBytes(file.sizeBytes)}"
               aria-label={file.isCorrupt ? `${file.name}, ${t('opened.corrupt')}` : file.name}
+              aria-pressed={file.name === openFile}
               onclick={() => onFile(card.segment, file.name)}
             >
               {@render fileLabel(file)}
@@ -127,6 +138,18 @@
             <span class={classes} title={file.name}>{@render fileLabel(file)}</span>
           {/if}
         {/each}
+        {#if onFile && moreFiles.length > 0}
+          <button
+            type="button"
+            class="file"
+            title={t('logs.moreFiles')}
+            aria-label={t('logs.moreFiles')}
+            aria-expanded={showsMoreFiles}
+            onclick={() => (showsMoreFiles = !showsMoreFiles)}
+          >
+            {showsMoreFiles ? '−' : '+'}{moreFiles.length}
+          </button>
+        {/if}
       </div>
     </div>
   {/each}

@@ -7,6 +7,8 @@ export const segmentsEn = {
   'segments.later': '{count, plural, one {# later segment} other {# later segments}}',
   'segments.batch': 'batch at {count, plural, one {offset} other {offsets}} {offsets}, {status}, {size}',
   'segments.fold': 'Show offsets {offsets}',
+  'segments.abort.certain': 'hides ABORT',
+  'segments.abort.possible': 'may hide ABORT',
   'segments.unread': 'no batch read',
   'segments.corruptFrom': 'corrupt from byte {byte}',
   'segments.missing': '{file} missing',

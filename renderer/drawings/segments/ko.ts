@@ -9,6 +9,8 @@ export const segmentsKo: Record<keyof typeof segmentsEn, string> = {
   'segments.later': '다음 세그먼트 {count, number}개',
   'segments.batch': '{count, plural, other {오프셋}} {offsets}의 배치, {status}, {size}',
   'segments.fold': '오프셋 {offsets} 보기',
+  'segments.abort.certain': 'ABORT 포함',
+  'segments.abort.possible': 'ABORT 포함 가능',
   'segments.unread': '읽은 배치 없음',
   'segments.corruptFrom': '{byte}번 바이트부터 손상됨',
   'segments.missing': '{file} 없음',

@@ -1,7 +1,10 @@
 /** Divides a segment into the cells that the map draws, so that every offset and corrupt range is in one. */
+import { isRebuildable } from '#core/format/corruption-messages.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { SegmentView } from '#core/inspect/views/log-views.ts';
 import type { SegmentBatch } from '#core/lab-api/views/disk-views.ts';
+
+const TXN_INDEX_ENTRY_BYTES = 34;
 
 /** A part of a segment. A `fold` stands for offsets that are not drawn, and a `gap` for offsets that the file lacks. */
 export type SegmentCell = {
@@ -12,7 +15,8 @@ export type SegmentCell = {
 } & (
   | { readonly kind: 'batch'; readonly batch: SegmentBatch }
   | { readonly kind: 'corruption'; readonly corruption: CorruptionView }
-  | { readonly kind: 'fold' | 'gap' | 'empty' }
+  | { readonly kind: 'fold'; readonly abort?: 'certain' | 'possible' }
+  | { readonly kind: 'gap' | 'empty' }
 );
 
 /**
@@ -57,6 +61,36 @@ export function listCells(
   fillUpTo(segment.nextOffset, segment.sizeBytes, pending);
   if (cells.length > 0) return cells;
   return [{ kind: 'empty', segment, firstOffset: nextOffset, lastOffset: nextOffset - 1 }];
+}
+
+/** Returns the number of entries in a segment's transaction index, or 0 if the segment is corrupt. Each has an ABORT marker. */
+export function countIndexedAborts(
+  { baseOffset, files }: SegmentView,
+  corruptions: readonly CorruptionView[],
+): number {
+  if (corruptions.some((each) => each.segment === baseOffset && !isRebuildable(each))) return 0;
+  return Math.floor((files.find(({ kind }) => kind === 'txnindex')?.sizeBytes ?? 0) / TXN_INDEX_ENTRY_BYTES);
+}
+
+/**
+ * Marks the folds of one segment that hide an ABORT marker. A marker that is indexed but not loaded can be in any unloaded range.
+ * @param loaded The segment's cells before folding.
+ */
+export function markAborts(
+  cells: readonly SegmentCell[],
+  loaded: readonly SegmentCell[],
+  indexedCount: number,
+): SegmentCell[] {
+  const markers = loaded.filter((cell) => cell.kind === 'batch' && cell.batch.verdict === 'marker-abort');
+  const candidates = indexedCount > markers.length ? loaded.filter(({ kind }) => kind === 'fold') : [];
+  return cells.map((cell) => {
+    if (cell.kind !== 'fold') return cell;
+    const isHidden = ({ firstOffset }: SegmentCell) =>
+      firstOffset >= cell.firstOffset && firstOffset <= cell.lastOffset;
+    if (markers.some(isHidden)) return { ...cell, abort: 'certain' };
+    if (!candidates.some(isHidden)) return cell;
+    return { ...cell, abort: candidates.every(isHidden) ? 'certain' : 'possible' };
+  });
 }
 
 /** Returns a segment's cells among those that are drawn, between folds for its other offsets. */

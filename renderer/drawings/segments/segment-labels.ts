@@ -24,7 +24,7 @@ export interface FileLabel {
   /** Null if the file is expected but does not exist. */
   readonly sizeBytes: number | null;
   readonly isCorrupt: boolean;
-  /** True for an intact file of the whole partition, which is listed only if there is room. */
+  /** True for an intact file of the whole partition, which is listed only if there is room or on request. */
   readonly isOptional: boolean;
 }
 
@@ -53,13 +53,11 @@ export function labelCell(cell: SegmentCell, t: Translate): CellLabels {
       const name = t('segments.corruptFrom', { byte: cell.corruption.position });
       return { ...plain, detail: name, name };
     }
-    case 'fold':
-      return {
-        offsets,
-        title: '…',
-        detail: t('lane.folded', { count }),
-        name: t('segments.fold', { offsets }),
-      };
+    case 'fold': {
+      const abort = cell.abort && t(`segments.abort.${cell.abort}`);
+      const name = [t('segments.fold', { offsets }), abort].filter(Boolean).join(', ');
+      return { offsets, title: abort ?? '…', detail: t('lane.folded', { count }), name };
+    }
     case 'gap':
       return { ...plain, detail: t('glyph.gap') };
     case 'empty':

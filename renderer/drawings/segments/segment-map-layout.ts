@@ -8,7 +8,7 @@ import type { SegmentView } from '#core/inspect/views/log-views.ts';
 import type { OffsetSpan, SegmentedLog } from '#core/lab-api/views/disk-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { measureText } from '../marks/text-width.ts';
-import { foldOthers, listCells, type SegmentCell } from './segment-cells.ts';
+import { countIndexedAborts, foldOthers, listCells, markAborts, type SegmentCell } from './segment-cells.ts';
 import {
   type CellLabels,
   type FileLabel,
@@ -48,6 +48,8 @@ export interface SegmentCard<Cell = PlacedCell> {
   readonly width: number;
   readonly cells: readonly Cell[];
   readonly files: readonly FileLabel[];
+  /** The optional files for which the card has no room. */
+  readonly moreFiles?: readonly FileLabel[];
 }
 
 /** The bracket of a span. An end is open unless the cell there is the span's first or last. */
@@ -79,6 +81,8 @@ interface LayoutOptions {
   /** The offset that must be drawn. */
   readonly focusOffset: number;
   readonly corruptions: readonly CorruptionView[];
+  /** The width to reserve for the button that lists `moreFiles`. */
+  readonly moreWidth?: number;
   readonly t: Translate;
 }
 
@@ -127,7 +131,11 @@ function selectCards({ segments, batches, spans }: SegmentedLog, options: Layout
     const cells = all.slice(start, end);
     return near
       .filter((segment) => neighbours.includes(segment) || cells.some((cell) => cell.segment === segment))
-      .map((segment) => sizeCard(segment, foldOthers(segment, cells), options));
+      .map((segment) => {
+        const loaded = all.filter((cell) => cell.segment === segment);
+        const indexedCount = countIndexedAborts(segment, corruptions);
+        return sizeCard(segment, markAborts(foldOthers(segment, cells), loaded, indexedCount), options);
+      });
   }
 
   function grow(change: Partial<DrawnRange>): boolean {
@@ -158,15 +166,16 @@ function selectCards({ segments, batches, spans }: SegmentedLog, options: Layout
 function sizeCard(
   segment: SegmentView,
   contents: readonly SegmentCell[],
-  { corruptions, t }: LayoutOptions,
+  { corruptions, moreWidth = 0, t }: LayoutOptions,
 ): SegmentCard<SizedCell> {
   const cells = contents.map((cell) => sizeCell(cell, t));
   const files = labelFiles(segment, corruptions, t).slice(0, FILES_MAX);
   const fileName = segmentFileName(segment.baseOffset, 'log');
+  const required = files.filter(({ isOptional }) => !isOptional);
   const contentWidth = Math.max(
     sumWidths(cells),
     measure(`${shortenFileName(fileName)} ${formatSegmentState(segment, t)}`),
-    Math.min(FILES_WIDTH_MAX, measureFiles(files.filter(({ isOptional }) => !isOptional))),
+    Math.min(FILES_WIDTH_MAX, measureFiles(required)) + (required.length < files.length ? moreWidth : 0),
   );
   return { segment, fileName, cells, files, width: contentWidth + 2 * CARD_PADDING };
 }
@@ -195,7 +204,8 @@ function placeCard(card: SegmentCard<SizedCell>, left: number): SegmentCard {
     return placed;
   });
   const hasRoom = measureFiles(card.files) <= room;
-  return { ...card, cells, files: card.files.filter(({ isOptional }) => hasRoom || !isOptional) };
+  const moreFiles = card.files.filter(({ isOptional }) => isOptional && !hasRoom);
+  return { ...card, cells, moreFiles, files: card.files.filter((file) => !moreFiles.includes(file)) };
 }
 
 function placeBracket(

@@ -33,7 +33,7 @@
           ? await logs.jumpTo(target.offset)
           : await logs.jumpToTime(target.timestampMs);
       if (batch === null) {
-        error = text.t('jump.none');
+        error = text.t(logs.partition?.isEndKnown ? `jump.none.${target.kind}` : 'logs.unscanned');
         return;
       }
       // Render the rows and the inspector in separate frames.

@@ -9,16 +9,15 @@
   import Panel from '../../ui/Panel.svelte';
   import { useDiagnosis } from '../doctor/state/diagnosis-store.svelte.ts';
   import FindingBanner from '../doctor/state/FindingBanner.svelte';
-  import BytesPanel from './bytes/BytesPanel.svelte';
   import StandaloneFilePanel from './bytes/StandaloneFilePanel.svelte';
   import { chooseDefaultPartition } from './default-partition.ts';
+  import LogPanel from './LogPanel.svelte';
   import LogsHeader from './LogsHeader.svelte';
   import CorruptionBanner from './opened/CorruptionBanner.svelte';
   import PartialCheckNotice from './opened/PartialCheckNotice.svelte';
   import PartitionTree from './PartitionTree.svelte';
   import ReplicaBar from './ReplicaBar.svelte';
   import SegmentsPanel from './SegmentsPanel.svelte';
-  import RecordsPanel from './table/RecordsPanel.svelte';
 
   const labWindow = useLabWindow();
   const { logs, source, selection } = labWindow;
@@ -36,9 +35,8 @@
       untrack(() => void labWindow.attempt(() => logs.follow(selected)));
     } else if (logs.open === null && logs.standaloneFile === null) {
       const first =
-        logs.partitions.value.find((item) =>
-          diagnosis.findByPartition(item).some(({ severity }) => severity !== 'info'),
-        ) ?? chooseDefaultPartition(logs.partitions.value, source.isLive);
+        logs.partitions.value.find((item) => diagnosis.findByPartition(item).length > 0) ??
+        chooseDefaultPartition(logs.partitions.value, source.isLive);
       const file = logs.partitions.isLoaded ? source.view?.files[0] : undefined;
       if (first !== undefined) untrack(() => void labWindow.attempt(() => logs.openPartition(first)));
       else if (file) untrack(() => void labWindow.attempt(() => logs.openStandaloneFile(file.name)));
@@ -86,11 +84,10 @@
         </p>
       {/if}
       <PartialCheckNotice {partition} />
-      {#if logs.mode !== 'summary' && partition.segments.length > 0}
+      {#if partition.segments.length > 0}
         <SegmentsPanel {partition} {corruptions} />
       {/if}
-      <RecordsPanel {partition} />
-      <BytesPanel {partition} />
+      <LogPanel {partition} />
     {:else if logs.standaloneFile}
       <StandaloneFilePanel name={logs.standaloneFile} />
     {:else if logs.open !== null && logs.partitions.value.length > 0}

@@ -22,7 +22,7 @@
 
   const { partition, corruptions }: Props = $props();
   const labWindow = useLabWindow();
-  const { logs, inspected, selection, settings } = labWindow;
+  const { logs, inspected, selection } = labWindow;
   const { t } = useText();
   const { segments } = $derived(partition);
   const batches = $derived(logs.batches.toReversed());
@@ -33,6 +33,7 @@
     ),
   );
   const spans = $derived(inspected.extent ? [inspected.extent] : []);
+  const openFile = $derived(logs.hexTarget?.kind === 'file' ? logs.hexTarget.name : undefined);
   const anchor = $derived(`${partitionName(partition)} ${selectedOffset}`);
   /** The offset to which the user has moved the map. It applies until the partition or the selection changes. */
   let revealed = $state.raw<{ readonly anchor: string; readonly offset: number }>();
@@ -54,6 +55,8 @@
   function select(baseOffset: number): void {
     revealed = { anchor: `${partitionName(partition)} ${baseOffset}`, offset: focusOffset };
     selection.selectBatch(partition, baseOffset);
+    // The batch may be selected already, while the hex view shows a file.
+    if (logs.isHexViewOpen) showBytes({ kind: 'batch', baseOffset });
   }
 
   function showBytes(target: HexViewTarget): void {
@@ -87,12 +90,13 @@
       {focusOffset}
       {selectedOffset}
       {linkedOffsets}
-      openFile={settings.isHexViewOpen && logs.hexTarget?.kind === 'file' ? logs.hexTarget.name : undefined}
+      {openFile}
       {corruptions}
       onSelect={select}
       onReveal={reveal}
       onCorruption={({ segment, position }) => showBytes({ kind: 'position', segment, position })}
-      onFile={({ baseOffset }, name) => showBytes({ kind: 'file', segment: baseOffset, name })}
+      onFile={({ baseOffset }, name) =>
+        name === openFile ? logs.closeHexView() : showBytes({ kind: 'file', segment: baseOffset, name })}
     />
   </div>
 </Panel>

@@ -4,6 +4,7 @@ export const logsEn = {
     '{count, plural, one {# more partition is} other {# more partitions are}} not listed. Filter by topic name.',
   'logs.partitions': 'Partitions',
   'logs.segments': 'Segments',
+  'logs.moreFiles': 'Files of the whole partition',
   'logs.goToSegment': 'Go to a segment',
   'logs.segmentNumber': 'segment {number, number} of {count, number}',
   'replicaBar.leader': 'Leader',
@@ -14,12 +15,11 @@ export const logsEn = {
   'logs.records': 'Records',
   'logs.recordsOf': 'Records of {partition}',
   'logs.batchesOf': 'Batches of {partition}',
-  'logs.tableMode': 'Table view',
+  'logs.view': 'View',
   'logs.batches': 'Batches',
   'logs.summary':
-    '{records, plural, one {# record} other {# records}}, {markers, plural, one {# marker} other {# markers}}{held, select, none {} other {; offsets {held} are blocked by the LSO}}',
-  'logs.summaryOffsets':
-    'log offsets {offsets}{held, select, none {} other {; offsets {held} are blocked by the LSO}}',
+    '{records, plural, one {# record} other {# records}}, {markers, plural, one {# marker} other {# markers}}',
+  'logs.summaryOffsets': 'log offsets {offsets}',
   'logs.removed': 'unknown: no longer in the log, and not recorded',
   'logs.noRecord':
     'no readable record at {count, plural, one {this offset} other {these offsets}}; press Enter for details',
@@ -27,9 +27,7 @@ export const logsEn = {
   'logs.hexView': 'Hex view',
   'logs.remote.noSummary':
     'The offset summary needs log files. Export the topic as a log snapshot and open it.',
-  'logs.hexViewOpen': 'Show the hex view',
-  'logs.hexViewClose': 'Hide the hex view',
-  'logs.hexViewRange': 'bytes {range} of {file}',
+  'logs.hexViewRange': '{offset, select, none {} other {batch at offset {offset}, }}bytes {range} of {file}',
   'logs.hexViewEmpty': 'Select a batch to see its bytes.',
   'logs.filter': 'filter',
   'logs.filterHint': 'e.g. status:aborted',
@@ -57,9 +55,14 @@ export const logsEn = {
     '{count, plural, one {# partition was} other {# partitions were}} not searched completely',
   'search.firstError': '{count, plural, =1 {} other {First error: }}{reason}',
   'logs.noMatch': 'No record matches the filter',
+  'logs.noMatch.loaded': 'No match among the loaded records. The others have not been searched.',
   'logs.clearFilter': 'Clear the filter',
   'logs.empty': 'This partition has no records',
   'logs.empty.body': 'Send records to this partition from a producer in the sandbox.',
+  'logs.unscanned': 'This log has not been scanned yet',
+  'logs.deleted': 'This partition’s records were deleted',
+  'logs.deleted.body':
+    'The log now starts at offset {offset}. Retention and DeleteRecords advance the log start offset.',
   'logs.noPartition': 'No partition yet',
   'logs.noPartition.body': 'Run the demo, or add a producer in the sandbox.',
   'logs.partitionGone': '{partition} was not found',
@@ -80,10 +83,6 @@ export const logsEn = {
   'logs.col.sizeBytes': 'bytes',
   'logs.col.size': 'size',
   'logs.col.records': 'records',
-  'logs.tab.position': '.log  byte {byte}',
-  'logs.tab.batch': '{isFile, select, true {.log offset} other {Offset}} {offset}',
-  'logs.tab.marker': '{isFile, select, true {.log offset} other {Offset}} {offset} ({type})',
-  'logs.files': 'Files of the segment',
 
   'inspector.content': 'Record at offset {offset}',
   'inspector.content.keyDecoded': 'decoded key',
@@ -124,6 +123,18 @@ export const logsEn = {
     'Whether consumers receive this record is not known: the partition’s current LSO is not available.',
   'inspector.visibility.corruption':
     'This partition has corrupt or missing files, so what consumers actually receive may differ.',
+  'tombstone.title': 'Tombstone',
+  'tombstone.scheduled':
+    'Compaction can remove this tombstone from {horizon}, its delete horizon, or sooner if its key is written again. Lowering delete.retention.ms no longer changes that time.',
+  'tombstone.pending':
+    'This tombstone has no removal time yet. Its first compaction sets one, delete.retention.ms ahead.',
+  'tombstone.noHorizon':
+    'A tombstone deletes its key only in a compacted topic. When this one can be removed is unknown: its batch has no delete horizon, which the first compaction sets since Kafka 3.1.',
+  'tombstone.notCompacted':
+    'This topic is not compacted, so the tombstone deletes nothing. It is retained like any other record.',
+  'tombstone.aborted': 'This tombstone was aborted, so it does not delete its key.',
+  'tombstone.unknown':
+    'A tombstone deletes its key only in a compacted topic. When this one can be removed is unknown at this position.',
 
   'batchTransaction.records': 'records',
   'batchTransaction.total': '{count, number} in {segments, number} segments',
@@ -243,7 +254,8 @@ export const logsEn = {
   'jump.hint': 'offset or time',
   'jump.bad':
     '{text} is neither an offset nor a time. Use an offset (1042), Unix time in ms (@1764499320900) or a date and time (2026-11-30 20:50:01).',
-  'jump.none': 'No record has a timestamp at or after the time you entered.',
+  'jump.none.time': 'No record has a timestamp at or after the time you entered.',
+  'jump.none.offset': 'The log has no record at or after this offset.',
   'jump.newest': 'Jump to latest',
 
   'offsetSummary.title': 'Offset summary',

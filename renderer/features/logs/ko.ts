@@ -5,6 +5,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.morePartitions': '파티션 {count}개는 표시하지 않았습니다. 토픽 이름으로 검색하세요.',
   'logs.partitions': '파티션',
   'logs.segments': '세그먼트',
+  'logs.moreFiles': '파티션 공통 파일',
   'logs.goToSegment': '세그먼트로 이동',
   'logs.segmentNumber': '세그먼트 {count, number}개 중 {number, number}번째',
   'replicaBar.leader': '리더',
@@ -15,19 +16,16 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.records': '레코드',
   'logs.recordsOf': '{partition}의 레코드',
   'logs.batchesOf': '{partition}의 배치',
-  'logs.tableMode': '표 보기 방식',
+  'logs.view': '보기 방식',
   'logs.batches': '배치',
-  'logs.summary':
-    '레코드 {records, number}개, 마커 {markers, number}개{held, select, none {} other {, LSO에 막힌 오프셋 {held}}}',
-  'logs.summaryOffsets': '오프셋 {offsets}{held, select, none {} other {, LSO에 막힌 오프셋 {held}}}',
+  'logs.summary': '레코드 {records, number}개, 마커 {markers, number}개',
+  'logs.summaryOffsets': '로그 오프셋 {offsets}',
   'logs.removed': '알 수 없음: 지금은 로그에 없고 기록도 남아 있지 않음',
   'logs.noRecord': '{count, plural, other {읽을 수 있는 레코드가 없는 오프셋}}. Enter로 원인 보기',
   'logs.older': '이전 레코드 보기',
   'logs.hexView': '헥스 뷰',
   'logs.remote.noSummary': '오프셋 요약에는 로그 파일이 필요합니다. 토픽을 로그 스냅샷으로 내보낸 뒤 여세요.',
-  'logs.hexViewOpen': '헥스 뷰 펼치기',
-  'logs.hexViewClose': '헥스 뷰 접기',
-  'logs.hexViewRange': '바이트 {range}, {file}',
+  'logs.hexViewRange': '{offset, select, none {} other {오프셋 {offset}의 배치, }}{file}의 바이트 {range}',
   'logs.hexViewEmpty': '배치를 선택하면 바이트를 볼 수 있습니다.',
   'logs.filter': '필터',
   'logs.filterHint': '예: status:aborted',
@@ -54,9 +52,14 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'search.incomplete': '파티션 {count, number}개는 끝까지 검색하지 못했습니다',
   'search.firstError': '{count, plural, =1 {} other {첫 번째 오류: }}{reason}',
   'logs.noMatch': '필터와 일치하는 레코드가 없습니다',
+  'logs.noMatch.loaded': '불러온 레코드 중에는 일치하는 것이 없습니다. 나머지는 아직 검색하지 않았습니다.',
   'logs.clearFilter': '필터 지우기',
   'logs.empty': '이 파티션에는 레코드가 없습니다',
   'logs.empty.body': '샌드박스에서 프로듀서로 레코드를 보내 보세요.',
+  'logs.unscanned': '아직 읽지 않은 로그입니다',
+  'logs.deleted': '이 파티션의 레코드는 삭제되었습니다',
+  'logs.deleted.body':
+    '현재 로그 시작 오프셋은 {offset}입니다. 보존 정책이나 DeleteRecords로 레코드를 삭제하면 이 값이 커집니다.',
   'logs.noPartition': '아직 파티션이 없습니다',
   'logs.noPartition.body': '데모를 실행하거나 샌드박스에서 프로듀서를 추가하세요.',
   'logs.partitionGone': '{partition} 파티션을 찾을 수 없습니다',
@@ -77,10 +80,6 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.col.sizeBytes': '크기(B)',
   'logs.col.size': '크기',
   'logs.col.records': '레코드',
-  'logs.tab.position': '.log 바이트 위치 {byte}',
-  'logs.tab.batch': '{isFile, select, true {.log } other {}}오프셋 {offset}',
-  'logs.tab.marker': '{isFile, select, true {.log } other {}}오프셋 {offset} ({type})',
-  'logs.files': '세그먼트의 파일',
 
   'inspector.content': '오프셋 {offset}의 레코드',
   'inspector.content.keyDecoded': '디코딩한 키',
@@ -121,6 +120,18 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
     '파티션의 현재 LSO를 알 수 없어 컨슈머가 이 레코드를 받는지는 확인되지 않았습니다.',
   'inspector.visibility.corruption':
     '이 파티션의 파일에서 발견된 문제 때문에 컨슈머가 실제로 받는 내용은 다를 수 있습니다.',
+  'tombstone.title': '툼스톤',
+  'tombstone.scheduled':
+    '이 툼스톤은 {horizon}(delete horizon)부터 컴팩션으로 삭제될 수 있습니다. 같은 키를 다시 쓰면 그 전에도 삭제될 수 있지만, delete.retention.ms를 낮춰도 이 시각은 바뀌지 않습니다.',
+  'tombstone.pending':
+    '이 툼스톤은 삭제 가능 시각이 아직 정해지지 않았습니다. 첫 컴팩션 시각에 delete.retention.ms를 더한 값으로 정해집니다.',
+  'tombstone.noHorizon':
+    '툼스톤은 컴팩션 토픽에서만 키를 삭제합니다. Kafka 3.1부터 첫 컴팩션 때 기록하는 delete horizon이 이 배치에는 없어, 언제부터 삭제될 수 있는지 알 수 없습니다.',
+  'tombstone.notCompacted':
+    '컴팩션 토픽이 아니므로 이 툼스톤은 아무것도 삭제하지 않으며, 다른 레코드와 똑같이 보존됩니다.',
+  'tombstone.aborted': '중단된 트랜잭션의 툼스톤이므로 키를 삭제하지 않습니다.',
+  'tombstone.unknown':
+    '툼스톤은 컴팩션 토픽에서만 키를 삭제합니다. 언제부터 삭제될 수 있는지는 이 시점에서 알 수 없습니다.',
 
   'batchTransaction.records': '레코드',
   'batchTransaction.total': '세그먼트 {segments, number}개에 {count, number}개',
@@ -239,7 +250,8 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'jump.hint': '오프셋 또는 시각',
   'jump.bad':
     '{text:은/는} 올바른 오프셋이나 시각이 아닙니다. 오프셋(1042), 타임스탬프(@1764499320900), 날짜와 시각(2026-11-30 20:50:01) 중 하나로 입력하세요.',
-  'jump.none': '입력한 시각 이후의 레코드가 없습니다.',
+  'jump.none.time': '입력한 시각 이후의 레코드가 없습니다.',
+  'jump.none.offset': '이 오프셋부터는 레코드가 없습니다.',
   'jump.newest': '최신 레코드로',
 
   'offsetSummary.title': '오프셋 요약',

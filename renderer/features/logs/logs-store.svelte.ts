@@ -7,7 +7,6 @@ import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { CursorFollower } from '../../app/connection/cursor.svelte.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, toKnown } from '../../app/connection/live-view.svelte.ts';
-import type { SettingsStore } from '../../app/settings-store.svelte.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { FilteredLog } from './paging/filtered-log.svelte.ts';
@@ -46,6 +45,7 @@ export class LogsStore implements CursorFollower {
   #mode: LogsMode = $state('records');
   /** The table's row unit, retained while the offset summary is shown. */
   #unit: PageUnit = $state('records');
+  #isHexViewOpen = $state(false);
   /** The batch, byte position or file last requested for the hex view. */
   hexTarget: HexViewTarget | null = $state.raw(null);
   bytes: Known<ByteView> | null = $state.raw(null);
@@ -56,10 +56,8 @@ export class LogsStore implements CursorFollower {
 
   readonly #session: LabSession;
   readonly #source: SourceStore;
-  readonly #settings: SettingsStore;
 
-  constructor(session: LabSession, source: SourceStore, settings: SettingsStore) {
-    this.#settings = settings;
+  constructor(session: LabSession, source: SourceStore) {
     this.#session = session;
     this.#source = source;
     this.partitions = new LiveView<readonly SourcePartitionView[]>(
@@ -107,11 +105,17 @@ export class LogsStore implements CursorFollower {
     if (this.isFiltering && !wasFiltering) void this.filtered.readNewest();
   }
 
+  /** Whether the hex view covers the view that `mode` selects. */
+  get isHexViewOpen(): boolean {
+    return this.#isHexViewOpen;
+  }
+
   get mode(): LogsMode {
     return this.#mode;
   }
 
   set mode(mode: LogsMode) {
+    this.closeHexView();
     this.#mode = mode;
     if (mode === 'summary' || mode === this.#unit) return;
     this.#unit = mode;
@@ -252,7 +256,7 @@ export class LogsStore implements CursorFollower {
     this.#clearBytes();
     this.filtered.clear();
     const reading = this.scroll.restart();
-    if (this.mode === 'summary') this.mode = 'records';
+    this.showTable();
     return reading;
   }
 
@@ -326,15 +330,29 @@ export class LogsStore implements CursorFollower {
 
   /** Opens the hex view with a batch, byte position or file. */
   showBytes(hexTarget: HexViewTarget): Promise<void> {
-    this.#settings.setHexViewOpen(true);
+    this.#isHexViewOpen = true;
     return this.#setHexTarget(hexTarget);
   }
 
   /** Opens the hex view with its current target, unless it is open. */
   async openHexView(): Promise<void> {
-    if (this.#settings.isHexViewOpen) return;
-    this.#settings.setHexViewOpen(true);
+    if (this.#isHexViewOpen) return;
+    this.#isHexViewOpen = true;
     if (this.hexTarget !== null) await this.#setHexTarget(this.hexTarget);
+  }
+
+  /** Closes the hex view. It next opens on the selected batch, even if it showed a file. */
+  closeHexView(): void {
+    if (!this.#isHexViewOpen) return;
+    const baseOffset = this.lastBatchOffset;
+    this.#isHexViewOpen = false;
+    this.#clearBytes();
+    if (baseOffset !== null) void this.#setHexTarget({ kind: 'batch', baseOffset });
+  }
+
+  /** Shows the records or the batches, whichever were shown last. */
+  showTable(): void {
+    this.mode = this.#unit;
   }
 
   /** Sets the content of the hex view. Its bytes are read only while it is open. */
@@ -343,11 +361,7 @@ export class LogsStore implements CursorFollower {
     if (partition === null || this.isOffline) return;
     this.hexTarget = hexTarget;
     if (hexTarget.kind === 'batch') this.lastBatchOffset = hexTarget.baseOffset;
-    if (!this.#settings.isHexViewOpen) {
-      this.bytes = null;
-      this.loadedHexTarget = null;
-      return;
-    }
+    if (!this.#isHexViewOpen) return;
     await this.#storeBytes(this.#readBytes(partition, hexTarget), {
       hexTarget,
       isWanted: () => this.hexTarget === hexTarget,

@@ -271,6 +271,15 @@ export class LabPage {
     return second;
   }
 
+  /** Chooses what Logs shows below the segment map. */
+  async showInLogs(name: 'Records' | 'Hex view'): Promise<void> {
+    await this.page.getByRole('main').getByRole('radio', { name }).click();
+  }
+
+  get hexView(): Locator {
+    return this.page.getByRole('region', { name: 'Hex view' });
+  }
+
   get inspector(): Locator {
     return this.page.getByRole('complementary', { name: 'Inspector' });
   }

@@ -58,15 +58,30 @@ export function narrateDeletion(
   return { name: 'topicDeleted', partition: { topic, partition: 0 }, values: { topic }, weight: 'action' };
 }
 
+/** Returns the first tombstone to expire among those that the latest compaction kept, unless retention has deleted it since. */
+function describeTombstone(location: Entry<'logChanged'>['partition'], { history, at }: Context) {
+  const partition = history.partitions.find(location, at);
+  const tombstone = partition?.findCompaction(at)?.effect?.nextTombstone;
+  if (tombstone === undefined) return undefined;
+  const { offset, deleteHorizonMs } = tombstone;
+  return partition?.retains({ offset, lastOffset: offset }, at)
+    ? { tombstone: offset, deleteHorizonMs }
+    : undefined;
+}
+
 /** Narrates a roll, a cleaning round or a deletion of segments. */
-export function narrateLogChange({ change, partition }: Entry<'logChanged'>): Change {
+export function narrateLogChange({ change, partition }: Entry<'logChanged'>, context: Context): Change {
   const { name, ...values } = change;
   // A size limit deletes segments for as long as writes continue.
   const isForSize = change.name === 'segmentsDeleted' && change.cause === 'size';
   return {
     name,
     partition,
-    values: { ...values, partition: partitionName(partition) },
+    values: {
+      ...values,
+      partition: partitionName(partition),
+      ...(name === 'compacted' && describeTombstone(partition, context)),
+    },
     key: change,
     weight: name === 'rolled' ? 'action' : isForSize ? 'traffic' : 'notice',
   };
@@ -93,6 +108,7 @@ export function narrateCleanup({ partition, cleanup }: Entry<'cleanupCompleted'>
       limitOffset: compaction.firstUncleanableOffset,
       ratio: String(Number(compaction.dirtyRatio.toPrecision(2))),
     }),
+    ...(compaction && describeTombstone(partition, context)),
     ...(isRetentionLimited && { retentionLimit: retention.limit }),
   };
   return { name: effect?.name ?? 'nothingCleaned', key: effect?.key, partition, values, weight: 'action' };

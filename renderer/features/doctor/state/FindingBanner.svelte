@@ -26,7 +26,7 @@
 </script>
 
 {#if finding}
-  <div role="note" aria-label={text.format(finding.title)} class={{ problem: finding.severity !== 'info' }}>
+  <div role="note" aria-label={text.format(finding.title)}>
     <SeverityIcon severity={finding.severity} />
     <p>{text.format(finding.observation)}</p>
     <Button size="small" onclick={openDoctor}>{text.t('findings.details')}</Button>
@@ -42,9 +42,6 @@
     padding: 6px 12px;
     border: 1px solid var(--line);
     border-radius: var(--r-3);
-    background: var(--bg-2);
-  }
-  .problem {
     background: var(--status-open-tint);
   }
   p {

@@ -1,5 +1,5 @@
 import { createContext, untrack } from 'svelte';
-import { comparePartitions, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import {
   compareSeverity,
   type DiagnosisView,
@@ -9,6 +9,7 @@ import {
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { BackgroundJob } from '../../../app/connection/background-job.svelte.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import { isPartitionProblem } from './partition-problems.ts';
 
 const LOCAL_INTERVAL_MS = 2_000;
 const REMOTE_INTERVAL_MS = 15_000;
@@ -102,20 +103,9 @@ export class DiagnosisStore {
     this.failure = null;
   }
 
-  /**
-   * Returns the findings to show for a partition in Logs, most severe first. Omits corruption, which Logs already
-   * displays.
-   */
+  /** Returns the problems of a partition, most severe first. */
   findByPartition(location: TopicPartition): readonly FindingView[] {
-    const findings = (this.result?.findings ?? []).filter(
-      ({ code, severity, openTransaction, topic, partitions, evidence: [first] }) => {
-        if (partitions !== undefined)
-          return topic === location.topic && partitions.includes(location.partition);
-        // Omit recently opened transactions, which would make the badges flicker on a busy cluster.
-        const isTransient = this.result?.isLive && severity === 'info' && openTransaction !== undefined;
-        return code !== 'corrupt-file' && !isTransient && first && comparePartitions(first, location) === 0;
-      },
-    );
+    const findings = (this.result?.findings ?? []).filter((finding) => isPartitionProblem(finding, location));
     return findings.sort(compareSeverity);
   }
 

@@ -12,6 +12,7 @@
   import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
+  import { isTombstone } from '../../../drawings/record-facts.ts';
   import { formatRecordPart } from '../../../i18n/format-record.ts';
   import { formatBytes, formatOffsets, formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -25,6 +26,7 @@
   import BatchTransaction from './BatchTransaction.svelte';
   import RecordContents from './RecordContents.svelte';
   import RecordStatus from './RecordStatus.svelte';
+  import TombstoneDetails from './TombstoneDetails.svelte';
 
   interface Props {
     readonly selected: Extract<SelectedItem, { kind: 'batch' }>;
@@ -107,7 +109,7 @@
         size="small"
         icon={Binary}
         keyHint={labWindow.isHexKeyFree ? 'B' : undefined}
-        onclick={() => void labWindow.openBytes(selected, selected.baseOffset)}
+        onclick={() => void labWindow.openBytes(selected)}
       >
         {text.t('inspector.openBytes')}
       </Button>
@@ -135,6 +137,12 @@
       {/if}
     </div>
   </InspectorSection>
+  {#if selectedRecordOffset !== null &&
+    isTombstone(batch.records.find(({ offset }) => offset === selectedRecordOffset) ?? null)}
+    {#key `${partition} ${selectedRecordOffset}`}
+      <TombstoneDetails partition={selected} {batch} offset={selectedRecordOffset} />
+    {/key}
+  {/if}
   {#if note}
     <InspectorSection title={text.t('notes.title')}><p class="prose note">{note}</p></InspectorSection>
   {/if}

@@ -165,6 +165,8 @@
     margin-top: 1px;
   }
   .note {
+    align-items: center;
+    padding-block: 6px;
     border-color: var(--line-strong);
     background: var(--bg-2);
   }
@@ -175,6 +177,9 @@
   p {
     color: var(--text-2);
     line-height: var(--lh-base);
+  }
+  .note p {
+    display: inline;
   }
   .mono {
     font-size: var(--fs-dense);

@@ -69,7 +69,7 @@
   rows={gaps}
   keyOf={(gap) => String(gap.fromOffset)}
   isSelected={(gap) => gap.fromOffset === selected?.fromOffset}
-  onSelect={open}
+  onSelect={(gap) => (selected = gap)}
   onOpen={open}
   {empty}
 />

@@ -8,7 +8,6 @@
   import Chip from '../../../ui/Chip.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import Table from '../../../ui/table/Table.svelte';
-  import { focusFields } from '../logs-focus.ts';
   import type { DataRow, GapRow } from '../paging/log-rows.ts';
   import LogTable from './LogTable.svelte';
   import { listBatchColumns, listRecordColumns } from './log-columns.ts';
@@ -82,8 +81,7 @@
 
   function open(row: DataRow): void {
     select(row);
-    void labWindow.attempt(() => logs.openHexView());
-    focusFields();
+    void labWindow.attempt(() => logs.showBytes({ kind: 'batch', baseOffset: row.batch.baseOffset }));
   }
 </script>
 

@@ -238,7 +238,9 @@ export const momentsEn = {
   'moment.compacted':
     'Compaction removed {count, plural, =0 {no records} one {# record} other {# records}} from {partition}.',
   'moment.compacted.detail':
-    '{superseded, plural, =0 {} one {# had a later record with the same key. } other {# had a later record with the same key. }}{aborted, plural, =0 {} one {# was aborted. } other {# were aborted. }}{keyless, plural, =0 {} one {# had no key. } other {# had no key. }}{tombstones, plural, =0 {} one {# was an expired tombstone. } other {# were expired tombstones. }}{markers, plural, =0 {} one {# was an expired marker. } other {# were expired markers. }}{count, plural, =0 {It keeps the latest record of each key, and no key repeats below offset {offset}.} other {Offsets never change, so gaps remain.}}{retainedTombstones, plural, =0 {} other { A tombstone stays at least until its delete horizon, which its first compaction sets from delete.retention.ms.}}',
+    '{superseded, plural, =0 {} one {# had a later record with the same key. } other {# had a later record with the same key. }}{aborted, plural, =0 {} one {# was aborted. } other {# were aborted. }}{keyless, plural, =0 {} one {# had no key. } other {# had no key. }}{tombstones, plural, =0 {} one {# was an expired tombstone. } other {# were expired tombstones. }}{markers, plural, =0 {} one {# was an expired marker. } other {# were expired markers. }}{count, plural, =0 {It keeps the latest record of each key, and no key repeats below offset {offset}.} other {Offsets never change, so gaps remain.}}',
+  'moment.tombstone':
+    'The tombstone at offset {tombstone} can be removed from {horizon}; lowering delete.retention.ms no longer changes that.',
   'moment.segmentsDeleted':
     'Retention deleted {count, plural, one {# segment} other {# segments}} of {partition}.',
   'moment.segmentsDeleted.detail':
@@ -261,7 +263,7 @@ export const momentsEn = {
     'Compaction is suspended while the log is being exported or truncated. Try again afterwards.',
   'cleanup.compaction.failed':
     'Compaction failed. Check the disk and the log in Inspect, then restart the broker.',
-  'cleanup.retention.logEnd': 'The log is empty.',
+  'cleanup.retention.logEnd': 'The log has no records left to delete.',
   'cleanup.retention.withinRetention':
     'Retention deletes whole segments, and the oldest is not yet past retention.ms or retention.bytes. Change them or cleanup.policy in “Edit topic”.',
   'cleanup.retention.highWatermark':

@@ -1,6 +1,7 @@
 /** Words moments and conditions, for the sandbox's headline, the slider, the presenter view and both exports. */
 import type { Condition, MomentText, NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { formatErrorLabel } from '../../../drawings/error-labels.ts';
+import { formatZonedTime } from '../../../i18n/format-units.ts';
 import type { Translate } from '../../../i18n/use-text.svelte.ts';
 
 /** A part of an explanation. One with a target refers to the client's card, or to its coordinator or partition. */
@@ -11,7 +12,7 @@ export interface TextPart {
 
 const PHRASE = /(⟪.*?⟫|⟦.*?⟧)/;
 /** The values that add a sentence of their own to any moment. */
-const ADDITIONS = ['expired', 'staleEpoch', 'newEpoch', 'indexFile'] as const;
+const ADDITIONS = ['expired', 'staleEpoch', 'newEpoch', 'indexFile', 'tombstone'] as const;
 const COMPACTION_LIMITS = [
   ...['logEnd', 'activeSegment', 'openTransaction', 'highWatermark'],
   ...['minCompactionLag', 'dirtyRatio', 'suspended', 'failed'],
@@ -52,7 +53,7 @@ export function formatCondition({ name, values }: Condition, t: Translate): stri
 
 /** `Client` and `subject` begin a sentence. The latter has the role too, because a bare "A" is easy to misread there. */
 function toParams(values: NarrationValues, t: Translate): NarrationValues {
-  const { by, errorCode } = values;
+  const { by, errorCode, deleteHorizonMs } = values;
   // A process that took over from itself has two instances, which a sentence must not call by one name.
   const isOwnSuccessor = by !== undefined && by !== '?' && by === values['client'];
   const instance = isOwnSuccessor ? 'earlier' : (values['instance'] ?? 'current');
@@ -67,6 +68,7 @@ function toParams(values: NarrationValues, t: Translate): NarrationValues {
     by: t('moment.client', { client: by ?? '', instance: successor }),
     call: t('moment.call', values),
     ...('api' in values && { request: t('moment.request', values), response: t('moment.response', values) }),
+    ...(typeof deleteHorizonMs === 'number' && { horizon: formatZonedTime(deleteHorizonMs) }),
     ...(typeof errorCode === 'number' && { error: formatErrorLabel(errorCode) }),
   };
 }

@@ -116,6 +116,7 @@ simulate(
     expect((await run()).findings).toMatchObject([
       {
         severity: 'warning',
+        isWithinTimeout: true,
         ...PARTITION,
         transactionalId: 'pay-tx',
         evidence: [{ offset: 0 }, { label: { text: 'Ongoing' } }],

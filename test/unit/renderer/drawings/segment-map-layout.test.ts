@@ -119,3 +119,21 @@ test('the offsets of a corrupt range are not a gap', () => {
   const cells = listCells(createSegment(0, 3), [createBatch(0, 0), createBatch(2, 200)], [corruption]);
   expect(formatCells(cells)).toBe('batch 0-0, corruption 1-1, batch 2-2');
 });
+
+test.each([
+  ['a loaded marker', 500, 470, 1, ['hides ABORT', '…']],
+  ['a drawn marker', 500, 500, 1, ['…', '…']],
+  ['an indexed marker in the only unloaded range', 999, -1, 1, ['hides ABORT']],
+  ['an indexed marker on either side', 500, -1, 1, ['may hide ABORT', 'may hide ABORT']],
+  ['no marker', 500, -1, 0, ['…', '…']],
+])('labels the folds of a segment with %s', (_, focus, marker, entryCount, titles) => {
+  const files = [{ name: '0.txnindex', kind: 'txnindex', sizeBytes: 34 * entryCount }] as const;
+  const batches = createLog(1, 1000, focus).batches.map(
+    (batch): SegmentBatch => (batch.baseOffset === marker ? { ...batch, verdict: 'marker-abort' } : batch),
+  );
+  const [card] = layOut(
+    { segments: [{ ...createSegment(0, 1000), files }], batches, spans: [] },
+    focus,
+  ).cards;
+  expect(card?.cells.filter(({ kind }) => kind === 'fold').map(({ title }) => title)).toEqual(titles);
+});

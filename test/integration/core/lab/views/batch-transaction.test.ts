@@ -37,6 +37,9 @@ test.each(['txn-basic', 'txn-tv1', 'rolled', 'compacted', 'delete-records'])(
           baseOffset: offset,
           transactionalId,
         });
+        // The window has no transactional ID to pass while a directory is being scanned.
+        const unscanned = { source, topic, partition, baseOffset: offset, transactionalId: null };
+        expect(await client.call('logs.transaction', unscanned)).toEqual(found);
         const own = retained.filter(({ kind, markerOffset }) => kind === 'data' && markerOffset === offset);
         expect(found?.segments.reduce((sum, { recordCount }) => sum + recordCount, 0)).toBe(own.length);
         if (own.length > 0 && verdict === 'marker-abort')

@@ -138,13 +138,19 @@ test('shows the log between compactions, a crash and retention', async () => {
   await recorder.write('B d');
   await recorder.endAndRoll('commit');
   expect(await recorder.clean()).toBe('caBd');
-  expect(await readChange()).toMatchObject({ count: 3, superseded: 1, aborted: 2, retainedTombstones: 1 });
+  expect(await readChange()).toMatchObject({
+    count: 3,
+    superseded: 1,
+    aborted: 2,
+    deleteHorizonMs: expect.any(Number),
+  });
   await recorder.step(calls['broker.crash'](null));
   await recorder.step(calls['broker.start'](null));
   await recorder.write('c');
   await recorder.endAndRoll('commit');
   expect(await recorder.clean()).toBe('adc');
   expect(await readChange()).toMatchObject({ count: 2, superseded: 1, tombstones: 1 });
+  expect(await readChange()).not.toHaveProperty('tombstone');
   await recorder.write('e');
   await recorder.endAndRoll('commit');
   expect(await recorder.clean()).toBe('adce');
