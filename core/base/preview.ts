@@ -1,9 +1,12 @@
-/** Single-line previews of record keys, values and header values, as text or hexadecimal. */
-import { isUtf8 } from './utf8.ts';
+/**
+ * Bounded previews of record keys, values and header values, as text or hexadecimal. Log snapshots and `--json` contain them, so
+ * their form is stable. `formatContent` writes a preview for display.
+ */
+import { decodeText, isUtf8 } from './utf8.ts';
 
 const CODE_POINTS_MAX = 64;
 const HEX_BYTES_MAX = 32;
-/** Number of leading bytes that `tablePreview` scans for whitespace. This exceeds the number that it displays. */
+/** Number of leading bytes that `reportPreview` scans for whitespace. This exceeds the number that it displays. */
 const WHITESPACE_BYTES_MAX = 512;
 /** Bytes sampled to distinguish text from binary data, so that large values are not scanned in full. */
 const SAMPLE_BYTES_MAX = 16 * 1024;
@@ -24,7 +27,7 @@ function samplePrefix(bytes: Buffer, sampleBytes = SAMPLE_BYTES_MAX): Buffer {
 }
 
 /**
- * Formats bytes for display; null stays null. Valid UTF-8 that has no control characters and does not start with `0x`
+ * Returns the start of the bytes; null stays null. Valid UTF-8 that has no control characters and does not start with `0x`
  * becomes up to 64 code points of text. Anything else becomes `0x` and up to 32 bytes of lower-case hexadecimal. `…`
  * marks truncation. Only the first `sampleBytes` are examined.
  */
@@ -44,12 +47,29 @@ export function preview(bytes: Buffer | null, sampleBytes = SAMPLE_BYTES_MAX): s
   return `0x${hex}${bytes.length > HEX_BYTES_MAX ? '…' : ''}`;
 }
 
+/** The numbers of bytes that `previewEnds` keeps. */
+const TEXT_ENDS = { start: 80, end: 32 };
+const HEX_ENDS = { start: 24, end: 8 };
+
+/** Like `preview`, but omits the middle of a long content, because contents often differ only at the end. Text can have line breaks. */
+export function previewEnds(bytes: Buffer | null): string | null {
+  if (bytes === null) return null;
+  const text = decodeText(...sliceEnds(bytes, TEXT_ENDS));
+  if (text !== undefined && !text.startsWith('0x')) return text;
+  const parts = sliceEnds(bytes, text === undefined ? HEX_ENDS : TEXT_ENDS);
+  return `0x${parts.map((part) => part?.toString('hex')).join('…')}`;
+}
+
+function sliceEnds(bytes: Buffer, { start, end }: typeof TEXT_ENDS): [Buffer, Buffer?] {
+  return bytes.length > start + end ? [bytes.subarray(0, start), bytes.subarray(-end)] : [bytes];
+}
+
 const WHITESPACE = /[\t\n\r]/g;
 /** Start of the Unicode Control Pictures block. */
 const CONTROL_PICTURES_BASE = 0x2400;
 
-/** Like `preview`, but treats tabs and line breaks as text and shows them as Unicode control pictures. */
-export function tablePreview(bytes: Buffer | null): string | null {
+/** Like `preview`, but treats tabs and line breaks as text and shows them as Unicode control pictures. Only `inspect` prints it. */
+export function reportPreview(bytes: Buffer | null): string | null {
   const start = bytes?.subarray(0, WHITESPACE_BYTES_MAX);
   if (
     bytes === null ||

@@ -10,6 +10,24 @@ export function isUtf8(bytes: Uint8Array): boolean {
   }
 }
 
+/** C0 control characters except tabs and line breaks, and DEL. */
+const BINARY_CHARACTER = /[^\t\n\r -~\u0080-\uffff]/;
+const lenientDecoder = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/**
+ * Decodes UTF-8 text. Returns undefined if it is invalid, or has control characters other than tabs and line breaks.
+ * @param end The last bytes, if `start` is not the whole content. `…` then stands for those in between.
+ */
+export function decodeText(start: Uint8Array, end?: Uint8Array): string | undefined {
+  const first = lenientDecoder.decode(start);
+  // Either cut can split a character.
+  const text = end
+    ? `${first.replace(/\ufffd$/, '')}…${lenientDecoder.decode(end).replace(/^\ufffd{1,3}/, '')}`
+    : first;
+  if (BINARY_CHARACTER.test(text)) return undefined;
+  return !text.includes('\ufffd') || (!end && isUtf8(start)) ? text : undefined;
+}
+
 /** With the `u` flag, this matches only unpaired surrogates. */
 const LONE_SURROGATE = /\p{Surrogate}/gu;
 

@@ -1,4 +1,4 @@
-import { isUtf8 } from '#core/base/utf8.ts';
+import { decodeText, isUtf8 } from '#core/base/utf8.ts';
 import { DECODED_BYTES_MAX, decodePayload, type PayloadContext } from './payload/decode-payload.ts';
 import type { InspectedRecord } from './read/inspected-batch.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
@@ -53,7 +53,8 @@ function toContentView(
   decoded?: ContentView['decoded'],
 ): ContentView | null {
   if (bytes === null) return null;
-  const isText = decoded === undefined && bytes[0] !== 0 && isUtf8(bytes);
+  const isInteger = (bytes.length === 4 || bytes.length === 8) && decodeText(bytes) === undefined;
+  const isText = decoded === undefined && !isInteger && bytes[0] !== 0 && isUtf8(bytes);
   let end = Math.min(bytes.length, bytesMax);
   // Truncate at a character boundary.
   while (isText && end < bytes.length && ((bytes[end] as number) & CONTINUATION_MASK) === CONTINUATION) end--;

@@ -1,9 +1,9 @@
-import { tablePreview } from '#core/base/preview.ts';
+import { previewEnds } from '#core/base/preview.ts';
 import { recordSequence, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import type { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import { type PayloadContext, previewPayload } from './payload/decode-payload.ts';
+import { type PayloadContext, previewPayloadEnds } from './payload/decode-payload.ts';
 import { openBoundedRecords, readBoundedLegacyRecords } from './read/bounded-records.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
 import { summarizeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
@@ -46,7 +46,7 @@ type RecordPreview = Pick<RecordView, 'key' | 'value' | 'stored'>;
 function createPreviewFormatter(context: PayloadContext): (record: KeyAndValue) => RecordPreview {
   const schemas = findRecordSchemas(context.topic);
   return ({ key, value }) => {
-    const previews = { key: previewPayload(key, context), value: previewPayload(value, context) };
+    const previews = { key: previewPayloadEnds(key, context), value: previewPayloadEnds(value, context) };
     const stored = schemas === undefined ? null : summarizeCoordinatorRecord(schemas, { key, value });
     return stored === null ? previews : { ...previews, stored };
   };
@@ -105,7 +105,7 @@ function toRecordView(
     valueSize: record.value?.length ?? -1,
     headers: record.headers
       .slice(0, HEADERS_MAX)
-      .map(({ key, value }) => [key.slice(0, HEADER_KEY_LENGTH_MAX), tablePreview(value)] as const),
+      .map(({ key, value }) => [key.slice(0, HEADER_KEY_LENGTH_MAX), previewEnds(value)] as const),
     sequence: recordSequence(batch, record),
   };
 }

@@ -18,6 +18,8 @@ export interface SearchRequest<Partition> {
   /** In search order. `sizeBytes` is negative if unknown. */
   readonly partitions: readonly (Partition & { readonly sizeBytes: number })[];
   readonly open: (partition: Partition) => PartitionReader | Promise<PartitionReader>;
+  /** Previews the key and the value of a match. Defaults to the form of `inspect --json`. */
+  readonly preview?: typeof previewPayload;
 }
 
 /** Returns the position of the first match, or −1. */
@@ -32,7 +34,7 @@ const EXCERPT_BYTES = 160;
  * @throws {TaskCancelledError}
  */
 export async function searchRecords<Partition extends TopicPartition>(
-  { text, matchesMax, partitions, open }: SearchRequest<Partition>,
+  { text, matchesMax, partitions, open, preview = previewPayload }: SearchRequest<Partition>,
   task: Task,
 ): Promise<SearchView> {
   const isSizeKnown = partitions.every(({ sizeBytes }) => sizeBytes >= 0);
@@ -46,7 +48,7 @@ export async function searchRecords<Partition extends TopicPartition>(
     const limit = matchesMax + 1 - matches.length;
     if (limit === 0) break;
     try {
-      const { found, failure } = await searchPartition(await open(source), { find, limit }, task);
+      const { found, failure } = await searchPartition(await open(source), { find, limit, preview }, task);
       for (const match of found) matches.push({ topic, partition, ...match });
       if (failure !== undefined) failures.push({ topic, partition, reason: failure });
     } catch (error) {
@@ -70,7 +72,11 @@ function compileMatcher(text: string): Matcher {
 
 async function searchPartition(
   reader: PartitionReader,
-  { find, limit }: { readonly find: Matcher; readonly limit: number },
+  {
+    find,
+    limit,
+    preview,
+  }: { readonly find: Matcher; readonly limit: number; readonly preview: typeof previewPayload },
   task: Task,
 ) {
   const tracker = new TransactionTracker();
@@ -97,7 +103,7 @@ async function searchPartition(
       failure ??= corruptionMessage('search.unreadableBatch', { offset: head.baseOffset });
     for (const record of records ?? []) {
       await task.yieldIfDue();
-      const match = record.offset >= reader.logStartOffset && matchRecord(record, find, reader);
+      const match = record.offset >= reader.logStartOffset && matchRecord(record, find, reader, preview);
       if (!match) continue;
       if (transaction) awaitingMarker.add(transaction);
       if (found.set(match, transaction).size === limit) break;
@@ -116,6 +122,7 @@ function matchRecord(
   { offset, key, value, headers }: InspectedRecord,
   find: Matcher,
   reader: PartitionReader,
+  preview: typeof previewPayload,
 ) {
   const fields = [
     ['value', value],
@@ -127,7 +134,7 @@ function matchRecord(
     if (bytes === null || !stored.some((part) => part !== null && find(part) >= 0)) continue;
     const json = decodePayload(bytes, reader)?.json;
     const excerpt = createExcerpt(json ? Buffer.from(json) : bytes, find);
-    return { offset, field, excerpt, key: previewPayload(key, reader), value: previewPayload(value, reader) };
+    return { offset, field, excerpt, key: preview(key, reader), value: preview(value, reader) };
   }
   return undefined;
 }

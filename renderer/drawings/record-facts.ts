@@ -1,4 +1,5 @@
 /** Distinguishes null and missing records from those that were only not recorded. */
+import { formatRecordName } from '#core/format/record-content.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
 
@@ -10,4 +11,14 @@ export function isTombstone(record: Pick<RecordView, 'key' | 'value'> | null): b
 /** Returns true if a batch has since left the log, and its offsets without a record are unknown rather than offset gaps. */
 export function hasUnknownRecords({ isRemoved, records, recordCount }: BatchView): boolean {
   return isRemoved === true && (recordCount === 0 || records.length < recordCount);
+}
+
+/** Returns the name of a record in a lane. An export without record contents has none. */
+export function labelRecord(record: Pick<RecordView, 'key' | 'value'> | null): string {
+  return record === null || (record.key ?? record.value) === null ? '' : formatRecordName(record);
+}
+
+/** Removes the spaces with which a lesson pads a value to fill a batch. */
+export function stripPadding(value: string | null): string | null {
+  return value?.endsWith(' '.repeat(8)) ? value.trimEnd() || value : value;
 }

@@ -1,7 +1,8 @@
 <script lang="ts">
-  /** The selected record, marker or rejected write, as far as its lane describes it. */
   import { findLsoBlocker } from '#core/base/lso-blocker.ts';
   import { partitionName } from '#core/base/topic-partition.ts';
+  /** The selected record, marker or rejected write, as far as its lane describes it. */
+  import { formatContent } from '#core/format/record-content.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
@@ -33,10 +34,10 @@
   function describeBatch(batch: BatchView, offset: number): readonly (KeyValueRow | false)[] {
     const record = batch.marker ? undefined : batch.records.find((each) => each.offset === offset);
     const contents = record && [
-      createMonoRow(t('page.key'), record.key ?? 'null'),
-      createMonoRow(t('page.value'), record.value ?? 'null'),
+      createMonoRow(t('page.key'), formatContent(record.key)),
+      createMonoRow(t('page.value'), formatContent(record.value)),
       ...record.headers.map(([name, value]) =>
-        createMonoRow(t('inspector.content.header', { name }), value ?? 'null'),
+        createMonoRow(t('inspector.content.header', { name }), formatContent(value)),
       ),
       record.timestampMs >= 0 && createMonoRow(t('inspector.time'), formatDateTime(record.timestampMs)),
       record.sequence >= 0 && createMonoRow(t('inspector.sequence'), record.sequence),
@@ -55,7 +56,7 @@
       createMonoRow(t('page.error'), formatErrorLabel(write.errorCode)),
       ...describeWriter(write),
       write.currentEpoch !== null && createMonoRow(t('page.currentEpoch'), write.currentEpoch),
-      write.keys.length > 0 && createMonoRow(t('page.key'), write.keys.map(String).join(', ')),
+      write.keys.length > 0 && createMonoRow(t('page.key'), write.keys.map(formatContent).join(', ')),
     ];
   }
 

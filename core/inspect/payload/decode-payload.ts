@@ -1,4 +1,4 @@
-import { tablePreview } from '#core/base/preview.ts';
+import { previewEnds, reportPreview } from '#core/base/preview.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CLUSTER_METADATA, isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { decodeMetadataRecord, readMetadataRecordName } from '#core/protocol/stored/metadata-records.ts';
@@ -39,11 +39,18 @@ export function decodePayload(
   return json !== null || isPlausible ? { label: `schema id ${id}`, json } : undefined;
 }
 
-/** Returns a one-line preview of a key or value, decoded if possible. */
+/** Returns both ends of a key or value for a view, decoded if possible. */
+export function previewPayloadEnds(bytes: Buffer | null, context: PayloadContext): string | null {
+  const decoded = decodePayload(bytes, context);
+  if (decoded === undefined) return previewEnds(bytes);
+  return `${decoded.label}: ${previewEnds(decoded.json === null ? bytes : Buffer.from(decoded.json))}`;
+}
+
+/** Returns the start of a key or value for a report of `inspect`, decoded if possible. */
 export function previewPayload(bytes: Buffer | null, context: PayloadContext): string | null {
   const decoded = decodePayload(bytes, context);
-  if (decoded === undefined) return tablePreview(bytes);
-  const text = `${decoded.label}: ${decoded.json ?? tablePreview(bytes)}`;
+  if (decoded === undefined) return reportPreview(bytes);
+  const text = `${decoded.label}: ${decoded.json ?? reportPreview(bytes)}`;
   return text.length > PREVIEW_LENGTH_MAX ? `${text.slice(0, PREVIEW_LENGTH_MAX)}…` : text;
 }
 

@@ -5,7 +5,7 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 export type RecordView = {
   readonly offset: number;
   readonly timestampMs: number;
-  /** A preview, as text or as hex with a `0x` prefix. */
+  /** A preview, as text or as hex with a `0x` prefix. Display it with `formatContent`. */
   readonly key: string | null;
   readonly value: string | null;
   /** A decoded summary, for records of internal topics. */
@@ -19,7 +19,7 @@ export type RecordView = {
 
 /** A key, value or header value, possibly truncated. */
 export type ContentView = {
-  /** `hex` (two digits per byte) if the bytes are not valid UTF-8 or, like a serialized number, begin with zero. */
+  /** `hex` (two digits per byte) if the bytes are not valid UTF-8, begin with zero or read as an integer. */
   readonly form: 'text' | 'hex';
   readonly text: string;
   readonly sizeBytes: number;

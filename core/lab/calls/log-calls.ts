@@ -7,6 +7,7 @@ import { readFileHexView, toFetchedHexView } from '#core/inspect/pages/hex-view.
 import { detectFileKind } from '#core/inspect/pages/listing.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { type LogPosition, walkBatches } from '#core/inspect/pages/walk-batches.ts';
+import { previewPayloadEnds } from '#core/inspect/payload/decode-payload.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
@@ -77,7 +78,10 @@ export const LOG_QUERIES: SourceQueries<'logs'> = {
         topic === null ? isUserTopic(view.topic) : view.topic === topic,
       );
       const open = (partition: TopicPartition) => openDecoded(access, source, partition);
-      return searchRecords({ text, matchesMax: SEARCH_MATCHES_MAX, partitions, open }, task);
+      return searchRecords(
+        { text, matchesMax: SEARCH_MATCHES_MAX, partitions, open, preview: previewPayloadEnds },
+        task,
+      );
     }, control),
   'logs.offsetForTime': (input, { read }) =>
     read(async (source, task) => {

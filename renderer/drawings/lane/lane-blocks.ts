@@ -1,11 +1,12 @@
 /** Draws the batches and transaction markers of a lane. */
 
+import { formatContent } from '#core/format/record-content.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
 import { createCellPath, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel, fitMiddle, measureText } from '../marks/text-width.ts';
-import { hasUnknownRecords, isTombstone } from '../record-facts.ts';
+import { hasUnknownRecords, isTombstone, labelRecord } from '../record-facts.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { BATCH_GAP, MARKER_TIP, STAGE_TEXT_SIZE, toLegible } from './lane-geometry.ts';
 import { formatWriterLabels } from './lane-labels.ts';
@@ -153,9 +154,9 @@ function drawBatch(
       isLast,
       isDuplicate: isDuplicate && (column.record !== null || isUnknown),
       isViolating: context.lane.violatingOffsets?.includes(column.first),
-      text: column.record === null ? missingText : (column.record.key ?? column.record.value),
-      ...(column.record !== null && { value: column.record.value ?? 'null' }),
-      ...(context.showsValues && column.record !== null && { text: column.record.key ?? 'null' }),
+      text: column.record === null ? missingText : labelRecord(column.record),
+      ...(column.record !== null && { value: formatContent(column.record.value) }),
+      ...(context.showsValues && column.record !== null && { text: formatContent(column.record.key) }),
       ...(isTombstone(column.record) && { isTombstone: true, value: context.t('lane.tombstone') }),
     });
   });

@@ -1,5 +1,6 @@
 /** Producer labels and accessible names for a lane. */
 
+import { formatContent } from '#core/format/record-content.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
@@ -55,7 +56,9 @@ export function formatRejection(write: RejectedWriteView, t: Translate): [string
   const writer = shorten(formatSender(write, t));
   const key = write.recordCount === 1 ? write.keys[0] : null;
   return [
-    key ? t('lane.rejectedKey', { writer, key: shorten(key) }) : t('lane.rejectedWrite', { writer }),
+    key
+      ? t('lane.rejectedKey', { writer, key: shorten(formatContent(key)) })
+      : t('lane.rejectedWrite', { writer }),
     t('lane.rejectedHere'),
   ];
 }
@@ -94,7 +97,7 @@ export function formatCellName({ name: partition, lane, t }: LaneContext, column
     offset,
     status: t(`glyph.${batch.verdict}`),
     hasKey: record.key === null ? 'no' : 'yes',
-    key: record.key ?? '',
+    key: formatContent(record.key),
     hasWriter: batch.producerId < 0 ? 'no' : 'yes',
     writer: formatProducer(batch, t),
     epoch: batch.producerEpoch,

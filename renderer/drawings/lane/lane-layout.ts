@@ -5,6 +5,7 @@ import { formatBytes } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { drawLine, drawText, type Mark } from '../marks/mark.ts';
 import { fitMiddle, measureText } from '../marks/text-width.ts';
+import { labelRecord } from '../record-facts.ts';
 import { drawWriterLabels, layoutBlocks } from './lane-blocks.ts';
 import { layoutCells } from './lane-cells.ts';
 import { LaneColumns, type LaneFold } from './lane-columns.ts';
@@ -113,7 +114,8 @@ function measureCardCell(
   for (const { key } of batches.flatMap(({ records, marker }) => (marker ? [] : records)))
     width = Math.max(
       width,
-      measureText(key ?? '', toLegible(geometry, { size: STAGE_TEXT_SIZE })) + KEY_MARGIN,
+      measureText(labelRecord({ key, value: null }), toLegible(geometry, { size: STAGE_TEXT_SIZE })) +
+        KEY_MARGIN,
     );
   return Math.min(CELL_WIDTH_MAX, width);
 }

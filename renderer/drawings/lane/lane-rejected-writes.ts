@@ -1,9 +1,11 @@
 /** Draws each rejected write as a thin mark at the log end of its time, with a caption until the log grows or while it is selected. */
+
 import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { getErrorName } from '../error-labels.ts';
 import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel, measureText } from '../marks/text-width.ts';
+import { labelRecord } from '../record-facts.ts';
 import { drawCell } from './lane-blocks.ts';
 import {
   BATCH_GAP,
@@ -141,7 +143,7 @@ export function drawIncomingBatch(context: LaneContext): Mark[] {
         status: 'gap',
         isFirst: index === 0,
         isLast,
-        text: incoming.keys[index] ?? null,
+        text: labelRecord({ key: incoming.keys[index] ?? null, value: null }) || null,
       }),
     );
   }

@@ -4,6 +4,7 @@ import type { LaneMemberView } from '#core/lab-api/views/client-views.ts';
 import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
 import { drawRect, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel, fitMiddle, measureText } from '../marks/text-width.ts';
+import { labelRecord } from '../record-facts.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { createLazyGroup, type LaneContext, type MarkGroup } from './lane-scene.ts';
 
@@ -103,7 +104,7 @@ function drawDelivered(context: LaneContext, { column, y }: ConsumerCell): Mark[
   const middle = y + geometry.consumerHeight / 2;
   const fill = isUncommitted ? `status-${status}-tint` : 'bg-4';
   const marks: Mark[] = [drawRect([x, y], [w, geometry.consumerHeight], { radius: 2, fill })];
-  const key = column.record?.key ?? column.record?.value ?? '';
+  const key = labelRecord(column.record);
   const hasGlyph = isUncommitted && measureText(key, { size: LABEL_FONT_SIZE }) <= w - 21;
   marks.push(
     drawText(fitMiddle(key, w - (hasGlyph ? 21 : 9), { size: LABEL_FONT_SIZE }), [x + 6, middle + 3.7], {

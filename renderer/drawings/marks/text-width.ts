@@ -60,12 +60,17 @@ export function fitMiddle(text: string, width: number, style: TextStyle): string
   const keptMax = Math.min(characters.length - 1, countFittingMax(width, style));
   const digits = /[1-9]\d{0,5}$/.exec(text.slice(-6))?.[0].length ?? 0;
   for (let kept = keptMax; kept > 0; kept--) {
-    // The preview of a long value has already lost its end.
+    // An event's preview of a long value has already lost its end.
     const tail = text.endsWith('…') ? 0 : Math.min(kept, Math.max(2, digits, Math.floor(kept * 0.4)));
     const shorter = `${characters.slice(0, kept - tail).join('')}…${characters.slice(characters.length - tail).join('')}`;
     if (measureText(shorter, style) <= width) return shorter;
   }
   return '';
+}
+
+/** Like `fitMiddle`, for a width in monospace characters. */
+export function fitColumns(text: string, columns: number): string {
+  return fitMiddle(text, columns * 6, { size: 10 });
 }
 
 /** Returns the first candidate that fits without truncation, or undefined if none does. */

@@ -9,9 +9,9 @@
   import { joinNames } from '../object-names.ts';
   import BufferGauge from './BufferGauge.svelte';
   import {
+    formatAppendedRecord,
     formatBatchResult,
     formatFill,
-    formatRecordName,
     getTone,
     holdsMemory,
     isAboutContents,
@@ -89,7 +89,9 @@
                 data-towards="up"
                 data-names={joinNames(block.record)}
                 style:height="{block.height}px"
-                ><span>{block.record ? formatRecordName(block.record) : text.t('batches.header')}</span></span
+                ><span
+                  >{block.record ? formatAppendedRecord(block.record) : text.t('batches.header')}</span
+                ></span
               >
             {:else}
               <span

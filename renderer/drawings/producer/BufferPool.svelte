@@ -7,7 +7,7 @@
   import { formatBytes } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { joinNames } from '../object-names.ts';
-  import { formatBlockedSend, formatRecordName, holdsMemory } from './batch-labels.ts';
+  import { formatAppendedRecord, formatBlockedSend, holdsMemory } from './batch-labels.ts';
 
   const COLUMN_COUNT = 5;
 
@@ -40,7 +40,7 @@
       <ArrowDown size={20} aria-hidden="true" />
     </p>
     <p class="slot batch" data-names={joinNames(record)} data-seq={seq} style:grid-column={index + 2}>
-      <b class="mono">{formatRecordName(record)}</b>
+      <b class="mono">{formatAppendedRecord(record)}</b>
       {t('batches.bytes', { bytes: batch.filledBytes })}
     </p>
     {#if batch.state === 'inFlight'}

@@ -1,10 +1,12 @@
 <script lang="ts">
   /** The stages of the producer diagram: records, partitioner, batches and Produce requests. */
 
+  import { formatContent } from '#core/format/record-content.ts';
   import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useLayers } from '../figure-layers.ts';
   import { joinNames } from '../object-names.ts';
+  import { stripPadding } from '../record-facts.ts';
   import Accumulator from './Accumulator.svelte';
   import { getScaleBytes, layOutColumns } from './producer-layout.ts';
   import SentRequests from './SentRequests.svelte';
@@ -56,13 +58,15 @@
         <button
           type="button"
           data-names={joinNames(record)}
-          title="key={record.key ?? 'null'} value={record.value?.trim() ?? 'null'} → P{record.partition}"
+          title="key={formatContent(record.key)} value={formatContent(
+            stripPadding(record.value),
+          )} → P{record.partition}"
           onclick={() => onSelectBatch(batch, record.recordIndex)}
         >
           {#if record.key !== null}
-            <span>{record.key.trim() === '' ? `"${record.key}"` : record.key}</span>
+            <span>{formatContent(record.key)}</span>
           {/if}
-          <span>{record.value ?? 'null'}</span>
+          <span>{formatContent(stripPadding(record.value))}</span>
         </button>
       </div>
     {/each}

@@ -8,7 +8,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useLayers } from '../figure-layers.ts';
   import { joinNames } from '../object-names.ts';
-  import { formatBatchResult, formatRecordName, getTone, isAboutContents } from './batch-labels.ts';
+  import { formatAppendedRecord, formatBatchResult, getTone, isAboutContents } from './batch-labels.ts';
 
   interface Props {
     readonly view: ProducerDiagramView;
@@ -62,7 +62,7 @@
                 batch.records.length === batch.recordCount &&
                 batch.recordCount <= NAMED_RECORDS_MAX}
                 {#each batch.records as record}
-                  <code data-names={joinNames(record)}>{formatRecordName(record)}</code>
+                  <code data-names={joinNames(record)}>{formatAppendedRecord(record)}</code>
                 {/each}
               {:else}
                 <span>{text.t('batches.count', { count: batch.recordCount })}</span>

@@ -1,4 +1,5 @@
 /** The labels and colours of producer batches. */
+import { formatRecordName } from '#core/format/record-content.ts';
 import type {
   AppendedRecordView,
   ProducerBatchView,
@@ -7,6 +8,7 @@ import type {
 import type { FigureLayer } from '#core/lab-api/views/story-views.ts';
 import { formatOffsets } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
+import { stripPadding } from '../record-facts.ts';
 
 /** Returns the colour class of a batch: not sent or not answered yet, sent when full, sent before it was full, or failed. */
 export function getTone(
@@ -42,9 +44,9 @@ export function formatBlockedSend(
   return blockedSend.hasFailed ? t('batches.exhausted') : t('batches.blocked', { ms });
 }
 
-/** Returns a record's key, or its value if it has no key. */
-export function formatRecordName({ key, value }: AppendedRecordView): string {
-  return (key ?? value ?? 'null').trim() || '""';
+/** Returns the name of a record in a batch. */
+export function formatAppendedRecord({ key, value }: AppendedRecordView): string {
+  return formatRecordName({ key, value: stripPadding(value) });
 }
 
 /** Formats the offsets of an acknowledged batch, and otherwise its state and error. */

@@ -1,7 +1,8 @@
 <script lang="ts">
-  /** One cell of the segment map, above its offsets. */
   import Glyph from '../glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+  /** One cell of the segment map, above its offsets. */
+  import ShortName from '../ShortName.svelte';
   import { isMarker, type PlacedCell } from './segment-map-layout.ts';
 
   interface Props {
@@ -41,9 +42,9 @@
           {#if status && status !== 'plain'}
             <Glyph name={status} size={10} />
           {/if}
-          <span class="truncate">{cell.title}</span>
+          <ShortName name={cell.title} />
         </b>
-        <span class="truncate">{cell.detail}</span>
+        <span class="detail"><ShortName name={cell.detail} /></span>
       {/if}
     </button>
   {/if}
@@ -72,6 +73,10 @@
   }
   [aria-disabled="true"] {
     cursor: default;
+  }
+  .detail {
+    display: flex;
+    justify-content: center;
   }
   b {
     display: flex;

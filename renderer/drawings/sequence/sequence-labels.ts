@@ -1,4 +1,5 @@
 import { partitionName } from '#core/base/topic-partition.ts';
+import { formatContent } from '#core/format/record-content.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { BrokerRole, LogCell, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import { formatCount } from '../../i18n/format.ts';
@@ -8,7 +9,9 @@ import { formatErrorLabel, getErrorName } from '../error-labels.ts';
 import { formatFencing } from '../fencing-label.ts';
 import type { GlyphName } from '../glyphs/glyph-name.ts';
 import { getStateGlyph } from '../glyphs/state-style.ts';
+import { fitColumns } from '../marks/text-width.ts';
 import { joinNames } from '../object-names.ts';
+import { stripPadding } from '../record-facts.ts';
 import { formatSkip } from '../skip-label.ts';
 
 /** The text of a message, note or lifeline. */
@@ -44,13 +47,12 @@ const BROKER_GLYPHS = {
 const join = (...parts: readonly (string | false | null | undefined)[]) => parts.filter(Boolean).join(', ');
 
 /**
- * Formats a record as `key=value`, or as its value if the key adds nothing. An ellipsis follows if the text is
- * truncated or `hasMore` is set.
+ * Formats a record as `key=value`, or as its value if the key adds nothing. An ellipsis follows if `hasMore` is set.
  */
 export function formatRecord({ key, value }: NonNullable<LogCell['record']>, hasMore = false): string {
-  const characters = [...(key === null || key === value ? (value ?? 'null') : `${key}=${value}`)];
-  const start = characters.slice(0, RECORD_CHARACTERS_MAX).join('') || '""';
-  return hasMore || characters.length > RECORD_CHARACTERS_MAX ? `${start.trimEnd()}…` : start;
+  const prefix = key === null || key === value ? '' : `${formatContent(key)}=`;
+  const text = fitColumns(prefix + formatContent(stripPadding(value)), RECORD_CHARACTERS_MAX);
+  return hasMore && !text.endsWith('…') ? `${text}…` : text;
 }
 
 /** Formats records by the first one and their count. */
@@ -106,7 +108,7 @@ export function describeItem(
     }
     case 'response': {
       const label = describeResponse(item, t, hasErrorCodes);
-      const subject = item.inReplyTo ? `${formatRecord(item.inReplyTo).trimEnd()}: ` : '';
+      const subject = item.inReplyTo ? `${formatRecord(item.inReplyTo)}: ` : '';
       return { ...label, title: subject + label.title, remark: describeDelivery(item, t) };
     }
     case 'verification':

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The last few records that a consumer received, each with its transaction status if a lane still has it. */
 
+  import { formatContent, formatRecordName } from '#core/format/record-content.ts';
   import type { RecordStatus } from '#core/inspect/views/log-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Glyph from '../glyphs/Glyph.svelte';
@@ -29,14 +30,14 @@
     <li
       class={{ tombstone: isDeletion }}
       data-names={joinNames(key, value)}
-      title="{key ?? 'null'} = {value ?? 'null'}"
+      title="{formatContent(key)} = {formatContent(value)}"
       style:color="var(--{GLYPH_COLOURS[status ?? 'plain']})"
       style:background={isDeletion ? undefined : `var(--${GLYPH_BACKGROUNDS[status ?? 'plain']})`}
     >
       {#if status && status !== 'plain'}
         <Glyph name={status} size={10} /><span class="sr-only">{t(`glyph.${status}`)}</span>
       {/if}
-      <ShortName name={key ?? value ?? 'null'} />
+      <ShortName name={formatRecordName({ key, value })} />
       {#if isDeletion}
         <span class="sr-only">{t('lane.tombstone')}</span>
       {/if}

@@ -1,4 +1,5 @@
 /** The text and colour of the messages and links in a system view. */
+import { formatContent } from '#core/format/record-content.ts';
 import type {
   MessageOutcome,
   SystemLink,
@@ -50,7 +51,7 @@ export function formatMessage({ name, key, recordCount, epoch }: SystemMessage, 
   const suffix = epoch === undefined ? '' : `, e${epoch}`;
   if (recordCount === undefined) return name + suffix;
   if (!key) return t('message.records', { count: recordCount }) + suffix;
-  const shortKey = fitMiddle(key, KEY_WIDTH_MAX, { size: 11.5 });
+  const shortKey = fitMiddle(formatContent(key), KEY_WIDTH_MAX, { size: 11.5 });
   return `${shortKey}${recordCount > 1 ? ` +${recordCount - 1}` : ''}${suffix}`;
 }
 

@@ -1,4 +1,4 @@
-import { preview } from '#core/base/preview.ts';
+import { previewEnds } from '#core/base/preview.ts';
 import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { MemberStatus } from '#core/events/client-fields.ts';
@@ -33,8 +33,8 @@ export class PollReporter {
       records: records.map(({ partition, offset, key, value }) => ({
         partition,
         offset,
-        key: preview(key),
-        value: preview(value),
+        key: previewEnds(key),
+        value: previewEnds(value),
       })),
     });
   }

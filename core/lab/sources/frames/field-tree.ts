@@ -1,4 +1,5 @@
 import type { YieldingTask } from '#core/base/task.ts';
+import { formatContent } from '#core/format/record-content.ts';
 import { readRecordViews } from '#core/inspect/record-views.ts';
 import type { FieldNode } from '#core/lab-api/views/request-views.ts';
 import { errorName } from '#core/protocol/errors.ts';
@@ -102,7 +103,10 @@ export class FieldTreeBuilder {
     const contents = await this.#buildList(
       'record',
       records.slice(0, BATCH_RECORDS_MAX),
-      (label, { key, value }) => ({ name: label, value: `key=${key} value=${value}` }),
+      (label, { key, value }) => ({
+        name: label,
+        value: `key=${formatContent(key)} value=${formatContent(value)}`,
+      }),
       batch.recordCount,
     );
     return { name, children: [...children, contents] };

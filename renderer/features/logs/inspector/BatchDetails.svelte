@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** Inspector panel for a batch or marker: its status, file position, transaction and records. */
   import Binary from '@lucide/svelte/icons/binary';
   import Merge from '@lucide/svelte/icons/merge';
   import Play from '@lucide/svelte/icons/play';
@@ -13,6 +12,8 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
   import { isTombstone } from '../../../drawings/record-facts.ts';
+  /** Inspector panel for a batch or marker: its status, file position, transaction and records. */
+  import { fitColumns } from '../../../drawings/marks/text-width.ts';
   import { formatRecordPart } from '../../../i18n/format-record.ts';
   import { formatBytes, formatOffsets, formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -197,8 +198,8 @@
         {#each listedRecords as record}
           <li class={{ current: record.offset === selected.offset }}>
             <span class="faint">{record.offset}</span>
-            <span>{formatRecordPart(record, 'key', text) ?? 'null'}</span>
-            <span class="value truncate">{formatRecordPart(record, 'value', text) ?? 'null'}</span>
+            <span>{fitColumns(formatRecordPart(record, 'key', text), 14)}</span>
+            <span class="value truncate">{fitColumns(formatRecordPart(record, 'value', text), 20)}</span>
           </li>
         {/each}
       </ol>

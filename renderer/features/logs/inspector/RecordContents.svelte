@@ -3,6 +3,7 @@
 
   import { untrack } from 'svelte';
   import type { TopicPartition } from '#core/base/topic-partition.ts';
+  import { formatInteger } from '#core/format/record-content.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import type { ContentView, RecordContentsView } from '#core/inspect/views/record-views.ts';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -11,7 +12,7 @@
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import { formatContent } from './format-content.ts';
+  import { layoutContent } from './layout-content.ts';
 
   interface Props {
     readonly partition: TopicPartition;
@@ -78,13 +79,16 @@
     {:else if content.sizeBytes === 0}
       <span class="null">{text.t('inspector.content.empty')}</span>
     {:else}
+      {@const integer = content.form === 'hex' && formatInteger(content.text)}
       {#if content.decoded}
         <span class="size">{content.decoded.label}</span>
         {#if content.decoded.json !== null}
-          <pre>{formatContent({ form: 'text', text: content.decoded.json })}</pre>
+          <pre>{layoutContent({ form: 'text', text: content.decoded.json })}</pre>
         {/if}
+      {:else if integer}
+        <pre>{integer}</pre>
       {/if}
-      <pre>{formatContent(content)}</pre>
+      <pre>{layoutContent(content)}</pre>
       {#if isTruncated(content)}
         <span class="size"
           >{text.t('inspector.content.truncated', {

@@ -2,6 +2,7 @@
 
 import type { Snippet } from 'svelte';
 import { formatId } from '#core/base/format-message.ts';
+import { fitColumns } from '../../../drawings/marks/text-width.ts';
 import { isTombstone } from '../../../drawings/record-facts.ts';
 import { formatRecordPart } from '../../../i18n/format-record.ts';
 import { formatOffsets } from '../../../i18n/format-units.ts';
@@ -13,12 +14,6 @@ type Column = TableColumn<DataRow>;
 
 const CHARS_MAX = { key: 18, value: 28 };
 const DECODED_CHARS_MAX = { key: 32, value: 120 };
-
-function truncate(content: string, chars: number): string {
-  // Count code points, so that a surrogate pair is never split.
-  const characters = content.length > chars ? [...content.slice(0, 2 * chars + 2)] : [];
-  return characters.length > chars ? `${characters.slice(0, chars).join('')}…` : content;
-}
 
 function createSharedColumns({ t }: Translator, cell: Snippet<[DataRow]>) {
   const getSequence = (row: DataRow) => getRowRecord(row)?.sequence ?? row.batch.baseSequence;
@@ -73,9 +68,13 @@ export function listRecordColumns(
   const isInternal = isStateLog || topic === '__consumer_offsets';
   const formatPart = (row: DataRow, part: 'key' | 'value'): string => {
     const record = getRowRecord(row);
-    const content = record && formatRecordPart(record, part, text);
-    const absent = record && isTombstone(record) ? text.t('stored.value.tombstone') : '';
-    return truncate(content ?? absent, (isInternal ? DECODED_CHARS_MAX : CHARS_MAX)[part]);
+    if (!record) return '';
+    if (part === 'value' && !record.stored?.value && isTombstone(record))
+      return text.t('stored.value.tombstone');
+    return fitColumns(
+      formatRecordPart(record, part, text),
+      (isInternal ? DECODED_CHARS_MAX : CHARS_MAX)[part],
+    );
   };
   const formatValue = (row: DataRow): string =>
     row.batch.marker === null

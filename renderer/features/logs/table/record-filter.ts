@@ -1,4 +1,5 @@
 /** Filter syntax of the record table: space-separated terms, all of which must match. */
+import { formatContent } from '#core/format/record-content.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
 
@@ -39,7 +40,7 @@ export const STATUS_FILTER_VALUES: readonly string[] = Object.keys(STATUSES_BY_N
  * Returns the strings that `key:` matches. For an internal topic they include the IDs, groups and topics in the key.
  */
 export function getSearchableKeys({ key, stored }: RecordView): readonly (string | null)[] {
-  if (stored === undefined) return [key];
+  if (stored === undefined) return key === null ? [] : [key, formatContent(key)];
   const { params } = stored.key;
   const named = Object.values(params).map(String);
   const { topic, partition } = params;

@@ -1,6 +1,8 @@
 <script lang="ts">
   /** The offsets and latest records of a consumer or a processor. */
+  import { formatContent } from '#core/format/record-content.ts';
   import type { ConsumptionView } from '#core/lab-api/views/client-views.ts';
+  import ShortName from '../../../drawings/ShortName.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import TermText from '../../../ui/terms/TermText.svelte';
 
@@ -51,8 +53,9 @@
               <b>{text.t('member.redelivered')}</b>
             {/if}
           </td>
-          <td class="truncate" title={key}>{key ?? 'null'}</td>
-          <td class="truncate" title={value}>{value ?? 'null'}</td>
+          {#each [key, value].map(formatContent) as content}
+            <td class="truncate" title={content}><ShortName name={content} /></td>
+          {/each}
         </tr>
       {/each}
     </tbody>

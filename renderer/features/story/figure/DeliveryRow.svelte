@@ -4,6 +4,7 @@
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
   import { joinFirst } from '#core/base/join-first.ts';
   import { partitionName } from '#core/base/topic-partition.ts';
+  import { formatContent } from '#core/format/record-content.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { DeliveryView } from '#core/lab-api/views/delivery-views.ts';
@@ -31,7 +32,9 @@
   const draws = useLayers();
   setOmittedLayers(() => ['producerIds']);
   const { producers, lane, received } = $derived(view);
-  const repeated = $derived(received?.flatMap(({ key, isRepeat }) => (isRepeat ? String(key) : [])) ?? []);
+  const repeated = $derived(
+    received?.flatMap(({ key, isRepeat }) => (isRepeat ? formatContent(key) : [])) ?? [],
+  );
   const verdict = $derived(
     draws('outcome') && received?.length ? (repeated.length > 0 ? 'fails' : 'holds') : null,
   );
@@ -85,7 +88,7 @@
       <ol aria-label="read_committed">
         {#each received as { key, isRepeat }}
           <li class={{ repeat: isRepeat }}>
-            <ShortName name={key ?? 'null'} />
+            <ShortName name={formatContent(key)} />
             {isRepeat ? t('figure.delivery.repeat') : ''}
           </li>
         {/each}

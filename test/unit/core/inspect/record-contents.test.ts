@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { tablePreview } from '#core/base/preview.ts';
+import { reportPreview } from '#core/base/preview.ts';
 import { findRecord } from '#core/inspect/pages/find-record.ts';
 import { toRecordContentsView } from '#core/inspect/record-contents.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { formatContent } from '../../../../renderer/features/logs/inspector/format-content.ts';
+import { layoutContent } from '../../../../renderer/features/logs/inspector/layout-content.ts';
 
 const KEY = Buffer.from([0, 1, 0xff]);
 const MIXED_TEXT = Buffer.from('a\u0007b\n한국어 🙂');
@@ -57,29 +57,29 @@ describe('record contents', () => {
   });
 
   test('renders control characters as symbols and wraps hex at 16 bytes', () => {
-    expect(formatContent({ form: 'text', text: 'a\u0007b\nc\u007f\u0085' })).toBe('a␇b␊\nc␡\ufffd');
-    expect(formatContent({ form: 'hex', text: '00'.repeat(9) })).toBe(`${'00 '.repeat(8).trimEnd()}\n00`);
+    expect(layoutContent({ form: 'text', text: 'a\u0007b\nc\u007f\u0085' })).toBe('a␇b␊\nc<U+007F><U+0085>');
+    expect(layoutContent({ form: 'hex', text: '00'.repeat(9) })).toBe(`${'00 '.repeat(8).trimEnd()}\n00`);
   });
 });
 
-describe('record previews in the table', () => {
+describe('record previews in a report', () => {
   test('shows tabs and newlines as symbols, and uses hex for other control characters', () => {
-    expect(tablePreview(Buffer.from('{\n\t"eur": 12\n}'))).toBe('{␊␉"eur": 12␊}');
-    expect(tablePreview(Buffer.from('a\u0007\n'))).toBe('0x61070a');
-    expect(tablePreview(Buffer.from([0xff, 0x0a]))).toBe('0xff0a');
-    expect(tablePreview(Buffer.from('plain'))).toBe('plain');
-    expect(tablePreview(null)).toBeNull();
+    expect(reportPreview(Buffer.from('{\n\t"eur": 12\n}'))).toBe('{␊␉"eur": 12␊}');
+    expect(reportPreview(Buffer.from('a\u0007\n'))).toBe('0x61070a');
+    expect(reportPreview(Buffer.from([0xff, 0x0a]))).toBe('0xff0a');
+    expect(reportPreview(Buffer.from('plain'))).toBe('plain');
+    expect(reportPreview(null)).toBeNull();
   });
 
   test('truncates a large value to 64 code points', () => {
-    const truncated = tablePreview(Buffer.from('한🙂\n'.repeat(300_000)));
+    const truncated = reportPreview(Buffer.from('한🙂\n'.repeat(300_000)));
     expect([...(truncated ?? '')]).toHaveLength(65);
     expect(truncated?.endsWith('…')).toBe(true);
   });
 });
 
 test('indents JSON without changing its numbers or strings', () => {
-  expect(formatContent({ form: 'text', text: '{"a, {": [9007199254740993,{}]}' })).toBe(
+  expect(layoutContent({ form: 'text', text: '{"a, {": [9007199254740993,{}]}' })).toBe(
     '{\n  "a, {": [\n    9007199254740993,\n    {}\n  ]\n}',
   );
 });

@@ -1,34 +1,22 @@
+import { formatText, revealInvisible } from '#core/format/record-content.ts';
 import type { ContentView } from '#core/inspect/views/record-views.ts';
 
-const CONTROL_CHARACTER = /\p{Cc}/gu;
-const LAST_C0_CONTROL = 0x1f;
-const REPLACEMENT_CHARACTER = '\ufffd';
-const CONTROL_PICTURES_START = 0x2400;
-const DELETE_CODE = 0x7f;
-const DELETE_PICTURE = '\u2421';
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\}|\[\]|[{}[\],:]|\s+/g;
 /** Keeps the output of deeply nested JSON proportional to its input. */
 const INDENT_LEVELS_MAX = 16;
 const HEX_DIGITS_PER_LINE = 16;
 
 /**
- * Formats record content as indented JSON, as text with visible control characters and preserved line breaks, or as hex with 8 bytes per
+ * Lays out a whole key or value as indented JSON, as text with visible control characters and preserved line breaks, or as hex with 8 bytes per
  * line.
  */
-export function formatContent({ form, text }: Pick<ContentView, 'form' | 'text'>): string {
+export function layoutContent({ form, text }: Pick<ContentView, 'form' | 'text'>): string {
   if (form === 'hex') {
     const lines = text.match(new RegExp(`.{1,${HEX_DIGITS_PER_LINE}}`, 'g')) ?? [];
     return lines.map((line) => (line.match(/../g) ?? []).join(' ')).join('\n');
   }
-  return (
-    indentJson(text) ??
-    text.replaceAll(CONTROL_CHARACTER, (control) => {
-      const code = control.charCodeAt(0);
-      if (code > LAST_C0_CONTROL) return code === DELETE_CODE ? DELETE_PICTURE : REPLACEMENT_CHARACTER;
-      const picture = String.fromCharCode(CONTROL_PICTURES_START + code);
-      return control === '\n' ? `${picture}\n` : picture;
-    })
-  );
+  const json = indentJson(text);
+  return json === undefined ? formatText(text).replaceAll('␊', '␊\n') : revealInvisible(json);
 }
 
 /** Indents a JSON object or array. Changes only whitespace, because parsing would round 64-bit numbers and drop duplicate keys. */

@@ -1,0 +1,73 @@
+/**
+ * The notation for a record's key, value or header value in the window and on exported pages.
+ *
+ * | Content                                 | Written as                    |
+ * | --------------------------------------- | ----------------------------- |
+ * | Ordinary text                           | `주문-1`, `{"eur":12}`        |
+ * | Null; no bytes                          | `null`; `""`                  |
+ * | Binary                                  | `0x00ff10`                    |
+ * | Four or eight binary bytes              | `int32 -1`, `int64 42`        |
+ * | Text that reads like one of those       | `"null"`, `"0xff"`            |
+ * | Characters that are invisible otherwise | `a␣`, `a␊b`, `a<U+200B>`      |
+ *
+ * Events and views carry previews (`core/base/preview.ts`) instead, so that every drawing applies the notation exactly once.
+ */
+import { decodeText } from '#core/base/utf8.ts';
+
+const HEX_PREVIEW = /^0x((?:[0-9a-f]{2})+)(?:…((?:[0-9a-f]{2})*))?$/;
+/** Also matches the quoted forms, so that quoting never yields another text's notation. */
+const RESERVED = /^"*(?:$|null"*$|0x|int(?:32|64) )/;
+/** Invisible characters except a space and a line feed, and the symbols that stand for them. */
+const INVISIBLE = /(?![ \n])[\p{C}\p{Z}\p{DI}\u2400-\u2423\u2800]|<(?=U\+)/gu;
+/** Combining marks and Hangul jamo, which are drawn like the composed character. */
+const COMBINING = /[\p{M}\u1100-\u11ff]/gu;
+/** The spaces that HTML and SVG collapse. */
+const COLLAPSED_SPACES = / {2,}|^ | $/g;
+const PADDING = /([^ ]) {32,}(?:… *|$)/;
+const CONTROL_PICTURES_START = 0x2400;
+
+/** Formats the preview of a key or value on one line. No two contents of up to 32 bytes have the same result. */
+export function formatContent(preview: string | null): string {
+  if (preview === null) return 'null';
+  const [, start, end] = HEX_PREVIEW.exec(preview) ?? [];
+  if (start === undefined) return formatText(preview.replace(PADDING, '$1…'));
+  // A preview is also hexadecimal for text that has line breaks or starts with 0x.
+  const text = decodeText(parseHex(start), end === undefined ? undefined : parseHex(end));
+  return text === undefined ? (formatInteger(start) ?? preview) : formatText(text);
+}
+
+/** Formats a record's key, or its value if it has no key. */
+export function formatRecordName({ key, value }: Readonly<Record<'key' | 'value', string | null>>): string {
+  return formatContent(key ?? value);
+}
+
+/** Reads four or eight bytes as Kafka's `IntegerDeserializer` and `LongDeserializer` do. Returns undefined for another size. */
+export function formatInteger(hex: string): string | undefined {
+  const bits = hex.length * 4;
+  return bits === 32 || bits === 64 ? `int${bits} ${BigInt.asIntN(bits, BigInt(`0x${hex}`))}` : undefined;
+}
+
+/** Formats content that is known to be text on one line. */
+export function formatText(text: string): string {
+  const visible = revealInvisible(text)
+    .replaceAll('\n', toSymbol)
+    .replace(COLLAPSED_SPACES, (spaces) => '␣'.repeat(spaces.length));
+  return RESERVED.test(visible) ? `"${visible}"` : visible;
+}
+
+/** Replaces invisible characters with symbols, but keeps spaces and line feeds. */
+export function revealInvisible(text: string): string {
+  const visible = text.replace(INVISIBLE, toSymbol);
+  return visible === visible.normalize() ? visible : visible.replace(COMBINING, toSymbol);
+}
+
+function toSymbol(character: string): string {
+  const code = character.codePointAt(0) ?? 0;
+  return code < 0x20
+    ? String.fromCharCode(CONTROL_PICTURES_START + code)
+    : `<U+${code.toString(16).toUpperCase().padStart(4, '0')}>`;
+}
+
+function parseHex(hex: string): Uint8Array {
+  return Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
+}
