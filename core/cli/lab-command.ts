@@ -61,6 +61,7 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
 /** Prints the lab's warnings and addresses, and opens the browser. */
 function announce(lab: Lab, host: LoopbackHost, args: LabArguments): void {
   warnIfTemporary(lab);
+  if (lab.portFallback !== null) printError('lab', `warning: ${lab.portFallback.text}`);
   if (lab.brokerFallback !== null)
     printError(
       'lab',

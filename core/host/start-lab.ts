@@ -9,6 +9,7 @@ import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import { SearchService } from '#core/lab/runs/verify/search-service.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -138,7 +139,12 @@ async function startOnPort(port: number | undefined, start: (port: number) => Pr
   } catch (error) {
     // Fall back on any listen error, not only EADDRINUSE: ports reserved by Hyper-V, WSL 2 or Docker fail with EACCES.
     if (!isListenError(error)) throw error;
-    return start(0);
+    const lab = await start(0);
+    lab.portFallback = labMessage('lab.portFallback', {
+      port: String(error.port ?? DEFAULT_PORT),
+      bootstrap: lab.cluster.bootstrap,
+    });
+    return lab;
   }
 }
 

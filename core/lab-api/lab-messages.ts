@@ -34,6 +34,8 @@ export const labMessage = defineMessages({
   'lab.tooManyFaults': 'At most {max} faults can be active. Clear one first.',
   'lab.brokerDown': 'The broker is not running.',
   'lab.noBroker': 'The lab has no broker with node ID {nodeId}.',
+  'lab.portFallback':
+    'Port {port} is in use or reserved, so a program that connects to it may reach another broker. For this lab, use bootstrap.servers={bootstrap}',
   'lab.portUnavailable':
     'Port {port} is in use or reserved. Close the program that uses it, or start Fencepost with another --port.',
   'lab.diskFailed': 'A file operation failed: {reason}',

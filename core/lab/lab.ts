@@ -192,6 +192,8 @@ export class Lab implements LabContext {
   dataFallback: LabView['dataFallback'];
   /** Set by the host if the brokers that the user chose could not start. */
   brokerFallback: LabView['brokerFallback'] = null;
+  /** Set by the host if a default port was unavailable. */
+  portFallback: LabView['portFallback'] = null;
   /** Set if `keepsSandbox` is, except on a copy. The host saves the run once the lab has stopped. */
   savedRuns: SavedRuns | undefined;
   /** The subscriptions that record events. */

@@ -45,6 +45,7 @@ export const appEn = {
   'corruptSettings.body':
     'Your topics and logs are not affected, but lesson progress or saved connections may be missing. Topics of the last demo or scenario, such as demo-orders, may now be in the sandbox, where you can delete them. The original file is kept at {path}',
   'corruptSettings.layout': 'The saved panel layout could not be read and was reset.',
+  'portFallback.title': 'The lab is not on its default port.',
   'dataFallback.title': 'Temporary lab: its data is deleted when you quit.',
   'dataFallback.locked':
     'Another Fencepost instance is using {directory}. Quit both instances and restart Fencepost to continue with your saved work.',

@@ -47,6 +47,7 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'corruptSettings.body':
     '토픽과 로그에는 영향이 없지만 학습 진도나 저장한 연결이 사라졌을 수 있습니다. 마지막 데모나 시나리오의 토픽(demo-orders 등)이 샌드박스에 남아 있으면 직접 삭제해도 됩니다. 원본 파일: {path}',
   'corruptSettings.layout': '저장된 패널 배치를 읽지 못해 기본값으로 되돌렸습니다.',
+  'portFallback.title': '기본 포트가 아닌 포트로 시작했습니다.',
   'dataFallback.title': '임시 실습 환경입니다. 종료하면 데이터가 삭제됩니다.',
   'dataFallback.locked':
     '다른 Fencepost가 {directory} 폴더를 사용 중입니다. 저장된 작업을 이어 가려면 둘 다 종료한 뒤 다시 시작하세요.',

@@ -103,6 +103,8 @@ export type LabView = {
   } | null;
   /** Set if the lab runs with another number of brokers because `brokerCount` brokers could not start. */
   readonly brokerFallback: { readonly brokerCount: BrokerCount; readonly reason: Message } | null;
+  /** Set if the brokers listen on other ports because a default one was unavailable. It names that port and the lab's address. */
+  readonly portFallback: Message | null;
   /** Set while the lab runs on a temporary copy of a log snapshot instead of the user's data. */
   readonly snapshotCopy: SnapshotCopyView | null;
   readonly corruptSettings: CorruptSettingsView | null;

@@ -110,6 +110,7 @@ function toLabView(lab: Lab): LabView {
     logDirectory: files === undefined || logs.path === lab.directory ? null : logs.path,
     dataFallback: lab.dataFallback,
     brokerFallback: lab.brokerFallback,
+    portFallback: lab.portFallback,
     snapshotCopy: lab.copy?.view ?? null,
     storageFailure: control?.storageFailure() ?? null,
     corruptSettings: lab.state.corruption,

@@ -23,6 +23,7 @@
   const hasLeftovers = $derived(Boolean(session.lab?.remoteLeftovers));
   let areLeftoversShown = $derived(hasLeftovers);
   let dismissedKeptTopic = $state('');
+  let dismissedPortFallback = $state('');
 </script>
 
 {#if session.connectionState === 'lost' && session.lab !== null}
@@ -100,6 +101,16 @@
     title={text.t('brokerCount.failed', { count })}
     text={text.format(reason)}
     onClose={() => (isBrokerFallbackDismissed = true)}
+  />
+{/if}
+{#if session.lab?.portFallback && session.lab.portFallback.text !== dismissedPortFallback}
+  {@const { portFallback } = session.lab}
+  <ErrorBlock
+    isBar
+    glyph="waiting"
+    title={text.t('portFallback.title')}
+    text={text.format(portFallback)}
+    onClose={() => (dismissedPortFallback = portFallback.text)}
   />
 {/if}
 {#if session.lab?.corruptSettings && !isCorruptionDismissed}

@@ -34,6 +34,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.tooManyFaults': '장애는 최대 {max}개까지 설정할 수 있습니다. 먼저 하나를 해제하세요.',
   'lab.brokerDown': '브로커가 실행 중이 아닙니다.',
   'lab.noBroker': '노드 ID가 {nodeId}인 브로커가 없습니다.',
+  'lab.portFallback':
+    '{port}번 포트가 사용 중이거나 예약되어 있어, 그 포트로 접속하면 다른 브로커에 연결될 수 있습니다. 이 실습 환경에는 bootstrap.servers={bootstrap} 설정으로 접속하세요.',
   'lab.portUnavailable':
     '{port} 포트가 사용 중이거나 예약되어 있습니다. 이 포트를 쓰는 프로그램을 종료하거나 --port로 다른 포트를 지정해 Fencepost를 시작하세요.',
   'lab.diskFailed': '파일 작업에 실패했습니다: {reason}',

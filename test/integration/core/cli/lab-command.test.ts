@@ -100,6 +100,17 @@ describe('fencepost lab', () => {
     expect((await second.ended).err).toMatch(/^lab: this lab is temporary .+ is in use .+ --data DIR\.\n$/);
   });
 
+  it('warns in the terminal and the window if port 9092 is taken', async () => {
+    const server = createServer().listen(9092, '127.0.0.1');
+    // Another program may have the port already.
+    await once(server, 'listening').catch(() => undefined);
+    const { child, lines, ended } = spawnLab('--data', directory);
+    const [first = ''] = await lines.finally(() => server.close());
+    const view = await callLab(first.slice('open '.length), 'lab.describe').finally(() => child.kill());
+    expect(view).toMatchObject({ portFallback: { params: { port: '9092' } } });
+    expect((await ended).err).toMatch(/^lab: warning: Port 9092 .+ bootstrap\.servers=127\.0\.0\.1:\d+\n$/);
+  });
+
   it('emulates an older release in a data folder of its own', async () => {
     const { child, lines, ended } = spawnLab('--port', '0', '--profile', '2.x');
     const [first = '', second] = await lines;

@@ -136,3 +136,25 @@ it.each(['EACCES', 'EADDRINUSE'])(
     expect(lab.dataFallback).toBeNull();
   },
 );
+
+it.each([
+  [1, 9092],
+  [3, 9092],
+  [3, 9094],
+] as const)('reports the address of %i brokers if port %i is taken', async (brokerCount, taken) => {
+  const { listen } = NodeNetwork.prototype;
+  vi.spyOn(NodeNetwork.prototype, 'listen').mockImplementation(async function (
+    this: NodeNetwork,
+    port,
+    ...rest
+  ) {
+    if (port === taken)
+      throw Object.assign(new Error('taken'), { code: 'EADDRINUSE', syscall: 'listen', port });
+    return port >= 9092 && port < taken
+      ? { port, close: async () => undefined }
+      : listen.call(this, port, ...rest);
+  });
+  const { lab } = await start({ port: undefined, brokerCount });
+  expect(lab.brokerCount).toBe(brokerCount);
+  expect(lab.portFallback?.params).toEqual({ port: String(taken), bootstrap: lab.cluster.bootstrap });
+});
