@@ -8,7 +8,7 @@
  * | Binary                                  | `0x00ff10`                    |
  * | Four or eight binary bytes              | `int32 -1`, `int64 42`        |
  * | Text that reads like one of those       | `"null"`, `"0xff"`            |
- * | Characters that are invisible otherwise | `a␣`, `a␊b`, `a<U+200B>`      |
+ * | Characters that are invisible otherwise | `a•`, `a¶b`, `a<U+200B>`      |
  *
  * Events and views carry previews (`core/base/preview.ts`) instead, so that every drawing applies the notation exactly once.
  */
@@ -18,13 +18,14 @@ const HEX_PREVIEW = /^0x((?:[0-9a-f]{2})+)(?:…((?:[0-9a-f]{2})*))?$/;
 /** Also matches the quoted forms, so that quoting never yields another text's notation. */
 const RESERVED = /^"*(?:$|null"*$|0x|int(?:32|64) )/;
 /** Invisible characters except a space and a line feed, and the symbols that stand for them. */
-const INVISIBLE = /(?![ \n])[\p{C}\p{Z}\p{DI}\u2400-\u2423\u2800]|<(?=U\+)/gu;
+const INVISIBLE = /(?![ \n])[\p{C}\p{Z}\p{DI}\u2800•¶]|<(?=U\+|TAB>|CR>)/gu;
 /** Combining marks and Hangul jamo, which are drawn like the composed character. */
 const COMBINING = /[\p{M}\u1100-\u11ff]/gu;
 /** The spaces that HTML and SVG collapse. */
 const COLLAPSED_SPACES = / {2,}|^ | $/g;
 const PADDING = /([^ ]) {32,}(?:… *|$)/;
-const CONTROL_PICTURES_START = 0x2400;
+/** The bundled fonts have no Unicode control pictures, which would all be drawn as the same box. */
+const SYMBOLS: Readonly<Record<string, string>> = { '\n': '¶', '\t': '<TAB>', '\r': '<CR>' };
 
 /** Formats the preview of a key or value on one line. No two contents of up to 32 bytes have the same result. */
 export function formatContent(preview: string | null): string {
@@ -51,7 +52,7 @@ export function formatInteger(hex: string): string | undefined {
 export function formatText(text: string): string {
   const visible = revealInvisible(text)
     .replaceAll('\n', toSymbol)
-    .replace(COLLAPSED_SPACES, (spaces) => '␣'.repeat(spaces.length));
+    .replace(COLLAPSED_SPACES, (spaces) => '•'.repeat(spaces.length));
   return RESERVED.test(visible) ? `"${visible}"` : visible;
 }
 
@@ -63,9 +64,7 @@ export function revealInvisible(text: string): string {
 
 function toSymbol(character: string): string {
   const code = character.codePointAt(0) ?? 0;
-  return code < 0x20
-    ? String.fromCharCode(CONTROL_PICTURES_START + code)
-    : `<U+${code.toString(16).toUpperCase().padStart(4, '0')}>`;
+  return SYMBOLS[character] ?? `<U+${code.toString(16).toUpperCase().padStart(4, '0')}>`;
 }
 
 function parseHex(hex: string): Uint8Array {

@@ -23,8 +23,9 @@ const PIECES = [
     'ff',
     'int32 ',
     '-1',
+    '<TAB>',
     '<U+200B>',
-    ...'" ␣\n␊\t\0…e\u0301é\u200b\u00a0\ufeff\ufffd',
+    ...'" •\n¶\t\0…e\u0301é\u200b\u00a0\ufeff\ufffd',
   ].map((text) => Buffer.from(text)),
   ...['ff', 'ffffffff'].map(fromHex),
 ];
@@ -46,7 +47,7 @@ test.each([
   [fromHex('ffffffff'), 'int32 -1'],
   [fromHex('000000000000002a'), 'int64 42'],
   [fromHex('7fffffffffffffff'), 'int64 9223372036854775807'],
-  ['\ufeffa\tb\n ', '<U+FEFF>a␉b␊␣'],
+  ['\ufeffa\tb\n ', '<U+FEFF>a<TAB>b¶•'],
   ['record1'.padEnd(3200), 'record1…'],
 ])('writes %j as %s', (content, expected) => {
   expect(write(content)).toBe(expected);

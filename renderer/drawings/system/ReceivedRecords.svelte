@@ -56,7 +56,10 @@
     display: flex;
     align-items: center;
     gap: 3px;
+    /* Equal shares, so that a long key does not squeeze out the short ones. */
+    flex: 1 1 0;
     min-width: 0;
+    max-width: max-content;
     padding-inline: 4px;
     border: 1px solid;
     border-radius: var(--r-1);

@@ -16,7 +16,7 @@ export function layoutContent({ form, text }: Pick<ContentView, 'form' | 'text'>
     return lines.map((line) => (line.match(/../g) ?? []).join(' ')).join('\n');
   }
   const json = indentJson(text);
-  return json === undefined ? formatText(text).replaceAll('␊', '␊\n') : revealInvisible(json);
+  return json === undefined ? formatText(text).replaceAll('¶', '¶\n') : revealInvisible(json);
 }
 
 /** Indents a JSON object or array. Changes only whitespace, because parsing would round 64-bit numbers and drop duplicate keys. */

@@ -57,7 +57,9 @@ describe('record contents', () => {
   });
 
   test('renders control characters as symbols and wraps hex at 16 bytes', () => {
-    expect(layoutContent({ form: 'text', text: 'a\u0007b\nc\u007f\u0085' })).toBe('a␇b␊\nc<U+007F><U+0085>');
+    expect(layoutContent({ form: 'text', text: 'a\u0007b\nc\u007f\u0085' })).toBe(
+      'a<U+0007>b¶\nc<U+007F><U+0085>',
+    );
     expect(layoutContent({ form: 'hex', text: '00'.repeat(9) })).toBe(`${'00 '.repeat(8).trimEnd()}\n00`);
   });
 });
