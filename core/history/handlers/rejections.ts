@@ -61,6 +61,11 @@ export class Rejections {
     return [...latest.values()].sort((a, b) => a.seq - b.seq).slice(-PARTITIONS_MAX);
   }
 
+  /** Returns the retained writes that were rejected before a position, oldest first. */
+  listBefore(seq: Seq): readonly RejectedWrite[] {
+    return this.#writes.filter((write) => write.seq < seq);
+  }
+
   /** Returns the write that was rejected at a position, if it is retained. */
   find(seq: Seq): RejectedWrite | undefined {
     const write = this.#writes[countBy(this.#writes, seq) - 1];

@@ -24,20 +24,27 @@ const IGNORED_CODES: readonly number[] = [
 ];
 const REJECTIONS_MAX = 200;
 
+type RejectionEntry = Pick<Entry<'rejected'>, 'kind' | 'seq' | 'atMs' | 'write'>;
+
 /** Extracts the latest rejected producer requests, the held markers and the records that a group received twice from a source's history. */
 export function readRequestHistory(
   history: History,
   cluster?: Pick<Cluster, 'brokerEvents'>,
 ): RequestHistory {
   const entries = history.listEntries();
+  // A fenced write has its cause with it. Explaining any other rejection needs events that are evicted too.
+  const evicted = history.rejections
+    .listBefore(entries[0]?.seq ?? PRESENT)
+    .filter(({ fencing }) => fencing)
+    .map((write): RejectionEntry => ({ kind: 'rejected', seq: write.seq, atMs: write.atMs, write }));
   /** Holds only the latest of identical rejections, so that a retry loop cannot displace the others. The rest are never examined. */
   const rejections = new Map<string, () => Rejection>();
-  for (const entry of entries) {
+  for (const entry of [...evicted, ...entries]) {
     const request = toProducerRequest(entry, history);
     const code = request?.codes.find((each) => !IGNORED_CODES.includes(each));
     if (request === undefined || code === undefined || ERRORS[errorName(code)].retriable) continue;
     const { api, clientId, transactionalId, producerId, producerEpoch, topic, isInjected } = request;
-    const fencing = history.epochs.findFencing(producerId, producerEpoch, entry.seq);
+    const fencing = history.epochs.findFencing(producerId, producerEpoch, entry.seq) ?? request.fencing;
     const key = JSON.stringify([api, clientId, transactionalId, producerId, producerEpoch, topic, code]);
     rejections.delete(key);
     rejections.set(key, () => ({
@@ -74,7 +81,7 @@ export function readRequestHistory(
 }
 
 /** Returns a rejected write to a topic that has not been deleted since, or a completed request of a transactional API. */
-function toProducerRequest(entry: Entry, { rejections }: History) {
+function toProducerRequest(entry: Entry | RejectionEntry, { rejections }: History) {
   if (entry.kind === 'rejected' && rejections.isCurrent(entry.write, PRESENT))
     return {
       ...entry.write,
@@ -87,6 +94,7 @@ function toProducerRequest(entry: Entry, { rejections }: History) {
   return {
     ...completion,
     topic: undefined,
+    fencing: undefined,
     process: request.process,
     isCommit: request.arrival?.isCommit,
     codes: [completion, ...completion.partitionErrors].map(({ errorCode }) => errorCode),

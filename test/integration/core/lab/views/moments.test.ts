@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
+import { readRequestHistory } from '#core/lab/diagnosis/read-request-history.ts';
 import { findHeadline } from '#core/lab/views/moments/list-moments.ts';
 import type { CallName, InputOf } from '#core/lab-api/contract.ts';
 import { HOLD_MARKERS } from '#core/lab-api/replication-faults.ts';
@@ -141,6 +142,32 @@ it('keeps a fault in the headline during routine traffic, also when its events a
   expect(await read()).toMatch(/^Producer A was killed\./);
   await press('lab.reset', { includeProgress: false });
   expect(await sandbox.calls['story.headline']({})).toEqual({ moment: null, condition: null });
+});
+
+it('names the successor when a resumed automatic producer commits', async () => {
+  const { sandbox, press, replay, wait } = await start();
+  const { history } = sandbox.sim.lab;
+  await sandbox.addFault('EndTxn', { kind: 'loseRequest' });
+  await press('producers.startAuto', { ...A, count: 1, perSecond: 2, template });
+  await press('producers.pause', A);
+  await press('producers.startSecondInstance', A);
+  await press('producers.resume', A);
+  await wait(35_000);
+  expect(history.rejections.listLatest()).toEqual([]);
+  expect(JSON.stringify(await replay.read())).toContain('rejected A’s commit, because B has replaced A.');
+});
+
+it('keeps the clients of a fenced write for Doctor when its events are evicted', async () => {
+  const { sandbox, press } = await start();
+  const { history } = sandbox.sim.lab;
+  await press('producers.send', { ...A, count: 1, template });
+  await press('producers.startSecondInstance', A);
+  await press('producers.send', { ...A, count: 1, template });
+  const listWrites = () => readRequestHistory(history).rejections.filter(({ api }) => api === 'Produce');
+  const before = listWrites();
+  expect(before).toMatchObject([{ client: 'A', fencing: { by: 'B' } }]);
+  history.trim(history.last);
+  expect(listWrites()).toEqual(before);
 });
 
 it('forgets the evicted states of a moment that never ends', async () => {
