@@ -222,6 +222,9 @@ function bindClient(environment: SpringEnvironment, client: AnalyzedClientType) 
   ];
   if (defaults.length > 0)
     findings.push({ ...notice, code: 'spring-defaults', keys: defaults.map(([key]) => key) });
+  const id = settings.get('transactional.id');
+  if (hasIdPrefix && id?.value && id.assumptions.length === 0)
+    findings.push({ ...notice, code: 'shared-prefix', keys: [id.path], line: id.line });
   const entries: PropertyEntry[] = defaults.map(([key, value]) => ({ key, value, line: 1 }));
   const unread: ConfigFinding[] = [];
   for (const [key, { path, value, line }] of settings) {

@@ -109,3 +109,13 @@ test.each([
 ])('does not report that the producer starts beside %j', (consumer, starts) => {
   expect(analyze(`${ACKS}=all\n${consumer}`)).toMatchObject({ client: 'consumer', starts });
 });
+
+test.each([
+  ['spring.kafka.producer.transaction-id-prefix=till-', true],
+  ['app=till\nspring.kafka.producer.transaction-id-prefix=${app}-', true],
+  ['spring.kafka.producer.transaction-id-prefix=till-${random.uuid}-', false],
+  ['spring.kafka.producer.transaction-id-prefix=${HOSTNAME:local}-', false],
+  [`${ACKS}=all`, false],
+])('notes whether all instances share the prefix in %j', (text, isShared) => {
+  expect(analyze(text).findings.some(({ code }) => code === 'shared-prefix')).toBe(isShared);
+});
