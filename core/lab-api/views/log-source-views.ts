@@ -39,6 +39,8 @@ export type LogSourceView = {
   readonly archive: SnapshotArchiveView | null;
   /** True if `path` is a temporary copy, extracted from a log snapshot or an archive called `name`. */
   readonly isExtracted: boolean;
+  /** The log snapshot or archive that was opened, otherwise `path`. */
+  readonly filePath: string;
   readonly check: IntegrityCheckView;
 };
 

@@ -50,7 +50,8 @@ export class SavedRuns {
   ) {
     this.#lab = lab;
     this.#host = host;
-    this.#directory = directory;
+    // An opened log snapshot is identified by its real path.
+    this.#directory = lab.platform.disk.realPath(directory);
     if (lab.platform.disk.exists(`${directory}/${UNSAVED_FILE}`)) this.#problems.push('notSaved');
     this.#setUnsaved(false);
     const clients = restoreClients(lab, directory);
@@ -124,8 +125,7 @@ export class SavedRuns {
   #removeFile(path: string): void {
     const { opened, platform } = this.#lab;
     ignoreDiskError(() => {
-      const realPath = platform.disk.realPath(path);
-      for (const { id } of opened.list()) if (opened.get(id).filePath === realPath) opened.close(id);
+      for (const { id } of opened.list()) if (opened.get(id).filePath === path) opened.close(id);
       platform.disk.remove(path);
     });
   }

@@ -60,7 +60,7 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
     });
   }
   for (const saved of labWindow.opener.savedRuns.value?.files ?? []) {
-    if (source.opened.value.some(({ name }) => name === saved.name)) continue;
+    if (source.opened.value.some(({ filePath }) => filePath === saved.path)) continue;
     choices.push({
       id: saved.path,
       title: t('savedRun.title', {

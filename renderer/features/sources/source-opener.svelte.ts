@@ -129,9 +129,9 @@ export class SourceOpener {
   async showSavedRun(file = this.savedRuns.value?.files[0]): Promise<boolean> {
     if (!file) return false;
     const { source } = this.#window;
-    const opened = source.opened.value.find(({ name }) => name === file.name);
+    const opened = source.opened.value.find(({ filePath }) => filePath === file.path);
     await (opened ? this.show(opened.id) : this.open(file.path));
-    return source.view?.name === file.name;
+    return source.view?.filePath === file.path;
   }
 
   /** Opens and shows the bundled sample log directory. */

@@ -156,6 +156,7 @@ export class DirectoryLogSource implements LogSource {
       id: this.id,
       path,
       name: this.#options.extracted?.name ?? baseName(path),
+      filePath: this.filePath,
       isExtracted: this.#options.extracted !== undefined,
       archive: this.#options.archive?.view ?? null,
       kind,
