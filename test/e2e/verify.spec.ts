@@ -69,6 +69,14 @@ test('explains the faulty example, and keeps its results until they are saved', 
   const marked = verify.trial.getByLabel(/part of the violation/);
   await verify.trial.getByRole('button', { name: 'has more output' }).click();
   await expect(marked).not.toHaveCount(0);
+  // In a narrow window, the end of even a short log is beyond the duplicate.
+  await page.setViewportSize({ width: 1024, height: 900 });
+  const isAnyShown = (cells: Element[]) =>
+    cells.some((cell) => {
+      const { x, y, width, height } = cell.getBoundingClientRect();
+      return document.elementsFromPoint(x + width / 2, y + height / 2).includes(cell);
+    });
+  await expect.poll(() => marked.evaluateAll(isAnyShown)).toBe(true);
   await verify.trial.getByRole('button', { name: 'writes output' }).first().click();
   await expect(marked).toHaveCount(0);
 

@@ -108,6 +108,18 @@
     isFollowing = true;
   });
 
+  /** The position of the record that shows a violation. Of a duplicate, that is the second copy. */
+  const violationX = $derived.by(() => {
+    const offset = lane.violatingOffsets?.slice(0, 2).at(-1);
+    if (offset === undefined) return undefined;
+    return scene.cells.find(({ target }) => target?.kind === 'batch' && target.offset === offset)?.x;
+  });
+  $effect(() => {
+    if (violationX === undefined) return undefined;
+    scroller?.scrollTo({ left: violationX - visibleWidth / 2 });
+    return follow;
+  });
+
   function onScroll(): void {
     if (!scroller) return;
     scrollLeft = scroller.scrollLeft;
