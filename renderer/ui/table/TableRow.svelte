@@ -1,5 +1,6 @@
 <script lang="ts" generics="T">
   /** One row of a table. */
+  import ShortName from '../../drawings/ShortName.svelte';
   import type { TableColumn } from './table-column.ts';
 
   interface Props {
@@ -34,6 +35,8 @@
     <td class={{ numeric: column.isNumeric, mono: column.isMono, faint: column.isDim }}>
       {#if column.cell}
         {@render column.cell(row)}
+      {:else if column.keepsEnd}
+        <ShortName name={column.text(row)} />
       {:else}
         {column.text(row)}
       {/if}

@@ -5,7 +5,6 @@
   import type { SearchMatch } from '#core/inspect/views/record-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { fitColumns } from '../../../drawings/marks/text-width.ts';
   import { formatFailure } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
@@ -27,7 +26,8 @@
     createMonoColumn(text.t('search.partition'), partitionName, { width: '18%' }),
     createNumberColumn(text.t('logs.col.offset'), ({ offset }) => offset, { width: '10%' }),
     { title: text.t('logs.col.status'), text: ({ verdict }) => text.t(`glyph.${verdict}`), width: '14%' },
-    createMonoColumn(text.t('logs.col.key'), ({ key }) => fitColumns(formatContent(key), 14), {
+    createMonoColumn(text.t('logs.col.key'), ({ key }) => formatContent(key), {
+      keepsEnd: true,
       width: '14%',
     }),
     createMonoColumn(

@@ -84,7 +84,11 @@ export function listRecordColumns(
     createNumberColumn(text.t('logs.col.offset'), (row) => formatId(row.offset), { width: '64px' }),
     status,
     createMonoColumn(text.t('logs.col.key'), (row) => formatPart(row, 'key')),
-    createMonoColumn(text.t('logs.col.value'), formatValue, { isDim: true, isWide: true }),
+    createMonoColumn(text.t('logs.col.value'), formatValue, {
+      isDim: true,
+      isWide: true,
+      keepsEnd: !isInternal,
+    }),
   ];
   if (!isStateLog) columns.push({ ...pid, width: '64px' }, { ...epoch, width: '60px' });
   if (!isInternal) columns.push({ ...sequence, width: '52px' }, id);
