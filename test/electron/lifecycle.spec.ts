@@ -217,6 +217,7 @@ test('handles a data directory or port that is already in use', { tag: '@long' }
     const second = await desktop.start({ user: 'other', data: desktop.path('data-2') });
     expect(await port(second)).toMatch(/^\d+$/);
     expect(await port(second)).not.toBe(await port(first));
+    await expect(second.page.getByRole('alert')).toContainText('Port 9092 is in use');
   });
 });
 
@@ -226,7 +227,7 @@ test('uses the per-user data folder, a temporary one while that is locked, or --
   const first = await desktop.start({ data: '' });
   await expect(first.page.getByRole('banner')).toContainText('127.0.0.1:');
   const second = await desktop.start({ data: '', user: 'second' });
-  await expect(second.page.getByRole('alert')).toContainText(
+  await expect(second.page.getByRole('alert').filter({ hasText: 'Temporary lab' })).toContainText(
     `Another Fencepost instance is using ${desktop.folder}`,
   );
   const third = await desktop.start({

@@ -115,7 +115,7 @@ test('starts with defaults and warns if the settings files are corrupt', { tag: 
   const { app, page, labPage } = await desktop.start({ before: ['-r', DIALOGS] });
 
   await expect(labPage.step('Start producer A')).toBeEnabled();
-  await expect(page.getByRole('alert')).toContainText('fencepost-lab.corrupt.json');
+  await expect(page.getByRole('alert').filter({ hasText: 'fencepost-lab.corrupt.json' })).toBeVisible();
   await expect
     .poll(() => app.evaluate(() => (globalThis as { lastMessage?: string }).lastMessage))
     .toBe('The saved window settings could not be read');
