@@ -1,7 +1,8 @@
 <script lang="ts">
+  /** The selected record, marker or rejected write, as far as its lane describes it. */
+
   import { findLsoBlocker } from '#core/base/lso-blocker.ts';
   import { partitionName } from '#core/base/topic-partition.ts';
-  /** The selected record, marker or rejected write, as far as its lane describes it. */
   import { formatContent } from '#core/format/record-content.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';

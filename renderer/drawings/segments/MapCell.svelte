@@ -1,7 +1,8 @@
 <script lang="ts">
+  /** One cell of the segment map, above its offsets. */
+
   import Glyph from '../glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
-  /** One cell of the segment map, above its offsets. */
   import ShortName from '../ShortName.svelte';
   import { isMarker, type PlacedCell } from './segment-map-layout.ts';
 

@@ -1,4 +1,6 @@
 <script lang="ts">
+  /** Inspector panel for a batch or marker: its status, file position, transaction and records. */
+
   import Binary from '@lucide/svelte/icons/binary';
   import Merge from '@lucide/svelte/icons/merge';
   import Play from '@lucide/svelte/icons/play';
@@ -11,9 +13,8 @@
   import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
-  import { isTombstone } from '../../../drawings/record-facts.ts';
-  /** Inspector panel for a batch or marker: its status, file position, transaction and records. */
   import { fitColumns } from '../../../drawings/marks/text-width.ts';
+  import { isTombstone } from '../../../drawings/record-facts.ts';
   import { formatRecordPart } from '../../../i18n/format-record.ts';
   import { formatBytes, formatOffsets, formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';

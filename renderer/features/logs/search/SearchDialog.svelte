@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { partitionName } from '#core/base/topic-partition.ts';
   /** The form, progress and matches of a text search. */
+
+  import { partitionName } from '#core/base/topic-partition.ts';
   import { formatContent } from '#core/format/record-content.ts';
   import type { SearchMatch } from '#core/inspect/views/record-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
