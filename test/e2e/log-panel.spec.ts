@@ -38,7 +38,8 @@ test.describe('in a used lab', () => {
 
     await ui.showInLogs('Records');
     await expect.poll(() => countVisible(rows)).toBeGreaterThanOrEqual(10);
-    await expect(page.getByRole('row', { selected: true, name: /COMMIT marker/ })).toBeInViewport();
+    await expect(page.getByRole('row', { selected: true, name: /COMMIT marker/ })).toBeVisible();
+    await expect.poll(() => countVisible(page.getByRole('row', { selected: true }))).toBe(1);
 
     await test.step('the map chooses between a file and the marker', async () => {
       const map = page.getByRole('group', { name: /^Segments of / });

@@ -157,6 +157,7 @@ export function movePosition(layout: ScrollLayout, position: ScrollPosition, byP
   if (layout.spans.length === 0) {
     const rows = Math.floor((position.shiftPx + byPx) / layout.rowHeight);
     const rank = toRank(layout, position.offset) + rows;
+    if (rank < 0) return getEdgePosition(layout, 'top');
     return { offset: toOffset(layout, rank), shiftPx: position.shiftPx + byPx - rows * layout.rowHeight };
   }
   return toPosition(layout, clampScrollTop(layout, toScrollTop(layout, position) + byPx));
