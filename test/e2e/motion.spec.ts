@@ -1,6 +1,8 @@
 /** Checks the order of cause and effect frame by frame. The animations' clock is stopped, so only the test advances the player. */
+
 import { pathToFileURL } from 'node:url';
 import { expect, type Page } from '@playwright/test';
+import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
 import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage, ProcessCard } from './pages/lab-page.ts';
@@ -104,4 +106,15 @@ test('the sandbox draws a record after its message, and its controls do not wait
   await a.button('Restart').click();
   await lab.call('producers.startAuto', { process: 'A', count: 1, perSecond: 5 });
   await expect.poll(() => readFrame(page, 'payments')).toMatch(/^[^→]*COMMIT/);
+});
+
+test('the demo’s cards are never ahead of its log', async ({ page, lab }) => {
+  const [ui, gate] = [new LabPage(page), await CallGate.install(page)];
+  await ui.open(lab.url);
+  for (const name of ['Start producer A', 'Pause A']) await ui.step(name).click();
+  await expect(ui.step('Start producer B')).toBeEnabled();
+  gate.hold('lanes.');
+  await ui.step('Start producer B').click();
+  await new ProcessCard(page, 'B').expectState('running');
+  expect(await readFrame(page, 'demo-orders')).toMatch(/aborted ABORT$/);
 });

@@ -1,4 +1,4 @@
-/** The view of one run in the delivery diagram. The lab builds it for a story, and the window for the live demo. */
+/** The view of one run in the delivery diagram. */
 import type { LaneView, ProcessView } from './lab-views.ts';
 
 /** A row has room for a producer and its replacement. */

@@ -12,7 +12,8 @@
 
   const { demo, selection, transactions } = useLabWindow();
   const { t } = useText();
-  const { transaction, transactionalId } = $derived(demo.fencing);
+  const { transactionalId } = $derived(demo);
+  const transaction = $derived(transactions.find(transactionalId));
 
   function toItem({ producerId, epoch }: EpochHistoryEntry) {
     return { kind: 'epochEntry', transactionalId, producerId, epoch } as const;

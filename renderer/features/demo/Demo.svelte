@@ -21,12 +21,12 @@
 
   /** The fencing demo: narration, actions and progress above the slides' figure or its details. */
 
-  const { demo, labStore, panels, selection } = useLabWindow();
+  const { demo, panels, selection } = useLabWindow();
   const text = useText();
   const view = $derived(demo.view);
 
   onMount(() => {
-    demo.live.invalidate();
+    void demo.live.reload();
     void demo.past.reload();
   });
 </script>
@@ -61,13 +61,15 @@
     <div class="details"><DemoDetails /></div>
   {:else}
     <div class="stage fill-column">
-      <KnownContent known={labStore.lanes.known}>
-        <SceneFigure
-          scene={demo.scene}
-          size="stage"
-          selected={selection.record}
-          onSelect={(target) => selection.select(target)}
-        />
+      <KnownContent known={view.scene}>
+        {#if demo.scene}
+          <SceneFigure
+            scene={demo.scene}
+            size="stage"
+            selected={selection.record}
+            onSelect={(target) => selection.select(target)}
+          />
+        {/if}
       </KnownContent>
       {#if ['zombie', 'rejected'].includes(view.situation) && !selection.current}
         <PredictQuestion values={view.values} />

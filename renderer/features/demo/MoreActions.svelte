@@ -21,7 +21,9 @@
   const { demo, labStore, ticker } = labWindow;
   const { t } = useText();
   let isOpen = $state(false);
-  const { producers, transactionalId } = $derived(demo.fencing);
+  const producers = $derived(
+    Object.values(demo.view?.processes ?? {}).flatMap((id) => labStore.findProcess(id ?? '') ?? []),
+  );
   const openTransaction = $derived(producers.find((process) => process.openTransaction)?.openTransaction);
 </script>
 
@@ -42,7 +44,7 @@
       <TimeoutCountdown
         transaction={openTransaction}
         nowMs={ticker.nowMs}
-        onSkip={() => void labWindow.attempt(() => labStore.skipToTimeout(transactionalId))}
+        onSkip={() => void labWindow.attempt(() => labStore.skipToTimeout(demo.transactionalId))}
       />
     {/if}
     {@render children?.()}

@@ -1,4 +1,4 @@
-import { toDeliveryView } from '#core/lab-api/views/delivery-views.ts';
+import type { Known } from '#core/base/known.ts';
 import {
   chooseAction,
   type DemoAction,
@@ -10,7 +10,7 @@ import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { type Scene, toDemoFigure } from '#core/lab-api/views/story-views.ts';
 import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, SourceView, toKnown } from '../../app/connection/live-view.svelte.ts';
 import type { SelectedItem, SelectionStore } from '../../app/selection/selection-store.svelte.ts';
 import type { LabStore } from '../processes/lab-store.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
@@ -25,6 +25,9 @@ export type DemoPrimaryAction =
   | { readonly kind: 'inspect'; readonly target: SelectedItem }
   | { readonly kind: 'forward' | 'wait' | 'startOver' };
 
+/** The figure comes from one query, so that no card shows an effect before the log shows its cause. It is null on other screens. */
+type DrawnDemo = DemoView & { readonly scene: Known<Scene> | null };
+
 interface DemoDependencies {
   readonly isDemoShown: boolean;
   readonly session: LabSession;
@@ -37,9 +40,9 @@ interface DemoDependencies {
 
 /** Holds the demo's state in the present and at the cursor, and the user's prediction. */
 export class DemoStore {
-  readonly live: LiveView<DemoView | null>;
+  readonly live: LiveView<DrawnDemo | null>;
   /** The demo at an earlier position. Null in the present and on other screens. */
-  readonly past: SourceView<DemoView | null>;
+  readonly past: SourceView<DrawnDemo | null>;
   /** The error of the last call, such as a process that could not be spawned. */
   failure: LabFailure | null = $state.raw(null);
   /** The reason why the cluster cannot run the demo, if there is one. */
@@ -52,19 +55,19 @@ export class DemoStore {
 
   constructor(dependencies: DemoDependencies) {
     this.#dependencies = dependencies;
-    this.live = new LiveView<DemoView | null>(null, async () => {
+    this.live = new LiveView<DrawnDemo | null>(null, async () => {
       const { isRemote, isReadOnly } = dependencies.session;
       // `demo.describe` reads the broker's settings, so on a remote cluster it is deferred until the demo is shown.
       if (isReadOnly || (isRemote && !dependencies.isDemoShown)) return null;
       const value = await this.#describe();
       // Detect a new run by its start time, because another window may have started it.
       if (value?.startedAtMs !== this.live.value?.startedAtMs) this.prediction = null;
-      return value;
+      return value && this.#addScene(value);
     });
-    this.past = new SourceView<DemoView | null>(dependencies.source.cluster, null, async ({ at }) => {
+    this.past = new SourceView<DrawnDemo | null>(dependencies.source.cluster, null, async ({ at }) => {
       const isInRun = at !== undefined && at >= (this.live.value?.steps[0]?.seq ?? Infinity);
       if (!isInRun || !dependencies.isDemoShown) return null;
-      return (await dependencies.session.call('demo.describe', { at })).value;
+      return this.#addScene((await dependencies.session.call('demo.describe', { at })).value, at);
     });
   }
 
@@ -81,38 +84,29 @@ export class DemoStore {
     }
   }
 
+  async #addScene(view: DemoView, at?: number): Promise<DrawnDemo> {
+    const { session, isDemoShown } = this.#dependencies;
+    if (!isDemoShown) return { ...view, scene: null };
+    const [result] = await Promise.allSettled([
+      session.call('story.scene', { figure: toDemoFigure(view), at }),
+    ]);
+    return { ...view, scene: toKnown(result) };
+  }
+
   /** The view on screen; null until it has loaded. */
-  get view(): DemoView | null {
+  get view(): DrawnDemo | null {
     return this.#dependencies.cursor.shown === null ? this.live.value : this.past.value;
   }
 
-  /** The producers, the coordinator's state and the partitions that belong to `view`. */
-  readonly fencing: Extract<Scene, { diagram: 'fencing' }> = $derived.by(() => {
-    const { labStore, transactions, session, source } = this.#dependencies;
-    const { view } = this;
-    const transactionalId = view?.values.transactionalId ?? '';
-    return {
-      diagram: 'fencing',
-      atMs: source.pastState?.atMs ?? session.lab?.nowMs ?? 0,
-      transactionalId,
-      transactionVersion: session.lab?.transactionVersion ?? 0,
-      producers: Object.values(view?.processes ?? {}).flatMap((id) => labStore.findProcess(id ?? '') ?? []),
-      transaction: transactions.find(transactionalId),
-      lanes: labStore.lanes.value.filter(({ topic }) => topic === view?.values.topic),
-      incoming: (view && toDemoFigure(view).incoming) ?? null,
-    };
-  });
+  /** The figure of `view`, if it is known. */
+  get scene(): Scene | undefined {
+    const known = this.view?.scene;
+    return known?.is === 'current' ? known.value : undefined;
+  }
 
-  /** The figure of `view`. */
-  readonly scene: Scene = $derived.by(() => {
-    if (!this.view?.unfenced) return this.fencing;
-    const { lanes, processes } = this.#dependencies.labStore;
-    const panels = toDemoFigure(this.view).panels.map((panel) => {
-      const lane = lanes.value.find(({ topic }) => panel.topics.includes(topic));
-      return { title: panel.title, view: lane ? toDeliveryView(lane, processes.value, panel) : null };
-    });
-    return { diagram: 'delivery', atMs: this.fencing.atMs, panels };
-  });
+  get transactionalId(): string {
+    return this.view?.values.transactionalId ?? '';
+  }
 
   /** The topics that the figure draws. */
   get topics(): readonly string[] {
@@ -246,9 +240,8 @@ export class DemoStore {
   #findOutcome({ situation, values, processes }: DemoView): SelectedItem | undefined {
     if (!['rejected', 'compared', 'recovered'].includes(situation)) return undefined;
     const { topic, producer, abortOffset: offset } = values;
-    const write = this.fencing.lanes[0]?.rejectedWrites.findLast(
-      ({ process }) => process === processes[producer],
-    );
+    const lane = this.#dependencies.labStore.lanes.value.find((each) => each.topic === topic);
+    const write = lane?.rejectedWrites.findLast(({ process }) => process === processes[producer]);
     if (situation !== 'recovered' && write !== undefined)
       return { kind: 'rejectedWrite', topic, partition: 0, id: write.id };
     return offset === undefined

@@ -24,7 +24,7 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
         source.openedId === undefined || source.capabilities.hasReplay ? undefined : t('source.needsCluster'),
     },
     views: [
-      { view: demo.live, invalidatedBy: ['demo', 'process', 'txn', 'log', 'topic'] },
+      { view: demo.live, invalidatedBy: ['demo', 'process', 'txn', 'group', 'produce', 'log', 'topic'] },
       { view: demo.past },
     ],
     commands: () =>
