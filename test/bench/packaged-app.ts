@@ -4,6 +4,7 @@
  *
  *   npx tsx test/bench/packaged-app.ts [--starts 5] [--seconds 15]
  */
+
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -14,6 +15,7 @@ import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { connectToLab, PackagedApp } from '../package/packaged-app.ts';
+import { readPssMiB } from './window/memory-watch.ts';
 import { formatLoadAverage, formatMs, print, quantile } from './window/report.ts';
 import { createSandboxLoad, TOPIC } from './window/sandbox-load.ts';
 
@@ -73,12 +75,6 @@ async function measureIdleUse(page: Page): Promise<void> {
   const sizesMiB = processInfo.map(({ id, type }) => [type, readPssMiB(id)] as const);
   const detail = sizesMiB.map(([type, size]) => `${type} ${size}`).join(', ');
   print(`idle memory: ${sizesMiB.reduce((sum, [, size]) => sum + size, 0)} MiB PSS (${detail})`);
-}
-
-/** Returns the proportional set size, which divides each shared page among the processes that use it. */
-function readPssMiB(osPid: number): number {
-  const rollup = fs.readFileSync(`/proc/${osPid}/smaps_rollup`, 'utf8');
-  return Math.round(Number(/^Pss:\s+(\d+) kB/m.exec(rollup)?.[1]) / 1024);
 }
 
 /**

@@ -32,3 +32,8 @@ export function watchMemory(root: number): () => ProcessMemory {
     return { ownMb, treeMb };
   };
 }
+
+/** Returns the proportional set size, which divides each shared page among the processes that use it. */
+export function readPssMiB(osPid: number): number {
+  return Math.round(Number(/^Pss:\s+(\d+) kB/m.exec(readProcFile(osPid, 'smaps_rollup'))?.[1] ?? 0) / 1024);
+}
