@@ -52,9 +52,11 @@
 
 <div class="disk">
   {#if cleanup && !isCompared}
-    <b>{t('disk.before', { policy: cleanup.policy })}</b>
+    <b>{partitionName(disk)} · {t('disk.before', { policy: cleanup.policy })}</b>
     {@render map(cleanup.before)}
     <b>{t('disk.after', { policy: cleanup.policy })}</b>
+  {:else if !isCompared && !file && !fetch}
+    <b>{partitionName(disk)}</b>
   {/if}
   {@render map(log)}
   {#if !isCompared}

@@ -44,7 +44,7 @@ export const systemEn = {
   'system.generation': 'generation {generation}',
   'system.members': '{count, plural, =0 {no members} one {member {members}} other {members {members}}}',
   'system.joined': '{members} joined',
-  'system.left': '{members} left',
+  'system.left': 'removed {members}',
   'system.moved': '{count, plural, one {{partition} moved from {from} to {to}} other {# partitions moved}}',
   'system.database': 'Database',
   'system.noRows': 'no rows',

@@ -47,7 +47,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.generation': '{generation, select, unknown {세대 알 수 없음} other {세대 {generation}}}',
   'system.members': '{count, plural, =0 {멤버 없음} other {멤버 {members}}}',
   'system.joined': '{members} 참여',
-  'system.left': '{members} 나감',
+  'system.left': '{members} 제외됨',
   'system.moved': '{count, plural, =1 {{partition}: {from}에서 {to}에게 재할당} other {파티션 #개 재할당}}',
   'system.database': '데이터베이스',
   'system.noRows': '행 없음',

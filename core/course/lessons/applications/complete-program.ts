@@ -58,6 +58,7 @@ const en = {
   labels: {
     rewound: 'aborted, and rewound to o-2',
     killed: 'killed before the commit',
+    restarted: 'restart aborted o-4',
     frozen: 'frozen after receiving o-5',
     failed: '{exception}',
     committed: 'Committed invoices',
@@ -120,6 +121,7 @@ const ko: typeof en = {
   labels: {
     rewound: '중단하고 o-2로 되감음',
     killed: '커밋 전에 종료됨',
+    restarted: '재시작으로 o-4 중단',
     frozen: 'o-5를 받고 멈춤',
     failed: '{exception}',
     committed: '커밋된 청구서',
@@ -209,7 +211,7 @@ export const completeProgram: Lesson = {
     await context.restartProducer(first.process);
     await first.expireSession();
     await billing.processBatch(first);
-    await context.show('restart');
+    await show('restart', 'restarted');
 
     await addOrders(context, 0, 'o-5');
     const stale = await first.receive();
@@ -235,7 +237,7 @@ export const completeProgram: Lesson = {
         {
           column: 'consumers',
           title: context.label('committed'),
-          tables: [{ name: 'read_committed', rows }],
+          tables: [{ name: output, rows }],
         },
       ],
     });

@@ -46,7 +46,7 @@ const en = {
   options: { skip: 'Skip', block: 'Keep retrying', deadLetter: 'Dead-letter topic' },
   labels: {
     consumer: 'Billing consumer',
-    failed: 'o-2 failed on attempt {attempts}',
+    failed: 'o-2 failed on attempt {attempts}; seek() back',
     skip: 'skipped o-2 after {attempts} attempts',
     deadLetter: 'sent o-2 to orders-dlt',
   },
@@ -96,7 +96,7 @@ const ko: typeof en = {
   options: { skip: '건너뛰기', block: '계속 재시도', deadLetter: '데드 레터 토픽' },
   labels: {
     consumer: '청구 컨슈머',
-    failed: 'o-2 처리 {attempts}회 실패',
+    failed: 'o-2 처리 {attempts}회 실패, seek()로 되돌림',
     skip: '{attempts}번 실패한 o-2를 건너뜀',
     deadLetter: 'o-2를 orders-dlt로 보냄',
   },

@@ -51,6 +51,7 @@ const en = {
     beforeSend: 'killed before send()',
     beforeDelete: 'killed before the delete',
     resent: 'restarted; the relay sent o-3 again',
+    ignored: 'the unique key ignored the repeat',
     neverSent: 'killed before send(), then restarted',
   },
   outcome:
@@ -106,6 +107,7 @@ const ko: typeof en = {
     beforeSend: 'send() 전에 종료됨',
     beforeDelete: '행을 지우기 전에 종료됨',
     resent: '재시작 후 릴레이가 o-3 재전송',
+    ignored: '유니크 키로 중복을 걸러 냄',
     neverSent: 'send() 전에 종료된 뒤 재시작',
   },
   outcome:
@@ -242,7 +244,11 @@ class Shop {
           note: note === undefined ? undefined : context.label(note),
           isFault: note !== 'resent',
         },
-        { clientId: this.#consumer.process.clientId, title: context.label('consumer') },
+        {
+          clientId: this.#consumer.process.clientId,
+          title: context.label('consumer'),
+          note: context.endOffset('orders') > this.invoices.length ? context.label('ignored') : undefined,
+        },
       ],
       databases: [
         { column: 'producers', tables },

@@ -39,7 +39,11 @@ const en = {
   control: 'Transaction',
   options: { on: 'On', off: 'Off' },
   outcome: 'The read_committed consumer received invoices for {keys}.',
-  labels: { killed: 'killed before the commit', restarted: 'restarted' },
+  labels: {
+    killed: 'killed before the commit',
+    restarted: 'restarted',
+    aborted: 'its restart aborted the transaction',
+  },
   verdicts: { correct: 'Billed once', duplicate: '{id} is billed twice' },
   takeaway: [
     'Commit the input offsets in the same transaction as the output',
@@ -81,7 +85,7 @@ const ko: typeof en = {
   control: '트랜잭션',
   options: { on: '사용', off: '사용 안 함' },
   outcome: 'read_committed 컨슈머는 {keys}의 청구서를 받았습니다.',
-  labels: { killed: '커밋 전에 종료됨', restarted: '재시작됨' },
+  labels: { killed: '커밋 전에 종료됨', restarted: '재시작됨', aborted: '재시작하면서 트랜잭션 중단' },
   verdicts: { correct: '한 번만 청구', duplicate: '{id} 중복 청구' },
   takeaway: [
     '입력 오프셋과 출력 레코드를 한 트랜잭션으로 커밋하세요',
@@ -142,7 +146,7 @@ export const exactlyOnce: Lesson = {
     await context.restartProducer(process);
     await processor.expireSession();
     const repeated = await processor.receive();
-    await show('restart', 'restarted');
+    await show('restart', choice === 'on' ? 'aborted' : 'restarted');
     await sendInvoices(processor, repeated);
     await commitInvoices(context, processor);
     await show('again', 'restarted');
