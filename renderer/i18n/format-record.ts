@@ -2,7 +2,7 @@ import { formatContent } from '#core/format/record-content.ts';
 import type { RecordView, StoredMessage } from '#core/inspect/views/record-views.ts';
 import type { Translator } from './use-text.svelte.ts';
 
-/** Returns a record's key or value for a table cell, decoded for internal topics. Returns null if it is null. */
+/** Returns a record's key or value for a table cell, decoded for internal topics. */
 export function formatRecordPart(record: RecordView, part: 'key' | 'value', text: Translator): string {
   const summary = record.stored?.[part];
   return summary ? formatInternalRecord(summary, text) : formatContent(record[part]);

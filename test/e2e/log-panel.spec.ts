@@ -75,13 +75,13 @@ test('follows a tombstone through compaction and retention', { tag: '@long' }, a
   await lab.call('topics.rollSegment', log);
   await lab.call('topics.cleanLog', log);
   await expect(ui.inspector).toContainText('its delete horizon');
-  const horizon = /tombstone from (.+?),/.exec((await ui.inspector.textContent()) ?? '')?.[1] ?? '';
+  const horizon = /tombstone after (.+?),/.exec((await ui.inspector.textContent()) ?? '')?.[1] ?? '';
   expect(Date.parse(horizon) - 86_400_000).toBeGreaterThan(startMs - 1000);
   expect(Date.parse(horizon) - 86_400_000).toBeLessThanOrEqual(Date.now());
   await configure({ 'delete.retention.ms': '1' });
   await lab.call('topics.cleanLog', log);
   await expect(ui.status).toContainText('Everything is already compacted');
-  await expect(ui.status).toContainText(`The tombstone at offset 1 can be removed from ${horizon}`);
+  await expect(ui.status).toContainText(`The tombstone at offset 1 can be removed after ${horizon}`);
 
   await configure({ 'cleanup.policy': 'compact,delete', 'retention.ms': '1' });
   await lab.call('topics.cleanLog', log);

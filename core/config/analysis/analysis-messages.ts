@@ -63,7 +63,7 @@ export const analysisMessage = defineMessages({
   'doctor.transactional': 'It is transactional.',
   'doctor.notTransactional': 'It is not transactional.',
   'doctor.finding.shared-prefix':
-    'Instances that run at the same time with this prefix get the same transactional IDs and fence each other. Give each instance its own prefix.',
+    'Instances that run at the same time with this prefix get the same transactional IDs and fence each other.',
   'doctor.finding.placeholder-id':
     '{name} gets its value at run time, so its name stands for it here. The result holds for any valid, non-empty ID.',
   'doctor.finding.placeholder-default':

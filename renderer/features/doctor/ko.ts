@@ -81,7 +81,7 @@ export const doctorKo: Record<keyof typeof doctorEn, string> = {
   'doctor.transactional': '트랜잭션을 사용합니다.',
   'doctor.notTransactional': '트랜잭션은 사용하지 않습니다.',
   'doctor.finding.shared-prefix':
-    '이 접두사로 여러 인스턴스를 동시에 실행하면 transactional.id가 겹쳐 서로를 펜싱합니다. 인스턴스마다 다른 접두사를 지정하세요.',
+    '이 접두사로 여러 인스턴스를 동시에 실행하면 transactional.id가 겹쳐 서로를 펜싱합니다.',
   'doctor.finding.placeholder-id':
     '{name} 값은 실행할 때 정해지므로 여기서는 이름으로 대신했습니다. 비어 있지 않은 올바른 ID라면 결과는 같습니다.',
   'doctor.finding.placeholder-default':

@@ -125,7 +125,7 @@ export const logsEn = {
     'This partition has corrupt or missing files, so what consumers actually receive may differ.',
   'tombstone.title': 'Tombstone',
   'tombstone.scheduled':
-    'Compaction can remove this tombstone from {horizon}, its delete horizon, or sooner if its key is written again. Lowering delete.retention.ms no longer changes that time.',
+    'Compaction can remove this tombstone after {horizon}, its delete horizon, or sooner if its key is written again. Lowering delete.retention.ms no longer changes that time.',
   'tombstone.pending':
     'This tombstone has no removal time yet. Its first compaction sets one, delete.retention.ms ahead.',
   'tombstone.noHorizon':

@@ -240,7 +240,7 @@ export const momentsEn = {
   'moment.compacted.detail':
     '{superseded, plural, =0 {} one {# had a later record with the same key. } other {# had a later record with the same key. }}{aborted, plural, =0 {} one {# was aborted. } other {# were aborted. }}{keyless, plural, =0 {} one {# had no key. } other {# had no key. }}{tombstones, plural, =0 {} one {# was an expired tombstone. } other {# were expired tombstones. }}{markers, plural, =0 {} one {# was an expired marker. } other {# were expired markers. }}{count, plural, =0 {It keeps the latest record of each key, and no key repeats below offset {offset}.} other {Offsets never change, so gaps remain.}}',
   'moment.tombstone':
-    'The tombstone at offset {tombstone} can be removed from {horizon}; lowering delete.retention.ms no longer changes that.',
+    'The tombstone at offset {tombstone} can be removed after {horizon}; lowering delete.retention.ms no longer changes that.',
   'moment.segmentsDeleted':
     'Retention deleted {count, plural, one {# segment} other {# segments}} of {partition}.',
   'moment.segmentsDeleted.detail':
