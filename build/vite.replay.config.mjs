@@ -6,16 +6,6 @@ import { ROOT } from './lib/install.mjs';
 
 const PAGE = path.join(ROOT, 'renderer', 'replay-page');
 
-/** Keeps only `code` and `retriable` in the table of Kafka's errors. The page names errors, but does not explain them. */
-const omitErrorTexts = {
-  name: 'omit-error-texts',
-  enforce: 'pre',
-  transform: {
-    filter: { id: /core\/protocol\/errors\.ts$/ },
-    handler: (code) => code.replaceAll(/^ {4}(refreshesMetadata|exception|description|hint):\s+.+,$/gm, ''),
-  },
-};
-
 export default defineConfig({
   configFile: false,
   root: path.join(ROOT, 'renderer'),
@@ -34,5 +24,5 @@ export default defineConfig({
       output: { format: 'iife', entryFileNames: 'replay.js', assetFileNames: 'replay[extname]' },
     },
   },
-  plugins: [omitErrorTexts, svelte({ configFile: false, preprocess: vitePreprocess() })],
+  plugins: [svelte({ configFile: false, preprocess: vitePreprocess() })],
 });

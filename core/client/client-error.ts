@@ -1,5 +1,5 @@
 import type { ErrorName } from '#core/protocol/errors.ts';
-import { ERRORS } from '#core/protocol/errors.ts';
+import { ERROR_TEXTS } from '#core/protocol/errors.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 
 /**
@@ -93,7 +93,7 @@ export class ClientError extends KafkaError {
 
 /** Creates the error for an error code. `message` defaults to the code's description. */
 export function createKafkaError(error: ErrorName, message?: string | null): KafkaError {
-  return new KafkaError(error, message ?? ERRORS[error].description);
+  return new KafkaError(error, message ?? ERROR_TEXTS[error].description);
 }
 
 /** Returns true if the error counts as an `ApiException`: all errors with a code, and some client-side exceptions. */

@@ -3,7 +3,7 @@ import type { NetworkSocket } from '#core/base/network.ts';
 import { ByteReader, DecodeError } from './byte-reader.ts';
 import { ByteWriter } from './byte-writer.ts';
 import { decodeMessage } from './decode-messages.ts';
-import { ERRORS, type ErrorName, errorName } from './errors.ts';
+import { ERROR_TEXTS, type ErrorName, errorName } from './errors.ts';
 import { FrameSplitter, toFrame } from './frame.ts';
 import { readResponseHeaderTags, writeRequestHeader } from './headers.ts';
 import { KafkaError } from './kafka-error.ts';
@@ -238,7 +238,7 @@ export class ClientConnection {
     const suffix = reason === 'REQUEST_TIMED_OUT' ? ' due to timeout' : '';
     return new KafkaError(
       reason,
-      `Disconnected from node ${this.node.id}${suffix}. ${ERRORS[reason].description}`,
+      `Disconnected from node ${this.node.id}${suffix}. ${ERROR_TEXTS[reason].description}`,
     );
   }
 

@@ -9,7 +9,7 @@
 
 import { coordinatorPartition } from '#core/base/java-hash.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import { ERRORS, errorCode } from '#core/protocol/errors.ts';
+import { ERROR_TEXTS, errorCode } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -39,7 +39,7 @@ function handle(
       host: '',
       port: -1,
       errorCode: errorCode(error),
-      errorMessage: ERRORS[error].description,
+      errorMessage: ERROR_TEXTS[error].description,
     };
   };
   if (context.version < BATCHED_SINCE) return toCoordinator(request.key, 'NONE');

@@ -6,7 +6,7 @@
  * REQUEST_TIMED_OUT.
  */
 import { groupBy } from '#core/base/group-by.ts';
-import { ERRORS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
+import { ERROR_TEXTS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { DeleteTopics } from '#core/protocol/messages/20-delete-topics.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
@@ -36,7 +36,9 @@ async function handle(
   const isEnabled = services.settings.values['delete.topic.enable'];
   if (!isEnabled) {
     const error = version < DISABLED_ERROR_SINCE ? 'INVALID_REQUEST' : 'TOPIC_DELETION_DISABLED';
-    return { responses: requested.map((topic) => toErrorResponse(topic, error, ERRORS[error].description)) };
+    return {
+      responses: requested.map((topic) => toErrorResponse(topic, error, ERROR_TEXTS[error].description)),
+    };
   }
   // Delete nothing, as in Kafka, where the controller's deadline expires before the deletion starts.
   if (request.timeoutMs <= 0) {
@@ -92,7 +94,7 @@ function resolveTopic(occurrences: readonly RequestedTopic[], { metadata }: Brok
   const topic = name === null ? metadata.topicById(topicId) : metadata.topic(name);
   if (topic === undefined) {
     const error = name === null ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION';
-    return { errorResponse: toErrorResponse(requested, error, ERRORS[error].description) };
+    return { errorResponse: toErrorResponse(requested, error, ERROR_TEXTS[error].description) };
   }
   return { topic };
 }

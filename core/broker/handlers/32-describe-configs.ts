@@ -4,7 +4,7 @@
  *
  * Not implemented: broker loggers and client metrics, which return no entries.
  */
-import { ERRORS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
+import { ERROR_TEXTS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
@@ -79,7 +79,7 @@ function describeResource(
     case RESOURCE_TYPES.brokerLogger:
       return describeLoggers(resourceName, services);
     default:
-      return toErrorResult('INVALID_REQUEST', ERRORS.INVALID_REQUEST.description);
+      return toErrorResult('INVALID_REQUEST', ERROR_TEXTS.INVALID_REQUEST.description);
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { NO_LEADER } from '#core/log/directory/cluster-file.ts';
-import { ERRORS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
+import { ERROR_TEXTS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { ElectLeaders } from '#core/protocol/messages/43-elect-leaders.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { defineHandler, type RequestContext } from '../handler.ts';
@@ -51,7 +51,7 @@ function handle(
     errorCode: 0,
     replicaElectionResults: toResults(requested, (partition) => {
       const result = checkNeed(partition, type, metadata);
-      if (result === undefined) return [failure, ERRORS[failure].description];
+      if (result === undefined) return [failure, ERROR_TEXTS[failure].description];
       return attempted.has(partitionName(partition)) ? ['NONE', null] : result;
     }),
   };

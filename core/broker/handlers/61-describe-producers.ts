@@ -1,5 +1,5 @@
 /** DescribeProducers (61), v0: returns the active producers of partitions and their open transactions (KIP-664). */
-import { ERRORS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
+import { ERROR_TEXTS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { DescribeProducers } from '#core/protocol/messages/61-describe-producers.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
@@ -36,6 +36,6 @@ function describePartitionProducers(
   if (nameError !== undefined) return toErrorResponse('INVALID_TOPIC_EXCEPTION', nameError);
   // As in Kafka, a follower responds too.
   const replica = replicas.localPartition({ topic, partition });
-  if (typeof replica === 'string') return toErrorResponse(replica, ERRORS[replica].description);
+  if (typeof replica === 'string') return toErrorResponse(replica, ERROR_TEXTS[replica].description);
   return { partitionIndex: partition, errorCode: 0, activeProducers: replica.log.activeProducers() };
 }

@@ -1,9 +1,9 @@
-import type { ERRORS, ErrorName } from '#core/protocol/errors.ts';
+import type { ERROR_TEXTS, ErrorName } from '#core/protocol/errors.ts';
 
 const MAY_BE_STORED =
   '이 오류가 나도 레코드는 저장되었을 수 있으므로, 애플리케이션이 다시 보내면 멱등성을 켜도 중복될 수 있습니다.';
 
-type Hint<Name extends ErrorName> = (typeof ERRORS)[Name]['hint'] extends null ? null : string;
+type Hint<Name extends ErrorName> = (typeof ERROR_TEXTS)[Name]['hint'] extends null ? null : string;
 
 const ERRORS_KO: { readonly [Name in ErrorName]: readonly [description: string, hint: Hint<Name>] } = {
   UNKNOWN_SERVER_ERROR: ['브로커에서 예기치 않은 오류가 발생했습니다.', '브로커 로그를 확인하세요.'],

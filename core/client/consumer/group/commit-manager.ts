@@ -1,7 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { ConsumerConfig } from '#core/config/client/consumer-config.ts';
-import { ERRORS, type ErrorName, errorName } from '#core/protocol/errors.ts';
+import { ERROR_TEXTS, ERRORS, type ErrorName, errorName } from '#core/protocol/errors.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
@@ -135,9 +135,13 @@ export class CommitManager {
       case 'INVALID_COMMIT_OFFSET_SIZE':
         throw createKafkaError(error);
       default:
-        throw new ClientError('KafkaException', `Unexpected error in commit: ${ERRORS[error].description}`, {
-          cause: createKafkaError(error),
-        });
+        throw new ClientError(
+          'KafkaException',
+          `Unexpected error in commit: ${ERROR_TEXTS[error].description}`,
+          {
+            cause: createKafkaError(error),
+          },
+        );
     }
   }
 
@@ -190,7 +194,7 @@ export class CommitManager {
       if (ERRORS[groupError].retriable) return groupError;
       throw createKafkaError(
         groupError,
-        `${ERRORS[groupError].description} (group ${this.#deps.coordinator.groupId})`,
+        `${ERROR_TEXTS[groupError].description} (group ${this.#deps.coordinator.groupId})`,
       );
     }
     let retriableError: ErrorName = 'NONE';

@@ -1,5 +1,5 @@
 import type { Clock } from '#core/base/clock.ts';
-import { ERRORS, type ErrorName, errorName } from '#core/protocol/errors.ts';
+import { ERROR_TEXTS, ERRORS, type ErrorName, errorName } from '#core/protocol/errors.ts';
 import type { KafkaError } from '#core/protocol/kafka-error.ts';
 import type { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
@@ -78,7 +78,7 @@ function createRecordErrorLookup(batch: ProducerBatch, response: BatchResponse):
   if (response.recordErrors.length === 0) return () => topLevelError;
   const errorsByIndex = new Map(
     response.recordErrors.map(({ batchIndex, message }): [number, Error] => {
-      const text = message ?? response.message ?? ERRORS[response.error].description;
+      const text = message ?? response.message ?? ERROR_TEXTS[response.error].description;
       // With several invalid records, the batch's error code may not apply to each of them.
       const error = response.recordErrors.length === 1 ? response.error : 'INVALID_RECORD';
       return [batchIndex, createKafkaError(error, text)];

@@ -1,7 +1,7 @@
 /** An error seldom shows whether a write was stored, so each text that mentions a retry must be listed here with its reason. */
 import { expect, it } from 'vitest';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
-import { ERRORS } from '#core/protocol/errors.ts';
+import { ERROR_TEXTS } from '#core/protocol/errors.ts';
 import { diagnosisMessagesKo } from '../../../../renderer/i18n/errors/diagnosis-ko.ts';
 import { kafkaMessagesKo } from '../../../../renderer/i18n/errors/kafka-ko.ts';
 
@@ -28,7 +28,7 @@ const REVIEWED = {
 
 it('mentions a retry only in the reviewed texts about errors and findings, in both languages', () => {
   const texts = [
-    ...Object.entries(ERRORS).flatMap(([name, { description, hint }]) => [
+    ...Object.entries(ERROR_TEXTS).flatMap(([name, { description, hint }]) => [
       [`kafka.${name}.description`, description],
       [`kafka.${name}.hint`, hint],
     ]),

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { CLIENT_TABLES } from '#core/config/client/profile-tables.ts';
 import { explainError } from '#core/doctor/errors/explain-error.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
-import { ERRORS } from '#core/protocol/errors.ts';
+import { ERROR_TEXTS } from '#core/protocol/errors.ts';
 
 /** These are also fields of the protocol or settings of brokers and topics, so they have one name whatever the client. */
 const SHARED_NAMES = /^(transactional\.id|group\.(instance\.)?id|client\.id|compression\.type|sasl\..*)$/;
@@ -10,7 +10,7 @@ const JAVA_SETTINGS = Object.values(CLIENT_TABLES).flatMap((tables) => Object.ke
 
 it('names no client’s setting in a remedy, unless it also names the client', () => {
   const remedies = [
-    ...Object.values(ERRORS).flatMap(({ hint }) => hint ?? []),
+    ...Object.values(ERROR_TEXTS).flatMap(({ hint }) => hint ?? []),
     ...Object.entries(diagnosisMessage.templates).flatMap(([key, text]) =>
       /advice|description|shutdown/.test(key) && !/Java|Spring/.test(text) ? text : [],
     ),
