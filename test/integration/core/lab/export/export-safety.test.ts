@@ -256,9 +256,9 @@ describe('a redacted export', () => {
 
   it('of a snapshot keeps its timeline', async () => {
     const entries = await expectOnlyHeaderKeys(archiveId);
-    expect(getLines(entries, 'timeline.ndjson')).toHaveLength(
-      getLines(await readEntries(original), 'timeline.ndjson').length,
-    );
+    const listEnvelopes = (from: Entries) =>
+      getLines(from, 'timeline.ndjson').map((line) => ({ ...JSON.parse(line), data: null, packets: null }));
+    expect(listEnvelopes(entries)).toEqual(listEnvelopes(await readEntries(original)));
   });
 
   it('of a remote cluster has no contents', async () => {
