@@ -19,6 +19,9 @@ const HEX_PREVIEW = /^0x((?:[0-9a-f]{2})+)(?:…((?:[0-9a-f]{2})*))?$/;
 const RESERVED = /^"*(?:$|null"*$|0x|int(?:32|64) )/;
 /** Invisible characters except a space and a line feed, and the symbols that stand for them. */
 const INVISIBLE = /(?![ \n])[\p{C}\p{Z}\p{DI}\u2800•¶]|<(?=U\+|TAB>|CR>)/gu;
+/** Captures the presentation selector and the joiner of an emoji, which are visible in its shape. */
+const EMOJI_CONTROL =
+  /((?<=\p{ExtPict})(?<!\p{EPres})\ufe0f|(?<=\p{ExtPict}\ufe0f?|\p{EMod})\u200d(?=\p{ExtPict}))/u;
 /** Combining marks and Hangul jamo, which are drawn like the composed character. */
 const COMBINING = /[\p{M}\u1100-\u11ff]/gu;
 /** The spaces that HTML and SVG collapse. */
@@ -58,7 +61,10 @@ export function formatText(text: string): string {
 
 /** Replaces invisible characters with symbols, but keeps spaces and line feeds. */
 export function revealInvisible(text: string): string {
-  const visible = text.replace(INVISIBLE, toSymbol);
+  const visible = text
+    .split(EMOJI_CONTROL)
+    .map((part, index) => (index % 2 === 1 ? part : part.replace(INVISIBLE, toSymbol)))
+    .join('');
   return visible === visible.normalize() ? visible : visible.replace(COMBINING, toSymbol);
 }
 

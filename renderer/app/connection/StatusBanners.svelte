@@ -12,7 +12,8 @@
   import { toLabFailure } from './lab-session.svelte.ts';
   import { refreshFailures, retryFailedRefreshes } from './refresh-failures.ts';
 
-  const { session, source, opener, diagnostics } = useLabWindow();
+  const labWindow = useLabWindow();
+  const { session, source, opener, diagnostics } = labWindow;
   const text = useText();
   const failed = $derived([...refreshFailures.values()][0]);
   let isFallbackDismissed = $state(false);
@@ -103,7 +104,9 @@
     onClose={() => (isBrokerFallbackDismissed = true)}
   />
 {/if}
-{#if session.lab?.portFallback && session.lab.portFallback.text !== dismissedPortFallback}
+{#if session.lab?.portFallback &&
+  session.lab.portFallback.text !== dismissedPortFallback &&
+  !labWindow.presented}
   {@const { portFallback } = session.lab}
   <ErrorBlock
     isBar

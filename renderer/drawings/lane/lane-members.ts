@@ -2,7 +2,7 @@
 import type { LaneMemberView } from '#core/lab-api/views/client-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
-import { fitMiddle, measureText } from '../marks/text-width.ts';
+import { findFittingLabel, fitMiddle, measureText } from '../marks/text-width.ts';
 import { type LaneGeometry, TRACK_START } from './lane-geometry.ts';
 import { drawConsumerRow } from './lane-rows.ts';
 import type { LaneContext, LanePointer, MarkGroup } from './lane-scene.ts';
@@ -51,7 +51,8 @@ export function layoutPointers({ lane, columns, geometry, draws, t }: LaneContex
     const text = isWaiting ? t('lane.memberWaits', { name }) : `${groupId}: ${progress.join(', ')}`;
     const offset = blockingLso ?? committedOffset;
     const x = offset === null ? null : offset < lane.fromOffset ? -1 : columns.getX(offset);
-    return { x, text, size: geometry.keySize, isWaiting };
+    const shortText = isWaiting || groups.size > 1 ? text : progress.join(', ');
+    return { x, text, shortText, size: geometry.keySize, isWaiting };
   });
 }
 
@@ -67,7 +68,8 @@ export function drawPointer(
   const x = Math.max(5, Math.min(width - 5, pointer.x - from - 1));
   const shape = pointer.x < from ? 'm-5 5l9-5v10z' : pointer.x > to ? 'm5 5l-9-5v10z' : 'l5 9h-10z';
   const isAfter = x < width / 2 || x + 10 + measureText(pointer.text, style) <= width;
-  const text = fitMiddle(pointer.text, (isAfter ? width - x : x) - 10, style);
+  const room = (isAfter ? width - x : x) - 10;
+  const text = findFittingLabel([pointer.text], room, style) ?? fitMiddle(pointer.shortText, room, style);
   return [
     { kind: 'path', d: `M${x} 5${shape}`, fill },
     drawText(text, [isAfter ? x + 10 : x - 10, 14], { ...style, anchor: isAfter ? 'start' : 'end' }),

@@ -67,6 +67,8 @@ export interface LanePointer {
   /** Position on the track. Negative before the first column, and null if the group has no position. */
   readonly x: number | null;
   readonly text: string;
+  /** The text without the group's ID, unless the lane has several groups. */
+  readonly shortText: string;
   readonly size: number;
   readonly isWaiting: boolean;
 }

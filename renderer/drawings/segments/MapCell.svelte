@@ -19,7 +19,7 @@
 </script>
 
 <div class="cell" style:width="{cell.width}px">
-  {#if cell.kind === 'gap' || cell.kind === 'empty'}
+  {#if cell.kind === 'gap' || cell.kind === 'deleted' || cell.kind === 'empty'}
     <span class={['box', cell.kind]}>{cell.detail}</span>
   {:else}
     <button
@@ -106,6 +106,7 @@
   .corruption {
     --tone: var(--status-aborted);
   }
+  .deleted,
   .gap,
   .corruption {
     border-style: dashed;

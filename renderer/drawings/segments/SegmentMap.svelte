@@ -17,6 +17,7 @@
     /** The partition's name, such as `orders-0`. */
     readonly partition: string;
     readonly log: SegmentedLog;
+    readonly logStartOffset?: number;
     /** The offset around which the map is drawn if the log does not fit. */
     readonly focusOffset: number;
     /** The base offset of the selected batch. */
@@ -38,6 +39,7 @@
   const {
     partition,
     log,
+    logStartOffset,
     focusOffset,
     selectedOffset,
     linkedOffsets,
@@ -53,7 +55,14 @@
   let showsMoreFiles = $state(false);
   let width = $state(0);
   const { cards, brackets, earlierCount, laterCount } = $derived(
-    layoutSegments(log, { width, focusOffset, corruptions, moreWidth: onFile ? MORE_WIDTH : 0, t }),
+    layoutSegments(log, {
+      width,
+      focusOffset,
+      logStartOffset,
+      corruptions,
+      moreWidth: onFile ? MORE_WIDTH : 0,
+      t,
+    }),
   );
 
   function select(cell: PlacedCell): void {

@@ -16,7 +16,7 @@ export type SegmentCell = {
   | { readonly kind: 'batch'; readonly batch: SegmentBatch }
   | { readonly kind: 'corruption'; readonly corruption: CorruptionView }
   | { readonly kind: 'fold'; readonly abort?: 'certain' | 'possible' }
-  | { readonly kind: 'gap' | 'empty' }
+  | { readonly kind: 'gap' | 'deleted' | 'empty' }
 );
 
 /**
@@ -91,6 +91,11 @@ export function markAborts(
     if (!candidates.some(isHidden)) return cell;
     return { ...cell, abort: candidates.every(isHidden) ? 'certain' : 'possible' };
   });
+}
+
+/** Replaces a fold below the log start offset. DeleteRecords leaves its bytes in the segment, but they are never loaded. */
+export function markDeleted(cell: SegmentCell, logStartOffset = 0): SegmentCell {
+  return cell.kind === 'fold' && cell.lastOffset < logStartOffset ? { ...cell, kind: 'deleted' } : cell;
 }
 
 /** Returns a segment's cells among those that are drawn, between folds for its other offsets. */

@@ -62,6 +62,8 @@ export function labelCell(cell: SegmentCell, t: Translate): CellLabels {
     }
     case 'gap':
       return { ...plain, detail: t('glyph.gap') };
+    case 'deleted':
+      return { ...plain, detail: t('lane.deleted') };
     case 'empty':
       return { ...plain, detail: t(cell.segment.sizeBytes === 0 ? 'lane.empty' : 'segments.unread') };
   }

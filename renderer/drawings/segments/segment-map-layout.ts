@@ -8,7 +8,14 @@ import type { SegmentView } from '#core/inspect/views/log-views.ts';
 import type { OffsetSpan, SegmentedLog } from '#core/lab-api/views/disk-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { measureText } from '../marks/text-width.ts';
-import { countIndexedAborts, foldOthers, listCells, markAborts, type SegmentCell } from './segment-cells.ts';
+import {
+  countIndexedAborts,
+  foldOthers,
+  listCells,
+  markAborts,
+  markDeleted,
+  type SegmentCell,
+} from './segment-cells.ts';
 import {
   type CellLabels,
   type FileLabel,
@@ -81,6 +88,7 @@ interface LayoutOptions {
   /** The offset that must be drawn. */
   readonly focusOffset: number;
   readonly corruptions: readonly CorruptionView[];
+  readonly logStartOffset?: number | undefined;
   /** The width to reserve for the button that lists `moreFiles`. */
   readonly moreWidth?: number;
   readonly t: Translate;
@@ -134,7 +142,8 @@ function selectCards({ segments, batches, spans }: SegmentedLog, options: Layout
       .map((segment) => {
         const loaded = all.filter((cell) => cell.segment === segment);
         const indexedCount = countIndexedAborts(segment, corruptions);
-        return sizeCard(segment, markAborts(foldOthers(segment, cells), loaded, indexedCount), options);
+        const folded = foldOthers(segment, cells).map((cell) => markDeleted(cell, options.logStartOffset));
+        return sizeCard(segment, markAborts(folded, loaded, indexedCount), options);
       });
   }
 

@@ -10,7 +10,7 @@ export const glossaryEn = {
   'glossary.default': 'default {value}',
   'glossary.api': 'Request, API key {key}',
   'glossary.api.fields': 'Request fields: {request}. Response fields: {response}.',
-  'glossary.state': '{owner, select, transaction {Transaction} other {Consumer group}} state',
+  'glossary.state': '{owner, select, transaction {Transaction} other {Classic consumer group}} state',
   'glossary.state.previous': 'This state can follow {previous}.',
   'glossary.timeout':
     'A call or a send exceeded its time limit, such as max.block.ms or delivery.timeout.ms. The operation may still take effect.',

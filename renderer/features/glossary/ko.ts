@@ -11,7 +11,7 @@ export const glossaryKo: Record<keyof typeof glossaryEn, string> = {
   'glossary.default': '기본값 {value}',
   'glossary.api': '요청, API 키 {key}',
   'glossary.api.fields': '요청 필드: {request}. 응답 필드: {response}.',
-  'glossary.state': '{owner, select, transaction {트랜잭션} other {컨슈머 그룹}} 상태',
+  'glossary.state': '{owner, select, transaction {트랜잭션} other {클래식 컨슈머 그룹}} 상태',
   'glossary.state.previous': '{previous} 다음에 올 수 있는 상태입니다.',
   'glossary.timeout':
     '호출이나 전송이 max.block.ms, delivery.timeout.ms 같은 제한 시간을 넘겼습니다. 작업은 뒤늦게 반영될 수도 있습니다.',

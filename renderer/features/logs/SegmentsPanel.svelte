@@ -87,6 +87,7 @@
     <SegmentMap
       partition={partitionName(partition)}
       log={{ segments, batches, spans }}
+      logStartOffset={partition.logStartOffset}
       {focusOffset}
       {selectedOffset}
       {linkedOffsets}

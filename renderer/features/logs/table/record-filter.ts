@@ -40,7 +40,11 @@ export const STATUS_FILTER_VALUES: readonly string[] = Object.keys(STATUSES_BY_N
  * Returns the strings that `key:` matches. For an internal topic they include the IDs, groups and topics in the key.
  */
 export function getSearchableKeys({ key, stored }: RecordView): readonly (string | null)[] {
-  if (stored === undefined) return key === null ? [] : [key, formatContent(key)];
+  if (stored === undefined) {
+    const shown = formatContent(key);
+    // A user types a key without the quotes or the type with which it is shown.
+    return key === null ? [] : [key, shown, shown.replace(/^int\d\d |^"(.+)"$/, '$1')];
+  }
   const { params } = stored.key;
   const named = Object.values(params).map(String);
   const { topic, partition } = params;

@@ -132,6 +132,7 @@ export class RecipeStore {
     await this.#removeClients();
     const [producer] = await session.call('sandbox.load', { topics, producers: [settings] });
     if (producer === undefined) return;
+    this.#sandbox.selectedTopicName = null;
     const process = recipe.hasProcessor ? await this.#startProcessor(producer.settings.topic) : producer;
     this.#started = [producer, process];
     await labStore.reloadClients();

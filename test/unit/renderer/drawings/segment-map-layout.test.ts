@@ -137,3 +137,15 @@ test.each([
   ).cards;
   expect(card?.cells.filter(({ kind }) => kind === 'fold').map(({ title }) => title)).toEqual(titles);
 });
+
+test.each([
+  [8, 'deleted 0-7, batch 8-8, batch 9-9'],
+  [10, 'deleted 0-9'],
+])('the offsets below the log start offset %d are deleted, not folded', (logStartOffset, cells) => {
+  const log = createLog(1, 10);
+  const { cards } = layoutSegments(
+    { ...log, batches: log.batches.slice(logStartOffset) },
+    { width: 720, focusOffset: 9, logStartOffset, corruptions: [], t: createTranslator(() => 'en').t },
+  );
+  expect(formatCells(cards.flatMap((card) => card.cells))).toBe(cells);
+});

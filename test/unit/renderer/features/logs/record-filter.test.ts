@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { RecordView } from '#core/inspect/views/record-views.ts';
 import {
   type FilterSubject,
   getSearchableKeys,
@@ -38,6 +39,13 @@ describe('the record filter', () => {
 
   it('treats * as the only wildcard', () => {
     expect(['key:o-*', 'key:o.20', 'txn:*-1', 'txn:order'].map(matches)).toEqual([true, false, true, false]);
+  });
+
+  it.each([
+    ['0x0000002a', '42'],
+    ['0x30786666', '0xff'],
+  ])('matches the key %s as %s', (key, typed) => {
+    expect(getSearchableKeys({ key } as RecordView)).toContain(typed);
   });
 
   it('matches a record of an internal topic by its decoded key', () => {
