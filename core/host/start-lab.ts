@@ -3,6 +3,7 @@ import { isAbsolute, join, resolve } from 'node:path';
 import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
 import { describeError } from '#core/base/message.ts';
 import type { Platform } from '#core/base/platform.ts';
+import { withTimeoutSignal } from '#core/base/task.ts';
 import { DEFAULT_PORT } from '#core/config/broker/listeners.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
@@ -25,6 +26,8 @@ import { ProcessHost } from './process-host.ts';
 import { ProcessScanWorker } from './process-scan-worker.ts';
 import { isListenError, RunningLab } from './running-lab.ts';
 import { createSearchHost } from './search-process.ts';
+
+const PROBE_TIMEOUT_MS = 250;
 
 /** Progress of log recovery. */
 export type LogRecoveryEvent = EventPayload<'log.recovering'>;
@@ -100,7 +103,7 @@ async function startWithProcesses(
     // Use any free port if one of the user's listeners has the default port. The lab's clients need their own listener,
     // which advertises a loopback address.
     const isDefaultTaken = listeners.includes(`:${DEFAULT_PORT}`);
-    return await startOnPort(options.port ?? (isDefaultTaken ? 0 : undefined), (port) =>
+    return await startOnPort(launch.platform, options.port ?? (isDefaultTaken ? 0 : undefined), (port) =>
       Lab.start({
         ...launch,
         launcher,
@@ -132,20 +135,38 @@ async function startWithProcesses(
   }
 }
 
-async function startOnPort(port: number | undefined, start: (port: number) => Promise<Lab>): Promise<Lab> {
+async function startOnPort(
+  platform: Platform,
+  port: number | undefined,
+  start: (port: number) => Promise<Lab>,
+): Promise<Lab> {
   if (port !== undefined) return start(port);
+  let takenPort = DEFAULT_PORT;
   try {
-    return await start(DEFAULT_PORT);
+    if (!(await isDefaultPortServed(platform))) return await start(DEFAULT_PORT);
   } catch (error) {
     // Fall back on any listen error, not only EADDRINUSE: ports reserved by Hyper-V, WSL 2 or Docker fail with EACCES.
     if (!isListenError(error)) throw error;
-    const lab = await start(0);
-    lab.portFallback = labMessage('lab.portFallback', {
-      port: String(error.port ?? DEFAULT_PORT),
-      bootstrap: lab.cluster.bootstrap,
-    });
-    return lab;
+    takenPort = error.port ?? takenPort;
   }
+  const lab = await start(0);
+  lab.portFallback = labMessage('lab.portFallback', {
+    port: String(takenPort),
+    bootstrap: lab.cluster.bootstrap,
+  });
+  return lab;
+}
+
+/** Listening does not detect a server on ::1, to which `localhost` can resolve, or on a wildcard address on macOS and Windows. */
+function isDefaultPortServed({ clock, network }: Platform): Promise<boolean> {
+  const probe = async (host: string) => {
+    const socket = await withTimeoutSignal(clock, PROBE_TIMEOUT_MS, (signal) =>
+      network.connect(host, DEFAULT_PORT, { signal }),
+    );
+    socket.destroy();
+    return true;
+  };
+  return Promise.any(['127.0.0.1', '::1'].map(probe)).catch(() => false);
 }
 
 /** Returns the per-user data directory, following the conventions of the operating system. */

@@ -122,9 +122,34 @@ it('removes only the temporary directories that an exited process left unused', 
   expect([stale, ...kept].filter(fs.existsSync)).toEqual(kept);
 });
 
+/** Lets only one host accept a connection to port 9092, whatever else runs on this machine. */
+function stubDefaultPort(servedHost?: string): void {
+  const { connect } = NodeNetwork.prototype;
+  vi.spyOn(NodeNetwork.prototype, 'connect').mockImplementation(async function (
+    this: NodeNetwork,
+    host,
+    port,
+    ...rest
+  ) {
+    if (port !== 9092) return connect.call(this, host, port, ...rest);
+    if (host !== servedHost) throw new Error('refused');
+    return { destroy: () => undefined } as never;
+  });
+}
+
+it.each(['127.0.0.1', '::1'])(
+  'avoids the default port if %s serves it, even if listening would succeed',
+  async (host) => {
+    stubDefaultPort(host);
+    const { lab } = await start({ port: undefined });
+    expect(lab.portFallback?.params).toMatchObject({ port: '9092' });
+  },
+);
+
 it.each(['EACCES', 'EADDRINUSE'])(
   'falls back from the default port, but not a chosen one, on %s',
   async (code) => {
+    stubDefaultPort();
     const error = Object.assign(new Error(code), { code, syscall: 'listen' });
     const listen = vi
       .spyOn(NodeNetwork.prototype, 'listen')
@@ -142,6 +167,7 @@ it.each([
   [3, 9092],
   [3, 9094],
 ] as const)('reports the address of %i brokers if port %i is taken', async (brokerCount, taken) => {
+  stubDefaultPort();
   const { listen } = NodeNetwork.prototype;
   vi.spyOn(NodeNetwork.prototype, 'listen').mockImplementation(async function (
     this: NodeNetwork,
