@@ -49,8 +49,10 @@ export async function writeReplay(
   task.beginPhase('read');
   const { title = '', description = '', notes = [], steps = [], isPartial = false } = story ?? {};
   const drawn = await drawSteps(steps, getSource, task);
-  const logs = drawn.length > 0 ? null : await drawLogs((await getSource()).logs, selected, task);
-  const omittedPartitions = logs?.omittedPartitions ?? 0;
+  const source = await getSource();
+  const logs = drawn.length > 0 ? null : await drawLogs(source.logs, selected, task);
+  const omittedPartitions =
+    logs?.omittedPartitions ?? countUndrawn(await listSelected(source.logs, selected, task), steps);
   const replay: Replay = {
     ...origin,
     title,
@@ -115,12 +117,25 @@ function measureJson(value: unknown): number {
   return Buffer.byteLength(toInertJson(value));
 }
 
-/** Returns one step that draws the selected partitions, beginning with those that have records. */
-async function drawLogs(logs: LogSource, { selection, partitionFilter }: ResolvedSelection, task: Task) {
+async function listSelected(logs: LogSource, { partitionFilter }: ResolvedSelection, task: Task) {
   if (logs.loadDirectory) await task.race(logs.loadDirectory());
-  const all = (await logs.listPartitions(task)).filter(
-    (view) => isUserTopic(view.topic) && partitionFilter(view),
-  );
+  return (await logs.listPartitions(task)).filter((view) => isUserTopic(view.topic) && partitionFilter(view));
+}
+
+/** Counts the partitions that have records, but whose topic is in no step's figure. A panel without topics has them all. */
+function countUndrawn(partitions: Awaited<ReturnType<typeof listSelected>>, steps: Story['steps']): number {
+  const panels = steps.flatMap(({ figure }) => figure.panels);
+  return partitions.filter(
+    ({ topic, logStartOffset, logEndOffset }) =>
+      logEndOffset > logStartOffset &&
+      !panels.some(({ topics }) => topics.length === 0 || topics.includes(topic)),
+  ).length;
+}
+
+/** Returns one step that draws the selected partitions, beginning with those that have records. */
+async function drawLogs(logs: LogSource, selected: ResolvedSelection, task: Task) {
+  const { selection } = selected;
+  const all = await listSelected(logs, selected, task);
   const readable = all.filter(({ isLsoKnown, isOffline }) => isLsoKnown && !isOffline);
   const filled = readable.filter((view) => view.logEndOffset > view.logStartOffset);
   const empty = readable.length > LANES_MAX ? [] : readable.filter((view) => !filled.includes(view));

@@ -49,6 +49,16 @@ test('keeps markup as text, and omits what is redacted or not selected', async (
   expect(await driver.calls['opened.list'](null)).toMatchObject({ value: [] });
 });
 
+test('reports a partition with records that no step draws', async () => {
+  const { sandbox, driver } = await startSandbox();
+  await sandbox.sim.settle(sandbox.sim.lab.createTopic('earlier', 1));
+  await sandbox.send(await sandbox.startProducer({ topic: 'earlier' }), 'old');
+  expect((await exportPage(driver)).omittedPartitions).toBe(0);
+  await driver.relaunch();
+  await sandbox.send(await sandbox.startProducer({}), 'new');
+  expect((await exportPage(driver)).omittedPartitions).toBe(1);
+});
+
 test('reports the notes that it omits', async () => {
   const { sandbox, driver } = await startSandbox();
   const notes = [{ text: 'Elsewhere', topic: 'hidden', partition: 0, offset: 0 }];
