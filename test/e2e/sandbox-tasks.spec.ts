@@ -243,6 +243,15 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
       .toMatchObject({ value: [{ state: 'CompleteAbort' }] });
   });
 
+  test('the next recipe shows its own topic, not the one that was edited', async ({ page, ui }) => {
+    await ui.click(ui.suggestion('zombie'));
+    await page.getByRole('button', { name: 'Edit topic' }).click();
+    await page.getByRole('radio', { name: 'compact', exact: true }).click();
+    await ui.click('Save', 'Things to try', ui.suggestion('Cause a duplicate'));
+    await expect(ui.client('B')).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Consumers' })).toContainText(/A consumer of (?!payments)/);
+  });
+
   test('a recipe leads back to its client, and confirms a restart that would remove it', async ({ ui }) => {
     await ui.click(ui.suggestion('Cause a duplicate'));
     await ui.follow('Lose next ACK');

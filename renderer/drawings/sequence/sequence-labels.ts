@@ -50,8 +50,11 @@ const join = (...parts: readonly (string | false | null | undefined)[]) => parts
  * Formats a record as `key=value`, or as its value if the key adds nothing. An ellipsis follows if `hasMore` is set.
  */
 export function formatRecord({ key, value }: NonNullable<LogCell['record']>, hasMore = false): string {
-  const prefix = key === null || key === value ? '' : `${formatContent(key)}=`;
-  const text = fitColumns(prefix + formatContent(stripPadding(value)), RECORD_CHARACTERS_MAX);
+  const content = formatContent(stripPadding(value));
+  // Each side is shortened by itself, because keys often differ only at their end.
+  const keyColumns = Math.max(RECORD_CHARACTERS_MAX / 2, RECORD_CHARACTERS_MAX - content.length - 1);
+  const prefix = key === null || key === value ? '' : `${fitColumns(formatContent(key), keyColumns)}=`;
+  const text = prefix + fitColumns(content, RECORD_CHARACTERS_MAX - prefix.length);
   return hasMore && !text.endsWith('…') ? `${text}…` : text;
 }
 

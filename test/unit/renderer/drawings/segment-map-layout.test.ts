@@ -121,10 +121,10 @@ test('the offsets of a corrupt range are not a gap', () => {
 });
 
 test.each([
-  ['a loaded marker', 500, 470, 1, ['hides ABORT', '…']],
+  ['a loaded marker', 500, 470, 1, ['includes ABORT', '…']],
   ['a drawn marker', 500, 500, 1, ['…', '…']],
-  ['an indexed marker in the only unloaded range', 999, -1, 1, ['hides ABORT']],
-  ['an indexed marker on either side', 500, -1, 1, ['may hide ABORT', 'may hide ABORT']],
+  ['an indexed marker in the only unloaded range', 999, -1, 1, ['includes ABORT']],
+  ['an indexed marker on either side', 500, -1, 1, ['may include ABORT', 'may include ABORT']],
   ['no marker', 500, -1, 0, ['…', '…']],
 ])('labels the folds of a segment with %s', (_, focus, marker, entryCount, titles) => {
   const files = [{ name: '0.txnindex', kind: 'txnindex', sizeBytes: 34 * entryCount }] as const;
