@@ -2,7 +2,7 @@
  * Runs a producer and a processor in Electron with the sandbox shown. After every 1,000 transactions it reports the memory of all OS
  * processes, and then the heaps of the lab and the window after a garbage collection. Linux only. Run after `npm run build`:
  *
- *   npx tsx test/bench/sandbox-memory.ts [--transactions 10000] [--rate 10]
+ *   npx tsx test/bench/sandbox-memory.ts [--transactions 10000] [--rate 20]
  */
 import { parseArgs } from 'node:util';
 import { expect } from '@playwright/test';
@@ -20,7 +20,7 @@ const { values: args } = parseArgs({
   options: {
     transactions: { type: 'string', default: '10000' },
     // Transactions per second, of one record each.
-    rate: { type: 'string', default: '10' },
+    rate: { type: 'string', default: '20' },
   },
 });
 

@@ -120,10 +120,28 @@ async function killAndFence({ page, guide, choose, draw }: Part): Promise<void> 
   await draw('sandbox');
   await guide.press('More');
   await expect(a.getByRole('button', { name: 'ACK' })).toBeEnabled();
+}
+
+async function stepThroughCommit({ page, guide }: Part): Promise<void> {
+  const main = page.getByRole('main');
+  await guide.goTo('Sandbox');
+  await main.getByText(guide.label('Add'), { exact: true }).first().click();
+  for (const count of [1, 2]) {
+    await guide.press('Send');
+    await expect(page.getByRole('gridcell', { name: /(offset|오프셋) 0/ })).toHaveCount(count);
+  }
   await guide.find('switch', 'Step by step').click();
-  await guide.find('button', 'Send', producers.getByRole('region', { name: / B,/ })).click();
+  await guide.press('Commit', 'Deliver next');
+  await expect(main).toContainText('PrepareCommit');
+  await guide.press('Kill');
+  await expect(guide.find('button', 'Kill')).toBeHidden();
+  await expect(page.getByRole('gridcell', { name: /COMMIT/ })).toHaveCount(0);
   await guide.press('Deliver next');
-  await expect(page.getByRole('article', { name: 'ACK' })).toBeVisible();
+  await expect(page.getByRole('article', { name: 'EndTxn' })).toBeHidden();
+  await guide.press('Deliver next');
+  await expect(page.getByRole('gridcell', { name: /COMMIT/ })).toHaveCount(2);
+  await guide.press('Deliver next');
+  await expect(main).toContainText('CompleteCommit');
 }
 
 async function inspectSegments({ page, guide, choose, draw }: Part): Promise<void> {
@@ -260,6 +278,7 @@ async function investigate({ page, guide, draw }: Part): Promise<void> {
   await expect(page.getByRole('main')).toContainText('Ongoing');
 
   await guide.find('button', 'Export', page.getByRole('banner')).click();
+  await draw('export');
   await guide.find('switch', 'Redact record contents').click();
   const [download] = await Promise.all([page.waitForEvent('download'), guide.press('Save file')]);
   expect(download.suggestedFilename()).toMatch(/\.fence$/);
@@ -272,6 +291,7 @@ const PARTS = {
   'Solve a challenge': solveChallenge,
   'Give the demo': giveDemo,
   'Use the sandbox': killAndFence,
+  'Step through a commit': stepThroughCommit,
   'Inspect segments and markers': inspectSegments,
   'Kill a leader': killLeader,
   'Test your application': testApplication,
@@ -299,15 +319,17 @@ for (const language of Object.keys(SUFFIXES) as GuideLanguage[]) {
 
     test('records the sandbox', async ({ page }) => {
       test.skip(!isUpdatingPictures(), 'only npm run screens records');
-      const guide = new GuidePage(page, language, 'Use the sandbox');
-      const producers = guide.find('region', 'Producers');
+      const guide = new GuidePage(page, language, 'Step through a commit');
+      const findButtons = (...labels: readonly string[]) =>
+        labels.map((label) => guide.find('button', label));
       await page.emulateMedia({ colorScheme: 'dark' });
       await guide.goTo('Sandbox');
-      await saveRecording(page, `kill-and-fence${SUFFIXES[language]}`, [
-        producers.getByText(guide.label('Add'), { exact: true }),
-        ...['Send', 'Kill', 'Restart', 'Send', 'Second instance'].map((label) => guide.find('button', label)),
-        guide.find('button', 'Send', producers.getByRole('region', { name: / A,/ })),
-        page.getByRole('gridcell', { name: /ABORT/ }).last(),
+      await page.getByText(guide.label('Add'), { exact: true }).first().click();
+      await saveRecording(page, `kill-in-commit${SUFFIXES[language]}`, [
+        ...findButtons('Send', 'Send'),
+        guide.find('switch', 'Step by step'),
+        ...findButtons('Commit', 'Deliver next', 'Kill', 'Deliver next', 'Deliver next', 'Deliver next'),
+        page.getByRole('gridcell', { name: /COMMIT/ }).last(),
         page.getByRole('complementary'),
       ]);
     });
