@@ -4,8 +4,6 @@ import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
 import { CONSUMER_CONFIG } from '#core/config/client/consumer-config.ts';
 import { PRODUCER_CONFIG } from '#core/config/client/producer-config.ts';
 import type { ConfigTable } from '#core/config/definition/config-def.ts';
-import { VALID_PREVIOUS_GROUP_STATES } from '#core/coordinator/group/classic/classic-group.ts';
-import { VALID_PREVIOUS_STATES } from '#core/coordinator/transaction/transaction-state.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
@@ -15,6 +13,7 @@ import type {
   SettingView,
 } from '#core/lab-api/views/config-views.ts';
 import { APIS } from '#core/protocol/api-registry.ts';
+import { listCoordinatorStates } from '../sources/embedded/coordinator-states.ts';
 import { estimateMovedFraction, partitionKeys } from '../views/keys/partition-keys.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
@@ -39,10 +38,7 @@ export function createConfigCalls(): NamespaceHandlers<'config' | 'keys'> {
         request: Object.keys(request),
         response: Object.keys(response),
       })),
-      states: [
-        ...listStates('transaction', VALID_PREVIOUS_STATES),
-        ...listStates('group', VALID_PREVIOUS_GROUP_STATES),
-      ],
+      states: listCoordinatorStates(),
     }),
     'keys.partition': computeKeyPartitions,
   };
@@ -54,14 +50,6 @@ function listSettings(scope: SettingView['scope'], table: ConfigTable): readonly
     scope,
     default: scope === 'broker' ? null : key.default,
     about: key.about,
-  }));
-}
-
-function listStates(owner: 'transaction' | 'group', table: { readonly [state: string]: readonly string[] }) {
-  return Object.entries(table).map(([name, previous]) => ({
-    name,
-    owner,
-    previous: previous.filter((each) => each !== name),
   }));
 }
 
