@@ -11,6 +11,7 @@
   import { formatErrorLabel } from '../drawings/error-labels.ts';
   import FencingNote from '../drawings/FencingNote.svelte';
   import type { LaneTarget } from '../drawings/lane/lane-scene.ts';
+  import { isTombstone } from '../drawings/record-facts.ts';
   import { determineVisibility } from '../drawings/record-visibility.ts';
   import { formatDateTime } from '../i18n/format-units.ts';
   import { useText } from '../i18n/use-text.svelte.ts';
@@ -36,7 +37,10 @@
     const record = batch.marker ? undefined : batch.records.find((each) => each.offset === offset);
     const contents = record && [
       createMonoRow(t('page.key'), formatContent(record.key)),
-      createMonoRow(t('page.value'), formatContent(record.value)),
+      createMonoRow(
+        t('page.value'),
+        isTombstone(record) ? `null (${t('lane.tombstone')})` : formatContent(record.value),
+      ),
       ...record.headers.map(([name, value]) =>
         createMonoRow(t('inspector.content.header', { name }), formatContent(value)),
       ),

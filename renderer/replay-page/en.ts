@@ -37,6 +37,7 @@ export const replayPageEn = {
     '{count, plural, one {# more partition is} other {# more partitions are}} left out.',
   'page.omitted.offsets':
     '{partition}: the log has offsets {logOffsets}, of which {offsets, select, none {none} other {only {offsets}}} are included.',
-  'page.redacted': 'Keys, values and header values are replaced by tokens. Equal contents have equal tokens.',
+  'page.redacted':
+    'Keys, values and header values are replaced by tokens. In a log, equal contents have equal tokens.',
   'page.origin': 'Exported by {writtenBy} on {date}. Long keys and values are shortened.',
 };
