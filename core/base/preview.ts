@@ -49,7 +49,7 @@ export function preview(bytes: Buffer | null, sampleBytes = SAMPLE_BYTES_MAX): s
 
 /** The numbers of bytes that `previewEnds` keeps. */
 const TEXT_ENDS = { start: 80, end: 32 };
-const HEX_ENDS = { start: 24, end: 8 };
+const HEX_ENDS = { start: HEX_BYTES_MAX, end: 8 };
 
 /** Like `preview`, but omits the middle of a long content, because contents often differ only at the end. Text can have line breaks. */
 export function previewEnds(bytes: Buffer | null): string | null {

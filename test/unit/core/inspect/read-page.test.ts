@@ -207,6 +207,13 @@ describe('the status of a transaction that extends far beyond the page', () => {
 const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
 const SETS = fs.readdirSync(LOG_DIRS).filter((name) => fs.existsSync(`${LOG_DIRS}/${name}/verdicts.json`));
 
+/** The reference has only the start of a long content, with which a view must begin. */
+function allowEnd(preview: string | null): unknown {
+  return preview?.endsWith('…')
+    ? expect.toSatisfy((shown: string) => shown.startsWith(preview.slice(0, -1)))
+    : preview;
+}
+
 describe.each(SETS)('reading an Apache Kafka log directory: %s', (set) => {
   const reference = JSON.parse(fs.readFileSync(`${LOG_DIRS}/${set}/verdicts.json`, 'utf8')) as {
     readonly partitions: readonly PartitionReport[];
@@ -241,7 +248,7 @@ describe.each(SETS)('reading an Apache Kafka log directory: %s', (set) => {
       const data = expected?.records.filter(({ kind }) => kind === 'data') ?? [];
       expect(shown).toEqual(
         data.map(({ offset, verdict, timestamp, key, value, headers }) => {
-          return { offset, verdict, timestamp, key, value, headers };
+          return { offset, verdict, timestamp, key: allowEnd(key), value: allowEnd(value), headers };
         }),
       );
     }
