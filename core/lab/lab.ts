@@ -59,6 +59,7 @@ import {
   getClusterDirectory,
   readBrokerCount,
 } from './sources/embedded/cluster-directories.ts';
+import { listCoordinatorStates } from './sources/embedded/coordinator-states.ts';
 import { EmbeddedCluster } from './sources/embedded/embedded-cluster.ts';
 import { planCopy } from './sources/embedded/plan-copy.ts';
 import { writeCopy } from './sources/embedded/write-copy.ts';
@@ -190,6 +191,8 @@ export class Lab implements LabContext {
   launchTarget: LabView['launchSourceId'] = null;
   /** Set by the host if this lab is temporary because the user's data directory could not be opened. */
   dataFallback: LabView['dataFallback'];
+  /** The states that the glossary defines. */
+  readonly coordinatorStates = listCoordinatorStates();
   /** Set by the host if the brokers that the user chose could not start. */
   brokerFallback: LabView['brokerFallback'] = null;
   /** Set by the host if a default port was unavailable. */

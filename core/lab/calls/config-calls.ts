@@ -10,15 +10,15 @@ import type {
   KeyInput,
   KeyPartitionsView,
   PartitionKeysInput,
+  ReferenceView,
   SettingView,
 } from '#core/lab-api/views/config-views.ts';
 import { APIS } from '#core/protocol/api-registry.ts';
-import { listCoordinatorStates } from '../sources/embedded/coordinator-states.ts';
 import { estimateMovedFraction, partitionKeys } from '../views/keys/partition-keys.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the config doctor, the glossary and the key tester. None depends on the running lab. */
-export function createConfigCalls(): NamespaceHandlers<'config' | 'keys'> {
+export function createConfigCalls(states: ReferenceView['states']): NamespaceHandlers<'config' | 'keys'> {
   return {
     'config.examine': async ({ text, profile, ...selection }) => {
       // Imported lazily, so that the YAML parser does not slow down start-up.
@@ -38,7 +38,7 @@ export function createConfigCalls(): NamespaceHandlers<'config' | 'keys'> {
         request: Object.keys(request),
         response: Object.keys(response),
       })),
-      states: listCoordinatorStates(),
+      states,
     }),
     'keys.partition': computeKeyPartitions,
   };

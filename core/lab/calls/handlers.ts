@@ -59,6 +59,6 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createDoctorCalls(lab),
     ...createVerifyCalls(lab),
     ...createConnectionCalls(lab.state),
-    ...createConfigCalls(),
+    ...createConfigCalls(lab.coordinatorStates),
   };
 }

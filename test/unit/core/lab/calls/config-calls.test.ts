@@ -3,7 +3,7 @@ import { createConfigCalls } from '#core/lab/calls/config-calls.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { PartitionKeysInput } from '#core/lab-api/views/config-views.ts';
 
-const assignPartitions = async (input: PartitionKeysInput) => createConfigCalls()['keys.partition'](input);
+const assignPartitions = async (input: PartitionKeysInput) => createConfigCalls([])['keys.partition'](input);
 
 test('keys.place accepts text, hex and null keys', async () => {
   const view = await assignPartitions({
@@ -58,7 +58,7 @@ test('config.examine returns the exception message of the selected Kafka version
     'bootstrap.servers=localhost:9092\nenable.idempotence=true\nmax.in.flight.requests.per.connection=6';
   const messages = await Promise.all(
     (['2.x', '3.x', '4.x'] as const).map(async (profile) => {
-      const { startupError: rejection } = await createConfigCalls()['config.examine']({ text, profile });
+      const { startupError: rejection } = await createConfigCalls([])['config.examine']({ text, profile });
       return (rejection?.cause ?? rejection)?.sentence;
     }),
   );
