@@ -18,7 +18,7 @@ export function labelRecord(record: Pick<RecordView, 'key' | 'value'> | null): s
   return record === null || (record.key ?? record.value) === null ? '' : formatRecordName(record);
 }
 
-/** Removes the spaces with which a lesson pads a value to fill a batch. */
+/** Leaves only the label of a value that a lesson has padded to fill a batch. `formatContent` would show the padding. */
 export function stripPadding(value: string | null): string | null {
-  return value?.endsWith(' '.repeat(8)) ? value.trimEnd() || value : value;
+  return value?.replace(/(?<=[^ ]) {8,}…?$/, '') ?? null;
 }

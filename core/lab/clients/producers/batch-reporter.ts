@@ -206,5 +206,7 @@ export class BatchReporter {
 
 function previewStart(bytes: Uint8Array | null): string | null {
   const text = preview(bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
-  return text?.slice(0, PREVIEW_CHARACTERS_MAX) ?? null;
+  if (text === null || text.length <= PREVIEW_CHARACTERS_MAX) return text;
+  const start = [...text].slice(0, PREVIEW_CHARACTERS_MAX).join('');
+  return start === text ? text : `${start}…`;
 }

@@ -72,7 +72,7 @@ test.each(Array.from({ length: 20 }, (_, i) => i + 1))(
         'a batch',
       );
       const stored = (await readRecordsAsync(holder))[record.recordIndex];
-      expect([record.key, record.value?.trim()]).toEqual([
+      expect([record.key, record.value?.replace(/ *…?$/, '')]).toEqual([
         stored?.key?.toString() ?? null,
         stored?.value?.toString().trim(),
       ]);
@@ -95,6 +95,17 @@ test.each([
   const { sim, process, draw } = await start(config, { release });
   await sim.settle(send(process, [{ key: null, partition: null, value: 'v', ...record }]));
   expect(draw().records).toMatchObject([{ record: { rule } }]);
+});
+
+test.each([
+  ['k'.repeat(32), 'k'.repeat(32)],
+  ['k'.repeat(33), `${'k'.repeat(32)}…`],
+  [`k${'📦'.repeat(32)}`, `k${'📦'.repeat(31)}…`],
+  ['\0'.repeat(16), `0x${'00'.repeat(15)}…`],
+])('does not pass off the start of %j as the whole content', async (content, drawn) => {
+  const { sim, process, draw } = await start({});
+  await sim.settle(send(process, [{ key: content, partition: null, value: content }]));
+  expect(draw().records).toMatchObject([{ record: { key: drawn, value: drawn } }]);
 });
 
 test('replays earlier positions, and shows the open batch of a killed producer as lost', async () => {
