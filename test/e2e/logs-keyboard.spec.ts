@@ -279,6 +279,7 @@ test('an offset gap shows its cause after the background check, and Enter opens 
   await page.keyboard.press('Enter');
   const gaps = page.getByRole('grid', { name: 'Offset gaps' });
   await expect(gaps.locator('[aria-selected="true"]')).toHaveCount(1);
+  await expect(page.getByRole('radio', { name: 'Offset summary' })).toBeFocused();
 });
 
 test('selects a row that moves before the mouse button is released', async ({ page, lab }) => {

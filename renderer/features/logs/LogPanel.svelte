@@ -35,6 +35,7 @@
   const search = useSearch();
   const text = useText();
 
+  let panel: HTMLElement | undefined = $state();
   let rowsLayer: HTMLElement | undefined = $state();
   let bytesLayer: HTMLElement | undefined = $state();
 
@@ -100,6 +101,13 @@
     rowsLayer?.querySelector<HTMLElement>('tr[tabindex="0"]')?.focus();
   }
 
+  /** The summary may still be loading, so the focus goes to the control that leads back. */
+  async function leaveRowsForSummary(): Promise<void> {
+    show('summary');
+    await tick();
+    panel?.querySelector<HTMLElement>('[role="radio"][aria-checked="true"]')?.focus();
+  }
+
   function searchPlainText(event: SubmitEvent): void {
     event.preventDefault();
     if (logs.filter.badTerm === null) return;
@@ -128,7 +136,7 @@
   {/if}
 {/snippet}
 
-<div class="log-panel">
+<div class="log-panel" bind:this={panel}>
   <Panel
     title={views.find(({ value }) => value === view)?.label ?? ''}
     subtitle={isTable ? describeRows() : describeBytes()}
@@ -192,7 +200,7 @@
           <OffsetSummaryPanel {partition} />
         {:else}
           {#key logs.mode}
-            <LogRows {partition} {empty} />
+            <LogRows {partition} {empty} onShowSummary={() => void leaveRowsForSummary()} />
           {/key}
         {/if}
       </div>

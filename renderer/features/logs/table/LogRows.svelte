@@ -15,9 +15,10 @@
   interface Props {
     readonly partition: PartitionView;
     readonly empty: Snippet;
+    readonly onShowSummary: () => void;
   }
 
-  const { partition, empty }: Props = $props();
+  const { partition, empty, onShowSummary }: Props = $props();
   const labWindow = useLabWindow();
   const { logs, selection, inspected, offsetSummary } = labWindow;
   const text = useText();
@@ -75,7 +76,7 @@
   /** Opens the offset summary at a gap. */
   function showCause({ first }: GapRow): void {
     if (!hasFiles || labWindow.cursor.isPast) return;
-    logs.mode = 'summary';
+    onShowSummary();
     void offsetSummary.explainOffset(partition, first);
   }
 
