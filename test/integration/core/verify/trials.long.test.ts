@@ -30,7 +30,7 @@ const AT_LEAST_ONCE = { guarantee: 'at-least-once' } as const;
 /** Only for an application that really loses a record, where a short wait cannot change the result. */
 const SHORT_SETTLE = { settleMs: 1_000 };
 
-type Mistake = readonly [anomaly: Anomaly, mode: string, fault: FaultName, shape: Shape];
+type Mistake = readonly [anomaly: Anomaly, mode: string, fault: FaultName, shape: Shape, step?: number];
 
 /** The slowest come first. The type makes a new cause need a test. */
 const MISTAKES: Record<Cause, Mistake> = {
@@ -48,7 +48,8 @@ const MISTAKES: Record<Cause, Mistake> = {
   repeatedStatement: ['duplicate', 'repeats-insert', 'lose-database-response', DATABASE],
   commitOnShutdown: ['lost', 'skips-when-stopping', 'terminate before Produce', RELAY],
   weakAcks: ['lost', 'acks-1', 'lose-leader after Produce', RELAY],
-  separateOutputs: ['partial', 'two-transactions', 'kill after EndTxn', TWO_OUTPUTS],
+  // A later step can begin between a slow application's two transactions, and its first EndTxn is then the harmless one.
+  separateOutputs: ['partial', 'two-transactions', 'kill after EndTxn', TWO_OUTPUTS, 1],
   noUniqueKey: ['duplicate', 'sink', 'kill before OffsetCommit', SINK],
   commitBeforeStore: ['lost', 'sink-commits-first', 'kill after OffsetCommit', SINK],
   readUncommitted: ['aborted-read', 'read-uncommitted', 'aborted-input', TRANSACTIONAL],
@@ -92,9 +93,9 @@ const CASES = [
 
 describe.concurrent('a trial', () => {
   test.for(CASES)('finds the cause %s with %s', async ([cause, client, hasAdvice], context) => {
-    const [anomaly, mode, fault, shape] = MISTAKES[cause];
+    const [anomaly, mode, fault, shape, step = 2] = MISTAKES[cause];
     const command = shape.commands?.send ? findService(mode) : await findConsumer(context, client, mode);
-    const { explanation } = await runTrial(context, command, shape, fault, SHORT_SETTLE);
+    const { explanation } = await runTrial(context, command, shape, fault, { ...SHORT_SETTLE, step });
     expect(explanation).toMatchObject({
       anomaly,
       cause: { key: `verify.cause.${cause}` },
