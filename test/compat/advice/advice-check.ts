@@ -1,7 +1,14 @@
 import type { Trial } from './trial.ts';
 
 /** The harm that a piece of advice promises to prevent. */
-export type Harm = 'lost' | 'duplicate' | 'reordered' | 'aborted-read' | 'stall' | 'running-zombie';
+export type Harm =
+  | 'lost'
+  | 'duplicate'
+  | 'reordered'
+  | 'aborted-read'
+  | 'stall'
+  | 'running-zombie'
+  | 'fenced-peer';
 
 /** One piece of advice and its fault. The check runs twice: with the advice it must find no harm, and without it `harm`. */
 export interface AdviceCheck {

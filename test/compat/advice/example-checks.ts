@@ -196,6 +196,25 @@ const zombie: Fault = {
   },
 };
 
+/** Gives a second instance the other partition, and then both of them an order. */
+const secondInstance: Fault = {
+  partitions: 2,
+  async run(example) {
+    const { trial } = example;
+    const isFenced = () => example.countLines(/ProducerFenced|InvalidProducerEpoch/) > 0;
+    await example.warmUp();
+    example.start('second');
+    await example.program.waitForLine(/partitions assigned: \[\w/);
+    // Whichever partition the first instance has kept, it writes again after the second has initialised.
+    for (const [index, partition] of [0, 1, 0].entries()) {
+      const id = `o-${index + 2}`;
+      await trial.write(example.name('orders'), [id], partition);
+      await trial.waitUntil(async () => isFenced() || (await example.readInvoices()).includes(id));
+    }
+    return isFenced() ? 'fenced-peer' : 'none';
+  },
+};
+
 const killInTransaction: Fault = {
   edits: [['"transaction.timeout.ms", 10000', '"transaction.timeout.ms", 600000']],
   async run(example) {
@@ -467,6 +486,13 @@ const SPRING_PROCESSOR: readonly Safeguard<Example>[] = [
     harm: 'duplicate',
     without: [removeLine('transaction-id-prefix')],
     fault: whileHeld('Produce', 'response', kill),
+  },
+  {
+    name: 'a prefix for each instance',
+    covers: ['doctor.finding.shared-prefix'],
+    harm: 'fenced-peer',
+    without: [[/\$\{INSTANCE_NAME.*/, '']],
+    fault: secondInstance,
   },
   {
     name: 'setStopContainerWhenFenced',

@@ -1,7 +1,7 @@
 /** Checks that the diagrams of the lessons show their claims, and only at the step that teaches them. */
 
 import { expect, test } from 'vitest';
-import { requireNonNull } from '#core/base/assert.ts';
+import { assert, requireNonNull } from '#core/base/assert.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
@@ -123,6 +123,37 @@ test.each([
   async (id, choice, step, expected) => {
     const { calls, ...query } = await runTo(id, choice, step);
     expect(await calls['story.scene'](query)).toMatchObject(expected);
+  },
+);
+
+/** Returns the notes on a step's cards, and its scene. */
+async function readNotes(id: LessonId, choice: string, step: string) {
+  const { calls, ...query } = await runTo(id, choice, step);
+  const scene = await calls['story.scene'](query);
+  assert(scene.diagram === 'system', 'the step has cards');
+  return { ...scene, notes: scene.script?.programs.map(({ note }) => note?.en).join() ?? '' };
+}
+
+test.each([
+  ['exactly-once', 'on', 'o-2'],
+  ['exactly-once', 'off', undefined],
+  ['complete-program', 'none', 'o-4'],
+] as const)('%s with %s says that the restart aborted only if the log does', async (id, choice, key) => {
+  const { notes, lanes } = await readNotes(id, choice, 'restart');
+  const aborted = lanes.flatMap(({ batches }) => batches).findLast(({ verdict }) => verdict === 'aborted');
+  expect(aborted?.records.at(-1)?.key).toBe(key);
+  expect(notes.includes('restart aborted')).toBe(key !== undefined);
+});
+
+test.each([
+  ['none', true],
+  ['outbox', false],
+  ['unique', false],
+])(
+  'the database lesson without %s credits the unique key only with a repeat that it ignored',
+  async (choice, isCredited) => {
+    const { notes } = await readNotes('kafka-and-database', choice, 'again');
+    expect(notes.includes('unique key')).toBe(isCredited);
   },
 );
 
