@@ -59,7 +59,7 @@ import {
   getClusterDirectory,
   readBrokerCount,
 } from './sources/embedded/cluster-directories.ts';
-import { listCoordinatorStates } from './sources/embedded/coordinator-states.ts';
+import { COORDINATOR_STATES } from './sources/embedded/coordinator-states.ts';
 import { EmbeddedCluster } from './sources/embedded/embedded-cluster.ts';
 import { planCopy } from './sources/embedded/plan-copy.ts';
 import { writeCopy } from './sources/embedded/write-copy.ts';
@@ -192,7 +192,7 @@ export class Lab implements LabContext {
   /** Set by the host if this lab is temporary because the user's data directory could not be opened. */
   dataFallback: LabView['dataFallback'];
   /** The states that the glossary defines. */
-  readonly coordinatorStates = listCoordinatorStates();
+  readonly coordinatorStates = COORDINATOR_STATES;
   /** Set by the host if the brokers that the user chose could not start. */
   brokerFallback: LabView['brokerFallback'] = null;
   /** Set by the host if a default port was unavailable. */

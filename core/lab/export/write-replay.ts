@@ -4,6 +4,7 @@ import { assert } from '#core/base/assert.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import type { Seq } from '#core/history/timeline.ts';
+import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { Replay, ReplayStep } from '#core/lab-api/views/replay-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
@@ -50,9 +51,9 @@ export async function writeReplay(
   const { title = '', description = '', notes = [], steps = [], isPartial = false } = story ?? {};
   const drawn = await drawSteps(steps, getSource, task);
   const source = await getSource();
-  const logs = drawn.length > 0 ? null : await drawLogs(source.logs, selected, task);
-  const omittedPartitions =
-    logs?.omittedPartitions ?? countUndrawn(await listSelected(source.logs, selected, task), steps);
+  const partitions = await listSelected(source.logs, selected, task);
+  const logs = drawn.length > 0 ? null : await drawLogs(source.logs, partitions, selected, task);
+  const omittedPartitions = logs?.omittedPartitions ?? countUndrawn(partitions, steps);
   const replay: Replay = {
     ...origin,
     title,
@@ -123,7 +124,7 @@ async function listSelected(logs: LogSource, { partitionFilter }: ResolvedSelect
 }
 
 /** Counts the partitions that have records, but whose topic is in no step's figure. A panel without topics has them all. */
-function countUndrawn(partitions: Awaited<ReturnType<typeof listSelected>>, steps: Story['steps']): number {
+function countUndrawn(partitions: readonly SourcePartitionView[], steps: Story['steps']): number {
   const panels = steps.flatMap(({ figure }) => figure.panels);
   return partitions.filter(
     ({ topic, logStartOffset, logEndOffset }) =>
@@ -133,9 +134,12 @@ function countUndrawn(partitions: Awaited<ReturnType<typeof listSelected>>, step
 }
 
 /** Returns one step that draws the selected partitions, beginning with those that have records. */
-async function drawLogs(logs: LogSource, selected: ResolvedSelection, task: Task) {
-  const { selection } = selected;
-  const all = await listSelected(logs, selected, task);
+async function drawLogs(
+  logs: LogSource,
+  all: readonly SourcePartitionView[],
+  { selection }: ResolvedSelection,
+  task: Task,
+) {
   const readable = all.filter(({ isLsoKnown, isOffline }) => isLsoKnown && !isOffline);
   const filled = readable.filter((view) => view.logEndOffset > view.logStartOffset);
   const empty = readable.length > LANES_MAX ? [] : readable.filter((view) => !filled.includes(view));

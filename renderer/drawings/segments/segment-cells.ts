@@ -4,6 +4,7 @@ import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { SegmentView } from '#core/inspect/views/log-views.ts';
 import type { SegmentBatch } from '#core/lab-api/views/disk-views.ts';
 
+/** The size of `TXN_INDEX_ENTRY`, whose codec needs Node's Buffer. */
 const TXN_INDEX_ENTRY_BYTES = 34;
 
 /** A part of a segment. A `fold` stands for offsets that are not drawn, and a `gap` for offsets that the file lacks. */

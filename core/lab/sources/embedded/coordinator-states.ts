@@ -7,13 +7,11 @@ const TRANSITIONS = [
   ['group', VALID_PREVIOUS_GROUP_STATES],
 ] as const;
 
-/** Lists the states of the built-in broker's coordinators, from the tables that validate their transitions. */
-export function listCoordinatorStates(): ReferenceView['states'] {
-  return TRANSITIONS.flatMap(([owner, table]) =>
-    Object.entries<readonly string[]>(table).map(([name, previous]) => ({
-      name,
-      owner,
-      previous: previous.filter((each) => each !== name),
-    })),
-  );
-}
+/** The states of the built-in broker's coordinators, from the tables that validate their transitions. */
+export const COORDINATOR_STATES: ReferenceView['states'] = TRANSITIONS.flatMap(([owner, table]) =>
+  Object.entries<readonly string[]>(table).map(([name, previous]) => ({
+    name,
+    owner,
+    previous: previous.filter((each) => each !== name),
+  })),
+);

@@ -43,7 +43,8 @@
   }
 
   $effect(() => {
-    // No event reports a change of cleanup.policy, so the lab’s own topics are polled.
+    // No event reports a change of cleanup.policy, so the lab’s own topics are polled. That also repeats a read that
+    // failed because the cleaner was replacing the segment.
     void [batch, cursor.isPast, source.capabilities.hasBrokerControl && ticker.nowMs];
     let isCurrent = true;
     void untrack(readExpiry)

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { SegmentBatch, SegmentedLog } from '#core/lab-api/views/disk-views.ts';
 import { listCells, type SegmentCell } from '../../../../renderer/drawings/segments/segment-cells.ts';
@@ -127,7 +128,9 @@ test.each([
   ['an indexed marker on either side', 500, -1, 1, ['may include ABORT', 'may include ABORT']],
   ['no marker', 500, -1, 0, ['…', '…']],
 ])('labels the folds of a segment with %s', (_, focus, marker, entryCount, titles) => {
-  const files = [{ name: '0.txnindex', kind: 'txnindex', sizeBytes: 34 * entryCount }] as const;
+  const files = [
+    { name: '0.txnindex', kind: 'txnindex', sizeBytes: TXN_INDEX_ENTRY.size * entryCount },
+  ] as const;
   const batches = createLog(1, 1000, focus).batches.map(
     (batch): SegmentBatch => (batch.baseOffset === marker ? { ...batch, verdict: 'marker-abort' } : batch),
   );

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { COURSE_TEXT } from '#core/course/scenarios/catalogue.ts';
 import { createConfigCalls } from '#core/lab/calls/config-calls.ts';
-import { listCoordinatorStates } from '#core/lab/sources/embedded/coordinator-states.ts';
+import { COORDINATOR_STATES } from '#core/lab/sources/embedded/coordinator-states.ts';
 import { APIS } from '#core/protocol/api-registry.ts';
 import {
   findNamed,
@@ -19,7 +19,7 @@ import { SETTINGS_KO } from '../../../../renderer/features/glossary/settings-ko.
 import { searchTexts } from '../../../../renderer/features/glossary/text-search.ts';
 import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
 
-const reference = await createConfigCalls(listCoordinatorStates())['config.reference'](null);
+const reference = await createConfigCalls(COORDINATOR_STATES)['config.reference'](null);
 const en = listDefinitions(
   reference,
   createTranslator(() => 'en'),
