@@ -42,8 +42,8 @@ interface Failure {
   /** The epoch in the partition's producer state, if that rejected it. */
   readonly partitionEpoch?: number | null;
   readonly isInjected?: boolean;
-  /** True for an EndTxn that was held. */
-  readonly isLate?: boolean;
+  /** For an EndTxn that was held, the position at which it was sent. */
+  readonly heldSeq?: number | undefined;
   readonly isRetry?: boolean;
 }
 
@@ -112,7 +112,8 @@ export function narrateResponse(entry: Entry<'requestCompleted'>, context: Conte
   if (errorCode !== 0) {
     if (isPassing(errorCode) && !isStep) return undefined;
     const isInjected = faults.some(({ action }) => action === 'error');
-    const failure = narrateFailure({ ...completion, process, call, errorCode, isInjected, isLate }, context);
+    const heldSeq = isLate ? request.seq : undefined;
+    const failure = narrateFailure({ ...completion, process, call, errorCode, isInjected, heldSeq }, context);
     return failure && { ...base, ...failure };
   }
   if (api === 'OffsetCommit' && !isUnattended(context, process))
@@ -192,7 +193,9 @@ function explainFailure(failure: Failure, context: Context): Pick<Change, 'name'
       ...(isEpochError(errorCode) &&
         comparison['checker'] !== 'unknown' && { ...sent, ...comparison, staleEpoch: epoch }),
     };
-    return { name: failure.isLate ? 'lateRejected' : 'rejected', values };
+    if (failure.heldSeq === undefined) return { name: 'rejected', values };
+    const latestSeq = context.history.transactions.findLatest(transactionalId, context.at)?.seq ?? 0;
+    return { name: 'lateRejected', values: { ...values, isEarlier: String(failure.heldSeq < latestSeq) } };
   }
   const values = {
     cause: timeout && takeover ? 'both' : ending.cause,

@@ -61,20 +61,29 @@ export function narrateMarker({ copy }: Entry<'appended'>, context: Context): Ch
 function narrateSteppedMarker(copy: Copy, { history, at }: Context): Change {
   const { append, transaction } = copy;
   const values = { ...locate(append), marker: append.marker, epoch: append.producerEpoch };
-  const markers = sliceBy(transaction?.copies ?? [], at).filter(
-    (each) => each.append.marker !== '' && each.partition.isOnLeader(each, at),
-  );
+  const markers = transaction ? listMarkers(transaction, at) : [];
   const isRepeated = markers.some((each) => each !== copy && each.partition === copy.partition);
   if (!transaction || !isBy(transaction.decision, at) || isRepeated)
     return narrateExtraMarker(copy, values, { history, at });
   const total = history.transactions.findState(transaction.transactionalId, at)?.partitions.length ?? 0;
-  const count = new Set(markers.map(({ partition }) => partition)).size;
+  const count = markers.length;
   return {
     ...describeTransaction(transaction),
     name: 'markersWritten',
     weight: 'action',
     values: { ...values, count, total, missing: total - count },
   };
+}
+
+/** Returns the marker that ended a transaction in each partition. A retry or a new coordinator can write further ones. */
+function listMarkers({ copies }: Transaction, at: Position['at']): Copy[] {
+  const first = new Map<Copy['partition'], Copy>();
+  for (const copy of copies) {
+    const { append, partition } = copy;
+    if (append.marker !== '' && !first.has(partition) && partition.isOnLeader(copy, at))
+      first.set(partition, copy);
+  }
+  return [...first.values()];
 }
 
 /** Narrates a marker that no decision required, and whether it ended an open transaction. */
@@ -133,7 +142,7 @@ function findCause({ seq, decision }: Transaction): string {
 /** Counts the markers and records of a completed transaction in the user's topics. A count is -1 if it is unknown. */
 function describeResult(transaction: Transaction, { history, at }: Context): NarrationValues {
   const copies = sliceBy(transaction.copies, at).filter(({ append }) => !isInternalTopic(append.topic));
-  const markers = copies.filter(({ append }) => append.marker !== '');
+  const markers = listMarkers(transaction, at).filter(({ append }) => !isInternalTopic(append.topic));
   const batches = copies.filter((copy) => copy.append.marker === '' && copy.partition.isOnLeader(copy, at));
   const findState = ({ append }: Copy) => history.cluster.findPartition(append, at);
   const isCounted =

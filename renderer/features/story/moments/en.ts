@@ -138,7 +138,7 @@ export const momentsEn = {
     'The transaction had already been committed or aborted as this EndTxn requested, so no further marker was written.',
   'moment.lateRejected': 'The coordinator rejected the delayed EndTxn from {client}.',
   'moment.lateRejected.detail':
-    'The EndTxn request belongs to an earlier transaction and returned {error}. No marker was written.',
+    'The EndTxn request {isEarlier, select, true {belongs to an earlier transaction and } other {}}returned {error}. No marker was written for it.',
   'moment.newEpoch':
     '{cause, select, commit {Under TV2, the commit} abort {Under TV2, the abort} other {The decision}} raised the epoch to {newEpoch}.',
   'moment.indexFile':

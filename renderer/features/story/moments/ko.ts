@@ -135,7 +135,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '트랜잭션이 이미 이 EndTxn의 요청대로 커밋 또는 중단되었으므로 마커를 더 쓰지 않았습니다.',
   'moment.lateRejected': '{client}의 EndTxn이 늦게 도착해 코디네이터가 거부했습니다.',
   'moment.lateRejected.detail':
-    '이전 트랜잭션의 요청이므로 {error} 오류를 반환했습니다. 마커는 쓰지 않았습니다.',
+    '{isEarlier, select, true {이전 트랜잭션의 요청이므로 } other {}}{error} 오류를 반환했습니다. 이 요청으로는 마커를 쓰지 않았습니다.',
   'moment.newEpoch':
     '{cause, select, commit {TV2이므로 커밋하면서} abort {TV2이므로 중단하면서} other {이때}} 에포크가 {newEpoch:으로/로} 올랐습니다.',
   'moment.indexFile':

@@ -145,6 +145,7 @@ it.each([
   await lab.deliverAll('A EndTxn request');
   await lab.deliverAll();
   expect((await lab.read()).headline).toBe(headline);
+  expect((await lab.read()).body.includes('belongs to an earlier transaction')).toBe(version === 2);
 });
 
 it('keeps a processor’s repeated output to two partitions in the headline', async () => {
@@ -269,7 +270,27 @@ it('reports a marker that ends a transaction without a decision', async () => {
   });
 });
 
+it('does not attribute a delayed EndTxn to an earlier transaction if there is only one', async () => {
+  const lab = await commit();
+  await lab.act('timeOut');
+  await lab.sim.waitFor(async () => expect(await lab.listWaiting()).toHaveLength(2));
+  await lab.act('deliver', 1);
+  await lab.act('deliver');
+  expect(await lab.read()).toMatchObject({
+    headline: 'The coordinator rejected the delayed EndTxn from A.',
+    body: expect.stringMatching(/^The EndTxn request returned 51.CONCURRENT_TRANSACTIONS/),
+  });
+});
+
 describe('with three brokers', () => {
+  async function replaceCoordinator(lab: StepLab): Promise<void> {
+    const nodeId = (await lab.calls['diagrams.system']({}))?.transactions[0]?.nodeId ?? 0;
+    await lab.press('broker.crash', { nodeId });
+    await lab.sim.waitFor(async () =>
+      expect((await lab.read()).headline).toMatch(/^The new coordinator sent/),
+    );
+  }
+
   it.each([0, 1])(
     'shows half a transaction after marker %i, and a new coordinator completes it',
     async (index) => {
@@ -279,11 +300,7 @@ describe('with three brokers', () => {
       await lab.act('deliver', index);
       expect((await lab.read()).headline).toBe('1 of 2 partitions has the COMMIT marker of A’s transaction.');
       expect((await lab.readLogs()).reads).toHaveLength(1);
-      const nodeId = (await lab.calls['diagrams.system']({}))?.transactions[0]?.nodeId ?? 0;
-      await lab.press('broker.crash', { nodeId });
-      await lab.sim.waitFor(async () =>
-        expect((await lab.read()).headline).toMatch(/^The new coordinator sent/),
-      );
+      await replaceCoordinator(lab);
       await lab.deliverAll(MARKERS);
       await lab.deliverAll();
       expect((await lab.readProtocol()).records.slice(-2).map(({ state }) => state)).toEqual([
@@ -294,14 +311,23 @@ describe('with three brokers', () => {
     },
   );
 
+  it.each([0, 1])('counts a partition once if a new coordinator repeats marker %i', async (index) => {
+    const lab = await commit({ brokers: 3 });
+    for (let count = 0; count < 2; count++) await lab.act('deliver');
+    await lab.act('deliver', index);
+    await replaceCoordinator(lab);
+    await lab.press('faults.stopStepping', null);
+    await lab.sim.waitFor(async () =>
+      expect((await lab.read()).headline).toContain('committed its transaction'),
+    );
+    expect((await lab.readLogs()).logs.join().match(/COMMIT/g)?.length).toBeGreaterThan(2);
+    expect((await lab.read()).body).toContain('It has COMMIT markers in 2 partitions.');
+  });
+
   it('reports that a partition rejects the marker of a replaced coordinator', async () => {
     const lab = await commit({ brokers: 3 });
     for (let count = 0; count < 2; count++) await lab.act('deliver');
-    const nodeId = (await lab.calls['diagrams.system']({}))?.transactions[0]?.nodeId ?? 0;
-    await lab.press('broker.crash', { nodeId });
-    await lab.sim.waitFor(async () =>
-      expect((await lab.read()).headline).toMatch(/^The new coordinator sent/),
-    );
+    await replaceCoordinator(lab);
     await lab.deliverAll(MARKERS);
     await lab.act('deliver');
     expect(await lab.read()).toMatchObject({
