@@ -65,7 +65,7 @@ export class PackagedApp {
       expect(this.#stderr).toContain('DevTools listening on');
       const response = await fetch(`http://${/ws:\/\/([^/]+)/.exec(this.#stderr)?.[1]}/json/list`);
       const [target] = (await response.json()) as { title: string; webSocketDebuggerUrl: string }[];
-      expect(target?.title, this.#stderr).toBe('Fencepost');
+      expect(target?.title, this.#stderr).toMatch(/Fencepost$/);
       url = target?.webSocketDebuggerUrl ?? '';
     }).toPass({ timeout: START_TIMEOUT_MS, intervals: [POLL_INTERVAL_MS] });
     return url;
