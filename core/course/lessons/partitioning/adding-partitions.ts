@@ -39,7 +39,7 @@ const en = {
   verdicts: { correct: 'Order is kept', moved: 'Order is at risk for {moved} keys' },
   takeaway: [
     'Create a keyed topic with room to grow',
-    'No new count is safe: even doubling, the best case, moves half of the keys. Partitions cannot be removed either. If you must add some and order matters, first stop the producers and let the consumers finish the stored records.',
+    'No new count is safe: even doubling, the best case, moves half of the keys. Partitions cannot be removed either.',
   ],
 } satisfies LessonText;
 
@@ -76,7 +76,7 @@ const ko: typeof en = {
   verdicts: { correct: '순서 유지', moved: '키 {moved}개의 순서 보장 안 됨' },
   takeaway: [
     '키를 쓰는 토픽은 처음부터 파티션을 넉넉히 만드세요',
-    '파티션을 몇 개로 늘리든 안전하지 않습니다. 두 배로 늘릴 때 영향이 가장 적지만 그래도 키의 절반은 파티션이 바뀝니다. 한번 늘린 파티션은 줄일 수도 없습니다. 순서가 중요한 토픽에서 파티션을 꼭 늘려야 한다면, 먼저 프로듀서를 멈추고 컨슈머가 남은 레코드를 다 읽을 때까지 기다리세요.',
+    '파티션을 몇 개로 늘리든 안전하지 않습니다. 두 배로 늘릴 때 영향이 가장 적지만 그래도 키의 절반은 파티션이 바뀝니다. 한번 늘린 파티션은 줄일 수도 없습니다.',
   ],
 };
 
