@@ -96,7 +96,8 @@ const PARTITIONS_MAX = 100_000;
 const noInput = null_();
 const replicaCount = integerBetween(1, 2 ** 15 - 1);
 const nodeId = integerBetween(0, 2 ** 31 - 1);
-const processRef = object({ process: pipe(string(), minLength(1), maxLength(16)) });
+/** The process ID of an external client contains its client.id, which can be long. */
+const processRef = object({ process: pipe(string(), minLength(1)) });
 /** Selects one embedded broker, or all of them if null. */
 const brokerRef = nullable(object({ nodeId }));
 const transactionVersion = object({ transactionVersion: union([literal(0), literal(1), literal(2)]) });

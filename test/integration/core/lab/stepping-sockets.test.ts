@@ -45,3 +45,28 @@ it('gives no further card to a stepped producer whose flood hides the end of its
   const { list } = await start(900_000);
   expect(await list()).toMatchObject([{ isShared: true }]);
 });
+
+it.each([
+  ["Java's default", 'producer-till'],
+  ['the longest', 'c'.repeat(32_767)],
+])('starts stepping a running producer with %s client.id', async (_, clientId) => {
+  const { running, client } = await startLabWithClient();
+  onTestFinished(() => running.stop());
+  const { platform, cluster, faults } = running.lab;
+  const config = {
+    'bootstrap.servers': cluster.bootstrap,
+    'client.id': clientId,
+    'transactional.id': 'till',
+  };
+  const producer = new KafkaProducer({ platform, config });
+  onTestFinished(() => producer.close(0));
+  await producer.initTransactions();
+  producer.beginTransaction();
+  await producer.send({ topic: 'pay', value: 'a1' });
+
+  const [card] = (await client.call('diagrams.system', {}))?.clients ?? [];
+  expect(card?.id).toContain(clientId.slice(0, 13));
+  await client.call('faults.startStepping', { process: card?.id });
+  producer.commitTransaction().catch(() => undefined);
+  await expect.poll(() => faults.held).toMatchObject([{ exchange: { request: { committed: true } } }]);
+});
