@@ -354,8 +354,10 @@ export class SnapshotService {
         return await open({ path, name, folder }, task);
       } catch (error) {
         await disk.removeAsync(folder);
-        throw toSnapshotError(error, (reason) =>
-          labMessage('lab.openFailed', { name, reason: nameArchiveIn(reason, folder, name) }),
+        throw toSnapshotError(
+          error,
+          (reason) => labMessage('lab.openFailed', { name, reason: nameArchiveIn(reason, folder, name) }),
+          'hint.invalidSnapshot',
         );
       } finally {
         if (upload !== null) this.transfers.drop(upload);
@@ -438,11 +440,16 @@ function getExportFileName({ topic, partition, part }: LogPartSelection): string
  * Converts a known export or open failure to a `LabError`. Returns other errors unchanged.
  *
  * @param wrap Wraps the reason in a message that names the failed operation.
+ * @param invalidHint The advice for an invalid archive, if the user supplied it.
  */
-export function toSnapshotError(error: unknown, wrap: (reason: Message) => Message): unknown {
+export function toSnapshotError(
+  error: unknown,
+  wrap: (reason: Message) => Message,
+  invalidHint?: 'hint.invalidSnapshot',
+): unknown {
   if (error instanceof TaskCancelledError) return labError('CANCELLED', labMessage('lab.cancelled'));
   if (error instanceof InvalidSnapshotError)
-    return labError('INVALID_SNAPSHOT', wrap(error.description), 'hint.invalidSnapshot');
+    return labError('INVALID_SNAPSHOT', wrap(error.description), invalidHint);
   if (error instanceof UnsafeOutputPathError)
     return labError('UNSAFE_OUTPUT_PATH', wrap(error.description), 'hint.otherLocation');
   if (error instanceof SnapshotChangedError) return labError('SOURCE_CHANGED', wrap(error.description));

@@ -7,6 +7,11 @@ const NAME_BYTES_MAX = 1024;
 const COMPONENT_BYTES_MAX = 255;
 /** Reserved on Windows with any extension and with trailing spaces. */
 const WINDOWS_DEVICE = /^(con|prn|aux|nul|conin\$|conout\$|com[0-9¹²³]|lpt[0-9¹²³]) *(\.|$)/i;
+/**
+ * A topic may be named like a device, as `aux.events` is. Its partition directories are harmless, because Node passes Windows
+ * extended-length paths, in which no name is reserved.
+ */
+const PARTITION_NAME = /^[\w.-]+-\d+$/;
 const INVALID_ON_WINDOWS = /[<>"|?*:\\]|[. ]$/;
 /** Invalid UTF-8 and control, invisible or bidirectional characters, which can disguise a name. */
 const UNPRINTABLE = /[\ufffd\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/u;
@@ -32,7 +37,8 @@ function findNameProblem(name: string) {
     if (component === '..') return 'zip.nameEscapes';
     if (component === '' || component === '.') return 'zip.nameEmpty';
     if (Buffer.byteLength(component) > COMPONENT_BYTES_MAX) return 'zip.nameTooLong';
-    if (INVALID_ON_WINDOWS.test(component) || WINDOWS_DEVICE.test(component)) return 'zip.nameNotPortable';
+    const isDevice = WINDOWS_DEVICE.test(component) && !PARTITION_NAME.test(component);
+    if (isDevice || INVALID_ON_WINDOWS.test(component)) return 'zip.nameNotPortable';
   }
   return undefined;
 }
