@@ -177,6 +177,7 @@ export class ApplicationHost implements VerifyHost {
     this.#watchdog.watch(-osPid);
     readOutput(child, onLine, isBrief ? COMMAND_OUTPUT_LIMITS.characters : undefined);
     let hasExited = false;
+    let isKilled = false;
     let giveUp = (): void => undefined;
     const exited: ApplicationProcess['exited'] = new Promise((resolve, reject) => {
       giveUp = () => {
@@ -189,7 +190,10 @@ export class ApplicationHost implements VerifyHost {
         if (this.hasSignals) signalProcessTree(osPid, 'SIGKILL');
         if (!isBrief) signalTaggedProcesses(tagPath, 'SIGKILL');
         this.#watchdog.unwatch(-osPid);
-        const finish = () => resolve({ exitCode, signal });
+        // On Windows, a process that taskkill ends only has the exit code 1.
+        const exit =
+          isKilled && !this.hasSignals ? { exitCode: null, signal: 'SIGKILL' } : { exitCode, signal };
+        const finish = () => resolve(exit);
         child.once('close', finish);
         setTimeout(finish, DRAIN_MS).unref();
       });
@@ -199,6 +203,7 @@ export class ApplicationHost implements VerifyHost {
       exited,
       signal(name) {
         if (hasExited) return;
+        isKilled ||= name === 'SIGKILL';
         signalProcessTree(osPid, name);
         if (name === 'SIGKILL') setTimeout(giveUp, KILL_TIMEOUT_MS).unref();
         else signalTaggedProcesses(tagPath, name, osPid);
