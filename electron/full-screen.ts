@@ -8,12 +8,16 @@ import { isFromPage } from './window.ts';
 export function followPresenting(window: BrowserWindow): void {
   let isPresenting = false;
   let wasFullScreen = false;
+  /** On macOS, the event of an exit follows an animation, by which time the next presentation may have begun. */
+  let pendingExits = 0;
 
   function setPresenting(value: boolean): void {
     if (value === isPresenting || window.isDestroyed()) return;
     isPresenting = value;
-    if (value) wasFullScreen = window.isFullScreen();
-    if (!wasFullScreen) window.setFullScreen(value);
+    if (value) wasFullScreen = pendingExits === 0 && window.isFullScreen();
+    if (wasFullScreen) return;
+    if (!value) pendingExits++;
+    window.setFullScreen(value);
   }
 
   ipcMain.on('fencepost:presenting', (event, value: unknown) => {
@@ -21,8 +25,11 @@ export function followPresenting(window: BrowserWindow): void {
   });
   window.webContents.on('render-process-gone', () => setPresenting(false));
   window.on('leave-full-screen', () => {
-    if (!isPresenting) return;
-    isPresenting = false;
-    window.webContents.send('fencepost:leaveFullScreen');
+    if (pendingExits > 0) {
+      pendingExits--;
+    } else if (isPresenting) {
+      isPresenting = false;
+      window.webContents.send('fencepost:leaveFullScreen');
+    }
   });
 }
