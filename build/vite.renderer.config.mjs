@@ -5,6 +5,9 @@ import { defineConfig } from 'vite';
 import { highlightCode } from './lib/highlight-code.mjs';
 import { ROOT } from './lib/install.mjs';
 
+/** Browser mode and exported pages run in the user's own browser. */
+export const BROWSER_TARGETS = ['chrome111', 'firefox115', 'safari16.4'];
+
 export default defineConfig({
   configFile: false,
   root: path.join(ROOT, 'renderer'),
@@ -14,7 +17,7 @@ export default defineConfig({
     outDir: path.join(ROOT, 'dist', 'renderer'),
     // build.mjs empties it. Vite would use rmSync, which fails on some Windows paths (see core/platform/node/remove.ts).
     emptyOutDir: false,
-    target: 'chrome114',
+    target: BROWSER_TARGETS,
     sourcemap: false,
     // The page loads from disk, so one large chunk costs no download time.
     chunkSizeWarningLimit: 2500,

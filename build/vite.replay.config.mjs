@@ -3,6 +3,7 @@ import path from 'node:path';
 import { svelte, vitePreprocess } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
 import { ROOT } from './lib/install.mjs';
+import { BROWSER_TARGETS } from './vite.renderer.config.mjs';
 
 const PAGE = path.join(ROOT, 'renderer', 'replay-page');
 
@@ -14,8 +15,7 @@ export default defineConfig({
   build: {
     outDir: path.join(ROOT, 'dist'),
     emptyOutDir: false,
-    // The page is opened in the reader's browser, not in Electron.
-    target: ['chrome111', 'firefox115', 'safari16.4'],
+    target: BROWSER_TARGETS,
     cssCodeSplit: false,
     assetsInlineLimit: () => true,
     rolldownOptions: {

@@ -2,6 +2,7 @@
   /** Renders marks as SVG elements. */
   import Glyph from '../glyphs/Glyph.svelte';
   import type { Mark, Paint } from './mark.ts';
+  import { measureText } from './text-width.ts';
 
   interface Props {
     readonly marks: readonly Mark[];
@@ -11,6 +12,11 @@
 
   function toSvgPaint(value: Paint | undefined): string {
     return value === undefined ? 'none' : `var(--${value})`;
+  }
+
+  /** Returns the width of monospace ASCII text, which is exact. WebKit on Linux would round each advance up and overflow the layout. */
+  function findTextLength(mark: Extract<Mark, { kind: 'text' }>): number | undefined {
+    return mark.font !== 'ui' && /^[ -~]+$/.test(mark.text) ? measureText(mark.text, mark) : undefined;
   }
 </script>
 
@@ -60,6 +66,7 @@
       font-weight={mark.weight}
       fill={toSvgPaint(mark.fill)}
       text-anchor={mark.anchor}
+      textLength={findTextLength(mark)}
     >
       {mark.text}
     </text>

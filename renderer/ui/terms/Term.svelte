@@ -17,7 +17,9 @@
 
 <style>
   span {
-    text-decoration: underline dotted var(--text-3) 1px;
+    text-decoration: underline dotted var(--text-3);
+    /* WebKit rejects the shorthand if it has a thickness. */
+    text-decoration-thickness: 1px;
     text-underline-offset: 0.2em;
     cursor: help;
   }
