@@ -18,6 +18,7 @@ import type { LabTransport } from '#core/lab-api/transport.ts';
 import { showMessageBox } from './error-dialogs.ts';
 import { getCurrentLabels } from './language.ts';
 import { exitAfterDialog, monitorStartup, showStartFailure } from './startup.ts';
+import { terminationSignal } from './termination.ts';
 
 export class LabHost {
   readonly #running: RunningLab;
@@ -115,6 +116,7 @@ export class LabHost {
 }
 
 async function confirmDiscardingSearch(): Promise<boolean> {
+  if (terminationSignal.aborted) return true;
   const labels = getCurrentLabels();
   const { response } = await showMessageBox({
     type: 'warning',
@@ -122,8 +124,9 @@ async function confirmDiscardingSearch(): Promise<boolean> {
     detail: labels.unsavedSearchDetail,
     buttons: [labels.cancel, labels.discardAndQuit],
     cancelId: 0,
+    signal: terminationSignal,
   });
-  return response !== 0;
+  return response !== 0 || terminationSignal.aborted;
 }
 
 /** Creates the lab's transport over a window's MessagePort. */

@@ -14,6 +14,7 @@ import { offerPageRecovery } from './page-recovery.ts';
 import { PageStart } from './page-start.ts';
 import { registerSecretHandlers } from './secrets.ts';
 import { abandonStart, exitAfterDialog, reportStarted, showStartFailure } from './startup.ts';
+import { quitOnTermination } from './termination.ts';
 import { createWindow, OpenRequests, registerScheme, secureSession, showWindow } from './window.ts';
 
 const EXIT_USAGE = 2;
@@ -61,6 +62,7 @@ async function start(): Promise<void> {
   }
   secureSession((url) => page.reportMissingScript(url));
   const window = createWindow();
+  quitOnTermination(window);
   const refreshMenu = installMenu(window);
   registerDialogHandlers(window);
   registerSecretHandlers(window);
@@ -109,6 +111,8 @@ function extractPaths(additionalData: unknown): readonly string[] {
   return typeof paths === 'string' && paths !== '' ? paths.split(',').map(decodeURIComponent) : [];
 }
 
+// Standard error can close first, together with the launcher or the terminal.
+process.stderr.on('error', () => undefined);
 if (commandLine.usageError !== undefined) process.stderr.write(`fencepost: ${commandLine.usageError}\n`);
 // Each instance parses its own arguments, because Chromium reorders the argv that it forwards to the first instance.
 // The paths are percent-encoded, because older Electron loses data with spaces and non-Latin text (electron/electron#49801).

@@ -9,6 +9,7 @@ import type { LabArguments } from '#core/host/lab-options.ts';
 import { type LoopbackHost, openLoopbackHost } from '#core/host/loopback-host.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { getChosenDataDirectory, type LogRecoveryEvent, startUserLab } from '#core/host/start-lab.ts';
+import { waitForTermination } from '#core/host/termination.ts';
 import { openLogPath } from '#core/lab/calls/log-calls.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { ForeignDirectoryError } from '#core/log/directory/log-directory-error.ts';
@@ -30,7 +31,7 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
   const progress = new ProgressLine(process.stderr);
   const onRecovering = (event: LogRecoveryEvent): void => progress.show(formatRecoveryProgress(event));
   // A signal that arrives during start-up is handled once the broker has started, so that it shuts down cleanly.
-  const exitStatus = waitForTermination();
+  const exitStatus = waitForExitStatus();
   const running = await startUserLab({ ...args, data, onRecovering })
     .finally(() => progress.clear())
     .catch((error: unknown) => {
@@ -113,13 +114,10 @@ function warnIfTemporary({ dataFallback }: Lab): void {
   );
 }
 
-/**
- * Resolves with the exit status on a termination signal or an uncaught exception. The handlers stay installed because
- * Ctrl+C delivers two signals, from the terminal and from npm, and the second must not interrupt the shutdown.
- */
-function waitForTermination(): Promise<number> {
+/** Resolves with the exit status on termination or an uncaught exception. */
+function waitForExitStatus(): Promise<number> {
   return new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => resolve(0));
+    void waitForTermination().then(() => resolve(0));
     process.once('uncaughtException', (error) => {
       const [firstLine = '', topFrame = ''] = (error.stack ?? error.message).split('\n');
       printError('lab', `exiting after an internal error: ${firstLine} ${topFrame.trim()}`);

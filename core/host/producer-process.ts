@@ -9,6 +9,7 @@ import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeCpuMeter } from '#core/platform/node/node-cpu-meter.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { NodeRandom } from '#core/platform/node/node-random.ts';
+import { TERMINAL_SIGNALS } from './termination.ts';
 
 const EXIT_DELAY_MS = 20;
 /** On platforms without SIGSTOP and SIGCONT, the lab resumes a paused process by writing to this pipe. */
@@ -41,5 +42,5 @@ process.on('message', (message: ProducerCommand | { readonly kind: 'pause' }) =>
 });
 if (process.platform !== 'win32') process.on('SIGCONT', () => report({ kind: 'resumed' }));
 process.on('disconnect', () => process.exit(0));
-// Ctrl-C reaches the whole process group. Ignore it, because the lab stops its own producers.
-process.on('SIGINT', () => undefined);
+// The lab receives these too, and stops its own producers.
+for (const signal of TERMINAL_SIGNALS) process.on(signal, () => undefined);
