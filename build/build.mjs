@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';
+import { requireVite } from './lib/native-tools.mjs';
 import { buildWithLicenses, writeNotices } from './lib/notices.mjs';
 import { isBuildStale, markBuilt, markStale } from './lib/stale.mjs';
 
@@ -9,10 +10,13 @@ import { isBuildStale, markBuilt, markStale } from './lib/stale.mjs';
 const COPIED_FOLDERS = { sample: 'core/host/sample', examples: 'docs/examples' };
 
 requireNode();
-installIfNeeded();
+await installIfNeeded();
 if (!process.argv.includes('--if-stale') || isBuildStale()) {
-  console.log('Building Fencepost …');
+  console.log('Building Fencepost, which takes up to a minute …');
   markStale();
+  // With any other value, Vite would bundle Svelte's development checks.
+  process.env.NODE_ENV = 'production';
+  await requireVite();
   const { default: rendererConfig } = await import('./vite.renderer.config.mjs');
   const { NODE_ENTRIES, nodeConfig } = await import('./vite.node.config.mjs');
   const { buildReplayPage } = await import('./lib/replay-page.mjs');

@@ -7,17 +7,18 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { HOST, startLab } from './lib/dev-lab.mjs';
 import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';
-import { whenNpmEnds } from './lib/parent.mjs';
+import { onInterruption } from './lib/interruption.mjs';
+import { buildIfStale } from './lib/stale.mjs';
 
 const DEBOUNCE_MS = 300;
 requireNode();
-installIfNeeded();
+await installIfNeeded();
 const { createServer } = await import('vite');
 const { default: config } = await import('./vite.renderer.config.mjs');
 
 // Vite serves the page, but the lab still requires a built one to start.
 const page = path.join(ROOT, 'dist', 'renderer', 'index.html');
-if (!fs.existsSync(page)) await import('./build.mjs');
+if (!fs.existsSync(page)) buildIfStale();
 
 /** A stable token for the page. The proxy replaces it with the lab's token, which changes on every restart. */
 const pageToken = randomBytes(24).toString('base64url');
@@ -51,8 +52,7 @@ fs.watch(path.join(ROOT, 'core'), { recursive: true }, (_event, file) => {
   clearTimeout(timer);
   timer = setTimeout(() => (restarted = restarted.then(restart)), DEBOUNCE_MS);
 });
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, shutDown);
-whenNpmEnds(shutDown);
+onInterruption(shutDown);
 
 async function restart() {
   lab.child.kill('SIGTERM');

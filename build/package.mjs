@@ -7,13 +7,14 @@
  *
  * Packages the Electron in ELECTRON_OVERRIDE_DIST_PATH, or else downloads the pinned version.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { createPackageConfig } from './electron-builder.mjs';
 import { findElectron } from './lib/electron.mjs';
-import { ROOT } from './lib/install.mjs';
+import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';
 import { packCli } from './lib/pack-cli.mjs';
+import { buildIfStale } from './lib/stale.mjs';
 
 function fail(message) {
   console.error(`\nPackaging failed: ${message}`);
@@ -35,8 +36,9 @@ async function selectElectron() {
   return { electronDist, electronVersion: version.trim() };
 }
 
-const built = spawnSync(process.execPath, ['build/build.mjs', '--if-stale'], { cwd: ROOT, stdio: 'inherit' });
-if (built.status !== 0) fail('the build failed.');
+requireNode();
+await installIfNeeded();
+buildIfStale();
 
 const targets = process.argv.slice(2).filter((target) => target !== 'cli');
 if (process.argv.includes('cli')) {

@@ -4,8 +4,10 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from './install.mjs';
+import { findLoadFailure } from './native-tools.mjs';
 
 const INSTALLER = path.join(ROOT, 'node_modules', 'electron', 'install.js');
+const UNPACKER = '@electron-internal/extract-zip';
 /** Limits the time without any data. A slow download may take as long as it needs. */
 const STALL_TIMEOUT_MS = 30_000;
 const UNPACK_TIMEOUT_MS = 300_000;
@@ -13,7 +15,11 @@ const PROGRESS_STEP_PERCENT = 10;
 
 /** Downloads and unpacks Electron, printing progress. Returns the reason for a failure, or undefined on success. */
 export async function downloadElectron() {
-  console.error('Downloading Electron. To skip this, press Ctrl-C and run "npm start -- --browser".');
+  const failure = await findLoadFailure(UNPACKER);
+  if (failure !== undefined) return `Electron cannot be unpacked: ${failure}`;
+  console.error(
+    'Downloading Electron, about 150 MB. To skip this, press Ctrl-C and run "npm start -- --browser".',
+  );
   try {
     await downloadToCache();
   } catch (error) {
@@ -27,9 +33,7 @@ export async function downloadElectron() {
     timeout: UNPACK_TIMEOUT_MS,
   });
   if (status === 0) return undefined;
-  const remedy =
-    process.platform === 'win32' ? '; its installer needs the Microsoft Visual C++ Redistributable' : '';
-  return `Electron could not be unpacked (${error?.message ?? stderr.trim().split('\n')[0]})${remedy}`;
+  return `Electron could not be unpacked (${error?.message ?? stderr.trim().split('\n')[0]})`;
 }
 
 /** Fills the installer's cache, using the installer's own downloader and checksums. */

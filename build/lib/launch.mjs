@@ -7,10 +7,12 @@ import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { findElectron, hasDisplay } from './electron.mjs';
 import { ROOT } from './install.mjs';
-import { whenNpmEnds } from './parent.mjs';
+import { onInterruption } from './interruption.mjs';
 
 /** Chromium's helper processes can keep standard error open after Electron has exited. */
 const STDERR_DRAIN_MS = 1_000;
+/** Well above the time that the application allows for saving its run. */
+const STOP_TIMEOUT_S = 30;
 /** Matches Chromium's errors for a system, such as Ubuntu 24.04, that restricts unprivileged user namespaces. */
 const SANDBOX_FAILURE =
   /SUID sandbox helper|No usable sandbox|setuid_sandbox|credentials\.cc|failed to execvp/;
@@ -38,7 +40,8 @@ async function runInBrowser(args) {
     ...(hasDisplay() ? [] : ['--no-open']),
     ...args,
   ];
-  const { code } = await supervise(spawn(process.execPath, command, { stdio: 'inherit', cwd }));
+  const stdio = ['inherit', 'inherit', 'inherit', 'ipc'];
+  const { code } = await supervise(spawn(process.execPath, command, { stdio, cwd }));
   return code ?? 1;
 }
 
@@ -51,9 +54,12 @@ async function runDesktop(executable, args) {
   const sandbox = process.platform === 'linux' && process.getuid() === 0 ? ['--no-sandbox'] : [];
   try {
     const child = spawn(executable, [...sandbox, ROOT, ...attachUrlValues(args)], {
-      stdio: ['inherit', 'inherit', 'pipe'],
+      // On Linux, Chromium uses file descriptor 3.
+      stdio: ['ignore', 'inherit', 'pipe', ...(process.platform === 'linux' ? ['ignore'] : []), 'ipc'],
       cwd,
-      env,
+      // The terminal's signals would end Chromium's helper processes, and on Windows Electron itself, before the run is saved.
+      detached: true,
+      env: { ...env, ELECTRON_NO_ATTACH_CONSOLE: '1' },
     });
     const output = followOutput(child.stderr, token);
     const { code, signal, isStopping } = await supervise(child);
@@ -118,16 +124,23 @@ function followOutput(stderr, token) {
   return output;
 }
 
-/** Forwards termination signals to the child and waits for it to exit. `isStopping` is true if a signal was received. */
+/**
+ * Waits for the child to exit. An interruption sets `isStopping` and closes the IPC channel, at which the application saves its run
+ * and exits (core/host/termination.ts). Unlike a signal, that also works on Windows.
+ */
 async function supervise(child) {
-  let isStopping = false;
-  const stop = (signal) => {
-    isStopping = true;
-    // On Windows `kill` prevents a clean shutdown, and the console delivers Ctrl-C to the child anyway.
-    if (process.platform !== 'win32') child.kill(signal);
-  };
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop(signal));
-  whenNpmEnds(() => stop('SIGTERM'));
-  const [code, signal] = await once(child, 'exit');
-  return { code, signal, isStopping };
+  let timer;
+  const stopListening = onInterruption(() => {
+    console.error('\nStopping Fencepost …');
+    if (child.connected) child.disconnect();
+    timer = setTimeout(() => {
+      console.error(
+        `Fencepost did not stop within ${STOP_TIMEOUT_S} s, and is killed. The next start recovers its logs.`,
+      );
+      child.kill('SIGKILL');
+    }, STOP_TIMEOUT_S * 1000);
+  });
+  const [code, signal] = await once(child, 'exit').finally(stopListening);
+  clearTimeout(timer);
+  return { code, signal, isStopping: timer !== undefined };
 }

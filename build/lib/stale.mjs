@@ -1,4 +1,5 @@
 /** Detects an outdated build. Compares content hashes, because modification times are meaningless after a checkout. */
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -37,6 +38,15 @@ function hashSources() {
 /** Returns whether the sources have changed since the last build. */
 export function isBuildStale() {
   return !fs.existsSync(STAMP_FILE) || fs.readFileSync(STAMP_FILE, 'utf8') !== hashSources();
+}
+
+/** Builds if the sources have changed, in a process of its own that returns the bundler's memory. Exits if the build fails. */
+export function buildIfStale() {
+  if (!isBuildStale()) return;
+  const { status } = spawnSync(process.execPath, [path.join(ROOT, 'build', 'build.mjs')], {
+    stdio: 'inherit',
+  });
+  if (status !== 0) process.exit(status ?? 1);
 }
 
 /** Marks dist/ as incomplete, so that an interrupted build is repeated. */
