@@ -1,23 +1,37 @@
 import { defineConfig } from 'vitest/config';
 import { highlightCode } from './build/lib/highlight-code.mjs';
+import { WORKER_COUNT } from './test/support/system/workers.ts';
 
-const LONG_TESTS = 'test/**/*.long.test.ts';
+/** The files that `npm test` leaves out, by project. CONTRIBUTING.md explains the tiers. */
+const OTHER_PROJECTS = {
+  long: 'test/**/*.long.test.ts',
+  full: 'test/**/*.full.test.ts',
+  tidy: 'test/tidy/*.test.ts',
+};
 
 export default defineConfig({
   plugins: [highlightCode()],
   test: {
     pool: 'forks',
-    // One more than CI has cores, because tests with real processes spend much of their time waiting.
-    maxWorkers: 3,
+    // One more than there are cores, because tests with real processes spend much of their time waiting.
+    maxWorkers: WORKER_COUNT + 1,
     // Loading the broker again for every file would take a third of the run. Tests must restore any global they change.
     isolate: false,
+    // Keeps the transformed sources between runs.
+    experimental: { fsModuleCache: true },
     // These limits only end a test that hangs. Speed is measured in test/bench.
     testTimeout: 120_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 90_000, interval: 10 } },
     projects: [
-      { extends: true, test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [LONG_TESTS] } },
-      { extends: true, test: { name: 'long', include: [LONG_TESTS], benchmark: { include: [] } } },
+      {
+        extends: true,
+        test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: Object.values(OTHER_PROJECTS) },
+      },
+      ...Object.entries(OTHER_PROJECTS).map(([name, files]) => ({
+        extends: true as const,
+        test: { name, include: [files], benchmark: { include: [] } },
+      })),
     ],
   },
 });

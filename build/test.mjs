@@ -1,69 +1,92 @@
 /**
- * Installs, builds and tests the project, and ends with `N passed, N failed, N skipped`.
+ * Installs, builds and tests the project, and ends with `N passed, N failed, N skipped`. CONTRIBUTING.md explains the tiers.
  *
- *   npm test                            static checks and the quick suites
- *   npm run test:full                   the same, plus the long suites
- *   npm run test:full -- --long-only    only the suites that `npm test` leaves out
+ *   npm test                                   the quick tests
+ *   npm test -- --long                         also the checks and the long tests
+ *   npm run test:full                          everything
+ *   npm run test:full -- e2e --shard=1/2       only the named phases, or a part of each
  */
+import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { installIfNeeded, requireNode } from './lib/install.mjs';
+import { requireVite } from './lib/native-tools.mjs';
 import { resolveTool, runCheck, runPlaywright, runVitest } from './lib/test-runners.mjs';
-import { formatSummary } from './lib/test-summary.mjs';
+import { formatSummary, formatTimes } from './lib/test-summary.mjs';
 
 requireNode();
-const { values: options } = parseArgs({
-  options: { full: { type: 'boolean' }, 'long-only': { type: 'boolean' } },
+const { values: options, positionals } = parseArgs({
+  options: { long: { type: 'boolean' }, full: { type: 'boolean' }, shard: { type: 'string' } },
+  allowPositionals: true,
 });
-installIfNeeded();
+const tiers = options.full ? ['quick', 'long', 'full'] : options.long ? ['quick', 'long'] : ['quick'];
+const shard = options.shard === undefined ? [] : [`--shard=${options.shard}`];
 
-const suites = options['long-only'] ? ['long'] : options.full ? ['quick', 'long'] : ['quick'];
-// The native compiler is ten times faster. svelte-check and dependency-cruiser need the API of the `typescript` package.
-const tsc = resolveTool('@typescript/native', 'tsc');
-const STATIC_CHECKS = [
-  ['types: renderer', resolveTool('svelte-check'), '--tsconfig=renderer/tsconfig.json', '--fail-on-warnings'],
-  ['types: test', tsc, '-p', 'test'],
-  ['lint and format', resolveTool('@biomejs/biome', 'biome'), 'ci', '.', '--colors=off'],
-  ['types: core', tsc, '-p', 'core'],
-  ['types: electron', tsc, '-p', 'electron'],
-  [
-    'layers',
-    resolveTool('dependency-cruiser', 'depcruise'),
-    '--config=build/dependency-cruiser.mjs',
-    'core',
-    'electron',
-    'renderer',
-  ],
-  ['unused code', resolveTool('knip')],
-];
+const PHASES = {
+  check: async () => [...(await runStaticChecks()), ...(await runVitest(['tidy'], []))],
+  build: async () => [await runCheck('build', ['build/build.mjs', '--if-stale'])],
+  vitest: () => runVitest(tiers, shard),
+  e2e: () => runPlaywright('test/e2e', tiers, shard),
+  electron: () => runPlaywright('test/electron', tiers, shard),
+  // Its tests without a tag only draw pictures.
+  screens: () => runPlaywright('test/screens', tiers.slice(1), shard),
+};
+
+async function runStaticChecks() {
+  // The native compiler is ten times faster. svelte-check and dependency-cruiser need the API of the `typescript` package.
+  const tsc = resolveTool('@typescript/native', 'tsc');
+  const depcruise = resolveTool('dependency-cruiser', 'depcruise');
+  const queue = [
+    [
+      'types: renderer',
+      resolveTool('svelte-check'),
+      '--tsconfig=renderer/tsconfig.json',
+      '--fail-on-warnings',
+    ],
+    ['lint and format', resolveTool('@biomejs/biome', 'biome'), 'ci', '.', '--colors=off'],
+    ['layers', depcruise, '--config=build/dependency-cruiser.mjs', 'core', 'electron', 'renderer'],
+    ['unused code', resolveTool('knip')],
+    ...['test', 'core', 'electron'].map((project) => [`types: ${project}`, tsc, '-p', project]),
+  ].values();
+  const checks = [];
+  const drainQueue = async () => {
+    for (const [name, ...args] of queue) checks.push(await runCheck(name, args));
+  };
+  // A type checker needs about 1 GB of memory.
+  await Promise.all(Array.from({ length: Math.min(availableParallelism(), 4) }, drainQueue));
+  return checks;
+}
+
+/** Returns the names of the phases to run, in order. Exits if the arguments name an unknown one. */
+function selectPhases() {
+  const names = Object.keys(PHASES);
+  const unknown = positionals.find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    console.error(
+      `There is no phase "${unknown}". Choose from ${names.join(', ')}, or run "npm run test:unit -- ${unknown}".`,
+    );
+    process.exit(2);
+  }
+  if (positionals.length === 0)
+    return tiers.includes('long') ? names : ['build', 'vitest', 'e2e', 'electron'];
+  const needsBuild = positionals.some((name) => name !== 'check');
+  return names.filter((name) => positionals.includes(name) || (name === 'build' && needsBuild));
+}
+
+const selected = selectPhases();
+// Each tool sets the value that it needs.
+delete process.env.NODE_ENV;
+await installIfNeeded();
+await requireVite();
 
 const results = [];
-const queue = [
-  ['build', 'build/build.mjs', '--if-stale'],
-  ...(suites.includes('quick') ? STATIC_CHECKS : []),
-];
-
-async function drainQueue() {
-  while (queue.length > 0) {
-    const [name, ...args] = queue.shift();
-    results.push(await runCheck(name, args));
-  }
+const phases = [];
+for (const name of selected) {
+  console.log(`\nPhase ${phases.length + 1} of ${selected.length}: ${name}`);
+  const startMs = performance.now();
+  results.push(...(await PHASES[name]()));
+  phases.push({ name, durationMs: performance.now() - startMs });
+  if (name === 'build' && results.at(-1).status === 'failed') break;
 }
 
-async function runSerialSuites() {
-  const electron = await runPlaywright('test/electron', suites);
-  const guide = suites.includes('long') ? await runPlaywright('test/screens', ['long']) : [];
-  return [...electron, ...guide];
-}
-
-// Two at a time: a type checker needs about 1 GB of memory.
-await Promise.all([drainQueue(), drainQueue()]);
-
-if (results.some(({ name, status }) => name === 'build' && status === 'passed')) {
-  results.push(...(await runVitest(suites)));
-  // Browser tests often wait for the page, so the suites that have only one worker run at the same time.
-  const [browser, serial] = await Promise.all([runPlaywright('test/e2e', suites), runSerialSuites()]);
-  results.push(...browser, ...serial);
-}
-
-console.log(`\n${formatSummary(results)}`);
+console.log(`\n${formatTimes(results, phases)}\n\n${formatSummary(results)}`);
 process.exitCode = results.some(({ status }) => status === 'failed') ? 1 : 0;

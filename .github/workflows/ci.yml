@@ -27,14 +27,22 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, macos-15, windows-2025]
-        node: [24]
+        os: [ubuntu-24.04]
+        # The second is the oldest version that `engines` in package.json allows.
+        node: [24, 20.19.0]
+        # Together they are all of `npm run test:full`. Each takes under 20 minutes on two cores.
+        command:
+          - test:full -- check electron screens
+          - test:full -- vitest --shard=1/2
+          - test:full -- vitest --shard=2/2
+          - test:full -- e2e --shard=1/3
+          - test:full -- e2e --shard=2/3
+          - test:full -- e2e --shard=3/3
         include:
-          # The oldest version that `engines` in package.json allows.
-          - os: ubuntu-24.04
-            node: 20.19.0
+          - { os: macos-15, node: 24, command: test }
+          - { os: windows-2025, node: 24, command: test }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
         with:
@@ -50,19 +58,18 @@ jobs:
         # Ubuntu allows Chromium's sandbox only for programs that have an AppArmor profile, as the deb does.
         run: |
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-          xvfb-run -a -s "$XVFB_SCREEN" npm run test:full
+          xvfb-run -a -s "$XVFB_SCREEN" npm run ${{ matrix.command }}
       - name: Set the screen size
         if: runner.os != 'Linux'
         # Runs the tests even on a runner that lacks this display mode.
         continue-on-error: true
         run: bash .github/set-screen-size.sh
-      # The long suites would exceed the time limit on these slower runners.
       - if: runner.os != 'Linux'
-        run: npm test
+        run: npm run ${{ matrix.command }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-results-${{ matrix.os }}-node-${{ matrix.node }}
+          name: test-results-${{ matrix.os }}-${{ strategy.job-index }}
           path: test-results
 
   package:

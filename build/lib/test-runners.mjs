@@ -4,7 +4,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from './install.mjs';
 
-const PLAYWRIGHT_FILTERS = { quick: '--grep-invert=@long', long: '--grep=@long' };
+/** The tiers that Playwright tests are tagged with. A test without a tag is quick, and one with both is only in the full tier. */
+const TAGGED_TIERS = ['long', 'full'];
 const PLAYWRIGHT_STATUSES = { expected: 'passed', skipped: 'skipped' };
 
 /**
@@ -26,21 +27,31 @@ export async function runCheck(name, args) {
   return { name, status: code === 0 ? 'passed' : 'failed' };
 }
 
-/** Runs the Vitest projects named in `suites`. Child processes start from the bundles, so the build must be current. */
-export function runVitest(suites) {
+/** Runs the Vitest projects with these names. Child processes start from the bundles, so the build must be current. */
+export function runVitest(projects, options) {
   const reporters = ['--reporter=dot', '--reporter=./build/lib/vitest-reporter.mjs'];
   return runWithReport({
-    name: 'Vitest',
-    args: [resolveTool('vitest'), 'run', ...reporters, ...suites.map((suite) => `--project=${suite}`)],
+    name: `vitest-${projects.at(-1)}`,
+    args: [
+      resolveTool('vitest'),
+      'run',
+      ...reporters,
+      ...projects.map((name) => `--project=${name}`),
+      ...options,
+    ],
     reportVariable: 'TEST_REPORT',
     env: { FENCEPOST_BUNDLES: path.join(ROOT, 'dist') },
     toResults: (report) => report,
   });
 }
 
-/** Runs the Playwright tests in `folder` that belong to `suites`. */
-export function runPlaywright(folder, suites) {
-  const filter = suites.length === 1 ? [PLAYWRIGHT_FILTERS[suites[0]]] : [];
+/** Runs the Playwright tests in `folder` that belong to `tiers`. */
+export function runPlaywright(folder, tiers, options) {
+  const omitted = TAGGED_TIERS.filter((tier) => !tiers.includes(tier));
+  const filter = [
+    ...(tiers.includes('quick') ? [] : [`--grep=@(${TAGGED_TIERS.join('|')})`]),
+    ...(omitted.length === 0 ? [] : [`--grep-invert=@(${omitted.join('|')})`]),
+  ];
   return runWithReport({
     name: folder,
     args: [
@@ -50,28 +61,30 @@ export function runPlaywright(folder, suites) {
       folder,
       '--reporter=list,json',
       ...filter,
+      ...options,
     ],
     reportVariable: 'PLAYWRIGHT_JSON_OUTPUT_NAME',
     toResults: (report) => collectPlaywrightResults(report, folder),
   });
 }
 
-function collectPlaywrightResults({ specs = [], suites = [] }, prefix) {
+function collectPlaywrightResults({ specs = [], suites = [] }, folder, prefix = folder) {
   return [
-    ...specs.flatMap(({ title, tests }) =>
+    ...specs.flatMap(({ title, file, tests }) =>
       tests.map(({ status, annotations, results }) => ({
         name: `${prefix} › ${title}`,
+        file: `${folder}/${file}`,
+        durationMs: results[0]?.duration,
         status: PLAYWRIGHT_STATUSES[status] ?? 'failed',
         reason: annotations.find(({ type }) => type === 'skip')?.description,
         error: results[0]?.error?.message,
       })),
     ),
-    ...suites.flatMap((suite) => collectPlaywrightResults(suite, `${prefix} › ${suite.title}`)),
+    ...suites.flatMap((suite) => collectPlaywrightResults(suite, folder, `${prefix} › ${suite.title}`)),
   ];
 }
 
 async function runWithReport({ name, args, env, reportVariable, toResults }) {
-  console.log(`\n${name}`);
   const file = path.join(ROOT, 'test-results', `${path.basename(name)}.json`);
   fs.mkdirSync(path.dirname(file), { recursive: true });
   fs.writeFileSync(file, '');

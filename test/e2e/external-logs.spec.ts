@@ -3,6 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, type Page } from '@playwright/test';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { copyRecursively } from '../support/system/files.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
@@ -49,7 +51,7 @@ test('opens and inspects a corrupt .log file without modifying it (INV-16)', {
 }, async ({ page, lab }) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-opened-'));
   const directory = path.join(folder, 'invoices-0');
-  fs.cpSync(CORRUPT_PARTITION, directory, { recursive: true });
+  copyRecursively(CORRUPT_PARTITION, directory);
   const file = path.join(directory, '00000000000000000027.log');
   const before = fs.readFileSync(file);
   const ui = new LabPage(page);
@@ -105,7 +107,7 @@ test('opens and inspects a corrupt .log file without modifying it (INV-16)', {
   });
 
   expect(fs.readFileSync(file).equals(before)).toBe(true);
-  fs.rmSync(folder, { recursive: true, force: true });
+  removeRecursively(folder);
 });
 
 test('opens an Apache Kafka log directory and shows its offset summary and the transaction of a record', async ({
@@ -149,13 +151,10 @@ test.describe('paths on the command line', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-given-'));
   const directories = ['one', 'two'].map((name) => path.join(folder, name, 'data'));
   for (const directory of directories) {
-    fs.cpSync(path.join(FIXTURES, 'intact'), directory, {
-      recursive: true,
-      filter: (source) => !source.endsWith('.md'),
-    });
+    copyRecursively(path.join(FIXTURES, 'intact'), directory, (source) => !source.endsWith('.md'));
   }
   test.use({ paths: directories });
-  test.afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
+  test.afterAll(() => removeRecursively(folder));
 
   test('opens them at startup and detects corruption in the middle of a log automatically', async ({
     page,
@@ -173,7 +172,7 @@ test.describe('paths on the command line', () => {
     const bytes = fs.readFileSync(log);
     bytes.writeUInt8(bytes.readUInt8(423) ^ 0x10, 423);
     fs.writeFileSync(log, bytes);
-    fs.rmSync(path.join(first, 'orders-0', '00000000000000000018.txnindex'));
+    removeRecursively(path.join(first, 'orders-0', '00000000000000000018.txnindex'));
     const banner = page.getByRole('alert').filter({ hasText: 'Parsing stopped at byte 343' });
     await expect(banner).toContainText('00000000000000000009.log');
     await expect(tree.getByRole('button', { name: 'orders-0, corrupt' })).toBeVisible();

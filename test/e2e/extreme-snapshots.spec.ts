@@ -1,9 +1,8 @@
-/** Shows snapshots with valid shapes and extreme values in every view. `SNAPSHOT_SEEDS=1-300` selects more of them. */
-import { rmSync } from 'node:fs';
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
 import { FIGURE_DIAGRAMS } from '#core/lab-api/views/story-views.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createCrowdedEntries } from '../support/snapshot/crowd-archive.ts';
 import { writeEntries } from '../support/snapshot/edit-archive.ts';
 import { exaggerateArchive } from '../support/snapshot/exaggerate-archive.ts';
@@ -112,7 +111,7 @@ test('shows snapshots with extreme values in every view', { tag: '@long' }, asyn
     process.stdout.write(`seed ${seed}: longest stall ${stallMs} ms, ${problems.length} problems\n`);
     expect.soft(problems, `problems of seed ${seed}`).toEqual([]);
     expect.soft(stallMs, `longest stall of seed ${seed} in ms`).toBeLessThan(STALL_MS_MAX);
-    if (problems.length === 0) for (const file of [path, `${path}.html`]) rmSync(file);
+    if (problems.length === 0) for (const file of [path, `${path}.html`]) removeRecursively(file);
   }
 
   for (const seed of SEEDS)

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { buildTestBatch } from '../support/log-harness.ts';
@@ -132,5 +133,5 @@ test('loads the records of a 50,000-record batch on demand while scrolling', { t
   });
   expect(maxResponseLength).toBeGreaterThan(0);
   expect(maxResponseLength).toBeLessThan(200_000);
-  fs.rmSync(folder, { recursive: true, force: true });
+  removeRecursively(folder);
 });

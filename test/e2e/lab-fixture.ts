@@ -11,6 +11,7 @@ import { createSocketTransport } from '#core/host/loopback-host.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { LabUser } from '../support/lab/lab-user.ts';
 import { test as base } from './browser-fixture.ts';
 
@@ -77,14 +78,15 @@ export class LabFixture {
       process.execPath,
       [path.join(ROOT, 'dist/cli.cjs'), 'lab', ...options, ...this.#arguments],
       {
-        stdio: ['ignore', 'pipe', 'pipe'],
+        stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       },
     );
     this.url = await waitForUrl(this.#process, STARTUP_TIMEOUT_MS);
   }
 
-  async quit(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
-    this.process.kill(signal);
+  /** Stops the lab as `npm start` does, because on Windows every signal kills it. */
+  async quit(): Promise<void> {
+    if (this.process.connected) this.process.disconnect();
     await waitForExit(this.process);
   }
 
@@ -128,8 +130,7 @@ export const test = base.extend<{
       await use(lab);
     } finally {
       await lab.quit();
-      for (const suffix of ['', '-3-brokers'])
-        fs.rmSync(lab.dataDirectory + suffix, { recursive: true, force: true });
+      for (const suffix of ['', '-3-brokers']) removeRecursively(lab.dataDirectory + suffix);
     }
   },
 });

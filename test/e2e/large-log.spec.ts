@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { writeLargeSegment } from '../bench/large-segment.ts';
 import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
@@ -138,5 +139,5 @@ test('scrolls and jumps through a log of 100,000 records', {
     await expect(batches.getByRole('row').nth(1)).toContainText('0..129');
     await expect(batches.getByRole('row').nth(2)).toContainText('130..259');
   });
-  fs.rmSync(folder, { recursive: true, force: true });
+  removeRecursively(folder);
 });

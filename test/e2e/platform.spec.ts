@@ -4,6 +4,7 @@ import { StateStore } from '#core/lab/state-store.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
 import { CLUSTER_FILE } from '#core/log/directory/cluster-file.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { requireFeature } from '../support/system/system-features.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
@@ -41,7 +42,8 @@ test('shortcuts work with Korean input on a Mac and leave text fields alone', as
 });
 
 test('a banner reports a full disk until it is writable again', async ({ page, lab }) => {
-  test.skip(process.platform !== 'linux', 'needs /dev/full, which unlike file permissions also stops root');
+  // Unlike file permissions, this device also stops root.
+  requireFeature(test, 'fullDevice');
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await expect(ui.step('Start producer A')).toBeEnabled();

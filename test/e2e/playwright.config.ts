@@ -1,5 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { getLaunchOptions } from '../support/system/browser.ts';
+import { WORKER_COUNT } from '../support/system/workers.ts';
 
 export default defineConfig({
   testDir: '.',
@@ -7,7 +8,7 @@ export default defineConfig({
   // These limits only end a test that hangs. Speed is measured in test/bench.
   timeout: 240_000,
   expect: { timeout: 30_000 },
-  workers: 2,
+  workers: WORKER_COUNT,
   fullyParallel: true,
   use: {
     actionTimeout: 30_000,

@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import kafkajs from 'kafkajs';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test as base } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
@@ -44,7 +45,7 @@ const test = base.extend<{ cluster: ClusterFixture }>({
     } finally {
       child.kill('SIGKILL');
       await exited;
-      fs.rmSync(data, { recursive: true, force: true });
+      removeRecursively(data);
     }
   },
 });

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, type Page } from '@playwright/test';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { listLanes } from '../../renderer/features/story/step-notes.ts';
 import { REPLAY_DATA, readReplayPage } from '../support/snapshot/replay-page.ts';
 import { expectNoViolations } from './accessibility.ts';
@@ -36,7 +37,7 @@ test.beforeAll(async () => {
   folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-page-'));
   await run('demo', '--out', inFolder('demo.html'));
 });
-test.afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
+test.afterAll(() => removeRecursively(folder));
 
 test.beforeEach(({ page }) => {
   problems = [];

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { readEntries } from '../support/snapshot/edit-archive.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
@@ -73,7 +74,7 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
     await expect(ui.inspector).toContainText('transactionTimeoutMs', { ignoreCase: true });
     await expect(page.getByRole('region', { name: 'Timeline' })).toBeVisible();
   });
-  fs.rmSync(folder, { recursive: true, force: true });
+  removeRecursively(folder);
 });
 
 test(

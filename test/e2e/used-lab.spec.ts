@@ -31,13 +31,13 @@ test(
   { tag: '@long' },
   async ({ page, lab }, testInfo) => {
     const ui = new LabPage(page);
-    const relaunch = async (signal: NodeJS.Signals) => {
-      await lab.quit(signal);
+    const relaunch = async () => {
+      await lab.quit();
       await lab.launch();
       await page.goto(lab.url);
       await ui.goTo('Sandbox');
     };
-    await relaunch('SIGTERM');
+    await relaunch();
     await expect(ui.clients.getByText('stopped')).toHaveCount(2);
 
     const dialog = new ExportDialog(page);
@@ -60,7 +60,8 @@ test(
     }
 
     await lab.user.commitRoutinely(await lab.user.startProducer('late'), 1);
-    await relaunch('SIGKILL');
+    lab.process.kill('SIGKILL');
+    await relaunch();
     await expect(page.getByText('The last run cannot be replayed')).toBeVisible();
     await expect(ui.clients.getByText('stopped')).toHaveCount(3);
     await ui.button('Replay the previous run').click();

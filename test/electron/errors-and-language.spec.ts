@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from '@playwright/test';
+import { requireFeature } from '../support/system/system-features.ts';
 import { FIXTURES, test } from './desktop-window.ts';
 
 /** Creates a file that even root cannot open: a symbolic link to itself. */
@@ -43,7 +44,7 @@ const LANGUAGES = [
 test('shows a localised error for a path that cannot be opened and stays usable', {
   tag: '@long',
 }, async ({ desktop }) => {
-  test.skip(process.platform === 'win32', 'links need a right there that not everybody has');
+  requireFeature(test, 'symlinks');
   const letter = desktop.path('letter.txt');
   fs.writeFileSync(letter, 'dear all');
   fs.copyFileSync(letter, desktop.path('letter.fence'));

@@ -1,7 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
+import { copyRecursively } from '../support/system/files.ts';
 import { LOG_DIRECTORY } from './desktop-window.ts';
 
 /** Encodes a zig-zag varint. */
@@ -39,10 +41,10 @@ export function createLargeDataDirectory(
   directory: string,
   { bytes, valueBytes }: { readonly bytes: number; readonly valueBytes: number },
 ): void {
-  fs.cpSync(LOG_DIRECTORY, directory, { recursive: true });
+  copyRecursively(LOG_DIRECTORY, directory);
   const folder = path.join(directory, 'orders-0');
   for (const name of fs.readdirSync(folder)) {
-    if (/^\d+\./.test(name)) fs.rmSync(path.join(folder, name));
+    if (/^\d+\./.test(name)) removeRecursively(path.join(folder, name));
   }
   const batch = buildBatch(valueBytes);
   const count = Math.ceil(bytes / batch.length);

@@ -4,6 +4,8 @@ import { expect } from '@playwright/test';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
 import { ExportDialog } from '../e2e/pages/export-dialog.ts';
 import { claimDirectory } from '../support/lab/claim-directory.ts';
+import { copyRecursively } from '../support/system/files.ts';
+import { requireFeature } from '../support/system/system-features.ts';
 import { type DesktopWindow, LOG_DIRECTORY, test } from './desktop-window.ts';
 import { createLargeDataDirectory } from './large-lab.ts';
 
@@ -15,7 +17,7 @@ const DIALOGS = fileURLToPath(new URL('log-dialogs.cjs', import.meta.url));
 test('closing the window shuts the broker down cleanly and kills all producers, including paused ones', {
   tag: '@long',
 }, async ({ desktop }) => {
-  test.skip(process.platform !== 'linux', 'processes are found in /proc');
+  requireFeature(test, 'procfs');
   const { app, labPage } = await desktop.start();
   await labPage.step('Start producer A').click();
   await expect(labPage.step('Pause A')).toBeEnabled();
@@ -78,7 +80,7 @@ test('shows an error dialog for an invalid data directory and leaves it unchange
 test('offers to open a Kafka directory read-only instead of using it for the lab', { tag: '@long' }, async ({
   desktop,
 }) => {
-  fs.cpSync(LOG_DIRECTORY, desktop.path('data'), { recursive: true });
+  copyRecursively(LOG_DIRECTORY, desktop.path('data'));
   const { output, status } = await desktop.run({ before: ['-r', DIALOGS] });
   expect(output).toMatch(/^dialog Fencepost could not start: .+ did not create/m);
   expect(status).toBe(1);
@@ -139,7 +141,7 @@ async function expectQuit({ app }: DesktopWindow, action: () => Promise<void>): 
 test('quitting during a snapshot export removes the partial file and shuts the broker down cleanly', {
   tag: '@long',
 }, async ({ desktop }) => {
-  test.skip(process.platform !== 'linux', 'processes are found in /proc');
+  requireFeature(test, 'procfs');
   createLargeDataDirectory(desktop.path('data'), { bytes: 32 << 20, valueBytes: 512 << 10 });
   claimDirectory(desktop.path('data'));
   const window = await desktop.start();
@@ -169,7 +171,7 @@ test('quitting during a snapshot export removes the partial file and shuts the b
 });
 
 test('quitting during an offset summary kills the scan process', { tag: '@long' }, async ({ desktop }) => {
-  test.skip(process.platform !== 'linux', 'processes are found in /proc');
+  requireFeature(test, 'procfs');
   createLargeDataDirectory(desktop.path('opened'), { bytes: 1 << 20, valueBytes: 40 });
   const window = await desktop.start();
   const { page, app } = window;

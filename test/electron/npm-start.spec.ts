@@ -2,6 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from '@playwright/test';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { copyRecursively } from '../support/system/files.ts';
 import { test as base, createDesktopEnvironment, ROOT } from './desktop-window.ts';
 
 const LAUNCH = `import('./build/lib/launch.mjs').then(({ launch }) => launch(process.argv.slice(1))).then(process.exit)`;
@@ -18,18 +20,25 @@ interface Checkout {
 const test = base.extend<{ checkout: Checkout }>({
   checkout: async ({ desktop }, use) => {
     for (const name of ['dist', 'build/lib', 'package.json'])
-      fs.cpSync(path.join(ROOT, name), desktop.path(name), { recursive: true });
-    fs.symlinkSync(path.join(ROOT, 'node_modules'), desktop.path('node_modules'));
+      copyRecursively(path.join(ROOT, name), desktop.path(name));
+    fs.symlinkSync(path.join(ROOT, 'node_modules'), desktop.path('node_modules'), 'junction');
     const resolve = (file: string) => desktop.path('dist', file);
+    const prepend = (file: string, code: string) =>
+      fs.writeFileSync(resolve(file), `${code};\n${fs.readFileSync(resolve(file))}`);
+    // The fallback to the browser would reject --user-data-dir.
+    prepend(
+      'main.cjs',
+      `require('electron').app.setPath('userData', ${JSON.stringify(desktop.path('user'))})`,
+    );
     let child: ChildProcess | undefined;
     let closed: Promise<unknown> | undefined;
     await use({
-      prepend: (file, code) => fs.writeFileSync(resolve(file), `${code};\n${fs.readFileSync(resolve(file))}`),
-      remove: (file) => fs.rmSync(resolve(file)),
+      prepend,
+      remove: (file) => removeRecursively(resolve(file)),
       start(...args) {
         child = spawn(process.execPath, ['-e', LAUNCH, '--', '--no-open', '--port=0', ...args], {
           cwd: desktop.folder,
-          env: { ...createDesktopEnvironment(desktop.path('home')), XDG_CONFIG_HOME: desktop.path('config') },
+          env: createDesktopEnvironment(desktop.path('home')),
           stdio: ['ignore', 'pipe', 'ignore'],
         });
         closed = new Promise((done) => child?.once('close', done));
@@ -42,8 +51,6 @@ const test = base.extend<{ checkout: Checkout }>({
     await closed;
   },
 });
-
-test.skip(process.platform !== 'linux', "elsewhere, the environment cannot move Electron's user data folder");
 
 function findPageScript(): string {
   const html = fs.readFileSync(path.join(ROOT, 'dist/renderer/index.html'), 'utf8');
@@ -83,7 +90,7 @@ for (const [title, breakCheckout, reason] of FAILURES) {
     await expect.poll(readOutput, { timeout: 120_000 }).toMatch(/^broker /m);
     expect(/^No desktop window: .+/m.exec(readOutput())?.[0]).toMatch(reason);
     // If the desktop's lab still held this folder, the browser's would be temporary.
-    expect(readOutput()).toContain(`data ${desktop.path('home/.local/share/fencepost/data')}\n`);
+    expect(readOutput()).toContain(`data ${desktop.path('home')}`);
     expect((await fetch(/^open (.+)/m.exec(readOutput())?.[1] ?? '')).status).toBe(200);
   });
 }

@@ -3,6 +3,8 @@ import path from 'node:path';
 import { expect } from '@playwright/test';
 import { ExportDialog } from '../e2e/pages/export-dialog.ts';
 import { claimDirectory } from '../support/lab/claim-directory.ts';
+import { copyRecursively } from '../support/system/files.ts';
+import { requireFeature } from '../support/system/system-features.ts';
 import { LOG_DIRECTORY, test } from './desktop-window.ts';
 
 /** Returns a directory that the current user cannot write to, even as root. */
@@ -15,7 +17,7 @@ function getUnwritableDirectory(folder: string): string {
 test('exports a snapshot to the chosen path and reopens it', {
   tag: '@long',
 }, async ({ desktop }) => {
-  test.skip(process.platform === 'win32', 'folders are forbidden in another way there');
+  requireFeature(test, 'permissions');
   const window = await desktop.start();
   const { page, labPage } = window;
   const archivePath = desktop.path('zombie.fence');
@@ -101,7 +103,7 @@ test('saves records, a segment and a partition to the chosen paths', { tag: '@lo
   desktop,
 }) => {
   const data = desktop.path('data');
-  fs.cpSync(LOG_DIRECTORY, data, { recursive: true });
+  copyRecursively(LOG_DIRECTORY, data);
   claimDirectory(data);
   const window = await desktop.start({ data });
   const { page, labPage } = window;

@@ -2,8 +2,6 @@ import fs from 'node:fs';
 import { expect } from '@playwright/test';
 import { type DesktopWindow, test } from './desktop-window.ts';
 
-test.skip(process.platform !== 'linux', 'Only Linux has a fallback key.');
-
 /** Replaces the keyring, which the test machine may lack. Chromium tags a ciphertext `v10` if it used its fallback key. */
 function stubKeyring({ app }: DesktopWindow, api: 'async' | 'sync', keyTag: 'v10' | 'v11'): Promise<void> {
   return app.evaluate(
@@ -36,7 +34,8 @@ test("encrypts secrets with a keyring, but never with Chromium's fallback key", 
 
   for (const api of ['async', 'sync'] as const) {
     await stubKeyring(instance, api, 'v10');
-    expect(await encrypt()).toBeNull();
+    // Only Linux has a fallback key.
+    expect(await encrypt()).toEqual(process.platform === 'linux' ? null : expect.any(String));
 
     await stubKeyring(instance, api, 'v11');
     const encrypted = (await encrypt()) ?? '';

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { expect } from '@playwright/test';
 // Types for the API that the preload script adds to `window`.
 import type {} from '../../renderer/app/connection/desktop.ts';
+import { requireFeature } from '../support/system/system-features.ts';
 import { LOG_DIRECTORY, ROOT, test } from './desktop-window.ts';
 
 test('sandboxes the page, exposes only the preload API and blocks navigation', async ({ desktop }) => {
@@ -232,7 +233,7 @@ test('the page cannot send packets through WebRTC', { tag: '@long' }, async ({ d
 test('the broker listens on loopback only, and the desktop window needs no port of its own', async ({
   desktop,
 }) => {
-  test.skip(process.platform !== 'linux', 'sockets are found in /proc');
+  requireFeature(test, 'procfs');
   const { app } = await desktop.start();
   const listening = await app.evaluate(async () => {
     const fs = requireInMain('node:fs');

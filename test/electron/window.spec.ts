@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { PresenterPage } from '../e2e/pages/presenter-page.ts';
+import { repositoryPath } from '../support/system/files.ts';
 import { test } from './desktop-window.ts';
 
 test('opens the desktop window, and runs and presents the fencing demo', async ({ desktop }) => {
@@ -16,4 +17,26 @@ test('opens the desktop window, and runs and presents the fencing demo', async (
     () => window.evaluate((shown) => shown.setFullScreen(false)),
     isFullScreen,
   );
+});
+
+test('presents again while the window is still leaving full screen', { tag: '@long' }, async ({
+  desktop,
+}) => {
+  const { app, page } = await desktop.start({
+    before: ['-r', repositoryPath('test/electron/slow-full-screen.cjs')],
+  });
+  const presenter = new PresenterPage(page);
+  const window = await app.browserWindow(page);
+  const endTransitions = () =>
+    window.evaluate((shown) => shown.emit('test-end-transitions') && shown.isFullScreen());
+  await presenter.open();
+  await expect.poll(endTransitions).toBe(true);
+  await page.keyboard.press('Escape');
+  await expect(presenter.main).toBeHidden();
+  await presenter.open();
+  await expect.poll(endTransitions).toBe(true);
+  await expect(presenter.main).toBeVisible();
+
+  await page.keyboard.press('Escape');
+  await expect.poll(endTransitions).toBe(false);
 });

@@ -1,17 +1,14 @@
 /** Drives the packaged application. Its fuses disable the Node inspector that `_electron` needs, so this uses the DevTools port. */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Browser, chromium, expect, type Page } from '@playwright/test';
-import WebSocket from 'ws';
+import type { Page } from '@playwright/test';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { createDesktopEnvironment } from '../electron/desktop-window.ts';
+import { DevToolsApp } from '../electron/devtools-app.ts';
 
 const RELEASE = fileURLToPath(new URL('../../release', import.meta.url));
-const START_TIMEOUT_MS = 60_000;
-const POLL_INTERVAL_MS = 100;
 
 /** Returns the executable in FENCEPOST_APP, such as an installed one, or else the unpacked one in release/. */
 export function findPackagedExecutable(): string {
@@ -29,12 +26,7 @@ export function findPackagedExecutable(): string {
 }
 
 /** One run of the packaged application. */
-export class PackagedApp {
-  readonly process: ChildProcess;
-  readonly #closed: Promise<unknown>;
-  #stderr = '';
-  #browser: Browser | undefined;
-
+export class PackagedApp extends DevToolsApp {
   /** Starts the application with `home` as the user's home directory. */
   constructor(home: string, args: readonly string[] = [], executable = findPackagedExecutable()) {
     const options = [
@@ -48,71 +40,7 @@ export class PackagedApp {
     const PATH = process.platform === 'win32' ? `${process.env['SystemRoot']}\\System32` : home;
     const env = { ...createDesktopEnvironment(home), PATH };
     for (const profile of ['.profile', '.zlogin']) fs.writeFileSync(path.join(home, profile), 'PATH=$HOME');
-    this.process = spawn(executable, [...options, ...args], {
-      env,
-      stdio: ['ignore', 'ignore', 'pipe'],
-    });
-    this.process.stderr?.on('data', (chunk) => {
-      this.#stderr += chunk;
-    });
-    this.#closed = once(this.process, 'exit');
-  }
-
-  /** Waits until the page has started to load, and returns its DevTools WebSocket URL. */
-  async #waitForPageUrl(): Promise<string> {
-    let url = '';
-    await expect(async () => {
-      expect(this.#stderr).toContain('DevTools listening on');
-      const response = await fetch(`http://${/ws:\/\/([^/]+)/.exec(this.#stderr)?.[1]}/json/list`);
-      const [target] = (await response.json()) as { title: string; webSocketDebuggerUrl: string }[];
-      expect(target?.title, this.#stderr).toMatch(/Fencepost$/);
-      url = target?.webSocketDebuggerUrl ?? '';
-    }).toPass({ timeout: START_TIMEOUT_MS, intervals: [POLL_INTERVAL_MS] });
-    return url;
-  }
-
-  /**
-   * Waits for the first frame that shows an element, and returns its time in ms since the epoch. Playwright is not used, because
-   * attaching it slows the start.
-   */
-  async waitForElement(selector: string): Promise<number> {
-    const expression = `new Promise(function poll(resolve) {
-      const isShown = document.querySelector(${JSON.stringify(selector)});
-      requestAnimationFrame(() => (isShown ? resolve(Date.now()) : poll(resolve)));
-    })`;
-    const socket = new WebSocket(await this.#waitForPageUrl());
-    const signal = AbortSignal.timeout(START_TIMEOUT_MS);
-    await once(socket, 'open', { signal });
-    socket.send(
-      JSON.stringify({ id: 1, method: 'Runtime.evaluate', params: { expression, awaitPromise: true } }),
-    );
-    const [response] = await once(socket, 'message', { signal });
-    socket.close();
-    return JSON.parse(String(response)).result.result.value;
-  }
-
-  /** Waits for the window and returns its page. */
-  async connect(): Promise<Page> {
-    // Playwright can hang if it attaches while the page is loading.
-    await this.waitForElement('nav');
-    const { host } = new URL(await this.#waitForPageUrl());
-    this.#browser = await chromium.connectOverCDP(`http://${host}`, { noDefaults: true });
-    return this.#browser.contexts()[0]?.pages()[0] as Page;
-  }
-
-  /** Quits as the menu does, and returns the exit status. */
-  async quit(): Promise<number | null> {
-    const session = await this.#browser?.newBrowserCDPSession();
-    // The connection closes before the response.
-    session?.send('Browser.close').catch(() => undefined);
-    await this.#closed;
-    return this.process.exitCode;
-  }
-
-  /** Kills the application if it is still running. */
-  async kill(): Promise<void> {
-    this.process.kill('SIGKILL');
-    await this.#closed;
+    super(spawn(executable, [...options, ...args], { env, stdio: ['ignore', 'ignore', 'pipe'] }));
   }
 }
 

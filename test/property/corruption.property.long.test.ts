@@ -3,7 +3,6 @@
  * outside batch headers are a seeded sample; `CORRUPTION_EXHAUSTIVE=1` runs them all.
  */
 import fs from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { DiskFile } from '#core/base/disk.ts';
 import {
@@ -23,6 +22,7 @@ import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { BufferFile } from '../support/fakes/buffer-file.ts';
 import { buildTestBatch, buildTestMarker } from '../support/log-harness.ts';
+import { fixturePath } from '../support/system/files.ts';
 
 const IS_EXHAUSTIVE = process.env['CORRUPTION_EXHAUSTIVE'] === '1';
 const BASE_OFFSET = 1000;
@@ -170,7 +170,7 @@ function isSame(a: readonly ScannedBatch[], b: readonly ScannedBatch[]): boolean
 }
 
 describe('scanning legacy message formats', () => {
-  const OLD = fileURLToPath(new URL('../fixtures/log-dirs/old-formats/data', import.meta.url));
+  const OLD = fixturePath('log-dirs/old-formats/data');
 
   test.each(['magic0-0', 'magic1-0', 'mixed-0'])(
     '%s: locates a flipped bit in its message and reads all other messages',

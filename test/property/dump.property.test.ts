@@ -1,16 +1,16 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { dump } from '#core/inspect/dump/dump.ts';
 import { DUMP_DEFAULTS, type DumpDecoder, DumpFailure } from '#core/inspect/dump/dump-context.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory, fixturePath } from '../support/system/files.ts';
 
-const LOG_DIRS = fileURLToPath(new URL('../fixtures/log-dirs', import.meta.url));
-const directory = fs.mkdtempSync(`${os.tmpdir()}/fencepost-dump-`);
+const LOG_DIRS = fixturePath('log-dirs');
+const directory = createTestDirectory();
 
-afterAll(() => fs.rmSync(directory, { recursive: true }));
+afterAll(() => removeRecursively(directory));
 
 /** Returns the dump output for a file. Ignores expected dump failures and rethrows any other error. */
 async function dumpFile(name: string, decoder: DumpDecoder = 'text'): Promise<string> {

@@ -1,22 +1,20 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory, fixturePath } from '../support/system/files.ts';
 
-const SOURCE = fileURLToPath(
-  new URL('../fixtures/log-dirs/txn-basic/data/orders-0/00000000000000000000.log', import.meta.url),
-);
-const directory = fs.mkdtempSync(`${os.tmpdir()}/fencepost-inspect-`);
+const SOURCE = fixturePath('log-dirs/txn-basic/data/orders-0/00000000000000000000.log');
+const directory = createTestDirectory();
 const partition = `${directory}/orders-0`;
 fs.mkdirSync(partition);
 const file = `${partition}/00000000000000000000.log`;
 const original = fs.readFileSync(SOURCE);
 
-afterAll(() => fs.rmSync(directory, { recursive: true }));
+afterAll(() => removeRecursively(directory));
 
 async function inspectBytes(bytes: Buffer): Promise<PartitionReport> {
   fs.writeFileSync(file, bytes);

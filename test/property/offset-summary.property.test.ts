@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
@@ -7,13 +6,15 @@ import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { buildTestBatch, buildTestMarker } from '../support/log-harness.ts';
+import { createTestDirectory } from '../support/system/files.ts';
 
-const directory = fs.mkdtempSync(`${os.tmpdir()}/fencepost-census-`);
+const directory = createTestDirectory();
 const partition = `${directory}/orders-0`;
 fs.mkdirSync(partition);
-afterAll(() => fs.rmSync(directory, { recursive: true }));
+afterAll(() => removeRecursively(directory));
 
 /** Describes a generated batch and whether it is still in the log. */
 interface BatchSpec {

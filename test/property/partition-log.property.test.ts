@@ -1,8 +1,9 @@
-import { readdirSync, rmSync, statSync, truncateSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, statSync, truncateSync } from 'node:fs';
 import fc from 'fast-check';
+import { join } from 'pathe';
 import { expect, test } from 'vitest';
 import type { PartitionLog } from '#core/log/partition-log.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import {
   append,
   appendMarker,
@@ -90,8 +91,8 @@ test('reopens a log with identical bytes and state after a clean or unclean shut
         const before = captureState(log);
         await manager.close();
         if (!isClean) {
-          rmSync(join(harness.directory, '.kafka_cleanshutdown'));
-          rmSync(join(harness.directory, 'recovery-point-offset-checkpoint'));
+          removeRecursively(join(harness.directory, '.kafka_cleanshutdown'));
+          removeRecursively(join(harness.directory, 'recovery-point-offset-checkpoint'));
         }
         const again = await harness.open();
         const found = again.get(ORDERS);
@@ -120,8 +121,8 @@ test('recovers exactly the complete batches after a torn write at any position',
             states.push(captureState(log));
           }
           await manager.close();
-          rmSync(join(harness.directory, '.kafka_cleanshutdown'));
-          rmSync(join(harness.directory, 'recovery-point-offset-checkpoint'));
+          removeRecursively(join(harness.directory, '.kafka_cleanshutdown'));
+          removeRecursively(join(harness.directory, 'recovery-point-offset-checkpoint'));
           const logs = readdirSync(log.directory).filter((name) => name.endsWith('.log'));
           const last = join(log.directory, logs.at(-1) ?? '');
           truncateSync(last, Math.floor(statSync(last).size * fraction));

@@ -1,9 +1,8 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { promisify } from 'node:util';
+import path from 'pathe';
 import { expect, onTestFinished, test } from 'vitest';
 import { Partition } from '#core/broker/replica/partition.ts';
 import { MarkerWriter } from '#core/broker/transactions/marker-writer.ts';
@@ -11,6 +10,8 @@ import { OffsetStore } from '#core/coordinator/group/offsets/offset-store.ts';
 import { Replica } from '#core/history/partition.ts';
 import { PartitionLog } from '#core/log/partition-log.ts';
 import { ProducerStateEntry } from '#core/log/producer-state/producer-state-entry.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory, repositoryPath } from '../support/system/files.ts';
 import { formatFailure, simulate } from './simulation.ts';
 import { digestTrace } from './trace-digest.ts';
 import type { CheckerName } from './violation.ts';
@@ -138,10 +139,10 @@ test.each(PLANTED_BUGS)('the %s checker catches %s', async (checker, _, plant) =
 });
 
 test('a seed has the same trace in a new OS process, and another seed does not', async () => {
-  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'simulation-'));
-  onTestFinished(() => fs.rmSync(directory, { recursive: true }));
+  const directory = createTestDirectory();
+  onTestFinished(() => removeRecursively(directory));
   const file = path.join(directory, 'trace.log');
-  const script = path.join(import.meta.dirname, 'simulate.ts');
+  const script = repositoryPath('test/simulation/simulate.ts');
   await promisify(execFile)(process.execPath, ['--import', 'tsx', script, '--seeds', '5', '--trace', file]);
   const digest = createHash('sha256').update(fs.readFileSync(file)).digest('hex');
   expect(await digestTrace(5)).toBe(digest);

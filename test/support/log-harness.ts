@@ -1,7 +1,4 @@
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'pathe';
 import type { Disk } from '#core/base/disk.ts';
 import type { BrokerConfig } from '#core/config/broker/broker-config.ts';
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
@@ -14,24 +11,21 @@ import { LogManager } from '#core/log/log-manager.ts';
 import type { AppendOptions, AppendResult } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from './system/files.ts';
 
 /** The default start time of the clock and the default record timestamp. */
 export const START_MS = 1_700_000_000_000;
 
 export type ConfigOverrides = { readonly [key: string]: string };
 
-/** Returns the path of a fixture set, such as `log-dirs/rolled`. */
-export function fixturePath(set: string): string {
-  return fileURLToPath(new URL(`../fixtures/${set}`, import.meta.url));
-}
-
 /** Opens a `LogManager` in a temporary directory on the real disk, with a simulated clock. */
 export class LogHarness {
-  readonly directory = mkdtempSync(join(tmpdir(), 'fencepost-log-'));
+  readonly directory = createTestDirectory({ prefersMemory: true });
   readonly clock: SimClock;
   readonly bus: EventBus;
   readonly events: { readonly type: EventType; readonly data: unknown }[] = [];
@@ -46,7 +40,7 @@ export class LogHarness {
 
   /** Fills the data directory with a copy of `test/fixtures/<set>/data`. */
   copyFixture(set: string): this {
-    cpSync(join(fixturePath(set), 'data'), this.directory, { recursive: true });
+    copyRecursively(join(fixturePath(set), 'data'), this.directory);
     return this;
   }
 
@@ -68,7 +62,7 @@ export class LogHarness {
   }
 
   remove(): void {
-    rmSync(this.directory, { recursive: true, force: true });
+    removeRecursively(this.directory);
   }
 }
 

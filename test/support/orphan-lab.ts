@@ -4,10 +4,10 @@
  */
 import type { ChildProcess } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
-import { fileURLToPath } from 'node:url';
 import { ProcessHost } from '#core/host/process-host.ts';
+import { repositoryPath } from './system/files.ts';
 
-const child = fileURLToPath(new URL('beating-child.mjs', import.meta.url));
+const child = repositoryPath('test/support/beating-child.mjs');
 const spawned: ChildProcess[] = [];
 subscribe('child_process', (message) => spawned.push((message as { process: ChildProcess }).process));
 const host = new ProcessHost({ program: { path: child, execArgv: [] } });

@@ -1,7 +1,8 @@
 import fs from 'node:fs';
-import path from 'node:path';
+import path from 'pathe';
 import { expect, test } from 'vitest';
-import { ROOT, readTrackedFiles } from './tracked-files.ts';
+import { ROOT } from '../support/system/files.ts';
+import { readTrackedFiles } from './tracked-files.ts';
 
 const DOCUMENTS = readTrackedFiles().filter((file) => file.path.endsWith('.md'));
 
@@ -9,7 +10,7 @@ const DOCUMENTS = readTrackedFiles().filter((file) => file.path.endsWith('.md'))
 const LINKS = DOCUMENTS.flatMap(({ path: source, text }) =>
   Array.from(text.matchAll(/\]\((?!\w+:)([^)#]*)(?:#([^)]+))?\)/g), ([, file, anchor]) => ({
     source,
-    target: file ? path.posix.join(path.posix.dirname(source), file) : source,
+    target: file ? path.join(path.dirname(source), file) : source,
     anchor,
   })),
 );

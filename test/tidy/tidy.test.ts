@@ -15,7 +15,9 @@ import {
   noSyncRemoveOrCopy,
   noUnescapedCliOutput,
   noUnsafeElectronApis,
+  skipsUseProbes,
   suppressionsHaveReasons,
+  testPathsArePortable,
   viewsUseHistory,
 } from './rules/text-rules.ts';
 import type { TrackedFile } from './tracked-files.ts';
@@ -46,6 +48,16 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     name: 'no rmSync or cpSync',
     rule: noSyncRemoveOrCopy,
     broken: createFile('core/host/a.ts', 'fs.rmSync(path);'),
+  },
+  {
+    name: 'tests use the same paths on every system',
+    rule: testPathsArePortable,
+    broken: createFile('test/support/snapshot/a.ts', "import { join } from 'node:path';"),
+  },
+  {
+    name: 'a test is skipped only after a probe',
+    rule: skipsUseProbes,
+    broken: createFile('test/e2e/a.spec.ts', "test.skip(process.platform === 'win32', 'fails there');"),
   },
   {
     name: 'native addons are not imported',

@@ -1,10 +1,5 @@
-import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-
-/** The repository root. */
-export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+import { repositoryPath } from '../support/system/files.ts';
 
 /** A tracked text file. */
 export interface TrackedFile {
@@ -14,26 +9,26 @@ export interface TrackedFile {
   readonly lines: readonly string[];
 }
 
-const CODE = /\.(ts|svelte|mjs|css|html)$/;
+const CODE_OR_DOCUMENT = /\.(ts|svelte|mjs|css|html|md)$/;
+const SOURCE_FOLDER = /^(build|core|docs|electron|renderer|test)\//;
+const NOT_WRITTEN_BY_HAND = /^test\/fixtures$|^docs\/fencing-replay\.html$|\/(node_modules|target)$/;
 
 let cached: readonly TrackedFile[] | undefined;
 
-function listFiles(): string[] {
-  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
-  return execFileSync('git', args, { cwd: ROOT, encoding: 'utf8', maxBuffer: 64 << 20 })
-    .split('\0')
-    .filter(Boolean);
+function listFiles(prefix: string): string[] {
+  return fs.readdirSync(repositoryPath(prefix), { withFileTypes: true }).flatMap((entry) => {
+    const path = prefix + entry.name;
+    if (NOT_WRITTEN_BY_HAND.test(path)) return [];
+    if (entry.isDirectory()) return SOURCE_FOLDER.test(`${path}/`) ? listFiles(`${path}/`) : [];
+    return CODE_OR_DOCUMENT.test(path) ? path : [];
+  });
 }
 
-/** Returns all code, style and Markdown files that Git does not ignore, excluding fixtures and the exported replay. */
+/** Returns all code, style and Markdown files, excluding fixtures and the exported replay. It needs no Git, as in a ZIP download. */
 export function readTrackedFiles(): readonly TrackedFile[] {
-  cached ??= listFiles()
-    .filter((file) => (CODE.test(file) || file.endsWith('.md')) && !file.startsWith('test/fixtures/'))
-    .filter((file) => file !== 'docs/fencing-replay.html')
-    .filter((file) => fs.existsSync(path.join(ROOT, file)))
-    .map((file) => {
-      const text = fs.readFileSync(path.join(ROOT, file), 'utf8');
-      return { path: file, text, lines: text.split('\n') };
-    });
+  cached ??= listFiles('').map((path) => {
+    const text = fs.readFileSync(repositoryPath(path), 'utf8');
+    return { path, text, lines: text.split('\n') };
+  });
   return cached;
 }

@@ -1,18 +1,28 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import packageJson from '../../package.json' with { type: 'json' };
 
 const workflow = fs.readFileSync(new URL('../../.github/workflows/ci.yml', import.meta.url), 'utf8');
+const { matrix } = parse(workflow).jobs.test.strategy;
 
 test('the workflow uploads the installers before it tests them', () => {
   expect(workflow.slice(0, workflow.indexOf('npm run test:package'))).toContain('name: installers-');
 });
 
-test('the workflow runs the long suites on Linux only', () => {
-  const steps = workflow.split(/^ {6}- /m).filter((step) => step.includes('test:full'));
-  expect(steps).toEqual([expect.stringContaining("if: runner.os == 'Linux'")]);
+test('the workflow runs the full tier on Linux only', () => {
+  expect(matrix.os).toEqual([expect.stringContaining('ubuntu')]);
+  expect(matrix.include).toMatchObject([{ command: 'test' }, { command: 'test' }]);
+});
+
+test.each(['check', 'vitest', 'e2e', 'electron', 'screens'])('the workflow runs every shard of the phase %s', (phase) => {
+  const shards = (matrix.command as string[])
+    .filter((command) => command.startsWith('test:full') && command.includes(phase))
+    .map((command) => /--shard=(.+)/.exec(command)?.[1] ?? '1/1');
+  expect(shards).not.toEqual([]);
+  expect(shards).toEqual(shards.map((_, index) => `${index + 1}/${shards.length}`));
 });
 
 test('the workflow tests the oldest supported version of Node', () => {
-  expect(workflow).toContain(`node: ${packageJson.engines.node.replace('>=', '')}.0`);
+  expect(matrix.node).toContain(`${packageJson.engines.node.replace('>=', '')}.0`);
 });

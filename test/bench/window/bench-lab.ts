@@ -5,7 +5,7 @@ import { chromium, type Page, type ViewportSize } from '@playwright/test';
 import WebSocket from 'ws';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { waitForUrl } from '../../e2e/lab-fixture.ts';
-import { browserExecutable } from '../../support/system/browser.ts';
+import { getLaunchOptions } from '../../support/system/browser.ts';
 import { formatMs, quantile } from './report.ts';
 
 const CLI = fileURLToPath(new URL('../../../dist/cli.cjs', import.meta.url));
@@ -25,12 +25,11 @@ export async function withBenchLab(
   { dataDirectory, viewport }: { readonly dataDirectory: string; readonly viewport: ViewportSize },
   run: (lab: BenchLab) => Promise<void>,
 ): Promise<void> {
-  const executablePath = await browserExecutable();
   const browser = await chromium.launch({
+    ...(await getLaunchOptions()),
     args: ['--no-sandbox'],
     // A benchmark drags the scrollbar.
     ignoreDefaultArgs: ['--hide-scrollbars'],
-    ...(executablePath === undefined ? {} : { executablePath }),
   });
   const options = ['--no-open', '--port', '0', '--ui-port', '0', '--data', dataDirectory];
   const lab = spawn(process.execPath, [CLI, 'lab', ...options], { stdio: ['ignore', 'pipe', 'pipe'] });

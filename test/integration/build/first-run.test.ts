@@ -1,10 +1,13 @@
 /** Runs the build scripts in a temporary project, in which the installers and the bundler are stubs. */
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { ROOT } from '../../tidy/tracked-files.ts';
+import { isProcessAlive } from '#core/platform/node/process-info.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { copyRecursively, createTestDirectory, ROOT } from '../../support/system/files.ts';
+import { requireFeature } from '../../support/system/system-features.ts';
 
 let project: string;
 const read = (file: string) => fs.readFileSync(path.join(ROOT, file), 'utf8');
@@ -14,32 +17,66 @@ function write(file: string, text: string): void {
   fs.writeFileSync(path.join(project, file), text, { mode: 0o755 });
 }
 
-/** Returns the output of `code`, in which `it` is a module of build/. */
+/** Returns Node's arguments to run `code`, in which `it` is a module of build/. */
+function toArguments(module: string, code: string): string[] {
+  return ['--input-type=module', '-e', `import * as it from './build/${module}.mjs'; ${code}`];
+}
+
+/** Returns the output of that code. */
 function run(module: string, code = ''): string {
-  const { stdout, stderr } = spawnSync(
-    process.execPath,
-    ['--input-type=module', '-e', `import * as it from './build/${module}.mjs'; ${code}`],
-    { cwd: project, encoding: 'utf8' },
-  );
+  const { stdout, stderr } = spawnSync(process.execPath, toArguments(module, code), {
+    cwd: project,
+    encoding: 'utf8',
+  });
   return stdout + stderr;
 }
 
-function stubNpm(status: number): void {
-  for (const name of ['npm', 'npm.cmd']) write(name, `exit ${status}\n`);
+const install = () => run('lib/install', 'await it.installIfNeeded()');
+
+function writeLock(toolVersion: string, projectVersion = '1'): void {
+  const native = { version: toolVersion, optional: true, cpu: [process.arch] };
+  const packages = {
+    '': { version: projectVersion },
+    'node_modules/tool': { version: toolVersion, dev: true },
+    'node_modules/tool-here': { ...native, os: [process.platform] },
+    'node_modules/tool-elsewhere': { ...native, os: ['other'] },
+  };
+  write('package-lock.json', JSON.stringify({ packages }));
 }
 
+/** Creates an npm that unpacks the packages, runs `code`, and then completes the installation. */
+function stubNpm(code = ''): void {
+  write('npm', `#!/bin/sh\nexec "$STUB_NODE" stub-npm.cjs "$@"\n`);
+  write('npm.cmd', '@"%STUB_NODE%" stub-npm.cjs %*\r\n');
+  write(
+    'stub-npm.cjs',
+    `const fs = require('fs');
+    const omitsDev = process.env.NODE_ENV === 'production' && !process.argv.includes('--include=dev');
+    for (const [folder, entry] of Object.entries(require('./package-lock.json').packages)) {
+      if (folder === '' || entry.os?.includes('other') || (entry.dev && omitsDev)) continue;
+      fs.mkdirSync(folder, { recursive: true });
+      fs.writeFileSync(folder + '/package.json', JSON.stringify(entry));
+    }
+    ${code};
+    fs.writeFileSync('node_modules/.package-lock.json', '');`,
+  );
+}
+
+const runOwnNpm = () => spawnSync(process.execPath, ['stub-npm.cjs'], { cwd: project });
+
 beforeEach(() => {
-  project = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-first-run-'));
+  project = createTestDirectory();
   vi.stubEnv('PATH', project);
+  vi.stubEnv('STUB_NODE', process.execPath);
   vi.stubEnv('ELECTRON_OVERRIDE_DIST_PATH', undefined);
-  fs.cpSync(path.join(ROOT, 'build'), path.join(project, 'build'), { recursive: true });
-  write('package-lock.json', '1');
+  copyRecursively(path.join(ROOT, 'build'), path.join(project, 'build'));
+  writeLock('1');
   write('node_modules/electron/package.json', '{}');
-  stubNpm(0);
+  stubNpm();
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  fs.rmSync(project, { recursive: true, force: true });
+  removeRecursively(project);
 });
 
 it('unpacks Electron again, into an empty folder, after an interruption', () => {
@@ -48,23 +85,85 @@ it('unpacks Electron again, into an empty folder, after an interruption', () => 
   write('build/lib/download-electron.mjs', 'export const downloadElectron = () => console.log("unpack");');
   write('node_modules/electron/path.txt', 'electron');
   expect(run('lib/electron', 'await it.findElectron()')).toBe('');
-  fs.rmSync(path.join(project, 'node_modules/electron/path.txt'));
+  removeRecursively(path.join(project, 'node_modules/electron/path.txt'));
   expect(run('lib/electron', 'await it.findElectron()')).toBe('unpack\n');
   expect(fs.readdirSync(path.join(project, 'node_modules/electron'))).toEqual(['package.json']);
 });
 
-it('installs again after an unfinished npm ci, even for the earlier lock file', () => {
-  const install = () => run('lib/install', 'it.installIfNeeded()');
+it('gives the size of the download, and no warning such as DEP0190', () => {
+  expect(install()).toMatch(/^Installing .+ MB to download.+\n$/);
+});
+
+it('installs only when the dependencies have changed', () => {
+  runOwnNpm();
+  expect(install()).toBe('');
+  writeLock('1', 'the next release');
+  expect(install()).toBe('');
+  writeLock('2');
   expect([install(), install()]).toEqual([expect.stringContaining('Installing'), '']);
-  stubNpm(1);
-  write('package-lock.json', '2');
-  install();
-  write('package-lock.json', '1');
+});
+
+it('installs again in a folder that was copied from another system', () => {
+  runOwnNpm();
+  fs.renameSync(`${project}/node_modules/tool-here`, `${project}/node_modules/tool-elsewhere`);
   expect(install()).toContain('Installing');
 });
 
+it('installs the development dependencies with NODE_ENV=production', () => {
+  vi.stubEnv('NODE_ENV', 'production');
+  runOwnNpm();
+  expect([install(), install()]).toEqual([expect.stringContaining('Installing'), '']);
+});
+
+it.each(['1', '2'])(
+  'installs again after an unfinished npm ci, for version %s of the lock file',
+  (version) => {
+    runOwnNpm();
+    stubNpm('process.exit(1)');
+    writeLock('2');
+    install();
+    writeLock(version);
+    expect(install()).toContain('Installing');
+  },
+);
+
+it.each([
+  ['ENOSPC', 'The disk is full'],
+  ['ENOTEMPTY', 'A file is in use'],
+  ['ENOTFOUND', 'Check the network'],
+  ['EUSAGE', 'Correct the error above'],
+])("shows npm's error %s with what to do", (code, remedy) => {
+  stubNpm(`console.error('npm error code ${code}'); process.exit(1)`);
+  expect(install()).toMatch(new RegExp(`code ${code}.+${remedy}`, 's'));
+});
+
+it('ends npm before it exits after Ctrl-C', async (context) => {
+  requireFeature(context, 'signals');
+  stubNpm(
+    "process.on('SIGINT', () => {}); fs.writeFileSync('pid', String(process.pid)); return setInterval(() => {}, 1000)",
+  );
+  const child = spawn(process.execPath, toArguments('lib/install', 'await it.installIfNeeded()'), {
+    cwd: project,
+  });
+  const readPid = () => Number(fs.readFileSync(`${project}/pid`, 'utf8'));
+  await expect.poll(readPid).toBeGreaterThan(0);
+  child.kill('SIGINT');
+  expect(await once(child, 'exit')).toEqual([130, null]);
+  expect(isProcessAlive(readPid())).toBe(false);
+});
+
+it.each([
+  ['native-tools', 'await it.requireVite()'],
+  ['download-electron', 'console.log(await it.downloadElectron())'],
+])('reports why native code is blocked in %s, without advice to delete the lock file', (module, code) => {
+  const block = 'process.dlopen = () => { throw new Error("A policy has blocked this file."); };';
+  const { output } = spawnSync(process.execPath, toArguments(`lib/${module}`, block + code), { cwd: ROOT });
+  expect(output.join('')).toMatch(/^.+could not be loaded \(A policy has blocked this file\.\)/m);
+  expect(output.join('')).not.toContain('package-lock');
+});
+
 it('builds again after an interrupted build of unchanged sources', () => {
-  write('build/vite.renderer.config.mjs', 'process.exit(130);');
+  write('node_modules/vite/index.js', 'process.exit(130);');
   write('dist/cli.cjs', '');
   const printState = 'console.log(String(it.isBuildStale()))';
   expect(run('lib/stale', `it.markBuilt(); ${printState}`)).toBe('false\n');
@@ -78,6 +177,12 @@ it("has a Windows installer that lets Chromium's sandbox read the application", 
 });
 
 it.each(['README.md', 'README.ko.md'])('%s names the requirements of each system', (file) => {
-  for (const term of ['npm.cmd start', 'Ubuntu 24.04', 'npx playwright install chromium'])
+  for (const term of [
+    'npm.cmd start',
+    'Ubuntu 24.04',
+    'Visual C++',
+    'Smart App Control',
+    'npx playwright install chromium',
+  ])
     expect(read(file)).toContain(term);
 });

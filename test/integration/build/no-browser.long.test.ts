@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { resolveTool } from '../../../build/lib/test-runners.mjs';
-import { ROOT } from '../../tidy/tracked-files.ts';
+import { ROOT } from '../../support/system/files.ts';
 
 /** Imitates a machine that has no browser and cannot run the Chromium from npm. */
 const HIDE_BROWSERS = `

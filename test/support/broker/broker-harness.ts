@@ -1,6 +1,4 @@
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { NetworkSocket } from '#core/base/network.ts';
@@ -12,6 +10,7 @@ import type { AnyEvent } from '#core/events/event-bus.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { ByteReader } from '#core/protocol/byte-reader.ts';
 import { ByteWriter } from '#core/protocol/byte-writer.ts';
 import { FrameSplitter, toFrame } from '#core/protocol/frame.ts';
@@ -22,6 +21,7 @@ import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
+import { createTestDirectory } from '../system/files.ts';
 
 const RESPONSE_TIMEOUT_MS = 60_000;
 const FRAME_MAX = 100_000_000;
@@ -157,7 +157,7 @@ export class BrokerHarness {
       clock: options.clock ?? platform.clock,
       disk: options.diskOver?.(platform.disk) ?? platform.disk,
     };
-    this.directory = fs.mkdtempSync(path.join(os.tmpdir(), 'broker-'));
+    this.directory = createTestDirectory({ prefersMemory: true });
   }
 
   get broker(): Broker {
@@ -204,7 +204,7 @@ export class BrokerHarness {
   /** Stops the broker and removes its directory. Throws if a request handler failed unexpectedly. */
   async end(): Promise<void> {
     await this.stop();
-    fs.rmSync(this.directory, { recursive: true, force: true });
+    removeRecursively(this.directory);
     const failed = this.events.find(({ type }) => type === 'broker.handlerFailed');
     if (failed !== undefined) throw new Error(`a handler failed: ${JSON.stringify(failed.data)}`);
   }

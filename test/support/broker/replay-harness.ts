@@ -34,7 +34,7 @@ export interface ReplayOptions {
 }
 
 /** Few partitions, so that the internal topics are created quickly. */
-const SMALL_INTERNAL_TOPICS = {
+export const SMALL_INTERNAL_TOPICS = {
   'transaction.state.log.num.partitions': '3',
   'offsets.topic.num.partitions': '3',
 };

@@ -1,16 +1,15 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Broker } from '#core/broker/broker.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory } from '../system/files.ts';
 
 /** Starts a broker on a free port. Stopping it deletes its data directory. */
 export async function startTemporaryBroker(config: { readonly [key: string]: string } = {}) {
   const platform = createNodePlatform();
   const bus = new EventBus(platform.clock);
-  const directory = mkdtempSync(join(tmpdir(), 'fencepost-test-'));
+  const directory = createTestDirectory({ prefersMemory: true });
   const broker = await Broker.start({ platform, bus, config, directory, port: 0 });
   const bootstrap = `127.0.0.1:${broker.port}`;
   return {
@@ -22,7 +21,7 @@ export async function startTemporaryBroker(config: { readonly [key: string]: str
       new KafkaProducer({ platform, config: { 'bootstrap.servers': bootstrap, ...extra } }),
     async stop() {
       await broker.stop();
-      rmSync(directory, { recursive: true, force: true });
+      removeRecursively(directory);
     },
   };
 }

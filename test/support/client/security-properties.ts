@@ -1,13 +1,10 @@
 /** Client properties that use the certificates in test/fixtures/tls. Every password contains "secret". */
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import type { ClientProperties } from '#core/client/security/client-properties.ts';
+import { fixturePath } from '../system/files.ts';
 
 /** The fixture directory, with forward slashes and a trailing one. */
-export const TLS_FIXTURES = fileURLToPath(new URL('../../fixtures/tls/', import.meta.url)).replaceAll(
-  '\\',
-  '/',
-);
+export const TLS_FIXTURES = fixturePath('tls/');
 
 /** Returns the text of a PEM fixture. */
 export function readPem(name: string): string {

@@ -1,4 +1,4 @@
-import path from 'node:path';
+import path from 'pathe';
 import { InlineScanWorker } from '#core/inspect/scan/scan-worker.ts';
 
 /** An `InlineScanWorker` that records its offset summary requests. */

@@ -1,13 +1,14 @@
 /** Runs every lab call that reads an opened source, for tests of untrusted files. */
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import path from 'pathe';
 import type { BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory } from '../system/files.ts';
 
 /** The calls that read opened files. The compiler requires a new one to be added to `SOURCE_CALLS`. */
 type SourceCallName = Exclude<
@@ -45,7 +46,7 @@ const RUNTIME_MESSAGE =
 class Exercise {
   readonly responses: ExerciseResult['responses'][number][] = [];
   readonly failures: ExerciseResult['failures'][number][] = [];
-  readonly outputDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'exercise-source-'));
+  readonly outputDirectory = createTestDirectory();
   readonly #client: LabClient;
   #outputCount = 0;
 
@@ -273,7 +274,7 @@ export async function exerciseSource(client: LabClient, sourcePath: string): Pro
       .map((name) => ({ name, bytes: fs.readFileSync(path.join(outputDirectory, name)) }));
     return { openFailure: null, responses, failures, exports };
   } finally {
-    fs.rmSync(outputDirectory, { recursive: true, force: true });
+    removeRecursively(outputDirectory);
   }
 }
 

@@ -8,12 +8,13 @@ import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { ReplayLab } from './replay-lab.ts';
+import { SimLab } from './sim-lab.ts';
 
 type Config = Readonly<Record<string, string>>;
 
 /** Starts a lab on simulated time with the topic `pay`, for external programs whose clients all have the client.id `app`. */
 export async function startProgramLab(brokerCount: BrokerCount = 1) {
-  const driver = await ReplayLab.start(brokerCount);
+  const driver = new ReplayLab(await SimLab.start(brokerCount));
   const { sim, calls } = driver;
   const { lab } = sim;
   const owners = new Map<number, number>();

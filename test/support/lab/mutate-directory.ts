@@ -1,15 +1,16 @@
 /** Generates hostile log directories from those that Kafka wrote. Checksums stay valid, so mutations reach the decoders. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import path from 'node:path';
-import { fileURLToPath } from 'node:url';
+import path from 'pathe';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CODEC, compress, decompress } from '#core/protocol/compression/compression.ts';
 import * as layout from '#core/protocol/records/batch-layout.ts';
 import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { copyRecursively, fixturePath } from '../system/files.ts';
 
-const FIXTURES = fileURLToPath(new URL('../../fixtures', import.meta.url));
+const FIXTURES = fixturePath();
 const TEMPLATES = [
   ...['txn-basic', 'txn-basic', 'txn-tv1', 'old-formats', 'emptied-batches', 'idempotent', 'plain'].map(
     (name) => `log-dirs/${name}/data`,
@@ -91,11 +92,10 @@ class Mutator {
 
   run(): string {
     const { directory, hasSpecialFiles } = this.#options;
-    fs.cpSync(path.join(FIXTURES, this.#pick(TEMPLATES)), directory, { recursive: true });
+    copyRecursively(path.join(FIXTURES, this.#pick(TEMPLATES)), directory);
     const partitions = listPaths(directory).filter((each) => fs.statSync(each).isDirectory());
     while (partitions.length > PARTITIONS_MAX)
-      for (const removed of partitions.splice(this.#below(partitions.length), 1))
-        fs.rmSync(removed, { recursive: true });
+      for (const removed of partitions.splice(this.#below(partitions.length), 1)) removeRecursively(removed);
     if (this.#below(2) === 0) fs.writeFileSync(path.join(directory, '.kafka_cleanshutdown'), '');
     const folders = [directory, ...partitions];
     const files = folders.flatMap(listPaths).filter((each) => fs.statSync(each).isFile());
@@ -136,7 +136,7 @@ class Mutator {
       link(this.#pick(['/dev/zero', target, '/nowhere', '..'])),
       () => execFileSync('mkfifo', [target]),
     ];
-    fs.rmSync(target, { recursive: true, force: true });
+    removeRecursively(target);
     this.#pick(hasSpecialFiles ? [...ordinary, ...special] : ordinary)();
   }
 

@@ -1,8 +1,6 @@
 /** Records the demo, a lesson or a sandbox run on simulated time, and reads its replay live, from a reopened log snapshot and from a page. */
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { expect, onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
@@ -11,9 +9,11 @@ import type { LessonId } from '#core/lab-api/course-outline.ts';
 import type { DemoPath } from '#core/lab-api/views/demo-views.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Narration, StorySubject } from '#core/lab-api/views/story-views.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { formatCaption } from '../../../renderer/features/story/format-caption.ts';
 import { createTranslator, type Language } from '../../../renderer/i18n/messages.svelte.ts';
 import { readReplayPage } from '../snapshot/replay-page.ts';
+import { createTestDirectory } from '../system/files.ts';
 import { LabUser } from './lab-user.ts';
 import { exploreSandbox } from './random-sandbox.ts';
 import { SimLab } from './sim-lab.ts';
@@ -37,13 +37,14 @@ export class ReplayLab {
   /** Replaced by `relaunch`. */
   calls: LabHandlers;
   readonly user: LabUser;
-  readonly folder = mkdtempSync(join(tmpdir(), 'fencepost-replay-'));
+  readonly folder = createTestDirectory();
   /** The source and subject of the story. */
   live: { readonly source?: string; readonly subject?: StorySubject } = {};
   #fileCount = 0;
 
   static async start(brokerCount: BrokerCount = 1): Promise<ReplayLab> {
-    return new ReplayLab(await SimLab.start(brokerCount));
+    // An export must find its records among Kafka's 50 partitions of each internal topic.
+    return new ReplayLab(await SimLab.start(brokerCount, { brokerConfig: {} }));
   }
 
   static async playDemo(path: DemoPath, transactionVersion: TransactionVersion): Promise<ReplayLab> {
@@ -78,7 +79,7 @@ export class ReplayLab {
       settle: (promise) => sim.settle(promise),
       relaunch: () => this.relaunch(),
     });
-    onTestFinished(() => rmSync(this.folder, { recursive: true, force: true }));
+    onTestFinished(() => removeRecursively(this.folder));
   }
 
   /** Quits the lab and starts it again on the same data. */

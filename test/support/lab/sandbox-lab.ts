@@ -1,6 +1,3 @@
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import { describeInstallation } from '#core/host/installation.ts';
@@ -12,6 +9,8 @@ import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory } from '../system/files.ts';
 import { getClusterPartition } from './embedded-broker.ts';
 import { createProducerSettings } from './running-lab.ts';
 import { WorkerLauncher } from './worker-launcher.ts';
@@ -22,8 +21,8 @@ export class SandboxLab {
   readonly calls: LabHandlers;
 
   static start(transactionVersion: TransactionVersion = 2): Promise<SandboxLab> {
-    const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'sandbox-lab-'));
-    onTestFinished(() => fs.rmSync(directory, { recursive: true, force: true }));
+    const directory = createTestDirectory({ prefersMemory: true });
+    onTestFinished(() => removeRecursively(directory));
     return SandboxLab.#open(directory, transactionVersion);
   }
 

@@ -1,12 +1,10 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import { describeInstallation } from '#core/host/installation.ts';
-import { Lab } from '#core/lab/lab.ts';
+import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import type { LabContext } from '#core/lab/runs/lab-context.ts';
 import { toRunSourceId } from '#core/lab/runs/scenarios/run-source.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
@@ -15,13 +13,15 @@ import type { LessonRunView } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { SimNetwork } from '#core/sim/sim-network.ts';
+import { SMALL_INTERNAL_TOPICS } from '../broker/replay-harness.ts';
 import { advanceUntilSettled } from '../fakes/simulated-time.ts';
+import { createTestDirectory } from '../system/files.ts';
 import { WorkerLauncher } from './worker-launcher.ts';
 
-const TEMP_ROOT = fs.existsSync('/dev/shm') ? '/dev/shm' : os.tmpdir();
 const STEP_MS = 5;
 /** A replay page without its viewer, which needs a build. The browser tests use the real one. */
 const EMPTY_REPLAY_PAGE = '<script type="application/json" id="replay"></script>';
@@ -37,7 +37,10 @@ export class SimLab {
   /** Starts a lab that is stopped, and whose directory is deleted, when the current test ends. */
   static async start(
     brokerCount: BrokerCount = 1,
-    directory = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-lab-')),
+    {
+      directory = createTestDirectory({ prefersMemory: true }),
+      brokerConfig = SMALL_INTERNAL_TOPICS,
+    }: Partial<Pick<LabOptions, 'directory' | 'brokerConfig'>> = {},
   ): Promise<SimLab> {
     const clock = new SimClock();
     const random = new SeededRandom(1);
@@ -50,13 +53,13 @@ export class SimLab {
         scenarios: CATALOGUE,
         lessons: LESSONS,
         createClusterDirectory() {
-          const temporary = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-cluster-'));
+          const temporary = createTestDirectory({ prefersMemory: true });
           clusterDirectories.push(temporary);
-          return { path: temporary, remove: () => fs.rmSync(temporary, { recursive: true, force: true }) };
+          return { path: temporary, remove: () => removeRecursively(temporary) };
         },
         snapshotPlatform: {
           codecs: new NodeArchiveCodecs(),
-          createTempDirectory: () => fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-snapshot-')),
+          createTempDirectory: () => createTestDirectory({ prefersMemory: true }),
           writtenBy: 'a test',
         },
         installation: { ...describeInstallation(), readReplayPage: async () => EMPTY_REPLAY_PAGE },
@@ -64,6 +67,7 @@ export class SimLab {
         keepsSandbox: true,
         port: 0,
         brokerCount,
+        brokerConfig,
       });
     const sim = new SimLab(
       await advanceUntilSettled(clock, launch(), STEP_MS),
@@ -73,7 +77,7 @@ export class SimLab {
     );
     onTestFinished(async () => {
       await sim.settle(sim.lab.stop());
-      fs.rmSync(directory, { recursive: true, force: true });
+      removeRecursively(directory);
     });
     return sim;
   }

@@ -1,20 +1,21 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { Task } from '#core/base/task.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { type ArchiveContents, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
+import { createTestDirectory } from '../system/files.ts';
 import { buildZip, type ForgedEntry } from './build-zip.ts';
 
 /** Writes and extracts snapshot archives in a temporary directory. */
 export class ArchiveHarness {
-  readonly folder = mkdtempSync(join(tmpdir(), 'fencepost-evidence-'));
+  readonly folder = createTestDirectory();
   readonly disk = new NodeDisk();
   readonly codecs = new NodeArchiveCodecs();
   readonly clock = new NodeClock();
@@ -83,7 +84,7 @@ export class ArchiveHarness {
   }
 
   close(): void {
-    rmSync(this.folder, { recursive: true, force: true });
+    removeRecursively(this.folder);
   }
 }
 

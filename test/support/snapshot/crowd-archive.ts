@@ -2,7 +2,7 @@
 import type { EventPayload } from '#core/events/events.ts';
 import { createStory } from '#core/lab-api/views/story-views.ts';
 import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
-import { fixturePath } from '../log-harness.ts';
+import { fixturePath } from '../system/files.ts';
 import { type Entries, getLines, readEntries, setLines } from './edit-archive.ts';
 
 const TIMELINE = 'timeline.ndjson';

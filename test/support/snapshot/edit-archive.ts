@@ -1,6 +1,7 @@
 /** Reads the entries of a snapshot archive and writes edited ones with valid checksums. */
 import { createHash } from 'node:crypto';
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { ArchiveHarness } from './archive-harness.ts';
 import { buildZip } from './build-zip.ts';
@@ -14,7 +15,7 @@ export async function readEntries(path: string): Promise<Entries> {
   try {
     const { disk, codecs } = harness;
     await extractArchive({ disk, codecs, path, task: harness.createTask() }, harness.path('out'));
-    rmSync(harness.path('out/SHA256SUMS'), { force: true });
+    removeRecursively(harness.path('out/SHA256SUMS'));
     return new Map(harness.readFiles('out'));
   } finally {
     harness.close();

@@ -2,7 +2,14 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import chromium from '@sparticuz/chromium';
-import { chromium as playwrightChromium } from 'playwright';
+import { type LaunchOptions, chromium as playwrightChromium } from 'playwright';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { repositoryPath } from './files.ts';
+
+const CHROMIUM_FOLDER = repositoryPath('node_modules/.cache/chromium');
+/** Replaces the package's own, which names folders that all users share. */
+const FONT_CONFIG =
+  '<fontconfig><dir prefix="relative">.</dir><cachedir prefix="xdg">fontconfig</cachedir></fontconfig>';
 
 /** Returns the standard install locations of Chrome, Edge and Chromium on this system. */
 function listSystemBrowsers(): readonly string[] {
@@ -24,47 +31,48 @@ function listSystemBrowsers(): readonly string[] {
 }
 
 /**
- * Unpacks the Chromium from npm into the temporary directory, where the package expects its fonts and libraries. The package
- * accepts a truncated file as unpacked, so it runs in a staging folder, from which the executable is moved last.
+ * Unpacks the Chromium from npm, with its fonts and libraries, unless `folder` exists. The package unpacks only into the temporary
+ * directory and accepts any file that it finds there, so it runs in a staging folder, which is renamed when it is complete.
  */
-async function unpackChromium(): Promise<string> {
-  const target = os.tmpdir();
-  const executable = path.join(target, 'fencepost-chromium');
-  if (fs.existsSync(executable)) return executable;
-  const staging = fs.mkdtempSync(`${executable}-`);
-  process.env['TMPDIR'] = staging;
+export async function unpackChromium(folder: string): Promise<void> {
+  if (fs.existsSync(folder)) return;
+  fs.mkdirSync(path.dirname(folder), { recursive: true });
+  const staging = fs.mkdtempSync(`${folder}-`);
+  // The last variable makes the package extract its own copies of shared libraries that minimal systems lack.
+  const variables = { TMPDIR: staging, TEMP: staging, AWS_EXECUTION_ENV: 'AWS_Lambda_nodejs20.x' };
+  const original = { ...process.env };
+  Object.assign(process.env, variables);
   try {
-    const unpacked = await chromium.executablePath();
-    for (const name of fs.readdirSync(staging, { recursive: true, encoding: 'utf8' })) {
-      const file = path.join(staging, name);
-      if (fs.lstatSync(file).isDirectory()) fs.mkdirSync(path.join(target, name), { recursive: true });
-      else if (file !== unpacked) fs.renameSync(file, path.join(target, name));
-    }
-    fs.renameSync(unpacked, executable);
-    return executable;
+    await chromium.executablePath();
+    fs.writeFileSync(path.join(staging, 'fonts', 'fonts.conf'), FONT_CONFIG);
+    // Another test run may have finished first.
+    if (!fs.existsSync(folder)) fs.renameSync(staging, folder);
   } finally {
-    process.env['TMPDIR'] = target;
-    fs.rmSync(staging, { recursive: true, force: true });
+    for (const name of Object.keys(variables)) delete process.env[name];
+    Object.assign(process.env, original);
+    removeRecursively(staging);
   }
 }
 
-/** Returns the browser for UI tests: the Chromium from npm on Linux x64, otherwise an installed one or Playwright's, if any. */
-export async function browserExecutable(): Promise<string | undefined> {
-  if (process.platform === 'linux' && os.arch() === 'x64') {
-    // Makes the package extract its own copies of shared libraries that minimal systems lack.
-    process.env['AWS_EXECUTION_ENV'] ??= 'AWS_Lambda_nodejs20.x';
-    // Chromium adds this variable after starting its threads, and one of them can crash in `getenv` at that moment.
-    process.env['FC_FONTATIONS'] ??= '1';
-    return unpackChromium();
-  }
-  return [...listSystemBrowsers(), playwrightChromium.executablePath()].find((candidate) =>
-    fs.existsSync(candidate),
-  );
-}
-
-/** Returns Playwright's launch options for UI tests. An emulated GPU would cost a fifth of their processor time. */
-export async function getLaunchOptions(): Promise<{ args: string[]; executablePath?: string }> {
-  const executablePath = await browserExecutable();
+/**
+ * Returns Playwright's launch options for UI tests: the Chromium from npm on Linux x64, otherwise an installed browser or Playwright's.
+ * Without any, there is no `executablePath`.
+ */
+export async function getLaunchOptions(): Promise<LaunchOptions> {
+  // An emulated GPU would cost a fifth of the tests' processor time.
   const args = ['--no-sandbox', '--disable-gpu', '--disable-software-rasterizer'];
-  return executablePath === undefined ? { args } : { args, executablePath };
+  if (process.platform !== 'linux' || os.arch() !== 'x64') {
+    const candidates = [...listSystemBrowsers(), playwrightChromium.executablePath()];
+    const executablePath = candidates.find((candidate) => fs.existsSync(candidate));
+    return executablePath === undefined ? { args } : { args, executablePath };
+  }
+  await unpackChromium(CHROMIUM_FOLDER);
+  const env = {
+    ...process.env,
+    FONTCONFIG_PATH: `${CHROMIUM_FOLDER}/fonts`,
+    LD_LIBRARY_PATH: `${CHROMIUM_FOLDER}/al2023/lib`,
+    // Chromium adds this variable after starting its threads, and one of them can crash in `getenv` at that moment.
+    FC_FONTATIONS: '1',
+  };
+  return { args, env, executablePath: `${CHROMIUM_FOLDER}/chromium` };
 }

@@ -1,15 +1,16 @@
 /** The commands of the applications that the tests of `verify` run. */
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
-import path from 'node:path';
 import { promisify } from 'node:util';
+import path from 'pathe';
 import type { TestContext } from 'vitest';
 import { formatCommandLine } from '#core/host/command-line.ts';
+import { repositoryPath } from '../system/files.ts';
 
 const CONFLUENT_KAFKA = 'confluent-kafka==2.16.2';
 /** The Python executable. */
 export const PYTHON = process.env['PYTHON'] ?? 'python3';
-const CACHE = path.join(import.meta.dirname, '../../../node_modules/.cache');
+const CACHE = repositoryPath('node_modules/.cache');
 
 /** The client libraries of the test consumers. */
 export type Client = 'KafkaJS' | 'librdkafka';
@@ -43,7 +44,7 @@ export function findService(mode: string): string[] {
 }
 
 function locate(name: string): string {
-  return path.join(import.meta.dirname, name);
+  return repositoryPath(`test/support/verify/${name}`);
 }
 
 /** Returns the folder with the package. Several test processes may install it at once, so it gets its name when it is complete. */

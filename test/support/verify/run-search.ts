@@ -1,10 +1,8 @@
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import type { TestContext } from 'vitest';
-import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { ApplicationHost } from '#core/host/application-host.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { type VerifyOptions, verifyApplication } from '#core/verify/verify-application.ts';
+import { createTestDirectory } from '../system/files.ts';
 import { WORKLOAD } from './workload.ts';
 
 /** A search starts the application several times and can wait for a minute, so it needs more than the default on a busy machine. */
@@ -12,8 +10,8 @@ export const SEARCH_TIMEOUT = { timeout: 360_000 };
 
 /** Creates a directory that is removed after the test. */
 export function createDirectory({ onTestFinished }: TestContext): string {
-  const directory = normalizeSeparators(fs.mkdtempSync(path.join(os.tmpdir(), 'verify-test-')));
-  onTestFinished(() => fs.rmSync(directory, { recursive: true }));
+  const directory = createTestDirectory();
+  onTestFinished(() => removeRecursively(directory));
   return directory;
 }
 

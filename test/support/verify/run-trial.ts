@@ -10,6 +10,7 @@ import { type CleanRunOptions, runClean } from '#core/verify/trial/clean-run.ts'
 import { type Trial, type TrialContext, withTrial } from '#core/verify/trial/trial.ts';
 import type { UserCommands } from '#core/verify/trial/user-commands.ts';
 import type { Workload } from '#core/verify/workload.ts';
+import { requireFeature } from '../system/system-features.ts';
 import { startDatabase } from './database.ts';
 import { type FaultName, toFault, WORKLOAD } from './workload.ts';
 
@@ -94,7 +95,7 @@ export async function withBaseline<T>(
   { schedule, workload, settleMs = 60_000 }: TrialOptions & { readonly schedule: Schedule },
   use: (trial: Trial, baseline: Baseline) => Promise<T>,
 ): Promise<T> {
-  skip(process.platform === 'win32' && needs('signals', ...schedule), 'needs POSIX signals');
+  if (needs('signals', ...schedule)) requireFeature({ skip }, 'signals');
   const pending = baselines.get(shape) ?? learn(command, shape);
   baselines.set(shape, pending);
   const baseline = await pending;

@@ -1,4 +1,4 @@
-import path from 'node:path';
+import path from 'pathe';
 import { LAYERS, RENDERER_SHARED_FILES, TYPE_ONLY_IMPORTS } from '../../../build/layers.mjs';
 import type { TextRule } from './text-rules.ts';
 
@@ -11,7 +11,7 @@ function findLayer(file: string): string | undefined {
 
 function resolveImport(file: string, specifier: string): string {
   if (specifier.startsWith('#core/')) return `core/${specifier.slice('#core/'.length)}`;
-  return path.posix.normalize(path.posix.join(path.posix.dirname(file), specifier));
+  return path.normalize(path.join(path.dirname(file), specifier));
 }
 
 /**

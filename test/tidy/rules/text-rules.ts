@@ -99,8 +99,27 @@ export const documentsHaveOneTitle: TextRule = (file) => {
 
 /** Some Node versions mishandle non-ASCII Windows paths in these two functions; see core/platform/node/remove.ts. */
 export const noSyncRemoveOrCopy: TextRule = (file) =>
-  /^(core|electron|build)\//.test(file.path)
+  /^(core|electron|build|test)\/(?!bench|compat|tidy)/.test(file.path)
     ? reportMatches(file, /\b(rmSync|cpSync)\(/, 'use removeRecursively or node:fs/promises')
+    : [];
+
+/** The tests that call the product's inner layers. Those of the window pass native paths, as a user does. */
+const VITEST_FILES = /^test\/(unit|integration|property|regression|simulation|wire|support(?!\/system\/))\//;
+
+/** Forbids the sources of paths that have backslashes on Windows, or that other users share. */
+export const testPathsArePortable: TextRule = (file) =>
+  VITEST_FILES.test(file.path)
+    ? reportMatches(
+        file,
+        /'node:path'|\b(tmpdir|mkdtemp(Sync)?|fileURLToPath)\(|import\.meta\.(dir|file)name/,
+        'use test/support/system/files.ts and pathe',
+      )
+    : [];
+
+/** Forbids skipping a test by the name of the system, or without a reason. */
+export const skipsUseProbes: TextRule = (file) =>
+  /^test\/(?!tidy)/.test(file.path)
+    ? reportMatches(file, /\.(skipIf|runIf)\(|\bskip\(.*process\.platform/, 'use requireFeature')
     : [];
 
 /** A static import of an addon can stop start-up, and a dynamic one fails inside an asar archive. */

@@ -10,6 +10,8 @@ import { stubPlatform } from '../../support/system/stub-platform.ts';
 class FakeChild extends EventEmitter {
   readonly stderr = new PassThrough();
   readonly kill = vi.fn();
+  readonly connected = true;
+  readonly disconnect = vi.fn();
   args: readonly string[] = [];
   env: NodeJS.ProcessEnv | undefined;
 
@@ -34,6 +36,7 @@ beforeEach(() => {
   vi.spyOn(process, 'on').mockImplementation(signals.removeAllListeners().on.bind(signals) as never);
 });
 afterEach(() => {
+  vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
 });
@@ -120,14 +123,24 @@ it('does not pass ELECTRON_RUN_AS_NODE on to Electron', async () => {
   expect(child.env).toHaveProperty('ELECTRON_RUN_AS_NODE', undefined);
 });
 
-it.each([
-  ['win32', []],
-  ['darwin', ['SIGINT']],
-] as const)('on %s, Ctrl-C forwards %j and waits for the child', async (platform, forwarded) => {
-  const { status, child } = await start();
-  stubPlatform(platform);
+it.each(['win32', 'darwin'] as const)(
+  'on %s, Ctrl-C closes the channel once and waits for the child',
+  async (platform) => {
+    const { status, child } = await start();
+    stubPlatform(platform);
+    signals.emit('SIGINT');
+    signals.emit('SIGINT');
+    expect(child.disconnect).toHaveBeenCalledOnce();
+    expect(child.kill).not.toHaveBeenCalled();
+    child.exit(130);
+    expect(await status).toBe(130);
+  },
+);
+
+it('kills an application that does not stop', async () => {
+  const { child } = await start();
+  vi.useFakeTimers();
   signals.emit('SIGINT');
-  expect(child.kill.mock.calls.flat()).toEqual(forwarded);
-  child.exit(130);
-  expect(await status).toBe(130);
+  vi.runAllTimers();
+  expect(child.kill).toHaveBeenCalledWith('SIGKILL');
 });

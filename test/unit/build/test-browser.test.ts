@@ -1,9 +1,9 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import chromium from '@sparticuz/chromium';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { browserExecutable } from '../../support/system/browser.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { getLaunchOptions, unpackChromium } from '../../support/system/browser.ts';
+import { createTestDirectory } from '../../support/system/files.ts';
 import { stubPlatform } from '../../support/system/stub-platform.ts';
 
 afterEach(() => {
@@ -18,18 +18,17 @@ it.each([
   stubPlatform(platform);
   vi.stubEnv('PROGRAMFILES(X86)', 'C:\\Program Files (x86)');
   vi.spyOn(fs, 'existsSync').mockImplementation((file) => file === installed);
-  expect(await browserExecutable()).toBe(installed);
+  expect((await getLaunchOptions()).executablePath).toBe(installed);
 });
 
-it('unpacks the Chromium from npm again after an interruption', async ({ skip }) => {
-  skip(process.platform !== 'linux' || process.arch !== 'x64', 'the Chromium from npm is for Linux x64');
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-browser-'));
-  onTestFinished(() => fs.rmSync(folder, { recursive: true }));
-  vi.stubEnv('TMPDIR', folder);
-  for (const name of ['AWS_EXECUTION_ENV', 'FC_FONTATIONS']) vi.stubEnv(name, undefined);
+it('unpacks the Chromium from npm again after an interruption', async () => {
+  const parent = createTestDirectory();
+  onTestFinished(() => removeRecursively(parent));
+  const folder = `${parent}/browser`;
   // Like the package, it accepts any file that exists.
   const unpack = (contents: string) => async () => {
-    const file = path.join(os.tmpdir(), 'chromium');
+    const file = `${process.env['TMPDIR']}/chromium`;
+    fs.mkdirSync(`${process.env['TMPDIR']}/fonts`);
     if (!fs.existsSync(file)) fs.writeFileSync(file, contents);
     if (contents === 'truncated') throw new Error('interrupted');
     return file;
@@ -37,6 +36,8 @@ it('unpacks the Chromium from npm again after an interruption', async ({ skip })
   vi.spyOn(chromium, 'executablePath')
     .mockImplementationOnce(unpack('truncated'))
     .mockImplementationOnce(unpack('complete'));
-  await expect(browserExecutable()).rejects.toThrow('interrupted');
-  expect(fs.readFileSync(String(await browserExecutable()), 'utf8')).toBe('complete');
+  await expect(unpackChromium(folder)).rejects.toThrow('interrupted');
+  await unpackChromium(folder);
+  expect(fs.readFileSync(`${folder}/chromium`, 'utf8')).toBe('complete');
+  expect(fs.readdirSync(parent)).toEqual(['browser']);
 });

@@ -1,5 +1,5 @@
-import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import path from 'pathe';
 import { describe, expect, it } from 'vitest';
 import { parseCommandLine } from '../../../electron/command-line.ts';
 import { fitWindowBounds } from '../../../electron/window-bounds.ts';

@@ -1,10 +1,10 @@
 /** Checks that colours are defined only in tokens.css. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'pathe';
 import { describe, expect, it } from 'vitest';
+import { repositoryPath } from '../../support/system/files.ts';
 
-const root = fileURLToPath(new URL('../../../renderer', import.meta.url));
+const root = repositoryPath('renderer');
 const NAMED =
   'white|black|red|green|blue|yellow|orange|purple|grey|gray|silver|navy|teal|maroon|olive|lime|aqua|fuchsia|pink|brown';
 

@@ -1,6 +1,5 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { Broker } from '#core/broker/broker.ts';
@@ -10,6 +9,7 @@ import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
@@ -25,6 +25,7 @@ import { SimNetwork } from '#core/sim/sim-network.ts';
 import { buildProduceRequest, TestClient } from '../../../support/broker/broker-harness.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 import { advanceUntilSettled } from '../../../support/fakes/simulated-time.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const CONFIG = { 'replica.lag.time.max.ms': '4000', 'broker.session.timeout.ms': '7000' };
@@ -47,9 +48,7 @@ beforeEach(async () => {
     network: new SimNetwork(clock),
     random: new SeededRandom(1),
   };
-  const directory = fs.mkdtempSync(
-    path.join(fs.existsSync('/dev/shm') ? '/dev/shm' : os.tmpdir(), 'cluster-'),
-  );
+  const directory = createTestDirectory({ prefersMemory: true });
   options = { platform, bus, config: CONFIG, directory, port: 9092, brokerCount: 3 };
   cluster = await settle(BrokerCluster.start(options));
   createOrders();
@@ -57,7 +56,7 @@ beforeEach(async () => {
 
 afterEach(async () => {
   await settle(cluster.close());
-  fs.rmSync(options.directory, { recursive: true, force: true });
+  removeRecursively(options.directory);
   expect(events.filter(({ type }) => type === 'broker.handlerFailed')).toEqual([]);
 });
 
@@ -356,7 +355,7 @@ describe('the cluster', () => {
     async (mode, removed, profile) => {
       await produce(1, 'a');
       await settle(cluster.close(mode));
-      fs.rmSync(path.join(options.directory, removed), { recursive: true });
+      removeRecursively(path.join(options.directory, removed));
       await restart(mode, { profile });
       await awaitReplicas('a');
     },

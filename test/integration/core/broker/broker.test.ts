@@ -1,11 +1,12 @@
 import fs from 'node:fs';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, describe, expect, test } from 'vitest';
 import { Broker } from '#core/broker/broker.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
@@ -100,7 +101,7 @@ describe('broker restart', () => {
       buildValueBatch(['x'], { producerId: 4711, producerEpoch: 0, baseSequence: 0 }),
     );
     await harness.stop();
-    fs.rmSync(path.join(harness.directory, 'data', 'fencepost.json'));
+    removeRecursively(path.join(harness.directory, 'data', 'fencepost.json'));
     await harness.boot();
     expect(harness.broker.metadata.topic('theirs')).toMatchObject({ id: topicId, partitionCount: 3 });
     const fresh = await (await harness.connect()).request(InitProducerId, 5, newProducer);
@@ -173,7 +174,7 @@ describe('broker startup failure', () => {
     harness = await BrokerHarness.start();
     await harness.stop();
     const directory = path.join(harness.directory, 'data');
-    fs.rmSync(directory, { recursive: true });
+    removeRecursively(directory);
     fs.mkdirSync(directory);
     fs.writeFileSync(path.join(directory, 'thesis.txt'), 'precious');
     await expect(startAgain()).rejects.toMatchObject({ problem: 'notALogDirectory' });

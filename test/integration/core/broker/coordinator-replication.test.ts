@@ -1,10 +1,8 @@
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { BrokerCluster } from '#core/broker/broker-cluster.ts';
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
@@ -32,6 +30,7 @@ import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-grou
 import { ConsumerGroupDescribe } from '#core/protocol/messages/69-consumer-group-describe.ts';
 import type { ApiDefinition, EncodableRequest } from '#core/protocol/schema/api.ts';
 import { buildProduceRequest, buildValueBatch, TestClient } from '../../../support/broker/broker-harness.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 const platform = createNodePlatform();
 const POLL = { timeout: 20_000, interval: 5 };
@@ -104,7 +103,7 @@ function listMarkers() {
 }
 
 beforeEach(async () => {
-  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'coordinators-'));
+  directory = createTestDirectory();
   events = [];
   const bus = new EventBus(platform.clock);
   bus.subscribe((event) => events.push(event));
@@ -126,7 +125,7 @@ beforeEach(async () => {
 
 afterEach(async () => {
   await cluster.close('crash');
-  fs.rmSync(directory, { recursive: true, force: true });
+  removeRecursively(directory);
   expect(events.filter(({ type }) => type === 'broker.handlerFailed')).toEqual([]);
 });
 

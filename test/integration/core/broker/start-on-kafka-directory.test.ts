@@ -1,6 +1,4 @@
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterEach, describe, expect, it } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { Broker } from '#core/broker/broker.ts';
@@ -10,11 +8,12 @@ import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { summarizePartition } from '#core/snapshot/summary/summarize-partition.ts';
 import { TestClient } from '../../../support/broker/broker-harness.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
 import type { BrokerUnderTest } from '../../../support/protocol/broker-under-test.ts';
 import { CLIENT_VERSIONS, WireProducer } from '../../../support/protocol/wire-producer.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
 /** A few minutes after the fixtures were written, so that no data or transaction has expired. */
 const NOW_MS = 1_796_050_000_000;
@@ -26,7 +25,7 @@ describe.each([
 ] as const)(
   'a broker on a copy of %s, written by Java clients to a real Kafka',
   (set, transactionVersion, client) => {
-    const directory = mkdtempSync(join(tmpdir(), 'fencepost-goes-on-'));
+    const directory = createTestDirectory();
     const machine = createNodePlatform();
     const { clock, disk } = machine;
     const startedMs = clock.monotonicMs();
@@ -42,7 +41,7 @@ describe.each([
 
     afterEach(async () => {
       await broker?.stop();
-      rmSync(directory, { recursive: true, force: true });
+      removeRecursively(directory);
     });
 
     function createSubject(port: number): BrokerUnderTest {
@@ -96,7 +95,7 @@ describe.each([
     }
 
     it('preserves transaction outcomes and never reuses a producer ID and epoch (INV-05, INV-06)', async () => {
-      cpSync(join(fixturePath(`log-dirs/${set}`), 'data'), directory, { recursive: true });
+      copyRecursively(join(fixturePath(`log-dirs/${set}`), 'data'), directory);
       const before = await inspectPartitions();
       const { byProducer, ids } = await readEpochs();
       const producerIdMax = Math.max(...byProducer.keys());

@@ -3,15 +3,16 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
 import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const FIRST_LOG = '00000000000000000000.log';
@@ -20,11 +21,11 @@ const TIMEOUT_MS = 60_000;
 let directory: string;
 const running: ChildProcess[] = [];
 beforeEach(() => {
-  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'broker-command-'));
+  directory = createTestDirectory();
 });
 afterEach(async () => {
   for (const child of running.splice(0)) if (child.kill('SIGKILL')) await once(child, 'exit');
-  fs.rmSync(directory, { recursive: true, force: true });
+  removeRecursively(directory);
 });
 
 function start(...args: readonly string[]) {
@@ -152,8 +153,8 @@ describe('fencepost broker', () => {
     async (context) => {
       requireFeature(context, 'signals');
       const data = path.join(directory, 'data');
-      fs.cpSync('test/fixtures/log-dirs/plain/data', data, { recursive: true });
-      fs.rmSync(path.join(data, '.kafka_cleanshutdown'), { force: true });
+      copyRecursively('test/fixtures/log-dirs/plain/data', data);
+      removeRecursively(path.join(data, '.kafka_cleanshutdown'));
       const partition = fs
         .readdirSync(data)
         .find((name) => /^[a-z]+-0$/.test(name) && fs.existsSync(path.join(data, name, FIRST_LOG))) as string;

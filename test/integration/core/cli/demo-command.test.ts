@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 async function runDemo(
   ...args: readonly string[]
@@ -38,8 +38,8 @@ describe('fencepost demo', () => {
   });
 
   it('kills and restarts A with --kill, and saves the run with --out', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'fencepost-demo-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const folder = createTestDirectory();
+    onTestFinished(() => removeRecursively(folder));
     const file = join(folder, 'run.fence');
     const { status, out } = await runDemo('--kill', '--out', file);
     expect((await runCli('open', file)).out).toContain('demo-orders-0: log start 0, LSO 11');

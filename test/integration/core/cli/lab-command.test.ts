@@ -1,38 +1,34 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { fileURLToPath } from 'node:url';
+import { delimiter, join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import WebSocket from 'ws';
 import { getRendererDirectory } from '#core/host/entries.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  repositoryPath,
+} from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 import { createUserEnvironment } from '../../../support/system/user-environment.ts';
 
-const MAIN = fileURLToPath(new URL('../../../../dist/cli.cjs', import.meta.url));
-const LOG_DIRECTORY = fileURLToPath(new URL('../../../fixtures/log-dirs/txn-basic/data', import.meta.url));
-const SIGNAL_ON_LISTEN = fileURLToPath(
-  new URL('../../../support/system/signal-on-listen.cjs', import.meta.url),
-);
+const MAIN = repositoryPath('dist/cli.cjs');
+const LOG_DIRECTORY = fixturePath('log-dirs/txn-basic/data');
+const SIGNAL_ON_LISTEN = repositoryPath('test/support/system/signal-on-listen.cjs');
 const isBuilt = existsSync(join(getRendererDirectory(), 'index.html'));
+
+const OPENER = process.platform === 'darwin' ? 'open' : 'xdg-open';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'fencepost-cli-'));
+  directory = createTestDirectory();
 });
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
+afterEach(() => removeRecursively(directory));
 
 interface SpawnedLab {
   readonly child: ChildProcess;
@@ -154,10 +150,10 @@ describe('fencepost lab', () => {
   });
 
   it('starts the browser with a URL that has no token and works once', async (context) => {
-    requireFeature(context, 'linux');
+    requireFeature(context, 'shell');
     const argumentFile = join(directory, 'argument');
     const script = `#!/bin/sh\nprintf %s "$*" > '${argumentFile}'\n`;
-    writeFileSync(join(directory, 'xdg-open'), script, { mode: 0o755 });
+    writeFileSync(join(directory, OPENER), script, { mode: 0o755 });
     const { child, lines, ended } = spawnNode([MAIN, 'lab', '--port', '0'], {
       PATH: `${directory}${delimiter}${process.env['PATH']}`,
     });
@@ -176,11 +172,11 @@ describe('fencepost lab', () => {
   });
 
   it.for([
-    ['is missing', null, 'spawn xdg-open ENOENT'],
-    ['fails', '#!/bin/sh\nexit 3\n', 'xdg-open exited with status 3'],
+    ['is missing', null, `spawn ${OPENER} ENOENT`],
+    ['fails', '#!/bin/sh\nexit 3\n', `${OPENER} exited with status 3`],
   ] as const)('warns if the program that opens a browser %s', async ([, script, reason], context) => {
-    requireFeature(context, 'linux');
-    if (script !== null) writeFileSync(join(directory, 'xdg-open'), script, { mode: 0o755 });
+    requireFeature(context, 'shell');
+    if (script !== null) writeFileSync(join(directory, OPENER), script, { mode: 0o755 });
     const { child, ended } = spawnNode([MAIN, 'lab', '--port', '0'], { PATH: directory });
     await once(child.stderr as Readable, 'data');
     child.kill();
@@ -236,7 +232,7 @@ describe('fencepost lab', () => {
   });
 
   it('rejects a Kafka directory and prints the command that opens it read-only', async () => {
-    cpSync(LOG_DIRECTORY, directory, { recursive: true });
+    copyRecursively(LOG_DIRECTORY, directory);
     const { status, err } = await spawnLab('--port', '0', '--data', directory).ended;
     expect(err).toMatch(
       /^lab: .+ did not create.+ Nothing was changed.+ run: fencepost lab .+fencepost-cli-.+\n$/,

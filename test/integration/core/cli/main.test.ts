@@ -1,10 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterAll, describe, expect, it } from 'vitest';
-import { fixturePath } from '../../../support/log-harness.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 describe('usage errors', () => {
@@ -48,8 +48,9 @@ describe('--help', () => {
 
 describe('unwritable standard output', { timeout: 60_000 }, () => {
   const data = 'test/fixtures/log-dirs/txn-basic/data';
-  const archive = path.join(os.tmpdir(), `fencepost-full-${process.pid}.fence`);
-  afterAll(() => fs.rmSync(archive, { force: true }));
+  const folder = createTestDirectory();
+  const archive = `${folder}/full.fence`;
+  afterAll(() => removeRecursively(folder));
 
   it.for([
     ['version', ['--version']],
@@ -60,7 +61,7 @@ describe('unwritable standard output', { timeout: 60_000 }, () => {
     ['inspect', ['inspect', `${data}/orders-0`]],
     ['scenario list', ['scenario', 'list']],
   ] as const)('fails %s with a one-line error', async ([, args], context) => {
-    requireFeature(context, 'linux');
+    requireFeature(context, 'fullDevice');
     const full = fs.openSync('/dev/full', 'w');
     const child = spawn(process.execPath, [...CLI_ARGS, ...args], {
       stdio: ['ignore', full, 'pipe'],

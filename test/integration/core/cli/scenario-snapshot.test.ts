@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterAll, describe, expect, it } from 'vitest';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 function fencepost(
   ...args: readonly string[]
@@ -17,8 +17,8 @@ function fencepost(
 }
 
 describe('the log snapshot of a scenario run', { timeout: 240_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'fencepost-scenario-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = createTestDirectory();
+  afterAll(() => removeRecursively(folder));
 
   it('shows the original results as text and as JSON when opened', async () => {
     const run = await fencepost('scenario', 'run', 'next-sequence-only', '--snapshots', folder);

@@ -1,22 +1,20 @@
 import { spawn } from 'node:child_process';
 import {
   copyFileSync,
-  cpSync,
   existsSync,
   linkSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterAll, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const data = 'test/fixtures/log-dirs/txn-basic/data';
@@ -37,10 +35,10 @@ function fencepost(
 }
 
 describe('fencepost export and open', { timeout: 60_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'fencepost-cli-'));
+  const folder = createTestDirectory();
   const archive = join(folder, 'orders.fence');
 
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  afterAll(() => removeRecursively(folder));
 
   it('exports a log directory and reports the contents of the snapshot', async () => {
     const written = await fencepost(
@@ -93,7 +91,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
 
   it('reports corrupt source logs in the first line, and why a CSV export stopped', async () => {
     const corrupt = join(folder, 'corrupt');
-    cpSync(data, corrupt, { recursive: true });
+    copyRecursively(data, corrupt);
     const segment = join(corrupt, 'orders-0/00000000000000000000.log');
     writeFileSync(segment, readFileSync(segment).fill(0, 17, 21));
     expect((await fencepost('export', corrupt, '--out', `${corrupt}.fence`)).out).toMatch(
@@ -195,11 +193,12 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
   it('rejects an output path inside the source directory, including through symbolic links (INV-16)', async (context) => {
     requireFeature(context, 'symlinks');
     const copy = join(folder, 'own');
-    cpSync(data, copy, { recursive: true });
+    copyRecursively(data, copy);
     const elsewhere = join(folder, 'elsewhere');
-    cpSync(`${data}/orders-0`, elsewhere, { recursive: true });
-    for (const name of ['leader-epoch-checkpoint', 'partition.metadata']) rmSync(join(elsewhere, name));
-    rmSync(join(copy, 'orders-0'), { recursive: true });
+    copyRecursively(`${data}/orders-0`, elsewhere);
+    for (const name of ['leader-epoch-checkpoint', 'partition.metadata'])
+      removeRecursively(join(elsewhere, name));
+    removeRecursively(join(copy, 'orders-0'));
     symlinkSync(elsewhere, join(copy, 'orders-0'));
     const link = join(folder, 'link');
     symlinkSync(copy, link);
@@ -232,7 +231,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
     const other = join(folder, 'other', 'orders-0');
     mkdirSync(other, { recursive: true });
     const log = join(other, '00000000000000000000.log');
-    cpSync(`${data}/orders-0/00000000000000000000.log`, log);
+    copyRecursively(`${data}/orders-0/00000000000000000000.log`, log);
     const saved = await fencepost('export', ...args, '--segment', '0', '--out', log);
     expect([saved.status, saved.err]).toEqual([
       1,
@@ -259,7 +258,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
 
   it('rejects a directory that another process has locked', async () => {
     const copy = join(folder, 'live');
-    cpSync(data, copy, { recursive: true });
+    copyRecursively(data, copy);
     const lock = new NodeDisk().lock(`${copy}/.lock`);
     const out = join(folder, 'live.fence');
     const result = await fencepost('export', '--data', copy, '--out', out);

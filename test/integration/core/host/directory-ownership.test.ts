@@ -1,7 +1,5 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { fileURLToPath } from 'node:url';
+import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
@@ -11,15 +9,16 @@ import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
-const FIXTURES = fileURLToPath(new URL('../../../fixtures/kafka-directories', import.meta.url));
+const FIXTURES = fixturePath('kafka-directories');
 
 let root: string;
 let data: string;
 const labs: RunningLab[] = [];
 
 beforeEach(() => {
-  root = fs.mkdtempSync(path.join(os.tmpdir(), 'ownership-'));
+  root = createTestDirectory();
   data = path.join(root, 'data');
 });
 afterEach(async () => {
@@ -41,8 +40,7 @@ async function startWithOrders(options: StartLabOptions = {}): Promise<RunningLa
   return running;
 }
 
-const copyFixture = (name: string, target: string) =>
-  fs.cpSync(path.join(FIXTURES, name), target, { recursive: true });
+const copyFixture = (name: string, target: string) => copyRecursively(path.join(FIXTURES, name), target);
 
 /** Returns the size and modification time of every file and folder under the root. */
 function listRoot() {
@@ -107,7 +105,7 @@ describe('the lab rejects, without writing,', () => {
   it('an extracted log snapshot', async () => {
     await (await startWithOrders()).stop();
     setUnknownDefaults(true);
-    fs.rmSync(path.join(data, 'fencepost-lab.json'), { force: true });
+    removeRecursively(path.join(data, 'fencepost-lab.json'));
     await expectRejection();
   });
 

@@ -1,14 +1,14 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFile, rm } from 'node:fs/promises';
+import { join } from 'pathe';
 import { expect, it, onTestFinished } from 'vitest';
 import { saveExample } from '#core/host/example-projects.ts';
 import { BROKEN_EXAMPLE, type SavedExample } from '#core/lab-api/course-outline.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 const FILE = 'src/main/java/example/Billing.java';
 
 async function readSavedFile(name: SavedExample, language: 'en' | 'ko'): Promise<string> {
-  const parent = await mkdtemp(join(tmpdir(), 'fencepost-example-'));
+  const parent = createTestDirectory();
   onTestFinished(() => rm(parent, { recursive: true }));
   return readFile(join(await saveExample('docs/examples', { name, parent, language }), FILE), 'utf8');
 }

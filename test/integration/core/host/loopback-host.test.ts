@@ -1,20 +1,22 @@
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { connect as connectRaw, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { type LoopbackHost, openLoopbackHost } from '#core/host/loopback-host.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
 
 let root: string;
 let host: LoopbackHost;
 const windows: LabTransport[] = [];
 
 beforeAll(async () => {
-  root = mkdtempSync(join(tmpdir(), 'loopback-'));
+  root = createTestDirectory();
   const directory = join(root, 'renderer');
   mkdirSync(join(directory, 'assets'), { recursive: true });
   writeFileSync(join(directory, 'index.html'), '<!doctype html><title>Fencepost</title>');
@@ -32,7 +34,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await host.close();
-  rmSync(root, { recursive: true, force: true });
+  removeRecursively(root);
 });
 
 function get(
@@ -84,7 +86,8 @@ describe('static files', () => {
     expect((await get('/assets/index.js')).headers['content-type']).toContain('javascript');
   });
 
-  it.skipIf(process.platform === 'win32')('keeps serving after a file cannot be read', async () => {
+  it('keeps serving after a file cannot be read', async (context) => {
+    requireFeature(context, 'specialFiles');
     // Unlike a file without read permission, a socket cannot be opened even by root.
     const socket = createServer().listen(join(root, 'renderer', 'socket.js'));
     onTestFinished(() => void socket.close());

@@ -1,11 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { fileURLToPath } from 'node:url';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
+import { repositoryPath } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
-const lab = fileURLToPath(new URL('../../../support/orphan-lab.ts', import.meta.url));
+const lab = repositoryPath('test/support/orphan-lab.ts');
 
 interface LabProcesses {
   readonly running: number;
@@ -31,7 +31,7 @@ async function expectAllExited(processes: LabProcesses): Promise<void> {
 }
 
 describe('orphaned process cleanup (INV-14)', () => {
-  beforeEach((context) => requireFeature(context, 'linux'));
+  beforeEach((context) => requireFeature(context, 'procfs'));
 
   it.each(['SIGKILL', 'SIGTERM', 'SIGINT'] as const)(
     'terminates running and paused children when the lab receives %s',

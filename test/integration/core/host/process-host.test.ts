@@ -1,16 +1,16 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import type { Json } from '#core/events/events.ts';
 import { ProcessHost } from '#core/host/process-host.ts';
 import type { LaunchedProcess, ProcessExit } from '#core/lab/clients/producers/launcher.ts';
-import { requireFeature } from '../../../support/system/system-features.ts';
+import { repositoryPath } from '../../../support/system/files.ts';
+import { hasFeature, requireFeature } from '../../../support/system/system-features.ts';
 
 const program = {
-  path: fileURLToPath(new URL('../../../support/beating-child.mjs', import.meta.url)),
+  path: repositoryPath('test/support/beating-child.mjs'),
   execArgv: [],
 };
-const hasSignals = process.platform !== 'win32';
+const hasSignals = hasFeature('signals');
 
 const waitFor = (assertion: () => void) => vi.waitFor(assertion, { timeout: 30_000, interval: 10 });
 
@@ -92,7 +92,7 @@ describe.each([...(hasSignals ? (['signal'] as const) : []), 'pipe' as const])(
 
 describe('OS process state', () => {
   it('shows state T for a paused process, and another state after it resumes', async (context) => {
-    requireFeature(context, 'linux');
+    requireFeature(context, 'procfs');
     const { child } = await launch('signal');
     expect(await child.pause()).toBe('T');
     expect(readProcState(child)).toBe('T');

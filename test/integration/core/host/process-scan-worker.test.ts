@@ -1,6 +1,3 @@
-import fs from 'node:fs';
-import os from 'node:os';
-import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task, TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import { ProcessScanWorker } from '#core/host/process-scan-worker.ts';
@@ -8,9 +5,11 @@ import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { writeLargeSegment } from '../../../bench/large-segment.ts';
+import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
-const DATA = fileURLToPath(new URL('../../../fixtures/log-dirs/txn-basic/data', import.meta.url));
+const DATA = fixturePath('log-dirs/txn-basic/data');
 const allPartitions = { topic: null, partition: 0, depth: 'contents' } as const;
 
 /** Large enough for a scan to span several time slices. */
@@ -19,11 +18,11 @@ const SIZE = 128 * 1024 * 1024;
 let worker: ScanWorker;
 let directory: string;
 beforeEach(() => {
-  directory = fs.mkdtempSync(`${os.tmpdir()}/scan-worker-`);
+  directory = createTestDirectory();
 });
 afterEach(async () => {
   await worker.close();
-  fs.rmSync(directory, { recursive: true, force: true });
+  removeRecursively(directory);
 });
 
 describe.each([

@@ -1,7 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import {
@@ -16,14 +15,16 @@ import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { getBroker } from '../../../support/lab/embedded-broker.ts';
+import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
 import { stubPlatform } from '../../../support/system/stub-platform.ts';
+import { hasFeature } from '../../../support/system/system-features.ts';
 import { createUserEnvironment } from '../../../support/system/user-environment.ts';
 
 let home: string;
 const labs: RunningLab[] = [];
 
 beforeEach(() => {
-  home = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-사용자-'));
+  home = createTestDirectory();
   const environment = { ...createUserEnvironment(home), TMPDIR: home, TEMP: home };
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
 });
@@ -112,13 +113,13 @@ it('removes only the temporary directories that an exited process left unused', 
   const reopened = stale.replace('-lab-pid', '-broker-pid');
   const unrelated = `${stale}-copy`;
   const lookalike = stale.replace('-lab-pid', '-my-pid');
-  const link = stale.replace('-lab-pid', '-pack-pid');
-  for (const directory of [stale, unrelated, reopened]) fs.cpSync(live, directory, { recursive: true });
+  const links = hasFeature('directoryLinks') ? [stale.replace('-lab-pid', '-pack-pid')] : [];
+  for (const directory of [stale, unrelated, reopened]) copyRecursively(live, directory);
   for (const directory of [stale, unrelated, lookalike])
     fs.mkdirSync(path.join(directory, '주문-0'), { recursive: true });
-  fs.symlinkSync(unrelated, link, 'junction');
+  for (const link of links) fs.symlinkSync(unrelated, link, 'junction');
   await start({ data: reopened });
-  const kept = [live, reopened, lookalike, link, path.join(unrelated, '주문-0')];
+  const kept = [live, reopened, lookalike, ...links, path.join(unrelated, '주문-0')];
   expect([stale, ...kept].filter(fs.existsSync)).toEqual(kept);
 });
 

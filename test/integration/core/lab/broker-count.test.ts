@@ -1,18 +1,18 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { claimDirectory } from '../../../support/lab/claim-directory.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 const RECORDS = [0, 1, 2].map((partition) => ({ partition, key: 'k', value: 'v' }));
 
 function createFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'broker-count-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = createTestDirectory();
+  onTestFinished(() => removeRecursively(folder));
   return folder;
 }
 

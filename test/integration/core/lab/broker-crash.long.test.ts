@@ -3,13 +3,14 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
+import { hasFeature } from '../../../support/system/system-features.ts';
 
 const topic = 'orders';
 const WAIT = { timeout: 60_000, interval: 3 };
 
 /** Returns this process's open files in a directory. Only Linux lists them. */
 function listOpenFiles(directory: string): readonly string[] {
-  if (process.platform !== 'linux') return [];
+  if (!hasFeature('procfs')) return [];
   const links = fs.readdirSync('/proc/self/fd').map((fd) => `/proc/self/fd/${fd}`);
   return links
     .flatMap((link) => (fs.existsSync(link) ? fs.readlinkSync(link) : []))

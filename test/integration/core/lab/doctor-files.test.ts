@@ -1,10 +1,11 @@
 /** Diagnoses log directories that Apache Kafka wrote. */
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { expect, it, onTestFinished } from 'vitest';
 import { formatDiagnosisJson, formatDiagnosisText } from '#core/cli/format-diagnosis.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
+import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
 
 const FIXTURES = path.resolve('test/fixtures');
 
@@ -73,10 +74,10 @@ it.each([
 });
 
 it('does not rule out a blocked LSO in a partition that the directory lacks', async () => {
-  const copy = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-doctor-'));
-  onTestFinished(() => fs.rmSync(copy, { recursive: true }));
+  const copy = createTestDirectory();
+  onTestFinished(() => removeRecursively(copy));
   const filter = (file: string) => !file.endsWith('orders-2');
-  fs.cpSync(path.join(FIXTURES, 'log-dirs/txn-basic/data'), copy, { recursive: true, filter });
+  copyRecursively(path.join(FIXTURES, 'log-dirs/txn-basic/data'), copy, filter);
   const { skipped } = await (await start())(path.relative(FIXTURES, copy));
   expect(skipped).toMatchObject([
     { codes: expect.arrayContaining(['lso-blocked']), reason: { params: { partition: 'orders-2' } } },
@@ -84,10 +85,10 @@ it('does not rule out a blocked LSO in a partition that the directory lacks', as
 });
 
 it('reports a copy without indexes and producer snapshots as one note without a command', async () => {
-  const copy = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-doctor-'));
-  onTestFinished(() => fs.rmSync(copy, { recursive: true }));
+  const copy = createTestDirectory();
+  onTestFinished(() => removeRecursively(copy));
   const filter = (file: string) => !/(?:index|\.snapshot)$/.test(file);
-  fs.cpSync(path.join(FIXTURES, 'log-dirs/txn-basic/data'), copy, { recursive: true, filter });
+  copyRecursively(path.join(FIXTURES, 'log-dirs/txn-basic/data'), copy, filter);
   const { findings } = await (await start())(path.relative(FIXTURES, copy));
   expect(findings.filter(({ code }) => code === 'corrupt-file' || code === 'missing-indexes')).toMatchObject([
     { code: 'missing-indexes', severity: 'info', command: null },
@@ -118,14 +119,14 @@ it.each([
   ['emptied', 'contains no partitions'],
 ])('fails if the directory was %s after it was opened', async (change, reason) => {
   const { calls } = await SandboxLab.start();
-  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-doctor-'));
-  const remove = () => fs.rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
+  const directory = createTestDirectory();
+  const remove = () => fs.promises.rm(directory, { recursive: true, force: true, maxRetries: 5 });
   onTestFinished(remove);
-  fs.cpSync(`${FIXTURES}/log-dirs/plain/data`, directory, { recursive: true });
+  copyRecursively(`${FIXTURES}/log-dirs/plain/data`, directory);
   const { id } = await calls['opened.open']({ path: directory });
   const diagnose = () => calls['doctor.diagnose']({ source: id, verifiesFiles: true });
   await diagnose();
-  remove();
+  await remove();
   if (change === 'emptied') fs.mkdirSync(directory);
   await expect(diagnose()).rejects.toThrow(reason);
 });

@@ -1,7 +1,7 @@
 /** Produces each finding and a near miss on the broker, in simulated time. */
 
 import { statSync, truncateSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { describe, expect, it, vi } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';

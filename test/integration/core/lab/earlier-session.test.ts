@@ -1,16 +1,15 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { LabClient } from '#core/lab-api/client.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createProducerSettings, waitForProcess } from '../../../support/lab/running-lab.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 describe('a lab restarted on an existing data directory', () => {
-  const directory = mkdtempSync(join(tmpdir(), 'fencepost-earlier-'));
+  const directory = createTestDirectory();
   let running: RunningLab;
   let client: LabClient;
   let batches: readonly BatchView[];
@@ -44,7 +43,7 @@ describe('a lab restarted on an existing data directory', () => {
   });
   afterAll(async () => {
     await running.stop();
-    rmSync(directory, { recursive: true, force: true });
+    removeRecursively(directory);
   });
 
   it('resolves the transactional ID of batches from the earlier session', () => {

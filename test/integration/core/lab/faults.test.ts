@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import path from 'node:path';
+import path from 'pathe';
 import { describe, expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';

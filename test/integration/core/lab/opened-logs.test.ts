@@ -1,9 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import crypto from 'node:crypto';
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { fileURLToPath } from 'node:url';
+import path from 'pathe';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
@@ -14,12 +12,14 @@ import type { BatchView, SourcePartitionView } from '#core/inspect/views/log-vie
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { startLabWithClient } from '../../../support/lab/running-lab.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
-const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
+const LOG_DIRS = fixturePath('log-dirs');
 const LOG = '00000000000000000000.log';
 
 let running: RunningLab;
@@ -32,14 +32,14 @@ beforeAll(async () => {
 });
 afterAll(() => running.stop());
 beforeEach(async () => {
-  data = fs.mkdtempSync(path.join(os.tmpdir(), 'opened-'));
-  fs.cpSync(`${LOG_DIRS}/txn-basic/data`, data, { recursive: true });
+  data = createTestDirectory();
+  copyRecursively(`${LOG_DIRS}/txn-basic/data`, data);
   opened = await client.call('opened.open', { path: data });
 });
 afterEach(async () => {
   for (const { id } of (await client.call('opened.list', null)).value)
     await client.call('opened.close', { id });
-  fs.rmSync(data, { recursive: true, force: true });
+  removeRecursively(data);
 });
 
 async function listPartitions(id = opened.id): Promise<readonly SourcePartitionView[]> {
@@ -93,7 +93,7 @@ describe('an opened log directory', () => {
 
   test("has no shutdown status if the broker's top-level files are absent", async () => {
     for (const name of fs.readdirSync(data).filter((entry) => fs.statSync(`${data}/${entry}`).isFile()))
-      fs.rmSync(`${data}/${name}`);
+      removeRecursively(`${data}/${name}`);
     fs.copyFileSync(
       `${data}/orders-0/${LOG.replace('log', 'index')}`,
       `${data}/${LOG.replace('log', 'index')}`,
@@ -190,7 +190,7 @@ describe('an opened log directory', () => {
       ({ topic, partition }) => topic === 'orders' && partition === 0,
     );
     expect(changed).toMatchObject({ logEndOffset: 27, corruptions: [] });
-    fs.rmSync(data, { recursive: true });
+    removeRecursively(data);
     await expect(
       client.call('logs.batchBytes', {
         source: opened.id,
@@ -307,7 +307,7 @@ describe('corruption in an opened log', () => {
 
   test('continues with the segment after a truncated one, in the API and the CLI report', async () => {
     const source = `${LOG_DIRS}/rolled/data`;
-    fs.cpSync(source, data, { recursive: true, force: true });
+    copyRecursively(source, data);
     const { id } = await client.call('opened.open', { path: data });
     await refresh(id);
     const partition = (await listPartitions(id)).find(({ segments }) => segments.length > 1);
@@ -443,7 +443,7 @@ describe('an opened directory as the source of other areas', () => {
 
   test('exports its own logs, but never into itself', async ({ onTestFinished }) => {
     const request = { ...everything, source: opened.id, path: `${data}.fence` };
-    onTestFinished(() => fs.rmSync(request.path, { force: true }));
+    onTestFinished(() => removeRecursively(request.path));
     await expect(client.call('snapshots.export', { ...request, path: `${data}/a.fence` })).rejects.toThrow(
       'open read-only',
     );
@@ -460,8 +460,7 @@ describe('an opened directory as the source of other areas', () => {
 
 test('opens the only log directory in a folder, also without meta.properties', async () => {
   const open = () => client.call('opened.open', { path: `${data}/parent` });
-  const copyTo = (name: string) =>
-    fs.cpSync(`${data}/orders-0`, `${data}/parent/${name}/orders-0`, { recursive: true });
+  const copyTo = (name: string) => copyRecursively(`${data}/orders-0`, `${data}/parent/${name}/orders-0`);
   fs.mkdirSync(`${data}/parent/logs/archive-1`, { recursive: true });
   copyTo('kafka-logs');
   expect(await open()).toMatchObject({ name: 'kafka-logs' });

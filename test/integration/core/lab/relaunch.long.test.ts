@@ -10,6 +10,7 @@ import type { ReplayLab } from '../../../support/lab/replay-lab.ts';
 import { startUsedLab } from '../../../support/lab/used-lab.ts';
 import { readEntries } from '../../../support/snapshot/edit-archive.ts';
 import { readReplayPage } from '../../../support/snapshot/replay-page.ts';
+import { copyRecursively } from '../../../support/system/files.ts';
 
 const SHORT = { transactions: 5 };
 const describeSaved = async ({ calls }: ReplayLab) => calls['snapshots.listSavedRuns'](null);
@@ -164,7 +165,7 @@ test('keeps the saved run and the clients out of an export of the data directory
   const { lab } = driver.sim;
   await driver.open(await getSavedPath(driver));
   const path = `${driver.folder}/copy`;
-  fs.cpSync(lab.directory, path, { recursive: true, filter: (name) => !name.endsWith('lock') });
+  copyRecursively(lab.directory, path, (name) => !name.endsWith('lock'));
   const { id: source } = await driver.calls['opened.open']({ path });
   expect([...(await readEntries(await driver.export({ source }))).keys()].join()).not.toContain('fencepost-');
   await driver.sim.settle(lab.reset({ includeProgress: false }));

@@ -1,10 +1,10 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 import {
   type Entries,
@@ -13,6 +13,7 @@ import {
   setLines,
   writeEntries,
 } from '../../../support/snapshot/edit-archive.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 const YEAR_MS = 365 * 24 * 3600 * 1000;
 const WAIT = { timeout: 60_000 };
@@ -26,7 +27,7 @@ const PRODUCER = {
   transactionTimeoutMs: 600_000,
   config: { 'linger.ms': '7' },
 };
-const folder = mkdtempSync(join(tmpdir(), 'snapshot-copy-'));
+const folder = createTestDirectory();
 const exercise = join(folder, 'exercise.fence');
 const withoutLogs = join(folder, 'without-logs.fence');
 
@@ -91,7 +92,7 @@ beforeAll(async () => {
   await running.stop();
 }, 120_000);
 
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => removeRecursively(folder));
 
 test('continues on a copy with stopped clients, and returns to the unchanged lab', async () => {
   const bytes = readFileSync(exercise);

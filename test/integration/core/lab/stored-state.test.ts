@@ -1,13 +1,10 @@
 import fs from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { getPartitionLog } from '../../../support/lab/embedded-broker.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
+import { fixturePath } from '../../../support/system/files.ts';
 
-const LOGS = fileURLToPath(new URL('../../../fixtures/log-dirs/txn-basic/data', import.meta.url)).replaceAll(
-  '\\',
-  '/',
-);
+const LOGS = fixturePath('log-dirs/txn-basic/data');
 
 describe('a corrupt state file', () => {
   it.each([

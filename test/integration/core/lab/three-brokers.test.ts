@@ -1,4 +1,3 @@
-import fs from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { verbatim } from '#core/base/message.ts';
@@ -12,6 +11,7 @@ import { SEED_ORDERS } from '#core/lab/runs/demo/order-service.ts';
 import { EmbeddedCluster } from '#core/lab/sources/embedded/embedded-cluster.ts';
 import { toLogSource } from '#core/lab/sources/logs/cluster-source.ts';
 import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
@@ -57,7 +57,7 @@ describe('a lab with three brokers', () => {
       await sim.settle(lab.writeSeedRecords('demo-orders', SEED_ORDERS));
       await sim.settle(Promise.all(killed.map((nodeId) => control?.stop('crash', nodeId))));
       await sim.settle(lab.stop());
-      expect((await SimLab.start(count, lab.directory)).lab.topicNames()).toEqual([]);
+      expect((await SimLab.start(count, { directory: lab.directory })).lab.topicNames()).toEqual([]);
     },
   );
 
@@ -83,7 +83,7 @@ describe('a lab with three brokers', () => {
     );
     await sim.settle(writeSeedRecords({ cluster }, 'orders', [{ partition: 1, key: 'k', value: 'v' }]));
     await sim.settle(cluster.close());
-    expect((await SimLab.start(3, directory)).lab.topicNames()).toEqual(['orders']);
+    expect((await SimLab.start(3, { directory })).lab.topicNames()).toEqual(['orders']);
   });
 
   test('follows the leader and the coordinator, and keeps their last state while they are down', async () => {
@@ -196,8 +196,8 @@ describe('a lab with three brokers', () => {
     expect(await describeLab(single)).toMatchObject({ dataDirectory: directory, logDirectory: null });
     await single.settle(single.lab.stop());
     const logDirectory = `${directory}-3-brokers`;
-    onTestFinished(() => fs.rmSync(logDirectory, { recursive: true, force: true }));
-    expect(await describeLab(await SimLab.start(3, directory))).toMatchObject({
+    onTestFinished(() => removeRecursively(logDirectory));
+    expect(await describeLab(await SimLab.start(3, { directory }))).toMatchObject({
       dataDirectory: directory,
       logDirectory,
     });

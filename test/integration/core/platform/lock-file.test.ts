@@ -1,18 +1,18 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { acquireLock, findLockHolder } from '#core/platform/node/lock-file.ts';
 import { readProcessStartTime, readProcessState } from '#core/platform/node/process-info.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 import { stubBuiltin } from '../../../support/system/stub-builtin.ts';
 import { stubPlatform } from '../../../support/system/stub-platform.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 let file: string;
 beforeEach(() => {
-  file = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-자료-')), '.lock');
+  file = path.join(createTestDirectory(), '.lock');
 });
 afterEach(() => fs.promises.rm(path.dirname(file), { recursive: true }));
 
@@ -41,7 +41,7 @@ test("a process that reuses a crashed holder's ID does not hold the lock", () =>
 });
 
 test('without /proc, the holder is identified by the start time from ps', (context) => {
-  context.skip(process.platform === 'win32' || !fs.existsSync('/bin/ps'), 'needs /bin/ps');
+  requireFeature(context, 'ps');
   stubPlatform('darwin');
   const startTime = readProcessStartTime(process.ppid);
   expect(startTime).toMatch(/^\w+_\d\d:\d\d:\d\d_\d{4}$/);
@@ -52,7 +52,7 @@ test('without /proc, the holder is identified by the start time from ps', (conte
 });
 
 test('a killed process that has not been reaped does not hold the lock', async (context) => {
-  requireFeature(context, 'linux');
+  requireFeature(context, 'procfs');
   // The shell is replaced by a program that never reaps its child.
   const parent = spawn('sh', ['-c', 'sleep 600 & echo $!; exec cat']);
   onTestFinished(() => void parent.kill('SIGKILL'));
@@ -82,7 +82,7 @@ test('a guard that cannot be removed causes an error that names it', () => {
 });
 
 test('the lock is taken if its holder releases it during the check', (context) => {
-  requireFeature(context, 'linux');
+  requireFeature(context, 'procfs');
   fs.writeFileSync(file, '');
   const { readFileSync } = fs;
   stubBuiltin(fs, 'readFileSync').mockImplementation((name: string, encoding: 'utf8') => {

@@ -1,8 +1,9 @@
 import fs from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
 import { runClean } from '#core/verify/trial/clean-run.ts';
 import { SetupError } from '#core/verify/verify-host.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
 import { findConsumer, findService, READ_ROWS } from '../../../support/verify/applications.ts';
 import { createDirectory, runSearch, SEARCH_TIMEOUT } from '../../../support/verify/run-search.ts';
 import { withApplication } from '../../../support/verify/run-trial.ts';
@@ -29,7 +30,9 @@ const CASES = [
   ['reset', DATABASE_DOWN, /"connection refused".+Check that the database is running/],
 ] as const;
 
-describe.skipIf(process.platform === 'win32').concurrent('a bad command', SEARCH_TIMEOUT, () => {
+describe.concurrent('a bad command', SEARCH_TIMEOUT, () => {
+  beforeEach((context) => requireFeature(context, 'shell'));
+
   test.for(CASES)(
     '--%s %s is inconclusive and leaves no process',
     async ([option, command, summary], context) => {

@@ -6,6 +6,7 @@ import { type Phase, SEARCH_FAULTS, type SearchFault } from '#core/lab-api/views
 import { errorName } from '#core/protocol/errors.ts';
 import { ScheduleRunner } from '#core/verify/trial/schedule-runner.ts';
 import type { Trial } from '#core/verify/trial/trial.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
 import { findConsumer, READ_ROWS } from '../../../support/verify/applications.ts';
 import { type Shape, withBaseline } from '../../../support/verify/run-trial.ts';
 import { toFault } from '../../../support/verify/workload.ts';
@@ -66,7 +67,7 @@ function describeEvent({ type, data }: AnyEvent): string | undefined {
     case 'process.started':
       return 'started';
     case 'process.stateChanged':
-      return data.signal ?? (data.state === 'dead' && process.platform === 'win32' ? 'SIGKILL' : data.state);
+      return data.signal ?? data.state;
     case 'broker.started':
       return 'broker-started';
     case 'partition.changed':
@@ -117,10 +118,8 @@ test.concurrent.for(SEARCH_FAULTS)('%s has its effect', async (kind, context) =>
     async (trial, baseline) => {
       const words = recordWords(trial);
       const { missed } = await new ScheduleRunner(trial, baseline).run(schedule);
-      context.skip(
-        kind === 'rebalance' && missed !== undefined && process.platform !== 'linux',
-        'needs the owners of sockets',
-      );
+      // Without /proc, the owners of sockets may be unknown.
+      if (kind === 'rebalance' && missed !== undefined) requireFeature(context, 'procfs');
       const listMissing = () =>
         words.reduce((rest, word) => (word === rest[0] ? rest.slice(1) : rest), effect.split(' '));
       await trial.waitUntil(() => listMissing().length === 0, 30_000);

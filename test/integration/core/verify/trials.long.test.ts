@@ -6,6 +6,7 @@ import type { Anomaly } from '#core/lab-api/views/verify-views.ts';
 import type { Cause } from '#core/lab-api/violation-messages.ts';
 import { Semaphore } from '#core/verify/semaphore.ts';
 import { runClean } from '#core/verify/trial/clean-run.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
 import {
   type Client,
   findConsumer,
@@ -368,7 +369,8 @@ describe.concurrent('a trial', () => {
     const { status, trial } = await runTrial(context, command, RELAY, 'rebalance before Produce', {
       workload: AT_LEAST_ONCE,
     });
-    context.skip(status === 'notApplicable' && process.platform !== 'linux', 'needs the owners of sockets');
+    // Without /proc, the owners of sockets may be unknown.
+    if (status === 'notApplicable') requireFeature(context, 'procfs');
     expect(status).toBe('passed');
     const readers = new Set(trial.traffic.deliveries.map(({ clientId }) => clientId));
     expect([...readers]).toEqual(['instance-1', 'instance-2']);

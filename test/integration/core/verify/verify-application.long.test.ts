@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { formatCommandLine } from '#core/host/command-line.ts';
 import { readTrial } from '#core/verify/trial-snapshot.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
 import { findConsumer, READ_ROWS } from '../../../support/verify/applications.ts';
 import { createDirectory, runSearch, SEARCH_TIMEOUT } from '../../../support/verify/run-search.ts';
 import { toFault, WORKLOAD } from '../../../support/verify/workload.ts';
@@ -37,7 +38,7 @@ describe.concurrent('a search', SEARCH_TIMEOUT, () => {
   });
 
   test('reports a loss in a trial whose fault was not reached as a violation without a fault', async (context) => {
-    context.skip(process.platform === 'win32', 'needs a POSIX shell');
+    requireFeature(context, 'shell');
     const { violations } = await runSearch(context, await findConsumer(context, 'KafkaJS', 'sink'), {
       workload: { ...WORKLOAD, outputs: [] },
       commands: { read: `${READ_ROWS} | awk '{trial} != 4 || !/rec002x/'` },
@@ -82,7 +83,7 @@ describe.concurrent('a search', SEARCH_TIMEOUT, () => {
   });
 
   test('gives no verdict for a service that never connects, although there is no page to draw', async (context) => {
-    context.skip(process.platform === 'win32', 'needs a POSIX shell');
+    requireFeature(context, 'shell');
     const report = await runSearch(context, ['sleep', '600'], {
       workload: { ...WORKLOAD, inputs: [], outputs: [] },
       commands: { send: 'echo {id} >> "{tmp}/rows"', read: READ_ROWS },

@@ -1,8 +1,9 @@
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { fixturePath } from '../../../support/log-harness.ts';
 import { readEntries, writeEntries } from '../../../support/snapshot/edit-archive.ts';
 import { runCli } from '../../../support/system/cli.ts';
+import { fixturePath } from '../../../support/system/files.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
 import { findConsumer, READ_ROWS } from '../../../support/verify/applications.ts';
 import { createDirectory, runSearch, SEARCH_TIMEOUT } from '../../../support/verify/run-search.ts';
 import { toFault, WORKLOAD } from '../../../support/verify/workload.ts';
@@ -17,7 +18,7 @@ describe.concurrent('fencepost verify', SEARCH_TIMEOUT, () => {
   ] as const)(
     'saves and reports a forced restart, which with %j gives status %i',
     async ([options, status], context) => {
-      context.skip(process.platform === 'win32', 'needs SIGSTOP');
+      requireFeature(context, 'signals');
       const command = await findConsumer(context, 'KafkaJS', 'hangs-on-error');
       const out = createDirectory(context);
       const result = await runCli(
@@ -45,7 +46,7 @@ describe.concurrent('fencepost verify', SEARCH_TIMEOUT, () => {
   );
 
   test('replays a failure that version 0.2.0 saved, which passes once the mistake is fixed', async (context) => {
-    context.skip(process.platform === 'win32', 'needs SIGSTOP');
+    requireFeature(context, 'signals');
     const out = createDirectory(context);
     const replay = async (mode: string) =>
       runCli(

@@ -5,12 +5,12 @@ import { expect, test } from 'vitest';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
 import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
 import { findConsumer } from '../../../support/verify/applications.ts';
 import { createDirectory, runSearch } from '../../../support/verify/run-search.ts';
 import { toFault } from '../../../support/verify/workload.ts';
 
 const VERIFY = ['verify', '--input', 'orders', '--output', 'invoices', '--json', '--jobs', '1'];
-const posixTest = test.skipIf(process.platform === 'win32');
 
 test('tells the story of a duplicated record', async (context) => {
   const { violations, outDirectory } = await runSearch(
@@ -76,9 +76,10 @@ test('shows the output of an application that exits at once, and keeps the earli
   expect(JSON.parse(result.out).applicationOutput).toMatchObject([{ text: 'no config' }]);
 });
 
-posixTest.for(['SIGINT', 'SIGKILL'] as const)(
+test.for(['SIGINT', 'SIGKILL'] as const)(
   'leaves no process or temporary data after %s',
   async (signal, context) => {
+    requireFeature(context, 'signals');
     const directory = createDirectory(context);
     const pidFile = `${directory}/pid`;
     // With job control, the second child gets its own process group.

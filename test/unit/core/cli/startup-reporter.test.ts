@@ -1,4 +1,4 @@
-import path from 'node:path';
+import path from 'pathe';
 import { describe, expect, test } from 'vitest';
 import { formatTruncation, StartupReporter } from '#core/cli/startup-reporter.ts';
 import { EventBus } from '#core/events/event-bus.ts';

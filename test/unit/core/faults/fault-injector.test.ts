@@ -1,16 +1,17 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { expect, onTestFinished, test } from 'vitest';
 import { readFaultRules } from '#core/cli/read-fault-rules.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { FaultInjector } from '#core/faults/fault-injector.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { Interceptor, PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 const RULE: FaultRule = { match: {}, action: { kind: 'loseRequest' } };
 const EXCHANGE = {
@@ -93,8 +94,8 @@ test.each([
   [{ when: { kind: 'nth', n: 0 } }, 'when.n: must be a number from 1'],
   [{ times: 2 }, 'times: unknown field'],
 ])('names the invalid field of %j in a rules file', (fields, message) => {
-  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'faults-'));
-  onTestFinished(() => fs.rmSync(directory, { recursive: true }));
+  const directory = createTestDirectory();
+  onTestFinished(() => removeRecursively(directory));
   const file = path.join(directory, 'faults.json');
   fs.writeFileSync(file, JSON.stringify([RULE, { ...RULE, ...fields }]));
   expect(() => readFaultRules(file)).toThrow(`rule 2: ${message}`);

@@ -1,11 +1,11 @@
 import { createServer } from 'node:net';
-import path from 'node:path';
+import path from 'pathe';
 import { expect, it } from 'vitest';
 import { findPortOwner, formatStartFailure } from '#core/host/start-failure.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 it('identifies the process that listens on a port', async (context) => {
-  requireFeature(context, 'linux');
+  requireFeature(context, 'procfs');
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as { readonly port: number };

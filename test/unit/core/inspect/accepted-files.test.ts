@@ -4,16 +4,17 @@ import { Task } from '#core/base/task.ts';
 import { findCorruptAuxiliaryFiles } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
 
 const SEGMENT = 'logbook-0/00000000000000000000.log';
 let archives: ArchiveHarness;
 
 beforeEach(() => {
   archives = new ArchiveHarness();
-  fs.cpSync(fixturePath('kafka-directories/crlf'), archives.folder, { recursive: true });
+  copyRecursively(fixturePath('kafka-directories/crlf'), archives.folder);
 });
 afterEach(() => archives.close());
 
@@ -45,9 +46,7 @@ async function findProblems(): Promise<unknown[]> {
 
 test('accepts Windows line endings, desktop files and renamed partition directories', async () => {
   for (const suffix of ['delete', 'stray', 'future']) {
-    fs.cpSync(archives.path('berths-0'), archives.path(`berths-0.${'a'.repeat(32)}-${suffix}`), {
-      recursive: true,
-    });
+    copyRecursively(archives.path('berths-0'), archives.path(`berths-0.${'a'.repeat(32)}-${suffix}`));
   }
   for (const name of ['desktop.ini', 'berths-0/Thumbs.db', 'berths-0/.DS_Store'])
     fs.writeFileSync(archives.path(name), 'x');
@@ -56,7 +55,8 @@ test('accepts Windows line endings, desktop files and renamed partition director
 
 test('accepts a missing producer snapshot in a log without producer IDs', async () => {
   const offsets = archives.path('__transaction_state-0');
-  for (const name of fs.readdirSync(offsets)) if (name.endsWith('.snapshot')) fs.rmSync(`${offsets}/${name}`);
+  for (const name of fs.readdirSync(offsets))
+    if (name.endsWith('.snapshot')) removeRecursively(`${offsets}/${name}`);
   expect(await findProblems()).toEqual([]);
 });
 
@@ -67,7 +67,7 @@ test('accepts the zeros of a preallocated segment unless data or a clean shutdow
   ];
   fs.truncateSync(archives.path(SEGMENT), 1 << 20);
   expect(await findProblems()).toMatchObject([...zerosAtLogEnd, { check: 'damage' }]);
-  fs.rmSync(archives.path('.kafka_cleanshutdown'));
+  removeRecursively(archives.path('.kafka_cleanshutdown'));
   expect(await findProblems()).toEqual([]);
   fs.appendFileSync(archives.path(SEGMENT), Buffer.alloc(1024, 9));
   expect(await findProblems()).toMatchObject([...zerosAtLogEnd, { check: 'cutTail' }]);

@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { annotateBatch } from '#core/inspect/annotate/annotate-batch.ts';
 import { explainBatch } from '#core/inspect/annotate/explain-batch.ts';
@@ -8,8 +7,9 @@ import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
 import { encodeStored } from '#core/protocol/schema/codec.ts';
 import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
+import { fixturePath } from '../../../support/system/files.ts';
 
-const FIXTURES = fileURLToPath(new URL('../../../fixtures', import.meta.url));
+const FIXTURES = fixturePath();
 const EXPLAIN = { shownBytesMax: 65_536, yieldIfDue: () => undefined } as const;
 const FIRST_SHARE_OR_STREAMS_TYPE = 10;
 const REGEX_RECORD_TYPE = 16;

@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { annotateBatch } from '#core/inspect/annotate/annotate-batch.ts';
 import { annotateFile } from '#core/inspect/annotate/annotate-file.ts';
@@ -14,8 +13,9 @@ import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
 import { parseVarintBits } from '../../../../renderer/drawings/hex-view/varint-bits.ts';
 import { en } from '../../../../renderer/i18n/en.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
+import { fixturePath } from '../../../support/system/files.ts';
 
-const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
+const LOG_DIRS = fixturePath('log-dirs');
 
 /** Returns the byte range that the fields cover, and whether they are contiguous from byte 0. */
 function measureCoverage({ fields }: ByteAnnotations): {

@@ -1,7 +1,4 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { AuxiliaryEntry } from '#core/inspect/auxiliary/auxiliary-entries.ts';
 import {
@@ -11,19 +8,21 @@ import {
 } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
-const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
+const LOG_DIRS = fixturePath('log-dirs');
 const { disk } = createNodePlatform();
 const SEGMENT = '00000000000000000000';
 
 let data: string;
 let orders: string;
 beforeEach(() => {
-  data = fs.mkdtempSync(path.join(os.tmpdir(), 'side-files-'));
-  fs.cpSync(`${LOG_DIRS}/txn-basic/data`, data, { recursive: true });
+  data = createTestDirectory();
+  copyRecursively(`${LOG_DIRS}/txn-basic/data`, data);
   orders = `${data}/orders-0`;
 });
-afterEach(() => fs.rmSync(data, { recursive: true, force: true }));
+afterEach(() => removeRecursively(data));
 
 function read(file: string): { readonly entries: readonly AuxiliaryEntry[]; readonly damage: string | null } {
   const auxiliary = identifyAuxiliaryFile(file);

@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { decodeSegment } from '#core/inspect/read/inspected-batch.ts';
 import { toRecordContentsView } from '#core/inspect/record-contents.ts';
@@ -15,8 +14,9 @@ import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { en } from '../../../../renderer/i18n/en.ts';
 import { BufferFile } from '../../../support/fakes/buffer-file.ts';
+import { fixturePath } from '../../../support/system/files.ts';
 
-const FIXTURES = fileURLToPath(new URL('../../../fixtures', import.meta.url));
+const FIXTURES = fixturePath();
 async function readAllViews(batch: RecordBatch, topic: string | null): Promise<readonly RecordView[]> {
   const all = { fromOffset: 0, untilOffset: Infinity, recordsMax: Infinity, takesFromEnd: false };
   return (await readRecordViews(batch, all, { topic, yieldIfDue: () => undefined })).records;

@@ -1,6 +1,4 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { dump } from '#core/inspect/dump/dump.ts';
 import {
@@ -11,9 +9,11 @@ import {
   type DumpOutput,
 } from '#core/inspect/dump/dump-context.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
-const FIXTURES = fileURLToPath(new URL('../../../fixtures', import.meta.url));
+const FIXTURES = fixturePath();
 const { disk } = createNodePlatform();
 
 class RecordingOutput implements DumpOutput {
@@ -211,26 +211,26 @@ describe('options', () => {
 
 describe('preallocated indexes', () => {
   test.each(['index', 'timeindex'])('ignores the trailing zeros of a .%s file', async (suffix) => {
-    const directory = fs.mkdtempSync(`${os.tmpdir()}/fencepost-dump-`);
+    const directory = createTestDirectory();
     try {
-      fs.cpSync(`${FIXTURES}/${ROLLED}`, directory, { recursive: true });
+      copyRecursively(`${FIXTURES}/${ROLLED}`, directory);
       const file = `00000000000000000004.${suffix}`;
       const trimmed = await runDump(directory, [file]);
       fs.appendFileSync(`${directory}/${file}`, Buffer.alloc(12 * 1000));
       expect(toDumpResult(await runDump(directory, [file]))).toEqual(toDumpResult(trimmed));
     } finally {
-      fs.rmSync(directory, { recursive: true });
+      removeRecursively(directory);
     }
   });
 });
 
 describe('unreadable input', () => {
   test('reports a directory or an unreadable file and continues with the remaining files', async () => {
-    const parent = fs.mkdtempSync(`${os.tmpdir()}/dump-`);
+    const parent = createTestDirectory();
     try {
       const names = ['00000000000000000000.log', '00000000000000000004.log', '00000000000000000007.log'];
       for (const name of names) fs.copyFileSync(`${FIXTURES}/${ROLLED}/${name}`, `${parent}/${name}`);
-      fs.rmSync(`${parent}/${names[1]}`);
+      removeRecursively(`${parent}/${names[1]}`);
       fs.mkdirSync(`${parent}/${names[1]}`);
       const output = new RecordingOutput();
       const targets = names.map((name) => ({
@@ -249,7 +249,7 @@ describe('unreadable input', () => {
       ]);
       expect(output.text).toContain('baseOffset: 7 ');
     } finally {
-      fs.rmSync(parent, { recursive: true });
+      removeRecursively(parent);
     }
   });
 

@@ -1,26 +1,27 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findRecord, readRecordAt } from '#core/inspect/pages/find-record.ts';
 import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 const RECORD_COUNT = 100_000;
 const disk = new NodeDisk();
 let folder: string;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'fencepost-one-'));
+  folder = createTestDirectory();
   mkdirSync(join(folder, 'wide-0'));
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => removeRecursively(folder));
 
 function write(...batches: readonly Buffer[]): void {
   let next = 0;

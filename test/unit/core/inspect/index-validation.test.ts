@@ -1,25 +1,25 @@
 /** Checks that the index entry fields that a broker relies on are validated against the log. */
 
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
 const { clock, disk } = createNodePlatform();
 let folder: string;
 let directory: string;
 
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'index-contents-'));
+  folder = createTestDirectory();
   directory = path.join(folder, 'base-0');
-  fs.cpSync(fixturePath('intact/orders-0'), directory, { recursive: true });
+  copyRecursively(fixturePath('intact/orders-0'), directory);
 });
-afterEach(() => fs.rmSync(folder, { recursive: true, force: true }));
+afterEach(() => removeRecursively(folder));
 
 const resolveFile = (name: string): string => {
   const [base = '', kind] = name.split('.');

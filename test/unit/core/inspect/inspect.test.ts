@@ -1,11 +1,11 @@
 import fs from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { fixturePath, repositoryPath } from '../../../support/system/files.ts';
 
-const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
+const LOG_DIRS = fixturePath('log-dirs');
 
 interface RecordedReports {
   readonly partitions: readonly PartitionReport[];
@@ -58,7 +58,7 @@ describe('the path to inspect', () => {
 
   test.each([
     ['a path that is not there', '/nowhere/at/all', 'does not exist'],
-    ['a folder without partitions', import.meta.dirname, 'contains no partitions'],
+    ['a folder without partitions', repositoryPath('test/unit/core/inspect'), 'contains no partitions'],
     ['a file that is not a log', `${LOG_DIRS}/README.md`, 'README.md is not a Kafka log file'],
   ])('is rejected with the reason if it is %s', async (_, path, reason) => {
     await expect(inspectAll(path)).rejects.toThrow(reason);

@@ -1,6 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
@@ -9,20 +8,22 @@ import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { type ScanStep, SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 const MB = 1024 * 1024;
 const disk = new NodeDisk();
 let folder: string;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'fencepost-wide-'));
+  folder = createTestDirectory();
   mkdirSync(join(folder, 'wide-0'));
 });
 
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => removeRecursively(folder));
 
 function buildBatchAt(baseOffset: number, options: Parameters<typeof buildTestBatch>[0]): Buffer {
   const batch = new RecordBatch(buildTestBatch(options));

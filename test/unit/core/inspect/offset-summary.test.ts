@@ -1,7 +1,5 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { fileURLToPath } from 'node:url';
+import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task, type TaskProgress } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
@@ -13,8 +11,10 @@ import type {
   PartitionSummaryView,
 } from '#core/inspect/views/summary-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
-const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
+const LOG_DIRS = fixturePath('log-dirs');
 
 function summarize(
   path: string,
@@ -153,10 +153,10 @@ describe('corruption and its observed effect on Kafka', () => {
   const last = '00000000000000000027';
   let directory: string;
   beforeEach(() => {
-    directory = `${fs.mkdtempSync(`${os.tmpdir()}/census-`)}/rolled-0`;
-    fs.cpSync(`${LOG_DIRS}/rolled/data/rolled-0`, directory, { recursive: true });
+    directory = `${createTestDirectory()}/rolled-0`;
+    copyRecursively(`${LOG_DIRS}/rolled/data/rolled-0`, directory);
   });
-  afterEach(() => fs.rmSync(path.dirname(directory), { recursive: true }));
+  afterEach(() => removeRecursively(path.dirname(directory)));
 
   function changed(name: string, change: (bytes: Buffer) => Buffer): void {
     fs.writeFileSync(`${directory}/${name}`, change(fs.readFileSync(`${directory}/${name}`)));
@@ -221,7 +221,7 @@ describe('corruption and its observed effect on Kafka', () => {
     ],
     [
       'a missing transaction index',
-      () => fs.rmSync(`${directory}/00000000000000000007.txnindex`),
+      () => removeRecursively(`${directory}/00000000000000000007.txnindex`),
       {
         kind: 'side-file',
         file: '00000000000000000007.txnindex',

@@ -1,6 +1,4 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
@@ -11,9 +9,11 @@ import { type BatchPageRequest, readBatchPage } from '#core/inspect/pages/read-p
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { type LargeSegment, writeLargeSegment } from '../../../bench/large-segment.ts';
 import { buildTestBatch, buildTestMarker } from '../../../support/log-harness.ts';
+import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
 const { disk, clock } = createNodePlatform();
 const createControl = (): Task => new Task({ clock });
@@ -23,10 +23,10 @@ const SIZE = 12 * 1024 * 1024;
 let parent: string;
 let segment: LargeSegment;
 beforeEach(() => {
-  parent = fs.mkdtempSync(`${os.tmpdir()}/browse-`);
+  parent = createTestDirectory();
   segment = writeLargeSegment(parent, SIZE);
 });
-afterEach(() => fs.rmSync(parent, { recursive: true }));
+afterEach(() => removeRecursively(parent));
 
 async function loadPartition(): Promise<ListedPartition> {
   const { partitions } = await listPath(disk, segment.directory, createControl());
@@ -66,7 +66,7 @@ function surroundLog(first: Buffer, last: Buffer): void {
   new RecordBatch(first).baseOffset = 0;
   new RecordBatch(last).baseOffset = next;
   fs.writeFileSync(segment.log, Buffer.concat([first, bytes, last]));
-  for (const suffix of ['index', 'timeindex']) fs.rmSync(segment.log.replace(/log$/, suffix));
+  for (const suffix of ['index', 'timeindex']) removeRecursively(segment.log.replace(/log$/, suffix));
 }
 
 describe('reading a page of a large segment', () => {
@@ -104,7 +104,7 @@ describe('reading a page of a large segment', () => {
   test('finds an offset without any index', async () => {
     const offset = Math.floor(segment.nextOffset / 3);
     const expected = await read(offset);
-    for (const suffix of ['index', 'timeindex']) fs.rmSync(segment.log.replace(/log$/, suffix));
+    for (const suffix of ['index', 'timeindex']) removeRecursively(segment.log.replace(/log$/, suffix));
     const found = await read(offset);
     expect(omitFirstOffsets(found)).toEqual(omitFirstOffsets(expected));
     expect(expected.map(({ transactionFirstOffset }) => transactionFirstOffset)).toContain(null);
@@ -204,7 +204,7 @@ describe('the status of a transaction that extends far beyond the page', () => {
   });
 });
 
-const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
+const LOG_DIRS = fixturePath('log-dirs');
 const SETS = fs.readdirSync(LOG_DIRS).filter((name) => fs.existsSync(`${LOG_DIRS}/${name}/verdicts.json`));
 
 /** The reference has only the start of a long content, with which a view must begin. */

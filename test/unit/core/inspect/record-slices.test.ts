@@ -1,6 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
@@ -9,10 +8,12 @@ import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { createLiveReader } from '#core/lab/sources/embedded/live-partition-reader.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { append, buildTestBatch, createOrders, LogHarness } from '../../../support/log-harness.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 const RECORD_COUNT = 100_000;
 /** The log has three batches: offsets 0 to 1, 2 to 100,001, and 100,002. */
@@ -54,7 +55,7 @@ async function createLabLog(codec: number): Promise<PagedLog> {
 }
 
 async function createExternalLog(codec: number): Promise<PagedLog> {
-  const folder = mkdtempSync(join(tmpdir(), 'fencepost-slices-'));
+  const folder = createTestDirectory();
   mkdirSync(join(folder, 'wide-0'));
   const batches = [{ count: 2 }, { count: RECORD_COUNT, codec }, {}].map(
     (options) => new RecordBatch(buildTestBatch(options)),
@@ -69,7 +70,7 @@ async function createExternalLog(codec: number): Promise<PagedLog> {
   return {
     read: (request) =>
       readBatchPage(createFileReader(partition), request, new Task({ clock: new SimClock(0) })),
-    close: () => rmSync(folder, { recursive: true, force: true }),
+    close: () => removeRecursively(folder),
   };
 }
 

@@ -6,7 +6,7 @@ import { createAvroDecoder } from '#core/inspect/payload/avro-decoder.ts';
 import { decodePayload } from '#core/inspect/payload/decode-payload.ts';
 import { renderPartition } from '#core/inspect/render-text.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
+import { fixturePath } from '../../../support/system/files.ts';
 
 const { disk, clock } = createNodePlatform();
 

@@ -1,13 +1,13 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { StartUpEffect } from '#core/inspect/views/startup-messages.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
 interface Observation {
   readonly changed: readonly string[];
@@ -43,17 +43,17 @@ let folder: string;
 let directory: string;
 
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'effects-seen-'));
+  folder = createTestDirectory();
   directory = path.join(folder, 'base-0');
-  fs.cpSync(fixturePath('intact/orders-0'), directory, { recursive: true });
+  copyRecursively(fixturePath('intact/orders-0'), directory);
 });
-afterEach(() => fs.rmSync(folder, { recursive: true, force: true }));
+afterEach(() => removeRecursively(folder));
 
 /** Replaces each changed file with the variant's corrupt copy, or deletes it if the variant has none. */
 function applyCorruption(variant: string, { changed }: Observation): void {
   for (const name of changed) {
     const changedFile = path.join(fixturePath('corrupt'), variant, 'data', `${variant}-0`, name);
-    fs.rmSync(path.join(directory, name));
+    removeRecursively(path.join(directory, name));
     if (fs.existsSync(changedFile)) fs.copyFileSync(changedFile, path.join(directory, name));
   }
 }

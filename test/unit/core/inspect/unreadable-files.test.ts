@@ -2,8 +2,6 @@
 
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
-import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { diskMessage } from '#core/base/disk-messages.ts';
 import { Task } from '#core/base/task.ts';
@@ -20,11 +18,13 @@ import type { PartitionReport } from '#core/inspect/transactions/partition-repor
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { BufferFile } from '../../../support/fakes/buffer-file.ts';
 import { type DiskOperation, FailingDisk } from '../../../support/fakes/failing-disk.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
-const LOG_DIRS = fileURLToPath(new URL('../../../fixtures/log-dirs', import.meta.url));
+const LOG_DIRS = fixturePath('log-dirs');
 const { clock, disk: nodeDisk } = createNodePlatform();
 const DENIED = 'it cannot be read: permission denied; check the owner and permissions';
 const DANGLING_LINK =
@@ -39,14 +39,14 @@ let disk: FailingDisk;
 let logs: readonly string[];
 let middle: string;
 beforeEach(() => {
-  parent = fs.mkdtempSync(`${os.tmpdir()}/unreadable-`);
+  parent = createTestDirectory({ prefersMemory: true });
   directory = `${parent}/data`;
-  fs.cpSync(`${LOG_DIRS}/rolled/data`, directory, { recursive: true });
+  copyRecursively(`${LOG_DIRS}/rolled/data`, directory);
   disk = new FailingDisk(nodeDisk);
   logs = fs.readdirSync(`${directory}/rolled-0`).filter((name) => name.endsWith('.log'));
   middle = logs[Math.floor(logs.length / 2)] as string;
 });
-afterEach(() => fs.rmSync(parent, { recursive: true, force: true }));
+afterEach(() => removeRecursively(parent));
 
 function injectError(code: string, operation: DiskOperation, end: string): void {
   const before = disk.fails;
@@ -191,7 +191,7 @@ describe('directory entries that are not regular files', () => {
     requireFeature(context, 'specialFiles');
     const index = middle.replace('.log', '.timeindex');
     for (const name of [middle, index]) {
-      fs.rmSync(`${directory}/rolled-0/${name}`);
+      removeRecursively(`${directory}/rolled-0/${name}`);
       make(`${directory}/rolled-0/${name}`);
     }
     const report = await inspectTopic('rolled');
@@ -353,7 +353,7 @@ describe('a partition directory without a .log file', () => {
   const NO_LOG =
     'the directory has no .log file: on startup, Kafka deletes the indexes and creates an empty log';
   beforeEach(() => {
-    for (const log of logs) fs.rmSync(`${directory}/rolled-0/${log}`);
+    for (const log of logs) removeRecursively(`${directory}/rolled-0/${log}`);
   });
 
   test('is reported whether it is opened directly or through the log directory', async () => {

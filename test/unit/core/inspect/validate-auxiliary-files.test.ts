@@ -1,20 +1,20 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
 const LOG = '00000000000000000000.log';
 let data: string;
 
 beforeEach(() => {
-  data = fs.mkdtempSync(path.join(os.tmpdir(), 'auxiliary-missing-'));
-  fs.cpSync(path.join(fixturePath('log-dirs/txn-basic'), 'data'), data, { recursive: true });
+  data = createTestDirectory();
+  copyRecursively(path.join(fixturePath('log-dirs/txn-basic'), 'data'), data);
 });
-afterEach(() => fs.rmSync(data, { recursive: true, force: true }));
+afterEach(() => removeRecursively(data));
 
 const resolveFile = (name: string): string => path.join(data, 'orders-0', name);
 
@@ -39,14 +39,14 @@ function removeLastBatch(): void {
 
 test('reports a missing partition.metadata in a KRaft log directory', async () => {
   expect(await findCorruptions()).toEqual([]);
-  fs.rmSync(resolveFile('partition.metadata'));
+  removeRecursively(resolveFile('partition.metadata'));
   expect(await findCorruptions()).toEqual([
     { file: 'partition.metadata', reason: 'the file is missing', starts: ['set-aside', 'set-aside'] },
   ]);
 });
 
 test('accepts a missing partition.metadata in a ZooKeeper log directory', async () => {
-  fs.rmSync(resolveFile('partition.metadata'));
+  removeRecursively(resolveFile('partition.metadata'));
   fs.writeFileSync(path.join(data, 'meta.properties'), 'version=0\nbroker.id=1\n');
   expect(await findCorruptions()).toEqual([]);
 });
@@ -65,6 +65,6 @@ test('reports a log that ends below its producer snapshot after a clean shutdown
 
 test('accepts a log that ends below its producer snapshot after a crash', async () => {
   removeLastBatch();
-  fs.rmSync(path.join(data, '.kafka_cleanshutdown'));
+  removeRecursively(path.join(data, '.kafka_cleanshutdown'));
   expect(await findCorruptions()).toEqual([]);
 });

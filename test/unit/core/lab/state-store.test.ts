@@ -1,11 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import * as v from 'valibot';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { StateStore } from '#core/lab/state-store.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 describe('StateStore', () => {
   let directory: string;
@@ -13,9 +14,9 @@ describe('StateStore', () => {
   const getPath = () => join(directory, 'fencepost-lab.json');
   const readBackup = ({ corruption }: StateStore) => readFileSync(corruption?.backup ?? '', 'utf8');
   beforeEach(() => {
-    directory = mkdtempSync(join(tmpdir(), 'fencepost-test-'));
+    directory = createTestDirectory();
   });
-  afterEach(() => rmSync(directory, { recursive: true }));
+  afterEach(() => removeRecursively(directory));
 
   it('keeps every key across a restart', () => {
     open().write('count', 1);

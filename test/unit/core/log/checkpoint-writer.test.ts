@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { HIGH_WATERMARK_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
 import { CheckpointWriter } from '#core/log/directory/checkpoint-writer.ts';

@@ -1,6 +1,5 @@
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { hashMapCapacity, javaLongHash, toHashMapOrder } from '#core/base/java-hash.ts';
 import {
@@ -25,14 +24,15 @@ import {
 } from '#core/log/producer-state/producer-snapshot.ts';
 import { OpenFileCache } from '#core/log/segment/open-file-cache.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 
 const disk = new NodeDisk();
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'fencepost-files-'));
+  directory = createTestDirectory();
 });
-afterEach(() => rmSync(directory, { recursive: true }));
+afterEach(() => removeRecursively(directory));
 
 describe('file names', () => {
   test('carry the base offset in twenty digits', () => {

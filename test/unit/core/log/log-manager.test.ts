@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { append, buildTestBatch, createOrders, LogHarness, START_MS } from '../../../support/log-harness.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
@@ -18,7 +19,7 @@ function readText(name: string): string {
 
 describe('a new log directory', () => {
   test('is initialised with IDs and empty checkpoints', async () => {
-    rmSync(harness.directory, { recursive: true });
+    removeRecursively(harness.directory);
     const manager = await harness.open({ 'node.id': '7' });
     expect(manager.nodeId).toBe(7);
     expect(readText('meta.properties')).toContain(`cluster.id=${manager.clusterId}\n`);
@@ -203,7 +204,7 @@ describe('partitions', () => {
     const manager = await harness.open();
     createOrders(manager);
     await manager.close();
-    rmSync(join(harness.directory, 'orders-0', 'partition.metadata'));
+    removeRecursively(join(harness.directory, 'orders-0', 'partition.metadata'));
     mkdirSync(join(harness.directory, '__cluster_metadata-0'));
     const again = await harness.open();
     expect(again.topics().size).toBe(1);
@@ -214,7 +215,7 @@ describe('partitions', () => {
   });
 
   test('use fewer than 400 file descriptors when there are 600 of them', async (context) => {
-    requireFeature(context, 'linux');
+    requireFeature(context, 'procfs');
     const manager = await harness.open();
     for (let partition = 0; partition < 600; partition++) {
       append(createOrders(manager, {}, partition), buildTestBatch());

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { LogManager } from '#core/log/log-manager.ts';

@@ -1,15 +1,16 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { makeDirectory } from '#core/platform/node/make-directory.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'make-'));
+  directory = createTestDirectory();
 });
-afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
+afterEach(() => removeRecursively(directory));
 
 describe('makeDirectory', () => {
   test('creates parent directories and leaves an existing directory unchanged', () => {
@@ -46,7 +47,7 @@ describe('makeDirectory', () => {
 
   // Node's recursive mkdir hangs on these paths.
   test('fails with ENOENT under /proc instead of hanging', (context) => {
-    requireFeature(context, 'linux');
+    requireFeature(context, 'procfs');
     for (const target of ['/proc/x', '/proc/x/y/z']) {
       expect(() => makeDirectory(target)).toThrow(
         expect.objectContaining({ code: 'ENOENT', syscall: 'mkdir' }),

@@ -1,18 +1,19 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const disk = new NodeDisk();
 let directory: string;
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'node-disk-'));
+  directory = createTestDirectory();
 });
 afterEach(() => {
-  rmSync(directory, { recursive: true, force: true });
+  removeRecursively(directory);
 });
 
 describe('an open file', () => {

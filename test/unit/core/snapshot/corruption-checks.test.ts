@@ -1,11 +1,12 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { formatSnapshotCheck } from '#core/cli/format-snapshot-check.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
 
 const LOG = '00000000000000000000.log';
 
@@ -20,12 +21,12 @@ describe('corruption checks during export', () => {
   afterEach(() => harness.close());
 
   function copy(): void {
-    cpSync(join(fixturePath('log-dirs/txn-basic'), 'data'), directory, { recursive: true });
+    copyRecursively(join(fixturePath('log-dirs/txn-basic'), 'data'), directory);
   }
 
   /** Copies a corrupt partition fixture and adds a clean shutdown marker. */
   function copyCorruptFixture(name: string): void {
-    cpSync(join(fixturePath(`corrupt/${name}`), 'data'), directory, { recursive: true });
+    copyRecursively(join(fixturePath(`corrupt/${name}`), 'data'), directory);
     writeFileSync(join(directory, '.kafka_cleanshutdown'), '{"version":0,"brokerEpoch":-1}');
   }
 
@@ -54,7 +55,7 @@ describe('corruption checks during export', () => {
 
   it('reports that a missing transaction index exposes aborted records', async () => {
     copy();
-    rmSync(join(directory, 'orders-0/00000000000000000000.txnindex'));
+    removeRecursively(join(directory, 'orders-0/00000000000000000000.txnindex'));
     const snapshot = await read();
     expect(listCorruptions(snapshot)).toEqual([
       ['orders-0/00000000000000000000.txnindex', 'bad', 'aborted-delivered', 'rebuilt'],
@@ -86,7 +87,8 @@ describe('corruption checks during export', () => {
   it('reports that all producer snapshots are missing', async () => {
     copy();
     const folder = join(directory, 'orders-0');
-    for (const name of readdirSync(folder)) if (name.endsWith('.snapshot')) rmSync(join(folder, name));
+    for (const name of readdirSync(folder))
+      if (name.endsWith('.snapshot')) removeRecursively(join(folder, name));
     expect(listCorruptions(await read())).toEqual([
       ['orders-0/*.snapshot', 'bad', 'producers-forgotten', 'rebuilt'],
     ]);
@@ -106,7 +108,7 @@ describe('corruption checks during export', () => {
     copy();
     for (const folder of ['orders-0', 'orders-1'].map((name) => join(directory, name)))
       for (const name of readdirSync(folder))
-        if (/(?:index|snapshot)$/.test(name)) rmSync(join(folder, name));
+        if (/(?:index|snapshot)$/.test(name)) removeRecursively(join(folder, name));
     const snapshot = await read();
     expect(listCorruptions(snapshot)).toEqual([]);
     expect(snapshot.checks.filter(({ check }) => check === 'indexesMissing')).toMatchObject([
@@ -134,8 +136,8 @@ describe('corruption checks during export', () => {
 
   it('after an unclean shutdown, reports only corruption that recovery would miss', async () => {
     copy();
-    rmSync(join(directory, '.kafka_cleanshutdown'));
-    rmSync(join(directory, 'orders-0/00000000000000000000.txnindex'));
+    removeRecursively(join(directory, '.kafka_cleanshutdown'));
+    removeRecursively(join(directory, 'orders-0/00000000000000000000.txnindex'));
     expect(listCorruptions(await read())).toEqual([]);
     const path = join(directory, 'orders-0', LOG);
     const original = readFileSync(path);

@@ -1,5 +1,5 @@
-import { appendFileSync, cpSync, mkdirSync, truncateSync } from 'node:fs';
-import { join } from 'node:path';
+import { appendFileSync, mkdirSync, truncateSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Disk } from '#core/base/disk.ts';
 import type { SegmentReadFailure } from '#core/inspect/read/inspected-batch.ts';
@@ -9,16 +9,14 @@ import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
 
 describe('export of records as CSV or JSON', () => {
   let harness: ArchiveHarness;
   beforeEach(() => {
     harness = new ArchiveHarness();
-    cpSync(join(fixturePath('log-dirs/rolled'), 'data/rolled-0'), harness.path('rolled-0'), {
-      recursive: true,
-    });
+    copyRecursively(join(fixturePath('log-dirs/rolled'), 'data/rolled-0'), harness.path('rolled-0'));
   });
   afterEach(() => harness.close());
 

@@ -4,6 +4,7 @@ import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
 import { buildZip, buildZip64End, buildZip64Field } from '../../../support/snapshot/build-zip.ts';
+import { hasFeature } from '../../../support/system/system-features.ts';
 
 const PARTITION = {
   topic: 'orders',
@@ -77,6 +78,7 @@ describe('extraction of an untrusted snapshot archive', () => {
     ['logs/a\u2028b', 'contains an unprintable character'],
     ['logs/a\u0085b', 'contains an unprintable character'],
     ['logs/a\u{e0041}b', 'contains an unprintable character'],
+    ['logs/aux.events-0/aux.log', 'is not valid on Windows'],
     ['logs/nul', 'is not valid on Windows'],
     ['logs/NUL .log', 'is not valid on Windows'],
     ['logs/com\u00b9.log', 'is not valid on Windows'],
@@ -267,10 +269,16 @@ describe('extraction of an untrusted snapshot archive', () => {
     expect(await expectRejection('fold.fence')).toContain('collide on some file systems');
   });
 
-  it('accepts topic names that differ only in case, as Kafka does', async () => {
+  it('accepts topic names that differ only in case, as Kafka does, if the disk can hold both', async () => {
     harness.forge('case.fence', [{ name: 'logs/Orders-0/a' }, { name: 'logs/orders-0/a' }]);
-    await harness.extract('case.fence');
-    expect(harness.readFiles('out').has('logs/Orders-0/a')).toBe(true);
+    if (hasFeature('caseSensitiveDisk')) {
+      await harness.extract('case.fence');
+      expect(harness.readFiles('out').has('logs/Orders-0/a')).toBe(true);
+    } else {
+      expect(await expectRejection('case.fence')).toContain(
+        'collides with another entry on this file system',
+      );
+    }
   });
 
   it('rejects a name used for both a file and a directory', async () => {

@@ -1,21 +1,14 @@
-import {
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterAll, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { assertSafeOutputPath, isWithin, type OutputKind } from '#core/snapshot/save/output-path.ts';
 import { writeAtomically } from '#core/snapshot/save/write-file.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
-const FOLDER = realpathSync(mkdtempSync(join(tmpdir(), 'fencepost-target-'))).replaceAll('\\', '/');
+const FOLDER = createTestDirectory();
 const disk = new NodeDisk();
 
 function createFile(name: string, contents = 'something'): string {
@@ -35,7 +28,7 @@ function getRejection(path: string, kind: OutputKind): string | undefined {
 }
 
 describe('output path validation', () => {
-  afterAll(() => rmSync(FOLDER, { recursive: true }));
+  afterAll(() => removeRecursively(FOLDER));
 
   it.each([
     ['of nothing', `${FOLDER}/new.fence`, 'fence', undefined],

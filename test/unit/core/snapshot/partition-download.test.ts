@@ -1,20 +1,19 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
 import { createTransactionMetadata } from '#core/coordinator/transaction/transaction-metadata.ts';
 import { encodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { FetchedBatches, LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import { PartitionDownload } from '#core/snapshot/fetch/partition-download.ts';
+import { createTestDirectory } from '../../../support/system/files.ts';
 
 test('discards prepared transactions and checksums when retention restarts the download', async () => {
   const { disk, clock } = createNodePlatform();
-  const directory = mkdtempSync(join(tmpdir(), 'fencepost-download-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = createTestDirectory();
+  onTestFinished(() => removeRecursively(directory));
   const transactionalId = 'payments';
   const fresh = createTransactionMetadata({ transactionalId, producerId: 7, timeoutMs: 60_000, nowMs: 0 });
   const metadata = { ...fresh, producerEpoch: 0, state: 'PrepareCommit' } as const;

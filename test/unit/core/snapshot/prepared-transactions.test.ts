@@ -1,11 +1,11 @@
-import { cpSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createTransactionMetadata } from '#core/coordinator/transaction/transaction-metadata.ts';
 import { encodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
 import type { PreparedTransactionView } from '#core/lab-api/views/snapshot-views.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
@@ -20,6 +20,7 @@ import {
   topicConfig,
 } from '../../../support/log-harness.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { copyRecursively } from '../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const CLEAN_SHUTDOWN = '.kafka_cleanshutdown';
@@ -105,8 +106,8 @@ describe('prepared transactions in a log snapshot', () => {
     async (point) => {
       writeTransactions();
       await manager.close();
-      cpSync(logs.directory, archives.path('data'), { recursive: true });
-      if (point === 'crashed') rmSync(join(archives.path('data'), CLEAN_SHUTDOWN));
+      copyRecursively(logs.directory, archives.path('data'));
+      if (point === 'crashed') removeRecursively(join(archives.path('data'), CLEAN_SHUTDOWN));
       const snapshot = await snapshotCopy();
       expect(snapshot.point).toBe(point);
       expect(snapshot.decided).toEqual([PREPARED]);
@@ -121,7 +122,7 @@ describe('prepared transactions in a log snapshot', () => {
   it('counts each open transaction once and excludes prepared ones', async () => {
     writeTransactions();
     await manager.close();
-    cpSync(logs.directory, archives.path('data'), { recursive: true });
+    copyRecursively(logs.directory, archives.path('data'));
     const { checks } = await snapshotCopy();
     expect(checks.find(({ check }) => check === 'openTransactions')?.params).toEqual({ count: 1 });
   });
@@ -129,7 +130,7 @@ describe('prepared transactions in a log snapshot', () => {
   it('lists a prepared transaction in the manifest and the README', async () => {
     writeTransactions();
     await manager.close();
-    cpSync(logs.directory, archives.path('data'), { recursive: true });
+    copyRecursively(logs.directory, archives.path('data'));
     await archives.write('pack.fence', { snapshot: await snapshotCopy() });
     const manifest = await archives.extract('pack.fence');
     expect(manifest.decided).toEqual([PREPARED]);
@@ -142,7 +143,7 @@ describe('prepared transactions in a log snapshot', () => {
     writeTransactions();
     appendMarker(orders, 'COMMIT', { producerId: 7, epoch: 4 });
     await manager.close();
-    cpSync(logs.directory, archives.path('data'), { recursive: true });
+    copyRecursively(logs.directory, archives.path('data'));
     expect((await snapshotCopy()).decided).toEqual([{ ...PREPARED, partitions: [] }]);
   });
 

@@ -1,5 +1,5 @@
-import { cpSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { inspect } from '#core/inspect/inspect.ts';
@@ -16,8 +16,9 @@ import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { writeRedactedArchive } from '#core/snapshot/redact/redact-archive.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
 
-const FIXTURES = join(import.meta.dirname, '../../../fixtures');
+const FIXTURES = fixturePath();
 const SEGMENT = '00000000000000000000.log';
 const MARK = Buffer.from('MARK-secret');
 const TOKEN = /^#[0-9a-f]{16}$/;
@@ -166,7 +167,7 @@ describe.each([
     'magic-3',
     'zero-tail',
   ])('a corrupt log becomes a valid one: %s', async (variant) => {
-    cpSync(join(FIXTURES, 'corrupt', variant, 'data'), harness.path('data'), { recursive: true });
+    copyRecursively(join(FIXTURES, 'corrupt', variant, 'data'), harness.path('data'));
     const { corruptions } = await redact(harness.path('data'));
     // An omitted batch leaves an offset gap.
     expect(corruptions.filter(({ params }) => !/offset/.test(String(params['expected'])))).toEqual([]);

@@ -1,26 +1,25 @@
 import { execFileSync } from 'node:child_process';
 import {
-  cpSync,
   mkdirSync,
   readdirSync,
   readFileSync,
-  rmSync,
   statSync,
   symlinkSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Disk } from '#core/base/disk.ts';
 import { Task } from '#core/base/task.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const RECOVERY_POINTS = 'recovery-point-offset-checkpoint';
@@ -35,7 +34,7 @@ describe('log snapshot of a directory', () => {
   afterEach(() => harness.close());
 
   function copy(set: string): string {
-    cpSync(join(fixturePath(set), 'data'), harness.path('data'), { recursive: true });
+    copyRecursively(join(fixturePath(set), 'data'), harness.path('data'));
     return harness.path('data');
   }
 
@@ -95,8 +94,8 @@ describe('log snapshot of a directory', () => {
   /** Copies the fixture as a crash before the first flush would leave it. */
   function copyAsCrashed(): string {
     const directory = copy('log-dirs/rolled');
-    rmSync(join(directory, CLEAN_SHUTDOWN));
-    rmSync(join(directory, RECOVERY_POINTS));
+    removeRecursively(join(directory, CLEAN_SHUTDOWN));
+    removeRecursively(join(directory, RECOVERY_POINTS));
     return directory;
   }
 
@@ -198,7 +197,7 @@ describe('log snapshot of a directory', () => {
   it('includes an unfinished .swap file', async () => {
     const directory = copyAsCrashed();
     const name = 'rolled-0/00000000000000000007.log';
-    cpSync(join(directory, name), join(directory, `${name}.swap`));
+    copyRecursively(join(directory, name), join(directory, `${name}.swap`));
     expect((await read(directory)).files.map(({ path }) => path)).toContain(`${name}.swap`);
   });
 
@@ -262,7 +261,7 @@ describe('log snapshot of a directory', () => {
     requireFeature(context, 'specialFiles');
     const directory = copy('log-dirs/rolled');
     const path = join(directory, 'rolled-0/00000000000000000007.log');
-    rmSync(path);
+    removeRecursively(path);
     symlinkSync('/nowhere', path);
     await expect(read(directory)).rejects.toThrow(`${path} cannot be read: it is a broken symbolic link`);
   });
@@ -271,7 +270,7 @@ describe('log snapshot of a directory', () => {
     const directory = copy('log-dirs/rolled');
     writeFileSync(join(directory, 'rolled-0/foo.log'), 'notes');
     for (const name of readdirSync(join(directory, 'by-time-0')))
-      if (name.endsWith('.log')) rmSync(join(directory, 'by-time-0', name));
+      if (name.endsWith('.log')) removeRecursively(join(directory, 'by-time-0', name));
     const snapshot = await read(directory);
     const leftOut = snapshot.checks.filter(({ check }) => check === 'leftOut');
     expect(leftOut.map(({ params }) => params['file'])).toEqual(['by-time-0', 'rolled-0/foo.log']);
@@ -318,7 +317,7 @@ describe('log snapshot of a directory', () => {
       const task = new Task({
         clock: harness.clock,
         onProgress: () => {
-          rmSync(join(directory, removed), { recursive: true, force: true });
+          removeRecursively(join(directory, removed));
         },
       });
       const source = { disk, codecs, directory, partitionFilter: () => true, nowMs: 0, task };
@@ -332,7 +331,7 @@ describe('log snapshot of a directory', () => {
   it('writes no archive if the directory changed after it was scanned', async () => {
     const directory = copy('log-dirs/rolled');
     const snapshot = await read(directory);
-    rmSync(join(directory, CLEAN_SHUTDOWN));
+    removeRecursively(join(directory, CLEAN_SHUTDOWN));
     await expect(harness.write('pack.fence', { snapshot })).rejects.toThrow('again');
     expect(readdirSync(harness.folder)).toEqual(['data']);
   });

@@ -1,4 +1,3 @@
-import { cpSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { PreparedTransactionView } from '#core/lab-api/views/snapshot-views.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
@@ -14,6 +13,7 @@ import {
   START_MS,
 } from '../../../support/log-harness.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { copyRecursively } from '../../../support/system/files.ts';
 
 describe('log snapshot of a running broker (INV-18)', () => {
   let logs: LogHarness;
@@ -70,7 +70,7 @@ describe('log snapshot of a running broker (INV-18)', () => {
   /** Shuts down cleanly and returns the names of the files that differ from the snapshot. */
   async function diffAgainstShutdown(extracted: ReadonlyMap<string, Buffer>): Promise<readonly string[]> {
     await manager.close();
-    cpSync(logs.directory, archives.path('left'), { recursive: true });
+    copyRecursively(logs.directory, archives.path('left'));
     const afterShutdown = archives.readFiles('left');
     const names = new Set([...afterShutdown.keys(), ...extracted.keys()]);
     return [...names]
@@ -95,7 +95,7 @@ describe('log snapshot of a running broker (INV-18)', () => {
     writeTransactions(12);
     await writeAndExtract(snapshot);
     const opened = new LogHarness();
-    cpSync(archives.path('out/logs'), opened.directory, { recursive: true });
+    copyRecursively(archives.path('out/logs'), opened.directory);
     const reopened = await opened.open();
     const copy = reopened.get({ topic: 'orders', partition: 0 });
     expect(copy).toMatchObject({

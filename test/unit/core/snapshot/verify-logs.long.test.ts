@@ -1,11 +1,12 @@
-import { cpSync, existsSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { type VerifiedLogs, verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
-import { fixturePath } from '../../../support/log-harness.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
 
 const LOG = 'logs/orders-0/00000000000000000000.log';
 
@@ -47,14 +48,14 @@ describe('verification of the logs in a snapshot archive', () => {
   }
 
   const copyFixture = (set: string): string => {
-    cpSync(join(fixturePath(set), 'data'), harness.path('data'), { recursive: true });
+    copyRecursively(join(fixturePath(set), 'data'), harness.path('data'));
     return harness.path('data');
   };
 
   const exportOrdersPartition = (): Promise<SnapshotManifest> => {
     const data = copyFixture('log-dirs/txn-basic');
     for (const name of readdirSync(data)) {
-      if (/-[0-9]+$/.test(name) && name !== 'orders-0') rmSync(join(data, name), { recursive: true });
+      if (/-[0-9]+$/.test(name) && name !== 'orders-0') removeRecursively(join(data, name));
     }
     return exportAndExtract(data);
   };
@@ -65,7 +66,7 @@ describe('verification of the logs in a snapshot archive', () => {
       const data = copyFixture(set);
       const markerFile = join(data, '.kafka_cleanshutdown');
       if (isClean) writeFileSync(markerFile, '{"version":0,"brokerEpoch":-1}');
-      else rmSync(markerFile, { force: true });
+      else removeRecursively(markerFile);
       const manifest = await exportAndExtract(data);
       const { statusCounts, corruptions } = await verify(manifest);
       expect(corruptions).toEqual([]);
@@ -109,7 +110,7 @@ describe('verification of the logs in a snapshot archive', () => {
     await expect(verify(manifest)).rejects.toThrow(
       'log end offset of orders-0 is 23, but the manifest declares 24',
     );
-    rmSync(log);
+    removeRecursively(log);
     await expect(verify(manifest)).rejects.toThrow(
       'log end offset of orders-0 is 0, but the manifest declares 24',
     );

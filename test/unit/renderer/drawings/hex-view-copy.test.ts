@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { annotateBatch } from '#core/inspect/annotate/annotate-batch.ts';
 import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
@@ -10,10 +9,9 @@ import {
   getHexDigits,
 } from '../../../../renderer/drawings/hex-view/hex-view-copy.ts';
 import { parseVarintBits } from '../../../../renderer/drawings/hex-view/varint-bits.ts';
+import { fixturePath } from '../../../support/system/files.ts';
 
-const LOG = fileURLToPath(
-  new URL('../../../fixtures/log-dirs/plain/data/plain-0/00000000000000000000.log', import.meta.url),
-);
+const LOG = fixturePath('log-dirs/plain/data/plain-0/00000000000000000000.log');
 /** The batch with five headers at byte 106 of a segment written by Apache Kafka. */
 const BATCH =
   [...iterateBatches(fs.readFileSync(LOG))].find(({ start }) => start === 106)?.batchBytes ?? Buffer.alloc(0);

@@ -6,9 +6,10 @@ import { EventBus } from '#core/events/event-bus.ts';
 import { readClusterState } from '#core/log/directory/cluster-file.ts';
 import { MetadataImage } from '#core/log/kraft/metadata-log.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
-import { fixturePath } from '../../../../support/log-harness.ts';
 import { ArchiveHarness } from '../../../../support/snapshot/archive-harness.ts';
+import { copyRecursively, fixturePath } from '../../../../support/system/files.ts';
 
 const METADATA_LOG = '__cluster_metadata-0/00000000000000000000.log';
 const SNAPSHOT = '__cluster_metadata-0/00000000000000000049-0000000001.checkpoint';
@@ -33,8 +34,8 @@ afterEach(async () => {
 });
 
 const copy = (name: string, to = '') =>
-  fs.cpSync(fixturePath(`kafka-directories/${name}`), `${directory}/${to}`, { recursive: true });
-const remove = (name: string) => fs.rmSync(`${directory}/${name}`, { recursive: true });
+  copyRecursively(fixturePath(`kafka-directories/${name}`), `${directory}/${to}`);
+const remove = (name: string) => removeRecursively(`${directory}/${name}`);
 const edit = (name: string, change: (bytes: Buffer) => Buffer) =>
   fs.writeFileSync(`${directory}/${name}`, change(fs.readFileSync(`${directory}/${name}`)));
 const getLog = (topic: string) => requireNonNull(broker.logs.get({ topic, partition: 0 }), topic);

@@ -1,6 +1,5 @@
-import { linkSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { linkSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
@@ -9,6 +8,7 @@ import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import { SNAPSHOT_ARCHIVE_PARTS, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import { AlterConfigs } from '#core/protocol/messages/33-alter-configs.ts';
@@ -21,9 +21,10 @@ import {
   startLabWithClient,
   waitForProcess,
 } from '../../../../support/lab/running-lab.ts';
-import { fixturePath } from '../../../../support/log-harness.ts';
 import { type Entries, getLines, readEntries } from '../../../../support/snapshot/edit-archive.ts';
 import { runCli } from '../../../../support/system/cli.ts';
+import { createTestDirectory, fixturePath } from '../../../../support/system/files.ts';
+import { requireFeature } from '../../../../support/system/system-features.ts';
 
 const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 const TOPICS = ['orders', 'other'];
@@ -34,7 +35,7 @@ const COMBINATIONS = Array.from({ length: 2 ** SNAPSHOT_ARCHIVE_PARTS.length - 1
   SNAPSHOT_ARCHIVE_PARTS.filter((_part, bit) => (index + 1) & (1 << bit)),
 );
 
-const folder = mkdtempSync(join(tmpdir(), 'fencepost-export-'));
+const folder = createTestDirectory();
 const original = join(folder, 'original.fence');
 let running: RunningLab;
 let client: LabClient;
@@ -144,7 +145,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await running.stop();
-  rmSync(folder, { recursive: true, force: true });
+  removeRecursively(folder);
 });
 
 describe.each([
@@ -286,10 +287,11 @@ describe('an export onto an open snapshot', () => {
     await expectRejected(original);
   });
 
-  it('is rejected through a link to its directory', async () => {
+  it('is rejected through a link to its directory', async (context) => {
+    requireFeature(context, 'directoryLinks');
     const link = join(folder, 'link');
     symlinkSync(folder, link, 'junction');
-    onTestFinished(() => rmSync(link, { recursive: true }));
+    onTestFinished(() => removeRecursively(link));
     await expectRejected(join(link, 'original.fence'), archiveId);
   });
 

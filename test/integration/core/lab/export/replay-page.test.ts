@@ -1,6 +1,6 @@
 /** Checks the data of replay pages. `ReplayLab.expectSameWhenReopened` compares their steps with the lab's, and test/e2e opens them. */
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { FIGURE_BYTES_MAX, LANES_MAX } from '#core/lab/export/write-replay.ts';
@@ -8,8 +8,9 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import { listLanes } from '../../../../../renderer/features/story/step-notes.ts';
 import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
-import { buildTestBatch, fixturePath, START_MS } from '../../../../support/log-harness.ts';
+import { buildTestBatch, START_MS } from '../../../../support/log-harness.ts';
 import { readReplayPage } from '../../../../support/snapshot/replay-page.ts';
+import { fixturePath } from '../../../../support/system/files.ts';
 
 const MARKUP = '</script><!--<script>alert(1)</script>$&';
 
@@ -168,4 +169,17 @@ test('leaves an existing file unchanged if the export is cancelled', async () =>
   );
   await expect(exporting).rejects.toMatchObject({ failure: { code: 'CANCELLED' } });
   expect([readdirSync(driver.folder), readFileSync(path, 'utf8')]).toEqual([['earlier.html'], 'earlier']);
+});
+
+test('exports a topic that is named like a Windows device, in both formats and as a saved run', async () => {
+  const { sandbox, driver } = await startSandbox();
+  await sandbox.sim.settle(sandbox.sim.lab.createTopic('aux.events', 1));
+  await sandbox.send(await sandbox.startProducer({ topic: 'aux.events' }), 'kept');
+  const lane = { topic: 'aux.events', batches: [{ records: [{ value: 'kept' }] }] };
+  expect((await exportPage(driver)).lanes.at(-1)).toMatchObject(lane);
+  const source = await driver.open(await driver.export());
+  const lanes = await driver.calls['lanes.list']({ ...source, topics: ['aux.events'], recordsMax: 1 });
+  expect(lanes.value).toMatchObject([lane]);
+  await driver.relaunch();
+  expect(await driver.sim.lab.savedRuns?.list()).toMatchObject({ files: [{}], problems: [] });
 });

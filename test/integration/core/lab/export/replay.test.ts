@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { describe, expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
@@ -10,8 +10,8 @@ import { listLanes } from '../../../../../renderer/features/story/step-notes.ts'
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 import { readWindow } from '../../../../support/lab/window-queries.ts';
-import { fixturePath } from '../../../../support/log-harness.ts';
 import { getLines, readEntries, writeEntries } from '../../../../support/snapshot/edit-archive.ts';
+import { fixturePath } from '../../../../support/system/files.ts';
 
 const TEXT = { title: 'Fencing', description: 'Why A’s write fails', notes: [] };
 

@@ -1,16 +1,5 @@
-import {
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  truncateSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { TaskControl, TaskProgress } from '#core/base/task.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
@@ -22,13 +11,14 @@ import type {
   SnapshotArchiveView,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
-import { fixturePath } from '../../../../support/log-harness.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../../support/system/files.ts';
 
 const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 
 describe('the snapshot service', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'fencepost-snapshot-'));
+  const folder = createTestDirectory();
   let running: RunningLab;
   let client: LabClient;
 
@@ -46,7 +36,7 @@ describe('the snapshot service', () => {
   });
   afterAll(async () => {
     await running.stop();
-    rmSync(folder, { recursive: true, force: true });
+    removeRecursively(folder);
   });
 
   function exportTo(
@@ -308,9 +298,7 @@ describe('the snapshot service', () => {
 
   it('exports from an opened directory and reports where corruption ends the records', async () => {
     const data = join(folder, 'cut');
-    cpSync(join(fixturePath('log-dirs/rolled'), 'data/rolled-0'), join(data, 'rolled-0'), {
-      recursive: true,
-    });
+    copyRecursively(join(fixturePath('log-dirs/rolled'), 'data/rolled-0'), join(data, 'rolled-0'));
     const log = join(data, 'rolled-0', '00000000000000000007.log');
     truncateSync(log, 30);
     const { id } = await client.call('opened.open', { path: data });

@@ -1,17 +1,17 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { expect, onTestFinished, test } from 'vitest';
 import { toRunSourceId } from '#core/lab/runs/scenarios/run-source.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
+import { createTestDirectory } from '../../../../support/system/files.ts';
 
 test.each(['acks-and-leader-failure', 'below-min-isr', 'prepared-commit-failover'])(
   'exports the logs, requests and results of the temporary cluster of %s',
   { timeout: 120_000 },
   async (id) => {
-    const folder = mkdtempSync(join(tmpdir(), 'fencepost-snapshot-'));
+    const folder = createTestDirectory();
     const { running, client } = await startLabWithClient();
-    onTestFinished(() => running.stop().finally(() => rmSync(folder, { recursive: true, force: true })));
+    onTestFinished(() => running.stop().finally(() => removeRecursively(folder)));
     const { runId, topics } = await running.lab.scenarios.start({ scenario: id }).ended;
     const { selection, scenario } = running.lab.scenarios.getExport(runId);
     const path = join(folder, 'run.fence');

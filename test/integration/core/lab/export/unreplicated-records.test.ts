@@ -1,16 +1,16 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { expect, onTestFinished, test } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
+import { createTestDirectory } from '../../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 
 test('opens a log snapshot with records above the high watermark, and keeps its origin in a copy', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'fencepost-snapshot-'));
+  const folder = createTestDirectory();
   const { running, client } = await startLabWithClient(2, 3);
-  onTestFinished(() => running.stop().finally(() => rmSync(folder, { recursive: true, force: true })));
+  onTestFinished(() => running.stop().finally(() => removeRecursively(folder)));
   const { cluster, platform } = running.lab;
   const overrides = { 'min.insync.replicas': '3' };
   await cluster.admin.createTopic({ name: 'orders', partitions: 1, replicas: [[1, 2, 3]], overrides });

@@ -1,10 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterAll, assert, beforeAll, describe, expect, it } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../support/lab/exercise-source.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
 import { createCrowdedEntries } from '../../../../support/snapshot/crowd-archive.ts';
@@ -18,13 +17,14 @@ import {
 import { exaggerateArchive } from '../../../../support/snapshot/exaggerate-archive.ts';
 import { createFuzzedEntries, listSeeds, ORIGINALS } from '../../../../support/snapshot/fuzzed-snapshots.ts';
 import { mutateArchive } from '../../../../support/snapshot/mutate-archive.ts';
+import { createTestDirectory } from '../../../../support/system/files.ts';
 
 const SEEDS = listSeeds('1-6');
 const TIMELINE = 'timeline.ndjson';
 const MIB = 1024 * 1024;
 const DEEP_JSON = '['.repeat(50_000) + ']'.repeat(50_000);
 
-const folder = mkdtempSync(join(tmpdir(), 'fencepost-untrusted-'));
+const folder = createTestDirectory();
 let running: RunningLab;
 let client: LabClient;
 let original: Entries;
@@ -35,7 +35,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await running.stop();
-  rmSync(folder, { recursive: true, force: true });
+  removeRecursively(folder);
 });
 
 function exerciseEntries(entries: Entries): Promise<ExerciseResult> {

@@ -5,8 +5,8 @@ import { listLanes } from '../../../../../renderer/features/story/step-notes.ts'
 import { USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { startUsedLab } from '../../../../support/lab/used-lab.ts';
-import { fixturePath } from '../../../../support/log-harness.ts';
 import { readReplayPage } from '../../../../support/snapshot/replay-page.ts';
+import { fixturePath } from '../../../../support/system/files.ts';
 
 type Replay = Awaited<ReturnType<ReplayLab['read']>>;
 

@@ -4,7 +4,7 @@ import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import { exerciseSource } from '../../../../support/lab/exercise-source.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
-import { fixturePath } from '../../../../support/log-harness.ts';
+import { fixturePath } from '../../../../support/system/files.ts';
 
 const SNAPSHOT = fixturePath('snapshots/fencing-replay.fence');
 /** These describe the opening, the scan or the export itself: its ID, time and temporary files. */

@@ -7,7 +7,7 @@ import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { requireCapability } from '#core/lab/sources/cluster.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
-import { fixturePath } from '../../../../support/log-harness.ts';
+import { fixturePath } from '../../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 

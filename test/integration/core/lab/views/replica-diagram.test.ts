@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import path from 'node:path';
+import path from 'pathe';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';

@@ -90,7 +90,7 @@ test('describes the data of an earlier session, and reports it as unknown once i
   await earlier.send(open, 'A', 'B');
   await earlier.sim.settle(earlier.sim.lab.stop());
 
-  const sim = await SimLab.start(1, earlier.sim.lab.directory);
+  const sim = await SimLab.start(1, { directory: earlier.sim.lab.directory });
   const recorder = createRecorder(sim);
   const { at, window } = await recorder.record('start');
   expect(window.lanes).toMatchObject([{ lastStableOffset: 0, batches: [{ verdict: 'open' }] }]);

@@ -1,6 +1,3 @@
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { BrokerSettings } from '#core/broker/settings/broker-settings.ts';
 import {
@@ -13,12 +10,14 @@ import { TOPIC_SYNONYMS } from '#core/config/broker/topic-config.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { ClusterFile, readClusterState } from '#core/log/directory/cluster-file.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory } from '../../../../support/system/files.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'settings-'));
+  directory = createTestDirectory();
 });
-afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
+afterEach(() => removeRecursively(directory));
 
 function createSettings(
   staticConfig: { readonly [key: string]: string } = {},

@@ -1,14 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterEach, describe, expect, test } from 'vitest';
 import { CLEANER_CHECKPOINT, readOffsetCheckpoint } from '#core/log/directory/checkpoint-file.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
-import {
-  type ConfigOverrides,
-  fixturePath,
-  LogHarness,
-  topicConfig,
-} from '../../../../support/log-harness.ts';
+import { type ConfigOverrides, LogHarness, topicConfig } from '../../../../support/log-harness.ts';
+import { fixturePath } from '../../../../support/system/files.ts';
 
 interface TopicFixture {
   readonly cleanedAtMs: number;

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from 'pathe';
 import { afterEach, expect, test } from 'vitest';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { CODECS } from '#core/protocol/compression/compression.ts';
@@ -10,11 +10,11 @@ import {
   append,
   buildTestBatch,
   createOrders,
-  fixturePath,
   LogHarness,
   START_MS,
   topicConfig,
 } from '../../../../support/log-harness.ts';
+import { fixturePath } from '../../../../support/system/files.ts';
 
 interface LoggedRecord {
   readonly offset: number;

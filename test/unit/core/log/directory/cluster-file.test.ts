@@ -1,16 +1,17 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
+import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ClusterFile, readClusterState } from '#core/log/directory/cluster-file.ts';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory } from '../../../../support/system/files.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'cluster-file-'));
+  directory = createTestDirectory();
 });
-afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
+afterEach(() => removeRecursively(directory));
 
 const disk = new NodeDisk();
 const topic = {
@@ -43,7 +44,7 @@ describe('fencepost.json', () => {
 
   test('keeps its in-memory state if a write fails', () => {
     const file = new ClusterFile(disk, directory);
-    fs.rmSync(directory, { recursive: true });
+    removeRecursively(directory);
     expect(() => file.update({ nextProducerId: 5 })).toThrow('ENOENT');
     expect(file.state.nextProducerId).toBe(0);
   });

@@ -1,8 +1,10 @@
-import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { LogManager } from '#core/log/log-manager.ts';
-import { fixturePath, LogHarness, topicConfig } from '../../../../support/log-harness.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { LogHarness, topicConfig } from '../../../../support/log-harness.ts';
+import { fixturePath } from '../../../../support/system/files.ts';
 
 /** Minutes after the fixtures were written, so that no producer id has expired. */
 const NOW_MS = 1_796_050_000_000;
@@ -83,8 +85,8 @@ function getExpectedState(expectations: FixtureExpectations) {
 
 /** Simulates an unclean shutdown by removing the clean shutdown file and the recovery points. */
 function simulateCrash(directory: string): void {
-  rmSync(join(directory, '.kafka_cleanshutdown'), { force: true });
-  rmSync(join(directory, 'recovery-point-offset-checkpoint'), { force: true });
+  removeRecursively(join(directory, '.kafka_cleanshutdown'));
+  removeRecursively(join(directory, 'recovery-point-offset-checkpoint'));
 }
 
 /** Reads all partition files, keyed by `partition/file`. */
@@ -151,7 +153,8 @@ describe.each(['plain', 'txn-basic', 'txn-tv1', 'rolled', 'idempotent', 'logappe
       const kafkaFiles = readPartitionFiles(harness.directory);
       simulateCrash(harness.directory);
       for (const name of kafkaFiles.keys()) {
-        if (/\.(index|timeindex|txnindex|snapshot)$/.test(name)) rmSync(join(harness.directory, name));
+        if (/\.(index|timeindex|txnindex|snapshot)$/.test(name))
+          removeRecursively(join(harness.directory, name));
       }
       const manager = await harness.open();
       await manager.close();
@@ -169,7 +172,7 @@ describe('a broker killed with open transactions', () => {
     simulateCrash(harness.directory);
     for (const name of kafkaFiles.keys()) {
       const path = join(harness.directory, name);
-      if (name.endsWith('.snapshot')) rmSync(path);
+      if (name.endsWith('.snapshot')) removeRecursively(path);
       // A killed broker leaves its index files at their preallocated size.
       if (name.endsWith('.index')) truncateSync(path, 10485760);
       if (name.endsWith('.timeindex')) truncateSync(path, 10485756);

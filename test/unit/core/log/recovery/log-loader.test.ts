@@ -1,7 +1,8 @@
-import { appendFileSync, readFileSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { appendFileSync, readFileSync, renameSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { PartitionLog } from '#core/log/partition-log.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../../support/fakes/failing-disk.ts';
 import { LogHarness } from '../../../../support/log-harness.ts';
 
@@ -29,8 +30,8 @@ function flip(path: string, at: number, bits: number): void {
 }
 
 function crash(): void {
-  rmSync(join(harness.directory, '.kafka_cleanshutdown'), { force: true });
-  rmSync(join(harness.directory, 'recovery-point-offset-checkpoint'), { force: true });
+  removeRecursively(join(harness.directory, '.kafka_cleanshutdown'));
+  removeRecursively(join(harness.directory, 'recovery-point-offset-checkpoint'));
 }
 
 async function withOpenedLog(check: (log: PartitionLog) => void): Promise<void> {
@@ -208,7 +209,7 @@ describe('recovery after an unclean shutdown', () => {
 describe('loading after a clean shutdown', () => {
   test('rebuilds a missing offset index', async () => {
     const path = file(`${'0'.repeat(18)}09.index`);
-    rmSync(path);
+    removeRecursively(path);
     await withOpenedLog((found) => {
       expect(found.logEndOffset).toBe(29);
       expect(
@@ -219,7 +220,7 @@ describe('loading after a clean shutdown', () => {
   });
 
   test('recreates a missing time index', async () => {
-    rmSync(file(`${'0'.repeat(18)}09.timeindex`));
+    removeRecursively(file(`${'0'.repeat(18)}09.timeindex`));
     await withOpenedLog((found) =>
       expect(found.segments()[1]?.files.map((entry) => entry.kind)).toContain('timeindex'),
     );
@@ -317,7 +318,7 @@ test.each([
   ['empty', ''],
   ['filled with zeros', '\0'.repeat(8)],
 ])('rebuilds a leader epoch checkpoint that a power loss left %s from all segments', async (_, contents) => {
-  rmSync(join(harness.directory, '.kafka_cleanshutdown'), { force: true });
+  removeRecursively(join(harness.directory, '.kafka_cleanshutdown'));
   writeFileSync(file('leader-epoch-checkpoint'), contents);
   await withOpenedLog(() => undefined);
   expect(readFileSync(file('leader-epoch-checkpoint'), 'utf8')).toBe('0\n1\n0 0\n');

@@ -1,8 +1,9 @@
-import { cpSync, readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { AppendResult } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { ConfigOverrides } from '../../../../support/log-harness.ts';
 import {
   append,
@@ -13,6 +14,7 @@ import {
   LogHarness,
   topicConfig,
 } from '../../../../support/log-harness.ts';
+import { copyRecursively } from '../../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const PRODUCER_ID = 7;
@@ -35,8 +37,8 @@ function createHarness(overrides: ConfigOverrides = {}): LogHarness {
 /** Returns a harness on a copy of the open log directory, as a killed process would leave it. */
 function simulateCrash(harness: LogHarness, overrides: ConfigOverrides = {}): LogHarness {
   const after = createHarness(overrides);
-  cpSync(harness.directory, after.directory, { recursive: true });
-  rmSync(join(after.directory, '.lock'));
+  copyRecursively(harness.directory, after.directory);
+  removeRecursively(join(after.directory, '.lock'));
   return after;
 }
 

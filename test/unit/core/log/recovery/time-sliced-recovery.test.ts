@@ -1,12 +1,12 @@
-import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, truncateSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { existsSync, readdirSync, truncateSync } from 'node:fs';
+import { join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Clock } from '#core/base/clock.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { LogManager } from '#core/log/log-manager.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import {
   append,
@@ -19,6 +19,7 @@ import {
   START_MS,
   topicConfig,
 } from '../../../../support/log-harness.ts';
+import { copyRecursively, createTestDirectory } from '../../../../support/system/files.ts';
 
 /** A clock that advances 1 ms each time it is read, so that time slices can be measured deterministically. */
 class CountingClock implements Clock {
@@ -55,7 +56,7 @@ let recovering: EventPayload<'log.recovering'>[];
 
 beforeEach(() => {
   harness = new LogHarness();
-  crashed = mkdtempSync(join(tmpdir(), 'fencepost-crashed-'));
+  crashed = createTestDirectory();
   clock = new CountingClock();
   bus = new EventBus(clock);
   recovering = [];
@@ -66,14 +67,14 @@ beforeEach(() => {
 
 afterEach(() => {
   harness.remove();
-  rmSync(crashed, { recursive: true, force: true });
+  removeRecursively(crashed);
 });
 
 /** Runs `fill` and copies the directory while it is still open, as a crash would leave it. */
 async function crash(fill: (manager: LogManager) => void): Promise<void> {
   const manager = await harness.open();
   fill(manager);
-  cpSync(harness.directory, crashed, { recursive: true, filter: (path) => !path.endsWith('.lock') });
+  copyRecursively(harness.directory, crashed, (path) => !path.endsWith('.lock'));
   await manager.close();
   for (const folder of readdirSync(crashed)) {
     const index = join(crashed, folder, '00000000000000000000.index');

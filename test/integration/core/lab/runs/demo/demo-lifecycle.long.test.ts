@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
@@ -8,9 +5,11 @@ import { startLab } from '#core/host/start-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import type { DemoStep } from '#core/lab-api/views/demo-views.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { playDemo } from '../../../../../support/lab/demo-driver.ts';
 import { getBroker, getPartitionLog } from '../../../../../support/lab/embedded-broker.ts';
 import { sendExternally } from '../../../../../support/lab/external-client.ts';
+import { createTestDirectory } from '../../../../../support/system/files.ts';
 
 const START = { kind: 'start', producer: 'A' } as const;
 const FRESH = {
@@ -28,12 +27,12 @@ async function start(): Promise<void> {
 }
 
 beforeEach(async () => {
-  data = mkdtempSync(join(tmpdir(), 'fencepost-demo-'));
+  data = createTestDirectory();
   await start();
 });
 afterEach(async () => {
   await running.stop();
-  rmSync(data, { recursive: true, force: true });
+  removeRecursively(data);
 });
 
 describe('a run of the demo', { timeout: 120_000 }, () => {

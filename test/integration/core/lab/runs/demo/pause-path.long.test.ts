@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { describeInstallation } from '#core/host/installation.ts';
 import { ProcessHost } from '#core/host/process-host.ts';
@@ -12,8 +9,10 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { type DemoView, isInProgress } from '#core/lab-api/views/demo-views.ts';
 import type { LaneView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { playDemo } from '../../../../../support/lab/demo-driver.ts';
 import { startLabWithClient } from '../../../../../support/lab/running-lab.ts';
+import { createTestDirectory } from '../../../../../support/system/files.ts';
 
 describe.each<TransactionVersion>([1, 2])(
   'the pause path under transaction.version %i',
@@ -200,7 +199,7 @@ describe.each<TransactionVersion>([1, 2])(
 
 describe('a system without SIGSTOP', () => {
   it('runs the demo with processes that wait on a pipe', async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'fencepost-pipe-'));
+    const directory = createTestDirectory();
     const launcher = new ProcessHost({ pauseMethod: 'pipe' });
     const lab = await Lab.start({
       platform: createNodePlatform(),
@@ -222,7 +221,7 @@ describe('a system without SIGSTOP', () => {
       );
     } finally {
       await lab.stop();
-      rmSync(directory, { recursive: true, force: true });
+      removeRecursively(directory);
     }
   });
 });

@@ -9,11 +9,12 @@ import type { LabClient } from '#core/lab-api/client.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { startLabWithClient } from '../../../../../support/lab/running-lab.ts';
-import { fixturePath } from '../../../../../support/log-harness.ts';
 import { ArchiveHarness } from '../../../../../support/snapshot/archive-harness.ts';
 import { buildTar } from '../../../../../support/snapshot/build-tar.ts';
 import { buildZip } from '../../../../../support/snapshot/build-zip.ts';
 import { runCli } from '../../../../../support/system/cli.ts';
+import { copyRecursively, fixturePath } from '../../../../../support/system/files.ts';
+import { requireFeature } from '../../../../../support/system/system-features.ts';
 
 const META = 'version=1\nnode.id=1\ncluster.id=AAAAAAAAAAAAAAAAAAAAAQ\n';
 const BLOCKED = { code: 'lso-blocked', topic: 'orders', partition: 2, transactionalId: 'tx-open' };
@@ -38,10 +39,7 @@ async function writeCopies(): Promise<void> {
     ['node-2', '__transaction_state'],
   ] as const) {
     const filter = (from: string): boolean => !/-\d+$/.test(from) || from.includes(topic);
-    fs.cpSync(fixturePath('log-dirs/txn-basic/data'), harness.path(`copies/${node}/data`), {
-      recursive: true,
-      filter,
-    });
+    copyRecursively(fixturePath('log-dirs/txn-basic/data'), harness.path(`copies/${node}/data`), filter);
     const meta = harness.path(`copies/${node}/data/meta.properties`);
     fs.writeFileSync(meta, fs.readFileSync(meta, 'utf8').replace('node.id=1', node.replace('-', '.id=')));
   }
@@ -127,7 +125,7 @@ it('shows both a deleted topic and its shorter successor in the window, Doctor, 
 
 it('leaves topics of one name out of an export, and reports it', async () => {
   for (const node of ['a', 'b']) writeReplica(node, [0]);
-  fs.cpSync(harness.path('a/t-0'), harness.path('a/other-0'), { recursive: true });
+  copyRecursively(harness.path('a/t-0'), harness.path('a/other-0'));
   writeTopicId('a', OLD_ID);
   writeTopicId('b', NEW_ID);
   const { id: source } = await client.call('opened.open', { path: harness.path('') });
@@ -211,21 +209,25 @@ it('reads an archive in doctor, inspect and export', async () => {
   expect(exported).toMatchObject({ status: 0, out: expect.stringContaining('archive verified') });
 });
 
-it.each([['a'], ['a', 'b']])('reports a linked broker directory beside %s in an export', async (...nodes) => {
-  for (const node of nodes) writeReplica(`brokers/${node}`, [0]);
-  writeReplica('elsewhere', [0, 0]);
-  fs.symlinkSync(harness.path('elsewhere'), harness.path('brokers/linked'), 'junction');
-  const { id: source } = await client.call('opened.open', { path: harness.path('brokers') });
-  const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
-  const { checks } = await client.call('snapshots.export', {
-    ...selection,
-    source,
-    path: null,
-    scenario: null,
-  });
-  expect(checks.filter(({ check }) => check === 'leftOut')).toMatchObject([{ params: { file: 'linked' } }]);
-  await client.call('opened.close', { id: source });
-});
+it.for([['a'], ['a', 'b']])(
+  'reports a linked broker directory beside %s in an export',
+  async (nodes, context) => {
+    requireFeature(context, 'directoryLinks');
+    for (const node of nodes) writeReplica(`brokers/${node}`, [0]);
+    writeReplica('elsewhere', [0, 0]);
+    fs.symlinkSync(harness.path('elsewhere'), harness.path('brokers/linked'), 'junction');
+    const { id: source } = await client.call('opened.open', { path: harness.path('brokers') });
+    const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+    const { checks } = await client.call('snapshots.export', {
+      ...selection,
+      source,
+      path: null,
+      scenario: null,
+    });
+    expect(checks.filter(({ check }) => check === 'leftOut')).toMatchObject([{ params: { file: 'linked' } }]);
+    await client.call('opened.close', { id: source });
+  },
+);
 
 it('names an archive without logs, not the folder to which it was extracted', async () => {
   const path = harness.path('notes.tar.gz');

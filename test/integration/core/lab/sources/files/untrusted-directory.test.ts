@@ -1,24 +1,24 @@
 /** Opens hostile log directories and makes every call on them. `DIRECTORY_SEEDS=1-1000` selects the generated cases. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import path from 'pathe';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { CallName } from '#core/lab-api/contract.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { BatchBuilder, NO_PRODUCER } from '#core/protocol/records/batch-builder.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../../support/lab/exercise-source.ts';
 import { createMutatedDirectory } from '../../../../../support/lab/mutate-directory.ts';
 import { startLabWithClient } from '../../../../../support/lab/running-lab.ts';
-import { requireFeature } from '../../../../../support/system/system-features.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../../../support/system/files.ts';
+import { hasFeature, requireFeature } from '../../../../../support/system/system-features.ts';
 
-const TEMPLATE = fileURLToPath(new URL('../../../../../fixtures/log-dirs/txn-basic/data', import.meta.url));
+const TEMPLATE = fixturePath('log-dirs/txn-basic/data');
 const SEGMENT = '00000000000000000000';
 const SECRET = 'a private file';
 const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['DIRECTORY_SEEDS'] ?? '1-8')
@@ -41,7 +41,7 @@ beforeAll(async () => {
 afterAll(() => running.stop());
 
 beforeEach(() => {
-  parent = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'untrusted-')));
+  parent = createTestDirectory({ prefersMemory: true });
   directory = path.join(parent, 'logs');
   privateDirectory = path.join(parent, 'private');
   fs.mkdirSync(privateDirectory);
@@ -58,20 +58,20 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.mocked(NodeDisk.prototype.open).mockClear().mockRestore();
-  fs.rmSync(parent, { recursive: true, force: true });
+  removeRecursively(parent);
 });
 
 /** Copies one partition and the top-level files of a cleanly shut down directory. */
 function copyTemplate(): void {
   const filter = (from: string): boolean => !/-\d+$/.test(from) || from.endsWith('orders-0');
-  fs.cpSync(TEMPLATE, directory, { recursive: true, filter });
+  copyRecursively(TEMPLATE, directory, filter);
   fs.writeFileSync(path.join(directory, '.kafka_cleanshutdown'), '');
 }
 
 /** Removes an entry of the directory and returns its path. */
 function vacate(name: string): string {
   const file = path.join(directory, name);
-  fs.rmSync(file, { force: true });
+  removeRecursively(file);
   return file;
 }
 
@@ -245,7 +245,7 @@ describe('generated directories', () => {
   });
 
   it.for(groups)('survives the seeds from %i', async (seeds) => {
-    const hasSpecialFiles = process.platform !== 'win32';
+    const hasSpecialFiles = hasFeature('specialFiles');
     const failures = await Promise.all(
       seeds.map((seed) =>
         exerciseWithoutLeak(

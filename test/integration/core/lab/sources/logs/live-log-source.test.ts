@@ -1,4 +1,4 @@
-import { dirname } from 'node:path';
+import { dirname } from 'pathe';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { BrokerCluster } from '#core/broker/broker-cluster.ts';

@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import path from 'node:path';
+import path from 'pathe';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { CHALLENGES } from '#core/challenge/catalogue.ts';
@@ -10,9 +10,11 @@ import type { LabClient } from '#core/lab-api/client.ts';
 import { type CallName, labContract } from '#core/lab-api/contract.ts';
 import { createErrorReport } from '#core/lab-api/diagnostics.ts';
 import { DEFAULT_APPLICATION } from '#core/lab-api/verify-contract.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { type Exchange, PASS } from '#core/protocol/interceptor.ts';
 import { createProducerSettings, startLabWithClient } from '../../../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../../../support/lab/sandbox-lab.ts';
+import { createTestDirectory } from '../../../../../support/system/files.ts';
 
 const SECRET = 'correct-horse-battery';
 /** Written independently of the client's own allow-list. */
@@ -117,8 +119,8 @@ test('the password reaches the broker, but no response, event, diagnostics, comm
   await client.call('demo.act', { kind: 'start', producer: 'A' });
   await vi.waitUntil(async () => (await remote.demo.describe()).situation === 'open', 60_000);
   const { topic, osPid } = (await remote.demo.describe()).values;
-  const archive = path.join(fs.mkdtempSync(`${local.directory}-export`), 'remote.fence');
-  onTestFinished(() => fs.rmSync(path.dirname(archive), { recursive: true }));
+  const archive = path.join(createTestDirectory(), 'remote.fence');
+  onTestFinished(() => removeRecursively(path.dirname(archive)));
   await client.call('snapshots.export', { ...SELECTION, topics: [topic], path: archive, scenario: null });
   const { directory } = await client.call('snapshots.open', { path: archive, upload: null });
 

@@ -1,16 +1,17 @@
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import zlib from 'node:zlib';
+import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { DirectoryLogSource } from '#core/lab/sources/files/directory-log-source.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE } from '#core/protocol/records/record-batch.ts';
 import { RecordingScanWorker } from '../../../../../support/fakes/recording-scan-worker.ts';
-import { buildTestBatch, fixturePath } from '../../../../../support/log-harness.ts';
+import { buildTestBatch } from '../../../../../support/log-harness.ts';
+import { copyRecursively, createTestDirectory, fixturePath } from '../../../../../support/system/files.ts';
 import { requireFeature } from '../../../../../support/system/system-features.ts';
 
 const { disk, clock } = createNodePlatform();
@@ -20,15 +21,15 @@ let sources: DirectoryLogSource[];
 let scanWorker: RecordingScanWorker;
 
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), 'background-check-'));
+  folder = createTestDirectory();
   directory = path.join(folder, 'orders-0');
-  fs.cpSync(fixturePath('intact/orders-0'), directory, { recursive: true });
+  copyRecursively(fixturePath('intact/orders-0'), directory);
   sources = [];
   scanWorker = new RecordingScanWorker({ disk, clock });
 });
 afterEach(() => {
   for (const source of sources) source.close();
-  fs.rmSync(folder, { recursive: true, force: true });
+  removeRecursively(folder);
 });
 
 async function open(sourcePath = folder): Promise<DirectoryLogSource> {
@@ -60,7 +61,7 @@ function flipBits(name: string, at: number, mask: number): void {
 const truncate = (name: string, size: number): void => fs.truncateSync(resolveSegmentFile(name), size);
 const append = (name: string, bytes: Uint8Array): void => fs.appendFileSync(resolveSegmentFile(name), bytes);
 const remove = (...names: readonly string[]): void => {
-  for (const name of names) fs.rmSync(resolveSegmentFile(name));
+  for (const name of names) removeRecursively(resolveSegmentFile(name));
 };
 
 /** Swaps the first and last of the leading `entries` index entries. */

@@ -13,6 +13,7 @@ import { reportPartition } from '#core/inspect/transactions/partition-report.ts'
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { createLiveReader } from '#core/lab/sources/embedded/live-partition-reader.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { ATTRIBUTES, LENGTH, RECORD_COUNT } from '#core/protocol/records/batch-layout.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
@@ -26,9 +27,9 @@ import {
   appendVerified,
   buildTestBatch,
   createOrders,
-  fixturePath,
   LogHarness,
 } from '../../../../../support/log-harness.ts';
+import { copyRecursively, fixturePath } from '../../../../../support/system/files.ts';
 
 /** A partition as recorded from Apache Kafka, with the offsets that Java consumers received. */
 interface RecordedPartition extends TopicPartition {
@@ -48,9 +49,8 @@ function loadRecorded(set: string): readonly RecordedPartition[] {
 function copyFixture(set: string): LogHarness {
   const harness = new LogHarness().copyFixture(`log-dirs/${set}`);
   // Some fixtures hold only partitions.
-  fs.cpSync(fixturePath('log-dirs/plain/data/meta.properties'), `${harness.directory}/meta.properties`, {
-    force: false,
-  });
+  const meta = `${harness.directory}/meta.properties`;
+  if (!harness.disk.exists(meta)) copyRecursively(fixturePath('log-dirs/plain/data/meta.properties'), meta);
   onTestFinished(() => harness.remove());
   return harness;
 }
@@ -229,7 +229,7 @@ describe('the status of a record', () => {
 
   it('accounts for an abort that is missing from the transaction index', async () => {
     const harness = copyFixture('txn-basic');
-    fs.rmSync(`${harness.directory}/orders-0/00000000000000000000.txnindex`);
+    removeRecursively(`${harness.directory}/orders-0/00000000000000000000.txnindex`);
     const opened = await openPartition(harness.directory, ORDERS_0);
     expect(opened.find(({ verdict }) => verdict === 'aborted')?.visibility).toBe('both');
     expect(await (await startLive(harness))(ORDERS_0)).toEqual(opened);
