@@ -18,7 +18,6 @@ import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { FaultInjector } from '#core/faults/fault-injector.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
-import { waitForTermination } from '#core/host/termination.ts';
 import { ForeignDirectoryError, LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
@@ -61,7 +60,7 @@ const HEADLESS_DEFAULTS: { readonly [key: string]: string } = { 'num.partitions'
 export async function runBroker(args: BrokerArguments): Promise<number> {
   // Install the signal handlers first, because a script may send a signal as soon as it reads `ready`. A signal that
   // arrives during startup is handled once the broker has started.
-  const terminationSignal = waitForTermination();
+  const terminationSignal = waitForSignal();
   let cluster: BrokerCluster;
   try {
     const options = toBrokerOptions(args);
@@ -176,4 +175,10 @@ function toStartupError(error: unknown, args: BrokerArguments): unknown {
     (error instanceof Error && 'code' in error) ||
     findDiskError(error) !== undefined;
   return isExpected ? new CommandError(formatStartFailure(error, args)) : error;
+}
+
+function waitForSignal(): Promise<void> {
+  return new Promise((resolve) => {
+    for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.once(signal, () => resolve());
+  });
 }
