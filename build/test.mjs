@@ -18,17 +18,19 @@ const { values: options, positionals } = parseArgs({
   options: { long: { type: 'boolean' }, full: { type: 'boolean' }, shard: { type: 'string' } },
   allowPositionals: true,
 });
-const tiers = options.full ? ['quick', 'long', 'full'] : options.long ? ['quick', 'long'] : ['quick'];
+/** Each tier includes the earlier ones. */
+const TIERS = ['quick', 'long', 'full'];
+const tier = TIERS.findLast((name) => options[name]) ?? 'quick';
 const shard = options.shard === undefined ? [] : [`--shard=${options.shard}`];
 
 const PHASES = {
   check: async () => [...(await runStaticChecks()), ...(await runVitest(['tidy'], []))],
   build: async () => [await runCheck('build', ['build/build.mjs', '--if-stale'])],
-  vitest: () => runVitest(tiers, shard),
-  e2e: () => runPlaywright('test/e2e', tiers, shard),
-  electron: () => runPlaywright('test/electron', tiers, shard),
-  // Its tests without a tag only draw pictures.
-  screens: () => runPlaywright('test/screens', tiers.slice(1), shard),
+  vitest: () => runVitest(TIERS.slice(0, TIERS.indexOf(tier) + 1), shard),
+  e2e: () => runPlaywright('test/e2e', tier, shard),
+  electron: () => runPlaywright('test/electron', tier, shard),
+  // Its other tests only draw pictures.
+  screens: () => runPlaywright('test/screens', tier, ['--grep=follows the guide', ...shard]),
 };
 
 async function runStaticChecks() {
@@ -66,8 +68,7 @@ function selectPhases() {
     );
     process.exit(2);
   }
-  if (positionals.length === 0)
-    return tiers.includes('long') ? names : ['build', 'vitest', 'e2e', 'electron'];
+  if (positionals.length === 0) return tier !== 'quick' ? names : ['build', 'vitest', 'e2e', 'electron'];
   const needsBuild = positionals.some((name) => name !== 'check');
   return names.filter((name) => positionals.includes(name) || (name === 'build' && needsBuild));
 }
@@ -75,6 +76,8 @@ function selectPhases() {
 const selected = selectPhases();
 // Each tool sets the value that it needs.
 delete process.env.NODE_ENV;
+// For test/support/sample.ts.
+process.env.TEST_TIER = tier;
 await installIfNeeded();
 await requireVite();
 

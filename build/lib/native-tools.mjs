@@ -1,6 +1,6 @@
 /** Explains why a tool's native code cannot be loaded. The tools' own message hides the cause, and advises deleting the lock file. */
 
-const MISSING_MODULE = /Cannot find (module|package|native binding)/;
+const MISSING_MODULE = /Cannot find (module|package|native binding)|is not bundled/;
 
 /** Imports a package that has native code. Returns the cause of a failure with what to do, or undefined if it loads. */
 export async function findLoadFailure(name) {

@@ -4,8 +4,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from './install.mjs';
 
-/** The tiers that Playwright tests are tagged with. A test without a tag is quick, and one with both is only in the full tier. */
-const TAGGED_TIERS = ['long', 'full'];
 const PLAYWRIGHT_STATUSES = { expected: 'passed', skipped: 'skipped' };
 
 /**
@@ -45,13 +43,13 @@ export function runVitest(projects, options) {
   });
 }
 
-/** Runs the Playwright tests in `folder` that belong to `tiers`. */
-export function runPlaywright(folder, tiers, options) {
-  const omitted = TAGGED_TIERS.filter((tier) => !tiers.includes(tier));
-  const filter = [
-    ...(tiers.includes('quick') ? [] : [`--grep=@(${TAGGED_TIERS.join('|')})`]),
-    ...(omitted.length === 0 ? [] : [`--grep-invert=@(${omitted.join('|')})`]),
-  ];
+/** Runs the Playwright tests in `folder` up to a tier. A test is tagged `@quick` or `@full`, or else is in the long tier. */
+export function runPlaywright(folder, tier, options) {
+  const filter = {
+    quick: ['--grep=@quick', ...listQuickFiles(folder)],
+    long: ['--grep-invert=@full'],
+    full: [],
+  }[tier];
   return runWithReport({
     name: folder,
     args: [
@@ -66,6 +64,17 @@ export function runPlaywright(folder, tiers, options) {
     reportVariable: 'PLAYWRIGHT_JSON_OUTPUT_NAME',
     toResults: (report) => collectPlaywrightResults(report, folder),
   });
+}
+
+/** To find the tag itself, Playwright would compile every file and its imports, which takes longer than the quick tests. */
+function listQuickFiles(folder) {
+  return fs
+    .readdirSync(path.join(ROOT, folder), { recursive: true })
+    .filter(
+      (file) =>
+        file.endsWith('.spec.ts') && fs.readFileSync(path.join(ROOT, folder, file)).includes('@quick'),
+    )
+    .map((file) => `/${path.basename(file)}`);
 }
 
 function collectPlaywrightResults({ specs = [], suites = [] }, folder, prefix = folder) {

@@ -12,9 +12,7 @@ async function runClient(page: Page) {
   return createLaggingGroup(bootstrap ?? '');
 }
 
-test('Groups shows members and the composition of the lag, and links to the log', { tag: '@long' }, async ({
-  page,
-}) => {
+test('Groups shows members and the composition of the lag, and links to the log', async ({ page }) => {
   const ui = new LabPage(page);
   await ui.goTo('Groups');
   await expect(page.getByText('No consumer groups yet')).toBeVisible();
@@ -34,7 +32,7 @@ test('Groups shows members and the composition of the lag, and links to the log'
   await expect(ui.inspector).toContainText('paid-2');
 });
 
-test('Requests filters, follows and decodes requests', { tag: '@long' }, async ({ page }) => {
+test('Requests filters, follows and decodes requests', async ({ page }) => {
   const ui = new LabPage(page);
   const rows = (hasText: string) => page.getByRole('main').getByRole('row').filter({ hasText });
   await ui.goTo('Requests');
@@ -72,9 +70,7 @@ test('Requests filters, follows and decodes requests', { tag: '@long' }, async (
   }
 });
 
-test('Requests marks a lost ACK and shows the response that the client missed', { tag: '@long' }, async ({
-  page,
-}) => {
+test('Requests marks a lost ACK and shows the response that the client missed', async ({ page }) => {
   const ui = new LabPage(page);
   await ui.openSandbox();
   await page.getByRole('button', { name: 'Cause a duplicate' }).click();
@@ -85,7 +81,7 @@ test('Requests marks a lost ACK and shows the response that the client missed', 
   await expect(ui.inspector).toContainText(/the client never received it.*baseOffset: 0/s);
 });
 
-test('Escape closes a dialog or a definition and keeps the selection', { tag: '@long' }, async ({ page }) => {
+test('Escape closes a dialog or a definition and keeps the selection', async ({ page }) => {
   const ui = new LabPage(page);
   await runClient(page);
   await ui.goTo('Transactions');
@@ -105,9 +101,7 @@ test('Escape closes a dialog or a definition and keeps the selection', { tag: '@
   await expect(ui.inspector).toBeHidden();
 });
 
-test('Settings applies changes at once, and the navigation rail always fits', { tag: '@long' }, async ({
-  page,
-}) => {
+test('Settings applies changes at once, and the navigation rail always fits', async ({ page }) => {
   const main = page.getByRole('main');
   await page.keyboard.press('ControlOrMeta+,');
   await main.getByRole('radio', { name: 'Dark' }).click();

@@ -10,7 +10,7 @@ import { ChallengePage } from './pages/challenge-page.ts';
 test.beforeEach(({ page, lab }) => page.goto(lab.url));
 
 for (const [index, { id, attack, fix, wrongFix }] of SOLUTIONS.entries()) {
-  test(`breaks and fixes ${id}`, { tag: index === 0 ? [] : '@long' }, async ({ page }) => {
+  test(`breaks and fixes ${id}`, { tag: index === 0 ? [] : '@full' }, async ({ page }) => {
     const game = new ChallengePage(page, id);
     const { main, challenge } = game;
     await game.open();
@@ -49,56 +49,52 @@ for (const [index, { id, attack, fix, wrongFix }] of SOLUTIONS.entries()) {
   });
 }
 
-test(
-  'plays by keyboard at 200% zoom, undoes a move, and exports the attack with its program',
-  { tag: '@long' },
-  async ({ page }, testInfo) => {
-    const game = new ChallengePage(page, 'lost-ack');
-    await game.open();
-    await page.setViewportSize({ width: 683, height: 384 });
-    expect((await game.main.getByRole('figure').boundingBox())?.height, 'at 200% zoom').toBeGreaterThan(250);
-    await page.reload();
-    await expect(game.button('challenge.move.deliver')).toBeFocused();
-    await game.play(['lose-response']);
-    await expectNoViolations(page, 'part 1');
-    await game.press('challenge.back');
-    await expect(game.result).toContainText('receives: none');
-    await expect(game.button('challenge.move.deliver')).toBeHidden();
-    await game.press('challenge.toLatest');
-    await game.button('challenge.move.deliver').press('Enter');
-    await expect(game.result).toContainText('charge-1 is duplicated, at offsets 0, 1.');
-    await expect(game.button('challenge.toFix')).toBeFocused();
-    await game.press('challenge.undo');
-    await expect(game.result).toContainText('No violation so far.');
-    await game.play(['deliver']);
-    await page.keyboard.press('Enter');
-    await expect(game.button('challenge.test')).toBeFocused();
-    await game.test({});
-    await expectNoViolations(page, 'part 2');
+test('plays by keyboard at 200% zoom, undoes a move, and exports the attack with its program', async ({
+  page,
+}, testInfo) => {
+  const game = new ChallengePage(page, 'lost-ack');
+  await game.open();
+  await page.setViewportSize({ width: 683, height: 384 });
+  expect((await game.main.getByRole('figure').boundingBox())?.height, 'at 200% zoom').toBeGreaterThan(250);
+  await page.reload();
+  await expect(game.button('challenge.move.deliver')).toBeFocused();
+  await game.play(['lose-response']);
+  await expectNoViolations(page, 'part 1');
+  await game.press('challenge.back');
+  await expect(game.result).toContainText('receives: none');
+  await expect(game.button('challenge.move.deliver')).toBeHidden();
+  await game.press('challenge.toLatest');
+  await game.button('challenge.move.deliver').press('Enter');
+  await expect(game.result).toContainText('charge-1 is duplicated, at offsets 0, 1.');
+  await expect(game.button('challenge.toFix')).toBeFocused();
+  await game.press('challenge.undo');
+  await expect(game.result).toContainText('No violation so far.');
+  await game.play(['deliver']);
+  await page.keyboard.press('Enter');
+  await expect(game.button('challenge.test')).toBeFocused();
+  await game.test({});
+  await expectNoViolations(page, 'part 2');
 
-    await page.setViewportSize({ width: 1366, height: 768 });
-    const download = page.waitForEvent('download');
-    await game.button('challenge.export').click();
-    const file = testInfo.outputPath('replay.html');
-    await (await download).saveAs(file);
-    await page.goto(pathToFileURL(file).href);
-    await expect(page.getByRole('banner')).toContainText('Store charge-1 twice.');
-    await expect(page.getByText('producer.send(record("charge-1")).get();')).toBeVisible();
-    await page.getByRole('slider').fill('2');
-    await expect(page.getByRole('main')).toContainText('charge-1 is duplicated');
-  },
-);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const download = page.waitForEvent('download');
+  await game.button('challenge.export').click();
+  const file = testInfo.outputPath('replay.html');
+  await (await download).saveAs(file);
+  await page.goto(pathToFileURL(file).href);
+  await expect(page.getByRole('banner')).toContainText('Store charge-1 twice.');
+  await expect(page.getByText('producer.send(record("charge-1")).get();')).toBeVisible();
+  await page.getByRole('slider').fill('2');
+  await expect(page.getByRole('main')).toContainText('charge-1 is duplicated');
+});
 
-test('shows the longest program to its last statement at 1366×768', { tag: '@long' }, async ({ page }) => {
+test('shows the longest program to its last statement at 1366×768', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   const game = new ChallengePage(page, 'whole-program');
   await game.open();
   await expect(game.main.getByText('producer.abortTransaction();')).toBeInViewport({ ratio: 1 });
 });
 
-test('keeps the keyboard focus when the pressed button is disabled or removed', { tag: '@long' }, async ({
-  page,
-}) => {
+test('keeps the keyboard focus when the pressed button is disabled or removed', async ({ page }) => {
   const game = new ChallengePage(page, 'lost-ack');
   await game.open();
   for (const key of ['challenge.undo', 'challenge.startOver', 'challenge.retry'] as const) {
@@ -108,9 +104,7 @@ test('keeps the keyboard focus when the pressed button is disabled or removed', 
   }
 });
 
-test('ignores the second click of a double click on a button that has changed', { tag: '@long' }, async ({
-  page,
-}) => {
+test('ignores the second click of a double click on a button that has changed', async ({ page }) => {
   const game = new ChallengePage(page, 'lost-ack');
   await game.open();
   await game.button('challenge.hint').dblclick();

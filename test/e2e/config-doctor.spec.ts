@@ -69,10 +69,7 @@ test('the config doctor checks a consumer config and keeps both inputs when swit
   await expect(properties).toHaveValue(/group\.id=g/);
 });
 
-test('the config doctor hides the previous result if the input cannot be analysed', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('the config doctor hides the previous result if the input cannot be analysed', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.goTo('Doctor');

@@ -21,10 +21,7 @@ async function startProcessing(page: Page, url: string) {
   return { ui, actions, press, outputs };
 }
 
-test('a killed processor delivers each output once, in at most 10 actions', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('a killed processor delivers each output once, in at most 10 actions', async ({ page, lab }) => {
   const { ui, actions, press, outputs } = await startProcessing(page, lab.url);
   await press('Kill', 'Restart', 'Commit');
   await expect(ui.status).toContainText('The input was read twice and its output committed once');
@@ -40,7 +37,7 @@ test('a killed processor delivers each output once, in at most 10 actions', { ta
   await expectNoViolations(page, 'consumer');
 });
 
-test('a paused processor blocks a consumer until a second instance fences it', { tag: '@long' }, async ({
+test('a paused processor blocks a consumer until a second instance fences it', { tag: '@full' }, async ({
   page,
   lab,
 }) => {

@@ -38,36 +38,32 @@ test('opens the sample from an empty state without modifying it', async ({ page,
   expect(listFiles()).toEqual(before);
 });
 
-test(
-  'reopens a recent path, forgets a missing one and clears the list',
-  { tag: '@long' },
-  async ({ page, lab }, testInfo) => {
-    const [kept = '', gone = ''] = ['orders-0', 'orders-1'].map((name) => testInfo.outputPath(name));
-    const sources = new SourceMenu(page);
-    const dialog = page.getByRole('dialog');
-    await page.goto(lab.url);
-    for (const copy of [kept, gone]) {
-      await fs.promises.cp(path.join(SAMPLE, path.basename(copy)), copy, { recursive: true });
-      await sources.choose('Open a directory or file');
-      await dialog.getByRole('textbox').fill(copy);
-      await page.keyboard.press('Enter');
-      await sources.choose(`Close ${path.basename(copy)}`);
-    }
-    await fs.promises.rm(gone, { recursive: true });
-    await sources.choose(/^orders-1 /);
-    await expect(dialog).toContainText('does not exist');
-    const recent = dialog.getByRole('region', { name: 'Recent' });
-    await expect(recent.getByRole('button')).toHaveText([/Clear recent files/, /orders-0$/]);
-    await expectNoViolations(page, 'open dialog');
-    await recent.getByRole('button', { name: 'orders-0' }).click();
-    await sources.choose('Close orders-0');
-    await sources.choose('Clear recent files');
+test('reopens a recent path, forgets a missing one and clears the list', async ({ page, lab }, testInfo) => {
+  const [kept = '', gone = ''] = ['orders-0', 'orders-1'].map((name) => testInfo.outputPath(name));
+  const sources = new SourceMenu(page);
+  const dialog = page.getByRole('dialog');
+  await page.goto(lab.url);
+  for (const copy of [kept, gone]) {
+    await fs.promises.cp(path.join(SAMPLE, path.basename(copy)), copy, { recursive: true });
     await sources.choose('Open a directory or file');
-    await expect(dialog).not.toContainText('Recent');
-  },
-);
+    await dialog.getByRole('textbox').fill(copy);
+    await page.keyboard.press('Enter');
+    await sources.choose(`Close ${path.basename(copy)}`);
+  }
+  await fs.promises.rm(gone, { recursive: true });
+  await sources.choose(/^orders-1 /);
+  await expect(dialog).toContainText('does not exist');
+  const recent = dialog.getByRole('region', { name: 'Recent' });
+  await expect(recent.getByRole('button')).toHaveText([/Clear recent files/, /orders-0$/]);
+  await expectNoViolations(page, 'open dialog');
+  await recent.getByRole('button', { name: 'orders-0' }).click();
+  await sources.choose('Close orders-0');
+  await sources.choose('Clear recent files');
+  await sources.choose('Open a directory or file');
+  await expect(dialog).not.toContainText('Recent');
+});
 
-test('Settings shows About and saves diagnostics', { tag: '@long' }, async ({ page, lab }) => {
+test('Settings shows About and saves diagnostics', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.goTo('Settings');
@@ -88,9 +84,10 @@ test('Settings shows About and saves diagnostics', { tag: '@long' }, async ({ pa
   await expectNoViolations(page, 'About');
 });
 
-test('replaces corrupt settings in localStorage with defaults and keeps them aside', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('replaces corrupt settings in localStorage with defaults and keeps them aside', async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   for (const corrupt of ['{"theme":', '{"language":"xx"}', '{"inspectorWidth":null}']) {
@@ -102,10 +99,7 @@ test('replaces corrupt settings in localStorage with defaults and keeps them asi
   }
 });
 
-test('reports errors in the page and recovers from a failure to render', { tag: '@long' }, async ({
-  context,
-  lab,
-}) => {
+test('reports errors in the page and recovers from a failure to render', async ({ context, lab }) => {
   // The `page` fixture fails on uncaught errors.
   const page = await context.newPage();
   const ui = new LabPage(page);

@@ -17,7 +17,10 @@ async function pressThrough(ui: LabPage, key: string, steps: readonly string[]):
   }
 }
 
-test('kill: the transaction stays open until the restart aborts it', async ({ page, lab }) => {
+test('kill: the transaction stays open until the restart aborts it', { tag: '@quick' }, async ({
+  page,
+  lab,
+}) => {
   const { ui, narration } = await openDemo(page, lab.url);
   await ui.step('Start producer A').click();
   await ui.button('Details').click();
@@ -105,10 +108,7 @@ test.describe('in a used lab', () => {
   });
 });
 
-test('follows actions outside the script and confirms a protocol switch', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('follows actions outside the script and confirms a protocol switch', async ({ page, lab }) => {
   const { ui, narration } = await openDemo(page, lab.url);
   await ui.step('Start producer A').click();
   await expect(ui.step('Kill A')).toBeEnabled();
@@ -131,7 +131,7 @@ test('follows actions outside the script and confirms a protocol switch', { tag:
 });
 
 test('fits 1280x720 and follows a remote, in both languages, under a protocol chosen in the sandbox', {
-  tag: '@long',
+  tag: '@full',
 }, async ({ page, lab }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   const { ui, narration } = await openDemo(page, lab.url);
@@ -170,9 +170,10 @@ test('fits 1280x720 and follows a remote, in both languages, under a protocol ch
   await expect.poll(() => header.getByText(/^OS /).evaluate(isCovered)).toBe(false);
 });
 
-test('a remote runs both paths, one step per press, despite held keys and stray clicks', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('a remote runs both paths, one step per press, despite held keys and stray clicks', async ({
+  page,
+  lab,
+}) => {
   const { ui } = await openDemo(page, lab.url);
   const { main, headline } = new PresenterPage(page);
   /** Holds a key until `next` is offered, and beyond. A further `down` is a repeat. */

@@ -36,9 +36,10 @@ test.describe('an opened directory', () => {
     await expect(page.getByRole('heading', { level: 1 })).toContainText('the listener throws');
   });
 
-  test('marks the blocked partition, names its transaction and links to the record', {
-    tag: '@long',
-  }, async ({ page, lab }) => {
+  test('marks the blocked partition, names its transaction and links to the record', async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     await page.goto(lab.url);
     await expect(ui.button('orders-2')).toHaveAccessibleDescription('Blocked LSO');
@@ -69,10 +70,7 @@ test.describe('an opened directory', () => {
   });
 });
 
-test('aborts an open transaction after a preview and confirmation', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('aborts an open transaction after a preview and confirmation', async ({ page, lab }) => {
   await lab.call('demo.reset', null);
   const ui = new LabPage(page);
   await ui.open(lab.url);
@@ -99,9 +97,10 @@ test('aborts an open transaction after a preview and confirmation', { tag: '@lon
 test.describe('a single partition', () => {
   test.use({ paths: [path.resolve('test/fixtures/log-dirs/txn-basic/data/orders-0')] });
 
-  test('resumes after a lost connection, reports incomplete checks and follows the source', {
-    tag: '@long',
-  }, async ({ page, lab }) => {
+  test('resumes after a lost connection, reports incomplete checks and follows the source', async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     let dropsDiagnosis = false;
     await page.routeWebSocket(/./, (socket) => {

@@ -46,9 +46,7 @@ async function openPath(page: Page, file: string): Promise<void> {
   await field.press('Enter');
 }
 
-test('opens and inspects a corrupt .log file without modifying it (INV-16)', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('opens and inspects a corrupt .log file without modifying it (INV-16)', async ({ page, lab }) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-opened-'));
   const directory = path.join(folder, 'invoices-0');
   copyRecursively(CORRUPT_PARTITION, directory);
@@ -184,10 +182,7 @@ test.describe('paths on the command line', () => {
   });
 });
 
-test('finds an Avro record by text from the filter field and shows it decoded', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('finds an Avro record by text from the filter field and shows it decoded', async ({ page, lab }) => {
   await new LabPage(page).open(lab.url);
   await openPath(page, path.join(FIXTURES, 'kafka-directories/framed-values'));
   await expect(page.getByText('crossings').first()).toBeVisible();
@@ -199,9 +194,10 @@ test('finds an Avro record by text from the filter field and shows it decoded', 
   await expect(page.locator('pre', { hasText: '"cars": 120' })).toBeVisible();
 });
 
-test('the filter searches the internal topic on screen, and does not keep it for the next search', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('the filter searches the internal topic on screen, and does not keep it for the next search', async ({
+  page,
+  lab,
+}) => {
   await new LabPage(page).open(lab.url);
   await openPath(page, LOG_DIRECTORY);
   await page.getByRole('button', { name: '__transaction_state', exact: true }).click();
@@ -218,16 +214,13 @@ test('the filter searches the internal topic on screen, and does not keep it for
   }
 });
 
-test('opens a path that was pasted with quotes', { tag: '@long' }, async ({ page, lab }) => {
+test('opens a path that was pasted with quotes', async ({ page, lab }) => {
   await new LabPage(page).open(lab.url);
   await openPath(page, `"${LOG_DIRECTORY}"`);
   await expect(new SourceMenu(page).selected('data')).toBeVisible();
 });
 
-test('shows the dialog for a dropped file above a dialog that is already open', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('shows the dialog for a dropped file above a dialog that is already open', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await page.keyboard.press('?');

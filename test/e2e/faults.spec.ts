@@ -5,7 +5,7 @@ import { LabPage } from './pages/lab-page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('adds, applies, releases and clears faults', { tag: '@long' }, async ({ page, lab }) => {
+test('adds, applies, releases and clears faults', async ({ page, lab }) => {
   const ui = new LabPage(page);
   const banner = page.getByRole('region', { name: 'Active faults' });
   await ui.open(lab.url);
@@ -58,10 +58,7 @@ test('adds, applies, releases and clears faults', { tag: '@long' }, async ({ pag
   await expect(banner).toBeHidden();
 });
 
-test('keeps every area usable after a crash, and commits after the restart', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('keeps every area usable after a crash, and commits after the restart', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();

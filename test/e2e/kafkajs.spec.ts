@@ -4,7 +4,7 @@ import { defineExternalClientTests } from './external-client-tests.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test.describe('kafkajs', { tag: '@long' }, () => {
+test.describe('kafkajs', () => {
   test('keeps the shown topic when an admin client creates another', async ({ page, lab }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);

@@ -24,10 +24,9 @@ async function activate(control: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Pro
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('a lesson answers a prediction, compares an edited run and saves the progress', async ({
-  page,
-  lab,
-}) => {
+test('a lesson answers a prediction, compares an edited run and saves the progress', {
+  tag: '@quick',
+}, async ({ page, lab }) => {
   const [ui, lesson, main] = [new LabPage(page), new LessonPage(page), page.getByRole('main')];
   await ui.open(lab.url);
   await ui.goTo('Course');
@@ -108,10 +107,7 @@ test('the learner makes a zombie in the figure, and sees what fencing prevents',
   await expect(await lesson.tryOption('shop-2')).toContainText(/o-1 is delivered twice.*o-1 again/s);
 });
 
-test('the learner chooses where the producer dies, and returns there', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('the learner chooses where the producer dies, and returns there', async ({ page, lab }) => {
   const [ui, lesson, main] = [new LabPage(page), new LessonPage(page), page.getByRole('main')];
   const press = (name: string) => lesson.figures.getByRole('button', { name, exact: true }).click();
   await ui.open(lab.url);
@@ -192,10 +188,7 @@ test('stays on the page that the learner opened while an edited run was in progr
   await lesson.waitForFigures(2);
 });
 
-test('continues after the latest lesson, although a later one is finished', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('continues after the latest lesson, although a later one is finished', async ({ page, lab }) => {
   const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
   await ui.open(lab.url);
   for (const id of ['record-keys', 'duplicates', 'record-keys'] as const) {
@@ -206,7 +199,7 @@ test('continues after the latest lesson, although a later one is finished', { ta
   await expect(ui.button('Continue: Adding partitions')).toBeVisible();
 });
 
-test('a chapter can be taken with the keyboard alone', { tag: '@long' }, async ({ page, lab }) => {
+test('a chapter can be taken with the keyboard alone', { tag: '@full' }, async ({ page, lab }) => {
   const [ui, lesson, { keyboard }] = [new LabPage(page), new LessonPage(page), page];
   await ui.open(lab.url);
   const lessons = LESSONS.filter(({ id }) => CHAPTER_LESSONS.fencing.some((each) => each === id));
@@ -238,7 +231,7 @@ test('a chapter can be taken with the keyboard alone', { tag: '@long' }, async (
   await expect(ui.button('Continue: Let a zombie commit')).toBeVisible();
 });
 
-test('every kind of page passes axe in both themes', { tag: '@long' }, async ({ page, lab }) => {
+test('every kind of page passes axe in both themes', { tag: '@full' }, async ({ page, lab }) => {
   test.slow();
   const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
   const check = async (name: string): Promise<void> => {
@@ -265,10 +258,7 @@ test('every kind of page passes axe in both themes', { tag: '@long' }, async ({ 
   await check('claims');
 });
 
-test('inspects, presents and exports either of two compared runs', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('inspects, presents and exports either of two compared runs', async ({ page, lab }) => {
   const [ui, lesson, dialog] = [new LabPage(page), new LessonPage(page), new ExportDialog(page)];
   const source = page.getByRole('banner').getByRole('button', { name: /^Source/ });
   await ui.open(lab.url);
@@ -307,10 +297,7 @@ test('inspects, presents and exports either of two compared runs', { tag: '@long
   await expect(page.getByRole('main')).toContainText(/At least once.*Is it always safe/s);
 });
 
-test('checks a claim, cancels a measurement and links to the lesson', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('checks a claim, cancels a measurement and links to the lesson', async ({ page, lab }) => {
   const ui = new LabPage(page);
   const claim = (name: string) => page.getByRole('article', { name });
   await ui.open(lab.url);
@@ -359,7 +346,7 @@ test('search opens a claim, and passes a pasted error to Doctor', async ({ page,
   await expect(page.getByRole('main')).toContainText('A producer has one transaction at a time');
 });
 
-test("shows the results in an earlier version's log snapshot", { tag: '@long' }, async ({ page, lab }) => {
+test("shows the results in an earlier version's log snapshot", async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await page
@@ -369,10 +356,7 @@ test("shows the results in an earlier version's log snapshot", { tag: '@long' },
   await expect(ui.inspector).toContainText(/C39 A higher epoch.*confirmed.*PRODUCER_FENCED/s);
 });
 
-test('a lesson on files ends in Inspect, on the file that it opened', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('a lesson on files ends in Inspect, on the file that it opened', async ({ page, lab }) => {
   const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
   await ui.open(lab.url);
   await lesson.start('transaction-index');
@@ -393,7 +377,7 @@ test('a lesson on files ends in Inspect, on the file that it opened', { tag: '@l
 test.describe('in a used lab', () => {
   test.use({ isUsed: true });
 
-  test('a summary opens its recipe once, on new topics, and leads back', { tag: '@long' }, async ({
+  test('a summary opens its recipe once, on new topics, and leads back', { tag: '@full' }, async ({
     page,
     lab,
   }) => {

@@ -89,9 +89,7 @@ async function navigateToByteAndBack(
   await expect(row).toBeFocused();
 }
 
-test('navigates by keyboard into a compressed batch and back, for every codec', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('navigates by keyboard into a compressed batch and back, for every codec', async ({ page, lab }) => {
   await new LabPage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
   const grid = await openPartition(page, 'plain-1');
@@ -106,9 +104,7 @@ test('navigates by keyboard into a compressed batch and back, for every codec', 
     );
 });
 
-test('navigates into legacy wrapper messages and shows their absolute offsets', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('navigates into legacy wrapper messages and shows their absolute offsets', async ({ page, lab }) => {
   await new LabPage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'old-formats/data'));
   for (const [partition, codec, offset] of [
@@ -126,9 +122,7 @@ test('navigates into legacy wrapper messages and shows their absolute offsets', 
   await expect(explanation).toContainText('has offset 7: its relative offset 1 plus 6');
 });
 
-test('decodes, summarises and filters records of the internal topics', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('decodes, summarises and filters records of the internal topics', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'txn-basic/data'));
@@ -165,10 +159,7 @@ test('decodes, summarises and filters records of the internal topics', {
   });
 });
 
-test('shows record headers with text, binary, empty and null values', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('shows record headers with text, binary, empty and null values', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
@@ -184,9 +175,11 @@ test('shows record headers with text, binary, empty and null values', { tag: '@l
   await expect(contents).toContainText('00 01 ff');
 });
 
-test('the hex view copies one field or all fields with shortcuts and confirms the copy', {
-  tag: '@long',
-}, async ({ page, lab, context }) => {
+test('the hex view copies one field or all fields with shortcuts and confirms the copy', async ({
+  page,
+  lab,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const ui = new LabPage(page);
   await ui.open(lab.url);
@@ -214,9 +207,7 @@ test('the hex view copies one field or all fields with shortcuts and confirms th
   await expect.poll(clipboard).toMatch(/^batchLength = \d+$/);
 });
 
-test('Enter on a row that is still loading focuses its fields once they load', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('Enter on a row that is still loading focuses its fields once they load', async ({ page, lab }) => {
   const calls = await CallGate.install(page);
   calls.hold('logs.batchBytes');
   await new LabPage(page).open(lab.url);
@@ -230,10 +221,7 @@ test('Enter on a row that is still loading focuses its fields once they load', {
   await expectVisibleFocus(locateFields(page));
 });
 
-test('the field list keeps focus when the clicked field scrolls out of view', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('the field list keeps focus when the clicked field scrolls out of view', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
@@ -249,9 +237,10 @@ test('the field list keeps focus when the clicked field scrolls out of view', { 
   await expect(locateSelectedField(page)).toHaveAccessibleName(/baseOffset/);
 });
 
-test('G opens "Go to byte" from the fields or the bytes, and Escape focuses the bytes', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('G opens "Go to byte" from the fields or the bytes, and Escape focuses the bytes', async ({
+  page,
+  lab,
+}) => {
   await new LabPage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
   await openPartition(page, 'plain-1');
@@ -267,9 +256,10 @@ test('G opens "Go to byte" from the fields or the bytes, and Escape focuses the 
   }
 });
 
-test('an offset gap shows its cause after the background check, and Enter opens it in the offset summary', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('an offset gap shows its cause after the background check, and Enter opens it in the offset summary', async ({
+  page,
+  lab,
+}) => {
   await new LabPage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'compacted/data'));
   const grid = await openPartition(page, 'compact-0');

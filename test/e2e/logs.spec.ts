@@ -2,9 +2,10 @@ import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('the Logs area shows the records, markers and index entries written by the demo', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('the Logs area shows the records, markers and index entries written by the demo', async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.playDemo();
@@ -63,9 +64,7 @@ test('the Logs area shows the records, markers and index entries written by the 
   });
 });
 
-test('a record in a lane links to the record table and the hex view', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('a record in a lane links to the record table and the hex view', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await lab.call('demo.reset', null);

@@ -43,9 +43,10 @@ async function expectFrames(page: Page, topic: string, ...frames: string[]): Pro
   }
 }
 
-test('a processor reads and writes before it is killed, in a lesson and its slides', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('a processor reads and writes before it is killed, in a lesson and its slides', async ({
+  page,
+  lab,
+}) => {
   const lesson = new LessonPage(page);
   const before = 'committed COMMIT';
   const frames = [`o-2 → ${before}`, `o-2 → ${before}`, `${before} open`, `killed ${before} open`];
@@ -61,31 +62,30 @@ test('a processor reads and writes before it is killed, in a lesson and its slid
   await expectFrames(page, 'invoices', ...frames);
 });
 
-test(
-  'a new instance’s request precedes the abort, in a lesson and its page',
-  { tag: '@long' },
-  async ({ page, lab }, testInfo) => {
-    const [lesson, dialog] = [new LessonPage(page), new ExportDialog(page)];
-    const frames = ['InitProducerId → open', 'ABORT → open', 'InitProducerId → aborted ABORT'];
-    const expectTakeover = async () => {
-      await expect(page.getByRole('figure')).toContainText('starting');
-      await expectFrames(page, 'orders', ...frames);
-    };
-    await new LabPage(page).open(lab.url);
-    await lesson.start('zombie-producer');
-    await stopClock(page);
-    await lesson.steps.nth(2).click();
-    await expectTakeover();
-    await dialog.open();
-    await dialog.root.getByRole('radio', { name: 'Web page' }).click();
-    const file = testInfo.outputPath('lesson.html');
-    await (await dialog.download()).saveAs(file);
-    await page.goto(pathToFileURL(file).href);
-    await stopClock(page);
-    for (const _ of ['pause', 'takeover']) await page.keyboard.press('ArrowRight');
-    await expectTakeover();
-  },
-);
+test('a new instance’s request precedes the abort, in a lesson and its page', async ({
+  page,
+  lab,
+}, testInfo) => {
+  const [lesson, dialog] = [new LessonPage(page), new ExportDialog(page)];
+  const frames = ['InitProducerId → open', 'ABORT → open', 'InitProducerId → aborted ABORT'];
+  const expectTakeover = async () => {
+    await expect(page.getByRole('figure')).toContainText('starting');
+    await expectFrames(page, 'orders', ...frames);
+  };
+  await new LabPage(page).open(lab.url);
+  await lesson.start('zombie-producer');
+  await stopClock(page);
+  await lesson.steps.nth(2).click();
+  await expectTakeover();
+  await dialog.open();
+  await dialog.root.getByRole('radio', { name: 'Web page' }).click();
+  const file = testInfo.outputPath('lesson.html');
+  await (await dialog.download()).saveAs(file);
+  await page.goto(pathToFileURL(file).href);
+  await stopClock(page);
+  for (const _ of ['pause', 'takeover']) await page.keyboard.press('ArrowRight');
+  await expectTakeover();
+});
 
 test('the sandbox draws a record after its message, and its controls do not wait', async ({ page, lab }) => {
   const [ui, a] = [new LabPage(page), new ProcessCard(page, 'A')];

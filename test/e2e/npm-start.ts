@@ -11,11 +11,11 @@ import { LabPage } from './pages/lab-page.ts';
 type OsPids = Readonly<Record<'npm' | 'launcher' | 'application', number>>;
 
 /** Each way, with the tier that tests it. */
-export const ENDINGS: readonly { title: string; tag: string; end(osPids: OsPids): unknown }[] = [
-  { title: 'Ctrl-C', tag: '@long', end: ({ npm }) => process.kill(-npm, 'SIGINT') },
+export const ENDINGS: readonly { title: string; tag: string | []; end(osPids: OsPids): unknown }[] = [
+  { title: 'Ctrl-C', tag: [], end: ({ npm }) => process.kill(-npm, 'SIGINT') },
   { title: 'the terminal closes', tag: '@full', end: ({ npm }) => process.kill(-npm, 'SIGHUP') },
   { title: 'npm is killed', tag: '@full', end: ({ npm }) => process.kill(npm, 'SIGKILL') },
-  { title: 'the launcher is killed', tag: '@long', end: ({ launcher }) => process.kill(launcher, 'SIGKILL') },
+  { title: 'the launcher is killed', tag: [], end: ({ launcher }) => process.kill(launcher, 'SIGKILL') },
   {
     title: 'repeated signals to the application',
     tag: '@full',

@@ -75,10 +75,7 @@ test('shows a failed refresh with a retry button, and a lost connection', async 
   await expect(page.getByText('disconnected', { exact: true })).toBeVisible();
 });
 
-test('draws the remaining records of a scrolled lane after DeleteRecords', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('draws the remaining records of a scrolled lane after DeleteRecords', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();
@@ -97,9 +94,10 @@ test('draws the remaining records of a scrolled lane after DeleteRecords', { tag
   await expect(ui.lane('pay-0').getByRole('gridcell')).toHaveCount(3);
 });
 
-test('creates a topic with Enter and opens topics with unusual names from the palette', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('creates a topic with Enter and opens topics with unusual names from the palette', async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();
@@ -134,10 +132,7 @@ test('shows a new topic before its dialog closes, so that the next producer uses
   expect(await (await textAtClose).jsonValue()).toContain('payments');
 });
 
-test('opens one connection after the socket closes during a reconnect', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('opens one connection after the socket closes during a reconnect', async ({ page, lab }) => {
   const sockets: WebSocketRoute[] = [];
   await page.clock.install();
   await page.routeWebSocket(/./, (socket) => {

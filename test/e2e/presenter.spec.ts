@@ -18,10 +18,9 @@ async function openLab(page: Page, url: string) {
 }
 
 for (const [path, buttons] of Object.entries(PATHS)) {
-  test(`every step of the ${path} path is legible from the back row`, { tag: '@long' }, async ({
-    page,
-    lab,
-  }) => {
+  test(`every step of the ${path} path is legible from the back row`, {
+    tag: path === 'pause' ? [] : '@full',
+  }, async ({ page, lab }) => {
     const { ui, presenter } = await openLab(page, lab.url);
     await presenter.open();
     for (const name of buttons) {
@@ -46,7 +45,7 @@ for (const [path, buttons] of Object.entries(PATHS)) {
   });
 }
 
-test('the run without fencing is legible from the back row', { tag: '@long' }, async ({ page, lab }) => {
+test('the run without fencing is legible from the back row', { tag: '@full' }, async ({ page, lab }) => {
   const { ui, presenter } = await openLab(page, lab.url);
   await presenter.open();
   await ui.playDemo();
@@ -67,7 +66,7 @@ test('is full screen and keeps the display awake until it or full screen is left
   await presenter.expectToHoldScreen(() => page.evaluate(() => document.exitFullscreen()));
 });
 
-test('allows improvising, survives a reload and closes with Esc', { tag: '@long' }, async ({ page, lab }) => {
+test('allows improvising, survives a reload and closes with Esc', async ({ page, lab }) => {
   const { ui, presenter } = await openLab(page, lab.url);
   await ui.goTo('Logs');
   await ui.button('Present').click();
@@ -112,7 +111,7 @@ test('allows improvising, survives a reload and closes with Esc', { tag: '@long'
   await expect(presenter.main).toBeHidden();
 });
 
-test('every step of a replay is legible from the back row', { tag: '@long' }, async ({ page, lab }) => {
+test('every step of a replay is legible from the back row', { tag: '@full' }, async ({ page, lab }) => {
   const { presenter } = await openLab(page, lab.url);
   await page.locator('input[type="file"]').setInputFiles(REPLAY);
   await expect(page.getByRole('banner')).toContainText('fencing-replay');
@@ -121,7 +120,7 @@ test('every step of a replay is legible from the back row', { tag: '@long' }, as
   await presenter.expectLegibleStory();
 });
 
-test('presents the sandbox while its controls stay available', { tag: '@long' }, async ({ page, lab }) => {
+test('presents the sandbox while its controls stay available', async ({ page, lab }) => {
   const { ui, presenter } = await openLab(page, lab.url);
   await ui.openSandbox();
   await ui.button('Present').click();

@@ -4,7 +4,7 @@ import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { LessonPage } from './pages/lesson-page.ts';
 
-test('the producer diagram opens requests and stored batches', { tag: '@long' }, async ({ page, lab }) => {
+test('the producer diagram opens requests and stored batches', async ({ page, lab }) => {
   const ui = new LabPage(page);
   const lesson = new LessonPage(page);
   await ui.open(lab.url);
@@ -24,7 +24,7 @@ test('the producer diagram opens requests and stored batches', { tag: '@long' },
   await expect(ui.inspector).toContainText('record4');
 });
 
-test("the sandbox's producer diagram has a table", { tag: '@long' }, async ({ page, lab }) => {
+test("the sandbox's producer diagram has a table", async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.openSandbox();

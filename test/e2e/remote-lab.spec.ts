@@ -4,10 +4,7 @@ import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
-test('runs the demo and the sandbox on a remote cluster once writing is enabled', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('runs the demo and the sandbox on a remote cluster once writing is enabled', async ({ page, lab }) => {
   const ui = new LabPage(page);
   const dialog = page.getByRole('dialog');
   await ui.open(lab.url);

@@ -6,7 +6,7 @@ import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
-test('browses and exports the logs of a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
+test('browses and exports the logs of a remote cluster', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.playDemo();
@@ -31,7 +31,7 @@ test('browses and exports the logs of a remote cluster', { tag: '@long' }, async
   await expect(page.getByText(/no transaction ended while/)).toBeVisible();
 });
 
-test('follows what another application does on a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
+test('follows what another application does on a remote cluster', { tag: '@full' }, async ({ page, lab }) => {
   await lab.call('demo.reset', null);
   const ui = new LabPage(page);
   await ui.open(lab.url);
@@ -76,7 +76,7 @@ test('follows what another application does on a remote cluster', { tag: '@long'
 });
 
 test('updates the export contents when a topic is replaced by one with as many partitions', {
-  tag: '@long',
+  tag: '@full',
 }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
@@ -100,10 +100,7 @@ test('updates the export contents when a topic is replaced by one with as many p
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 });
 
-test('filters many topics by keyboard in the partition tree and the export picker', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('filters many topics by keyboard in the partition tree and the export picker', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   const brokers = [await ui.readBootstrap()];

@@ -62,7 +62,7 @@ async function writeOrders(bootstrap: string): Promise<void> {
 }
 
 test('names the partitions that a search skipped, and shows their records once they are back', {
-  tag: '@long',
+  tag: '@full',
 }, async ({ page, lab, cluster }) => {
   const ui = new LabPage(page);
   const dialog = page.getByRole('dialog');
@@ -103,7 +103,7 @@ test('names the partitions that a search skipped, and shows their records once t
   });
 });
 
-test('discards the diagnosis when an outage begins or ends', { tag: '@long' }, async ({
+test('discards the diagnosis when an outage begins or ends', { tag: '@full' }, async ({
   page,
   lab,
   cluster,
@@ -133,7 +133,7 @@ test('discards the diagnosis when an outage begins or ends', { tag: '@long' }, a
 
 for (const ending of ['the user skips it', 'the cluster goes down'])
   test(`shows the cleanup of an unresponsive cluster until ${ending}, and names what remains`, {
-    tag: '@long',
+    tag: '@full',
   }, async ({ page, lab, cluster }) => {
     const ui = new LabPage(page);
     const sources = new SourceMenu(page);

@@ -50,7 +50,7 @@ test.beforeEach(({ page }) => {
 });
 test.afterEach(() => expect(problems, 'errors and requests').toEqual([]));
 
-test('replays the demo', async ({ page }) => {
+test('replays the demo', { tag: '@quick' }, async ({ page }) => {
   expect(fs.statSync(inFolder('demo.html')).size).toBeLessThanOrEqual(PAGE_BYTES_MAX);
   await open(page, 'demo.html');
   const { length } = readReplayPage(inFolder('demo.html')).steps;
@@ -168,9 +168,7 @@ test('shows the partitions of a log directory, which has no history', async ({ p
   await expect(page.getByRole('navigation')).toHaveCount(0);
 });
 
-test('replays a copy of a log snapshot, with every message of its diagrams', { tag: '@long' }, async ({
-  page,
-}) => {
+test('replays a copy of a log snapshot, with every message of its diagrams', async ({ page }) => {
   await run('export', getFixture('snapshots/failover-retry.fence'), '--out', inFolder('copy.fence'));
   await run('export', inFolder('copy.fence'), '--out', inFolder('copy.html'));
   await open(page, 'copy.html');

@@ -3,10 +3,7 @@ import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('loses an acknowledged record with acks=1 and keeps it with acks=all', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('loses an acknowledged record with acks=1 and keeps it with acks=all', async ({ page, lab }) => {
   const ui = new LabPage(page);
   const diagram = page.getByRole('figure', { name: 'Replica diagram' });
   const dialog = page.getByRole('dialog');
@@ -88,7 +85,7 @@ test.describe('on three brokers', () => {
   test.use({ brokerCount: 3, viewport: { width: 1366, height: 768 } });
 
   test('does not truncate labels while the inspector is open, and reports a lost marker', {
-    tag: '@long',
+    tag: '@full',
   }, async ({ page, lab }) => {
     const ui = new LabPage(page);
     const diagram = page.getByRole('figure', { name: 'Replica diagram' });
@@ -134,9 +131,10 @@ test.describe('on three brokers', () => {
     await expect(ui.inspector).toBeHidden();
   });
 
-  test("scrolls the label of an earlier leader epoch out of view, and keeps a killed broker's LEO in view", {
-    tag: '@long',
-  }, async ({ page, lab }) => {
+  test("scrolls the label of an earlier leader epoch out of view, and keeps a killed broker's LEO in view", async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await expect(ui.button('3 of 3 brokers running')).toBeVisible();

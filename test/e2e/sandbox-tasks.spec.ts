@@ -59,7 +59,7 @@ const test = base.extend<{ ui: CountingPage }>({
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test.describe('from an empty sandbox', { tag: '@long' }, () => {
+test.describe('from an empty sandbox', () => {
   test('a lost ACK causes a duplicate, until the producer is made idempotent', async ({ page, ui }) => {
     await ui.complete('Cause a duplicate', 'Lose next ACK', 'Send');
     await expect(ui.status).toContainText('the broker stored a duplicate');
@@ -164,7 +164,9 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
   for (const hasRecipe of [true, false]) {
     const how = hasRecipe ? 'with the recipe' : 'unguided';
 
-    test(`an abort across two segments leads to its .txnindex entry, ${how}`, async ({ ui }) => {
+    test(`an abort across two segments leads to its .txnindex entry, ${how}`, {
+      tag: hasRecipe ? [] : '@full',
+    }, async ({ ui }) => {
       if (hasRecipe) {
         await ui.click(ui.suggestion('Abort across two segments'));
         await ui.follow('Send', 'Roll segment', 'Send', 'Abort');
@@ -185,7 +187,9 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
       if (hasRecipe) await expect(ui.guide).toContainText('Done.');
     });
 
-    test(`a tombstone and compaction remove a key's values, ${how}`, async ({ page, ui }) => {
+    test(`a tombstone and compaction remove a key's values, ${how}`, {
+      tag: hasRecipe ? [] : '@full',
+    }, async ({ page, ui }) => {
       if (hasRecipe) {
         await ui.click(ui.suggestion('Compact a key away'));
         await ui.follow('Send');
@@ -263,10 +267,9 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
   });
 
   for (const colorScheme of ['light', 'dark'] as const) {
-    test(`a transaction can be run by keyboard, without axe violations in the ${colorScheme} theme`, async ({
-      page,
-      ui,
-    }) => {
+    test(`a transaction can be run by keyboard, without axe violations in the ${colorScheme} theme`, {
+      tag: colorScheme === 'light' ? [] : '@full',
+    }, async ({ page, ui }) => {
       const activate = async (target: Locator): Promise<void> => {
         await expect(target).toBeEnabled();
         while (!(await target.evaluate((element) => element === document.activeElement)))

@@ -18,7 +18,7 @@ function isAlive(osPid: number): boolean {
 }
 
 test.describe('the sandbox', () => {
-  test('fences a producer that was paused while a second instance took over', { tag: '@long' }, async ({
+  test('fences a producer that was paused while a second instance took over', { tag: '@full' }, async ({
     page,
     lab,
   }) => {
@@ -83,9 +83,10 @@ test.describe('the sandbox', () => {
     await expect(ui.inspector).toContainText('A fenced its previous instance');
   });
 
-  test('times out the transaction of a removed producer, survives a reload and resets after confirmation', {
-    tag: '@long',
-  }, async ({ page, lab }) => {
+  test('times out the transaction of a removed producer, survives a reload and resets after confirmation', async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
@@ -112,10 +113,7 @@ test.describe('the sandbox', () => {
     await expect(page.getByRole('list', { name: 'Things to try' })).toBeVisible();
   });
 
-  test('opens the palette with an empty query after it was dismissed', { tag: '@long' }, async ({
-    page,
-    lab,
-  }) => {
+  test('opens the palette with an empty query after it was dismissed', async ({ page, lab }) => {
     await new LabPage(page).open(lab.url);
     const query = page.getByRole('combobox');
     await page.keyboard.press('ControlOrMeta+k');
@@ -127,10 +125,7 @@ test.describe('the sandbox', () => {
     await expect(query).toHaveValue('');
   });
 
-  test('kills an auto-mode producer in a transaction, and stops all auto modes', { tag: '@long' }, async ({
-    page,
-    lab,
-  }) => {
+  test('kills an auto-mode producer in a transaction, and stops all auto modes', async ({ page, lab }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
@@ -144,7 +139,7 @@ test.describe('the sandbox', () => {
     await expect(card.button('Begin')).toBeEnabled();
   });
 
-  test('grows a topic and deletes it after confirmation', { tag: '@long' }, async ({ page, lab }) => {
+  test('grows a topic and deletes it after confirmation', async ({ page, lab }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();

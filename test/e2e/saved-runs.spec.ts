@@ -3,10 +3,7 @@ import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('does not take another file of the same name for the previous run', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('does not take another file of the same name for the previous run', async ({ page, lab }) => {
   await lab.user.commitRoutinely(await lab.user.startProducer('own-run'), 1);
   await lab.quit();
   await lab.launch();

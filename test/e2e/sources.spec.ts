@@ -10,10 +10,7 @@ import { SourceMenu } from './pages/source-menu.ts';
 
 test.use({ paths: [fileURLToPath(new URL('../fixtures/log-dirs/txn-basic/data', import.meta.url))] });
 
-test('every area follows the selected source, also after a reload', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('every area follows the selected source, also after a reload', async ({ page, lab }) => {
   const [ui, sources] = [new LabPage(page), new SourceMenu(page)];
   await page.goto(lab.url);
   await expect(sources.selected('data')).toBeVisible();
@@ -37,9 +34,10 @@ test('every area follows the selected source, also after a reload', { tag: '@lon
   await expect(ui.step('Start producer A')).toBeEnabled();
 });
 
-test('the connection dialog cancels, reports errors and saves no secret in a browser', {
-  tag: '@long',
-}, async ({ page, lab }) => {
+test('the connection dialog cancels, reports errors and saves no secret in a browser', async ({
+  page,
+  lab,
+}) => {
   const sources = new SourceMenu(page);
   await page.goto(lab.url);
   await sources.choose('Close data');

@@ -32,10 +32,9 @@ const findDeliver = (ui: LabPage, title: string): Locator =>
 for (const [input, press] of Object.entries(INPUTS)) {
   const colorScheme = input === 'mouse' ? 'light' : 'dark';
 
-  test(`shows a dead producer's late write after 11 actions by ${input}`, { tag: '@long' }, async ({
-    page,
-    ui,
-  }) => {
+  test(`shows a dead producer's late write after 11 actions by ${input}`, {
+    tag: input === 'mouse' ? [] : '@full',
+  }, async ({ page, ui }) => {
     for (const name of ['Add producer', 'Send']) await press(ui.button(name));
     await expect(ui.status).toContainText('blocks the LSO');
     for (const control of [ui.stepSwitch, ui.button('Send')]) await press(control);
@@ -55,10 +54,9 @@ for (const [input, press] of Object.entries(INPUTS)) {
     await expectNoViolations(page, 'rejected');
   });
 
-  test(`shows a dead producer's decided commit after 8 actions by ${input}`, { tag: '@long' }, async ({
-    page,
-    ui,
-  }) => {
+  test(`shows a dead producer's decided commit after 8 actions by ${input}`, {
+    tag: input === 'keyboard' ? [] : '@full',
+  }, async ({ page, ui }) => {
     for (const name of ['Add producer', 'Send', 'Send']) await press(ui.button(name));
     await expect(page.getByRole('gridcell', { name: /offset 0, open/ })).toHaveCount(2);
     for (const control of [ui.stepSwitch, ui.button('Commit'), ui.button('Deliver next')])
@@ -121,7 +119,7 @@ test('attributes a waiting write to the instance before a restart', async ({ ui 
   await expect(ui.message('Produce x-1, the earlier A →')).toBeVisible();
 });
 
-test('keeps stepping a processor while the user sends its input', { tag: '@long' }, async ({ page, ui }) => {
+test('keeps stepping a processor while the user sends its input', async ({ page, ui }) => {
   const a = await ui.addProducer();
   for (const name of ['Other producers', 'Processor…', 'Start']) await ui.button(name).click();
   await expect(ui.client('B')).toContainText('owns');
@@ -133,7 +131,7 @@ test('keeps stepping a processor while the user sends its input', { tag: '@long'
   await expect(ui.client('B')).toContainText('in send().get()');
 });
 
-test('guides through the recipes, each of which leaves the switch on', { tag: '@long' }, async ({
+test('guides through the recipes, each of which leaves the switch on', { tag: '@full' }, async ({
   page,
   ui,
 }) => {
@@ -194,11 +192,7 @@ test('guides through the recipes, each of which leaves the switch on', { tag: '@
 test.describe('on three brokers', () => {
   test.use({ brokerCount: 3 });
 
-  test('shows half a commit, which a new coordinator completes', { tag: '@long' }, async ({
-    page,
-    ui,
-    lab,
-  }) => {
+  test('shows half a commit, which a new coordinator completes', async ({ page, ui, lab }) => {
     const cells = (status: string) => page.getByRole('gridcell', { name: `offset 0, ${status}` });
     for (const name of ['Add producer', 'Send', 'Send']) await ui.button(name).click();
     await expect(cells('open')).toHaveCount(2);

@@ -27,7 +27,9 @@ async function watchMessages(page: Page): Promise<() => Promise<string[]>> {
 }
 
 for (const [input, press] of Object.entries(INPUTS)) {
-  test(`shows a kill's ABORT marker after four actions by ${input}`, async ({ page, lab }) => {
+  test(`shows a kill's ABORT marker after four actions by ${input}`, {
+    tag: input === 'keyboard' ? [] : '@full',
+  }, async ({ page, lab }) => {
     const isStill = input === 'keyboard';
     await page.emulateMedia({ reducedMotion: isStill ? 'reduce' : 'no-preference' });
     const { ui, cell, a } = await openSandbox(page, lab.url);
@@ -46,7 +48,9 @@ for (const [input, press] of Object.entries(INPUTS)) {
     await expectStill();
   });
 
-  test(`shows a zombie's rejected write after six actions by ${input}`, async ({ page, lab }) => {
+  test(`shows a zombie's rejected write after six actions by ${input}`, {
+    tag: input === 'mouse' ? [] : '@full',
+  }, async ({ page, lab }) => {
     const { ui, cell, a, b } = await openSandbox(page, lab.url);
     await lab.call('lab.setTransactionVersion', { transactionVersion: input === 'mouse' ? 2 : 1 });
     await press(ui.button('Add producer'));
@@ -76,7 +80,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
 test.describe('in a used lab', () => {
   test.use({ isUsed: true });
 
-  test('keeps a pressed button in place, and follows a processor and a group', { tag: '@long' }, async ({
+  test('keeps a pressed button in place, and follows a processor and a group', { tag: '@full' }, async ({
     page,
     lab,
   }) => {

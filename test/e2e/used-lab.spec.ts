@@ -28,7 +28,7 @@ async function readPage(page: Page, path: string): Promise<readonly string[]> {
 
 test(
   'keeps an experiment over a relaunch, and reports one that a kill has lost',
-  { tag: '@long' },
+  { tag: '@full' },
   async ({ page, lab }, testInfo) => {
     const ui = new LabPage(page);
     const relaunch = async () => {

@@ -13,9 +13,10 @@ for (const [example, api] of [
   ['faulty', 'OffsetCommit'],
   ['correct', 'TxnOffsetCommit'],
 ] as const) {
-  test(`the sandbox lists the ${example} example as one application and holds its ${api}`, {
-    tag: '@long',
-  }, async ({ page, lab }) => {
+  test(`the sandbox lists the ${example} example as one application and holds its ${api}`, async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
@@ -43,10 +44,7 @@ for (const [example, api] of [
   });
 }
 
-test('explains the faulty example, and keeps its results until they are saved', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('explains the faulty example, and keeps its results until they are saved', async ({ page, lab }) => {
   test.setTimeout(SEARCH_TIMEOUT_MS);
   const ui = new LabPage(page);
   const verify = new VerifyPage(page);

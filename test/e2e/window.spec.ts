@@ -106,7 +106,7 @@ test('needs the access token once, and keeps it out of the address bar (INV-13)'
   await expect(page.getByRole('main').getByRole('heading', { level: 1 })).toBeAttached();
 });
 
-test('a second window shows the same demo', { tag: '@long' }, async ({ page, context, lab }) => {
+test('a second window shows the same demo', async ({ page, context, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   const second = new LabPage(await context.newPage());
@@ -140,7 +140,7 @@ async function recordFirstStepAnimations(page: Page, url: string): Promise<strin
   return page.evaluate(() => [...(window as unknown as { seen: Set<string> }).seen]);
 }
 
-test('disables animations when reduced motion is preferred', { tag: '@long' }, async ({ page, lab }) => {
+test('disables animations when reduced motion is preferred', async ({ page, lab }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   expect(await recordFirstStepAnimations(page, lab.url)).toEqual([]);
   await page.getByRole('button', { name: 'Start over' }).click();
@@ -225,7 +225,7 @@ function findClippedElements(page: Page): Promise<readonly string[]> {
 }
 
 test('every area passes the axe WCAG checks in both themes and is fully translated into Korean', {
-  tag: '@long',
+  tag: '@full',
 }, async ({ page, lab }) => {
   test.slow();
   const ui = new LabPage(page);
@@ -253,7 +253,7 @@ test('every area passes the axe WCAG checks in both themes and is fully translat
 });
 
 test('nothing is clipped at 1280x800 in either language, and focus is always visible', {
-  tag: '@long',
+  tag: '@full',
 }, async ({ page, lab }) => {
   test.slow();
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -286,10 +286,7 @@ test('nothing is clipped at 1280x800 in either language, and focus is always vis
   }
 });
 
-test('the palette selects a better result that loads after the query was typed', { tag: '@long' }, async ({
-  page,
-  lab,
-}) => {
+test('the palette selects a better result that loads after the query was typed', async ({ page, lab }) => {
   const calls = await CallGate.install(page);
   calls.hold('lessons.');
   await new LabPage(page).open(lab.url);

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { ChallengePage } from '../e2e/pages/challenge-page.ts';
 import { test } from './desktop-window.ts';
 
-test('solves a challenge and saves its replay', { tag: '@long' }, async ({ desktop }) => {
+test('solves a challenge and saves its replay', async ({ desktop }) => {
   const { app, page } = await desktop.start();
   const game = new ChallengePage(page, 'unreplicated-ack');
   await game.open();

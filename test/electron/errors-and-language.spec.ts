@@ -41,9 +41,7 @@ const LANGUAGES = [
   },
 ] as const;
 
-test('shows a localised error for a path that cannot be opened and stays usable', {
-  tag: '@long',
-}, async ({ desktop }) => {
+test('shows a localised error for a path that cannot be opened and stays usable', async ({ desktop }) => {
   requireFeature(test, 'symlinks');
   const letter = desktop.path('letter.txt');
   fs.writeFileSync(letter, 'dear all');
@@ -100,7 +98,7 @@ test('shows a localised error for a path that cannot be opened and stays usable'
   });
 });
 
-test("the menu and native dialogs follow the window's language", { tag: '@long' }, async ({ desktop }) => {
+test("the menu and native dialogs follow the window's language", async ({ desktop }) => {
   const window = await desktop.start();
   const { app, page } = window;
   const labels = (): Promise<readonly (readonly string[])[]> =>
@@ -157,7 +155,7 @@ test("the menu and native dialogs follow the window's language", { tag: '@long' 
   });
 });
 
-test('copies a report to the system clipboard', { tag: '@long' }, async ({ desktop }) => {
+test('copies a report to the system clipboard', async ({ desktop }) => {
   const folder = path.join(FIXTURES, 'corrupt/cut-last-batch/data/cut-last-batch-0');
   const { app, page } = await desktop.start({ args: [path.join(folder, '00000000000000000027.log')] });
   await app.evaluate(({ BrowserWindow, clipboard }) => {

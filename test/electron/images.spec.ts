@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { expect } from '@playwright/test';
 import { test } from './desktop-window.ts';
 
-test('copies a diagram as PNG and saves it as SVG', { tag: '@long' }, async ({ desktop }) => {
+test('copies a diagram as PNG and saves it as SVG', async ({ desktop }) => {
   const window = await desktop.start();
   const { app, page, labPage } = window;
   const choose = async (item: string): Promise<void> => {

@@ -14,9 +14,9 @@ const LATE_LAB = fileURLToPath(new URL('late-lab.cjs', import.meta.url));
 const INTERRUPT = fileURLToPath(new URL('interrupt-start.cjs', import.meta.url));
 const DIALOGS = fileURLToPath(new URL('log-dialogs.cjs', import.meta.url));
 
-test('closing the window shuts the broker down cleanly and kills all producers, including paused ones', {
-  tag: '@long',
-}, async ({ desktop }) => {
+test('closing the window shuts the broker down cleanly and kills all producers, including paused ones', async ({
+  desktop,
+}) => {
   requireFeature(test, 'procfs');
   const { app, labPage } = await desktop.start();
   await labPage.step('Start producer A').click();
@@ -34,7 +34,7 @@ test('closing the window shuts the broker down cleanly and kills all producers, 
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
 
-test('Reset lab reloads the window and returns to the demo', { tag: '@long' }, async ({ desktop }) => {
+test('Reset lab reloads the window and returns to the demo', async ({ desktop }) => {
   const { labPage } = await desktop.start();
   await labPage.openSandbox();
   await labPage.goTo('Settings');
@@ -43,9 +43,7 @@ test('Reset lab reloads the window and returns to the demo', { tag: '@long' }, a
   await expect(labPage.status).toContainText('Add a producer');
 });
 
-test("a second instance shows the first instance's window and exits", { tag: '@long' }, async ({
-  desktop,
-}) => {
+test("a second instance shows the first instance's window and exits", async ({ desktop }) => {
   const { app } = await desktop.start();
   await app.evaluate(({ app: first, BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows();
@@ -61,9 +59,7 @@ test("a second instance shows the first instance's window and exits", { tag: '@l
   await expect.poll(readState).toEqual({ wasStartedAgain: true, windows: [true] });
 });
 
-test('shows an error dialog for an invalid data directory and leaves it unchanged', { tag: '@long' }, async ({
-  desktop,
-}) => {
+test('shows an error dialog for an invalid data directory and leaves it unchanged', async ({ desktop }) => {
   fs.mkdirSync(desktop.path('data'));
   fs.writeFileSync(desktop.path('data', 'letter.txt'), 'dear all');
   const diagnostics = desktop.path('diagnostics.txt');
@@ -77,9 +73,7 @@ test('shows an error dialog for an invalid data directory and leaves it unchange
   expect(fs.readdirSync(desktop.path('data'))).toEqual(['letter.txt']);
 });
 
-test('offers to open a Kafka directory read-only instead of using it for the lab', { tag: '@long' }, async ({
-  desktop,
-}) => {
+test('offers to open a Kafka directory read-only instead of using it for the lab', async ({ desktop }) => {
   copyRecursively(LOG_DIRECTORY, desktop.path('data'));
   const { output, status } = await desktop.run({ before: ['-r', DIALOGS] });
   expect(output).toMatch(/^dialog Fencepost could not start: .+ did not create/m);
@@ -90,9 +84,7 @@ test('offers to open a Kafka directory read-only instead of using it for the lab
   expect(fs.readdirSync(desktop.path('data'))).toEqual(fs.readdirSync(LOG_DIRECTORY));
 });
 
-test('shows a dialog and exits when the page or the lab times out during start-up', {
-  tag: '@long',
-}, async ({ desktop }) => {
+test('shows a dialog and exits when the page or the lab times out during start-up', async ({ desktop }) => {
   const page = await desktop.run({ before: ['-r', DIALOGS, '-r', LATE_PAGE] });
   expect(page.output).toMatch(/^dialog Fencepost could not start: The window did not load: .+ timed out/m);
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
@@ -104,7 +96,7 @@ test('shows a dialog and exits when the page or the lab times out during start-u
   expect(lab.status).toBe(1);
 });
 
-test('shows one dialog if the page crashes while the lab starts', { tag: '@long' }, async ({ desktop }) => {
+test('shows one dialog if the page crashes while the lab starts', async ({ desktop }) => {
   const { output } = await desktop.run({
     before: ['-r', DIALOGS, '-r', INTERRUPT],
     args: ['--test-interrupt=crash'],
@@ -116,9 +108,7 @@ test('shows one dialog if the page crashes while the lab starts', { tag: '@long'
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
 
-test('keeps the saved window state after quitting while the lab starts', { tag: '@long' }, async ({
-  desktop,
-}) => {
+test('keeps the saved window state after quitting while the lab starts', async ({ desktop }) => {
   await (await desktop.start()).app.close();
   const file = desktop.path('user', 'fencepost-desktop.json');
   const maximized = fs.readFileSync(file, 'utf8').replace(/(?<="isMaximized": ?)false/, 'true');
@@ -138,9 +128,9 @@ async function expectQuit({ app }: DesktopWindow, action: () => Promise<void>): 
   await expect.poll(() => processes.filter(isProcessAlive)).toEqual([]);
 }
 
-test('quitting during a snapshot export removes the partial file and shuts the broker down cleanly', {
-  tag: '@long',
-}, async ({ desktop }) => {
+test('quitting during a snapshot export removes the partial file and shuts the broker down cleanly', async ({
+  desktop,
+}) => {
   requireFeature(test, 'procfs');
   createLargeDataDirectory(desktop.path('data'), { bytes: 32 << 20, valueBytes: 512 << 10 });
   claimDirectory(desktop.path('data'));
@@ -170,7 +160,7 @@ test('quitting during a snapshot export removes the partial file and shuts the b
   expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
 });
 
-test('quitting during an offset summary kills the scan process', { tag: '@long' }, async ({ desktop }) => {
+test('quitting during an offset summary kills the scan process', async ({ desktop }) => {
   requireFeature(test, 'procfs');
   createLargeDataDirectory(desktop.path('opened'), { bytes: 1 << 20, valueBytes: 40 });
   const window = await desktop.start();
@@ -198,7 +188,7 @@ test('quitting during an offset summary kills the scan process', { tag: '@long' 
   expect(isProcessAlive(scan as number)).toBe(false);
 });
 
-test('handles a data directory or port that is already in use', { tag: '@long' }, async ({ desktop }) => {
+test('handles a data directory or port that is already in use', async ({ desktop }) => {
   const first = await desktop.start();
   const port = async ({ page }: DesktopWindow): Promise<string | undefined> =>
     /127\.0\.0\.1:(\d+)/.exec((await page.getByRole('banner').textContent()) ?? '')?.[1];
@@ -223,9 +213,9 @@ test('handles a data directory or port that is already in use', { tag: '@long' }
   });
 });
 
-test('uses the per-user data folder, a temporary one while that is locked, or --data', {
-  tag: '@long',
-}, async ({ desktop }) => {
+test('uses the per-user data folder, a temporary one while that is locked, or --data', async ({
+  desktop,
+}) => {
   const first = await desktop.start({ data: '' });
   await expect(first.page.getByRole('banner')).toContainText('127.0.0.1:');
   const second = await desktop.start({ data: '', user: 'second' });
@@ -240,7 +230,7 @@ test('uses the per-user data folder, a temporary one while that is locked, or --
   expect(fs.readdirSync(desktop.path('chosen'))).toContain('.kafka_cleanshutdown');
 });
 
-test('emulates an older release in a data folder of its own', { tag: '@long' }, async ({ desktop }) => {
+test('emulates an older release in a data folder of its own', async ({ desktop }) => {
   const { page } = await desktop.start({ data: '', args: ['--profile', '2.x'] });
   await expect(page.getByRole('banner')).toContainText('127.0.0.1:');
   await expect(page.getByRole('dialog')).toHaveCount(0);

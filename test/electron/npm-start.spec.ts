@@ -81,10 +81,9 @@ const FAILURES: readonly (readonly [string, (checkout: Checkout) => void, RegExp
 ];
 
 for (const [title, breakCheckout, reason] of FAILURES) {
-  test(`prints the reason and a browser address if ${title}`, { tag: '@long' }, async ({
-    checkout,
-    desktop,
-  }) => {
+  test(`prints the reason and a browser address if ${title}`, {
+    tag: title === 'the preload script throws' ? [] : '@full',
+  }, async ({ checkout, desktop }) => {
     breakCheckout(checkout);
     const readOutput = checkout.start();
     await expect.poll(readOutput, { timeout: 120_000 }).toMatch(/^broker /m);
@@ -95,7 +94,7 @@ for (const [title, breakCheckout, reason] of FAILURES) {
   });
 }
 
-test('reports a slow page, and starts once it has loaded', { tag: '@long' }, async ({ checkout }) => {
+test('reports a slow page, and starts once it has loaded', async ({ checkout }) => {
   checkout.prepend(
     'main.cjs',
     `require(${JSON.stringify(path.join(ROOT, 'test/electron/late-page.cjs'))});

@@ -17,9 +17,7 @@ function listFiles(directory: string): readonly string[] {
   });
 }
 
-test('opens directories and every file type from the menu without modifying them', {
-  tag: '@long',
-}, async ({ desktop }) => {
+test('opens directories and every file type from the menu without modifying them', async ({ desktop }) => {
   const before = listFiles(LOG_DIRECTORY);
   const window = await desktop.start();
   const { page } = window;
@@ -69,9 +67,7 @@ test('opens directories and every file type from the menu without modifying them
   expect(listFiles(LOG_DIRECTORY)).toEqual(before);
 });
 
-test('opens paths with keyboard shortcuts and from the in-window dialog', { tag: '@long' }, async ({
-  desktop,
-}) => {
+test('opens paths with keyboard shortcuts and from the in-window dialog', async ({ desktop }) => {
   const window = await desktop.start();
   await window.stubOpenDialog(PARTITION);
   await window.pressShortcut('O', 'shift');
@@ -87,9 +83,7 @@ test('opens paths with keyboard shortcuts and from the in-window dialog', { tag:
   await expect(window.page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('opens paths from the command line and from a second instance', {
-  tag: '@long',
-}, async ({ desktop }) => {
+test('opens paths from the command line and from a second instance', async ({ desktop }) => {
   const window = await desktop.start({ args: [LOG_DIRECTORY] });
   await expect(window.sources.selected('data')).toBeVisible();
 
@@ -139,7 +133,7 @@ test('opens paths from the command line and from a second instance', {
   });
 });
 
-test('opens dropped files and directories in place', { tag: '@long' }, async ({ desktop }) => {
+test('opens dropped files and directories in place', async ({ desktop }) => {
   const window = await desktop.start();
   await window.drop(CORRUPT_SEGMENT);
   await expect(window.sources.selected(path.basename(CORRUPT_SEGMENT))).toBeVisible();
@@ -159,9 +153,7 @@ test('opens dropped files and directories in place', { tag: '@long' }, async ({ 
   });
 });
 
-test('opens a dropped file while the element under the pointer is replaced', { tag: '@long' }, async ({
-  desktop,
-}) => {
+test('opens a dropped file while the element under the pointer is replaced', async ({ desktop }) => {
   const window = await desktop.start();
   // A live view replaces its elements, and events at a removed element do not reach the window.
   await window.page.evaluate(`{
@@ -178,7 +170,7 @@ test('opens a dropped file while the element under the pointer is replaced', { t
   await expect(window.sources.selected(path.basename(CORRUPT_SEGMENT))).toBeVisible();
 });
 
-test('searches an opened directory and connects to a cluster', { tag: '@long' }, async ({ desktop }) => {
+test('searches an opened directory and connects to a cluster', async ({ desktop }) => {
   const window = await desktop.start();
   const { page, sources } = window;
   const bootstrap = String(await page.getByRole('banner').getByText(/:\d+$/).textContent());

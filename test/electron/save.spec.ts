@@ -14,9 +14,7 @@ function getUnwritableDirectory(folder: string): string {
   return folder;
 }
 
-test('exports a snapshot to the chosen path and reopens it', {
-  tag: '@long',
-}, async ({ desktop }) => {
+test('exports a snapshot to the chosen path and reopens it', async ({ desktop }) => {
   requireFeature(test, 'permissions');
   const window = await desktop.start();
   const { page, labPage } = window;
@@ -99,9 +97,7 @@ test('exports a snapshot to the chosen path and reopens it', {
   });
 });
 
-test('saves records, a segment and a partition to the chosen paths', { tag: '@long' }, async ({
-  desktop,
-}) => {
+test('saves records, a segment and a partition to the chosen paths', async ({ desktop }) => {
   const data = desktop.path('data');
   copyRecursively(LOG_DIRECTORY, data);
   claimDirectory(data);

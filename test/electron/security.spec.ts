@@ -9,7 +9,9 @@ import type {} from '../../renderer/app/connection/desktop.ts';
 import { requireFeature } from '../support/system/system-features.ts';
 import { LOG_DIRECTORY, ROOT, test } from './desktop-window.ts';
 
-test('sandboxes the page, exposes only the preload API and blocks navigation', async ({ desktop }) => {
+test('sandboxes the page, exposes only the preload API and blocks navigation', { tag: '@quick' }, async ({
+  desktop,
+}) => {
   const { app, page } = await desktop.start();
 
   await test.step('exposes neither Node nor Electron', async () => {
@@ -206,7 +208,7 @@ test('the main process ignores IPC from other windows and reveals only paths tha
   });
 });
 
-test('the page cannot send packets through WebRTC', { tag: '@long' }, async ({ desktop }) => {
+test('the page cannot send packets through WebRTC', async ({ desktop }) => {
   const { page } = await desktop.start();
   const udp = dgram.createSocket('udp4').bind(0, '127.0.0.1');
   const tcp = net.createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');

@@ -6,9 +6,7 @@ import { test } from './desktop-window.ts';
 
 const UNSAVED = 'The results of your fault search are not saved';
 
-test('closing or quitting needs confirmation while search results are unsaved', { tag: '@long' }, async ({
-  desktop,
-}) => {
+test('closing or quitting needs confirmation while search results are unsaved', async ({ desktop }) => {
   test.setTimeout(SEARCH_TIMEOUT_MS);
   const window = await desktop.start();
   const { app, labPage } = window;

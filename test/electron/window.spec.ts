@@ -3,7 +3,9 @@ import { PresenterPage } from '../e2e/pages/presenter-page.ts';
 import { repositoryPath } from '../support/system/files.ts';
 import { test } from './desktop-window.ts';
 
-test('opens the desktop window, and runs and presents the fencing demo', async ({ desktop }) => {
+test('opens the desktop window, and runs and presents the fencing demo', { tag: '@quick' }, async ({
+  desktop,
+}) => {
   const { app, labPage, page } = await desktop.start();
   await labPage.playDemo();
   await expect(labPage.rejectedCell('demo-orders-0')).toBeVisible();
@@ -19,9 +21,7 @@ test('opens the desktop window, and runs and presents the fencing demo', async (
   );
 });
 
-test('presents again while the window is still leaving full screen', { tag: '@long' }, async ({
-  desktop,
-}) => {
+test('presents again while the window is still leaving full screen', async ({ desktop }) => {
   const { app, page } = await desktop.start({
     before: ['-r', repositoryPath('test/electron/slow-full-screen.cjs')],
   });

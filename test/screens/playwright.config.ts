@@ -1,7 +1,7 @@
 import { defineConfig } from '@playwright/test';
 import { getLaunchOptions } from '../support/system/browser.ts';
 
-/** Follows the user guide and draws the documents' pictures. Only the `@long` tests are part of the test suite. */
+/** Follows the user guide and draws the documents' pictures. Only the former is part of the test suite. */
 export default defineConfig({
   testDir: '.',
   outputDir: '../../test-results/screens',

@@ -305,7 +305,9 @@ for (const language of Object.keys(SUFFIXES) as GuideLanguage[]) {
     test.beforeEach(({ page, lab }) => page.goto(lab.url));
 
     for (const [heading, follow] of Object.entries(PARTS)) {
-      test(`follows the guide: ${heading}`, { tag: '@long' }, async ({ page }) => {
+      test(`follows the guide: ${heading}`, {
+        tag: language === 'ko' && heading === 'Step through a commit' ? [] : '@full',
+      }, async ({ page }) => {
         const guide = new GuidePage(page, language, heading);
         await follow({
           page,

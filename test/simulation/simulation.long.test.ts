@@ -11,6 +11,7 @@ import { Replica } from '#core/history/partition.ts';
 import { PartitionLog } from '#core/log/partition-log.ts';
 import { ProducerStateEntry } from '#core/log/producer-state/producer-state-entry.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
+import { sample } from '../support/sample.ts';
 import { createTestDirectory, repositoryPath } from '../support/system/files.ts';
 import { formatFailure, simulate } from './simulation.ts';
 import { digestTrace } from './trace-digest.ts';
@@ -129,7 +130,7 @@ test.each(Array.from({ length: 8 }, (_, index) => 9 + index))(
   },
 );
 
-test.each(PLANTED_BUGS)('the %s checker catches %s', async (checker, _, plant) => {
+test.each(sample(PLANTED_BUGS, { long: 1 }))('the %s checker catches %s', async (checker, _, plant) => {
   plant();
   for (let seed = 1; seed <= SEEDS_PER_BUG; seed++) {
     const { violations } = await simulate(seed);

@@ -95,7 +95,7 @@ test('shows fencing, a kill and kafkajs transactions correctly among twelve topi
 });
 
 test('shows consumers correctly through every fault, a broker crash and rebalances', {
-  tag: '@long',
+  tag: '@full',
 }, async ({ sandbox }) => {
   test.slow();
   await performAll(sandbox, [
@@ -115,7 +115,7 @@ test('shows consumers correctly through every fault, a broker crash and rebalanc
 test.describe('on three brokers', () => {
   test.use({ brokerCount: 3 });
 
-  test('shows transactions and consumers correctly through failovers', { tag: '@long' }, async ({
+  test('shows transactions and consumers correctly through failovers', { tag: '@full' }, async ({
     sandbox,
   }) => {
     test.slow();
@@ -131,7 +131,7 @@ test.describe(() => {
   test.use({ brokerCount: Number(process.env['MODEL_BROKERS'] ?? 1) });
 
   for (let seed = firstSeed; seed <= lastSeed; seed++) {
-    test(`matches the broker after random actions, seed ${seed}`, { tag: '@long' }, async ({ sandbox }) => {
+    test(`matches the broker after random actions, seed ${seed}`, { tag: '@full' }, async ({ sandbox }) => {
       test.slow();
       const context = { ...sandbox, random: new SeededRandom(seed) };
       if (seed % 2 === 1) await switchProtocol(context);

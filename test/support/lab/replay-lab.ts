@@ -13,7 +13,7 @@ import { removeRecursively } from '#core/platform/node/remove.ts';
 import { formatCaption } from '../../../renderer/features/story/format-caption.ts';
 import { createTranslator, type Language } from '../../../renderer/i18n/messages.svelte.ts';
 import { readReplayPage } from '../snapshot/replay-page.ts';
-import { createTestDirectory } from '../system/files.ts';
+import { createTestDirectory, toNativePath } from '../system/files.ts';
 import { LabUser } from './lab-user.ts';
 import { exploreSandbox } from './random-sandbox.ts';
 import { SimLab } from './sim-lab.ts';
@@ -96,7 +96,7 @@ export class ReplayLab {
       ...EVERYTHING,
       source,
       ...(subject && { story: { ...NO_TEXT, subject } }),
-      path,
+      path: toNativePath(path),
       ...input,
     });
     return path;
@@ -104,7 +104,9 @@ export class ReplayLab {
 
   /** Opens a log snapshot and returns the arguments that select it. */
   async open(path: string): Promise<{ readonly source: string }> {
-    return { source: (await this.calls['snapshots.open']({ path, upload: null })).archiveId };
+    return {
+      source: (await this.calls['snapshots.open']({ path: toNativePath(path), upload: null })).archiveId,
+    };
   }
 
   /** Returns a story with the sentences and the scene of each step, as a window receives them. */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { Task } from '#core/base/task.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
@@ -10,7 +10,7 @@ import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { type ArchiveContents, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
-import { createTestDirectory } from '../system/files.ts';
+import { createTestDirectory, listRecursively } from '../system/files.ts';
 import { buildZip, type ForgedEntry } from './build-zip.ts';
 
 /** Writes and extracts snapshot archives in a temporary directory. */
@@ -76,9 +76,8 @@ export class ArchiveHarness {
     const root = this.path(name);
     const files = new Map<string, Buffer>();
     if (!existsSync(root)) return files;
-    for (const path of readdirSync(root, { recursive: true, encoding: 'utf8' })) {
-      if (statSync(join(root, path)).isFile())
-        files.set(path.replaceAll('\\', '/'), readFileSync(join(root, path)));
+    for (const path of listRecursively(root)) {
+      if (statSync(join(root, path)).isFile()) files.set(path, readFileSync(join(root, path)));
     }
     return files;
   }

@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs';
 import os from 'node:os';
+import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { dirname, join, resolve } from 'pathe';
 
@@ -40,6 +41,18 @@ function hasMemoryDisk(): boolean {
   if (process.platform !== 'linux' || !fs.existsSync(MEMORY_DISK)) return false;
   const { bsize, bavail } = fs.statfsSync(MEMORY_DISK);
   return bsize * bavail >= MEMORY_DISK_BYTES_MIN;
+}
+
+/** Returns a path as a user types it, and as the product's entry points report it: on Windows, with backslashes. */
+export function toNativePath(path: string): string {
+  return path.replaceAll('/', sep);
+}
+
+/** Returns the relative paths of all files and directories below a directory. */
+export function listRecursively(directory: string): string[] {
+  return fs
+    .readdirSync(directory, { recursive: true, encoding: 'utf8' })
+    .map((name) => name.replaceAll(sep, '/'));
 }
 
 /** Copies a file or directory, creating its parents. `fs.cpSync` has the fault that core/platform/node/remove.ts describes. */

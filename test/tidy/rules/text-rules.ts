@@ -111,7 +111,7 @@ export const testPathsArePortable: TextRule = (file) =>
   VITEST_FILES.test(file.path)
     ? reportMatches(
         file,
-        /'node:path'|\b(tmpdir|mkdtemp(Sync)?|fileURLToPath)\(|import\.meta\.(dir|file)name/,
+        /'node:path'|\b(tmpdir|mkdtemp(Sync)?|fileURLToPath)\(|import\.meta\.(dir|file)name|readdirSync\(.*recursive/,
         'use test/support/system/files.ts and pathe',
       )
     : [];

@@ -3,6 +3,9 @@ import path from 'pathe';
 import { describe, expect, it } from 'vitest';
 import { parseCommandLine } from '../../../electron/command-line.ts';
 import { fitWindowBounds } from '../../../electron/window-bounds.ts';
+import { toNativePath } from '../../support/system/files.ts';
+
+const resolve = (name: string) => toNativePath(path.resolve(name));
 
 describe('parseCommandLine', () => {
   it.each([
@@ -12,9 +15,9 @@ describe('parseCommandLine', () => {
     '--lang=ko a.fence --no-sandbox --data lab --port 19092',
     '-r preload.cjs app --data lab --port 19092 a.fence',
   ])('separates options from paths in "%s"', (line) => {
-    expect(parseCommandLine(line.split(' '), path.resolve('app'))).toMatchObject({
+    expect(parseCommandLine(line.split(' '), resolve('app'))).toMatchObject({
       options: { data: 'lab', port: 19092 },
-      paths: [path.resolve('a.fence')],
+      paths: [resolve('a.fence')],
     });
   });
 
@@ -23,15 +26,15 @@ describe('parseCommandLine', () => {
     expect(parseCommandLine(line.split(' '), undefined)).toMatchObject({
       options: { profile: '2.x', brokerCount: 3, listeners: 'A://:1', advertisedListeners: 'A://b:1' },
       flags: ['--brokers', '--profile', '--listeners', '--advertised-listeners'],
-      paths: [path.resolve('-a')],
+      paths: [resolve('-a')],
     });
   });
 
   it('accepts the file URLs that a Linux file manager passes', () => {
-    const file = path.resolve('로그 1.fence');
+    const file = resolve('로그 1.fence');
     expect(parseCommandLine([pathToFileURL(file).href, 'file:///a%2Fb'], undefined).paths).toEqual([
       file,
-      path.resolve('file:///a%2Fb'),
+      resolve('file:///a%2Fb'),
     ]);
   });
 

@@ -1,8 +1,8 @@
 /** Checks that colours are defined only in tokens.css. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { describe, expect, it } from 'vitest';
-import { repositoryPath } from '../../support/system/files.ts';
+import { listRecursively, repositoryPath } from '../../support/system/files.ts';
 
 const root = repositoryPath('renderer');
 const NAMED =
@@ -27,7 +27,7 @@ function findColourLiterals(file: string, text: string): string[] {
 
 describe('colour literals', () => {
   it('occur only in tokens.css', () => {
-    const found = readdirSync(root, { recursive: true, encoding: 'utf8' })
+    const found = listRecursively(root)
       .filter((file) => /\.(svelte|ts|css)$/.test(file) && file !== 'tokens.css')
       .flatMap((file) =>
         findColourLiterals(file, readFileSync(join(root, file), 'utf8')).map(

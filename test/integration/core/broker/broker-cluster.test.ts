@@ -25,7 +25,7 @@ import { SimNetwork } from '#core/sim/sim-network.ts';
 import { buildProduceRequest, TestClient } from '../../../support/broker/broker-harness.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 import { advanceUntilSettled } from '../../../support/fakes/simulated-time.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, listRecursively } from '../../../support/system/files.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const CONFIG = { 'replica.lag.time.max.ms': '4000', 'broker.session.timeout.ms': '7000' };
@@ -384,9 +384,10 @@ describe('the cluster', () => {
     const single = path.join(options.directory, 'single');
     await settle((await settle(Broker.start({ ...options, directory: single }))).stop());
     const listFiles = () =>
-      fs
-        .readdirSync(options.directory, { recursive: true, encoding: 'utf8' })
-        .map((name) => [name, fs.statSync(path.join(options.directory, name)).mtimeMs]);
+      listRecursively(options.directory).map((name) => [
+        name,
+        fs.statSync(path.join(options.directory, name)).mtimeMs,
+      ]);
     const before = listFiles();
     for (const change of [
       { brokerCount: 1 },

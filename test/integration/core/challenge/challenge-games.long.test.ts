@@ -11,6 +11,7 @@ import type { Program } from '#core/lab-api/views/challenge-views.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { SimRandom } from '../../../simulation/sim-random.ts';
 import { applyEdit } from '../../../support/challenge-solutions.ts';
+import { sample } from '../../../support/sample.ts';
 
 const UNDO_PROBABILITY = 0.15;
 const task = new Task({ clock: new SimClock() });
@@ -72,23 +73,29 @@ function expectResultOfLog(game: Game): void {
   expect(has('reordered')).toBe(distinct.join() !== expected.filter((value) => known.includes(value)).join());
 }
 
-it.each(GAMES)('plays $challenge.id to its end with seed $seed', async ({ seed, challenge }) => {
-  const game = await playRandomly(challenge, toChallengeView(challenge).program, new SimRandom(seed));
-  for (const { state, error } of game.instances) {
-    expect(['finished', 'failed']).toContain(state);
-    if (error !== null) expect(error).toMatch(/^\w+Exception: /);
-  }
-});
+it.each(sample(GAMES, { long: 40 }))(
+  'plays $challenge.id to its end with seed $seed',
+  async ({ seed, challenge }) => {
+    const game = await playRandomly(challenge, toChallengeView(challenge).program, new SimRandom(seed));
+    for (const { state, error } of game.instances) {
+      expect(['finished', 'failed']).toContain(state);
+      if (error !== null) expect(error).toMatch(/^\w+Exception: /);
+    }
+  },
+);
 
-it.each(GAMES)('ends an edited $challenge.id with seed $seed', async ({ seed, challenge }) => {
-  const random = new SimRandom(seed);
-  const { settings, statements } = challenge;
-  const program = applyEdit(toChallengeView(challenge).program, {
-    settings: Object.fromEntries(settings.map(({ name, choices }) => [name, random.pick(choices)])),
-    toggle: [...statements.keys()].filter(() => random.chance(0.15)),
-    moveUp: random.between(1, statements.length),
-  });
-  const game = await playRandomly(challenge, program, random);
-  expectResultOfLog(game);
-  for (const { error } of game.instances) if (error !== null) expect(error).toMatch(/^\w+Exception: /);
-});
+it.each(sample(GAMES, { long: 40 }))(
+  'ends an edited $challenge.id with seed $seed',
+  async ({ seed, challenge }) => {
+    const random = new SimRandom(seed);
+    const { settings, statements } = challenge;
+    const program = applyEdit(toChallengeView(challenge).program, {
+      settings: Object.fromEntries(settings.map(({ name, choices }) => [name, random.pick(choices)])),
+      toggle: [...statements.keys()].filter(() => random.chance(0.15)),
+      moveUp: random.between(1, statements.length),
+    });
+    const game = await playRandomly(challenge, program, random);
+    expectResultOfLog(game);
+    for (const { error } of game.instances) if (error !== null) expect(error).toMatch(/^\w+Exception: /);
+  },
+);

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
@@ -37,5 +38,6 @@ test('serves 300 partitions and survives 300 connections with 256 file handles',
     baseOffset: 1,
   });
   broker.kill('SIGTERM');
-  expect(await once(broker, 'exit')).toEqual([0, null]);
+  const [exit, errors] = await Promise.all([once(broker, 'exit'), text(broker.stderr)]);
+  expect(exit, errors).toEqual([0, null]);
 });

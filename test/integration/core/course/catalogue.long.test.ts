@@ -9,6 +9,7 @@ import type { LabContext } from '#core/lab/runs/lab-context.ts';
 import { toRunSourceId } from '#core/lab/runs/scenarios/run-source.ts';
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 import { expectSuccessfulRun, SCENARIO_RUNS } from '../../../support/lab/scenario-runs.ts';
+import { sample } from '../../../support/sample.ts';
 
 let running: RunningLab;
 beforeAll(async () => {
@@ -20,7 +21,7 @@ function getRunLab({ runId }: ScenarioRunView): LabContext {
   return requireNonNull(running.lab.scenarios.findTemporaryLab(toRunSourceId(runId)), 'a lab');
 }
 
-test.each(SCENARIO_RUNS)(
+test.each(sample(SCENARIO_RUNS, { long: 18 }))(
   '%s produces the expected result',
   { timeout: 300_000 },
   async (_, scenario, variant) => {
@@ -60,7 +61,7 @@ test("recovers a prepared commit after its own broker is killed, not the lab's",
   expect(lab.journal.since(0).filter(({ type }) => type === 'broker.stopped')).toEqual([]);
 });
 
-test.each(LESSONS)(
+test.each(sample(LESSONS, { long: 3 }))(
   'the lesson $id goes as its text describes',
   { timeout: 300_000 },
   async ({ id, control, expected }) => {

@@ -15,7 +15,7 @@ import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { getBroker } from '../../../support/lab/embedded-broker.ts';
-import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
+import { copyRecursively, createTestDirectory, toNativePath } from '../../../support/system/files.ts';
 import { stubPlatform } from '../../../support/system/stub-platform.ts';
 import { hasFeature } from '../../../support/system/system-features.ts';
 import { createUserEnvironment } from '../../../support/system/user-environment.ts';
@@ -48,7 +48,7 @@ describe('the per-user data directory', () => {
     ['linux', '.local/share/fencepost/data'],
   ] as const)('on %s is ~/%s', (platform, relative) => {
     stubPlatform(platform);
-    expect(getDefaultDataDirectory()).toBe(path.join(home, relative));
+    expect(getDefaultDataDirectory()).toBe(toNativePath(`${home}/${relative}`));
   });
 
   it('is overridden by FENCEPOST_DATA, which is overridden by --data', () => {

@@ -5,14 +5,19 @@ import { expect, it, onTestFinished } from 'vitest';
 import { formatDiagnosisJson, formatDiagnosisText } from '#core/cli/format-diagnosis.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
-import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  toNativePath,
+} from '../../../support/system/files.ts';
 
-const FIXTURES = path.resolve('test/fixtures');
+const FIXTURES = fixturePath();
 
 async function start() {
   const { calls } = await SandboxLab.start();
   return async (fixture: string, errorText?: string) => {
-    const { id } = await calls['opened.open']({ path: path.join(FIXTURES, fixture) });
+    const { id } = await calls['opened.open']({ path: toNativePath(path.resolve(FIXTURES, fixture)) });
     return calls['doctor.diagnose']({ source: id, verifiesFiles: true, errorText });
   };
 }
@@ -78,7 +83,7 @@ it('does not rule out a blocked LSO in a partition that the directory lacks', as
   onTestFinished(() => removeRecursively(copy));
   const filter = (file: string) => !file.endsWith('orders-2');
   copyRecursively(path.join(FIXTURES, 'log-dirs/txn-basic/data'), copy, filter);
-  const { skipped } = await (await start())(path.relative(FIXTURES, copy));
+  const { skipped } = await (await start())(copy);
   expect(skipped).toMatchObject([
     { codes: expect.arrayContaining(['lso-blocked']), reason: { params: { partition: 'orders-2' } } },
   ]);
@@ -89,7 +94,7 @@ it('reports a copy without indexes and producer snapshots as one note without a 
   onTestFinished(() => removeRecursively(copy));
   const filter = (file: string) => !/(?:index|\.snapshot)$/.test(file);
   copyRecursively(path.join(FIXTURES, 'log-dirs/txn-basic/data'), copy, filter);
-  const { findings } = await (await start())(path.relative(FIXTURES, copy));
+  const { findings } = await (await start())(copy);
   expect(findings.filter(({ code }) => code === 'corrupt-file' || code === 'missing-indexes')).toMatchObject([
     { code: 'missing-indexes', severity: 'info', command: null },
   ]);

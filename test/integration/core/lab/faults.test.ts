@@ -8,6 +8,7 @@ import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { SimClock } from '#core/sim/sim-clock.ts';
 import { getBroker } from '../../../support/lab/embedded-broker.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
+import { listRecursively } from '../../../support/system/files.ts';
 
 const topic = 'orders';
 const NOT_IDEMPOTENT = { 'enable.idempotence': 'false' };
@@ -42,8 +43,7 @@ async function start(config: { readonly [key: string]: string } = {}) {
 }
 
 function readFiles(directory: string) {
-  return fs
-    .readdirSync(directory, { recursive: true, encoding: 'utf8' })
+  return listRecursively(directory)
     .map((name) => path.join(directory, name))
     .filter((file) => fs.statSync(file).isFile() && !file.endsWith('lock'))
     .map((file) => [file, fs.readFileSync(file, 'hex')]);

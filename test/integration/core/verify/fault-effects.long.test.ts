@@ -6,6 +6,7 @@ import { type Phase, SEARCH_FAULTS, type SearchFault } from '#core/lab-api/views
 import { errorName } from '#core/protocol/errors.ts';
 import { ScheduleRunner } from '#core/verify/trial/schedule-runner.ts';
 import type { Trial } from '#core/verify/trial/trial.ts';
+import { sample } from '../../../support/sample.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 import { findConsumer, READ_ROWS } from '../../../support/verify/applications.ts';
 import { type Shape, withBaseline } from '../../../support/verify/run-trial.ts';
@@ -106,7 +107,7 @@ function recordWords({ lab, traffic, database }: Trial): readonly string[] {
   return words;
 }
 
-test.concurrent.for(SEARCH_FAULTS)('%s has its effect', async (kind, context) => {
+test.concurrent.for(sample(SEARCH_FAULTS, { long: 6 }))('%s has its effect', async (kind, context) => {
   const [place, mode, effect] = EFFECTS[kind];
   const schedule = [toFault(`${kind} ${place}`)];
   const command = await findConsumer(context, 'KafkaJS', mode);

@@ -1,8 +1,8 @@
-import path from 'pathe';
 import { describe, expect, test } from 'vitest';
 import { formatTruncation, StartupReporter } from '#core/cli/startup-reporter.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { toNativePath } from '../../../support/system/files.ts';
 
 const truncation = { topic: 'orders', partition: 0, truncatedBytes: 77, logEndOffset: 12 };
 
@@ -10,7 +10,7 @@ describe('the broker startup report', () => {
   test('reports the directory, size and reason of a truncation', () => {
     const reason = 'the log ended at 3, below the log start 12';
     expect(formatTruncation({ ...truncation, reason }, '/data')).toBe(
-      `${path.join('/data', 'orders-0')} was truncated by 77 bytes: ${reason}; the log end offset is 12`,
+      `${toNativePath('/data/orders-0')} was truncated by 77 bytes: ${reason}; the log end offset is 12`,
     );
   });
 

@@ -13,7 +13,7 @@ import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
 import { parseVarintBits } from '../../../../renderer/drawings/hex-view/varint-bits.ts';
 import { en } from '../../../../renderer/i18n/en.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
-import { fixturePath } from '../../../support/system/files.ts';
+import { fixturePath, listRecursively } from '../../../support/system/files.ts';
 
 const LOG_DIRS = fixturePath('log-dirs');
 
@@ -130,11 +130,9 @@ describe('annotateBatch', () => {
 
 describe('annotation of auxiliary files', () => {
   const directory = `${LOG_DIRS}/rolled/data`;
-  const files = fs
-    .readdirSync(directory, { recursive: true, encoding: 'utf8' })
-    .filter((name) =>
-      /\.(index|timeindex|txnindex|snapshot)$|leader-epoch-checkpoint$|partition\.metadata$/.test(name),
-    );
+  const files = listRecursively(directory).filter((name) =>
+    /\.(index|timeindex|txnindex|snapshot)$|leader-epoch-checkpoint$|partition\.metadata$/.test(name),
+  );
 
   test.each(files)('covers every byte of %s', (name) => {
     const kind = name.endsWith('metadata') ? 'partition-metadata' : (/([a-z-]+)$/.exec(name)?.[1] ?? '');
@@ -216,7 +214,7 @@ function* iterateFixtureBatches(): Generator<{
   readonly topic: string;
   readonly bytes: Buffer;
 }> {
-  for (const name of fs.readdirSync(LOG_DIRS, { recursive: true, encoding: 'utf8' })) {
+  for (const name of listRecursively(LOG_DIRS)) {
     const topic = /([^/\\]+)-[0-9]+[/\\][0-9]{20}\.log$/.exec(name)?.[1];
     if (topic === undefined) continue;
     const log = fs.readFileSync(`${LOG_DIRS}/${name}`);

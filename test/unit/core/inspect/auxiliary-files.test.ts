@@ -9,7 +9,12 @@ import {
 import { inspect } from '#core/inspect/inspect.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  listRecursively,
+} from '../../../support/system/files.ts';
 
 const LOG_DIRS = fixturePath('log-dirs');
 const { disk } = createNodePlatform();
@@ -176,9 +181,9 @@ describe('corrupt auxiliary files', () => {
 
 function findNonEmptyIndex(set: string): string {
   const root = `${LOG_DIRS}/${set}/data`;
-  const found = fs
-    .readdirSync(root, { recursive: true, encoding: 'utf8' })
-    .find((name) => name.endsWith('.index') && fs.statSync(`${root}/${name}`).size > 0);
+  const found = listRecursively(root).find(
+    (name) => name.endsWith('.index') && fs.statSync(`${root}/${name}`).size > 0,
+  );
   if (found === undefined) throw new Error(`${set} has no index with entries`);
   return found;
 }

@@ -14,7 +14,7 @@ import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { en } from '../../../../renderer/i18n/en.ts';
 import { BufferFile } from '../../../support/fakes/buffer-file.ts';
-import { fixturePath } from '../../../support/system/files.ts';
+import { fixturePath, listRecursively } from '../../../support/system/files.ts';
 
 const FIXTURES = fixturePath();
 async function readAllViews(batch: RecordBatch, topic: string | null): Promise<readonly RecordView[]> {
@@ -30,8 +30,7 @@ const BYTES_MAX = 1024;
 const RECORDED = ['dump-goldens', ...fs.readdirSync(`${FIXTURES}/log-dirs`).map((set) => `log-dirs/${set}`)]
   .filter((root) => fs.existsSync(`${FIXTURES}/${root}/dump`))
   .flatMap((root) =>
-    fs
-      .readdirSync(`${FIXTURES}/${root}/dump`, { recursive: true, encoding: 'utf8' })
+    listRecursively(`${FIXTURES}/${root}/dump`)
       .filter((name) => INTERNAL.test(name) && name.endsWith('.log.txt'))
       .map((name) => ({ root, name: name.slice(0, -'.txt'.length) })),
   );

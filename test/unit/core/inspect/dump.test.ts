@@ -11,7 +11,12 @@ import {
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  listRecursively,
+} from '../../../support/system/files.ts';
 
 const FIXTURES = fixturePath();
 const { disk } = createNodePlatform();
@@ -64,10 +69,7 @@ async function runDump(
 }
 
 function listTextFiles(directory: string): string[] {
-  return fs
-    .readdirSync(directory, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.txt'))
-    .map((name) => name.replaceAll('\\', '/'));
+  return listRecursively(directory).filter((name) => name.endsWith('.txt'));
 }
 
 /**

@@ -3,7 +3,7 @@ import { basename, join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { createTestDirectory, listRecursively } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const disk = new NodeDisk();
@@ -86,7 +86,7 @@ describe('file system operations', () => {
     for (const name of ['kept/orders-0', 'removed']) disk.makeDirectory(join(directory, name));
     symlinkSync(join(directory, 'kept'), join(directory, 'removed', 'link'));
     disk.removeDirectory(join(directory, 'removed'));
-    expect(readdirSync(directory, { recursive: true })).toEqual(['kept', join('kept', 'orders-0')]);
+    expect(listRecursively(directory)).toEqual(['kept', join('kept', 'orders-0')]);
   });
 
   it('ignores removal of a missing path', () => {

@@ -19,7 +19,7 @@ import type { LogSnapshot } from '#core/snapshot/source/log-snapshot.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
-import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
+import { copyRecursively, fixturePath, listRecursively } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const RECOVERY_POINTS = 'recovery-point-offset-checkpoint';
@@ -338,7 +338,7 @@ describe('log snapshot of a directory', () => {
 });
 
 function listFileStats(directory: string): readonly string[] {
-  return readdirSync(directory, { recursive: true, encoding: 'utf8' })
+  return listRecursively(directory)
     .map(
       (name) => `${name} ${statSync(join(directory, name)).mtimeMs} ${statSync(join(directory, name)).size}`,
     )

@@ -5,6 +5,7 @@ import { removeRecursively } from '#core/platform/node/remove.ts';
 import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { type VerifiedLogs, verifyExtractedLogs } from '#core/snapshot/archive/verify-logs.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
+import { sample } from '../../../support/sample.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
 import { copyRecursively, fixturePath } from '../../../support/system/files.ts';
 
@@ -60,19 +61,18 @@ describe('verification of the logs in a snapshot archive', () => {
     return exportAndExtract(data);
   };
 
-  it.each(SETS.flatMap((set) => [true, false].map((isClean) => [set, isClean] as const)))(
-    'finds no undeclared corruption in an export of %s (clean shutdown: %s)',
-    async (set, isClean) => {
-      const data = copyFixture(set);
-      const markerFile = join(data, '.kafka_cleanshutdown');
-      if (isClean) writeFileSync(markerFile, '{"version":0,"brokerEpoch":-1}');
-      else removeRecursively(markerFile);
-      const manifest = await exportAndExtract(data);
-      const { statusCounts, corruptions } = await verify(manifest);
-      expect(corruptions).toEqual([]);
-      expect(statusCounts.size).toBe(manifest.partitions.length);
-    },
-  );
+  it.each(
+    sample(SETS, { long: 8 }).flatMap((set) => [true, false].map((isClean) => [set, isClean] as const)),
+  )('finds no undeclared corruption in an export of %s (clean shutdown: %s)', async (set, isClean) => {
+    const data = copyFixture(set);
+    const markerFile = join(data, '.kafka_cleanshutdown');
+    if (isClean) writeFileSync(markerFile, '{"version":0,"brokerEpoch":-1}');
+    else removeRecursively(markerFile);
+    const manifest = await exportAndExtract(data);
+    const { statusCounts, corruptions } = await verify(manifest);
+    expect(corruptions).toEqual([]);
+    expect(statusCounts.size).toBe(manifest.partitions.length);
+  });
 
   it('accepts an archive without logs', async () => {
     harness.forge('pack.fence', []);

@@ -6,6 +6,7 @@ import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts'
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../support/lab/exercise-source.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
+import { sample } from '../../../../support/sample.ts';
 import { createCrowdedEntries } from '../../../../support/snapshot/crowd-archive.ts';
 import {
   type Entries,
@@ -19,7 +20,7 @@ import { createFuzzedEntries, listSeeds, ORIGINALS } from '../../../../support/s
 import { mutateArchive } from '../../../../support/snapshot/mutate-archive.ts';
 import { createTestDirectory } from '../../../../support/system/files.ts';
 
-const SEEDS = listSeeds('1-6');
+const SEEDS = sample(listSeeds('1-6'), { long: 2 });
 const TIMELINE = 'timeline.ndjson';
 const MIB = 1024 * 1024;
 const DEEP_JSON = '['.repeat(50_000) + ']'.repeat(50_000);

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Flow, type StepAction, StepModel } from '../../../../support/account/step-model.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
+import { sample } from '../../../../support/sample.ts';
 
 type Move = readonly [action: StepAction, index: number];
 
@@ -116,13 +117,13 @@ for (const version of [1, 2] as const)
   describe.each(['commit', 'abort', 'processor'] as const)(
     `the stops of a TV${version} transaction: %s`,
     (flow) => {
-      const seen = new Set<string>();
+      const runs = new Map<string, NonNullable<ReturnType<typeof plan>>>();
       for (let stop = 0; plan(new StepModel(version, flow), flow, stop, [], 0); stop++)
         for (const [fault, order] of FAULTS.flatMap((each) => [[each, 0] as const, [each, -1] as const])) {
           const run = plan(new StepModel(version, flow), flow, stop, fault, order);
-          if (run === undefined || seen.has(run.moves.join())) continue;
-          seen.add(run.moves.join());
-          it(run.title, () => check(version, flow, run.moves));
+          if (run !== undefined && !runs.has(run.moves.join())) runs.set(run.moves.join(), run);
         }
+      for (const { title, moves } of sample([...runs.values()], { long: 13 }))
+        it(title, () => check(version, flow, moves));
     },
   );

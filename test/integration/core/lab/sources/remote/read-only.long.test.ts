@@ -14,7 +14,7 @@ import { removeRecursively } from '#core/platform/node/remove.ts';
 import { type Exchange, PASS } from '#core/protocol/interceptor.ts';
 import { createProducerSettings, startLabWithClient } from '../../../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../../../support/lab/sandbox-lab.ts';
-import { createTestDirectory } from '../../../../../support/system/files.ts';
+import { createTestDirectory, listRecursively } from '../../../../../support/system/files.ts';
 
 const SECRET = 'correct-horse-battery';
 /** Written independently of the client's own allow-list. */
@@ -129,7 +129,7 @@ test('the password reaches the broker, but no response, event, diagnostics, comm
   expect(diagnostics).toContain('Cannot connect');
   const visible = [diagnostics, await queryAll(client, topic), local.listEvents(), remote.listEvents()];
   const files = [local.directory, path.dirname(directory)]
-    .flatMap((root) => fs.readdirSync(root, { recursive: true }).map((name) => path.join(root, String(name))))
+    .flatMap((root) => listRecursively(root).map((name) => path.join(root, name)))
     .filter((file) => fs.statSync(file).isFile())
     .concat(process.platform === 'linux' ? [`/proc/${osPid}/cmdline`, `/proc/${osPid}/environ`] : []);
 

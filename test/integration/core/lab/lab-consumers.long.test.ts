@@ -54,6 +54,14 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
       requireNonNull(getBroker(lab).metadata.topic('t200'), 'the last topic'),
     );
     for (const count of counts) append(lab, `t${100 + count}`, count);
+    // Polling all 100 lanes would leave the consumers no time on a slow disk, so this only starts them.
+    await readCounts(lab);
+    for (const count of counts)
+      await expect
+        .poll(() =>
+          listLaneConsumers(getClusterPartition(lab, `t${100 + count}`, 0), 0, createPresentState(lab)),
+        )
+        .toMatchObject([{ deliveredCount: count }, { deliveredCount: count }]);
     await expectCounts(lab, counts);
 
     let fetches = 0;

@@ -1,9 +1,10 @@
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
 import { buildZip, buildZip64End, buildZip64Field } from '../../../support/snapshot/build-zip.ts';
+import { listRecursively } from '../../../support/system/files.ts';
 import { hasFeature } from '../../../support/system/system-features.ts';
 
 const PARTITION = {
@@ -27,14 +28,14 @@ describe('extraction of an untrusted snapshot archive', () => {
 
   /** Asserts that extraction fails and leaves no files, and returns the error message. */
   async function expectRejection(name: string): Promise<string> {
-    const before = readdirSync(harness.folder, { recursive: true }).length;
+    const before = listRecursively(harness.folder).length;
     const error = await harness.extract(name).then(
       () => undefined,
       (thrown: Error) => thrown,
     );
     expect(error?.name).toBe('InvalidSnapshotError');
     expect(existsSync(harness.path('out'))).toBe(false);
-    expect(readdirSync(harness.folder, { recursive: true })).toHaveLength(before);
+    expect(listRecursively(harness.folder)).toHaveLength(before);
     return error?.message ?? '';
   }
 

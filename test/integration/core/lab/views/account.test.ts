@@ -7,6 +7,7 @@ import { describe, it } from 'vitest';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { type Action, ButtonModel } from '../../../../support/account/button-model.ts';
 import { checkAccount } from '../../../../support/account/check-account.ts';
+import { sample } from '../../../../support/sample.ts';
 
 const DEPTH = Number(process.env['ACCOUNT_DEPTH'] ?? 3);
 const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['ACCOUNT_SEEDS'] ?? '1-20')
@@ -34,12 +35,13 @@ describe.each([1, 2] as const)('the account of a run under TV%i', (version) => {
     ['A send', 'A skip', 'A commit', 'A second', 'A pause', 'A resume'],
     ['A send', 'A commit', 'A second', 'A second', 'A send', 'B send'],
   ];
-  for (const actions of [...enumerate(version, [], DEPTH), ...longer])
+  for (const actions of [...sample(enumerate(version, [], DEPTH), { quick: 15, long: 90 }), ...longer])
     it(actions.join(', '), () => checkAccount(version, actions));
 });
 
 describe('the account of a random run with a processor', () => {
-  for (let seed = FIRST_SEED; seed <= LAST_SEED; seed++) {
+  const seeds = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index);
+  for (const seed of sample(seeds, { quick: 1, long: 7 })) {
     const version = seed % 2 === 0 ? 2 : 1;
     const random = new SeededRandom(seed);
     const actions: Action[] = [];

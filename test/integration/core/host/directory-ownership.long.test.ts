@@ -9,7 +9,12 @@ import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  listRecursively,
+} from '../../../support/system/files.ts';
 
 const FIXTURES = fixturePath('kafka-directories');
 
@@ -44,7 +49,7 @@ const copyFixture = (name: string, target: string) => copyRecursively(path.join(
 
 /** Returns the size and modification time of every file and folder under the root. */
 function listRoot() {
-  return fs.readdirSync(root, { recursive: true, encoding: 'utf8' }).map((name) => {
+  return listRecursively(root).map((name) => {
     const { size, mtimeMs } = fs.statSync(path.join(root, name));
     return { name, size, mtimeMs };
   });

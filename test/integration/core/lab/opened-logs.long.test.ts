@@ -16,7 +16,12 @@ import { removeRecursively } from '#core/platform/node/remove.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { startLabWithClient } from '../../../support/lab/running-lab.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
-import { copyRecursively, createTestDirectory, fixturePath } from '../../../support/system/files.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  listRecursively,
+} from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const LOG_DIRS = fixturePath('log-dirs');
@@ -60,7 +65,7 @@ const recordedOrders = recordedReports.find(({ topic, partition }) => topic === 
 
 /** Returns the name, modification time and content hash of every file under a directory. */
 function fingerprint(folder: string): readonly string[] {
-  return fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => {
+  return listRecursively(folder).map((name) => {
     const stat = fs.statSync(`${folder}/${name}`);
     const contents = stat.isDirectory() ? '' : fs.readFileSync(`${folder}/${name}`);
     return `${name} ${stat.mtimeMs} ${crypto.hash('sha1', contents)}`;

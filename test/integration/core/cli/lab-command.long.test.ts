@@ -6,6 +6,7 @@ import type { Readable } from 'node:stream';
 import { delimiter, join } from 'pathe';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import WebSocket from 'ws';
+import { formatCommandLine } from '#core/host/command-line.ts';
 import { getRendererDirectory } from '#core/host/entries.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import {
@@ -13,6 +14,7 @@ import {
   createTestDirectory,
   fixturePath,
   repositoryPath,
+  toNativePath,
 } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 import { createUserEnvironment } from '../../../support/system/user-environment.ts';
@@ -88,7 +90,7 @@ describe('fencepost lab', () => {
 
   it('uses the per-user data folder, and warns that a second lab is temporary', async () => {
     const first = spawnLab('--port', '0');
-    expect((await first.lines)[1]).toContain(`data ${directory}`);
+    expect((await first.lines)[1]).toContain(`data ${toNativePath(directory)}`);
     const second = spawnLab('--port', '0');
     expect((await second.lines)[0]).toMatch(/^open /);
     for (const { child } of [first, second]) child.kill();
@@ -234,9 +236,8 @@ describe('fencepost lab', () => {
   it('rejects a Kafka directory and prints the command that opens it read-only', async () => {
     copyRecursively(LOG_DIRECTORY, directory);
     const { status, err } = await spawnLab('--port', '0', '--data', directory).ended;
-    expect(err).toMatch(
-      /^lab: .+ did not create.+ Nothing was changed.+ run: fencepost lab .+fencepost-cli-.+\n$/,
-    );
+    expect(err).toMatch(/^lab: .+ did not create.+ Nothing was changed.+ run: fencepost lab .+\n$/);
+    expect(err).toContain(formatCommandLine(['fencepost', 'lab', toNativePath(directory)]));
     expect(status).toBe(1);
     expect(readdirSync(directory)).toEqual(readdirSync(LOG_DIRECTORY));
   });
