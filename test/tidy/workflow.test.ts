@@ -15,13 +15,16 @@ test('the workflow runs the full tier on Linux only', () => {
   expect(matrix.include).toMatchObject([{ command: 'test' }, { command: 'test' }]);
 });
 
-test.each(['check', 'vitest', 'e2e', 'electron', 'screens'])('the workflow runs every shard of the phase %s', (phase) => {
-  const shards = (matrix.command as string[])
-    .filter((command) => command.startsWith('test:full') && command.includes(phase))
-    .map((command) => /--shard=(.+)/.exec(command)?.[1] ?? '1/1');
-  expect(shards).not.toEqual([]);
-  expect(shards).toEqual(shards.map((_, index) => `${index + 1}/${shards.length}`));
-});
+test.each(['check', 'vitest', 'e2e', 'electron', 'screens'])(
+  'the workflow runs every shard of the phase %s',
+  (phase) => {
+    const shards = (matrix.command as string[])
+      .filter((command) => command.startsWith('test:full') && command.includes(phase))
+      .map((command) => /--shard=(.+)/.exec(command)?.[1] ?? '1/1');
+    expect(shards).not.toEqual([]);
+    expect(shards).toEqual(shards.map((_, index) => `${index + 1}/${shards.length}`));
+  },
+);
 
 test('the workflow tests the oldest supported version of Node', () => {
   expect(matrix.node).toContain(`${packageJson.engines.node.replace('>=', '')}.0`);

@@ -18,7 +18,10 @@ const FEATURES = {
     needs: 'junctions or symbolic links',
     probe: (directory) => canLink(directory, 'junction'),
   },
-  fullDevice: { needs: '/dev/full', probe: (): boolean => hasFeature('specialFiles') && fs.existsSync('/dev/full') },
+  fullDevice: {
+    needs: '/dev/full',
+    probe: (): boolean => hasFeature('specialFiles') && fs.existsSync('/dev/full'),
+  },
   git: {
     needs: 'Git and a clone of the repository',
     probe: () => readOutput('git', '-C', ROOT, 'ls-files', '--full-name', 'package.json') === 'package.json',
