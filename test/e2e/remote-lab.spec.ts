@@ -18,7 +18,12 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
   await expectNoViolations(page, 'confirmation');
   await ui.button('Enable writing').click();
 
-  await ui.playDemo();
+  await ui.playDemo(async (step) => {
+    if (step !== 1) return;
+    await ui.button('More actions').click();
+    await expect(ui.button('Skip to the timeout')).toBeDisabled();
+    await page.keyboard.press('Escape');
+  });
   await expect(ui.inspector).toContainText('47 INVALID_PRODUCER_EPOCH');
 
   await ui.openSandbox();

@@ -165,3 +165,13 @@ describe('a gap', () => {
     expect(positions.map((at) => draw(at).logs[0]?.outcome?.kind)).toEqual(['lost', 'lost', undefined]);
   });
 });
+
+it('keeps a transactional batch open at the positions before its marker', () => {
+  const producer = { producerId: 1000, producerEpoch: 0, isTransactional: true };
+  const beforeMarker = script.append(0, { ...producer, frame: script.produce('a', 100) });
+  script.append(1, { ...producer, marker: 'ABORT' });
+  expect([beforeMarker, PRESENT].map((at) => getFate(findAttempt(0).batch, at).outcome)).toEqual([
+    'open',
+    'aborted',
+  ]);
+});

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { openDirectoryInput } from '#core/cli/export-input.ts';
+import type { StoredRecord } from '#core/log/cleaner/stored-records.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { BatchBuilder, NO_PRODUCER } from '#core/protocol/records/batch-builder.ts';
@@ -12,6 +13,7 @@ import { OffsetCommitKey } from '#core/protocol/stored/offset-commit.ts';
 import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/transaction-log.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import type { KeyValue } from '#core/snapshot/redact/redact-record.ts';
+import { narrowRecord } from '#core/snapshot/scope/coordinator-records.ts';
 import { writeSelection } from '#core/snapshot/scope/write-selection.ts';
 import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
@@ -150,3 +152,14 @@ it.each([[[]], [['__consumer_offsets']]])(
     );
   },
 );
+
+it('omits the offsets of an earlier run with the same names', () => {
+  const scope = { allows: () => true, isWhole: () => false, sinceMs: 2 };
+  const records = [1, 2].map(
+    (timestamp) => ({ ...createOffset('billing', 'orders'), timestamp }) as StoredRecord,
+  );
+  expect(records.map((record) => narrowRecord('__consumer_offsets', record, scope))).toEqual([
+    undefined,
+    records[1],
+  ]);
+});

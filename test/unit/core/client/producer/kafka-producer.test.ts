@@ -330,3 +330,14 @@ describe('KafkaProducer.close()', () => {
     });
   });
 });
+
+test('a request has only as many batches as fit max.request.size', async () => {
+  const harness = new ClientHarness();
+  const producer = harness.producer({ 'max.request.size': '2500', 'linger.ms': '1000' });
+  await harness.settle(
+    Promise.all(
+      [0, 1, 2].map((partition) => producer.send({ topic: 't', partition, value: Buffer.alloc(1000) })),
+    ),
+  );
+  expect(harness.broker.listRequests('Produce')).toHaveLength(2);
+});

@@ -79,6 +79,8 @@ describe('adding partitions to a transaction', () => {
         lastUpdateMs: openedAtMs + 500,
       },
     ]);
+    add(harness, [ORDERS_2]);
+    expect(harness.records().at(-1)).toMatchObject({ partitions: ORDERS, startedAtMs: openedAtMs });
   });
 
   test('writes no record for partitions already added', async () => {
