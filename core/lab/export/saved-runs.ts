@@ -191,7 +191,7 @@ export class SavedRuns {
   }
 }
 
-/** Returns true for a sandbox client, a fault, or the fencing of an external client. The ordinary traffic of an application is none. */
+/** Returns true for a sandbox client, a fault, stepping, or the fencing of an external client. The ordinary traffic of an application is none. */
 function isExperiment({ type, data }: AnyEvent, { workspaces }: LabContext): boolean {
   switch (type) {
     case 'process.configured':
@@ -201,6 +201,6 @@ function isExperiment({ type, data }: AnyEvent, { workspaces }: LabContext): boo
     case 'produce.rejected':
       return isEpochError(data.errorCode) && !workspaces.isLabClient(data.clientId ?? '');
     default:
-      return type === 'fault.added';
+      return type === 'fault.added' || type === 'fault.steppingChanged';
   }
 }

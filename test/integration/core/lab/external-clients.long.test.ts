@@ -339,3 +339,15 @@ it('keeps a stop in the headline when another program starts', async () => {
   await launch().openTransaction();
   expect(await readHeadline()).toMatchObject({ name: 'sent', process: A });
 });
+
+it('saves a run in which the user only stepped an external producer', async () => {
+  const { sim, lab, calls, launch } = await startProgramLab();
+  const producer = await launch().openTransaction();
+  await calls['faults.startStepping']({});
+  const committed = producer.commitTransaction();
+  await sim.waitFor(() => expect(lab.faults.held).toHaveLength(1));
+  await calls['faults.stopStepping'](null);
+  await sim.settle(committed);
+  await sim.relaunch();
+  expect((await sim.lab.savedRuns?.list())?.files).toHaveLength(1);
+});
