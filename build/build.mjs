@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';
+import { onInterruption } from './lib/interruption.mjs';
 import { requireVite } from './lib/native-tools.mjs';
 import { buildWithLicenses, writeNotices } from './lib/notices.mjs';
 import { isBuildStale, markBuilt, markStale } from './lib/stale.mjs';
@@ -13,6 +14,7 @@ requireNode();
 await installIfNeeded();
 if (!process.argv.includes('--if-stale') || isBuildStale()) {
   console.log('Building Fencepost, which takes up to a minute …');
+  const stopListening = onInterruption();
   markStale();
   // With any other value, Vite would bundle Svelte's development checks.
   process.env.NODE_ENV = 'production';
@@ -38,4 +40,5 @@ if (!process.argv.includes('--if-stale') || isBuildStale()) {
     await fs.promises.cp(path.join(ROOT, source), copy, { recursive: true, filter });
   }
   markBuilt();
+  stopListening();
 }

@@ -18,7 +18,7 @@ const { default: config } = await import('./vite.renderer.config.mjs');
 
 // Vite serves the page, but the lab still requires a built one to start.
 const page = path.join(ROOT, 'dist', 'renderer', 'index.html');
-if (!fs.existsSync(page)) buildIfStale();
+if (!fs.existsSync(page)) await buildIfStale();
 
 /** A stable token for the page. The proxy replaces it with the lab's token, which changes on every restart. */
 const pageToken = randomBytes(24).toString('base64url');

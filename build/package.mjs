@@ -12,7 +12,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { createPackageConfig } from './electron-builder.mjs';
 import { findElectron } from './lib/electron.mjs';
-import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';
+import { ROOT } from './lib/install.mjs';
 import { packCli } from './lib/pack-cli.mjs';
 import { buildIfStale } from './lib/stale.mjs';
 
@@ -36,9 +36,7 @@ async function selectElectron() {
   return { electronDist, electronVersion: version.trim() };
 }
 
-requireNode();
-await installIfNeeded();
-buildIfStale();
+await buildIfStale();
 
 const targets = process.argv.slice(2).filter((target) => target !== 'cli');
 if (process.argv.includes('cli')) {

@@ -14,10 +14,7 @@ import { resolveTool, runCheck, runPlaywright, runVitest } from './lib/test-runn
 import { formatSummary, formatTimes } from './lib/test-summary.mjs';
 
 requireNode();
-const { values: options, positionals } = parseArgs({
-  options: { long: { type: 'boolean' }, full: { type: 'boolean' }, shard: { type: 'string' } },
-  allowPositionals: true,
-});
+const { values: options, positionals } = parseOptions();
 /** Each tier includes the earlier ones. */
 const TIERS = ['quick', 'long', 'full'];
 const tier = TIERS.findLast((name) => options[name]) ?? 'quick';
@@ -32,6 +29,24 @@ const PHASES = {
   // Its other tests only draw pictures.
   screens: () => runPlaywright('test/screens', tier, ['--grep=follows the guide', ...shard]),
 };
+
+function exitWithUsage(problem) {
+  console.error(
+    `${problem}\nUsage: npm test -- [--long | --full] [--shard=N/M] [PHASE…]. For single files, use npm run test:unit.`,
+  );
+  process.exit(2);
+}
+
+function parseOptions() {
+  try {
+    return parseArgs({
+      options: { long: { type: 'boolean' }, full: { type: 'boolean' }, shard: { type: 'string' } },
+      allowPositionals: true,
+    });
+  } catch (error) {
+    return exitWithUsage(error.message);
+  }
+}
 
 async function runStaticChecks() {
   // The native compiler is ten times faster. svelte-check and dependency-cruiser need the API of the `typescript` package.
@@ -62,12 +77,8 @@ async function runStaticChecks() {
 function selectPhases() {
   const names = Object.keys(PHASES);
   const unknown = positionals.find((name) => !names.includes(name));
-  if (unknown !== undefined) {
-    console.error(
-      `There is no phase "${unknown}". Choose from ${names.join(', ')}, or run "npm run test:unit -- ${unknown}".`,
-    );
-    process.exit(2);
-  }
+  if (unknown !== undefined)
+    exitWithUsage(`There is no phase "${unknown}". Choose from ${names.join(', ')}.`);
   if (positionals.length === 0) return tier !== 'quick' ? names : ['build', 'vitest', 'e2e', 'electron'];
   const needsBuild = positionals.some((name) => name !== 'check');
   return names.filter((name) => positionals.includes(name) || (name === 'build' && needsBuild));

@@ -13,7 +13,7 @@ import { keepChromiumOffline } from './offline.ts';
 import { offerPageRecovery } from './page-recovery.ts';
 import { PageStart } from './page-start.ts';
 import { registerSecretHandlers } from './secrets.ts';
-import { abandonStart, exitAfterDialog, reportStarted, showStartFailure } from './startup.ts';
+import { abandonStart, exitAfterDialog, HAS_LAUNCHER, reportStarted, showStartFailure } from './startup.ts';
 import { quitOnTermination } from './termination.ts';
 import { createWindow, OpenRequests, registerScheme, secureSession, showWindow } from './window.ts';
 
@@ -56,7 +56,9 @@ async function start(): Promise<void> {
   keepChromiumOffline();
   await app.whenReady();
   if (commandLine.usageError !== undefined) {
-    await showStartFailure(new Error(getCurrentLabels().usageError(commandLine.usageError)));
+    // The terminal already shows the error, and Ctrl-C could not close the dialog.
+    if (!HAS_LAUNCHER)
+      await showStartFailure(new Error(getCurrentLabels().usageError(commandLine.usageError)));
     exitAfterDialog(EXIT_USAGE);
     return;
   }

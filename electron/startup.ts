@@ -9,6 +9,8 @@ import { getCurrentLabels, getCurrentLanguage } from './language.ts';
 const STARTUP_TIMEOUT_MS = 30_000;
 /** Set by `npm start`, which watches standard error for it. Text after it on the same line is the reason for a failed start. */
 const LAUNCHER_TOKEN = process.env['FENCEPOST_STARTED_TOKEN'];
+/** Whether `npm start` started this process. */
+export const HAS_LAUNCHER = LAUNCHER_TOKEN !== undefined;
 
 /** A failure of the window's page before its first call. */
 export class PageStartError extends Error {
@@ -89,7 +91,7 @@ export async function showStartFailure(
 
 /** Notifies `npm start`, if it started this process, that no fallback is needed. */
 export function reportStarted(): void {
-  if (LAUNCHER_TOKEN !== undefined) process.stderr.write(`${LAUNCHER_TOKEN}\n`);
+  if (HAS_LAUNCHER) process.stderr.write(`${LAUNCHER_TOKEN}\n`);
 }
 
 /**
@@ -98,7 +100,7 @@ export function reportStarted(): void {
  */
 export async function abandonStart(error: unknown): Promise<void> {
   await app.whenReady();
-  if (LAUNCHER_TOKEN === undefined) await showStartFailure(error);
+  if (!HAS_LAUNCHER) await showStartFailure(error);
   else process.stderr.write(`${LAUNCHER_TOKEN}${formatStartFailure(error, {})}\n`);
   // Use `quit` so that the lab shuts down cleanly.
   app.once('will-quit', () => app.exit(1));

@@ -41,6 +41,9 @@ jobs:
         include:
           - { os: macos-15, node: 24, command: test }
           - { os: windows-2025, node: 24, command: test }
+          # Many tests of files and processes are in the long tier.
+          - { os: macos-15, node: 24, command: test -- --long vitest }
+          - { os: windows-2025, node: 24, command: test -- --long vitest }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from './install.mjs';
+import { onInterruption } from './interruption.mjs';
 import { findLoadFailure } from './native-tools.mjs';
 
 const INSTALLER = path.join(ROOT, 'node_modules', 'electron', 'install.js');
@@ -20,8 +21,9 @@ export async function downloadElectron() {
   console.error(
     'Downloading Electron, about 150 MB. To skip this, press Ctrl-C and run "npm start -- --browser".',
   );
+  const stopListening = onInterruption();
   try {
-    await downloadToCache();
+    await downloadToCache().finally(stopListening);
   } catch (error) {
     const cause = error.cause?.message || error.cause?.code || error.message;
     return `Electron could not be downloaded (${cause}); if you use a proxy, set HTTPS_PROXY and ELECTRON_GET_USE_PROXY=1`;

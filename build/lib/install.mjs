@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { onInterruption } from './interruption.mjs';
+import { EXIT_INTERRUPTED, onInterruption } from './interruption.mjs';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /** npm writes this file at the end of an installation. */
@@ -17,9 +17,11 @@ const NPM_ARGS = [
   '--include=peer',
   '--no-legacy-peer-deps',
   '--loglevel=error',
+  // By default, npm reports an unreachable registry only after 70 s.
+  '--fetch-retry-mintimeout=5000',
+  '--fetch-retry-maxtimeout=10000',
 ];
 const PROGRESS_INTERVAL_S = 5;
-const EXIT_INTERRUPTED = 130;
 /** What to do about each of npm's error codes. */
 const REMEDIES = [
   [/ENOSPC|EDQUOT/, 'The disk is full. Free about 1.5 GB.'],

@@ -1,26 +1,29 @@
 import fs from 'node:fs';
 
+/** The conventional exit status after Ctrl-C. */
+export const EXIT_INTERRUPTED = 130;
 const POLL_INTERVAL_MS = 500;
-/** SIGBREAK is Ctrl-Break on Windows. */
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGBREAK'];
+/** SIGBREAK is Ctrl-Break on Windows. `disconnect` is the end of the IPC channel to a parent, if there is one. */
+const EVENTS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGBREAK', 'disconnect'];
 const initialAncestors = describeAncestors();
 
 /**
  * Calls `stop` once, on a termination signal or when npm exits, because the shell that runs its scripts does not forward signals.
  * Further signals are ignored until the returned function is called.
  */
-export function onInterruption(stop) {
+export function onInterruption(stop = () => process.exit(EXIT_INTERRUPTED)) {
   const interrupted = new AbortController();
   interrupted.signal.addEventListener('abort', () => stop());
   const interrupt = () => interrupted.abort();
-  for (const signal of SIGNALS) process.on(signal, interrupt);
+  for (const event of EVENTS) process.on(event, interrupt);
+  if (process.connected === false) interrupt();
   // Outside npm, the caller may want this process to outlive it.
   const isUnderNpm = process.env.npm_lifecycle_event !== undefined;
   const poll = () => describeAncestors() !== initialAncestors && interrupt();
   const timer = isUnderNpm ? setInterval(poll, POLL_INTERVAL_MS).unref() : undefined;
   return () => {
     clearInterval(timer);
-    for (const signal of SIGNALS) process.off(signal, interrupt);
+    for (const event of EVENTS) process.off(event, interrupt);
   };
 }
 

@@ -1,9 +1,11 @@
 /** Detects an outdated build. Compares content hashes, because modification times are meaningless after a checkout. */
-import { spawnSync } from 'node:child_process';
+import { fork } from 'node:child_process';
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from './install.mjs';
+import { EXIT_INTERRUPTED, onInterruption } from './interruption.mjs';
 
 const SOURCES = [
   'core',
@@ -40,12 +42,19 @@ export function isBuildStale() {
   return !fs.existsSync(STAMP_FILE) || fs.readFileSync(STAMP_FILE, 'utf8') !== hashSources();
 }
 
-/** Builds if the sources have changed, in a process of its own that returns the bundler's memory. Exits if the build fails. */
-export function buildIfStale() {
-  if (!isBuildStale()) return;
-  const { status } = spawnSync(process.execPath, [path.join(ROOT, 'build', 'build.mjs')], {
-    stdio: 'inherit',
+/**
+ * Installs and builds if necessary, and exits if that fails. It uses a child process, which returns the bundler's memory and stops npm
+ * even if this process is killed.
+ */
+export async function buildIfStale() {
+  const child = fork(path.join(ROOT, 'build', 'build.mjs'), ['--if-stale'], { execArgv: [] });
+  let isInterrupted = false;
+  const stopListening = onInterruption(() => {
+    isInterrupted = true;
+    if (child.connected) child.disconnect();
   });
+  const [status] = await once(child, 'exit').finally(stopListening);
+  if (isInterrupted) process.exit(EXIT_INTERRUPTED);
   if (status !== 0) process.exit(status ?? 1);
 }
 

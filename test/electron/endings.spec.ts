@@ -1,6 +1,8 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
 import { expect } from '@playwright/test';
 import { ENDINGS, expectCleanEnding, expectSavedRun } from '../e2e/npm-start.ts';
-import { createDesktopEnvironment, test } from './desktop-window.ts';
+import { createDesktopEnvironment, ROOT, test } from './desktop-window.ts';
 import { DevToolsApp } from './devtools-app.ts';
 
 for (const { title, tag, end } of ENDINGS)
@@ -28,3 +30,12 @@ for (const event of ['query-session-end', 'shutdown'])
     await closed;
     expectSavedRun(desktop.path('data'));
   });
+
+test('npm start exits with the error of an invalid option, without a dialog', async ({ desktop }) => {
+  const args = ['build/start.mjs', '--brokers=7', `--user-data-dir=${desktop.path('user')}`];
+  const started = promisify(execFile)(process.execPath, args, {
+    cwd: ROOT,
+    env: createDesktopEnvironment(desktop.path('home')),
+  });
+  await expect(started).rejects.toMatchObject({ code: 2, stderr: expect.stringContaining('--brokers') });
+});

@@ -12,7 +12,7 @@ test('the workflow uploads the installers before it tests them', () => {
 
 test('the workflow runs the full tier on Linux only', () => {
   expect(matrix.os).toEqual([expect.stringContaining('ubuntu')]);
-  expect(matrix.include).toMatchObject([{ command: 'test' }, { command: 'test' }]);
+  expect(JSON.stringify(matrix.include)).not.toContain('full');
 });
 
 test.each(['check', 'vitest', 'e2e', 'electron', 'screens'])(

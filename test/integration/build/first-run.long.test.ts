@@ -137,18 +137,20 @@ it.each([
   expect(install()).toMatch(new RegExp(`code ${code}.+${remedy}`, 's'));
 });
 
-it('ends npm before it exits after Ctrl-C', async (context) => {
+it.for(['SIGINT', 'SIGKILL'] as const)('ends npm after %s to the launcher', async (signal, context) => {
   requireFeature(context, 'signals');
   stubNpm(
     "process.on('SIGINT', () => {}); fs.writeFileSync('pid', String(process.pid)); return setInterval(() => {}, 1000)",
   );
-  const child = spawn(process.execPath, toArguments('lib/install', 'await it.installIfNeeded()'), {
+  const child = spawn(process.execPath, ['build/start.mjs'], {
     cwd: project,
   });
   const readPid = () => Number(fs.readFileSync(`${project}/pid`, 'utf8'));
   await expect.poll(readPid).toBeGreaterThan(0);
-  child.kill('SIGINT');
-  expect(await once(child, 'exit')).toEqual([130, null]);
+  child.kill(signal);
+  // After Ctrl-C, npm must have ended before the prompt returns.
+  if (signal === 'SIGINT') expect(await once(child, 'exit')).toEqual([130, null]);
+  else await once(child, 'close');
   expect(isProcessAlive(readPid())).toBe(false);
 });
 
