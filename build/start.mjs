@@ -1,3 +1,4 @@
+/** `npm start`: installs dependencies and builds if necessary, then runs the application. */
 import { launch } from './lib/launch.mjs';
 import { buildIfStale } from './lib/stale.mjs';
 

@@ -1,3 +1,4 @@
+/** Shows snapshots with valid shapes and extreme values in every view. `SNAPSHOT_SEEDS=1-300` selects more of them. */
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect } from '@playwright/test';
