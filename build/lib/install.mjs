@@ -22,7 +22,7 @@ const NPM_ARGS = [
   '--fetch-retry-maxtimeout=10000',
 ];
 const PROGRESS_INTERVAL_S = 5;
-/** What to do about each of npm's error codes. */
+/** The remedy for each of npm's error codes. */
 const REMEDIES = [
   [/ENOSPC|EDQUOT/, 'The disk is full. Free about 1.5 GB.'],
   [

@@ -55,7 +55,8 @@
     white-space: pre-wrap;
   }
   u {
-    text-decoration: underline dotted var(--text-3);
+    text-decoration: underline dotted;
+    text-decoration-color: var(--text-3);
     text-underline-offset: 3px;
   }
 </style>

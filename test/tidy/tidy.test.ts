@@ -15,6 +15,7 @@ import {
   noSyncRemoveOrCopy,
   noUnescapedCliOutput,
   noUnsafeElectronApis,
+  noVariablesInTextDecoration,
   skipsUseProbes,
   suppressionsHaveReasons,
   testPathsArePortable,
@@ -98,6 +99,11 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     name: 'colours are defined only in tokens.css',
     rule: noColourLiterals,
     broken: createFile('renderer/A.svelte', 'color: #fff;'),
+  },
+  {
+    name: 'underlines work in WebKit',
+    rule: noVariablesInTextDecoration,
+    broken: createFile('renderer/A.svelte', 'text-decoration: underline dotted var(--text-3);'),
   },
   {
     name: 'documents have one title',

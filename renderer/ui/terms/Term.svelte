@@ -17,8 +17,8 @@
 
 <style>
   span {
-    text-decoration: underline dotted var(--text-3);
-    /* WebKit rejects the shorthand if it has a thickness. */
+    text-decoration: underline dotted;
+    text-decoration-color: var(--text-3);
     text-decoration-thickness: 1px;
     text-underline-offset: 0.2em;
     cursor: help;

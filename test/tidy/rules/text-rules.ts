@@ -89,6 +89,12 @@ export const noColourLiterals: TextRule = (file) =>
       ).filter((line) => !/href|url\(#|\{#/.test(line))
     : [];
 
+/** WebKit needs a prefix for this shorthand, and a variable makes the unprefixed declaration override it with `none`. */
+export const noVariablesInTextDecoration: TextRule = (file) =>
+  file.path.startsWith('renderer/')
+    ? reportMatches(file, /text-decoration:.*var\(/, 'use text-decoration-color')
+    : [];
+
 /** Requires exactly one top-level heading per document, for tables of contents. */
 export const documentsHaveOneTitle: TextRule = (file) => {
   if (!file.path.endsWith('.md')) return [];
