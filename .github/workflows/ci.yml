@@ -30,7 +30,7 @@ jobs:
         os: [ubuntu-24.04]
         # The second is the oldest version that `engines` in package.json allows.
         node: [24, 20.19.0]
-        # Together they are all of `npm run test:full`. Each takes under 20 minutes on two cores.
+        # Together they are all of `npm run test:full`.
         command:
           - test:full -- check electron screens
           - test:full -- vitest --shard=1/2

@@ -141,13 +141,17 @@ test('the last page saves an example once, and fills in the Verify form for it',
 }, testInfo) => {
   const ui = new LabPage(page);
   const directory = testInfo.outputPath('java-processor-without-rewind');
+  const submit = async () => {
+    // The default folder loads later, and could arrive in the middle of `fill`.
+    await expect(page.getByLabel('Save in')).not.toHaveValue('');
+    await page.getByLabel('Save in').fill(testInfo.outputPath());
+    await ui.button('Save project').click();
+  };
   const save = async () => {
     await ui.goTo('Course');
     await page.getByRole('button', { name: /Complete programs/ }).click();
     await page.getByRole('button', { name: /Test a real program/ }).click();
-    await expect(page.getByLabel('Save in')).not.toHaveValue('');
-    await page.getByLabel('Save in').fill(testInfo.outputPath());
-    await ui.button('Save project').click();
+    await submit();
   };
   await ui.open(lab.url);
   await save();
@@ -163,8 +167,7 @@ test('the last page saves an example once, and fills in the Verify form for it',
   expect(readFileSync(join(directory, 'pom.xml'), 'utf8')).toBe('edited');
   await ui.goTo('Course');
   await page.getByRole('radio', { name: 'Then pass a full search' }).click();
-  await page.getByLabel('Save in').fill(testInfo.outputPath());
-  await ui.button('Save project').click();
+  await submit();
   await ui.button('Open in Verify').click();
   await expect(page.getByLabel('Working folder')).toHaveValue(testInfo.outputPath('java-processor'));
 });

@@ -46,7 +46,8 @@ beforeEach(() => {
   logs = fs.readdirSync(`${directory}/rolled-0`).filter((name) => name.endsWith('.log'));
   middle = logs[Math.floor(logs.length / 2)] as string;
 });
-afterEach(() => removeRecursively(parent));
+// `removeRecursively` cannot remove a name that is not UTF-8.
+afterEach(() => fs.promises.rm(parent, { recursive: true, force: true }));
 
 function injectError(code: string, operation: DiskOperation, end: string): void {
   const before = disk.fails;
