@@ -57,6 +57,14 @@ export const PROCESS_SETTINGS = {
   ),
 };
 
+/** The result of a producer's batch, or of one attempt to send it. */
+export const BATCH_RESULT = {
+  /** NONE, or the closest error code, which earlier versions read. Never show it, because no broker may have returned it. */
+  error: name,
+  /** The name of the Java exception. Absent on success. */
+  exception: optional(name),
+};
+
 /** The state of a consumer or processor after a poll. */
 export type MemberStatus = v.InferOutput<typeof MEMBER_STATUS>;
 export const MEMBER_STATUS = struct({

@@ -11,6 +11,7 @@ import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { BATCH_CLOSE_REASON, PARTITION_RULE } from './batching.ts';
 import { CLEANING_EFFECT, DELETION_CAUSE, LOG_CLEANUP } from './cleanup-fields.ts';
 import {
+  BATCH_RESULT,
   EXTERNAL_CLIENT_FIELDS,
   ISOLATION,
   MEMBER_STATUS,
@@ -919,7 +920,7 @@ const DIRECT_EVENTS = {
   'producer.batchRetried': event(
     {
       ...BATCH_ORIGIN,
-      error: name,
+      ...BATCH_RESULT,
     },
     'A batch was queued for a retry after an error or a lost response.',
     'high',
@@ -932,8 +933,7 @@ const DIRECT_EVENTS = {
   'producer.batchCompleted': event(
     {
       ...BATCH_ORIGIN,
-      /** The error name, or NONE on success. */
-      error: name,
+      ...BATCH_RESULT,
       /** −1 if the broker returned no offset. */
       baseOffset: integer,
       /** 0 if the batch was never sent. */

@@ -31,8 +31,8 @@ export type BatchProgress = {
   /** The size on the wire. Null until sent. */
   readonly sentBytes: number | null;
   readonly closed: { readonly reason: BatchCloseReason; readonly waitedMs: number } | null;
-  /** The error that failed the batch or caused the pending retry. */
-  readonly error: string | null;
+  /** The Java exception that failed the batch or caused the pending retry. */
+  readonly exception: string | null;
   /** Null until acknowledged. */
   readonly baseOffset: number | null;
 };

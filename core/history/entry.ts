@@ -73,12 +73,12 @@ type EntryFields = {
   requestAbandoned: { readonly request: Request };
   /** A gap began or grew. What its requests did is unknown, apart from the offsets that they moved. */
   requestsSkipped: { readonly gap: Gap };
-  /** A producer's `send()` failed for good, with the name of an error or a Java exception. */
+  /** A producer's `send()` failed for good, with the name of the Java exception. */
   sendFailed: {
     readonly process: string;
     readonly clientId: string;
     readonly topic: string | undefined;
-    readonly error: string;
+    readonly exception: string;
   };
   /** A lab producer on a remote cluster received an ACK, or another response. */
   ackReported: EventPayload<'producer.batchCompleted'> & { readonly recordCount: number };

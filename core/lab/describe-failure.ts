@@ -25,6 +25,11 @@ export function describeFailure(error: unknown): LabFailure {
   return failure.exception === null ? failure : { ...failure, exceptionMessage: describeError(error).text };
 }
 
+/** Returns the name of the Java exception that an error represents, or else the error's own name. */
+export function getExceptionName(error: Error): string {
+  return classifyError(error).exception ?? error.name;
+}
+
 /** Creates the error for a failed file operation. `reason` gives the cause and the remedy. */
 export function createDiskFailedError(reason: Message): LabError {
   return labError('DISK_FAILED', labMessage('lab.diskFailed', { reason }));

@@ -12,7 +12,7 @@ const EMPTY_BATCH: BatchProgress = {
   filledBytes: 0,
   sentBytes: null,
   closed: null,
-  error: null,
+  exception: null,
   baseOffset: null,
 };
 
@@ -135,13 +135,13 @@ function toProgress({ type, data }: BatchEvent): Partial<BatchProgress> {
       return { state: 'closed', closed: { reason, waitedMs }, recordCount, filledBytes: sizeBytes };
     }
     case 'producer.batchSent':
-      return { state: 'inFlight', error: null, sentBytes: data.sizeBytes };
+      return { state: 'inFlight', exception: null, sentBytes: data.sizeBytes };
     case 'producer.batchRetried':
-      return { state: 'retrying', error: data.error };
+      return { state: 'retrying', exception: data.exception ?? null };
     case 'producer.batchSplit':
       return { state: 'split' };
     case 'producer.batchCompleted':
-      if (data.error !== 'NONE') return { state: 'failed', error: data.error };
+      if (data.exception) return { state: 'failed', exception: data.exception };
       return data.baseOffset < 0
         ? { state: 'unconfirmed' }
         : { state: 'acknowledged', baseOffset: data.baseOffset };

@@ -93,11 +93,17 @@ export class Clients {
     else if (type === 'frame.exchanged') this.#onExchanged(event);
     else if (type === 'producer.batchSent') this.#onBatchSent(event);
     else if (type === 'producer.batchRetried' || type === 'producer.batchCompleted') this.#endAttempt(event);
-    if (type === 'producer.recordRejected' || (type === 'producer.batchCompleted' && data.error !== 'NONE')) {
-      const topic = 'topic' in data ? data.topic : undefined;
-      const { process, clientId, error } = data;
-      this.#add({ kind: 'sendFailed', seq, atMs, process, clientId, topic, error });
-    }
+    if (type === 'producer.recordRejected') this.#onSendFailed(event, data.error);
+    else if (type === 'producer.batchCompleted' && data.exception) this.#onSendFailed(event, data.exception);
+  }
+
+  #onSendFailed(
+    { seq, atMs, data }: LabEvent<'producer.recordRejected' | 'producer.batchCompleted'>,
+    exception: string,
+  ): void {
+    const { process, clientId } = data;
+    const topic = 'topic' in data ? data.topic : undefined;
+    this.#add({ kind: 'sendFailed', seq, atMs, process, clientId, topic, exception });
   }
 
   #onExchanged({ data }: LabEvent<'frame.exchanged'>): void {

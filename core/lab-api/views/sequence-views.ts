@@ -137,7 +137,7 @@ type ItemFields = {
   };
   /** A batch that was sent while an earlier one was in flight. A broker reads it only after that one. */
   pipelined: { readonly client: number; readonly record: RecordPreview };
-  sendFailed: { readonly client: number; readonly error: string };
+  sendFailed: { readonly client: number; readonly exception: string };
   /** What a fault search's `--send` command did with an instance, outside Kafka. */
   submitted: InputIds & { readonly client: number; readonly outcome: 'sent' | 'accepted' | 'failed' };
   /** Rows that its `--read` command printed for the first time. It is unknown which instance stored them, and exactly when. */

@@ -12,10 +12,10 @@ import { stripPadding } from '../record-facts.ts';
 
 /** Returns the colour class of a batch: not sent or not answered yet, sent when full, sent before it was full, or failed. */
 export function getTone(
-  { state, closed, filledBytes, sentBytes, error }: ProducerBatchView,
+  { state, closed, filledBytes, sentBytes, exception }: ProducerBatchView,
   batchSize: number,
 ): 'pending' | 'full' | 'early' | 'failed' {
-  if (error !== null || state === 'lost' || state === 'abandoned' || state === 'split') return 'failed';
+  if (exception !== null || state === 'lost' || state === 'abandoned' || state === 'split') return 'failed';
   if (sentBytes === null || state === 'inFlight') return 'pending';
   // The buffer of an oversized record has a few spare bytes, so its batch waits although it is above batch.size.
   return closed?.reason === 'full' || closed?.reason === 'noRoom' || filledBytes >= batchSize
@@ -49,17 +49,17 @@ export function formatAppendedRecord({ key, value }: AppendedRecordView): string
   return formatRecordName({ key, value: stripPadding(value) });
 }
 
-/** Formats the offsets of an acknowledged batch, and otherwise its state and error. */
+/** Formats the offsets of an acknowledged batch, and otherwise its state and exception. */
 export function formatBatchResult(
   t: Translate,
-  { state, error, baseOffset, recordCount }: ProducerBatchView,
+  { state, exception, baseOffset, recordCount }: ProducerBatchView,
 ): string {
   if (baseOffset !== null)
     return t('batches.offsets', {
       count: recordCount,
       offsets: formatOffsets(baseOffset, baseOffset + recordCount - 1),
     });
-  return t(`batches.state.${state}`) + (error === null ? '' : `: ${error}`);
+  return t(`batches.state.${state}`) + (exception === null ? '' : `: ${exception}`);
 }
 
 /**

@@ -76,7 +76,7 @@ export const sequenceEn = {
   'sequence.disconnected': 'Connection closed without a response',
   'sequence.pipelined': 'Also in flight: {record}',
   'sequence.pipelined.detail': 'The broker reads it after the previous request.',
-  'sequence.sendFailed': 'send() failed: {error}',
+  'sequence.sendFailed': 'send() failed: {exception}',
   'sequence.outside': 'observed outside Kafka',
   'sequence.submitted.sent': '--send submits {ids}',
   'sequence.submitted.accepted': '--send: {ids} accepted',

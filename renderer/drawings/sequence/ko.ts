@@ -77,7 +77,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.disconnected': '응답 없이 연결 종료',
   'sequence.pipelined': '{record}도 전송 중',
   'sequence.pipelined.detail': '브로커는 앞 요청을 처리한 뒤에 이 요청을 읽습니다.',
-  'sequence.sendFailed': 'send() 실패: {error}',
+  'sequence.sendFailed': 'send() 실패: {exception}',
   'sequence.outside': 'Kafka 밖에서 관찰',
   'sequence.submitted.sent': '--send로 {ids} 전송',
   'sequence.submitted.accepted': '--send: {ids} 접수됨',

@@ -3,7 +3,8 @@ import { preview } from '#core/base/preview.ts';
 import type { ClientObserver, RecordAppendedNotice } from '#core/client/client-observer.ts';
 import type { ProducerConfig } from '#core/config/client/producer-config.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
-import { describeFailure } from '../../describe-failure.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
+import { getExceptionName } from '../../describe-failure.ts';
 
 type NoticeType = Extract<EventType, `producer.${string}`>;
 
@@ -58,7 +59,7 @@ export class BatchReporter {
     onRecordRejected: (error) =>
       this.#add({
         type: 'producer.recordRejected',
-        data: { error: describeFailure(error).exception ?? error.name },
+        data: { error: getExceptionName(error) },
       }),
     onBatchCreated: ({ topic, partition, batch, reservedBytes }) => {
       const createdMs = this.#clock.monotonicMs();
@@ -84,15 +85,26 @@ export class BatchReporter {
       });
     },
     onBatchRetried: ({ topic, partition, batch, error }) =>
-      this.#add({ type: 'producer.batchRetried', data: { topic, partition, batch, error } }),
+      this.#add({
+        type: 'producer.batchRetried',
+        data: { topic, partition, batch, error, exception: ERRORS[error].exception },
+      }),
     onBatchSplit: ({ topic, partition, batch }) => {
       this.#add({ type: 'producer.batchSplit', data: { topic, partition, batch } });
       this.#release(batch);
     },
-    onBatchCompleted: ({ topic, partition, batch, error, baseOffset, attempts }) => {
+    onBatchCompleted: ({ topic, partition, batch, error, exception, baseOffset, attempts }) => {
       this.#add({
         type: 'producer.batchCompleted',
-        data: { topic, partition, batch, error, baseOffset, attempts },
+        data: {
+          topic,
+          partition,
+          batch,
+          error,
+          exception: exception && getExceptionName(exception),
+          baseOffset,
+          attempts,
+        },
       });
       this.#release(batch);
     },

@@ -3,6 +3,7 @@
 import { createExternalProcessId, isExternalInstance } from '#core/base/external-process.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
 import type { History } from '#core/history/history.ts';
+import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
 import { InstanceTracker } from '../../clients/external/instance-tracker.ts';
@@ -39,7 +40,7 @@ export function upgradeRecording(
 ): readonly TimelineLine[] {
   const hasType = (wanted: EventType) =>
     [baseline, lines].some((each) => each.some(({ type }) => type === wanted));
-  const numbered = hasType('frame.received') ? lines : addArrivals(lines);
+  const numbered = (hasType('frame.received') ? lines : addArrivals(lines)).map(addException);
   return hasType('topic.described') ? numbered : addTopicStates(numbered);
 }
 
@@ -71,6 +72,19 @@ function addArrivals(lines: readonly TimelineLine[]): readonly TimelineLine[] {
     return [numbered, { ...line, atMs: request.receivedAtMs, type: 'frame.received', data }];
   };
   return lines.toReversed().flatMap(upgrade).reverse();
+}
+
+/**
+ * Upgrades a batch's failure from before its exception was recorded. UNKNOWN_SERVER_ERROR also stood for the exceptions without an error
+ * code, so it implies only their superclass.
+ */
+function addException(line: TimelineLine): TimelineLine {
+  if (line.type !== 'producer.batchCompleted' && line.type !== 'producer.batchRetried') return line;
+  const { error } = line.data;
+  if (error === 'NONE' || line.data.exception !== undefined) return line;
+  const isSpecific = error !== 'UNKNOWN_SERVER_ERROR' && Object.hasOwn(ERRORS, error);
+  const exception = isSpecific ? ERRORS[error as ErrorName].exception : 'KafkaException';
+  return { ...line, data: { ...line.data, exception } } as TimelineLine;
 }
 
 /** Upgrades a recording from before topics were described. A topic that it creates begins empty, and its appends advance it. */

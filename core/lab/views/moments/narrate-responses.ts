@@ -143,7 +143,7 @@ export function narrateReportedResponse(
 
 /** Narrates a failed `send()`, unless it only reports the rejection before it. */
 export function narrateSendFailure(entry: Entry<'sendFailed'>, context: Context): Change | undefined {
-  const { process, error, topic } = entry;
+  const { process, exception: error, topic } = entry;
   const mayRepeat = topic !== undefined || isUnattended(context, process);
   if (mayRepeat && isFailure(context.findPrevious(process))) return undefined;
   return { name: 'sendFailed', process, weight: 'fault', values: { error }, key: toKey(process, 'write') };

@@ -3,7 +3,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import { sliceBy } from '#core/history/timeline.ts';
 import type { SystemClient, SystemMessage } from '#core/lab-api/views/system-views.ts';
-import { errorName } from '#core/protocol/errors.ts';
+import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import type { LabState } from '../../sources/lab-state.ts';
 
 /** The number of each client's latest reports that are read. */
@@ -40,13 +40,15 @@ export function listReportedRequests({ history, at }: LabState, client: SystemCl
   const writes = sliceBy(accumulator?.sends ?? [], at)
     .slice(-REPORTS_MAX)
     .map(({ seq, atMs, sent, batch }): SystemMessage => {
-      const { state, error } = batch.progress.at(at) ?? {};
+      const { state, exception } = batch.progress.at(at) ?? {};
       // Batches and rejections are reported separately, in either order.
       const rejected =
         state === 'failed'
           ? history.rejections
               .list(sent, at)
-              .findLast((write) => write.process === id && errorName(write.errorCode) === error)
+              .findLast(
+                (write) => write.process === id && ERRORS[errorName(write.errorCode)].exception === exception,
+              )
           : undefined;
       return {
         seq,

@@ -102,8 +102,10 @@ export const momentsEn = {
   'moment.groupFenced': 'The group rejected {client}’s offset commit.',
   'moment.groupFenced.detail':
     'The commit did not come from a member of the group’s current generation. The response was {error}.',
-  'moment.sendFailed': 'A send() call by {client} failed.',
-  'moment.sendFailed.detail': 'The producer reported {error} and does not retry.',
+  'moment.sendFailed':
+    '{error, select, TransactionAbortedException {{Client}’s abort discarded a batch that had not been sent} other {A send() call by {client} failed}}.',
+  'moment.sendFailed.detail':
+    '{error, select, TransactionAbortedException {Its records never reached the broker. The callback of each send() received {error}} other {The producer reported {error} and does not retry}}.',
 
   'moment.decided':
     'The coordinator decided to {marker, select, COMMIT {commit} other {abort}} {client}’s transaction{cause, select, fence {, because {by} is taking over} timeout {, because it timed out} late {, because of a delayed EndTxn} admin {, at an administrator’s request} renewal {, to renew its epoch} other {}}.',
@@ -277,8 +279,7 @@ export const momentsEn = {
   'moment.busy': '{subject} sent a series of writes to {topic}.',
   'moment.busy.detail': 'They follow each other too quickly to describe here. The timeline has each of them.',
 
-  'condition.brokerDown':
-    'No broker is running. Clients keep reconnecting, and producers buffer their records until delivery.timeout.ms expires.',
+  'condition.brokerDown': 'No broker is running. Clients keep reconnecting.',
   'condition.noLeader':
     '{partition} has no leader. No replica in the ISR or ELR is running, so clients cannot write or read.',
   'condition.underMinIsr':

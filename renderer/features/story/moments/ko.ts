@@ -100,8 +100,10 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.groupFenced': '그룹이 {client}의 오프셋 커밋을 거부했습니다.',
   'moment.groupFenced.detail':
     '그룹의 현재 세대에 속한 멤버가 보낸 커밋이 아니기 때문입니다. 응답은 {error}입니다.',
-  'moment.sendFailed': '{client}의 send()가 실패했습니다.',
-  'moment.sendFailed.detail': '프로듀서가 {error} 오류를 보고했으며 더 이상 재전송하지 않습니다.',
+  'moment.sendFailed':
+    '{error, select, TransactionAbortedException {{client:이/가} 트랜잭션을 중단하면서 아직 보내지 않은 배치를 버렸습니다} other {{client}의 send()가 실패했습니다}}.',
+  'moment.sendFailed.detail':
+    '{error, select, TransactionAbortedException {이 배치의 레코드는 브로커에 전달되지 않았고, 각 send()의 콜백은 {error} 예외를 받았습니다} other {프로듀서가 {error} 예외를 알렸으며 더 이상 재전송하지 않습니다}}.',
 
   'moment.decided':
     '{cause, select, fence {{by:이/가} 초기화를 요청해 } timeout {타임아웃이 지나 } late {EndTxn이 늦게 도착해 } admin {관리자의 요청으로 } renewal {에포크를 갱신하려고 } other {}}코디네이터가 {client}의 트랜잭션을 {marker, select, COMMIT {커밋} other {중단}}하기로 결정했습니다.',
@@ -275,8 +277,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.busy.detail':
     '진행이 너무 빨라 여기에는 일일이 표시하지 않습니다. 타임라인에서 하나씩 볼 수 있습니다.',
 
-  'condition.brokerDown':
-    '실행 중인 브로커가 없습니다. 클라이언트는 연결을 계속 시도하고, 프로듀서는 delivery.timeout.ms까지 레코드를 버퍼에 보관합니다.',
+  'condition.brokerDown': '실행 중인 브로커가 없습니다. 클라이언트는 연결을 계속 시도합니다.',
   'condition.noLeader':
     '{partition}에 리더가 없습니다. ISR과 ELR에 실행 중인 레플리카가 없어 쓰기와 읽기가 모두 멈춥니다.',
   'condition.underMinIsr':

@@ -17,7 +17,7 @@ it.each([
     filledBytes: bytes,
     sentBytes: bytes,
     closed: { reason: 'flush', waitedMs: 1 },
-    error: null,
+    exception: null,
     baseOffset: 0,
   };
   expect(getTone(batch, 16_384)).toBe(tone);

@@ -113,11 +113,11 @@ export class SequenceItems {
     });
   }
 
-  #addSendFailure({ seq, atMs, clientId, error }: Entry<'sendFailed'>): void {
+  #addSendFailure({ seq, atMs, clientId, exception }: Entry<'sendFailed'>): void {
     const client = findClient(this.#scope.participants, clientId);
     const last = this.all.at(-1);
-    const isRepeated = last?.kind === 'sendFailed' && last.client === client && last.error === error;
-    if (client >= 0 && !isRepeated) this.all.push({ kind: 'sendFailed', seq, atMs, client, error });
+    const isRepeated = last?.kind === 'sendFailed' && last.client === client && last.exception === exception;
+    if (client >= 0 && !isRepeated) this.all.push({ kind: 'sendFailed', seq, atMs, client, exception });
   }
 
   /** A gap has one row, which moves down as it grows. */
