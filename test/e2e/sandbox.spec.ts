@@ -179,6 +179,11 @@ test.describe('the sandbox', () => {
     await form.getByRole('radio', { name: 'Idempotent' }).click();
     await form.getByRole('radio', { name: '1', exact: true }).click();
     await expect(form).toContainText('Idempotence requires acks=all');
+    await form.getByRole('radio', { name: 'unset' }).click();
+    await expect(form).toContainText('Idempotence will be disabled');
+    await expect(form.getByRole('radio', { name: 'At least once' })).toBeChecked();
+    await form.getByLabel('additional producer.properties').fill('enable.idempotence=true\nacks=all');
+    await expect(form.getByRole('radio', { name: 'true' })).toBeChecked();
     await form.getByRole('radio', { name: 'false' }).click();
     await form.getByLabel('additional producer.properties').fill('transaction.timeout.ms=900001');
     await expect(form).toContainText('Remove that line.');

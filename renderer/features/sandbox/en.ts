@@ -21,6 +21,7 @@ export const sandboxEn = {
   'producer.conflict.idempotence':
     'Transactions require idempotence, because they use its PID and epoch. Choose enable.idempotence=true or another delivery guarantee.',
   'producer.topicHint': 'A new topic gets 2 partitions',
+  'producer.unset': 'unset',
   'producer.default': 'default',
   'producer.hint.batch.size': 'Maximum bytes per batch',
   'producer.hint.linger.ms': 'How long a batch waits to fill',

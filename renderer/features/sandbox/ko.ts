@@ -24,6 +24,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'producer.conflict.idempotence':
     '트랜잭션은 PID와 에포크를 사용하므로 멱등성이 필요합니다. enable.idempotence=true 또는 다른 전송 방식을 선택하세요.',
   'producer.topicHint': '새 토픽은 파티션 2개로 만듭니다',
+  'producer.unset': '미설정',
   'producer.default': '기본값',
   'producer.hint.batch.size': '배치 하나의 최대 크기(바이트)',
   'producer.hint.linger.ms': '배치가 차기를 기다리는 시간',

@@ -15,7 +15,14 @@
   import TextField from '../../../ui/controls/TextField.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
   import { type SandboxStore, useSandbox } from '../sandbox-store.svelte.ts';
-  import { findProblems, GUARANTEES, toForm, toSettings } from './producer-form.ts';
+  import {
+    findProblems,
+    GUARANTEES,
+    readConfig,
+    setProperties,
+    toForm,
+    toSettings,
+  } from './producer-form.ts';
 
   const ROUND_ROBIN = 'org.apache.kafka.clients.producer.RoundRobinPartitioner';
 
@@ -29,6 +36,7 @@
   const form = $state(toForm(initial, labStore.suggestTransactionalId(initial.name)));
   let isStarting = $state(false);
   const settings = $derived(toSettings(form, initial));
+  const config = $derived(readConfig(form));
   const problems = $derived(findProblems(form));
   const guarantee = $derived(classifyGuarantee(settings));
   const validation = new InputQuery(() => session.call('producers.validate', settings));
@@ -52,7 +60,7 @@
   });
 
   function chooseGuarantee(selected: Guarantee): void {
-    Object.assign(form.config, GUARANTEES[selected]);
+    setProperties(form, GUARANTEES[selected]);
     form.isTransactional = selected === 'transactional';
   }
 
@@ -81,9 +89,12 @@
     <SegmentedControl
       label={key}
       isMono
-      options={toOptions(...values)}
-      value={form.config[key]}
-      onChange={(value) => (form.config[key] = value)}
+      options={values.map((value) => ({
+        value,
+        label: value === 'unset' ? text.t('producer.unset') : value,
+      }))}
+      value={config[key] || 'unset'}
+      onChange={(value) => setProperties(form, { [key]: value === 'unset' ? '' : value })}
     />
   </div>
 {/snippet}
@@ -95,7 +106,7 @@
     type="number"
     placeholder={text.t('producer.default')}
     hint={text.t(`producer.hint.${key}`)}
-    bind:value={form.config[key]}
+    bind:value={() => config[key], (value) => setProperties(form, { [key]: value })}
   />
 {/snippet}
 
@@ -144,7 +155,7 @@
     <div class="column">
       <div class="pair">
         {@render choice('acks', ['0', '1', 'all'])}
-        {@render choice('enable.idempotence', ['false', 'true'])}
+        {@render choice('enable.idempotence', ['unset', 'false', 'true'])}
       </div>
       {@render number('request.timeout.ms')}
       {#if form.isTransactional}
@@ -161,8 +172,8 @@
             { value: 'default', label: text.t('producer.partitioner.default') },
             { value: ROUND_ROBIN, label: 'RoundRobinPartitioner' },
           ]}
-          value={form.config['partitioner.class'] || 'default'}
-          onChange={(value) => (form.config['partitioner.class'] = value === 'default' ? '' : value)}
+          value={config['partitioner.class'] || 'default'}
+          onChange={(value) => setProperties(form, { 'partitioner.class': value === 'default' ? '' : value })}
         />
         {@render number('batch.size')}
         {@render number('linger.ms')}
@@ -170,8 +181,8 @@
           label="compression.type"
           isMono
           options={toOptions('none', 'gzip', 'snappy', 'lz4', 'zstd')}
-          value={form.config['compression.type'] || 'none'}
-          onChange={(value) => (form.config['compression.type'] = value)}
+          value={config['compression.type'] || 'none'}
+          onChange={(value) => setProperties(form, { 'compression.type': value })}
         />
       </div>
     </details>

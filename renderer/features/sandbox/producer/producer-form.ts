@@ -1,6 +1,6 @@
 import { TOPIC_NAME } from '#core/base/topic-partition.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import { classifyGuarantee, type Guarantee, getAcks } from '../../../drawings/system/guarantee.ts';
+import { type Guarantee, getAcks } from '../../../drawings/system/guarantee.ts';
 import type { MessageKey } from '../../../i18n/en.ts';
 import { parseInteger, parsePairs } from '../parse-fields.ts';
 
@@ -23,7 +23,6 @@ const CONTROLLED_KEYS = [
   'request.timeout.ms',
 ] as const;
 const RESERVED_KEYS: readonly string[] = [
-  ...CONTROLLED_KEYS,
   'bootstrap.servers',
   'client.id',
   'transactional.id',
@@ -42,7 +41,7 @@ export interface ProducerForm {
   transactionTimeout: string;
   /** An empty value leaves the property unset. */
   config: Record<(typeof CONTROLLED_KEYS)[number], string>;
-  /** The remaining properties, one per line. */
+  /** Further properties, one per line. A line overrides the control of its property. */
   extraProperties: string;
 }
 
@@ -50,10 +49,7 @@ type Problem = { readonly key: MessageKey; readonly params?: { readonly [name: s
 
 /** Returns the form for a producer's settings. `unusedTransactionalId` is used if the user enables transactions. */
 export function toForm(settings: ProducerSettings, unusedTransactionalId: string): ProducerForm {
-  const config: ProducerSettings['config'] = {
-    ...GUARANTEES[classifyGuarantee(settings)],
-    ...settings.config,
-  };
+  const { config } = settings;
   const controlled = Object.fromEntries(CONTROLLED_KEYS.map((key) => [key, config[key] ?? '']));
   return {
     name: settings.name,
@@ -63,29 +59,52 @@ export function toForm(settings: ProducerSettings, unusedTransactionalId: string
     transactionTimeout: String(settings.transactionTimeoutMs),
     config: { ...(controlled as ProducerForm['config']), acks: getAcks(settings) },
     extraProperties: Object.entries(config)
-      .filter(([key]) => !RESERVED_KEYS.includes(key))
+      .filter(([key]) => !Object.hasOwn(controlled, key) && !RESERVED_KEYS.includes(key))
       .map((pair) => pair.join('='))
       .join('\n'),
   };
 }
 
+/** Returns the properties in effect, from the controls and the lines, spelled as the controls' options are. */
+export function readConfig(form: ProducerForm): ProducerForm['config'] {
+  const config = { ...form.config, ...Object.fromEntries(parsePairs(form.extraProperties, '\n').pairs) };
+  return {
+    ...config,
+    acks: config.acks === '-1' ? 'all' : config.acks,
+    'enable.idempotence': config['enable.idempotence'].toLowerCase(),
+  };
+}
+
+/** Sets controls, and removes the lines that would override them. */
+export function setProperties(form: ProducerForm, properties: Partial<ProducerForm['config']>): void {
+  Object.assign(form.config, properties);
+  form.extraProperties = form.extraProperties
+    .split('\n')
+    .filter((line) => !parsePairs(line, '\n').pairs.some(([key]) => Object.hasOwn(properties, key)))
+    .join('\n');
+}
+
 /** Returns `base` with the form's values. The result is only meaningful if `findProblems` returns none. */
 export function toSettings(form: ProducerForm, base: ProducerSettings): ProducerSettings {
-  const controlled = Object.entries(form.config).filter(([, value]) => value !== '');
+  const pairs = Object.entries(readConfig(form)).filter(
+    ([key, value]) => value !== '' || !Object.hasOwn(form.config, key),
+  );
   return {
     ...base,
     name: form.name.trim(),
     topic: form.topic,
     transactionalId: form.isTransactional ? form.transactionalId.trim() : null,
     transactionTimeoutMs: form.isTransactional ? Number(form.transactionTimeout) : base.transactionTimeoutMs,
-    config: Object.fromEntries([...controlled, ...parsePairs(form.extraProperties, '\n').pairs]),
+    config: Object.fromEntries(pairs),
   };
 }
 
 /** Returns the malformed fields and the conflicts between controls. The lab validates the remaining configuration. */
 export function findProblems(form: ProducerForm): readonly Problem[] {
-  const { isTransactional, config } = form;
-  const isIdempotent = config['enable.idempotence'] === 'true';
+  const { isTransactional } = form;
+  const { acks, 'enable.idempotence': idempotence } = readConfig(form);
+  // Otherwise a conflict disables idempotence without an error, as in Java.
+  const needsIdempotence = idempotence === 'true' || (isTransactional && idempotence === '');
   const { pairs, invalidItemNumber } = parsePairs(form.extraProperties, '\n');
   const hasLength = (text: string, max: number): boolean => text.trim() !== '' && text.length <= max;
   const timeoutMs = parseInteger(form.transactionTimeout, 1, TRANSACTION_TIMEOUT_MAX_MS);
@@ -96,8 +115,8 @@ export function findProblems(form: ProducerForm): readonly Problem[] {
       params: { max: NAME_LENGTH_MAX },
     },
     !TOPIC_NAME.test(form.topic) && { key: 'producer.problem.topic' },
-    isIdempotent && config.acks !== 'all' && { key: 'producer.conflict.acks', params: { acks: config.acks } },
-    isTransactional && !isIdempotent && { key: 'producer.conflict.idempotence' },
+    needsIdempotence && ['0', '1'].includes(acks) && { key: 'producer.conflict.acks', params: { acks } },
+    isTransactional && idempotence === 'false' && { key: 'producer.conflict.idempotence' },
     isTransactional &&
       !hasLength(form.transactionalId, TRANSACTIONAL_ID_LENGTH_MAX) && {
         key: 'producer.problem.id',

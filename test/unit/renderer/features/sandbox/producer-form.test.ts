@@ -3,6 +3,9 @@ import { classifyGuarantee } from '../../../../../renderer/drawings/system/guara
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import {
   findProblems,
+  GUARANTEES,
+  readConfig,
+  setProperties,
   toForm,
   toSettings,
 } from '../../../../../renderer/features/sandbox/producer/producer-form.ts';
@@ -28,6 +31,25 @@ it.each([
   expect(findProblems(toForm({ ...DEFAULT_SETTINGS, transactionalId: 'tx', config }, 'tx'))).toMatchObject([
     { key },
   ]);
+});
+
+it('leaves idempotence unset, so that acks=1 disables it without an error', () => {
+  const settings = { ...DEFAULT_SETTINGS, config: { acks: '1' } };
+  expect(toSettings(toForm(settings, 'tx'), settings).config).toEqual({ acks: '1' });
+});
+
+it.each(Object.values(GUARANTEES))('pasted properties override %j, until a control is used', (config) => {
+  const form = toForm({ ...DEFAULT_SETTINGS, config }, 'tx');
+  const others = 'max.in.flight.requests.per.connection=5\nretries=5';
+  form.extraProperties = `enable.idempotence=TRUE\n${others}\nacks = -1`;
+  expect(findProblems(form)).toEqual([]);
+  expect(toSettings(form, DEFAULT_SETTINGS).config).toMatchObject({ ...GUARANTEES.idempotent, retries: '5' });
+  setProperties(form, { acks: '1' });
+  expect(findProblems(form)).toMatchObject([{ key: 'producer.conflict.acks' }]);
+  setProperties(form, { 'enable.idempotence': '' });
+  expect(findProblems(form)).toEqual([]);
+  expect(readConfig(form)).toMatchObject({ acks: '1', 'enable.idempotence': '' });
+  expect(form.extraProperties).toBe(others);
 });
 
 it('distinguishes a null key from an empty one, and names an invalid field', () => {
