@@ -28,6 +28,8 @@ const SCORE_SHARE_MIN = 0.4;
 /** A term that occurs only once in each language's prose is used, not taught, unless that sentence introduces it. */
 const TERM_SCORE_MIN = 3;
 const INTRODUCTION = /[^.]*(?:\bcalled\b|라고 합니다)[^.]*/g;
+/** An annotation or a file extension. Without its first character, `@Transactional` or `.log` is a word on another subject. */
+const PREFIXED_NAME = /(?<!\S)[@.][a-z]\w*/g;
 
 /** Returns every claim and misconception for `searchTexts`. A claim also has the title of its scenario. */
 export function indexStatements({ en, ko }: CourseText): readonly IndexedStatement[] {
@@ -107,12 +109,34 @@ export function findLessons(
   return keepBest(scored, kind === 'error' ? 0 : SCORE_SHARE_MIN);
 }
 
-/** Returns the lessons for a query, best first: those of the definition that it names, or with its words, or of a term in it. */
+function findByPrefixedNames(lessons: readonly IndexedLesson[], query: string): readonly LessonView[] {
+  const listNames = (text: string): string[] => text.toLowerCase().match(PREFIXED_NAME) ?? [];
+  const names = listNames(query);
+  if (names.length === 0) return [];
+  const scored = lessons.map(({ lesson, passages }) => ({
+    item: lesson,
+    score: passages.reduce(
+      (sum, { text, weight }) => sum + weight * listNames(text).filter((name) => names.includes(name)).length,
+      0,
+    ),
+  }));
+  return keepBest(
+    scored.filter(({ score }) => score > 0),
+    0,
+  );
+}
+
+/**
+ * Returns the lessons for a query, best first: those with its annotation or file extension, or of the definition that it names, or with
+ * its words, or of a term in it.
+ */
 export function searchLessons(
   lessons: readonly IndexedLesson[],
   definitions: readonly Definition[],
   query: string,
 ): readonly LessonView[] {
+  const byName = findByPrefixedNames(lessons, query);
+  if (byName.length > 0) return byName;
   const byId = lessons.filter(({ lesson }) => lesson.id === query);
   // The names of APIs and states, such as Fetch and Empty, are also ordinary words.
   const isDefined = findNamed(definitions, query).some(({ kind }) => kind !== 'protocol');

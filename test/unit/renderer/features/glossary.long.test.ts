@@ -106,6 +106,20 @@ test.each([
   expect(findLessonIds(query)[0]).toBe(id);
 });
 
+test.each(['@Transactional', '@transactional 롤백', '@KafkaListener', '.log', '.txnindex'])(
+  'a search for "%s" finds the lessons with that annotation or file extension, not with the bare word',
+  (query) => {
+    const name = ` ${query.split(' ')[0]}`.toLowerCase();
+    const ids = lessons
+      .filter(({ passages }) =>
+        passages.some(({ text }) => ` ${text}`.replaceAll('\n', ' ').toLowerCase().includes(name)),
+      )
+      .map(({ lesson }) => lesson.id);
+    expect(ids).not.toEqual([]);
+    expect(new Set(findLessonIds(query))).toEqual(new Set(ids));
+  },
+);
+
 test('finds every API by its name, with its key and fields', () => {
   expect(APIS.filter(({ name }) => !findNamed(en, name).some(({ id }) => id === name))).toEqual([]);
   expect(findNamed(en, 'EndTxn')).toMatchObject([
