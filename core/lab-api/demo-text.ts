@@ -15,7 +15,7 @@ export const DEMO_TEXT = {
   'demo.headline.dead': '{producer} has exited. No transaction is open.',
   'demo.headline.restarted': '{producer} restarted: same PID, higher epoch.',
   'demo.headline.takenOver': 'B took over. A’s transaction is aborted.',
-  'demo.headline.committed': '{producer} wrote the same orders and committed.',
+  'demo.headline.committed': '{producer} redid the work and committed it.',
   'demo.headline.zombie': '{producer} is a zombie: it runs with an old epoch.',
   'demo.headline.rejected': '{producer}’s write was rejected. Nothing reached the log.',
   'demo.headline.recovered': 'Recovered. Each order was committed exactly once.',
@@ -77,9 +77,7 @@ export const DEMO_TEXT = {
   'demo.sentence.endTxnRejected': 'Its EndTxn failed with {endTxnError} ({endTxnCode}).',
   'demo.sentence.endTxnAccepted': 'The producer then aborted, and the coordinator accepted its EndTxn.',
   'demo.sentence.sameSteps':
-    'In both runs, A pauses, B repeats its orders, and A resumes and sends more. With another ID, B leaves A’s epoch valid.',
-  'demo.sentence.groupRejectsZombie':
-    'A processor with its own ID is still safe if it commits offsets with groupMetadata(): its group rejects the zombie.',
+    'In both runs, A pauses, B redoes its work, and A resumes and sends the rest. With another ID, B leaves A’s epoch valid.',
   'demo.sentence.comparisonError': 'It ended with {comparisonException}.',
   'demo.sentence.clientError':
     'The client reported {exception}. Kill {producer} and restart it to get a new epoch.',

@@ -93,8 +93,11 @@ const narration = v.variant('kind', [
     kind: v.literal('demo'),
     situation: demoKey<DemoSituation>('demo.headline'),
     sentences: v.pipe(
-      v.array(demoKey<DemoSentence>('demo.sentence')),
+      v.array(v.string()),
       v.maxLength(SENTENCES_MAX),
+      // Files from version 0.5.0 name this sentence, which no longer exists.
+      v.filterItems((key) => key !== 'groupRejectsZombie'),
+      v.array(demoKey<DemoSentence>('demo.sentence')),
       v.readonly(),
     ),
     values,

@@ -92,8 +92,8 @@ test.describe('in a used lab', () => {
 
     await page.keyboard.press('PageDown');
     await expect(main.getByRole('list', { name: 'read_committed' })).toHaveText([
-      /^\s*o-20\s*o-21\s*$/,
-      /o-20\s*o-21\s*o-20\s*again\s*o-21\s*again/,
+      /^\s*o-20\s*o-21\s*o-22\s*$/,
+      /o-20\s*o-21\s*o-20\s*again\s*o-21\s*again\s*o-22\s*o-22\s*again/,
     ]);
     await expect(main.locator('.lane .edge'), 'Both logs are whole').toHaveCount(0);
     await expect(ui.step('Inspect the first run’s rejection')).toBeVisible();

@@ -13,7 +13,7 @@ test('the Logs area shows the records, markers and index entries written by the 
   await page.getByRole('button', { name: 'demo-orders-0', exact: true }).click();
   const records = page.getByRole('grid', { name: 'Records of demo-orders-0' });
   const rows = records.getByRole('row');
-  await expect(rows).toHaveCount(1 + 11);
+  await expect(rows).toHaveCount(1 + 12);
 
   await test.step('inspect the fields of a COMMIT marker', async () => {
     await records
@@ -51,7 +51,7 @@ test('the Logs area shows the records, markers and index entries written by the 
     await filter.fill('status:nonsense');
     await expect(page.getByText(/is not a valid status filter\. Valid statuses/)).toBeVisible();
     await filter.press('Escape');
-    await expect(rows).toHaveCount(1 + 11);
+    await expect(rows).toHaveCount(1 + 12);
   });
 
   await test.step('select and sort with the keyboard', async () => {
@@ -60,7 +60,7 @@ test('the Logs area shows the records, markers and index entries written by the 
     await expect(rows.nth(2)).toBeFocused();
     await expect(rows.nth(2)).toHaveAttribute('aria-selected', 'true');
     await page.keyboard.press('o');
-    await expect(rows.nth(1)).toContainText('o-15');
+    await expect(rows.nth(1)).toContainText('o-14');
   });
 });
 
@@ -70,10 +70,10 @@ test('a record in a lane links to the record table and the hex view', async ({ p
   await lab.call('demo.reset', null);
   await ui.button('Details').click();
   const lane = ui.lane('demo-orders-1');
-  const record = lane.getByRole('gridcell', { name: /demo-orders-1, offset 0, non-transactional, key o-14/ });
+  const record = lane.getByRole('gridcell', { name: /demo-orders-1, offset 0, non-transactional, key o-13/ });
   await record.click();
   await page.keyboard.press('l');
-  await expect(page.getByRole('grid', { name: 'Records of demo-orders-1' })).toContainText('o-14');
+  await expect(page.getByRole('grid', { name: 'Records of demo-orders-1' })).toContainText('o-13');
   await ui.goTo('Demo');
   await record.dblclick();
   const fields = page.getByRole('listbox', { name: /^Fields of / });

@@ -50,7 +50,7 @@ test('the run without fencing is legible from the back row', { tag: '@full' }, a
   await presenter.open();
   await ui.playDemo();
   await ui.step('Run without fencing').click();
-  await expect(presenter.main).toContainText(/its group rejects the zombie.*Delivered twice: o-20, o-21/s);
+  await expect(presenter.main).toContainText('Delivered twice: o-20, o-21, o-22');
   await presenter.expectLegible();
   await expectNoViolations(page, 'dark');
   await presenter.toggleLanguage();

@@ -17,7 +17,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.headline.dead': '{producer}는 종료되었고, 열린 트랜잭션은 없습니다.',
   'demo.headline.restarted': '{producer}를 재시작하니 PID는 그대로이고 에포크만 올랐습니다.',
   'demo.headline.takenOver': 'B가 ID를 넘겨받아 A의 트랜잭션이 중단되었습니다.',
-  'demo.headline.committed': '{producer}가 같은 주문을 다시 쓰고 커밋했습니다.',
+  'demo.headline.committed': '{producer}가 주문을 처음부터 다시 쓰고 커밋했습니다.',
   'demo.headline.zombie': '{producer}는 이전 에포크를 그대로 쓰는 좀비가 되었습니다.',
   'demo.headline.rejected': '{producer}의 쓰기가 거부되어 로그에 기록되지 않았습니다.',
   'demo.headline.recovered': '복구가 끝났습니다. 모든 주문이 한 번만 커밋되었습니다.',
@@ -82,9 +82,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
     '이어서 보낸 EndTxn 요청도 {endTxnError}({endTxnCode}) 오류로 실패했습니다.',
   'demo.sentence.endTxnAccepted': '이어서 보낸 중단 요청(EndTxn)은 코디네이터가 받아들였습니다.',
   'demo.sentence.sameSteps':
-    '두 번 모두 A가 멈춘 사이 B가 같은 주문을 썼고, 깨어난 A는 전송을 이어 갔습니다. ID가 다르면 B를 띄워도 A의 에포크는 유효합니다.',
-  'demo.sentence.groupRejectsZombie':
-    '다만 오프셋을 커밋할 때 groupMetadata()를 넘기는 프로세서라면 ID가 달라도 안전합니다. 컨슈머 그룹이 좀비의 커밋을 거부하기 때문입니다.',
+    '두 번 모두 A가 멈춘 사이 B가 작업을 대신했고, 깨어난 A는 남은 주문을 보냈습니다. ID가 다르면 B를 띄워도 A의 에포크는 유효합니다.',
   'demo.sentence.comparisonError': '원인은 {comparisonException}입니다.',
   'demo.sentence.clientError':
     '클라이언트에서 {exception} 오류가 발생했습니다. {producer}를 강제 종료하고 재시작하면 새 에포크를 받습니다.',

@@ -48,7 +48,6 @@ const SENTENCES: { readonly [Sentence in DemoSentence]: MessageKey | null } = {
   consumerWaits: 'demo.sentence.consumerWaits',
   consumerContinued: 'demo.sentence.consumerContinued',
   sameSteps: 'demo.sentence.sameSteps',
-  groupRejectsZombie: 'demo.sentence.groupRejectsZombie',
   comparisonError: 'demo.sentence.comparisonError',
   commitKeptEpoch: null,
   holdsEpoch: null,

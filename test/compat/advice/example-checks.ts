@@ -408,13 +408,7 @@ const JAVA_PROCESSOR: readonly Safeguard<Example>[] = [
   },
   {
     name: 'groupMetadata',
-    covers: [
-      'complete-program',
-      'term.groupFencing',
-      'verify.fix.unfencedZombie',
-      'zombie-producer',
-      'demo.sentence.groupRejectsZombie',
-    ],
+    covers: ['complete-program', 'term.groupFencing', 'verify.fix.unfencedZombie', 'zombie-producer'],
     harm: 'duplicate',
     without: [
       ['consumer.groupMetadata()', 'new org.apache.kafka.clients.consumer.ConsumerGroupMetadata("billing")'],

@@ -93,7 +93,7 @@ function evaluateHeadlines(lab: Lab, { values, processes }: DemoView): { [S in D
   const isOpen = coordinator?.state === 'Ongoing';
   const isCurrent =
     state === 'running' && process?.reportedState?.producerEpoch === coordinator?.producerEpoch;
-  const isCommittedOnce = ['o-17,o-18', 'o-17,o-18,o-20,o-21'].includes(committedKeys.join());
+  const isCommittedOnce = ['o-17,o-18', 'o-17,o-18,o-20,o-21,o-22'].includes(committedKeys.join());
   const epochHistory = lab.history.epochs.list(values.transactionalId);
   return {
     ready: process === undefined && coordinator === undefined,
@@ -113,7 +113,9 @@ function evaluateHeadlines(lab: Lab, { values, processes }: DemoView): { [S in D
     committed: isCommittedOnce,
     recovered: isCommittedOnce && !isOpen,
     zombie: state === 'running' && !isCurrent,
-    rejected: ![...open, ...markers.flatMap(({ records }) => records)].some(({ key }) => key === 'o-23'),
+    rejected: ![...open, ...markers.flatMap(({ records }) => records)].some(
+      ({ key, epoch }) => key === 'o-22' && epoch === values.rejectedEpoch,
+    ),
     stuck: state !== 'dead' && process?.reportedState?.state.endsWith('_ERROR') === true,
   };
 }

@@ -9,7 +9,7 @@ import type { Run } from '../runner.ts';
 import { type DemoScope, observeResponses, observeRun } from './demo-history.ts';
 import { DemoPoller } from './demo-poller.ts';
 import type { DemoObservation, ObservedComparison, ObservedProducer } from './observation.ts';
-import { FIRST_ORDERS, OPEN_ORDERS, PRODUCER, ZOMBIE_ORDERS } from './order-service.ts';
+import { FIRST_ORDERS, OPEN_ORDERS, PRODUCER, SECOND_ORDERS, ZOMBIE_ORDERS } from './order-service.ts';
 import { playUnfencedRun, prepareUnfencedRun, type UnfencedNames } from './unfenced-run.ts';
 
 /** The state of the commands that the demo last gave to a producer. */
@@ -197,7 +197,7 @@ export class DemoRun {
 
   /** Commits the first orders that are not committed yet, as an application that resumes from its input would. */
   async #commitNext(process: LabProcess): Promise<void> {
-    await runTransaction(process, this.#hasCommitted() ? OPEN_ORDERS : FIRST_ORDERS, 'commit');
+    await runTransaction(process, this.#hasCommitted() ? SECOND_ORDERS : FIRST_ORDERS, 'commit');
   }
 
   #hasCommitted(): boolean {

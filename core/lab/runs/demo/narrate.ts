@@ -52,7 +52,7 @@ const SENTENCES: { readonly [Situation in DemoSituation]: readonly DemoSentence[
   rejected: ['partitionRejection', 'rejection', 'partitionEpochLags', 'endTxnRejected', 'endTxnAccepted'],
   recovered: ['whyNoZombie', 'commitMarker'],
   comparing: [],
-  compared: ['sameSteps', 'groupRejectsZombie'],
+  compared: ['sameSteps'],
   notCompared: ['comparisonError', 'startOver'],
   stuck: ['clientError'],
   topicDeleted: ['startOver'],

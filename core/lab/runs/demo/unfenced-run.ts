@@ -2,7 +2,15 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { runTransaction, send } from '../producer-actions.ts';
 import type { Run } from '../runner.ts';
-import { FIRST_ORDERS, OPEN_ORDERS, PRODUCER, SEED_ORDERS, TOPIC, ZOMBIE_ORDERS } from './order-service.ts';
+import {
+  FIRST_ORDERS,
+  OPEN_ORDERS,
+  PRODUCER,
+  SECOND_ORDERS,
+  SEED_ORDERS,
+  TOPIC,
+  ZOMBIE_ORDERS,
+} from './order-service.ts';
 
 /** The names that the second run uses. */
 export interface UnfencedNames {
@@ -33,7 +41,7 @@ export async function playUnfencedRun(run: Run, { topic, transactionalIds }: Unf
   await a.command({ kind: 'begin' });
   const first = (await send(a, OPEN_ORDERS)).find(({ partition }) => partition === 0);
   await a.pause();
-  await runTransaction(await start(transactionalIds[1]), OPEN_ORDERS, 'commit');
+  await runTransaction(await start(transactionalIds[1]), SECOND_ORDERS, 'commit');
   // EndTxn returns before the markers are written, and A's records must not overtake B's marker.
   const isComplete = () => cluster.metadata.transaction(transactionalIds[1])?.state === 'CompleteCommit';
   if (!(await run.waitFor(isComplete))) throw new Error('the commit of B was not completed');

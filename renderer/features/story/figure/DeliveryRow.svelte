@@ -47,7 +47,7 @@
       {#if verdict}
         <b class="mark" style:color="var(--{GLYPH_COLOURS[verdict]})">
           <Glyph name={verdict} />
-          {t('figure.delivery.verdict', { count: repeated.length, keys: joinFirst(repeated, 2) })}
+          {t('figure.delivery.verdict', { count: repeated.length, keys: joinFirst(repeated, 3) })}
         </b>
       {/if}
     </p>

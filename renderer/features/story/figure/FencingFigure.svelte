@@ -18,7 +18,7 @@
   }
 
   /** The width of the demo's three transactions and the zombie's batch. Cells keep their size while the log grows to it. */
-  const RUN_CELLS = 12.2;
+  const RUN_CELLS = 13.5;
 
   const { scene, isStage, laneSize, isSelected, onSelect }: Props = $props();
   const { incoming } = $derived(scene);

@@ -11,6 +11,7 @@ import { CARDS_WIDTH } from '../../../drawings/system/message-cards.ts';
 
 /** On a stage of 1280×720, these widths enlarge the smallest text of a lane or of a diagram to 18 px. */
 const LANES_WIDTH = 700;
+const FENCING_WIDTH = 712;
 const DIAGRAM_WIDTH = 880;
 const DISK_WIDTH = 820;
 const DISK_HEIGHT = 304;
@@ -47,7 +48,7 @@ export function measureScene(
   scene: Scene,
   isCompared = false,
 ): { readonly width: number; readonly height: number } {
-  if (scene.diagram === 'fencing') return { width: LANES_WIDTH, height: FENCING_HEIGHT };
+  if (scene.diagram === 'fencing') return { width: FENCING_WIDTH, height: FENCING_HEIGHT };
   if (scene.diagram === 'delivery') {
     const hasHeadings = !scene.omits?.includes('outcome') || scene.panels.some(({ title }) => title);
     return {

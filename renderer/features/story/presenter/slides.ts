@@ -18,8 +18,7 @@ export function listSlides(steps: readonly StoryStep[]): readonly StoryStep[] {
 
 /** Returns the text above the figure of the live demo. A narration's first sentence is its most important. */
 export function formatDemoSlide(narration: Narration, text: Translator): NarrationText {
-  if (narration.kind !== 'demo' || narration.situation === 'compared')
-    return formatNarration(narration, text);
+  if (narration.kind !== 'demo') return formatNarration(narration, text);
   // This step spans two transactions, and only the replay's caption reports both.
   if (narration.situation === 'open') return formatCaption(narration, text, OPEN_SENTENCES_MAX);
   return formatNarration({ ...narration, sentences: narration.sentences.slice(0, 1) }, text);

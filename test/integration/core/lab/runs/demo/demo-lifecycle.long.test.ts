@@ -108,7 +108,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     const calls = createLabHandlers(lab);
     const readLso = async ({ seq: at }: DemoStep) =>
       (await calls['lanes.list']({ at, topics: ['demo-orders'], recordsMax: 1 })).value[0]?.lastStableOffset;
-    expect(await Promise.all(steps.map(readLso))).toEqual([2, 5, 5, 8, 11]);
+    expect(await Promise.all(steps.map(readLso))).toEqual([2, 5, 5, 8, 12]);
     const killed = { at: steps[2]?.seq };
     expect((await calls['demo.describe'](killed)).value.situation).toBe('killed');
     expect((await calls['producers.list'](killed)).value).toMatchObject([{ state: 'dead' }]);
@@ -131,7 +131,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     expect((await lab.demo.reset()).values.topic).toBe('demo-orders-2');
     await running.stop();
     await start();
-    expect(getPartitionLog(lab, 'demo-orders', 0).logEndOffset).toBe(12);
+    expect(getPartitionLog(lab, 'demo-orders', 0).logEndOffset).toBe(13);
   });
 
   it('reports that its topic was deleted', async () => {

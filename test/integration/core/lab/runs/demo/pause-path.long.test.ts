@@ -79,28 +79,28 @@ describe.each<TransactionVersion>([1, 2])(
         '5 aborted A',
         '7 marker-abort -',
         '8 committed B',
-        expect.stringMatching(/^10 marker-commit B$/),
+        expect.stringMatching(/^11 marker-commit B$/),
       ]);
       expect(first.rejectedWrites).toMatchObject([
         {
           errorCode: 47,
           process: view.processes.A,
-          keys: ['o-23', 'o-24'],
-          recordCount: 2,
+          keys: ['o-22'],
+          recordCount: 1,
           producerEpoch: view.values.rejectedEpoch,
         },
       ]);
       expect(first.consumers.map(({ isolation, delivered }) => [isolation, delivered])).toEqual([
-        ['read_committed', [0, 1, 2, 3, 8, 9]],
-        ['read_uncommitted', [0, 1, 2, 3, 5, 6, 8, 9]],
+        ['read_committed', [0, 1, 2, 3, 8, 9, 10]],
+        ['read_uncommitted', [0, 1, 2, 3, 5, 6, 8, 9, 10]],
       ]);
-      expect(first).toMatchObject({ lastStableOffset: 11, highWatermark: 11, logEndOffset: 11 });
+      expect(first).toMatchObject({ lastStableOffset: 12, highWatermark: 12, logEndOffset: 12 });
     });
 
     it('explains the rejected write with the checks that the broker recorded', async () => {
       const { value: lanes } = await client.call('lanes.list', { topics: ['demo-orders'], recordsMax: 1 });
       const write = await client.call('rejectedWrites.find', { id: lanes[0]?.rejectedWrites[0]?.id ?? 0 });
-      expect(write).toMatchObject({ recordCount: 2, process: view.processes.A, returnedErrorCode: 47 });
+      expect(write).toMatchObject({ recordCount: 1, process: view.processes.A, returnedErrorCode: 47 });
       expect(write?.checks.at(-1)).toMatchObject({ check: 'epochBeforeVerification', outcome: 'failed' });
       const bytes = await client.call('requests.frameBytes', { frame: write?.frame ?? 0, side: 'request' });
       expect(bytes.fields.length).toBeGreaterThan(4);
@@ -133,7 +133,7 @@ describe.each<TransactionVersion>([1, 2])(
         type: 'COMMIT',
         cause: 'commit',
         ...first,
-        offset: 10,
+        offset: 11,
       });
     });
 
@@ -172,11 +172,11 @@ describe.each<TransactionVersion>([1, 2])(
     it('shows no data from the first run during the second', async () => {
       const { value: lanes } = await client.call('lanes.list', { topics: [], recordsMax: 100 });
       expect(lanes.map(({ topic, partition, logEndOffset }) => [topic, partition, logEndOffset])).toEqual([
-        ['demo-orders', 0, 11],
+        ['demo-orders', 0, 12],
         ['demo-orders', 1, 7],
       ]);
       expect(lanes[0]?.rejectedWrites).toHaveLength(1);
-      expect(lanes[0]?.consumers.map(({ deliveredCount }) => deliveredCount)).toEqual([6, 8]);
+      expect(lanes[0]?.consumers.map(({ deliveredCount }) => deliveredCount)).toEqual([7, 9]);
       const transactions = (await client.call('transactions.list', {})).value ?? [];
       const epochHistory = transactions.find(
         (transaction) => transaction.transactionalId === 'demo-order-service-2',

@@ -1,4 +1,6 @@
+import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
+import { STORY_STEP } from '#core/lab-api/story-schema.ts';
 import type { Scene } from '#core/lab-api/views/story-views.ts';
 import { ReplayLab } from '../../../../../support/lab/replay-lab.ts';
 import { startUsedLab } from '../../../../../support/lab/used-lab.ts';
@@ -21,18 +23,33 @@ function listRows({ steps }: { readonly steps: readonly { readonly scene: Scene 
 }
 
 const ROWS = [
-  { outcomes: ['writeRejected', 'committed'], repeats: [false, false] },
-  { outcomes: ['committed', 'committed'], repeats: [false, false, true, true, false, false] },
+  { outcomes: ['writeRejected', 'committed'], repeats: [false, false, false] },
+  { outcomes: ['committed', 'committed'], repeats: [false, false, true, true, false, true] },
 ];
 
 // The logs are those of the Java client on Apache Kafka 4.3.1.
 test.each([
-  [1, 'o-20,o-21 e0 o-20,o-21 e0 COMMIT e0 o-23,o-24 e0 COMMIT e0'],
-  [2, 'o-20,o-21 e1 o-20,o-21 e0 COMMIT e1 o-23,o-24 e1 COMMIT e2'],
+  [1, 'o-20,o-21 e0 o-20,o-21,o-22 e0 COMMIT e0 o-22 e0 COMMIT e0'],
+  [2, 'o-20,o-21 e1 o-20,o-21,o-22 e0 COMMIT e1 o-22 e1 COMMIT e2'],
 ] as const)('the zombie commits duplicates under TV%i, live and in both exports', async (version, log) => {
   const driver = await ReplayLab.playDemo('pause', version);
   await driver.sim.settle(driver.sim.lab.demo.act(COMPARE));
   expect(listRows(await driver.expectSameWhenReopened())).toMatchObject([ROWS[0], { ...ROWS[1], log }]);
+});
+
+test('both paths and the run without fencing commit the same orders, in all partitions', async () => {
+  const readCommitted = async ({ calls }: ReplayLab, topic: string) =>
+    (await calls['lanes.list']({ topics: [topic], recordsMax: 100 })).value
+      .flatMap(({ batches }) => batches)
+      .flatMap(({ verdict, records }) => (verdict === 'committed' ? records.map(({ key }) => key) : []))
+      .sort();
+  const paused = await ReplayLab.playDemo('pause', 2);
+  await paused.sim.settle(paused.sim.lab.demo.act(COMPARE));
+  const unfenced = await readCommitted(paused, 'demo-unfenced');
+  const orders = [...new Set(unfenced)];
+  expect(unfenced.length).toBeGreaterThan(orders.length);
+  expect(await readCommitted(paused, 'demo-orders')).toEqual(orders);
+  expect(await readCommitted(await ReplayLab.playDemo('kill', 2), 'demo-orders')).toEqual(orders);
 });
 
 test("a used lab's export of a rehearsed demo has both runs and no other names", async () => {
@@ -48,6 +65,13 @@ test("a used lab's export of a rehearsed demo has both runs and no other names",
   expect(ids?.toSorted()).toEqual(driver.sim.lab.demo.currentRun?.transactionalIds);
   const page = await driver.export({ run: 'demo', format: 'html', redact: true });
   expect(listRows(readReplayPage(page))).toMatchObject(ROWS);
+});
+
+test('a comparison from version 0.5.0 opens without its sentence on groups', () => {
+  const sentences = ['sameSteps', 'groupRejectsZombie'];
+  const narration = { kind: 'demo', situation: 'compared', sentences, values: {} };
+  const step = v.parse(STORY_STEP, { seq: 1, narration, figure: { diagram: 'delivery', panels: [] } });
+  expect(step.narration).toEqual({ ...narration, sentences: ['sameSteps'] });
 });
 
 test('is not offered after a timeout, which would also have stopped a zombie with its own ID', async () => {
