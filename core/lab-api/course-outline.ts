@@ -47,6 +47,15 @@ export type LessonId = (typeof CHAPTER_LESSONS)[ChapterId][number];
 /** All lessons, in course order. */
 export const LESSON_IDS: readonly LessonId[] = CHAPTER_IDS.flatMap((chapter) => CHAPTER_LESSONS[chapter]);
 
+/** The lessons that a learner can skip on the way to fencing. No other lesson may rely on them. */
+export const OPTIONAL_LESSONS: ReadonlySet<LessonId> = new Set([
+  'consumer-groups',
+  'slow-listener',
+  ...CHAPTER_LESSONS.storage,
+  ...CHAPTER_LESSONS.replication,
+  ...CHAPTER_LESSONS.applications,
+]);
+
 /** The challenges that end the chapters. They share the saved progress with the lessons, so no lesson may have one of these IDs. */
 export const CHALLENGE_IDS = [
   'lost-ack',

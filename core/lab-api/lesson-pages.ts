@@ -35,7 +35,7 @@ export function listPages(lesson: LessonView, run: LessonRunView): readonly Less
     const precedesAnswer = next?.id === lesson.prediction.step;
     const details = { code, action: precedesAnswer ? undefined : action };
     if (index === 0) add('intro', ({ question, intro }) => [question, intro], details);
-    else if (step.id !== 'experiment')
+    else if (step.id !== 'experiment' && step.id !== 'prediction')
       add(
         step.id === lesson.prediction.step ? 'answer' : 'step',
         (text) => formatAll(text.steps[step.id], values),

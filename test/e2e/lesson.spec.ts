@@ -30,6 +30,14 @@ test('a lesson answers a prediction, compares an edited run and saves the progre
   const [ui, lesson, main] = [new LabPage(page), new LessonPage(page), page.getByRole('main')];
   await ui.open(lab.url);
   await ui.goTo('Course');
+  await main.getByRole('button', { name: /^Transactions/ }).click();
+  await expect(main.getByRole('button', { name: / optional / })).toHaveText([
+    /log on disk/,
+    /Replication/,
+    /Complete programs/,
+    /Consumer groups/,
+    /slow listeners/,
+  ]);
   await ui.button('Start: Partitions and offsets').click();
   await lesson.waitForFigures();
   await expect(lesson.figures).not.toContainText('read_committed');
@@ -101,10 +109,11 @@ test('the learner makes a zombie in the figure, and sees what fencing prevents',
   await expect(page.getByText('Now press “Resume” in the figure.')).toBeVisible();
   await expect(page.getByRole('main')).not.toContainText(/correct/i);
   await a.button('Resume').click();
-  await expect(page.getByText('Correct answer: o-2 is not stored')).toBeVisible();
+  await expect(page.getByText('Correct answer: It is not stored')).toBeVisible();
   await expect(lesson.figures).toContainText(/epoch 0 < partition’s epoch 2/);
+  await expect(lesson.figures.locator('.lane .edge'), 'The log is whole').toHaveCount(0);
   await lesson.skipToExperiment();
-  await expect(await lesson.tryOption('shop-2')).toContainText(/o-1 is delivered twice.*o-1 again/s);
+  await expect(await lesson.tryOption('shop-2')).toContainText(/delivered twice.*o-1 again.*o-2 again/s);
 });
 
 test('the learner chooses where the producer dies, and returns there', async ({ page, lab }) => {
@@ -121,6 +130,8 @@ test('the learner chooses where the producer dies, and returns there', async ({ 
   await expect(main.getByRole('gridcell', { name: /ABORT/ })).toBeVisible();
   await ui.button('Back to before the kill').click();
   await press('Deliver');
+  await expect(lesson.figures).toContainText('ACK');
+  await press('Deliver');
   await expect(lesson.figures).toContainText('EndTxn COMMIT');
   const presenter = new PresenterPage(page);
   await presenter.open();
@@ -131,7 +142,7 @@ test('the learner chooses where the producer dies, and returns there', async ({ 
   await expect(presenter.headline).toHaveText('o-1 is committed, although A is dead');
   await presenter.expectLegible();
   await page.keyboard.press('PageDown');
-  await expect(presenter.headline).toContainText('Produce: the record');
+  await expect(presenter.headline).toContainText('with EndTxn');
   expect(await lab.call('lessons.progress', null)).toEqual({});
 });
 

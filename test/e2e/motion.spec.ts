@@ -49,7 +49,7 @@ test('a processor reads and writes before it is killed, in a lesson and its slid
 }) => {
   const lesson = new LessonPage(page);
   const before = 'committed COMMIT';
-  const frames = [`o-2 → ${before}`, `o-2 → ${before}`, `${before} open`, `killed ${before} open`];
+  const frames = [`o-2 → ${before}`, `o-2 → ${before}`, `${before} open`];
   await new LabPage(page).open(lab.url);
   await lesson.start('exactly-once');
   await stopClock(page);
@@ -60,6 +60,8 @@ test('a processor reads and writes before it is killed, in a lesson and its slid
   await new PresenterPage(page).open();
   await page.keyboard.press('ArrowRight');
   await expectFrames(page, 'invoices', ...frames);
+  await new ProcessCard(page, 'A').button('Kill').click();
+  await expectFrames(page, 'invoices', `${before} open`, `killed ${before} open`);
 });
 
 test('a new instance’s request precedes the abort, in a lesson and its page', async ({

@@ -71,7 +71,7 @@ export type LessonView = {
   };
   /** The step that reveals the answer, and the index of the correct option. */
   readonly prediction: { readonly step: string; readonly answer: number };
-  /** The action that leads to each step of a system view. The page before that step has its button. */
+  /** The action that is the first event of a step of a system view. The page before that step has its button. */
   readonly actions?: { readonly [step: string]: LessonAction } | undefined;
   /** The steps at which the learner can kill a process instead of going on, which starts another run. */
   readonly killPoints?: { readonly process: string; readonly steps: readonly string[] } | undefined;
@@ -87,6 +87,7 @@ export type LessonView = {
 /**
  * A position that a lesson's script recorded, with the figure to draw there.
  * The first has the ID `intro`. A last one with the ID `experiment` has no text, and is drawn only to compare runs.
+ * One with the ID `prediction` gives the question its own position; otherwise it shares that of the step before the answer.
  */
 export type LessonStep = { readonly id: string; readonly seq: number; readonly figure: FigureSpec };
 

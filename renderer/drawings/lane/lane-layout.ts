@@ -49,7 +49,7 @@ import { drawTransactionSpans } from './lane-transactions.ts';
 const WRITE_CELLS = 3.2;
 const CARD_CELL_WIDTH_MIN = 60;
 /** Fits the label of a COMMIT marker. */
-const LESSON_CELL_WIDTH_MIN = 54;
+const LESSON_CELL_WIDTH_MIN = 49;
 /** Width of a cell's glyph and padding. */
 const KEY_MARGIN = 25;
 const EMPTY_CARD_HEIGHT = 24;
@@ -143,14 +143,20 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
   const cells = options.cellCount ?? ownCells;
   const room = visible - measureRejectionGaps(lane) - measureSegmentGaps(lane);
   const fitted = fitCellWidth({ trackWidth: room, cells });
+  const rejectionWidth = measureRejectionAtEnd(lane, geometry, t);
+  // In a lesson's larger text, the caption of a rejected write can be wider than the cells reserved for it.
+  const widest =
+    size === 'lesson' && rejectionWidth > 0
+      ? (room - TRACK_START - rejectionWidth) / Math.max(1, ownCells - WRITE_CELLS)
+      : fitted;
   const cellWidth = isCard
-    ? Math.max(measureCardCell(lane, geometry, options), Math.min(CELL_WIDTH_WITH_VALUE, fitted))
+    ? Math.max(measureCardCell(lane, geometry, options), Math.min(CELL_WIDTH_WITH_VALUE, fitted, widest))
     : Math.max(showsValues ? CELL_WIDTH_WITH_VALUE : 0, fitted);
   const unfolded = new LaneColumns(lane.batches, lane, cellWidth);
   // A short lane would be scrolled past its records if it were as long as its neighbours.
   const endCells = isCard && !incoming ? 0 : Math.min(cells, ownCells) - unfolded.columns.length;
   const endWidth = Math.max(
-    measureRejectionAtEnd(lane, geometry, t) || endCells * cellWidth + TRACK_END,
+    rejectionWidth || endCells * cellWidth + TRACK_END,
     measureSegmentRoom(lane, unfolded, t) - unfolded.endX,
   );
   const fittingCount = Math.floor((room - TRACK_START - endWidth) / cellWidth);

@@ -409,8 +409,8 @@
   }
   /* The connector of a marker swings out to the right. */
   .lesson:not(.stacked, .stepped, .tight):has(:global([data-node^="transaction:"])) {
-    --link-width: 104px;
-    --arc-width: 70px;
+    --link-width: 100px;
+    --arc-width: 68px;
   }
   .lesson:not(.stacked):is(.tight, :has(.producers ~ .consumers :global([data-node]))) {
     --link-width: 92px;

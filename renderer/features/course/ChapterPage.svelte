@@ -1,7 +1,12 @@
 <script lang="ts">
   /** A chapter's introduction, lessons and challenges. */
 
-  import { CHAPTER_IDS, CHAPTER_LESSONS, type ChapterId } from '#core/lab-api/course-outline.ts';
+  import {
+    CHAPTER_IDS,
+    CHAPTER_LESSONS,
+    type ChapterId,
+    OPTIONAL_LESSONS,
+  } from '#core/lab-api/course-outline.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import ChapterFigure from './ChapterFigure.svelte';
@@ -30,6 +35,7 @@
       title={lesson.text[text.language].title}
       summary={lesson.text[text.language].question}
       isDone={course.isFinished(lesson.id)}
+      isOptional={OPTIONAL_LESSONS.has(lesson.id)}
       isCurrent={lesson === course.nextItem}
       onOpen={() => labWindow.openLesson(lesson.id)}
     />

@@ -1,7 +1,13 @@
 <script lang="ts">
   /** The chapters with the learner's progress, beside the selected chapter. */
 
-  import { CHALLENGE_IDS, CHAPTER_IDS, LESSON_IDS } from '#core/lab-api/course-outline.ts';
+  import {
+    CHALLENGE_IDS,
+    CHAPTER_IDS,
+    CHAPTER_LESSONS,
+    LESSON_IDS,
+    OPTIONAL_LESSONS,
+  } from '#core/lab-api/course-outline.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -55,6 +61,7 @@
           title={t(`chapter.${chapter}`)}
           summary={t(`chapter.${chapter}.question`)}
           isDone={course.isChapterFinished(chapter)}
+          isOptional={CHAPTER_LESSONS[chapter].every((id) => OPTIONAL_LESSONS.has(id))}
           isCurrent={chapter === course.chapter}
           onOpen={() => course.showChapter(chapter)}
         />

@@ -10,10 +10,11 @@
     readonly summary: string;
     readonly isDone: boolean;
     readonly isCurrent?: boolean;
+    readonly isOptional?: boolean;
     readonly onOpen: () => void;
   }
 
-  const { marker, title, summary, isDone, isCurrent = false, onOpen }: Props = $props();
+  const { marker, title, summary, isDone, isCurrent = false, isOptional = false, onOpen }: Props = $props();
   const { t } = useText();
 </script>
 
@@ -26,7 +27,15 @@
         {marker}
       {/if}
     </span>
-    <span><b>{title}</b> {summary}</span>
+    <span>
+      <span class="title">
+        <b>{title}</b>
+        {#if isOptional}
+          <small>{t('course.optional')}</small>
+        {/if}
+      </span>
+      {summary}
+    </span>
     {#if isDone}
       <span class="sr-only">{t('course.finished')}</span>
     {/if}
@@ -56,8 +65,16 @@
     background: var(--accent-tint);
     box-shadow: inset 2px 0 var(--accent);
   }
+  .title {
+    display: flex;
+    align-items: baseline;
+    gap: 8px;
+  }
+  small {
+    flex: none;
+    font-size: var(--fs-dense);
+  }
   b {
-    display: block;
     color: var(--text-1);
     font-size: var(--fs-read);
     font-weight: var(--fw-strong);

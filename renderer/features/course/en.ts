@@ -2,7 +2,8 @@
 export const courseEn = {
   'course.title': 'How Kafka delivers a record',
   'course.subtitle':
-    '{count} chapters of short lessons. Each lesson runs on the built-in broker, on this computer.',
+    '{count} chapters of short lessons, which run on the built-in broker. To understand zombie fencing, you can skip the optional ones.',
+  'course.optional': 'optional',
   'course.start': 'Start: {title}',
   'course.continue': 'Continue: {title}',
   'course.chapters': 'Chapters',

@@ -4,7 +4,8 @@ import type { courseEn } from './en.ts';
 export const courseKo: typeof courseEn = {
   'course.title': 'Kafka는 레코드를 어떻게 전달할까요?',
   'course.subtitle':
-    '총 {count}개 장이며, 각 장은 짧은 레슨으로 구성됩니다. 모든 레슨은 이 컴퓨터의 내장 브로커에서 실행됩니다.',
+    '총 {count}개 장의 짧은 레슨을 내장 브로커에서 실행합니다. 좀비 펜싱이 목표라면 선택 학습은 건너뛰어도 됩니다.',
+  'course.optional': '선택 학습',
   'course.start': '시작하기: {title}',
   'course.continue': '이어서 학습: {title}',
   'course.chapters': '목차',

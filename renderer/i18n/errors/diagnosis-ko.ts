@@ -242,7 +242,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '그룹의 오프셋을 커밋하거나 읽는 요청이 제한 시간 안에 끝나지 않았습니다. 커밋은 뒤늦게 반영될 수도 있습니다.',
   'diagnosis.client.call-timeout': '클라이언트 호출 시간 초과',
   'diagnosis.client.call-timeout.description':
-    '블로킹 호출이 제한 시간을 넘겼으며, 작업은 뒤늦게 끝날 수도 있습니다. 원인은 호출마다 다른데 어떤 호출인지 알아내지 못했습니다. 구분할 수 있는 호출은 send(), 트랜잭션 메서드, 오프셋 커밋입니다.',
+    '블로킹 호출이 제한 시간 안에 끝나지 않았습니다. 요청한 작업은 나중에 완료될 수도 있습니다. 입력한 내용만으로는 어느 호출인지 알 수 없어 원인을 좁히지 못했습니다. send(), 트랜잭션 메서드, 오프셋 커밋의 타임아웃만 진단할 수 있습니다.',
   'diagnosis.client.commit-failed': '그룹에서 빠진 컨슈머',
   'diagnosis.client.commit-failed.description':
     '컨슈머가 그룹의 현재 세대에 속해 있지 않아 오프셋을 커밋할 수 없으며, 다른 멤버가 같은 레코드를 다시 처리할 수 있습니다.',

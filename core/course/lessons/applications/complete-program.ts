@@ -26,13 +26,17 @@ const en = {
       'After a transient error, the program aborts and retries: rewind()',
       'Sending the invoice for o-2 failed once, so the program aborted. An abort does not move the consumer, so rewind() seeks back to o-2. A retry cannot cure an invalid or oversized invoice: billSeparately() sends that order to a dead-letter topic.',
     ],
+    open: [
+      'A bills o-2 and o-3, and sends the invoice for o-4',
+      'The retry succeeded. The transaction for o-4 is still open, and A has not sent its offset yet.',
+    ],
     crash: [
       'A crash cannot separate an invoice from its offset: sendOffsetsToTransaction()',
-      'o-2 and o-3 are billed, and A is killed after sending the invoice for o-4. The offset moves only when a transaction commits, so a restart will abort this invoice and bill o-4 again.',
+      'A is killed before its commit. The offset moves only when a transaction commits, so a restart will abort this invoice and bill o-4 again.',
     ],
     restart: [
       'After the restart, A bills o-4 again',
-      'The coordinator aborted the first invoice, so only the second counts.',
+      'The coordinator aborted the first invoice, so only the second counts. A’s next poll() then returns o-5.',
     ],
     stall: [
       'A freezes after poll(), and B takes over',
@@ -89,13 +93,17 @@ const ko: typeof en = {
       '일시적인 오류가 나면 트랜잭션을 중단하고 재시도합니다',
       'o-2의 청구서 전송이 한 번 실패하자 프로그램이 트랜잭션을 중단했습니다. 그래도 읽기 위치는 그대로이므로 rewind()를 호출해 o-2로 되돌립니다. 유효하지 않거나 너무 큰 청구서는 재시도해도 소용없으므로 billSeparately()가 그 주문을 데드 레터 토픽으로 보냅니다.',
     ],
+    open: [
+      'A가 o-2와 o-3의 청구를 마치고 o-4의 청구서를 보냅니다',
+      '재시도는 성공했습니다. o-4의 트랜잭션은 아직 열려 있고, 오프셋도 보내기 전입니다.',
+    ],
     crash: [
       'A가 죽어도 청구서와 오프셋은 어긋나지 않습니다',
-      'A는 o-2와 o-3의 청구를 마쳤지만 o-4의 청구서를 보낸 직후 죽었습니다. sendOffsetsToTransaction()으로 보낸 오프셋은 트랜잭션이 커밋되어야 반영됩니다. A를 재시작하면 열려 있던 트랜잭션이 중단되므로 o-4부터 다시 처리합니다.',
+      'A가 커밋하기 전에 죽었습니다. sendOffsetsToTransaction()으로 보낸 오프셋은 트랜잭션이 커밋되어야 반영됩니다. A를 재시작하면 열려 있던 트랜잭션이 중단되므로 o-4부터 다시 처리합니다.',
     ],
     restart: [
       '재시작한 A가 o-4의 청구서를 다시 발행합니다',
-      '코디네이터가 이전 트랜잭션을 중단했으므로 두 번째 청구서만 유효합니다.',
+      '코디네이터가 이전 트랜잭션을 중단했으므로 두 번째 청구서만 유효합니다. 이어서 A는 poll()로 o-5를 받습니다.',
     ],
     stall: [
       'A가 poll() 직후에 멈추자 B가 파티션을 넘겨받습니다',
@@ -114,10 +122,13 @@ const ko: typeof en = {
     prompt: 'A가 깨어나 청구서를 보내고 커밋을 시도하면 어떻게 될까요?',
     options: ['두 번째 청구서가 커밋된다', 'B가 펜싱된다', '그룹 코디네이터가 오프셋 커밋을 거부한다'],
   },
-  experiment: ['이 코드가 전부 필요할까요?', '안전장치를 하나 뺀 코드에 같은 장애 네 가지를 일으켜 보세요.'],
+  experiment: [
+    '이 코드가 전부 필요할까요?',
+    '안전장치를 하나 빼고 다시 실행해 보세요. 네 가지 장애는 똑같이 일어납니다.',
+  ],
   control: '뺄 코드',
   options: { ...en.options, none: '없음' },
-  outcome: '청구서가 커밋된 주문은 {keys}입니다.',
+  outcome: '{keys}의 청구서가 커밋되었습니다.',
   labels: {
     rewound: '중단하고 o-2로 되감음',
     killed: '커밋 전에 종료됨',
@@ -172,6 +183,7 @@ export const completeProgram: Lesson = {
     intro: markBilling('processBatch'),
     aborted: markBilling('createConsumer', 'read_committed'),
     rejected: markBilling('processBatch', 'rewind(consumer)'),
+    open: markBilling('processBatch', 'sendInvoices'),
     crash: markBilling('processBatch', 'sendOffsetsToTransaction'),
     restart: markBilling('processBatch', 'sendOffsetsToTransaction'),
     stall: markBilling('processBatch', 'consumer.poll'),
@@ -206,15 +218,16 @@ export const completeProgram: Lesson = {
 
     await addOrders(context, 0, 'o-4');
     await sendInvoices(first, await first.receive());
+    await context.show('open');
     await first.process.kill();
     await show('crash', 'killed');
     await context.restartProducer(first.process);
     await first.expireSession();
     await billing.processBatch(first);
-    await show('restart', 'restarted');
-
     await addOrders(context, 0, 'o-5');
     const stale = await first.receive();
+    await show('restart', 'restarted');
+
     await first.process.pause();
     await first.expireSession();
     await billing.processBatch(await billing.start('billing-2'));

@@ -96,7 +96,7 @@ const ko: typeof en = {
   },
   experiment: [
     '아웃박스와 유니크 제약이 둘 다 필요할까요?',
-    '둘 중 하나를 빼 보세요. 서비스는 DB 커밋 직후에 한 번 죽습니다. 재시작 후 메시지를 보내는 경우에는 전송 직후에 또 죽습니다.',
+    '둘 중 하나를 빼 보세요. 서비스는 DB 커밋 직후에 죽고, 재시작해서 메시지를 보내면 그 직후에 한 번 더 죽습니다.',
   ],
   control: '뺄 것',
   options: { none: '없음', outbox: '아웃박스', unique: '유니크 제약' },
@@ -129,7 +129,7 @@ export const kafkaAndDatabase: Lesson = {
   prediction: { step: 'again', answer: 1 },
   expected: { copies: 2, invoices: 1 },
   text: { en, ko },
-  actions: { lost: ['kill', 'A'], relay: ['restart', 'C'], again: ['restart', 'C'] },
+  actions: { relay: ['restart', 'C'], again: ['restart', 'C'] },
   code: [
     {
       project: 'spring-outbox',

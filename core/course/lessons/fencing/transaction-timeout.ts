@@ -18,7 +18,7 @@ const en = {
     ],
     next: [
       'The call throws {exception}, although no other instance exists',
-      'The group coordinator checks with the transaction coordinator, which rejects the old epoch as it would a zombie’s. The client reports that as fencing. This exception is fatal: abortTransaction() throws it too, and the producer can only be closed.',
+      'The group coordinator, which stores the offsets, checks with the transaction coordinator, which rejects the old epoch as it would a zombie’s. The client reports that as fencing. This exception is fatal: abortTransaction() throws it too, and the producer can only be closed.',
     ],
   },
   prediction: {
@@ -41,7 +41,7 @@ const en = {
   verdicts: { correct: 'The producer can continue', fatal: 'The producer must be closed' },
   takeaway: [
     'Try to abort, and exit if that fails',
-    'The exception does not tell you whether another instance exists. Either way, a restart resumes at the committed offsets. Never catch ProducerFencedException and keep polling: that producer can never commit again. The table sums up the three values behind fencing.',
+    'The exception does not show whether a replacement exists, so give each running instance its own transactional.id. A restart then fences no other instance, and resumes at the committed offsets. Never catch ProducerFencedException and keep polling: that producer can never commit again.',
   ],
   table: [
     ['', 'transactional.id', 'PID', 'Epoch'],
@@ -85,7 +85,7 @@ const ko: typeof en = {
     ],
     next: [
       '다른 인스턴스가 없는데도 {exception}이 발생합니다',
-      '그룹 코디네이터는 트랜잭션 코디네이터에 확인한 뒤, 에포크가 낮은 A의 요청을 거부합니다. 클라이언트는 자신이 펜싱되었다고 판단합니다. 이 예외는 복구할 수 없습니다. abortTransaction()도 같은 예외를 던지므로 프로듀서를 닫아야 합니다.',
+      '오프셋을 저장하는 그룹 코디네이터는 트랜잭션 코디네이터에 확인한 뒤, 에포크가 낮은 A의 요청을 거부합니다. 클라이언트는 자신이 펜싱되었다고 판단합니다. 이 예외는 복구할 수 없습니다. abortTransaction()도 같은 예외를 던지므로 프로듀서를 닫아야 합니다.',
     ],
   },
   prediction: {
@@ -108,7 +108,7 @@ const ko: typeof en = {
   verdicts: { correct: '프로듀서 계속 사용 가능', fatal: '프로듀서를 닫아야 함' },
   takeaway: [
     '트랜잭션 중단마저 실패하면 프로세스를 종료하세요',
-    '예외만 보고는 다른 인스턴스가 있는지 알 수 없습니다. 어느 경우든 프로그램을 재시작하면 커밋된 오프셋부터 다시 읽습니다. ProducerFencedException을 잡고 계속 poll()하면 안 됩니다. 그 프로듀서는 다시는 커밋할 수 없습니다. 아래 표에 펜싱에 쓰이는 세 값을 정리했습니다.',
+    '예외만으로는 교체되었는지 알 수 없으므로 transactional.id는 실행 중인 인스턴스마다 하나씩 두세요. 그러면 재시작해도 다른 인스턴스를 펜싱하지 않고 커밋된 오프셋부터 다시 읽습니다. ProducerFencedException을 잡고 계속 poll()하면 안 됩니다. 그 프로듀서는 다시는 커밋할 수 없습니다.',
   ],
   table: [
     ['', 'transactional.id', 'PID', '에포크'],

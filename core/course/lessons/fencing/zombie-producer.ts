@@ -13,7 +13,7 @@ const en = {
   title: 'A zombie producer',
   question: 'What if the old producer was not dead after all?',
   intro:
-    'Producer A has again written o-1 in an open transaction. Three places hold an epoch: the producer, the coordinator and the partition. For now, all three have epoch 0, or e0 for short.',
+    'Producer A has two orders to write in one transaction, and has written the first, o-1. Three places hold an epoch: the producer, the coordinator and the partition. For now, all three have epoch 0, or e0 for short.',
   steps: {
     pause: [
       'A stops responding',
@@ -24,12 +24,12 @@ const en = {
       "The coordinator raises the epoch once to abort A's transaction, and once more for B. The ABORT marker brings epoch 1 to the partition. A is not notified, and still holds epoch 0.",
     ],
     repeat: [
-      'B writes o-1 again and commits',
-      'The order is done, but A is only paused, and will continue where it stopped. A producer that lives on after being replaced is called a zombie.',
+      'B starts over, and commits o-1 and o-2',
+      'Both orders are done, but A is only paused, and will continue where it stopped. A producer that lives on after being replaced is called a zombie.',
     ],
     resume: [
       "The partition rejects A's write, because its epoch is old",
-      'The leader compares the epoch in the batch with the one that it has stored for this PID, and returns INVALID_PRODUCER_EPOCH. o-2 never enters the log.',
+      'The leader compares the epoch in the batch with the one that it has stored for this PID, and returns INVALID_PRODUCER_EPOCH. The log keeps only the o-2 that B wrote.',
     ],
     fenced: [
       'The coordinator rejects A too',
@@ -37,20 +37,20 @@ const en = {
     ],
   },
   prediction: {
-    prompt: 'A wakes up and sends o-2. What happens?',
-    options: ['o-2 is stored and delivered', 'o-2 is stored, but aborted', 'o-2 is not stored'],
+    prompt: 'A wakes up and sends o-2 too. What happens to that record?',
+    options: ['It is stored and delivered', 'It is stored, but aborted', 'It is not stored'],
   },
   experiment: [
     'What would happen without fencing?',
-    'Give B another transactional.id, so that A’s epoch stays valid. A processor with its own ID is still safe if it commits offsets with groupMetadata(): its group rejects the zombie.',
+    'Give B another transactional.id, so that A’s epoch stays valid. A processor with its own ID is still safe if it uses subscribe() and commits offsets with groupMetadata(): its group rejects the zombie.',
   ],
   control: "B's transactional.id",
   outcome:
     'A {result, select, NONE {committed its transaction} other {failed with {result}}}. The read_committed consumer received {keys}.',
-  verdicts: { correct: 'o-1 is delivered once', duplicated: 'o-1 is delivered twice' },
+  verdicts: { correct: 'Each order is delivered once', duplicated: 'Each order is delivered twice' },
   takeaway: [
     'A fenced producer must stop',
-    'Java reports fencing with one of two exceptions, so catch both and close the producer. While its replacement runs, do not start another with the same transactional.id: that would fence the replacement.',
+    'Java reports fencing with one of two exceptions, so catch both and close the producer. Give each running instance its own transactional.id, and reuse an ID only to replace that instance. B now holds this one, so restarting A with it would fence B.',
   ],
 } satisfies LessonText;
 
@@ -58,7 +58,7 @@ const ko: typeof en = {
   title: '좀비 프로듀서',
   question: '죽은 줄 알았던 프로듀서가 살아 있다면?',
   intro:
-    '이번에도 프로듀서 A가 트랜잭션을 열고 o-1을 썼습니다. 프로듀서, 코디네이터, 파티션은 에포크를 각각 따로 저장합니다. 지금은 셋 다 에포크 0이고, 그림에서는 e0으로 줄여 쓰기도 합니다.',
+    '프로듀서 A는 주문 두 건을 한 트랜잭션으로 쓰려고 하며, 지금은 o-1까지 썼습니다. 프로듀서, 코디네이터, 파티션은 에포크를 각각 따로 저장합니다. 지금은 셋 다 에포크 0이고, 그림에서는 e0으로 줄여 쓰기도 합니다.',
   steps: {
     pause: [
       'A가 응답을 멈춥니다',
@@ -69,12 +69,12 @@ const ko: typeof en = {
       '코디네이터는 A의 트랜잭션을 중단하면서 에포크를 올리고, B를 초기화하면서 한 번 더 올립니다. 파티션의 에포크는 ABORT 마커가 기록되면서 1이 됩니다. A는 이 사실을 모른 채 여전히 에포크 0을 사용합니다.',
     ],
     repeat: [
-      'B가 o-1을 다시 쓰고 커밋합니다',
-      '주문 처리는 끝났습니다. 하지만 A는 잠시 멈췄을 뿐이어서 깨어나면 하던 일을 계속합니다. 이렇게 교체된 뒤에도 살아 있는 프로듀서를 좀비라고 합니다.',
+      'B가 처음부터 다시 시작해 o-1과 o-2를 커밋합니다',
+      '두 주문의 처리는 끝났습니다. 하지만 A는 잠시 멈췄을 뿐이어서 깨어나면 하던 일을 계속합니다. 이렇게 교체된 뒤에도 살아 있는 프로듀서를 좀비라고 합니다.',
     ],
     resume: [
       'A의 에포크가 낮아서 파티션 리더가 쓰기를 거부합니다',
-      '배치의 에포크가 이 PID의 최신 에포크보다 낮으므로 리더는 INVALID_PRODUCER_EPOCH를 반환합니다. o-2는 로그에 저장되지 않습니다.',
+      '배치의 에포크가 이 PID의 최신 에포크보다 낮으므로 리더는 INVALID_PRODUCER_EPOCH를 반환합니다. 로그에 있는 o-2는 B가 쓴 것 하나뿐입니다.',
     ],
     fenced: [
       '코디네이터도 A의 요청을 거부합니다',
@@ -82,20 +82,20 @@ const ko: typeof en = {
     ],
   },
   prediction: {
-    prompt: 'A가 깨어나 o-2를 보내면 어떻게 될까요?',
+    prompt: '깨어난 A도 o-2를 보내면 그 레코드는 어떻게 될까요?',
     options: ['저장되고 전달된다', '저장되지만 중단 처리된다', '저장되지 않는다'],
   },
   experiment: [
     '펜싱이 없다면 어떻게 될까요?',
-    'A의 에포크가 계속 유효하도록 B에게 다른 transactional.id를 지정해 보세요. 단, 오프셋을 커밋할 때 groupMetadata()를 넘기는 프로세서라면 ID가 달라도 안전합니다. 컨슈머 그룹이 좀비의 커밋을 거부하기 때문입니다.',
+    'A의 에포크가 계속 유효하도록 B에게 다른 transactional.id를 지정해 보세요. 단, subscribe()로 구독하고 오프셋을 커밋할 때 groupMetadata()를 넘기는 프로세서라면 ID가 달라도 안전합니다. 컨슈머 그룹이 좀비의 커밋을 거부하기 때문입니다.',
   ],
   control: 'B의 transactional.id',
   outcome:
     'A는 {result, select, NONE {트랜잭션을 커밋했습니다} other {{result} 오류로 실패했습니다}}. read_committed 컨슈머가 받은 레코드는 {keys}입니다.',
-  verdicts: { correct: 'o-1이 한 번 전달됨', duplicated: 'o-1이 두 번 전달됨' },
+  verdicts: { correct: '주문이 한 번씩 전달됨', duplicated: '주문이 두 번씩 전달됨' },
   takeaway: [
     '펜싱된 프로듀서는 종료해야 합니다',
-    'Java에서는 펜싱되면 두 가지 예외 중 하나가 발생하므로, 둘 다 잡아서 프로듀서를 닫으세요. 작업을 넘겨받은 B가 실행 중일 때는 같은 transactional.id로 A를 재시작하지 마세요. 재시작하면 이번에는 B가 펜싱됩니다.',
+    'Java에서는 펜싱되면 두 가지 예외 중 하나가 발생하므로, 둘 다 잡아서 프로듀서를 닫으세요. transactional.id는 실행 중인 인스턴스마다 하나씩 두고, 그 인스턴스를 교체할 때만 물려주세요. 지금은 B가 이 ID를 쓰므로 같은 ID로 A를 재시작하면 B가 펜싱됩니다.',
   ],
 };
 
@@ -108,7 +108,7 @@ export const zombieProducer: Lesson = {
   cluster: () => ({ transactionVersion: 1 }),
   prediction: { step: 'resume', answer: 2 },
   actions: { pause: ['pause', 'A'], takeover: ['startSecondInstance', 'A'], resume: ['resume', 'A'] },
-  expected: { write: 'INVALID_PRODUCER_EPOCH', result: 'PRODUCER_FENCED', keys: 'o-1', epoch: 2 },
+  expected: { write: 'INVALID_PRODUCER_EPOCH', result: 'PRODUCER_FENCED', keys: 'o-1, o-2', epoch: 2 },
   judge: ({ repeats }) => (repeats === 0 ? 'correct' : 'duplicated'),
   text: { en, ko },
   code: [{ snippet: 'zombieProducer', marked: ['catch', 'producer.close'] }],
@@ -121,7 +121,7 @@ export const zombieProducer: Lesson = {
     await context.show('pause');
     const second = await context.startReadyProducer({ ...first.settings, transactionalId: choice });
     await context.show('takeover');
-    await writeOrdersInTransaction(context, second, ['o-1']);
+    await writeOrdersInTransaction(context, second, ['o-1', 'o-2']);
     await context.show('repeat');
     await first.resume();
     const write = await awaitOutcome(send(first, createOrders(0, 'o-2')));

@@ -102,7 +102,7 @@ export const consumerGroups: Lesson = {
   prediction: { step: 'resume', answer: 0 },
   expected: { exception: 'CommitFailedException', readers: 2 },
   text: { en, ko },
-  actions: { join: ['addConsumer', 'A'], pause: ['pause', 'A'], resume: ['resume', 'A'] },
+  actions: { join: ['addConsumer', 'A'], resume: ['resume', 'A'] },
   code: [{ snippet: 'consumerGroups', marked: ['group.id'] }],
   judge: ({ readers }) => (readers === 1 ? 'correct' : 'repeated'),
   async run(context, choice) {

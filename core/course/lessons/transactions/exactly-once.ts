@@ -9,19 +9,23 @@ const en = {
   title: 'Exactly once',
   question: 'How does each order get one invoice, even after a crash?',
   intro:
-    'A is a processor: a consumer and a producer in one program. It reads the topic orders and writes an invoice for each to the topic invoices. After a restart, it resumes at the committed offset of its group, billing. A crash can come between writing an invoice and committing the offset.',
+    'A is a processor: a consumer and a producer in one program. It reads the topic orders and writes an invoice for each to the topic invoices. It saves the next offset to read under the name of its consumer group, billing, and after a restart resumes at this committed offset. A crash can come between writing an invoice and committing the offset.',
   steps: {
     first: [
       'The invoice and the offset are committed together',
       'Kafka keeps committed offsets in the topic __consumer_offsets, so a TxnOffsetCommit request can write them in a transaction. One commit makes the invoice for o-1 count and moves the committed offset to o-2.',
     ],
+    open: [
+      'A reads o-2 and writes its invoice',
+      'It has not committed yet, so this is the worst moment for a crash.',
+    ],
     crash: [
-      'The program crashes after writing the invoice for o-2',
+      'The program crashes before it commits',
       'The invoice is in the log, but its transaction is still open. The committed offset therefore still points to o-2.',
     ],
     restart: [
       'The restart aborts the unfinished transaction',
-      'The program starts again with the same transactional.id, and the coordinator aborts what it left open. Once its old session has timed out, it resumes at the committed offset and reads o-2 again.',
+      'The program starts again with the same transactional.id, and the coordinator aborts what it left open. Once the group has stopped waiting for the dead process, the new one resumes at the committed offset and reads o-2 again.',
     ],
     again: [
       'o-2 is processed twice, but only one invoice counts',
@@ -55,19 +59,23 @@ const ko: typeof en = {
   title: '정확히 한 번 전송',
   question: '장애가 나도 주문마다 청구서를 하나만 만들려면?',
   intro:
-    'A는 컨슈머와 프로듀서를 합친 프로그램, 즉 프로세서입니다. orders 토픽에서 주문을 읽어 invoices 토픽에 청구서를 씁니다. 재시작하면 billing 그룹의 커밋된 오프셋부터 이어서 읽습니다. 그런데 청구서를 쓴 뒤 오프셋을 커밋하기 전에 A가 죽을 수 있습니다.',
+    'A는 컨슈머와 프로듀서를 합친 프로그램, 즉 프로세서입니다. orders 토픽에서 주문을 읽어 invoices 토픽에 청구서를 씁니다. 다음에 읽을 오프셋은 컨슈머 그룹 billing의 이름으로 저장(커밋)해 두고, 재시작하면 이 커밋된 오프셋부터 읽습니다. 그런데 청구서를 쓴 뒤 오프셋을 커밋하기 전에 A가 죽을 수 있습니다.',
   steps: {
     first: [
       '청구서와 오프셋을 함께 커밋합니다',
       '커밋한 오프셋도 내부 토픽 __consumer_offsets에 저장되므로 TxnOffsetCommit 요청으로 트랜잭션에 넣을 수 있습니다. 커밋 한 번으로 o-1의 청구서가 확정되고 커밋된 오프셋도 o-2를 가리키게 됩니다.',
     ],
+    open: [
+      'A가 o-2를 읽고 청구서를 씁니다',
+      '아직 커밋하기 전이므로, 장애가 난다면 지금이 가장 위험한 순간입니다.',
+    ],
     crash: [
-      'o-2의 청구서를 쓴 직후 프로그램이 죽습니다',
+      '커밋하기 전에 프로그램이 죽습니다',
       '청구서는 로그에 있지만 트랜잭션은 아직 열려 있습니다. 따라서 커밋된 오프셋은 여전히 o-2를 가리킵니다.',
     ],
     restart: [
       '재시작하면 끝나지 않은 트랜잭션이 중단됩니다',
-      '프로그램이 같은 transactional.id로 재시작하면 열려 있던 트랜잭션은 코디네이터가 중단합니다. 프로그램은 이전 세션이 만료된 뒤 커밋된 오프셋부터 읽으므로 o-2를 다시 받습니다.',
+      '프로그램이 같은 transactional.id로 재시작하면 열려 있던 트랜잭션은 코디네이터가 중단합니다. 죽은 프로세스가 그룹에서 제외되고 나면 새 프로세스는 커밋된 오프셋부터 읽으므로 o-2를 다시 받습니다.',
     ],
     again: [
       'o-2를 두 번 처리했지만 유효한 청구서는 하나입니다',
@@ -141,6 +149,7 @@ export const exactlyOnce: Lesson = {
     await commitInvoices(context, processor);
     await context.show('first');
     await sendInvoices(processor, await processor.receive());
+    await context.show('open');
     await process.kill();
     await show('crash', 'killed');
     await context.restartProducer(process);

@@ -33,7 +33,7 @@ const en = {
     ],
     write: [
       'Produce: the record goes straight to the partition leader',
-      'The leader {adds, plural, =0 {registers the partition with the coordinator} other {checks with the coordinator that the partition is registered}}, and stores o-1. The batch has a PID, an epoch and a sequence number, as with any idempotent producer. A then calls commitTransaction().',
+      'The leader {adds, plural, =0 {registers the partition with the coordinator} other {checks with the coordinator that the partition is registered}}, and stores o-1. The batch has a PID, an epoch and a sequence number, as with any idempotent producer. Once its ACK arrives, A calls commitTransaction().',
     ],
     prepare: [
       'EndTxn: the coordinator first records its decision',
@@ -53,15 +53,15 @@ const en = {
     ],
   },
   kill: {
-    prompt: 'A is dead. The message still arrives, and B then starts with the same ID. What becomes of o-1?',
+    prompt: 'A is dead. The message is released, and B then starts with the same ID. What becomes of o-1?',
     options: ['It is committed', 'It is aborted', 'It stays open'],
     result: [
       'o-1 is {marker, select, COMMIT {committed, although A is dead} other {aborted, because A never requested a commit}}',
-      '{api, select, Produce {The leader stored the write that was on its way. When B started, the coordinator found the transaction still Ongoing, and aborted it.} EndTxn {The EndTxn reached the coordinator before B started, so its epoch was still valid. A died without learning that it had committed.} other {PrepareCommit was already recorded. From then on, the coordinator finishes the commit without the producer, and a new instance cannot undo it.}}',
+      '{api, select, Produce {The leader stored o-1. But when B started, the coordinator found the transaction still Ongoing, and aborted it.} EndTxn {The EndTxn reached the coordinator before B started, so its epoch was still valid. A died without learning that it had committed.} other {PrepareCommit was already recorded. From then on, the coordinator finishes the commit without the producer, and a new instance cannot undo it.}}',
     ],
   },
   prediction: {
-    prompt: 'EndTxn arrives. What does the coordinator do first?',
+    prompt: 'A requests the commit with EndTxn. What does the coordinator do first?',
     options: ['It writes the markers', 'It asks the partitions to vote', 'It records the decision'],
   },
   experiment: [
@@ -97,7 +97,7 @@ const ko: typeof en = {
     ],
     write: [
       'Produce: 레코드는 파티션 리더로 바로 갑니다',
-      '리더는 {adds, plural, =0 {코디네이터에 파티션을 등록한} other {파티션이 등록되어 있는지 코디네이터에 확인한}} 뒤 o-1을 저장합니다. 멱등성 프로듀서가 보낸 배치이므로 PID, 에포크, 시퀀스 번호가 함께 기록됩니다. 이어서 A가 commitTransaction()을 호출합니다.',
+      '리더는 {adds, plural, =0 {코디네이터에 파티션을 등록한} other {파티션이 등록되어 있는지 코디네이터에 확인한}} 뒤 o-1을 저장합니다. 멱등성 프로듀서가 보낸 배치이므로 PID, 에포크, 시퀀스 번호가 함께 기록됩니다. A는 ACK를 받으면 commitTransaction()을 호출합니다.',
     ],
     prepare: [
       'EndTxn: 코디네이터는 결정부터 기록합니다',
@@ -117,15 +117,15 @@ const ko: typeof en = {
     ],
   },
   kill: {
-    prompt: 'A가 죽었습니다. 전송 중이던 메시지가 도착한 뒤 같은 ID로 B를 시작하면 o-1은 어떻게 될까요?',
+    prompt: 'A가 죽었습니다. 전송 중이던 메시지를 마저 보낸 뒤 같은 ID로 B를 시작하면 o-1은 어떻게 될까요?',
     options: ['커밋된다', '중단 처리된다', '열린 채로 남는다'],
     result: [
       '{marker, select, COMMIT {A가 죽었는데도 o-1은 커밋됩니다} other {A가 커밋을 요청하지 못했으므로 o-1은 중단 처리됩니다}}',
-      '{api, select, Produce {리더는 전송 중이던 레코드를 그대로 저장했습니다. B가 시작할 때 트랜잭션은 아직 Ongoing 상태였으므로 코디네이터가 이를 중단했습니다.} EndTxn {B가 시작하기 전에 EndTxn이 코디네이터에 도착했으므로 에포크가 아직 유효했습니다. A는 커밋 결과를 모른 채 죽었습니다.} other {PrepareCommit이 이미 기록되어 있었습니다. 그 뒤로는 프로듀서가 없어도 코디네이터가 커밋을 마무리하며, 새 프로듀서도 이를 되돌릴 수 없습니다.}}',
+      '{api, select, Produce {리더는 o-1을 저장했습니다. 하지만 B가 시작할 때 트랜잭션은 아직 Ongoing 상태였으므로 코디네이터가 이를 중단했습니다.} EndTxn {B가 시작하기 전에 EndTxn이 코디네이터에 도착했으므로 에포크가 아직 유효했습니다. A는 커밋 결과를 모른 채 죽었습니다.} other {PrepareCommit이 이미 기록되어 있었습니다. 그 뒤로는 프로듀서가 없어도 코디네이터가 커밋을 마무리하며, 새 프로듀서도 이를 되돌릴 수 없습니다.}}',
     ],
   },
   prediction: {
-    prompt: '커밋 요청을 받은 코디네이터는 무엇부터 할까요?',
+    prompt: 'A의 커밋 요청(EndTxn)을 받은 코디네이터는 무엇부터 할까요?',
     options: ['마커를 쓴다', '파티션마다 찬반을 묻는다', '결정을 기록한다'],
   },
   experiment: [
@@ -147,7 +147,8 @@ function listStops(version: string) {
     find: 'InitProducerId request',
     init: version === 'TV1' ? 'AddPartitionsToTxn request' : 'InitProducerId response',
     add: 'Produce request',
-    write: 'EndTxn request',
+    write: 'Produce response',
+    prediction: 'EndTxn request',
     prepare: 'WriteTxnMarkers request',
     marker: 'WriteTxnMarkers response',
   };
@@ -162,9 +163,12 @@ export const transactionProtocol: Lesson = {
   cluster: (choice) => ({ transactionVersion: choice === 'TV1' ? 1 : 2 }),
   prediction: { step: 'prepare', answer: 2 },
   actions: Object.fromEntries(
-    ['init', 'add', 'write', 'prepare', 'marker', 'complete', 'result'].map((step) => [step, ['deliver']]),
+    ['init', 'add', 'write', 'prediction', 'prepare', 'marker', 'complete', 'result'].map((step) => [
+      step,
+      ['deliver'],
+    ]),
   ),
-  killPoints: { process: 'A', steps: ['add', 'write', 'prepare'] },
+  killPoints: { process: 'A', steps: ['add', 'write', 'prediction', 'prepare'] },
   expected: { states: 'Empty Ongoing PrepareCommit CompleteCommit' },
   text: { en, ko },
   code: [{ snippet: 'transactionProtocol', marked: ['commitTransaction'] }],

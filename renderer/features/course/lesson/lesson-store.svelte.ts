@@ -72,7 +72,7 @@ export class LessonStore {
   /** The process that the learner can kill on this page, instead of going on. */
   get killable(): string | undefined {
     const { process, steps } = this.view.killPoints ?? {};
-    return this.page?.kind !== 'prediction' && steps?.includes(this.page?.id ?? '') ? process : undefined;
+    return steps?.includes(this.page?.id ?? '') ? process : undefined;
   }
 
   get page(): LessonPage | undefined {

@@ -114,8 +114,13 @@ test.each([
     'transaction-protocol',
     'TV2',
     'write',
-    { system: { protocol: { delivered: { api: 'Produce' }, waiting: [{ api: 'EndTxn' }] } } },
+    {
+      system: {
+        protocol: { delivered: { api: 'Produce' }, waiting: [{ api: 'Produce', phase: 'response' }] },
+      },
+    },
   ],
+  ['transaction-protocol', 'TV2', 'prediction', { system: { protocol: { waiting: [{ api: 'EndTxn' }] } } }],
   ['transaction-timeout', 'commit', 'next', { system: { protocol: { comparison: null } } }],
   ['linger-time', '500', 'sent', { omits: ['partitioner', 'buffer', 'errorCodes'] }],
 ] as const)(
@@ -219,7 +224,8 @@ test('a killed leader sends no response, and is replaced afterwards', async () =
 
 test.each([
   ['add', ['client:B', 'transaction:shop']],
-  ['write', ['transaction:shop']],
+  ['write', ['client:B', 'transaction:shop']],
+  ['prediction', ['transaction:shop']],
 ])('no message leaves a producer that was killed at the step %s', async (killPoint, expected) => {
   const sim = await SimLab.start();
   const { source, steps } = await sim.runLesson('transaction-protocol', 'TV1', killPoint);

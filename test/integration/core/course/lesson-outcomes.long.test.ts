@@ -1,14 +1,18 @@
 /** Runs every lesson with every option of its control, on simulated time. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
+import { assert } from '#core/base/assert.ts';
 import { formatMessage } from '#core/base/format-message.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { transactionProtocol } from '#core/course/lessons/lesson-exports.ts';
+import type { Entry } from '#core/history/entry.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
 import { isNarrated, listPages } from '#core/lab-api/lesson-pages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { LessonRunView, LessonView } from '#core/lab-api/views/lesson-views.ts';
+import type { SystemView } from '#core/lab-api/views/system-views.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const OUTCOMES: Record<LessonId, Record<string, string | RegExp>> = {
@@ -90,8 +94,8 @@ const OUTCOMES: Record<LessonId, Record<string, string | RegExp>> = {
     'shop-2': "A's transaction is still open, and the read_committed consumer received nothing.",
   },
   'zombie-producer': {
-    shop: 'A failed with PRODUCER_FENCED. The read_committed consumer received o-1.',
-    'shop-2': 'A committed its transaction. The read_committed consumer received o-1, o-1, o-2.',
+    shop: 'A failed with PRODUCER_FENCED. The read_committed consumer received o-1, o-2.',
+    'shop-2': 'A committed its transaction. The read_committed consumer received o-1, o-1, o-2, o-2.',
   },
   'consumer-groups': {
     long: "Both A and B received o-3, and A's commit was rejected with CommitFailedException.",
@@ -199,7 +203,10 @@ test.each(LESSONS)('$id states what happened with each option', async (lesson) =
     for (const { verdicts } of verdict === null ? [] : [lesson.text.en, lesson.text.ko])
       expect(formatMessage(verdicts?.[verdict ?? ''] ?? '', values)).toMatch(/^[^{}]+$/);
     if (isNarrated(lesson, choice)) {
-      expect(steps.map(({ id }) => id)).toEqual(['intro', ...Object.keys(lesson.text.en.steps)]);
+      expect(steps.map(({ id }) => id).filter((id) => id !== 'prediction')).toEqual([
+        'intro',
+        ...Object.keys(lesson.text.en.steps),
+      ]);
       expect(steps.filter(({ seq }, i) => seq <= (steps[i - 1]?.seq ?? 0))).toEqual([]);
       await expectActionsToMatch(sim, lesson, run);
     }
@@ -214,7 +221,7 @@ test.each(LESSONS)('$id states what happened with each option', async (lesson) =
   }
 });
 
-// The results are those of the Java client on Apache Kafka 4.3.1, with the same message held.
+// The results for a held request are those of the Java client on Apache Kafka 4.3.1.
 test.each(['TV1', 'TV2'])('a kill under %s commits if EndTxn has been sent', async (choice) => {
   const sim = await SimLab.start();
   const results = [];
@@ -234,10 +241,13 @@ test.each(['TV1', 'TV2'])('a kill under %s commits if EndTxn has been sent', asy
     ).value;
     batchEpochs.push(lane?.batches.map(({ producerEpoch }) => producerEpoch).join(' '));
     await expectActionsToMatch(sim, transactionProtocol, run);
+    const [before, killed] = run.steps.slice(-3);
+    expect(findNextEntry(sim, run, before?.seq ?? 0, killed?.seq)).toMatchObject({ change: 'killed' });
   }
-  expect(batchEpochs).toEqual(['0 1', ...Array(2).fill(choice === 'TV1' ? '0 0' : '0 1')]);
+  expect(batchEpochs).toEqual(['0 1', '0 1', ...Array(2).fill(choice === 'TV1' ? '0 0' : '0 1')]);
   expect(results).toEqual(
     [
+      /^It is aborted: o-1 is aborted.*still Ongoing/,
       /^It is aborted: o-1 is aborted.*still Ongoing/,
       /^It is committed: o-1 is committed.*The EndTxn reached/,
       /^It is committed: o-1 is committed.*PrepareCommit was already/,
@@ -245,37 +255,44 @@ test.each(['TV1', 'TV2'])('a kill under %s commits if EndTxn has been sent', asy
   );
 });
 
-/** Checks that a page of a system view has a button if, and only if, that action was recorded before the next page. */
+/** Checks that a page of a system view has a button if, and only if, that action is the next event. */
 async function expectActionsToMatch(sim: SimLab, lesson: LessonView, run: LessonRunView): Promise<void> {
   const pages = listPages(lesson, run).filter(({ figure }) => figure.script && figure.panels.length > 0);
   const calls = createLabHandlers(sim.lab);
-  const views = await Promise.all(
-    pages.map(async ({ seq: at, figure }) => {
-      const scene = await calls['story.scene']({ source: run.source, at, figure });
-      return scene.diagram === 'system' ? scene.system : expect.unreachable();
-    }),
-  );
-  const history = sim.lab.lessons.findRecording(run.source)?.temporary.lab.history;
-  for (const [index, { id, seq, action }] of pages.entries()) {
-    const [before, after] = [views[index], views[index + 1]];
-    if (!before || !after) continue;
-    const recorded = before.clients.flatMap(({ id: process, role, status }) => {
-      const next = after.clients.find((each) => each.id === process)?.status;
-      const isRecorded = {
-        kill: status !== 'killed' && next === 'killed',
-        pause: status !== 'paused' && next === 'paused',
-        resume: status === 'paused' && next !== 'paused',
-        restart: history?.processes.hasRestarted(process, seq, after.seq),
-        [role === 'consumer' ? 'addConsumer' : 'startSecondInstance']:
-          after.clients.length > before.clients.length,
-      };
-      return Object.entries(isRecorded).flatMap(([kind, is]) =>
-        is && next ? `${kind} ${toProcessLabel(process)}` : [],
-      );
-    });
-    if (before.protocol?.waiting.length === 1 && after.seq > before.seq) recorded.push('deliver');
-    if (after.transactions[0]?.rises[0]?.cause === 'timeout' && before.transactions[0]?.state === 'Ongoing')
-      recorded.push('skipToTimeout');
-    expect(recorded.length > 0 ? recorded : [undefined], id).toContain(action?.join(' '));
+  for (const [index, { id, seq, figure, action }] of pages.entries()) {
+    const next = pages[index + 1];
+    const scene = await calls['story.scene']({ source: run.source, at: seq, figure });
+    assert(scene.diagram === 'system', 'a figure with a script is a system view');
+    const first = findNextEntry(sim, run, seq, next?.seq);
+    const recorded = first && toAction(first, scene.system);
+    // Tables are not in the history. A dead process writes no row, so a new one precedes the kill.
+    const isAfterWrite =
+      recorded?.startsWith('kill') &&
+      !isDeepStrictEqual(figure.script?.databases, next?.figure.script?.databases);
+    expect.soft(action?.join(' '), `${id}, before ${first?.kind}`).toBe(isAfterWrite ? undefined : recorded);
+    if (scene.system.protocol?.waiting.length) expect.soft(action, id).toEqual(['deliver']);
   }
+}
+
+function findNextEntry(
+  sim: SimLab,
+  run: LessonRunView,
+  afterSeq: number,
+  toSeq = afterSeq,
+): Entry | undefined {
+  const history = sim.lab.lessons.findRecording(run.source)?.temporary.lab.history;
+  return history?.listEntries(toSeq).find(({ seq }) => seq > afterSeq);
+}
+
+/** Returns the button of a picture that causes an entry, such as `kill A`. */
+function toAction(entry: Entry, { clients, transactions }: SystemView): string | undefined {
+  if (entry.kind === 'faultReleased' || entry.kind === 'steppingChanged') return 'deliver';
+  if (entry.kind === 'timeSkipped') return transactions[0]?.state === 'Ongoing' ? 'skipToTimeout' : undefined;
+  if (entry.kind === 'processReplaced') {
+    if (clients.some(({ id }) => id === entry.process)) return `restart ${toProcessLabel(entry.process)}`;
+    return clients[0]?.role === 'consumer' ? 'addConsumer A' : 'startSecondInstance A';
+  }
+  if (entry.kind !== 'processChanged') return undefined;
+  const kind = ['kill', 'pause', 'resume'].find((verb) => entry.change?.startsWith(verb));
+  return kind && `${kind} ${toProcessLabel(entry.process)}`;
 }
