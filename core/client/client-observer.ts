@@ -129,7 +129,7 @@ export interface ClientObserver extends ConnectionObserver {
   /** Called after the state, producer ID or epoch changes. */
   onStateChange?(notice: ProducerStateNotice): void;
   onRecordAppended?(notice: RecordAppendedNotice): void;
-  /** Reports an ApiException that failed a record in `send()`, such as RecordTooLargeException. */
+  /** Reports an exception that failed a record before it was appended to a batch, such as RecordTooLargeException. */
   onRecordRejected?(error: Error): void;
   onBatchCreated?(notice: BatchCreatedNotice): void;
   onBatchClosed?(notice: BatchClosedNotice): void;

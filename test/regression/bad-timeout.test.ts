@@ -4,6 +4,7 @@
  * @see librdkafka's test 0103, `do_test_misuse_txn`; nisshi-io/nisshi compatibility finding 6
  */
 import { expect, test } from 'vitest';
+import { ERROR_TEXTS } from '#core/protocol/errors.ts';
 import { ReplayHarness } from '../support/broker/replay-harness.ts';
 import { CLIENT_VERSIONS, WireProducer } from '../support/protocol/wire-producer.ts';
 
@@ -31,7 +32,8 @@ test('initTransactions() fails fatally with INVALID_TRANSACTION_TIMEOUT', async 
   const harness = await ReplayHarness.start();
   const producer = harness.producer({ 'transactional.id': 'x', 'transaction.timeout.ms': '900001' });
   await expect(harness.settle(producer.initTransactions())).rejects.toMatchObject({
-    cause: { error: 'INVALID_TRANSACTION_TIMEOUT' },
+    exception: 'KafkaException',
+    message: expect.stringContaining(ERROR_TEXTS.INVALID_TRANSACTION_TIMEOUT.description),
   });
   expect(producer.transactionState).toBe('FATAL_ERROR');
 });

@@ -1,6 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import { encodeJavaUtf8 } from '#core/base/utf8.ts';
 import type { PartitionRule } from '#core/events/batching.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { type AppendableRecord, batchSizeUpperBound } from '#core/protocol/records/batch-builder.ts';
 import { computeContentSize } from '#core/protocol/records/record.ts';
 import { createKafkaError, isApiException } from '../client-error.ts';
@@ -350,12 +351,14 @@ export class SendQueue {
       const remainingMs = deadlineMs - this.#clock.monotonicMs();
       if (remainingMs <= 0 || !(await metadata.awaitUpdate(version, remainingMs))) {
         const count = metadata.topic(record.topic)?.partitions.length;
-        throw createKafkaError(
+        const error = metadata.getError(record.topic);
+        throw new KafkaError(
           'REQUEST_TIMED_OUT',
           count === undefined
             ? `Topic ${record.topic} not present in metadata after ${this.#options.maxBlockMs} ms.`
             : `Partition ${record.partition} of topic ${record.topic} with partition count ${count} is not present in ` +
                 `metadata after ${this.#options.maxBlockMs} ms.`,
+          error === 'NONE' ? {} : { cause: createKafkaError(error) },
         );
       }
     }
@@ -364,12 +367,12 @@ export class SendQueue {
   /** Passes an ApiException to the callback and fails the transaction. Any other error is thrown to the caller. */
   #fail(send: PendingSend, thrown: unknown): void {
     const error = thrown instanceof Error ? thrown : new Error(String(thrown));
-    const { manager, callbacks } = this.#deps;
+    const { manager, callbacks, accumulator } = this.#deps;
+    if (send.record !== undefined) accumulator.options.observer.onRecordRejected?.(error);
     if (!isApiException(error)) {
       this.#rejectSend(send, error);
       return;
     }
-    this.#deps.accumulator.options.observer.onRecordRejected?.(error);
     const metadata = createFailureMetadata(send.topic, getPartition(send));
     callbacks.invoke(send.callback, metadata, error);
     try {

@@ -144,7 +144,14 @@ export class Sender {
       return true;
     }
     resultHandler.bumpIdempotentEpoch();
-    manager.requestProducerIdIfNeeded();
+    try {
+      manager.requestProducerIdIfNeeded();
+    } catch (error) {
+      // After an abortable error, this is an invalid transition. The next iteration fails the batches with it.
+      if (!machine.hasFatalError) throw error;
+      this.wakeup();
+      return true;
+    }
     return sender.maybeSendRequest(accumulator);
   }
 

@@ -109,12 +109,17 @@ export class CommitManager {
     return retriableError;
   }
 
-  /** Returns the error code if it is retriable, and throws otherwise. */
+  /** Returns the error code if Java retries a commit after it, and throws otherwise. */
   #handleCommitError(error: ErrorName, topic: string, sentBy: ConsumerGroupMetadata): ErrorName {
     const { coordinator, commitBlocker, group, onRejected } = this.#deps;
     if (error === 'REQUEST_TIMED_OUT') coordinator.markUnknown();
-    if (ERRORS[error].retriable) return error;
     switch (error) {
+      case 'COORDINATOR_LOAD_IN_PROGRESS':
+      case 'COORDINATOR_NOT_AVAILABLE':
+      case 'NOT_COORDINATOR':
+      case 'REQUEST_TIMED_OUT':
+      case 'UNKNOWN_TOPIC_OR_PARTITION':
+        return error;
       case 'REBALANCE_IN_PROGRESS':
         onRejected(error);
         throw createKafkaError(error, GROUP_REBALANCING_MESSAGE);
@@ -138,9 +143,6 @@ export class CommitManager {
         throw new ClientError(
           'KafkaException',
           `Unexpected error in commit: ${ERROR_TEXTS[error].description}`,
-          {
-            cause: createKafkaError(error),
-          },
         );
     }
   }

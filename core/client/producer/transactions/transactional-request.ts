@@ -114,7 +114,7 @@ export function applyError(
     case 'partition':
     case 'unexpected': {
       const message = `Unexpected error in ${request.api}Response; ${failure.message}`;
-      control.fatalError(request, new ClientError('KafkaException', message, { cause: failure }));
+      control.fatalError(request, new ClientError('KafkaException', message));
       break;
     }
     default:

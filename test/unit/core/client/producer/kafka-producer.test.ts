@@ -69,6 +69,7 @@ describe('a record', () => {
     expect(outcome.error).toMatchObject({
       exception: 'TimeoutException',
       message: 'Topic no not present in metadata after 1000 ms.',
+      cause: { exception: 'UnknownTopicOrPartitionException' },
     });
   });
 
