@@ -113,8 +113,9 @@ export const labMessage = defineMessages({
   'lab.exportFailed': 'Cannot write {name}: {reason}',
   'lab.openFailed': 'Cannot open {name}: {reason}',
   'lab.commandFailed': '{process}: {reason}',
-  'lab.kafkaError': '{code} {name}: {description}',
-  'lab.kafkaErrorWithDetail': '{code} {name}: {description} ({detail})',
+  'lab.kafkaError': '{name}: {description}',
+  'lab.kafkaErrorWithDetail': '{name}: {description} ({detail})',
+  'lab.causedBy': '{name}, caused by {cause}',
   'lab.copy.notFromLab':
     'Only a log snapshot from Fencepost’s own brokers has the settings that the sandbox needs.',
   'lab.copy.noLogs': 'The snapshot contains no logs.',

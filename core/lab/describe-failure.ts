@@ -25,6 +25,17 @@ export function describeFailure(error: unknown): LabFailure {
   return failure.exception === null ? failure : { ...failure, exceptionMessage: describeError(error).text };
 }
 
+/**
+ * Converts an error of a lab client's call. The message names the Java exception and its causes instead of an error code, because a
+ * client also raises exceptions, such as TimeoutException, whose code no broker has returned.
+ */
+export function describeClientFailure(error: unknown): LabFailure {
+  const failure = describeFailure(error);
+  if (!(error instanceof KafkaError) || error instanceof ConnectionError) return failure;
+  const message = describeException(error);
+  return { ...failure, message: message.text, localizable: { ...failure.localizable, message } };
+}
+
 /** Returns the name of the Java exception that an error represents, or else the error's own name. */
 export function getExceptionName(error: Error): string {
   return classifyError(error).exception ?? error.name;
@@ -50,10 +61,6 @@ function classifyError(error: unknown): LabFailure {
   return labError('FAILED', message).failure;
 }
 
-/**
- * Describes a Kafka error by its code's translatable description. A more specific message from the client or broker
- * follows untranslated, because it imitates Java's.
- */
 function describeKafkaError(thrown: KafkaError): LabFailure {
   const { code, error: name, exception, message } = thrown;
   if (thrown instanceof ConnectionError) {
@@ -70,14 +77,30 @@ function describeKafkaError(thrown: KafkaError): LabFailure {
       ? { ...describeKafkaError(thrown.cause), code: name, exception }
       : createLabFailure({ code: name, exception, message: verbatim(message), hint: null });
   }
-  const description = getErrorDescription(name);
-  const hasDetail = message !== name && message !== description.text;
   return createLabFailure({
     code: name,
     exception,
-    message: hasDetail
-      ? labMessage('lab.kafkaErrorWithDetail', { code, name, description, detail: message })
-      : labMessage('lab.kafkaError', { code, name, description }),
+    message: describeCode(thrown, `${code} ${name}`),
     hint: findErrorHint(name) ?? null,
   });
+}
+
+function describeException(thrown: KafkaError): Message {
+  const { exception: name, cause } = thrown;
+  if (cause instanceof KafkaError)
+    return labMessage('lab.causedBy', { name, cause: describeException(cause) });
+  return thrown instanceof ClientError || thrown instanceof ConnectionError
+    ? labMessage('lab.kafkaError', { name, description: describeError(thrown) })
+    : describeCode(thrown, name);
+}
+
+/**
+ * Returns `name` and the translatable description of an error's code. A more specific message from the client or broker
+ * follows untranslated, because it imitates Java's.
+ */
+function describeCode({ error, message }: KafkaError, name: string): Message {
+  const description = getErrorDescription(error);
+  return message === error || message === description.text
+    ? labMessage('lab.kafkaError', { name, description })
+    : labMessage('lab.kafkaErrorWithDetail', { name, description, detail: message });
 }

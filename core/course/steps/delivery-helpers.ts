@@ -2,7 +2,7 @@
 
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { PlannedRecord } from '#core/lab/clients/producers/producer-messages.ts';
-import { awaitOutcome, send } from '#core/lab/runs/producer-actions.ts';
+import { catchFailure, send } from '#core/lab/runs/producer-actions.ts';
 import type { JournalFrame, ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 import { SHORT_TIMEOUTS } from './faults.ts';
 import { listProducedBatches, type ProducedBatch } from './produce-frames.ts';
@@ -19,7 +19,7 @@ export async function startOnNewTopic(
 
 /** The result of one send(), as the application and the broker observed it. */
 export interface SentRecord {
-  /** The name of the error from send(), or `NONE`. */
+  /** The name of the exception from send(), or `NONE`. */
   readonly outcome: string;
   /** Undefined if send() failed. */
   readonly offset: number | undefined;
@@ -35,7 +35,8 @@ export async function sendRecord(
 ): Promise<SentRecord> {
   const mark = context.mark();
   const sent = send(process, [record]);
-  const outcome = await awaitOutcome(sent);
+  const failure = await catchFailure(sent);
+  const outcome = failure?.exception ?? failure?.code ?? 'NONE';
   const requests = await context.eventually(() => {
     const produced = listProducedBatches(context, mark, process.clientId);
     return produced.length > 0 && produced;

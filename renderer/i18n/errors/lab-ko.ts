@@ -113,8 +113,9 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.exportFailed': '{name} 파일을 저장하지 못했습니다: {reason}',
   'lab.openFailed': '{name} 파일을 열지 못했습니다: {reason}',
   'lab.commandFailed': '{process}: {reason}',
-  'lab.kafkaError': '{code} {name}: {description}',
-  'lab.kafkaErrorWithDetail': '{code} {name}: {description} ({detail})',
+  'lab.kafkaError': '{name}: {description}',
+  'lab.kafkaErrorWithDetail': '{name}: {description} ({detail})',
+  'lab.causedBy': '{name}, 원인은 {cause}',
   'lab.copy.notFromLab':
     '샌드박스에 필요한 설정은 Fencepost 내장 브로커에서 내보낸 로그 스냅샷에만 들어 있습니다.',
   'lab.copy.noLogs': '스냅샷에 로그가 없습니다.',

@@ -88,7 +88,7 @@ export const lostRecords: Lesson = {
   figure: { diagram: 'sequence', omits: ['producerIds', 'outcome'] },
   control: { options: ['acks=0', 'retries=0', 'retries=3'], initial: 'retries=0' },
   prediction: { step: 'last', answer: 1 },
-  expected: { stored: 'm1, m3', result: 'NETWORK_EXCEPTION' },
+  expected: { stored: 'm1, m3', result: 'NetworkException' },
   judge: ({ stored }) => (String(stored).includes('m2') ? 'correct' : 'lost'),
   text: { en, ko },
   code: [{ snippet: 'lostRecords', marked: ['"retries"'] }],

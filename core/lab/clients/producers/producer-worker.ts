@@ -14,7 +14,7 @@ import type { LabFailure, ProducerSettings, RecordTemplate } from '#core/lab-api
 import type { ResponseNotice } from '#core/protocol/client-connection.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
-import { describeFailure } from '../../describe-failure.ts';
+import { describeClientFailure, getExceptionName } from '../../describe-failure.ts';
 import { createMemberConfig, GroupMember } from '../consumers/group-member.ts';
 import { ScriptedMember } from '../consumers/scripted-member.ts';
 import { BatchReporter } from './batch-reporter.ts';
@@ -78,8 +78,6 @@ export class ProducerWorker {
   /** Whether `initTransactions()` has returned, which selects the transaction version. */
   #hasInitialized = false;
   #produceRequests = 0;
-  /** The response errors already printed during the current command. */
-  readonly #printedErrors = new Set<string>();
 
   constructor(context: ProducerWorkerContext) {
     this.#context = context;
@@ -127,15 +125,16 @@ export class ProducerWorker {
    * Runs a command or automatic transaction and returns its failure, if any. Closes the producer after a fatal error.
    */
   async #attempt(action: () => Promise<void>): Promise<LabFailure | null> {
-    this.#printedErrors.clear();
     try {
       await action();
       return null;
     } catch (error) {
-      const failure = describeFailure(error);
+      const failure = describeClientFailure(error);
       const exception = failure.exception ?? 'Error';
-      if (!this.#printedErrors.has(failure.code))
-        this.#print(`${exception}: ${describeError(error).text}`, { tone: 'rejected' });
+      for (let thrown = error; thrown instanceof Error; thrown = thrown.cause) {
+        const line = `${getExceptionName(thrown)}: ${describeError(thrown).text}`;
+        this.#print(thrown === error ? line : `Caused by: ${line}`, { tone: 'rejected' });
+      }
       // A script shows what the next call throws.
       if (this.#producer?.transactionState === 'FATAL_ERROR' && !this.#scriptedMember)
         await this.#closeAfterFatalError(exception);
@@ -457,15 +456,20 @@ export class ProducerWorker {
     }
   }
 
-  #onResponse({ api, errors }: ResponseNotice): void {
+  #onResponse({ api, errors, sizeBytes }: ResponseNotice): void {
+    if (sizeBytes === 0 && errors[0]) {
+      this.#print(
+        `${api}: no response, ${errors[0].error === 'REQUEST_TIMED_OUT' ? 'timed out' : 'disconnected'}`,
+      );
+      return;
+    }
     // Print each error once, even if several partitions returned it.
     for (const error of new Set(errors.map((entry) => entry.error))) {
       const { code, retriable } = ERRORS[error];
-      this.#print(retriable ? `${code} ${error}, retry` : `${api}: ${code} ${error}`, {
+      this.#print(`${api}: ${code} ${error}${retriable ? ', retriable' : ''}`, {
         tone: retriable ? 'normal' : 'rejected',
         response: { api, errorCode: code },
       });
-      if (!retriable) this.#printedErrors.add(error);
     }
   }
 

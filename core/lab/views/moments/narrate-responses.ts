@@ -144,7 +144,9 @@ export function narrateReportedResponse(
 /** Narrates a failed `send()`, unless it only reports the rejection before it. */
 export function narrateSendFailure(entry: Entry<'sendFailed'>, context: Context): Change | undefined {
   const { process, exception: error, topic } = entry;
-  const mayRepeat = topic !== undefined || isUnattended(context, process);
+  // A batch that got no response has not failed because of an earlier rejection.
+  const isUnanswered = error === 'TimeoutException' || error === 'NetworkException';
+  const mayRepeat = (topic !== undefined && !isUnanswered) || isUnattended(context, process);
   if (mayRepeat && isFailure(context.findPrevious(process))) return undefined;
   return { name: 'sendFailed', process, weight: 'fault', values: { error }, key: toKey(process, 'write') };
 }

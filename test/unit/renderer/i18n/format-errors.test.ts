@@ -3,7 +3,7 @@ import { ClientError, createKafkaError } from '#core/client/client-error.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import type { ByteField } from '#core/inspect/views/byte-views.ts';
 import { createCommandError } from '#core/lab/clients/producers/lab-process.ts';
-import { describeFailure } from '#core/lab/describe-failure.ts';
+import { describeClientFailure, describeFailure } from '#core/lab/describe-failure.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
@@ -43,9 +43,11 @@ describe('localised error messages', () => {
     new KafkaError('PRODUCER_FENCED', 'There is a newer producer.'),
     new ClientError('KafkaException', 'In an error state', { cause: createKafkaError('PRODUCER_FENCED') }),
   ])('translates the error of a fenced producer process: %s', (error) => {
-    const { failure } = createCommandError('A', structuredClone(describeFailure(error)));
+    const { failure } = createCommandError('A', structuredClone(describeClientFailure(error)));
     expect(formatFailure(failure, korean)).toEqual({
-      title: expect.stringContaining('A: 90 PRODUCER_FENCED: 프로듀서의 에포크가 더 이상 유효하지 않습니다'),
+      title: expect.stringMatching(
+        `^A: (?=${error.exception}).*ProducerFencedException: 프로듀서의 에포크가 더 이상 유효하지 않습니다`,
+      ),
       text: expect.stringContaining('이 프로듀서를 닫거나 프로세스를 강제 종료하세요.'),
     });
   });

@@ -40,7 +40,7 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('noRetries', async () => {
     loseNextRequest(context, noRetries.clientId);
     context.check('toldOfLoss', {
-      expected: 'NETWORK_EXCEPTION',
+      expected: 'NetworkException',
       observed: await sendKey(context, noRetries, 'm2'),
     });
   });
