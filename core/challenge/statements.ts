@@ -73,12 +73,12 @@ export const STATEMENTS = {
   commit: { code: 'producer.commitTransaction();', run: ({ producer }) => producer.commitTransaction() },
   abort: { code: 'producer.abortTransaction();', run: ({ producer }) => producer.abortTransaction() },
   sendOffsets: {
-    code: 'producer.sendOffsetsToTransaction(\n  records.nextOffsets(),\n  consumer.groupMetadata());',
+    code: 'producer.sendOffsetsToTransaction(\n  records.nextOffsets(), // client 4.x\n  consumer.groupMetadata());',
     run: ({ producer, consumer }) =>
       producer.sendOffsetsToTransaction(consumer.consumedOffsets(), consumer.groupMetadata()),
   },
   sendOffsetsWithGroupId: {
-    code: 'producer.sendOffsetsToTransaction(\n  records.nextOffsets(),\n  new ConsumerGroupMetadata("billing"));',
+    code: 'producer.sendOffsetsToTransaction(\n  records.nextOffsets(), // client 4.x\n  new ConsumerGroupMetadata("billing"));',
     run: ({ producer, consumer }) =>
       producer.sendOffsetsToTransaction(consumer.consumedOffsets(), {
         ...consumer.groupMetadata(),

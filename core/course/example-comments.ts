@@ -10,11 +10,55 @@ export function translateComments(code: string, language: 'en' | 'ko'): string {
 
 /** The Korean text of each comment, by its English text. */
 export const COMMENTS_KO: { readonly [comment: string]: string } = {
+  '[settings] Paste below this line, in place of what you pasted before.':
+    '[settings] 이 줄 아래에 붙여 넣으세요. 전에 붙여 넣은 코드는 지우세요.',
+  '[send] Paste below this line, in place of what you pasted before.':
+    '[send] 이 줄 아래에 붙여 넣으세요. 전에 붙여 넣은 코드는 지우세요.',
+  '[transaction] Paste below this line, in place of what you pasted before.':
+    '[transaction] 이 줄 아래에 붙여 넣으세요. 전에 붙여 넣은 코드는 지우세요.',
+  '[start] Paste below this line, in place of what you pasted before.':
+    '[start] 이 줄 아래에 붙여 넣으세요. 전에 붙여 넣은 코드는 지우세요.',
+  '[process] Paste below this line, in place of what you pasted before.':
+    '[process] 이 줄 아래에 붙여 넣으세요. 전에 붙여 넣은 코드는 지우세요.',
+  'Sends three orders, and prints where each was stored.':
+    '주문 3건을 보내고 각각 어디에 저장되었는지 출력합니다.',
+  "the lab's address": 'Fencepost 브로커의 주소',
+  'topic, key, value': '토픽, 키, 값',
+  'prints the partition and the offset': '파티션과 오프셋을 출력',
+  'Leaving this block calls close(), which waits for the result of every send().':
+    '이 블록을 벗어나면 close()가 호출되어 모든 send()의 결과를 기다립니다.',
+  'Sends two orders in a transaction, and waits for Enter before it commits.':
+    '트랜잭션으로 주문 2건을 보낸 뒤, Enter를 누르면 커밋합니다.',
+  'Ten minutes, so that you can stop and look. Remove these three lines in a real service.':
+    '멈춰 놓고 살펴볼 수 있도록 10분으로 늘렸습니다. 실제 서비스에서는 이 세 줄을 지우세요.',
+  'A fenced producer cannot even abort.': '펜싱된 프로듀서는 트랜잭션을 중단할 수도 없습니다.',
+  'Prints the orders until you press Ctrl-C.': 'Ctrl-C를 누를 때까지 주문을 읽어 출력합니다.',
+  'Each run is a new group, and reads from the beginning.': '실행할 때마다 새 그룹으로 처음부터 읽습니다.',
+  'Otherwise, close() would commit the offsets of records that were not processed.':
+    '되감지 않으면 close()가 처리하지 못한 레코드의 오프셋까지 커밋합니다.',
+  "The lab's address and the console. Nothing here affects how records are delivered.":
+    '브로커 주소와 콘솔 입출력을 맡습니다. 레코드 전송 방식에는 영향을 주지 않습니다.',
+  'Distinguishes the records of two runs.': '어느 실행에서 보낸 레코드인지 구별하는 값입니다.',
+  'Creates the topic if it is missing, and returns the address. Exits if no broker responds.':
+    '토픽이 없으면 만들고 브로커 주소를 반환합니다. 브로커가 응답하지 않으면 종료합니다.',
+  'On Windows, Ctrl-C ends the input just before it ends the process.':
+    'Windows에서는 Ctrl-C를 누르면 프로세스가 끝나기 직전에 입력이 먼저 닫힙니다.',
+  'Ctrl-C sets the flag, and gives the calling thread 5 s to close its consumer.':
+    'Ctrl-C를 누르면 플래그를 켜고, 컨슈머가 닫힐 때까지 최대 5초 기다립니다.',
+  "12 partitions, and the cluster's default number of replicas.":
+    '파티션은 12개로 하고, 복제본 수는 클러스터의 기본값을 따릅니다.',
+  "Needs three brokers. Choose them in Fencepost's Settings.":
+    '브로커 3대가 필요합니다. Fencepost의 설정에서 브로커 수를 바꾸세요.',
+  '1 partition, stored on 3 brokers': '파티션 1개를 브로커 3대에 저장',
+  'The ID stays the same when the order is sent again.': '주문을 다시 보내도 ID는 같습니다.',
+  'both records, or neither': '둘 다 커밋되거나 둘 다 중단됨',
+  'assign() replaces subscribe()': 'subscribe() 대신 assign()을 사용',
+  'If the log is shorter than that, auto.offset.reset applies.':
+    '로그가 그보다 짧으면 auto.offset.reset을 따릅니다.',
+  'needs client 4.x': '클라이언트 4.x 필요',
   'The second argument is the key.': '두 번째 인자가 키입니다.',
-  '12 partitions, each stored on 3 brokers': '파티션 12개를 각각 브로커 3대에 저장',
   'No key and no partitioner.class: the sticky partitioner chooses.':
     '키와 partitioner.class가 없으면 스티키 파티셔너가 쓰입니다.',
-  'settings for new KafkaProducer<>(props)': 'new KafkaProducer<>(props)에 넘길 설정',
   'bytes per batch; default 16384': '배치당 바이트 수, 기본값 16384',
   'larger records are rejected': '이보다 큰 레코드는 거부',
   'wait up to 20 ms for more records': '다음 레코드를 최대 20ms 기다림',
@@ -28,17 +72,10 @@ export const COMMENTS_KO: { readonly [comment: string]: string } = {
     '둘 다 기본값입니다. 2분이 지날 때까지 재전송합니다.',
   'the default': '기본값',
   'a conflict now fails at start-up': '충돌하는 설정이 있으면 시작할 때 실패',
-  'Producer: the ID stays the same when the order is sent again.':
-    '프로듀서: 주문을 다시 보내도 ID는 같습니다.',
-  'Consumer: the column order_id is UNIQUE, so a repeated order inserts nothing.':
-    '컨슈머: order_id 컬럼이 UNIQUE이므로 같은 주문은 다시 저장되지 않습니다.',
   'the next poll() starts at offset 7': '다음 poll()은 오프셋 7부터 읽음',
-  'after beginTransaction()': 'beginTransaction()을 호출한 뒤',
-  'a fenced producer cannot even abort': '펜싱된 프로듀서는 트랜잭션을 중단할 수도 없음',
   'the record is now in the log': '이제 레코드가 로그에 있음',
   'appends a marker and deletes nothing': '마커만 추가하고 레코드는 지우지 않음',
   'a tombstone': '툼스톤',
-  'explained in the next lesson': '다음 레슨에서 설명',
   'sends FindCoordinator and InitProducerId': 'FindCoordinator, InitProducerId 요청',
   'no request': '요청 없음',
   'sends AddPartitionsToTxn (TV1 only) and Produce': 'AddPartitionsToTxn(TV1만), Produce 요청',

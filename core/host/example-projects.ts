@@ -31,7 +31,7 @@ export async function saveExample(
   try {
     await mkdir(parent, { recursive: true });
     await mkdir(path);
-    await cp(join(examples, isBroken ? BROKEN_EXAMPLE.project : name), path, { recursive: true });
+    await cp(join(examples, isBroken ? BROKEN_EXAMPLE.excerpt.project : name), path, { recursive: true });
     await cp(join(examples, 'README.md'), join(path, 'README.md'));
     for (const entry of await readdir(path, { recursive: true })) {
       if (!/\.(java|properties)$/.test(entry)) continue;

@@ -49,7 +49,13 @@ import {
   topic,
   transactionalId,
 } from './common-schemas.ts';
-import { BROKEN_EXAMPLE, CHALLENGE_IDS, EXAMPLE_PROJECTS, LESSON_IDS } from './course-outline.ts';
+import {
+  BROKEN_EXAMPLE,
+  CHALLENGE_IDS,
+  EXAMPLE_PROJECTS,
+  LESSON_IDS,
+  STARTER_PROJECT,
+} from './course-outline.ts';
 import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
@@ -282,7 +288,7 @@ export const labContract = {
   /** Copies an example project into a new folder in `parent`, and returns that folder. A project that is already there is kept. */
   'lessons.saveExample': command(
     object({
-      name: picklist([...EXAMPLE_PROJECTS, BROKEN_EXAMPLE.name]),
+      name: picklist([STARTER_PROJECT, ...EXAMPLE_PROJECTS, BROKEN_EXAMPLE.name]),
       parent: pipe(string(), maxLength(32_767)),
       language: picklist(['en', 'ko']),
     }),

@@ -72,7 +72,23 @@ export const CHALLENGE_IDS = [
 /** One of `CHALLENGE_IDS`. */
 export type ChallengeId = (typeof CHALLENGE_IDS)[number];
 
-/** The Maven projects in `docs/examples`. */
+/** The Maven project in `docs/examples` into which the learner pastes the lessons' code. */
+export const STARTER_PROJECT = 'kafka-starter';
+
+/** The programs of `STARTER_PROJECT`, by the ID of the Maven execution that runs each. */
+export const STARTER_PROGRAMS = ['producer', 'transaction', 'consumer'] as const;
+
+/** One of `STARTER_PROGRAMS`. */
+export type StarterProgram = (typeof STARTER_PROGRAMS)[number];
+
+/** The source file of each of `STARTER_PROGRAMS`. */
+export const STARTER_FILES: Readonly<Record<StarterProgram, string>> = {
+  producer: 'OrderProducer.java',
+  transaction: 'TransactionalProducer.java',
+  consumer: 'OrderConsumer.java',
+};
+
+/** The Maven projects in `docs/examples` that Verify can test. */
 export const EXAMPLE_PROJECTS = ['java-processor', 'spring-processor', 'spring-outbox'] as const;
 
 /** One of `EXAMPLE_PROJECTS`. */
@@ -81,10 +97,9 @@ export type ExampleProject = (typeof EXAMPLE_PROJECTS)[number];
 /** An example that is saved without one line, so that it loses the orders of an aborted transaction. */
 export const BROKEN_EXAMPLE = {
   name: 'java-processor-without-rewind',
-  project: 'java-processor',
-  file: 'Billing.java',
+  excerpt: { project: 'java-processor', file: 'Billing.java', methods: ['processBatch'], block: 'try {' },
   removedLine: 'rewind(consumer);',
 } as const;
 
 /** The name of a project that the learner can save, which is also the name of its folder. */
-export type SavedExample = ExampleProject | typeof BROKEN_EXAMPLE.name;
+export type SavedExample = ExampleProject | typeof STARTER_PROJECT | typeof BROKEN_EXAMPLE.name;

@@ -15,7 +15,7 @@ import { isInShard } from '#core/verify/plan.ts';
 import { assertEqual, CompatHarness } from './own-client/compat-harness.ts';
 import { startKafka } from './support/clusters.ts';
 import { runVerify } from './support/examples.ts';
-import { fetchJars, fetchKafka } from './support/java.ts';
+import { fetchJars } from './support/java.ts';
 
 const KAFKA_PORT = 19284;
 /** Allows for a start of the JVM on a busy machine. */
@@ -89,8 +89,6 @@ async function checkDefaultListenerInVerify(): Promise<void> {
 }
 
 const CHECKS: { readonly [name: string]: () => Promise<unknown> } = {
-  snippets: () =>
-    run('javac', ['-cp', `${fetchKafka()}/*`, '-proc:none', '-d', directory, 'docs/examples/Snippets.java']),
   'default-listener-on-kafka': checkDefaultListenerOnKafka,
   'default-listener-in-verify': checkDefaultListenerInVerify,
 };

@@ -28,7 +28,13 @@ const CHECKS = new Map<string, () => Promise<Result>>([
     'tshark',
     () => (isInstalled('tshark', '--version') ? runScript('frames-in-tshark') : skip('install tshark')),
   ],
-  ['examples', () => runExamples('examples-on-kafka')],
+  [
+    'examples',
+    () =>
+      runExamples('code-boxes').then((result) =>
+        result === 'passed' ? runExamples('examples-on-kafka') : result,
+      ),
+  ],
   ['advice', () => runExamples('advice-on-kafka')],
   ['searches', () => runExamples('examples-in-verify')],
   ['snapshots', () => runScript('snapshots-on-kafka')],

@@ -146,6 +146,39 @@ test('the learner chooses where the producer dies, and returns there', async ({ 
   expect(await lab.call('lessons.progress', null)).toEqual({});
 });
 
+test('the first lesson saves the starter project, and gives commands that reach this lab', async ({
+  page,
+  lab,
+}, testInfo) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  const bootstrap = await ui.readBootstrap();
+  await new LessonPage(page).start('partitions-and-offsets');
+  await ui.button('Summary').click();
+  await ui.button('Run it in Java').click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByLabel('Save in')).not.toHaveValue('');
+  await dialog.getByLabel('Save in').fill(testInfo.outputPath());
+  await ui.button('Save project').click();
+  await dialog.getByRole('radio', { name: 'Transactional producer' }).click();
+  const command = dialog.locator('.command');
+  await expect(command).toContainText(`exec:java@transaction "-Dbootstrap.servers=${bootstrap}"`);
+  await expect(command).toContainText(testInfo.outputPath('kafka-starter'));
+  expect(readFileSync(testInfo.outputPath('kafka-starter/pom.xml'), 'utf8')).toContain(
+    '<id>transaction</id>',
+  );
+  await expectNoViolations(page, 'starter project');
+  await page.keyboard.press('Escape');
+  await new LessonPage(page).start('record-keys');
+  await ui.button('Summary').click();
+  await ui.button('Whole program').click();
+  await expect(dialog.locator('mark')).toContainText('// [send]');
+  await expect(command).toContainText('exec:java@producer');
+  await ui.button('Go to the sandbox').click();
+  await expect(dialog).toBeHidden();
+  await ui.stepSwitch.click();
+});
+
 test('the last page saves an example once, and fills in the Verify form for it', async ({
   page,
   lab,

@@ -9,24 +9,10 @@ test('every fix of verify has a check on Apache Kafka, and no check names a remo
   expect(new Set(covered)).toEqual(new Set(Object.keys(violationMessage.templates).filter(isFix)));
 });
 
-/** The summaries and code of these lessons promise nothing about losses, duplicates or stalls. */
-const WITHOUT_PROMISE = [
-  'adding-partitions',
-  'batch-size',
-  'compression',
-  'keyless-records',
-  'linger-time',
-  'log-cleanup',
-  'partitions-and-offsets',
-  'record-keys',
-  'segments-and-indexes',
-  'transaction-protocol',
-];
-
-test('each lesson that gives advice has a check on Apache Kafka', () => {
+test('every lesson has a check on Apache Kafka', () => {
   const covered = ADVICE_CHECKS.flatMap(({ covers }) => covers);
   const unchecked = Object.values(lessons)
     .map(({ id }) => id)
     .filter((id) => !covered.includes(id));
-  expect(unchecked.toSorted()).toEqual(WITHOUT_PROMISE);
+  expect(unchecked).toEqual([]);
 });

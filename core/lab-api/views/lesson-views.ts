@@ -1,6 +1,6 @@
 /** View types for lessons. A lesson runs to its end at once, and the window then pages through the recording. */
 
-import type { ExampleProject, LessonId } from '../course-outline.ts';
+import type { ExampleProject, LessonId, STARTER_PROJECT, StarterProgram } from '../course-outline.ts';
 import type { Solution } from './challenge-views.ts';
 import type { TransactionVersion } from './lab-views.ts';
 import type { NarrationValues } from './moment-views.ts';
@@ -38,13 +38,30 @@ export type LessonText = {
   readonly table?: readonly (readonly string[])[];
 };
 
-/** Code from `docs/examples`: the body of a method of `Snippets.java`, or a project's file, whole or only some of its methods. */
-export type Excerpt = (
-  | { readonly snippet: string }
-  | { readonly project: ExampleProject; readonly file: string; readonly methods?: readonly string[] }
-) & {
-  /** Keeps only the lines from the one that contains the first text to the one that contains the second. */
-  readonly between?: readonly [first: string, last: string];
+/** A source file of a project in `docs/examples`. */
+export type ExampleFile = {
+  readonly project: ExampleProject | typeof STARTER_PROJECT;
+  readonly file: string;
+};
+
+/** Lines that the learner pastes into a program of the starter project. */
+export type PastedCode = {
+  /** The name of a file in `docs/examples/lesson-code`, without `.java`. */
+  readonly paste: string;
+  readonly program: StarterProgram;
+  /** The lines go below the comment that starts with this name in brackets. */
+  readonly place: 'settings' | 'send' | 'transaction' | 'start' | 'process';
+};
+
+/** A project's file, whole or only some of its methods. */
+type QuotedCode = ExampleFile & {
+  readonly methods?: readonly string[];
+  /** Keeps only the statement whose block opens in the line with this text, including its `catch` or `else`. */
+  readonly block?: string;
+};
+
+/** The contents of a code box. */
+export type Excerpt = (PastedCode | QuotedCode) & {
   /** Marks the lines that contain these texts. */
   readonly marked?: readonly string[];
 };

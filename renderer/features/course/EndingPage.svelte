@@ -1,56 +1,35 @@
 <script lang="ts">
   /** The last page of the course: saves an example project, first with one line missing, and opens Verify for it. */
 
-  import FolderOpen from '@lucide/svelte/icons/folder-open';
-  import type { OutputOf } from '#core/lab-api/contract.ts';
   import { BROKEN_EXAMPLE, EXAMPLE_PROJECTS, type ExampleProject } from '#core/lab-api/course-outline.ts';
   import { PROJECT_APPLICATIONS } from '#core/lab-api/verify-contract.ts';
-  import { desktop } from '../../app/connection/desktop.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import CommandBlock from '../../ui/CommandBlock.svelte';
   import Button from '../../ui/controls/Button.svelte';
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
-  import TextField from '../../ui/controls/TextField.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
-  import { unquotePath } from '../sources/unquote-path.ts';
   import { useVerify } from '../verify/verify-store.svelte.ts';
   import CodePanel from './code/CodePanel.svelte';
+  import SaveProject from './code/SaveProject.svelte';
 
   const GOALS = ['break', 'pass'] as const;
-  const { name: brokenName, removedLine, ...brokenSource } = BROKEN_EXAMPLE;
+  const { name: brokenName, removedLine, excerpt } = BROKEN_EXAMPLE;
 
   const labWindow = useLabWindow();
-  const { course, session } = labWindow;
+  const { course } = labWindow;
   const verify = useVerify();
-  const text = useText();
-  const { t } = text;
+  const { t } = useText();
   let goal: (typeof GOALS)[number] = $state('break');
   let project: ExampleProject = $state('java-processor');
-  let parent = $state('');
-  let computer: OutputOf<'lessons.describeComputer'> | undefined = $state.raw();
   const name = $derived(goal === 'break' ? brokenName : project);
   const directory = $derived(course.savedExamples.get(name));
-
-  void labWindow.attempt(async () => {
-    computer = await session.call('lessons.describeComputer', null);
-    parent ||= computer.homeDirectory;
-  });
-
-  function save(event: SubmitEvent): void {
-    event.preventDefault();
-    void labWindow.attempt(() => course.saveExample(name, unquotePath(parent), text.language));
-  }
-
-  async function chooseParent(): Promise<void> {
-    parent = (await desktop?.choosePath('workingFolder')) ?? parent;
-  }
 
   function openVerify(): void {
     const settings =
       goal === 'break'
-        ? { ...PROJECT_APPLICATIONS[brokenSource.project], options: '--fail-fast' }
+        ? { ...PROJECT_APPLICATIONS[excerpt.project], options: '--fail-fast' }
         : PROJECT_APPLICATIONS[project];
     verify.openForm({ ...settings, directory: directory ?? '' });
   }
@@ -68,7 +47,7 @@
 </ScreenHeader>
 <div class="page">
   <p>{t('ending.about')}</p>
-  {#if computer?.hasJava === false}
+  {#if course.computer?.hasJava === false}
     <Panel title={t('ending.noJava')} isPadded>
       <div class="stack">
         <p>{t('ending.install')}</p>
@@ -85,7 +64,7 @@
     />
   </div>
   <Panel title={t('ending.save.title')} isPadded>
-    <form class="stack" onsubmit={save}>
+    <div class="stack">
       {#if goal === 'pass'}
         <SegmentedControl
           label={t('ending.project')}
@@ -97,20 +76,11 @@
       <p>{t(`ending.project.${name}.about`)}</p>
       {#if goal === 'break'}
         <div class="row">
-          <CodePanel
-            excerpt={{ ...brokenSource, between: ['abortTransaction', removedLine], marked: [removedLine] }}
-          />
+          <CodePanel excerpt={{ ...excerpt, marked: [removedLine] }} />
         </div>
       {/if}
-      <div class="row">
-        <TextField label={t('ending.folder')} isMono bind:value={parent} />
-        {#if desktop}
-          <Button icon={FolderOpen} onclick={chooseParent}>{t('verify.browse')}</Button>
-        {/if}
-        <Button type="submit">{t('ending.save')}</Button>
-      </div>
-      <p role="status">{directory === undefined ? '' : t('ending.saved', { directory })}</p>
-    </form>
+      <SaveProject {name} />
+    </div>
   </Panel>
   <Panel title={t('ending.build.title')} isPadded>
     <div class="stack">
@@ -144,9 +114,6 @@
   .row {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
-    align-items: end;
-    gap: 10px;
     width: 100%;
   }
   p {

@@ -1,4 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity';
+import type { OutputOf } from '#core/lab-api/contract.ts';
 import {
   CHAPTER_IDS,
   CHAPTER_LESSONS,
@@ -49,6 +50,10 @@ export class CourseStore {
   foundClaim: ClaimId | undefined = $state();
   /** The folder of each example project that was saved from this window. */
   readonly savedExamples = new SvelteMap<SavedExample, string>();
+  /** The folder in which the next project is saved, as the learner entered it. */
+  saveFolder = $state('');
+  /** Undefined until `describeComputer` has resolved. */
+  computer: OutputOf<'lessons.describeComputer'> | undefined = $state.raw();
   #chapter: ChapterId | undefined = $state();
   /** Keeps the work on each challenge while the learner rereads a lesson. */
   readonly #attempts = new Map<ChallengeId, ChallengeStore>();
@@ -194,6 +199,12 @@ export class CourseStore {
   showEnding(): void {
     this.showChapter();
     this.page = 'ending';
+  }
+
+  /** Finds out whether Java is installed, and proposes the home folder for saving. */
+  async describeComputer(): Promise<void> {
+    this.computer ??= await this.#labWindow.session.call('lessons.describeComputer', null);
+    this.saveFolder ||= this.computer.homeDirectory;
   }
 
   /** Saves an example project in a new folder in `parent`. */

@@ -86,7 +86,9 @@ export const courseEn = {
   'lesson.again': 'Run again',
   'lesson.noRecording':
     'The recording of this run could not be read. A lesson in another window may have replaced it.',
-  'lesson.code': 'In your own project',
+  'lesson.paste': 'Paste into {file}, below the comment [{place}]',
+  'lesson.java': 'Run it in Java',
+  'lesson.java.about': 'Optional: a small project to run and change.',
   'lesson.excerpt': '{file}, from the example {project}',
   'lesson.copy': 'Copy',
   'lesson.keys': 'Try your own keys',
@@ -98,6 +100,40 @@ export const courseEn = {
   'lesson.sandbox.about': '{recipe}, {tab, select, replicas {with three brokers} other {on a new topic}}.',
   'lesson.return': 'Back to the lesson',
   'lesson.selectable': 'Select a record in the figure to see its details.',
+  'program.folder': 'Save in',
+  'program.save': 'Save project',
+  'program.saved': 'The project is in {directory}. Saving it again changes nothing.',
+  'program.open': 'Whole program',
+  'program.title': 'The example {project}',
+  'program.needs':
+    'Running it needs JDK 17 or newer (adoptium.net) and Maven (maven.apache.org). The course does not.',
+  'program.readme': 'The project’s README.md says how to build and run it.',
+  'program.choice': 'Program',
+  'program.producer': 'Producer',
+  'program.producer.about':
+    'Sends three orders to the topic orders, and prints the partition and offset of each. The lessons’ summaries have lines to paste into it.',
+  'program.transaction': 'Transactional producer',
+  'program.transaction.about':
+    'Sends two orders in a transaction, and commits when you press Enter. The transaction times out after ten minutes.',
+  'program.consumer': 'Consumer',
+  'program.consumer.about': 'Prints the topic orders from its beginning, until you press Ctrl-C.',
+  'program.unsaved': 'Save the project to get the command that runs it.',
+  'program.run':
+    'Run this in any terminal, and watch the sandbox. The first run is silent while it downloads libraries.',
+  'program.source': 'Code: src/main/java/example/{file}',
+  'program.sandbox': 'Go to the sandbox',
+  'program.twice': 'Try it: start it twice',
+  'program.twice.1': 'Run the command, and leave it waiting at “Press Enter”.',
+  'program.twice.2': 'Run it in a second terminal too, until that one waits.',
+  'program.twice.3':
+    'Press Enter in the first. It prints “Fenced”, because the second has taken over its transactional.id. Only the second can commit.',
+  'program.kill': 'Try it: kill it during its commit',
+  'program.kill.1':
+    'While it waits at “Press Enter”, turn on “Step by step” in the sandbox. Then press Enter in the terminal.',
+  'program.kill.2':
+    'Press “Deliver next” until the coordinator shows PrepareCommit. Then press Ctrl-C in the terminal.',
+  'program.kill.3':
+    'Deliver the rest. The commit completes without the program: click its COMMIT marker. “Export” saves the run. Afterwards, turn “Step by step” off, or the next run waits too.',
   'ending.title': 'Now test a real program',
   'ending.link': 'Test a real program',
   'ending.about':
@@ -121,9 +157,6 @@ export const courseEn = {
   'ending.project.spring-outbox': 'Spring Boot with a database',
   'ending.project.spring-outbox.about':
     'An outbox and an idempotent consumer. Verifying it needs the commands curl and sqlite3.',
-  'ending.folder': 'Save in',
-  'ending.save': 'Save project',
-  'ending.saved': 'The project is in {directory}. Saving it again changes nothing.',
   'ending.build.title': '2. Build it',
   'ending.build':
     'Run this in the saved folder. It needs JDK 17 or newer and Maven, and the first build downloads libraries.',

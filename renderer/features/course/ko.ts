@@ -87,7 +87,9 @@ export const courseKo: typeof courseEn = {
   'lesson.again': '다시 실행',
   'lesson.noRecording':
     '이 실행의 기록을 읽지 못했습니다. 다른 창에서 레슨을 열어 기록이 지워졌을 수 있습니다.',
-  'lesson.code': '내 프로젝트에 적용하기',
+  'lesson.paste': '{file}의 [{place}] 주석 아래에 붙여 넣기',
+  'lesson.java': 'Java로 실행하기',
+  'lesson.java.about': '원하면 작은 프로젝트를 저장해 직접 실행해 보세요.',
   'lesson.excerpt': '{project} 예제의 {file}',
   'lesson.copy': '복사',
   'lesson.keys': '내 키로 파티션 계산해 보기',
@@ -99,6 +101,40 @@ export const courseKo: typeof courseEn = {
   'lesson.sandbox.about': '{recipe}({tab, select, replicas {브로커 3대} other {새 토픽}} 사용)',
   'lesson.return': '레슨으로 돌아가기',
   'lesson.selectable': '그림에서 레코드를 선택하면 자세한 내용이 열립니다.',
+  'program.folder': '저장할 위치',
+  'program.save': '프로젝트 저장',
+  'program.saved': '프로젝트는 {directory} 폴더에 있습니다. 다시 저장해도 내용은 바뀌지 않습니다.',
+  'program.open': '전체 프로그램',
+  'program.title': '{project} 예제',
+  'program.needs':
+    '실행하려면 JDK 17 이상(adoptium.net)과 Maven(maven.apache.org)이 필요합니다. 학습은 설치하지 않아도 계속할 수 있습니다.',
+  'program.readme': '빌드하고 실행하는 방법은 프로젝트의 README.md에 있습니다.',
+  'program.choice': '프로그램',
+  'program.producer': '프로듀서',
+  'program.producer.about':
+    'orders 토픽에 주문 3건을 보내고 각각의 파티션과 오프셋을 출력합니다. 레슨의 정리 페이지에 나오는 코드를 붙여 넣어 볼 수 있습니다.',
+  'program.transaction': '트랜잭션 프로듀서',
+  'program.transaction.about':
+    '트랜잭션으로 주문 2건을 보낸 뒤, Enter를 누르면 커밋합니다. 트랜잭션은 10분이 지나면 타임아웃됩니다.',
+  'program.consumer': '컨슈머',
+  'program.consumer.about': 'Ctrl-C를 누를 때까지 orders 토픽을 처음부터 읽어 출력합니다.',
+  'program.unsaved': '프로젝트를 저장하면 실행 명령이 여기에 나타납니다.',
+  'program.run':
+    '터미널에서 아래 명령을 실행하고 샌드박스를 보세요. 처음에는 라이브러리를 내려받느라 한동안 출력이 없습니다.',
+  'program.source': '코드: src/main/java/example/{file}',
+  'program.sandbox': '샌드박스로 이동',
+  'program.twice': '해 보기: 두 번 실행해 펜싱하기',
+  'program.twice.1': '명령을 실행하고 “Press Enter”가 나오면 그대로 두세요.',
+  'program.twice.2': '터미널을 하나 더 열어 같은 명령을 실행하고 “Press Enter”가 나올 때까지 기다리세요.',
+  'program.twice.3':
+    '첫 번째 터미널에서 Enter를 누르세요. 두 번째가 transactional.id를 넘겨받았으므로 “Fenced”가 출력됩니다. 커밋은 두 번째만 할 수 있습니다.',
+  'program.kill': '해 보기: 커밋 도중에 강제 종료하기',
+  'program.kill.1':
+    '“Press Enter”가 나온 상태에서 샌드박스의 “단계별 실행”을 켜고, 터미널에서 Enter를 누르세요.',
+  'program.kill.2':
+    '코디네이터가 PrepareCommit이 될 때까지 “다음 메시지 전달”을 누른 뒤, 터미널에서 Ctrl-C를 누르세요.',
+  'program.kill.3':
+    '남은 메시지를 전달하세요. 프로그램이 죽어도 커밋은 완료됩니다. COMMIT 마커를 눌러 확인하고, “내보내기”로 이 과정을 저장하세요. 끝나면 “단계별 실행”을 꺼야 다음 실행이 멈추지 않습니다.',
   'ending.title': '이제 실제 프로그램을 검증해 보세요',
   'ending.link': '실제 프로그램 검증하기',
   'ending.about':
@@ -121,9 +157,6 @@ export const courseKo: typeof courseEn = {
   'ending.project.spring-outbox': 'Spring Boot와 DB',
   'ending.project.spring-outbox.about':
     '아웃박스와 멱등 컨슈머를 구현한 예제입니다. 검증하려면 curl과 sqlite3 명령이 필요합니다.',
-  'ending.folder': '저장할 위치',
-  'ending.save': '프로젝트 저장',
-  'ending.saved': '프로젝트는 {directory} 폴더에 있습니다. 다시 저장해도 내용은 바뀌지 않습니다.',
   'ending.build.title': '2. 빌드',
   'ending.build':
     '저장한 폴더에서 아래 명령을 실행하세요. JDK 17 이상과 Maven이 필요하며, 처음 빌드할 때는 라이브러리를 내려받습니다.',

@@ -1,10 +1,12 @@
 /** Finds the lessons and the claims on a subject, from their text in both languages. */
+
+import { formatLines } from '#core/course/excerpts.ts';
 import type { LessonView } from '#core/lab-api/views/lesson-views.ts';
 import type { CourseText, Statement } from '#core/lab-api/views/scenario-text.ts';
 import { CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
 import type { Bilingual } from '#core/lab-api/views/story-views.ts';
 import { findTerms } from '../../ui/terms/terms.ts';
-import { readExcerpt } from '../course/code/excerpts.ts';
+import { readLines } from '../course/code/excerpts.ts';
 import { type Definition, findNamed, searchDefinitions } from './definitions.ts';
 import { keepBest, type Passage, searchTexts } from './text-search.ts';
 
@@ -82,7 +84,10 @@ export function indexLesson(lesson: LessonView, statements: readonly IndexedStat
   ];
   return {
     lesson,
-    passages: [...prose, ...lesson.code.map((excerpt) => ({ weight: 0.5, text: readExcerpt(excerpt).en }))],
+    passages: [
+      ...prose,
+      ...lesson.code.map((excerpt) => ({ weight: 0.5, text: formatLines(readLines(excerpt, 'en')) })),
+    ],
     mentions: prose.map(({ weight, text }) => ({
       weight,
       terms: findTerms(text).map(({ term }) => term),

@@ -8,7 +8,8 @@ export type Harm =
   | 'aborted-read'
   | 'stall'
   | 'running-zombie'
-  | 'fenced-peer';
+  | 'fenced-peer'
+  | 'no-effect';
 
 /** One piece of advice and its fault. The check runs twice: with the advice it must find no harm, and without it `harm`. */
 export interface AdviceCheck {

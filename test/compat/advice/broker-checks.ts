@@ -1,4 +1,4 @@
-/** Checks the snippets that need brokers of their own, to kill them or to change their version of the transaction protocol. */
+/** Checks the lessons' code that needs brokers of its own, to kill them or to change their version of the transaction protocol. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -8,16 +8,26 @@ import { type Cluster, startKafka } from '../support/clusters.ts';
 import { findHarm } from './advice-check.ts';
 import { FaultProxy } from './fault-proxy.ts';
 import type { Program } from './program.ts';
-import { runZombies, WITHOUT_IDEMPOTENCE, WITHOUT_SECOND_EXCEPTION } from './snippet-checks.ts';
-import { complete, listPrinted, type SnippetCheck, type StartSnippets, waitForSends } from './snippets.ts';
+import {
+  complete,
+  listPrinted,
+  ORDERS_FROM_INPUT,
+  type StarterCheck,
+  type StartProgram,
+  waitForSends,
+} from './starter.ts';
+import { runZombies, WITHOUT_IDEMPOTENCE, ZOMBIE } from './starter-checks.ts';
 import type { Trial } from './trial.ts';
 
 const PORT = 19290;
-const TOPIC = 'orders';
+/** The topic that the lesson on min.insync.replicas creates. */
+const TOPIC = 'payments';
+/** Makes the producer send the orders of its input to that topic. */
+const WORKLOAD = [ORDERS_FROM_INPUT, ['"orders", order', `"${TOPIC}", 0, order`]] as const;
 /** The duration of a fault in which the advised producer gets no ACK, so that there is no condition to wait for. */
 const FAULT_DURATION_MS = 3000;
 
-type Run = SnippetCheck['run'];
+type Run = StarterCheck['run'];
 
 async function startOwnKafka(trial: Trial, ...args: Parameters<typeof startKafka>): Promise<Cluster> {
   const kafka = await startKafka(...args);
@@ -31,8 +41,8 @@ function connect(trial: Trial, { bootstrap }: Cluster): CompatHarness {
   return harness;
 }
 
-/** Starts a controller and three brokers, and a producer on the topic that the snippet `minInsyncReplicas` creates. */
-async function startReplicated(trial: Trial, start: StartSnippets) {
+/** Starts a controller and three brokers, and a producer on the topic that its first run has created. */
+async function startReplicated(trial: Trial, start: StartProgram) {
   const controller = `127.0.0.1:${PORT + 1}`;
   // Without an unclean election, a partition whose only complete replica is gone would stay offline.
   const shared = [`controller.quorum.voters=3@${controller}`, 'unclean.leader.election.enable=true'];
@@ -51,8 +61,8 @@ async function startReplicated(trial: Trial, start: StartSnippets) {
   );
   const getBroker = (nodeId = -1) => requireNonNull(brokers[nodeId], `broker ${nodeId}`);
   const servers = `bootstrap.servers=${brokers.map(({ bootstrap }) => bootstrap)}`;
-  await complete(start(TOPIC, servers, 'minInsyncReplicas'));
-  const producer = start(TOPIC, servers, 'leaderFailure', 'produce');
+  await (await complete(start('producer', servers), 'end')).waitForLine(/^Stored paid/);
+  const producer = start('producer', servers);
   producer.writeLine('o-1');
   await waitForSends(producer, 1);
   const [leader, first, second] = (await describePartition(trial, getBroker(0))).replicas;
@@ -79,11 +89,11 @@ function waitForElection(trial: Trial, broker: Cluster): Promise<void> {
 async function judgeLog(trial: Trial, producer: Program, broker: Cluster): ReturnType<Run> {
   producer.writeLine('o-4');
   await waitForSends(producer, 4);
-  const orders = listPrinted(producer, 'acknowledged');
+  const orders = listPrinted(producer, 'Stored');
   assertEqual(orders, ['o-1', 'o-2', 'o-3', 'o-4'], 'the acknowledged orders');
   const read = async () => (await connect(trial, broker).readValues(TOPIC, 'read_uncommitted')).map(String);
   await trial.waitUntil(async () => (await read()).includes('o-4'));
-  return findHarm(await read(), orders);
+  return findHarm(await read(), ['paid', ...orders]);
 }
 
 const killLeaderAheadOfFollowers: Run = async (trial, start) => {
@@ -119,7 +129,7 @@ const crashBeforeAck: Run = async (trial, start) => {
   const kafka = await startOwnKafka(trial, PORT);
   const proxy = await FaultProxy.start(kafka.bootstrap);
   trial.onClose(() => proxy.close());
-  const producer = start(TOPIC, `bootstrap.servers=${proxy.bootstrap}`, 'brokerRestart', 'produce');
+  const producer = start('producer', `bootstrap.servers=${proxy.bootstrap}`);
   producer.writeLine('o-1');
   await waitForSends(producer, 1);
   const fault = proxy.inject({ api: 'Produce', phase: 'response', action: 'hold', times: 1 });
@@ -133,12 +143,14 @@ const crashBeforeAck: Run = async (trial, start) => {
   return findHarm(stored.map(String), ['o-1', 'o-2', 'o-3']);
 };
 
-const CHECKS: readonly SnippetCheck[] = [
+const CHECKS: readonly StarterCheck[] = [
   {
     name: 'own brokers: acks=all survives the loss of the leader',
     covers: ['leader-failure', 'verify.fix.weakAcks'],
     without: ['"acks", "all"', '"acks", "1"'],
     harm: 'lost',
+    paste: ['leader-failure', 'min-insync-replicas'],
+    edits: WORKLOAD,
     run: killLeaderAheadOfFollowers,
   },
   {
@@ -146,6 +158,8 @@ const CHECKS: readonly SnippetCheck[] = [
     covers: ['min-insync-replicas', 'term.minIsr', 'term.elr'],
     without: ['topic.configs(Map.of("min.insync.replicas", "2"));', ''],
     harm: 'lost',
+    paste: ['leader-failure', 'min-insync-replicas'],
+    edits: WORKLOAD,
     run: killLastInSyncReplica,
   },
   {
@@ -153,6 +167,8 @@ const CHECKS: readonly SnippetCheck[] = [
     covers: ['batch-bytes'],
     without: WITHOUT_IDEMPOTENCE,
     harm: 'duplicate',
+    paste: ['batch-bytes'],
+    edits: WORKLOAD,
     run: crashBeforeAck,
   },
   {
@@ -163,17 +179,22 @@ const CHECKS: readonly SnippetCheck[] = [
       '"request.timeout.ms", 2000); props.put("delivery.timeout.ms", 2005',
     ],
     harm: 'lost',
+    paste: ['batch-bytes'],
+    edits: WORKLOAD,
     run: crashBeforeAck,
   },
   {
     name: 'own brokers: a zombie closes its producer under TV1',
     covers: ['zombie-producer'],
-    without: WITHOUT_SECOND_EXCEPTION,
-    harm: 'running-zombie',
+    ...ZOMBIE,
     async run(trial, start) {
       const formatArguments = ['--feature', 'transaction.version=1'];
-      const { bootstrap } = await startOwnKafka(trial, PORT, [], { formatArguments });
-      return runZombies(start, TOPIC, `bootstrap.servers=${bootstrap}`);
+      const kafka = await startOwnKafka(trial, PORT, [], { formatArguments });
+      return runZombies(
+        (...args) => start(...args, `bootstrap.servers=${kafka.bootstrap}`),
+        connect(trial, kafka),
+        trial.id,
+      );
     },
   },
 ];

@@ -4,6 +4,7 @@ import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { ExampleProject } from '#core/lab-api/course-outline.ts';
+import type { ExampleFile } from '#core/lab-api/views/lesson-views.ts';
 import { expect } from '../own-client/compat-harness.ts';
 import { findHarm, type Harm } from './advice-check.ts';
 import type { Program } from './program.ts';
@@ -24,10 +25,10 @@ const STALL_FAILURES = 5;
 const LAST_ORDER = 'last-';
 
 const run = promisify(execFile);
-const dependencies = new Map<ExampleProject, Promise<string>>();
+const dependencies = new Map<string, Promise<string>>();
 
 /** Returns the directory with the jars that a project's pom.xml names. */
-function fetchDependencies(project: ExampleProject, parent: string): Promise<string> {
+export function fetchDependencies(project: ExampleFile['project'], parent: string): Promise<string> {
   const cwd = join(parent, 'dependencies');
   const jars =
     dependencies.get(project) ??
@@ -36,6 +37,17 @@ function fetchDependencies(project: ExampleProject, parent: string): Promise<str
       .then(() => join(cwd, 'jars'));
   dependencies.set(project, jars);
   return jars;
+}
+
+/** Applies each edit to every file, in order. @throws {Error} If an edit changes none. */
+export async function editFiles(paths: readonly string[], edits: readonly Edit[]): Promise<void> {
+  let sources = await Promise.all(paths.map((path) => readFile(path, 'utf8')));
+  for (const [from, to] of edits) {
+    const edited = sources.map((source) => source.replace(from, to));
+    expect(edited.join() !== sources.join(), `No source contains ${from}`);
+    sources = edited;
+  }
+  await Promise.all(paths.map((path, index) => writeFile(path, sources[index] ?? '')));
 }
 
 /** Compiles a copy of a project whose topics, group and transactional IDs start with the trial's ID, and returns its command. */
@@ -49,18 +61,12 @@ export async function compileExample(
   const paths = (await readdir(root, { recursive: true }))
     .filter((name) => name.includes('.'))
     .map((name) => join(root, name));
-  let sources = await Promise.all(paths.map((path) => readFile(path, 'utf8')));
   const session: Edit =
     project === 'java-processor'
       ? ['props.put("group.id"', `props.put("session.timeout.ms", ${SESSION_TIMEOUT_MS}); $&`]
       : ['spring.kafka.consumer.', `$&properties.session.timeout.ms=${SESSION_TIMEOUT_MS}\n$&`];
   const names: Edit = [/(?<=["=])(orders|invoices|billing)/g, `${trial.id}-$1`];
-  for (const [from, to] of [...edits, session, names]) {
-    const edited = sources.map((source) => source.replace(from, to));
-    expect(edited.join() !== sources.join(), `${project} does not contain ${from}`);
-    sources = edited;
-  }
-  await Promise.all(paths.map((path, index) => writeFile(path, sources[index] ?? '')));
+  await editFiles(paths, [...edits, session, names]);
   const jars = await fetchDependencies(project, trial.directory);
   const classPath = await trial.compile(
     jars,

@@ -1,4 +1,4 @@
-/** Checks the fixes that `verify` prints, except those that a lesson's snippet or an example project already follows. */
+/** Checks the fixes that `verify` prints, except those that a lesson's code or an example project already follows. */
 import type { violationMessage } from '#core/lab-api/violation-messages.ts';
 import { type AdviceCheck, findHarm, type Harm } from './advice-check.ts';
 import { Billing, type Library, ORDERS, TARGET } from './fixes/billing.ts';

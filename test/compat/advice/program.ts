@@ -44,6 +44,11 @@ export class Program {
     }
   }
 
+  /** Returns whether a line so far matches. */
+  hasPrinted(pattern: RegExp): boolean {
+    return this.lines.some((line) => pattern.test(line));
+  }
+
   /** Writes a line to its standard input. */
   writeLine(line = ''): void {
     this.#child.stdin.write(`${line}\n`);

@@ -74,8 +74,20 @@ export class Trial {
     let classPath = classPaths.get(key);
     if (classPath === undefined) {
       const classes = mkdtempSync(join(this.directory, 'classes-'));
-      const args = ['-cp', `${jars}/*`, '-proc:none', '-parameters', '-d', classes, ...sources];
-      classPath = promisify(execFile)('javac', args).then(() => `${classes}${delimiter}${jars}/*`);
+      const args = [
+        '-cp',
+        `${jars}/*`,
+        '-encoding',
+        'UTF-8',
+        '-proc:none',
+        '-parameters',
+        '-d',
+        classes,
+        ...sources,
+      ];
+      classPath = promisify(execFile)('javac', args, {
+        env: { ...process.env, JAVA_TOOL_OPTIONS: JVM_OPTIONS },
+      }).then(() => `${classes}${delimiter}${jars}/*`);
       classPaths.set(key, classPath);
     }
     return classPath;

@@ -98,6 +98,18 @@ export async function startBroker(
   return { name: 'fencepost', bootstrap, logDirectory, ...control };
 }
 
+/** Starts the built lab with its default settings, in browser mode. */
+export async function startLab(port: number): Promise<Cluster> {
+  const logDirectory = mkdtempSync(join(tmpdir(), 'compat-lab-'));
+  const options = ['--no-open', '--port', `${port}`, '--ui-port', '0', '--data', logDirectory];
+  const control = await launch(
+    [process.execPath, 'dist/cli.cjs', 'lab', ...options],
+    'open http',
+    logDirectory,
+  );
+  return { name: 'fencepost', bootstrap: `127.0.0.1:${port}`, logDirectory, ...control };
+}
+
 /** Runs a server until it prints `readyText`. Stopping it deletes `directory`. */
 async function launch(
   [program = '', ...args]: readonly string[],

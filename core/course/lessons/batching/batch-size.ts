@@ -82,7 +82,7 @@ export const batchSize: Lesson = {
   prediction: { step: 'large', answer: 2 },
   expected: { sizes: '3 + 1 + 1' },
   text: { en, ko },
-  code: [{ snippet: 'batchSize', marked: ['"batch.size"'] }],
+  code: [{ paste: 'batch-size', program: 'producer', place: 'settings', marked: ['"batch.size"'] }],
   async run(context, choice) {
     const example = await BatchingExample.start(context, { 'batch.size': choice });
     await context.show('intro');

@@ -88,7 +88,7 @@ export const compression: Lesson = {
   prediction: { step: 'sent', answer: 0 },
   expected: { addedBytes: 0 },
   text: { en, ko },
-  code: [{ snippet: 'compression', marked: ['compression.type'] }],
+  code: [{ paste: 'compression', program: 'producer', place: 'settings', marked: ['compression.type'] }],
   async run(context, choice) {
     const example = await BatchingExample.start(context, { 'compression.type': choice });
     await context.show('intro', []);

@@ -32,7 +32,7 @@ const en = {
     '{accepted, plural, =4 {All four records are in the buffer, and send() did not block} other {# records are in the buffer, and the next send() is blocked}}.',
   takeaway: [
     'send() can block, so decide how long it may',
-    'A larger buffer only postpones the problem if the broker stays slow. The first send() to a topic also blocks for its metadata, for up to max.block.ms if the brokers are down. Always check the result of send(), for example in a callback.',
+    'A larger buffer only postpones the problem if the broker stays slow. The first send() to a topic also blocks for its metadata, for up to max.block.ms if the brokers are down. Always check the result of send(), for example in a callback. If a program ends without close(), the records in its buffer are never sent, and no error is reported.',
   ],
 } satisfies LessonText;
 
@@ -65,7 +65,7 @@ const ko: typeof en = {
     '{accepted, plural, =4 {레코드 4개가 모두 버퍼에 들어갔고 send()는 블로킹되지 않았습니다} other {레코드 #개가 버퍼에 들어갔고 다음 send()는 블로킹되어 있습니다}}.',
   takeaway: [
     'send()는 블로킹될 수 있으니 최대 대기 시간을 정해 두세요',
-    '브로커가 계속 느리다면 버퍼를 키워도 임시방편일 뿐입니다. 토픽에 처음 전송할 때는 메타데이터가 필요하므로, 브로커가 모두 다운되어 있으면 send()가 최대 max.block.ms 동안 블로킹됩니다. send()의 결과는 콜백 등으로 반드시 확인하세요.',
+    '브로커가 계속 느리다면 버퍼를 키워도 임시방편일 뿐입니다. 토픽에 처음 전송할 때는 메타데이터가 필요하므로, 브로커가 모두 다운되어 있으면 send()가 최대 max.block.ms 동안 블로킹됩니다. send()의 결과는 콜백 등으로 반드시 확인하세요. close() 없이 프로그램이 종료되면 버퍼에 남은 레코드는 전송되지 않고 오류도 없이 유실됩니다.',
   ],
 };
 
@@ -78,7 +78,10 @@ export const fullBuffer: Lesson = {
   prediction: { step: 'fourth', answer: 2 },
   expected: { accepted: 3 },
   text: { en, ko },
-  code: [{ snippet: 'fullBuffer', marked: ['max.block.ms'] }],
+  code: [
+    { paste: 'full-buffer', program: 'producer', place: 'settings', marked: ['max.block.ms'] },
+    { paste: 'full-buffer-callback', program: 'producer', place: 'send', marked: ['else'] },
+  ],
   async run(context, choice) {
     const example = await BatchingExample.start(context, { 'buffer.memory': choice, 'linger.ms': '0' });
     holdProduceRequests(context, example.process.clientId);

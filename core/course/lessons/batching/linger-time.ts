@@ -78,7 +78,7 @@ export const lingerTime: Lesson = {
   prediction: { step: 'sent', answer: 0 },
   expected: { reason: 'linger' },
   text: { en, ko },
-  code: [{ snippet: 'lingerTime', marked: ['linger.ms'] }],
+  code: [{ paste: 'linger-time', program: 'producer', place: 'settings', marked: ['linger.ms'] }],
   async run(context, choice) {
     const example = await BatchingExample.start(context, { 'linger.ms': choice });
     await context.show('intro', []);

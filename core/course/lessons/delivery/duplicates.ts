@@ -79,7 +79,7 @@ export const duplicates: Lesson = {
   prediction: { step: 'retry', answer: 1 },
   expected: { copies: 2 },
   text: { en, ko },
-  code: [{ snippet: 'duplicates', marked: ['"retries"'] }],
+  code: [{ paste: 'duplicates', program: 'producer', place: 'settings', marked: ['"retries"'] }],
   async run(context, choice) {
     const producer = await startOnNewTopic(context, 'orders', { 'enable.idempotence': 'false' });
     await context.show('intro', []);

@@ -80,7 +80,9 @@ export const idempotenceSettings: Lesson = {
   prediction: { step: 'lost', answer: 2 },
   expected: { copies: 2, error: 'NONE' },
   text: { en, ko },
-  code: [{ snippet: 'idempotenceSettings', marked: ['enable.idempotence'] }],
+  code: [
+    { paste: 'idempotence-settings', program: 'producer', place: 'settings', marked: ['enable.idempotence'] },
+  ],
   async run(context, choice) {
     const topic = await context.createTopic('orders');
     const config = {

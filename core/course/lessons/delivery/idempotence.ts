@@ -77,7 +77,7 @@ export const idempotence: Lesson = {
   prediction: { step: 'retry', answer: 2 },
   expected: { copies: 1, offset: 2, pid: 7 },
   text: { en, ko },
-  code: [{ snippet: 'idempotence', marked: ['enable.idempotence'] }],
+  code: [{ paste: 'idempotence', program: 'producer', place: 'settings', marked: ['enable.idempotence'] }],
   async run(context, choice) {
     await skipProducerIds(context);
     const producer = await startOnNewTopic(context, 'orders', { 'enable.idempotence': choice });

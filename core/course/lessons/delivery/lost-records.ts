@@ -91,7 +91,7 @@ export const lostRecords: Lesson = {
   expected: { stored: 'm1, m3', result: 'NetworkException' },
   judge: ({ stored }) => (String(stored).includes('m2') ? 'correct' : 'lost'),
   text: { en, ko },
-  code: [{ snippet: 'lostRecords', marked: ['"retries"'] }],
+  code: [{ paste: 'lost-records', program: 'producer', place: 'settings', marked: ['"retries"'] }],
   async run(context, choice) {
     const config = { 'enable.idempotence': 'false', ...Object.fromEntries([choice.split('=')]) };
     const producer = await startOnNewTopic(context, 'orders', config);

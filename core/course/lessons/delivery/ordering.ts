@@ -83,7 +83,7 @@ export const ordering: Lesson = {
   prediction: { step: 'gap', answer: 0 },
   expected: { order: 'B0, B1, B2', third: 'OUT_OF_ORDER_SEQUENCE_NUMBER' },
   text: { en, ko },
-  code: [{ snippet: 'ordering', marked: ['enable.idempotence'] }],
+  code: [{ paste: 'ordering', program: 'producer', place: 'settings', marked: ['enable.idempotence'] }],
   async run(context, choice) {
     const producer = await startOnNewTopic(context, 'orders', {
       ...THREE_BATCHES_CONFIG,

@@ -83,7 +83,10 @@ export const producerRestart: Lesson = {
   expected: { copies: 2 },
   judge: ({ copies }) => (copies === 1 ? 'correct' : 'duplicated'),
   text: { en, ko },
-  code: [{ snippet: 'producerRestart', marked: ['"order-id"', 'ON CONFLICT'] }],
+  code: [
+    { paste: 'producer-restart', program: 'producer', place: 'send', marked: ['"order-id"'] },
+    { paste: 'producer-restart-consumer', program: 'consumer', place: 'process', marked: ['ON CONFLICT'] },
+  ],
   async run(context, choice) {
     const producer = await startOnNewTopic(context, 'orders', {});
     const isCrash = choice === 'process';

@@ -94,7 +94,7 @@ export const crashedProducer: Lesson = {
     {
       project: 'java-processor',
       file: 'Billing.java',
-      between: ['Each running instance', '"transactional.id"'],
+      methods: ['createProducer'],
       marked: ['"transactional.id"'],
     },
   ],

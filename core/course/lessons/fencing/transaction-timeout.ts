@@ -149,7 +149,8 @@ export const transactionTimeout: Lesson = {
     {
       project: 'java-processor',
       file: 'Billing.java',
-      between: ['catch (KafkaException', 'rewind(consumer)'],
+      methods: ['processBatch'],
+      block: 'try {',
       marked: ['abortTransaction'],
     },
   ],

@@ -111,7 +111,14 @@ export const zombieProducer: Lesson = {
   expected: { write: 'INVALID_PRODUCER_EPOCH', result: 'PRODUCER_FENCED', keys: 'o-1, o-2', epoch: 2 },
   judge: ({ repeats }) => (repeats === 0 ? 'correct' : 'duplicated'),
   text: { en, ko },
-  code: [{ snippet: 'zombieProducer', marked: ['catch', 'producer.close'] }],
+  code: [
+    {
+      project: 'kafka-starter',
+      file: 'TransactionalProducer.java',
+      methods: ['runAndClose'],
+      marked: ['ProducerFencedException', 'producer.close'],
+    },
+  ],
   async run(context, choice) {
     const topic = await context.createTopic('orders');
     const first = await context.startReadyProducer({ name: 'producer', topic, transactionalId: 'shop' });

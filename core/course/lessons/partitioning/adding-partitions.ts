@@ -90,7 +90,7 @@ export const addingPartitions: Lesson = {
   expected: { used: 2 },
   judge: ({ moved }) => (moved === 0 ? 'correct' : 'moved'),
   text: { en, ko },
-  code: [{ snippet: 'addingPartitions', marked: ['new NewTopic'] }],
+  code: [{ paste: 'adding-partitions', program: 'producer', place: 'send', marked: ['new NewTopic'] }],
   async run(context, choice) {
     const count = Number(choice);
     const topic = await context.createTopic('orders', { partitions: 3 });

@@ -75,7 +75,7 @@ export const keylessRecords: Lesson = {
   prediction: { step: 'five', answer: 1 },
   expected: { sizes: '2 + 2 + 1' },
   text: { en, ko },
-  code: [{ snippet: 'keylessRecords', marked: ['producer.send'] }],
+  code: [{ paste: 'keyless-records', program: 'producer', place: 'send', marked: ['new ProducerRecord'] }],
   async run(context, choice) {
     const settings = choice === 'sticky' ? {} : { 'partitioner.class': 'RoundRobinPartitioner' };
     const example = await BatchingExample.start(context, settings, 3);

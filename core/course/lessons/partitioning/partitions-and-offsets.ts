@@ -82,7 +82,9 @@ export const partitionsAndOffsets: Lesson = {
   prediction: { step: 'fifth', answer: 1 },
   expected: { partition: 1, offset: 1 },
   text: { en, ko },
-  code: [{ snippet: 'partitionsAndOffsets', marked: ['stored.partition()'] }],
+  code: [
+    { project: 'kafka-starter', file: 'OrderProducer.java', methods: ['main'], marked: ['producer.send'] },
+  ],
   async run(context, choice) {
     const partitions = Number(choice);
     const topic = await context.createTopic('orders', { partitions });

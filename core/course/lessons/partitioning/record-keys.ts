@@ -83,7 +83,7 @@ export const recordKeys: Lesson = {
   expected: { used: 1 },
   judge: ({ used }) => (used === 1 ? 'correct' : 'split'),
   text: { en, ko },
-  code: [{ snippet: 'recordKeys', marked: ['customerId'] }],
+  code: [{ paste: 'record-keys', program: 'producer', place: 'send', marked: ['"alice"'] }],
   async run(context, choice) {
     const topic = await context.createTopic('orders', { partitions: 3 });
     const producer = await context.startReadyProducer({ name: 'producer', topic });

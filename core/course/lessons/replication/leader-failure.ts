@@ -103,7 +103,7 @@ export const leaderFailure: Lesson = {
   expected: { stored: 'm1, m3', result: 'NONE' },
   judge: ({ stored }) => (String(stored).includes('m2') ? 'correct' : 'lost'),
   text: { en, ko },
-  code: [{ snippet: 'leaderFailure', marked: ['"acks"'] }],
+  code: [{ paste: 'leader-failure', program: 'producer', place: 'settings', marked: ['"acks"'] }],
   async run(context, choice) {
     const topic = await createReplicatedTopic(context, 'orders');
     const producer = await context.startReadyProducer({ name: 'producer', topic, config: { acks: choice } });

@@ -91,7 +91,9 @@ export const minInsyncReplicas: Lesson = {
     return String(stored).includes('m2') ? 'correct' : 'unavailable';
   },
   text: { en, ko },
-  code: [{ snippet: 'minInsyncReplicas', marked: ['min.insync.replicas'] }],
+  code: [
+    { paste: 'min-insync-replicas', program: 'producer', place: 'send', marked: ['min.insync.replicas'] },
+  ],
   async run(context, choice) {
     const topic = await createReplicatedTopic(context, 'orders', { minIsr: choice });
     // Without retries, send() reports a rejection at once instead of after delivery.timeout.ms.

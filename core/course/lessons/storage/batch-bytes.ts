@@ -110,7 +110,7 @@ export const batchBytes: Lesson = {
   prediction: { step: 'restarted', answer: 0 },
   expected: { headers: '0/0 0/1 1/-1 1/0 1/1', uncovered: 1, copies: 1 },
   text: { en, ko },
-  code: [{ snippet: 'brokerRestart', marked: ['delivery.timeout.ms'] }],
+  code: [{ paste: 'batch-bytes', program: 'producer', place: 'settings', marked: ['delivery.timeout.ms'] }],
   async run(context, choice) {
     await skipProducerIds(context);
     const topic = await context.createTopic('orders');

@@ -92,7 +92,7 @@ export const logCleanup: Lesson = {
   prediction: { step: 'compacted', answer: 1 },
   expected: { retained: '3 4 5 6 7 8 9', compacted: '2 4 5 6 7 8 9' },
   text: { en, ko },
-  code: [{ snippet: 'compactedTopic', marked: ['cleanup.policy'] }],
+  code: [{ paste: 'log-cleanup', program: 'producer', place: 'send', marked: ['cleanup.policy'] }],
   async run(context, choice) {
     const events = await writeBalances(context, 'events', { 'retention.bytes': '500' });
     await events.log.show('intro');

@@ -91,7 +91,7 @@ export const segmentsAndIndexes: Lesson = {
   prediction: { step: 'index', answer: 1 },
   expected: { size: 1500, entries: 2, start: 5 },
   text: { en, ko },
-  code: [{ snippet: 'seek', marked: ['consumer.seek'] }],
+  code: [{ paste: 'segments-and-indexes', program: 'consumer', place: 'start', marked: ['consumer.seek'] }],
   async run(context, choice) {
     const topic = await context.createTopic('orders', { config: { 'index.interval.bytes': choice } });
     const log = new LessonLog(context, topic);

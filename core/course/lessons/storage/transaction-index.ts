@@ -92,7 +92,14 @@ export const transactionIndex: Lesson = {
   prediction: { step: 'aborted', answer: 2 },
   expected: { entry: '0 7 2 5 6', listed: 1, keys: 'o-1, o-5' },
   text: { en, ko },
-  code: [{ snippet: 'abortedRecord', marked: ['abortTransaction'] }],
+  code: [
+    {
+      paste: 'transaction-index',
+      program: 'transaction',
+      place: 'transaction',
+      marked: ['abortTransaction'],
+    },
+  ],
   async run(context, choice) {
     await skipProducerIds(context);
     const topic = await context.createTopic('orders');

@@ -88,7 +88,14 @@ export const atomicWrites: Lesson = {
   expected: { stored: 2, received: 0 },
   judge: ({ stored, received }) => (received === 0 || received === stored ? 'correct' : 'partial'),
   text: { en, ko },
-  code: [{ snippet: 'atomicWrites', marked: ['commitTransaction', 'abortTransaction'] }],
+  code: [
+    {
+      paste: 'atomic-writes',
+      program: 'transaction',
+      place: 'transaction',
+      marked: ['beginTransaction', 'commitTransaction'],
+    },
+  ],
   async run(context, choice) {
     const topic = await context.createTopic('accounts', { partitions: 2 });
     const producer = await context.startReadyProducer({ name: 'producer', topic, transactionalId: 'shop' });

@@ -103,7 +103,7 @@ export const consumerGroups: Lesson = {
   expected: { exception: 'CommitFailedException', readers: 2 },
   text: { en, ko },
   actions: { join: ['addConsumer', 'A'], resume: ['resume', 'A'] },
-  code: [{ snippet: 'consumerGroups', marked: ['group.id'] }],
+  code: [{ paste: 'consumer-groups', program: 'consumer', place: 'settings', marked: ['group.id'] }],
   judge: ({ readers }) => (readers === 1 ? 'correct' : 'repeated'),
   async run(context, choice) {
     await context.createTopic('orders', { partitions: 2 });

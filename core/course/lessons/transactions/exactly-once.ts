@@ -118,16 +118,17 @@ export const exactlyOnce: Lesson = {
     {
       project: 'java-processor',
       file: 'Billing.java',
-      between: ['"enable.auto.commit"', '"isolation.level"'],
-      marked: ['enable.auto.commit'],
-    },
-    {
-      project: 'java-processor',
-      file: 'Billing.java',
-      between: ['beginTransaction', 'commitTransaction'],
+      methods: ['processBatch'],
       marked: ['sendOffsetsToTransaction'],
     },
     { project: 'java-processor', file: 'Billing.java', methods: ['sendInvoices'], marked: ['flush'] },
+    { project: 'java-processor', file: 'Billing.java', methods: ['rewind'], marked: ['consumer.seek('] },
+    {
+      project: 'java-processor',
+      file: 'Billing.java',
+      methods: ['createConsumer'],
+      marked: ['enable.auto.commit'],
+    },
   ],
   judge: ({ anomaly }) => String(anomaly),
   async run(context, choice) {

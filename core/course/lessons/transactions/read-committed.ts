@@ -87,7 +87,7 @@ export const readCommitted: Lesson = {
   expected: { early: 0, keys: 'a-1, b-1' },
   judge: ({ keys }) => (String(keys).includes('b-1') ? 'correct' : 'blocked'),
   text: { en, ko },
-  code: [{ snippet: 'readCommitted', marked: ['isolation.level'] }],
+  code: [{ paste: 'read-committed', program: 'consumer', place: 'settings', marked: ['isolation.level'] }],
   async run(context, choice) {
     const topic = await context.createTopic('orders');
     const start = (transactionalId: string) =>

@@ -142,7 +142,7 @@ export const slowListener: Lesson = {
   prediction: { step: 'leave', answer: 1 },
   expected: { invoices: 2, offset: 1 },
   text: { en, ko },
-  code: [{ snippet: 'slowListener', marked: ['max.poll'] }],
+  code: [{ paste: 'slow-listener', program: 'consumer', place: 'settings', marked: ['max.poll'] }],
   judge: ({ anomaly }) => String(anomaly),
   async run(context, choice) {
     await context.createTopic('orders');

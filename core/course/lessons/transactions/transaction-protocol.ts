@@ -171,7 +171,14 @@ export const transactionProtocol: Lesson = {
   killPoints: { process: 'A', steps: ['add', 'write', 'prediction', 'prepare'] },
   expected: { states: 'Empty Ongoing PrepareCommit CompleteCommit' },
   text: { en, ko },
-  code: [{ snippet: 'transactionProtocol', marked: ['commitTransaction'] }],
+  code: [
+    {
+      project: 'kafka-starter',
+      file: 'TransactionalProducer.java',
+      methods: ['writeOrders'],
+      marked: ['initTransactions', 'beginTransaction', 'producer.send', 'commitTransaction'],
+    },
+  ],
   async run(context, choice, killPoint) {
     const topic = await context.createTopic('orders');
     await context.show('intro', []);

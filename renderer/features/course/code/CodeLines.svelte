@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Highlighted lines of code. In a parent of limited height, it scrolls to its marked line. */
-  import type { CodeLine } from './excerpts.ts';
+  import type { CodeLine } from '#core/course/excerpts.ts';
 
   /** The positions after an opening parenthesis outside a comment, where a long line may wrap. */
   const BEFORE_ARGUMENTS = /(?<=\()(?!\))(?<!\/\/.*)/;

@@ -1,15 +1,17 @@
 <script lang="ts">
-  /** The buttons that lead from a lesson's summary to its run in Inspect, and to the sandbox's recipe if there is one. */
+  /** The buttons that lead from a lesson's summary to its run in Inspect, and to its sandbox recipe and Java program, if any. */
   import FlaskConical from '@lucide/svelte/icons/flask-conical';
   import ScanSearch from '@lucide/svelte/icons/scan-search';
+  import Terminal from '@lucide/svelte/icons/terminal';
   import { tick } from 'svelte';
-  import type { LessonId } from '#core/lab-api/course-outline.ts';
+  import { type LessonId, STARTER_FILES, STARTER_PROJECT } from '#core/lab-api/course-outline.ts';
   import type { DiskFigure } from '#core/lab-api/views/disk-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { useRecipes } from '../../sandbox/recipes/recipe-store.svelte.ts';
   import { RECIPES } from '../../sandbox/recipes/recipes.ts';
+  import ProgramDialog from '../code/ProgramDialog.svelte';
   import { getLabLink } from './lab-links.ts';
 
   const { lesson, disk }: { readonly lesson: LessonId; readonly disk: DiskFigure | undefined } = $props();
@@ -18,6 +20,12 @@
   const { t } = useText();
   const link = $derived(getLabLink(lesson));
   const recipe = $derived(RECIPES.find(({ id }) => id === link.recipe));
+  let isProgramOpen = $state(false);
+
+  /** For a button that removes this page, which would leave the focus on the body. */
+  function focusMain({ currentTarget }: { readonly currentTarget: HTMLElement }): void {
+    currentTarget.closest('main')?.focus();
+  }
 
   /** Opens the end of the run, with the batch and the file that the last step showed, if any. */
   async function inspect(shown: DiskFigure | undefined): Promise<void> {
@@ -41,20 +49,31 @@
   }
 </script>
 
-<!-- Either button removes this page, which would leave the focus on the body. -->
-<div onclickcapture={({ currentTarget }) => currentTarget.closest('main')?.focus()}>
+<div>
   {#if recipe}
-    <p>
+    <p onclickcapture={focusMain}>
       <Button icon={FlaskConical} onclick={() => void recipes.open(recipe)}>{t('lesson.sandbox')}</Button>
       {t('lesson.sandbox.about', { recipe: t(`recipe.${recipe.id}`), tab: recipe.tab ?? 'system' })}
     </p>
   {/if}
-  <p>
+  <p onclickcapture={focusMain}>
     <Button icon={ScanSearch} onclick={() => void labWindow.attempt(() => inspect(disk))}
       >{t('lesson.inspect')}</Button
     >
     {t('lesson.inspect.about', { tab: link.tab })}
   </p>
+  {#if link.program}
+    <p>
+      <Button icon={Terminal} onclick={() => (isProgramOpen = true)}>{t('lesson.java')}</Button>
+      {t('lesson.java.about')}
+    </p>
+    {#if isProgramOpen}
+      <ProgramDialog
+        source={{ project: STARTER_PROJECT, file: STARTER_FILES[link.program] }}
+        onClose={() => (isProgramOpen = false)}
+      />
+    {/if}
+  {/if}
 </div>
 
 <style>

@@ -1,9 +1,12 @@
+import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { COMMENT, COMMENTS_KO } from '#core/course/example-comments.ts';
+import { formatLines, locateExcerpt } from '#core/course/excerpts.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { LESSON_IDS } from '#core/lab-api/course-outline.ts';
 import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
-import { readExcerpt, readLines } from '../../../../renderer/features/course/code/excerpts.ts';
+import { readLines } from '../../../../renderer/features/course/code/excerpts.ts';
+import { CODE_BOXES, copyBox, EXAMPLES, pasteBox } from '../../../support/code-boxes.ts';
 
 test('the lessons follow the outline and lead to every claim', () => {
   expect(LESSONS.map(({ id }) => id)).toEqual(LESSON_IDS);
@@ -28,20 +31,46 @@ test.each([0, 1, 2])(
   },
 );
 
-test.each(LESSONS)('the excerpts of $id exist, with their marked lines', ({ code, stepCode = {}, text }) => {
-  for (const excerpt of [...code, ...Object.values(stepCode)])
-    expect(readLines(excerpt, 'en')).not.toEqual([]);
+/** Returns the brackets of Java code that have no partner. */
+function findUnbalanced(code: string): string {
+  const rest = code.replaceAll(/"(?:\\.|[^"\\])*"|\/\/.*|\(\)|\{\}|[^(){}]/g, '');
+  return rest === code ? code : findUnbalanced(rest);
+}
+
+test.each(CODE_BOXES)(
+  'each box of $id is whole blocks, has its place, and is the text that the checks run',
+  ({ boxes }) => {
+    expect(boxes).not.toEqual([]);
+    for (const box of boxes)
+      for (const language of ['en', 'ko'] as const) {
+        const text = formatLines(readLines(box, language));
+        expect(copyBox(box, language)).toBe(text);
+        expect(findUnbalanced(text), text).toBe('');
+        if ('paste' in box)
+          expect(pasteBox(copyBox(locateExcerpt(box), language), box, language)).toContain(text);
+      }
+  },
+);
+
+test('every file of code to paste is in one box', () => {
+  const pasted = CODE_BOXES.flatMap(({ boxes }) => boxes).flatMap((box) =>
+    'paste' in box ? `${box.paste}.java` : [],
+  );
+  expect(pasted.toSorted()).toEqual(readdirSync(`${EXAMPLES}/lesson-code`).toSorted());
+});
+
+test.each(LESSONS)('$id has code only for steps that exist', ({ stepCode = {}, text }) => {
   expect(['intro', ...Object.keys(text.en.steps)]).toEqual(expect.arrayContaining(Object.keys(stepCode)));
 });
 
 test('no lesson repeats the listing of another', () => {
-  const listings = LESSONS.flatMap(({ code }) => code).map((excerpt) => readExcerpt(excerpt).en);
+  const listings = LESSONS.flatMap(({ code }) => code).map((excerpt) => copyBox(excerpt, 'en'));
   expect(listings).toEqual([...new Set(listings)]);
 });
 
 test('exactly the comments of the examples are translated', () => {
   const sources = import.meta.glob<string>(
-    ['../../../../docs/examples/Snippets.java', '../../../../docs/examples/*/src/**/*'],
+    ['../../../../docs/examples/lesson-code/*', '../../../../docs/examples/*/src/**/*'],
     { query: '?raw', import: 'default', eager: true },
   );
   expect(new Set(Object.keys(COMMENTS_KO))).toEqual(
@@ -49,38 +78,42 @@ test('exactly the comments of the examples are translated', () => {
   );
 });
 
-test('an excerpt keeps the lines between two texts, and marks and highlights them', () => {
+test('an excerpt marks and highlights its lines', () => {
   const excerpt = {
-    snippet: 'transactionProtocol',
-    between: ['begin', 'send('],
-    marked: ['no request'],
+    paste: 'transaction-index',
+    program: 'transaction',
+    place: 'transaction',
+    marked: ['flush'],
   } as const;
-  const [first, ...others] = readLines(excerpt, 'ko');
+  const [first, ...others] = readLines(excerpt, 'ko').filter(({ isMarked }) => isMarked);
   expect(first).toEqual({
     indent: 0,
     isMarked: true,
     tokens: [
       { text: 'producer.', colour: 'var(--text-1)' },
-      { text: 'beginTransaction', colour: 'var(--code-method)' },
+      { text: 'flush', colour: 'var(--code-method)' },
       { text: '(); ', colour: 'var(--text-1)' },
-      { text: '// 요청 없음', colour: 'var(--code-comment)' },
+      { text: '// 이제 레코드가 로그에 있음', colour: 'var(--code-comment)' },
     ],
   });
-  expect(others).toMatchObject([{ isMarked: false }]);
+  expect(others).toEqual([]);
   expect(() => readLines({ ...excerpt, marked: ['commitTransaction'] }, 'en')).toThrow('commitTransaction');
-  expect(() => readLines({ ...excerpt, between: ['begin', 'initTransactions'] }, 'en')).toThrow(
-    'initTransactions',
-  );
 });
 
-test('a snippet is the body of its method, and a method keeps its comment and annotations', () => {
-  expect(readExcerpt({ snippet: 'ordering' }).ko).toBe(
-    'props.put("enable.idempotence", true);\nprops.put("max.in.flight.requests.per.connection", 5); // 기본값',
+test('a block keeps its catch', () => {
+  const excerpt = { project: 'java-processor', file: 'Billing.java', methods: ['processBatch'] } as const;
+  expect(copyBox({ ...excerpt, block: 'try {' }, 'en')).toMatch(/^try \{\n.*\n\} catch .*rewind.*\n\}$/s);
+  expect(() => copyBox({ ...excerpt, block: 'rewind' }, 'en')).toThrow('does not open a block');
+});
+
+test('a method keeps its comment and annotations', () => {
+  const en = copyBox(
+    {
+      project: 'spring-processor',
+      file: 'BillingApplication.java',
+      methods: ['bill'],
+    },
+    'en',
   );
-  const { en } = readExcerpt({
-    project: 'spring-processor',
-    file: 'BillingApplication.java',
-    methods: ['bill'],
-  });
   expect(en).toMatch(/^\/\/ .*\n@KafkaListener.*\nvoid bill.*\n {2}var .*\n( {2}.*\n)+}$/);
 });

@@ -101,6 +101,9 @@ test.each([
   ['Can request.timeout.ms cause duplicates?', 'duplicates'],
   ['Can I make an idle topic compact in time?', 'log-cleanup'],
   ['poison pill', 'failing-record'],
+  ['My program ends and nothing is sent?', 'full-buffer'],
+  ['프로그램이 종료되면 전송되지 않아요', 'full-buffer'],
+  ['close()', 'full-buffer'],
   ['org.apache.kafka.common.errors.OutOfOrderSequenceException', 'ordering'],
 ])('a search for "%s" finds the lesson %s first', (query, id) => {
   expect(findLessonIds(query)[0]).toBe(id);

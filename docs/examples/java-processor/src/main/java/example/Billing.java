@@ -63,7 +63,7 @@ public class Billing {
     try {
       sendInvoices(orders, producer); // throws if any send failed
       // The group metadata lets the broker reject an instance that has lost its partitions.
-      producer.sendOffsetsToTransaction(orders.nextOffsets(), consumer.groupMetadata());
+      producer.sendOffsetsToTransaction(orders.nextOffsets(), consumer.groupMetadata()); // needs client 4.x
       producer.commitTransaction();
     } catch (KafkaException error) {
       error.printStackTrace();

@@ -1,0 +1,1 @@
+props.put("enable.idempotence", true);

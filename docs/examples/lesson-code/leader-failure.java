@@ -1,0 +1,1 @@
+props.put("acks", "all"); // the default since Kafka 3.0

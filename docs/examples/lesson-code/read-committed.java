@@ -1,0 +1,1 @@
+props.put("isolation.level", "read_committed");
