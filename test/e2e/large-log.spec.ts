@@ -75,7 +75,20 @@ test('scrolls and jumps through a log of 100,000 records', async ({ page, lab })
     await expect(locateRow(grid, 70_000)).toHaveAttribute('aria-selected', 'true');
     // The first batch at this timestamp starts at offset 1,300.
     await jump(page, `@${firstTimestamp + 1_300}`);
-    await expect(locateRow(grid, 1_300)).toBeVisible();
+    await expect(locateRow(grid, 1_300)).toHaveAttribute('aria-selected', 'true');
+  });
+
+  await test.step('keep a row that is selected while a jump is still loading', async () => {
+    calls.hold('logs.offsetForTime');
+    await jump(page, `@${firstTimestamp + 1_300}`);
+    await locateRow(grid, 1_299).click();
+    await page.mouse.wheel(0, 2_800);
+    await expect(locateRow(grid, 1_299)).toBeHidden();
+    calls.release();
+    await expect(locateRow(grid, 1_299)).toBeVisible();
+    // A jump selects its row in the frame after it has drawn it.
+    for (let frame = 0; frame < 3; frame++) await page.evaluate(() => new Promise(requestAnimationFrame));
+    await expect(locateRow(grid, 1_299)).toHaveAttribute('aria-selected', 'true');
   });
 
   await test.step('move to both ends with the keyboard', async () => {

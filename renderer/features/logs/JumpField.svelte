@@ -27,6 +27,7 @@
       return;
     }
     if (logs.mode === 'summary') logs.mode = 'records';
+    const selected = selection.current;
     await labWindow.attempt(async () => {
       const batch =
         target.kind === 'offset'
@@ -38,6 +39,8 @@
       }
       // Render the rows and the inspector in separate frames.
       await nextFrame();
+      // The rows are on screen before this, so the user may have moved on already.
+      if (selection.current !== selected) return;
       const { baseOffset } = batch;
       const offset = target.kind === 'offset' ? Math.max(baseOffset, target.offset) : baseOffset;
       selection.selectBatch(partition, baseOffset, offset);
