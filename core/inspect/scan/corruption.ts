@@ -51,7 +51,7 @@ const STARTUP_EFFECTS: {
   'missing-segment': ['unnoticed', 'unnoticed'],
   'side-file': ['unnoticed', 'rebuilt'],
   unreadable: ['does-not-start', 'does-not-start'],
-  'no-log': ['rebuilt', 'rebuilt'],
+  'no-log': ['starts-empty', 'starts-empty'],
 };
 
 const LINK_EFFECTS = ['follows-link', 'follows-link'] as const;

@@ -9,6 +9,7 @@ const EFFECTS = {
     'moves the log end offset back to the last valid batch, or to the start of the segment if the index points past that batch',
   'does-not-start': 'fails to start',
   rebuilt: 'rebuilds the file',
+  'starts-empty': 'serves the partition without its records',
   'aborted-delivered': 'delivers aborted records to read_committed consumers',
   'committed-withheld': 'withholds committed records from read_committed consumers',
   'seekers-miss':

@@ -74,7 +74,7 @@ function toCheck(partition: string, corruption: CorruptionView): SnapshotCheck {
   const { file, position, expected, messages, cleanStart: clean, uncleanStart: unclean } = corruption;
   return {
     check: 'damage',
-    outcome: clean === 'rebuilt' ? 'note' : 'bad',
+    outcome: clean === 'rebuilt' || clean === 'starts-empty' ? 'note' : 'bad',
     params: {
       file: `${partition}/${file}`,
       position,

@@ -230,6 +230,7 @@ export const logsEn = {
   'corruption.effect.end-falls':
     'Kafka resets the log end offset to the last valid batch, or to the segment’s base offset if the index points past that batch',
   'corruption.effect.does-not-start': 'Kafka exits with an error',
+  'corruption.effect.starts-empty': 'Kafka serves the partition without its records',
   'corruption.effect.rebuilt': 'Kafka rebuilds the file',
   'corruption.effect.aborted-delivered': 'Kafka delivers aborted records to read_committed consumers',
   'corruption.effect.producers-forgotten':

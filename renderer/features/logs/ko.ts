@@ -227,6 +227,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'corruption.effect.end-falls':
     '로그 끝 오프셋이 마지막 정상 배치의 끝으로 줄어듭니다. 인덱스가 그보다 뒤를 가리키는 경우에는 세그먼트의 시작 오프셋까지 줄어듭니다',
   'corruption.effect.does-not-start': '브로커가 오류를 내고 종료됩니다',
+  'corruption.effect.starts-empty': '브로커가 이 파티션을 레코드 없이 시작합니다',
   'corruption.effect.rebuilt': '브로커가 이 파일을 새로 만듭니다',
   'corruption.effect.aborted-delivered': 'read_committed 컨슈머가 중단된 레코드를 받습니다',
   'corruption.effect.producers-forgotten':

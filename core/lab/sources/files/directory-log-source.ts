@@ -507,6 +507,7 @@ function computeSignature({ partitions, files, isCleanlyStopped }: PathListing):
 const SEVERITY_ORDER: readonly StartUpEffect[] = [
   'does-not-start',
   'set-aside',
+  'starts-empty',
   'truncates',
   'end-falls',
   'readers-skip',

@@ -365,6 +365,7 @@ describe('a partition directory without a .log file', () => {
     expect((await readSummaryCorruptions())[0]).toMatchObject({
       file: 'rolled-0',
       kind: 'no-log',
+      cleanStart: 'starts-empty',
       reason: NO_LOG,
     });
     expect((await readRolledState()).corruptions[0]).toMatchObject({
