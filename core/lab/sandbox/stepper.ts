@@ -1,4 +1,5 @@
-import { isExternalProcess } from '#core/base/external-process.ts';
+import { BoundedMap } from '#core/base/bounded-map.ts';
+import { EXTERNAL_CLIENTS_MAX, isExternalProcess } from '#core/base/external-process.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { FaultInjector } from '#core/faults/fault-injector.ts';
 import type { Request } from '#core/history/entities.ts';
@@ -33,6 +34,9 @@ export class Stepper {
   readonly #lab: SteppedLab;
   /** The hooks and the subscription, which exist only while it is on. */
   #scope: Scope | undefined;
+  /** The position at which the target was chosen, and the other producers that have sent since. */
+  #chosenSeq = 0;
+  readonly #bystanders = new BoundedMap<string, true>(2 * EXTERNAL_CLIENTS_MAX);
 
   constructor(lab: SteppedLab) {
     this.#lab = lab;
@@ -40,7 +44,7 @@ export class Stepper {
 
   /**
    * Starts stepping, or turns to another producer. Messages that already wait stay.
-   * @param process Unless this is a producer or a processor, the next one that sends is stepped.
+   * @param process Unless this is a producer or a processor that is still there, the next one that sends is stepped.
    * @throws {LabError} On a remote cluster.
    */
   start(process = ''): void {
@@ -61,8 +65,10 @@ export class Stepper {
       );
       this.#scope.add(bus.subscribe(({ type }) => WAIT_EVENTS.test(type) && this.#updateClocks()));
     }
-    const { clientId = null, transactionalId = null, role } = findClient(history, process, PRESENT) ?? {};
-    const target = role && role !== 'consumer' ? { process, clientId, transactionalId } : null;
+    const { clientId = null, transactionalId = null } = findClient(history, process, PRESENT) ?? {};
+    const target = this.#listProducers().includes(process) ? { process, clientId, transactionalId } : null;
+    this.#chosenSeq = history.last;
+    this.#bystanders.clear();
     if (history.faults.stepping.latest?.target?.process !== process)
       bus.publish('fault.steppingChanged', { isOn: true, target });
   }
@@ -112,7 +118,7 @@ export class Stepper {
     );
   }
 
-  /** Returns true for a request of the stepped producers. Its sender becomes the target if there is none. */
+  /** Returns true for a request of the stepped producers. Its sender can become the target. */
   #selects({ api, process, clientId, arrival }: Request): boolean {
     const { bus, history } = this.#lab;
     const { producerId = -1, transactionalId = null } = arrival ?? {};
@@ -122,9 +128,36 @@ export class Stepper {
     const target = history.faults.stepping.latest?.target;
     // A lab producer can be restarted with other settings, and kafkajs first requests a PID without its transactional ID.
     const isOwn = target?.process === process && (transactionalId !== null || !isExternalProcess(process));
-    if (!target || (isOwn && !isInScope(history, sender, PRESENT)))
-      bus.publish('fault.steppingChanged', { isOn: true, target: sender });
-    return isInScope(history, sender, PRESENT);
+    if (isInScope(history, sender, PRESENT)) return true;
+    const isNext = !target || isOwn || this.#succeedsTarget(process);
+    if (isNext) bus.publish('fault.steppingChanged', { isOn: true, target: sender });
+    else this.#bystanders.set(process, true);
+    return isNext;
+  }
+
+  /**
+   * Returns true if stepping turns to a sender by itself, while no message waits: from a producer that has left, because the next run
+   * of a program can have another ID, or from a lab producer to a program that the user has started since.
+   */
+  #succeedsTarget(process: string): boolean {
+    const { history } = this.#lab;
+    if (this.#bystanders.has(process) || history.faults.held.values().some(({ fault }) => fault.isStep))
+      return false;
+    const stepped = this.#listProducers().filter((id) => isStepped(history, id, PRESENT));
+    const isNewProgram =
+      isExternalProcess(process) && !history.externalClients.find(process, this.#chosenSeq);
+    return isNewProgram ? !stepped.some(isExternalProcess) : stepped.length === 0;
+  }
+
+  /** Returns the process IDs of the lab's producers and processors, and of the external ones that are connected. */
+  #listProducers(): readonly string[] {
+    const { history } = this.#lab;
+    return [
+      ...history.processes.list(PRESENT),
+      ...history.externalClients.list().filter(({ isConnected }) => isConnected),
+    ]
+      .map(({ id }) => id)
+      .filter((id) => (findClient(history, id, PRESENT)?.role ?? 'consumer') !== 'consumer');
   }
 
   #updateClocks(): void {

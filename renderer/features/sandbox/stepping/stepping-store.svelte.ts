@@ -45,10 +45,8 @@ export class SteppingStore {
 
   /** Switches stepping on for the selected producer, or off. */
   toggle(): Promise<void> {
-    const { client } = this.#sandbox;
     if (this.state.isOn) return this.#show(this.#labWindow.session.call('faults.stopStepping', null));
-    // The next run of an external program can have another ID.
-    return this.#start(client?.status === 'left' ? undefined : client?.id);
+    return this.#start(this.#sandbox.client?.id);
   }
 
   /** Turns to a producer with another ID that the user has selected, unless a message waits or it writes the stepped processor's input. */
