@@ -17,6 +17,7 @@ export default defineConfig({
     maxWorkers: WORKER_COUNT + 1,
     // Loading the broker again for every file would take a third of the run. Tests must restore any global they change.
     isolate: false,
+    setupFiles: ['test/support/strict-messages.ts'],
     // Keeps the transformed sources between runs.
     experimental: { fsModuleCache: true },
     // These limits only end a test that hangs. Speed is measured in test/bench.

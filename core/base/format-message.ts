@@ -3,6 +3,9 @@ import { selectParticle } from './particle.ts';
 
 type MessageParams = { readonly [name: string]: string | number };
 
+/** `isStrict` makes a missing parameter an error, because it would silently select the branch `other`. The tests set it. */
+export const messageOptions = { isStrict: false };
+
 const compiledMessages = new Map<string, IntlMessageFormat>();
 
 /**
@@ -25,8 +28,10 @@ function compile(message: string): IntlMessageFormat {
   return format;
 }
 
-function resolveArgument(params: MessageParams, argument: string): unknown {
+function resolveArgument(message: string, params: MessageParams, argument: string): unknown {
   const [name = '', ...particles] = argument.split('__');
+  if (messageOptions.isStrict && params[name] === undefined)
+    throw new TypeError(`The parameter ${name} is missing for: ${message}`);
   const value = params[name] ?? `{${name}}`;
   const text = typeof value === 'number' ? formatId(value) : value;
   if (particles.length > 0) return text + selectParticle(text, particles.join('/'));
@@ -43,7 +48,10 @@ function resolveArgument(params: MessageParams, argument: string): unknown {
  * @throws {SyntaxError} If the message is malformed.
  */
 export function formatMessage(message: string, params: MessageParams = {}): string {
-  const values = new Proxy({}, { has: () => true, get: (_, name) => resolveArgument(params, String(name)) });
+  const values = new Proxy(
+    {},
+    { has: () => true, get: (_, name) => resolveArgument(message, params, String(name)) },
+  );
   return compile(message)
     .formatToParts(values)
     .map((part) => String(part.value))

@@ -147,15 +147,22 @@ export interface Transaction extends Stamp {
   readonly epochSeq: Seq;
   /** Its data batches and markers in all partitions, in order of appending. */
   readonly copies: Copy[];
-  /** The change to PrepareCommit or PrepareAbort. */
-  decision?: {
-    readonly seq: Seq;
-    readonly isCommit: boolean;
-    /** Null if the coordinator only loaded that state. */
-    readonly cause: MarkerCause | null;
-    /** The EndTxn or InitProducerId request that caused it, if any was recorded. */
-    readonly request: Request | undefined;
-  };
+  /** Removed if it is lost with its coordinator. */
+  decision?: Decision;
   /** The change that follows the last marker. */
   completed?: Pick<Stamp, 'seq'>;
+}
+
+/** The change of a transaction to PrepareCommit or PrepareAbort. */
+export interface Decision {
+  readonly seq: Seq;
+  readonly isCommit: boolean;
+  /** The epoch of its markers. */
+  readonly epoch: number;
+  /** Null if the coordinator only loaded that state. */
+  readonly cause: MarkerCause | null;
+  /** The EndTxn or InitProducerId request that caused it, if any was recorded. */
+  readonly request: Request | undefined;
+  /** The position at which the high watermark passed its record. Until then, a failover of the coordinator can undo it. */
+  replicated?: Pick<Stamp, 'seq'>;
 }

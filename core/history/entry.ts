@@ -2,7 +2,7 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { LogChange, LogCleanup } from '#core/events/cleanup-fields.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { ProcessState } from '#core/events/process-state.ts';
-import type { Attempt, Copy, Fault, Request, Transaction } from './entities.ts';
+import type { Attempt, Copy, Decision, Fault, Request, Transaction } from './entities.ts';
 import type { Leadership, Partition, ProducerStates } from './partition.ts';
 import type { Seq, Stamp } from './timeline.ts';
 import type { Epoch, EpochEnding, Fencing } from './transaction.ts';
@@ -120,11 +120,16 @@ type EntryFields = {
     readonly change: EventPayload<'txn.stateChanged'>;
     /** The transaction that is open or has just ended, if any. */
     readonly transaction: Transaction | undefined;
+    /** The transaction's decision after the change, and one that the change shows to be lost. */
+    readonly decision: Decision | undefined;
+    readonly lostDecision: Decision | undefined;
     /** The request that caused the change. Undefined if the coordinator acted by itself. */
     readonly request: Request | undefined;
     /** The coordinator's broker. Undefined if there is one broker. */
     readonly nodeId: number | undefined;
   };
+  /** The followers have fetched the record of a decision. With one replica, its `transactionChanged` stands for this. */
+  decisionReplicated: { readonly transaction: Transaction; readonly decision: Decision };
   /** InitProducerId gave a producer an epoch. */
   epochAssigned: {
     readonly transactionalId: string;
@@ -158,8 +163,6 @@ type EntryFields = {
     readonly process: string | null;
   };
 
-  /** An external client was first recognised as a producer or a consumer. */
-  clientAppeared: { readonly process: string };
   /** An external producer or consumer closed its last connection, and neither a fault nor its broker gave it a reason. */
   clientDisconnected: { readonly process: string };
   /** It returned after that. */

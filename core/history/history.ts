@@ -78,11 +78,11 @@ export class History {
     this.requests = new Requests(add, this.clients);
     this.epochs = new Epochs(add, this.requests, this.clients, this.producerIds);
     this.responses = new ProducerResponses(this.requests, this.clients, this.epochs);
-    this.transactions = new Transactions(add, this.requests, this.clients, this.producerIds);
+    this.cluster = new ClusterState(this.producerIds);
+    this.transactions = new Transactions(add, this.requests, this.clients, this.producerIds, this.cluster);
     this.partitions = new Partitions(add, this.requests, this.transactions);
     this.rejections = new Rejections(add, this);
     this.brokers = new Brokers(add);
-    this.cluster = new ClusterState(this.producerIds);
     this.externalClients = new ExternalClients(
       (entry) => this.#entries.push(entry),
       this.clients,

@@ -553,10 +553,8 @@ export const labContract = {
       previous: optional(nullable(object({ seq: sourceRef.at.wrapped, figure: FIGURE }))),
     }),
   ).returns<Scene>(),
-  /** Returns the sandbox's latest moment. With `skipsTraffic`, routine traffic does not displace a fault or the user's own action. */
-  'story.headline': query(
-    object({ ...sourceRef, skipsTraffic: optional(boolean()) }),
-  ).returns<HeadlineView>(),
+  /** Returns the sandbox's latest moment or, with `isLive`, the one that a live view shows now. */
+  'story.headline': query(object({ ...sourceRef, isLive: optional(boolean()) })).returns<HeadlineView>(),
   /** Returns the moments that end at or after `sinceSeq`, of all clients or of one, oldest first. */
   'story.moments': query(
     object({ ...presentSourceRef, sinceSeq: integerBetween(0, OFFSET_MAX), process: optional(string()) }),

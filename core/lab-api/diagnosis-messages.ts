@@ -84,7 +84,7 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.prepare.held':
     'A WriteTxnMarkers request or its response is held in the sandbox, and the coordinator waits until it is delivered.',
   'diagnosis.prepare.advice':
-    'The outcome is decided but the coordinator has not completed it, so check that the coordinator is running and that these partitions have a leader and enough in-sync replicas: {partitions}.',
+    'The coordinator has recorded the outcome but has not completed it, so check that the coordinator is running and that these partitions have a leader and enough in-sync replicas: {partitions}.',
   'diagnosis.ending.fenced':
     'Another instance or an admin client took over {transactionalId}, which aborted the open transaction and fenced epoch {epoch}.',
   'diagnosis.ending.abort-then-init':

@@ -1,4 +1,5 @@
 import { expect, type Page } from '@playwright/test';
+import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
@@ -24,7 +25,7 @@ async function startProcessing(page: Page, url: string) {
 test('a killed processor delivers each output once, in at most 10 actions', async ({ page, lab }) => {
   const { ui, actions, press, outputs } = await startProcessing(page, lab.url);
   await press('Kill', 'Restart', 'Commit');
-  await expect(ui.status).toContainText('The input was read twice and its output committed once');
+  await expect(ui.status).toContainText(toHeadline('processed', { readCount: 2 }));
   await press('Add consumer');
   expect(actions.length).toBeLessThanOrEqual(10);
   await expect(outputs('aborted')).toHaveCount(1);

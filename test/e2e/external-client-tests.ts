@@ -1,6 +1,7 @@
 /** Tests that compare the window with the results of a third-party producer. Each client library supplies an adapter. */
 
 import { expect, type Page } from '@playwright/test';
+import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test as base } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
@@ -101,15 +102,17 @@ export function defineExternalClientTests(software: string, connect: Connect): v
     const zombie = await sandbox.connect();
     const aborted = await zombie.send('old');
     const successor = await sandbox.connect();
+    await expect(ui.status).toContainText(toHeadline('zombie', { by: 'B' }));
     const committed = await successor.send('new');
     await successor.commit();
     await expect(ui.client('A')).toContainText('zombie');
-    await expect(ui.status).toContainText('B fenced A');
     await expect(zombie.send('late')).rejects.toThrow(/epoch/i);
     await expect(sandbox.cell(`offset ${aborted}, aborted, key old, A`)).toBeVisible();
     await expect(sandbox.cell(`offset ${committed}, committed, key new, B`)).toBeVisible();
     await expect(ui.clients).toHaveText([/Producer A.*fenced/s, /Producer B.*\bconnected/s]);
-    await expect(ui.status).toContainText('rejected A’s write, because B has replaced A');
+    await expect(ui.status).toContainText(
+      toHeadline('fenced', { call: 'write', by: 'B', cause: 'newInstance' }),
+    );
     await expect(ui.selectedClient).toContainText('Producer A');
     await expectNoViolations(page, 'external client');
     await ui.rejectedCell('pay-0').click();

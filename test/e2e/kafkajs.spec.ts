@@ -34,8 +34,36 @@ test.describe('kafkajs', () => {
     await admin.disconnect();
     await ui.addProducer({ name: 'shop' });
     await expect(ui.clients).toHaveText([/Producer A/]);
-    await page.getByRole('region', { name: 'Broker' }).getByText('1 other client has left').press('Enter');
+    await page
+      .getByRole('region', { name: 'Broker' })
+      .getByText('1 other client has disconnected')
+      .press('Enter');
     await expect(ui.clients).toHaveText([/Producer A/, /shop-A/]);
+  });
+
+  test('turns from a selected lab producer to a program that commits and ends', async ({ page, lab }) => {
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    for (const name of ['shop', 'refund']) await ui.addProducer({ name });
+    await ui.selectClient('A');
+    await ui.button('Kill').click();
+    await expect(ui.status).toContainText('killed');
+    const kafka = new kafkajs.Kafka({
+      brokers: [await ui.readBootstrap()],
+      connectionTimeout: 30_000,
+      logLevel: kafkajs.logLevel.NOTHING,
+    });
+    const producer = kafka.producer({ transactionalId: 'till' });
+    await producer.connect();
+    const transaction = await producer.transaction();
+    await transaction.send({ topic: 'sales', messages: [{ key: 'own', value: 'paid', partition: 0 }] });
+    await transaction.commit();
+    await producer.disconnect();
+    // The commit waits until the kill has been read, and no event follows it.
+    await expect(ui.status).toContainText(/commit.*unblocking/);
+    await expect(ui.selectedClient).toContainText(/Producer C.*left/s);
+    await expect(ui.lane('sales-0').getByRole('gridcell', { name: 'committed, key own' })).toBeVisible();
   });
 
   test('shows the requests of a heavy load as a gap, and all of its records', async ({ page, lab }) => {

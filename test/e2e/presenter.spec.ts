@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, type Page } from '@playwright/test';
+import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
@@ -129,7 +130,7 @@ test('presents the sandbox while its controls stay available', async ({ page, la
   await a.press('Send');
   await expect(presenter.main.getByRole('gridcell', { name: /open/ }).first()).toBeVisible();
   await a.press('Kill');
-  await expect(presenter.headline).toHaveText('Producer A was killed. Its transaction is still open.');
+  await expect(presenter.headline).toHaveText(toHeadline('process', { change: 'killed', isOpen: 'true' }));
   await presenter.press('PageUp');
   await a.expectState('in a transaction');
   await expect(a.region.getByRole('button')).toHaveCount(0);

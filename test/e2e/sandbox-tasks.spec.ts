@@ -1,5 +1,6 @@
 /** Tasks that a new user must be able to complete from an empty sandbox, in at most ten actions each. */
 import { expect, type Locator } from '@playwright/test';
+import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test as base } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
@@ -78,7 +79,7 @@ test.describe('from an empty sandbox', () => {
 
   test('acks=0 loses a record', async ({ ui }) => {
     await ui.complete('Lose a record', 'Lose next request', 'Send');
-    await expect(ui.status).toContainText('A lost 1 record without an error');
+    await expect(ui.status).toContainText(toHeadline('recordsLost', { count: 1 }));
     await ui.click('Send');
     await expect(ui.status).toContainText('is at offset 0');
     await expect(ui.cells()).toHaveCount(1);
@@ -109,10 +110,10 @@ test.describe('from an empty sandbox', () => {
     await ui.follow('Send');
     await expect(ui.status).toContainText('blocks the LSO');
     await ui.follow('Kill');
-    await expect(ui.status).toContainText('A was killed. Its transaction is still open.');
+    await expect(ui.status).toContainText(toHeadline('process', { change: 'killed', isOpen: 'true' }));
     await expect(page.getByRole('timer')).toContainText('times out in');
     await ui.follow('Restart');
-    await expect(ui.status).toContainText('A restarted, and the coordinator aborted its open transaction');
+    await expect(ui.status).toContainText(toHeadline('restarted', { abortEpoch: 1 }));
     await expect(ui.cells(/ABORT marker/)).toBeVisible();
     await expect(ui.guide).toContainText('Done.');
     await expect(page.getByRole('region', { name: 'read_committed' })).toContainText('0 records');
@@ -126,9 +127,11 @@ test.describe('from an empty sandbox', () => {
     await ui.follow('Send');
     await expect(ui.status).toContainText('blocks the LSO');
     await ui.follow('Pause', 'Second instance');
-    await expect(ui.status).toContainText('B fenced A, which is now a zombie');
+    await expect(ui.status).toContainText(toHeadline('zombie', { by: 'B' }));
     await ui.follow('Resume', 'Send');
-    await expect(ui.status).toContainText('The broker rejected A’s write, because B has replaced A');
+    await expect(ui.status).toContainText(
+      toHeadline('fenced', { call: 'write', by: 'B', cause: 'newInstance' }),
+    );
     await expect(ui.rejectedCell('payments')).toBeVisible();
     await expect(ui.guide).toContainText('Done.');
     await expect(ui.client('A')).toContainText('It cannot commit new records');
@@ -140,7 +143,7 @@ test.describe('from an empty sandbox', () => {
     await expect(ui.guide).toContainText('Kill');
     await ui.click('Commit');
     await ui.follow('Send', 'Kill', 'Restart', 'Commit');
-    await expect(ui.status).toContainText('The input was read twice and its output committed once');
+    await expect(ui.status).toContainText(toHeadline('processed', { readCount: 2 }));
     await expect(ui.guide).toContainText('Done.');
 
     await ui.click('Other producers', 'Processor…');

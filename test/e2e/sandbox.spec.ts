@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
@@ -134,7 +135,7 @@ test.describe('the sandbox', () => {
     await card.press('Kill during the next transaction');
     await expect(ui.status).toContainText('Its transaction is still open');
     await card.press('Restart');
-    await expect(ui.status).toContainText('A restarted, and the coordinator aborted its open transaction');
+    await expect(ui.status).toContainText(toHeadline('restarted', { abortEpoch: 1 }));
     await ui.button('Stop all auto-sending').click();
     await expect(card.button('Begin')).toBeEnabled();
   });

@@ -1,4 +1,5 @@
 import { expect, type Locator } from '@playwright/test';
+import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { INPUTS } from './inputs.ts';
 import { test as base } from './lab-fixture.ts';
@@ -41,7 +42,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
     await expect(ui.message('Produce x-2, A → payments-1')).toContainText('PID 0, epoch 0, sequence 0');
     for (const name of ['Kill', 'Second instance']) await press(ui.button(name));
     for (const title of TAKEOVER) await press(findDeliver(ui, title));
-    await expect(ui.status).toContainText('A is dead, but its write is still on its way');
+    await expect(ui.status).toContainText(toHeadline('overtook', { api: 'Produce', isDead: 'true' }));
     await expect(ui.client('A')).toContainText('died in send().get()');
     await expect(ui.button('Producer state: PID 0, epoch 1')).toBeVisible();
 

@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, type Page } from '@playwright/test';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { listLanes } from '../../renderer/features/story/step-notes.ts';
+import { toHeadline } from '../support/headline.ts';
 import { readReplayPage } from '../support/snapshot/replay-page.ts';
 import { test } from './lab-fixture.ts';
 import { ExportDialog } from './pages/export-dialog.ts';
@@ -52,9 +53,9 @@ test(
       await page.setViewportSize({ width, height: 1400 });
       expect(await readPage(page, path)).toEqual(
         expect.arrayContaining([
-          'Producer A was killed. Its transaction is still open.',
-          'B fenced A, which is now a zombie.',
-          'The broker rejected A’s write, because B has replaced A.',
+          toHeadline('process', { change: 'killed', isOpen: 'true' }),
+          toHeadline('zombie', { by: 'B' }),
+          toHeadline('fenced', { call: 'write', by: 'B', cause: 'newInstance' }),
         ]),
       );
     }
@@ -65,6 +66,6 @@ test(
     await expect(page.getByText('The last run cannot be replayed')).toBeVisible();
     await expect(ui.clients.getByText('stopped')).toHaveCount(3);
     await ui.button('Replay the previous run').click();
-    await expect(page.getByText('Producer A was killed.')).toBeVisible();
+    await expect(page.getByText(toHeadline('process', { change: 'killed', isOpen: 'false' }))).toBeVisible();
   },
 );

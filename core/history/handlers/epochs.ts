@@ -117,7 +117,13 @@ export class Epochs {
       for (const map of [this.#byId, this.#takeovers]) map.set(transactionalId, seq, undefined);
       return;
     }
-    const latest = this.#byId.get(transactionalId)?.at(-1);
+    const known = this.#byId.get(transactionalId) ?? [];
+    const latest = known.at(-1);
+    // A bump that was not replicated is lost with its coordinator, and the next one can give that epoch for another reason.
+    if (data.cause === 'loaded' && latest?.producerId === producerId && latest.epoch > epoch) {
+      const kept = known.filter((each) => each.producerId !== producerId || each.epoch <= epoch);
+      this.#byId.set(transactionalId, seq, kept);
+    }
     if (epoch < 0 || (latest?.producerId === producerId && latest.epoch >= epoch)) return;
     const hasRotated = latest !== undefined && latest.producerId !== producerId;
     // Without the previous epoch, it is unknown whether EndTxn bumped the epoch, as it does only under transaction.version 2.

@@ -70,6 +70,11 @@ export function isEstablished({ transactionalId, groupId, topics }: ExternalClie
   return transactionalId !== null || groupId !== null || topics.length > 0;
 }
 
+/** Returns true if a producer only writes a consumer's input, so that the two do not form a processor. */
+function feeds({ role, topics }: ExternalClient, consumer: ExternalClient): boolean {
+  return role === 'producer' && topics.length > 0 && topics.every((topic) => consumer.topics.includes(topic));
+}
+
 /** Collects the clients outside the lab from their requests. `InstanceTracker` has recorded which instance sent each. */
 export class ExternalClients {
   readonly #add: AddEntry;
@@ -132,7 +137,7 @@ export class ExternalClients {
     // With several consumers in one OS process, a pooled producer commits for each in turn.
     const producers = isOnlyReader
       ? prefer(
-          siblings.filter(({ role }) => role !== 'consumer'),
+          siblings.filter((each) => each.role !== 'consumer' && !feeds(each, consumer)),
           ({ consumerProcess }) => consumerProcess === id,
         )
       : clients.filter(({ consumerProcess }) => readers.length === 0 && consumerProcess === id);
@@ -240,8 +245,6 @@ export class ExternalClients {
         updated = { ...updated, [key]: changes[key] };
     if (updated === client) return;
     this.#store(seq, updated);
-    if (client.role === null && updated.role !== null)
-      this.#add({ kind: 'clientAppeared', seq, atMs, process });
     if (updated.hasLeft !== client.hasLeft && isEstablished(client))
       this.#add({ kind: updated.hasLeft ? 'clientDisconnected' : 'clientReconnected', seq, atMs, process });
   }

@@ -1,9 +1,11 @@
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import type { MarkerCause, Request, Transaction } from '../entities.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import type { Decision, MarkerCause, Request, Transaction } from '../entities.ts';
 import type { AddEntry } from '../entry.ts';
 import { PRESENT, type Seq, sliceBy, Timeline, TimelineMap, trimList } from '../timeline.ts';
 import type { Clients } from './clients.ts';
+import type { ClusterState } from './cluster-state.ts';
 import type { ProducerIds } from './producer-ids.ts';
 import type { Requests } from './requests.ts';
 
@@ -26,11 +28,19 @@ export class Transactions {
   readonly #requests: Requests;
   readonly #clients: Clients;
   readonly #producerIds: ProducerIds;
+  readonly #cluster: ClusterState;
   readonly #byId = new TimelineMap<string, TransactionalId>();
   /** The transactions that are not completed, by PID. */
   readonly #current = new Map<number, Transaction>();
 
-  constructor(add: AddEntry, requests: Requests, clients: Clients, producerIds: ProducerIds) {
+  constructor(
+    add: AddEntry,
+    requests: Requests,
+    clients: Clients,
+    producerIds: ProducerIds,
+    cluster: ClusterState,
+  ) {
+    this.#cluster = cluster;
     this.#add = add;
     this.#requests = requests;
     this.#clients = clients;
@@ -71,6 +81,7 @@ export class Transactions {
   handle(event: AnyEvent): void {
     const { seq, atMs, type, data } = event;
     if (type === 'txn.stateChanged') this.#onStateChanged(event);
+    else if (type === 'replica.highWatermarkChanged') this.#onHighWatermarkChanged(event);
     else if (type === 'txn.verified') this.#add({ kind: 'verified', seq, atMs, verification: data });
     else if (type === 'txn.markerRefused') this.#add({ kind: 'markerRejected', seq, atMs, rejection: data });
     else if (type === 'txn.refused') {
@@ -105,8 +116,39 @@ export class Transactions {
     this.#byId.set(change.transactionalId, seq, change.to === 'Dead' ? undefined : id);
     id.states.set(seq, change);
     const request = this.#requests.findOpen(change.frame);
+    const lostDecision = removeLostDecision(id.transactions.at(-1), change);
     const transaction = this.#advance(id, event, request);
-    this.#add({ kind: 'transactionChanged', seq, atMs, change, transaction, request, nodeId });
+    const decision = transaction?.decision;
+    if (decision && this.#isReplicated(event)) decision.replicated ??= { seq };
+    this.#add({
+      kind: 'transactionChanged',
+      seq,
+      atMs,
+      change,
+      transaction,
+      decision,
+      lostDecision,
+      request,
+      nodeId,
+    });
+  }
+
+  #isReplicated({ nodeId, data: { to, logPartition, logOffset } }: LabEvent<'txn.stateChanged'>): boolean {
+    if (nodeId === undefined || !to.startsWith('Prepare')) return true;
+    const log = this.#cluster.findPartition({ topic: TRANSACTION_STATE, partition: logPartition });
+    return log !== undefined && log.highWatermark > logOffset;
+  }
+
+  #onHighWatermarkChanged({ seq, atMs, data }: LabEvent<'replica.highWatermarkChanged'>): void {
+    if (data.topic !== TRANSACTION_STATE || !data.isLeader) return;
+    for (const transaction of this.#current.values()) {
+      const { decision, transactionalId } = transaction;
+      if (decision === undefined || decision.replicated) continue;
+      const state = this.findState(transactionalId);
+      if (state?.logPartition !== data.partition || state.logOffset >= data.highWatermark) continue;
+      decision.replicated = { seq };
+      this.#add({ kind: 'decisionReplicated', seq, atMs, transaction, decision });
+    }
   }
 
   /** Applies a state change to the transaction that it begins, continues or ends, and returns that transaction. */
@@ -118,9 +160,6 @@ export class Transactions {
     const { transactionalId, producerId, producerEpoch: epoch, to } = data;
     const isPrepared = to.startsWith('Prepare');
     let transaction = transactions.at(-1)?.completed === undefined ? transactions.at(-1) : undefined;
-    // The decision of a coordinator that was replaced before it could replicate it never takes effect.
-    if (transaction?.decision && isOverruled(transaction.decision.isCommit, data))
-      delete transaction.decision;
     // A coordinator can load a prepared transaction whose beginning was not recorded.
     const isLoaded = isPrepared && transaction === undefined && data.partitions.length > 0;
     if (isLoaded || (to === 'Ongoing' && (transaction === undefined || transaction.decision !== undefined))) {
@@ -130,7 +169,13 @@ export class Transactions {
       this.#current.set(producerId, transaction);
     }
     if (transaction === undefined || to === 'Ongoing') return transaction;
-    transaction.decision ??= { seq, isCommit: to.endsWith('Commit'), cause: toMarkerCause(data), request };
+    transaction.decision ??= {
+      seq,
+      isCommit: to.endsWith('Commit'),
+      epoch,
+      cause: toMarkerCause(data),
+      request,
+    };
     if (isPrepared && request !== undefined) request.hasDecided = true;
     if (!isPrepared) {
       transaction.completed = { seq };
@@ -140,8 +185,17 @@ export class Transactions {
   }
 }
 
-function isOverruled(isCommit: boolean, { to, cause }: StateChange): boolean {
-  return to === 'Ongoing' ? cause === 'loaded' : to.endsWith(isCommit ? 'Abort' : 'Commit');
+/** Removes and returns a decision that a state contradicts. Its coordinator was replaced before it could replicate it. */
+function removeLostDecision(
+  transaction: Transaction | undefined,
+  { to, cause }: StateChange,
+): Decision | undefined {
+  if (transaction?.decision === undefined || transaction.completed) return undefined;
+  const { decision } = transaction;
+  const isLost = to === 'Ongoing' ? cause === 'loaded' : to.endsWith(decision.isCommit ? 'Abort' : 'Commit');
+  if (!isLost) return undefined;
+  delete transaction.decision;
+  return decision;
 }
 
 function toMarkerCause({ cause, to }: StateChange): MarkerCause | null {

@@ -7,14 +7,15 @@ export const MOMENT_NAMES = [
   ...['stored', 'storedLate', 'retried', 'duplicated', 'deduplicated', 'reprocessing', 'outputDuplicated'],
   ...['fault', 'released', 'ackLost', 'requestLost', 'recordsLost', 'lostInFailover'],
   ...['rejected', 'fenced', 'groupFenced', 'sendFailed'],
-  ...['decided', 'marker', 'committed', 'aborted', 'processed', 'endReported', 'endRepeated'],
+  ...['prepared', 'decided', 'decisionLost'],
+  ...['marker', 'committed', 'aborted', 'processed', 'endReported', 'endRepeated'],
   ...['stepping', 'sent', 'resent', 'delivered', 'responded'],
-  ...['messageLost', 'gaveUp', 'outlived', 'overtook'],
+  ...['messageLost', 'gaveUp', 'outlived', 'overtook', 'commitSurvived'],
   ...['assigned', 'partitionAdded', 'offsetsPending', 'concurrent', 'completed'],
   ...['markersWritten', 'markerRepeated', 'markersResent', 'markersRejected'],
   ...['lateApplied', 'lateIgnored', 'lateRejected'],
   ...['broker', 'leader', 'isr', 'truncated', 'rolled', 'compacted', 'segmentsDeleted', 'nothingCleaned'],
-  ...['topicDeleted', 'routine', 'busy'],
+  ...['topicDeleted', 'routine'],
 ] as const;
 export type MomentName = (typeof MOMENT_NAMES)[number];
 
@@ -56,6 +57,8 @@ export type HeadlineView = {
   readonly moment:
     | (MomentText & Pick<MomentView, 'startSeq' | 'process'> & { readonly topic: string | null })
     | null;
+  /** The time (epoch ms) at which a moment that is waiting takes a live headline, without any further event. */
+  readonly untilMs?: number;
   /** `fromMs` is the time (epoch ms) from which a live view shows it, so that a program's short transactions do not flicker. */
   readonly condition: (Condition & { readonly fromMs?: number }) | null;
 };

@@ -45,6 +45,8 @@ export type StateRecord = {
   readonly added: readonly string[];
   /** The process that InitProducerId gave the epoch to. Null for any other record. */
   readonly process: string | null;
+  /** True for a PrepareCommit or PrepareAbort that a failover can still undo. */
+  readonly isUnreplicated?: boolean;
   /** Its position in `__transaction_state`. */
   readonly partition: number;
   readonly offset: number;

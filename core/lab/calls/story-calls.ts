@@ -2,7 +2,7 @@ import { PRESENT } from '#core/history/timeline.ts';
 import type { MomentView } from '#core/lab-api/views/moment-views.ts';
 import { listHistories } from '../sources/recording.ts';
 import { findCondition } from '../views/moments/find-condition.ts';
-import { findHeadline, listMoments, type Moment } from '../views/moments/list-moments.ts';
+import { getHeadlines, listMoments, type Moment } from '../views/moments/list-moments.ts';
 import { readMotion } from '../views/story/read-motion.ts';
 import { readScene } from '../views/story/read-scene.ts';
 import type { SourceQueries } from './source-queries.ts';
@@ -17,11 +17,14 @@ export const STORY_QUERIES: SourceQueries<'story'> = {
       const scene = await readScene(seek, figure);
       return previous === undefined ? scene : { ...scene, motion: await readMotion(seek, figure, previous) };
     }),
-  'story.headline': async ({ at = PRESENT, skipsTraffic = false }, { readRecording }) => {
+  'story.headline': async ({ at = PRESENT, isLive }, { clock, readRecording }) => {
     const history = (await readRecording())?.history;
     if (history === undefined) return { moment: null, condition: null };
-    const moment = findHeadline(history, at, skipsTraffic) ?? null;
-    return { moment, condition: findCondition(history, at, moment?.topic ?? null) };
+    const headlines = getHeadlines(history);
+    const found = isLive
+      ? headlines.findLive(at, clock.nowMs())
+      : { moment: headlines.latest.at(at) ?? null };
+    return { ...found, condition: findCondition(history, at, found.moment?.topic ?? null) };
   },
   'story.moments': async ({ sinceSeq, process }, { readRecording }) => {
     const recording = await readRecording();

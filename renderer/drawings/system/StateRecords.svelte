@@ -17,7 +17,8 @@
   const { records, onSelect }: Props = $props();
   const { t } = useText();
 
-  function formatDetail({ state, epoch, added, process }: StateRecord): string {
+  function formatDetail({ state, epoch, added, process, isUnreplicated }: StateRecord): string {
+    if (isUnreplicated) return t('system.unreplicated');
     if (state.startsWith('Prepare')) return t('system.decided', { epoch });
     if (added.length > 0) return `+ ${joinFirst(added, 1)}`;
     return process
@@ -35,7 +36,10 @@
   {#each records as record, index}
     {@const { state, partition, offset } = record}
     <li
-      class={{ latest: index === records.length - 1, decided: state.startsWith('Prepare') }}
+      class={{
+        latest: index === records.length - 1,
+        decided: state.startsWith('Prepare') && !record.isUnreplicated,
+      }}
       style:--tone="var(--{getStateStyle(state).colour})"
     >
       {#if onSelect}

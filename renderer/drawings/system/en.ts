@@ -5,8 +5,10 @@ export const systemEn = {
   'system.consumers': 'Consumers',
   'system.broker': '{count, plural, =0 {Remote cluster} one {Broker} other {# brokers}}',
   'system.otherClients': 'Clients that have neither produced nor consumed',
-  'system.folded': '{count, plural, one {# other client has left} other {# other clients have left}}',
-  'system.foldedMin': 'At least {count, plural, one {# other client has} other {# other clients have}} left',
+  'system.folded':
+    '{count, plural, one {# other client has disconnected} other {# other clients have disconnected}}',
+  'system.foldedMin':
+    'At least {count, plural, one {# other client has} other {# other clients have}} disconnected',
   'system.links': 'Connections',
   'system.node':
     '{type, select, transaction {coordinator of {name}} group {coordinator of group {name}} broker {broker} other {{name}}}',
@@ -33,6 +35,7 @@ export const systemEn = {
   'system.rise.producerIdRotated': 'the PID was replaced',
   'system.rise.unknown': 'cause not recorded',
   'system.decided': 'decided, e{epoch}',
+  'system.unreplicated': 'not replicated',
   'system.undecided': 'not decided yet',
   'system.epochFor': 'epoch {epoch}, for {client}',
   'system.producerState':

@@ -7,8 +7,8 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.consumers': '컨슈머',
   'system.broker': '{count, plural, =0 {원격 클러스터} =1 {브로커} other {브로커 #대}}',
   'system.otherClients': '레코드를 쓰거나 읽지 않은 클라이언트',
-  'system.folded': '종료한 다른 클라이언트 {count, number}개',
-  'system.foldedMin': '종료한 다른 클라이언트 {count, number}개 이상',
+  'system.folded': '연결이 끝난 다른 클라이언트 {count, number}개',
+  'system.foldedMin': '연결이 끝난 다른 클라이언트 {count, number}개 이상',
   'system.links': '연결',
   'system.node':
     '{type, select, transaction {{name}의 코디네이터} group {{name} 그룹의 코디네이터} broker {브로커} other {{name}}}',
@@ -35,6 +35,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.rise.producerIdRotated': 'PID 교체',
   'system.rise.unknown': '원인 기록 없음',
   'system.decided': '결정됨, e{epoch}',
+  'system.unreplicated': '복제 전',
   'system.undecided': '아직 결정 전',
   'system.epochFor': '{client}의 에포크 {epoch}',
   'system.producerState':

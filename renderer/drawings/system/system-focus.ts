@@ -41,12 +41,22 @@ function isRelated(client: SystemClient, other: SystemClient): boolean {
   return isPeer(client, other) || client.topics.some((topic) => other.topics.includes(topic));
 }
 
+/** A producer whose connection now serves another transactional ID is only disconnected. An open transaction still needs its card. */
+function hasFinished(
+  { status, transactionalId, heldEpoch }: SystemClient,
+  { transactions }: SystemView,
+): boolean {
+  const state = transactions.find((each) => each.transactionalId === transactionalId)?.state;
+  if (state === 'Ongoing' && heldEpoch?.standing === 'current') return false;
+  return DEPARTED_STATUSES.includes(status) || (status === 'disconnected' && state !== undefined);
+}
+
 /** Returns the clients that have left and are folded into one line. A related lab client stays, because it can be restarted. */
 export function listFolded(view: SystemView, selected: SystemClient | undefined): SystemClient[] {
   const sizes = sizeCards(view, selected);
   return view.clients.filter(
     (client) =>
-      DEPARTED_STATUSES.includes(client.status) &&
+      hasFinished(client, view) &&
       !sizes.has(client.id) &&
       !(client.settings && selected && isRelated(client, selected)),
   );

@@ -22,9 +22,10 @@
     return moment?.process && !hasClients && !sandbox.stepping.isActive ? null : moment;
   });
   const { headline, detail } = $derived(moment ? formatMoment(moment, t) : formatInvitation());
-  const { checker, partition, transactionalId, errorCode } = $derived(moment?.values ?? {});
+  const { checker, partition, transactionalId, errorCode, endedBy } = $derived(moment?.values ?? {});
+  /** The usual causes of an error whose actual cause is not recorded. */
   const error = $derived(
-    moment?.name === 'rejected' ? formatErrorCode(Number(errorCode), translator) : undefined,
+    moment?.name === 'rejected' && !endedBy ? formatErrorCode(Number(errorCode), translator) : undefined,
   );
   const nodes = $derived({
     client: `client:${moment?.process}`,

@@ -33,7 +33,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
         view: sandbox.headline,
         invalidatedBy: [
           ...(['process', 'producer', 'client', 'frame', 'produce', 'fault', 'recording'] as const),
-          ...(['broker', 'cluster', 'topic', 'partition', 'log', 'txn', 'group'] as const),
+          ...(['broker', 'cluster', 'topic', 'partition', 'replica', 'log', 'txn', 'group'] as const),
         ],
       },
       {

@@ -1,11 +1,12 @@
 import { createContext } from 'svelte';
 import { SvelteSet } from 'svelte/reactivity';
-import { isExternalProcess } from '#core/base/external-process.ts';
+import { BoundedMap } from '#core/base/bounded-map.ts';
+import { EXTERNAL_CLIENTS_MAX, isExternalProcess } from '#core/base/external-process.ts';
 import { findFreeName } from '#core/base/free-name.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type { ConsumerSettings, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import type { HeadlineView } from '#core/lab-api/views/moment-views.ts';
+import type { HeadlineView, MomentName } from '#core/lab-api/views/moment-views.ts';
 import { SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { Guarantee } from '../../drawings/system/guarantee.ts';
@@ -40,6 +41,8 @@ export class SandboxStore {
   readonly stepping: SteppingStore;
   /** Whether the user has chosen the selected card, so that the view no longer follows the headline. */
   #isPinned = $state(false);
+  /** The external clients that a live headline has named, each with the kinds of its moments. */
+  readonly #announced = new BoundedMap<string, Set<MomentName>>(EXTERNAL_CLIENTS_MAX);
   readonly #drafts = new Map<string, RecordDraft>();
   readonly #labWindow: LabWindow;
   #lastShownTopic: string | undefined;
@@ -54,8 +57,12 @@ export class SandboxStore {
       async (ref) => (await session.call('clients.external', ref)).value,
     );
     this.headline = new SourceView<HeadlineView>(source.cluster, { moment: null, condition: null }, (ref) =>
-      session.call('story.headline', { ...ref, skipsTraffic: ref.at === undefined }),
+      session.call('story.headline', { ...ref, isLive: ref.at === undefined }),
     );
+    $effect(() => {
+      const { untilMs } = this.headline.value;
+      if (untilMs !== undefined && labWindow.ticker.nowMs >= untilMs) this.headline.invalidate();
+    });
   }
 
   /** The headline's second line. */
@@ -127,19 +134,27 @@ export class SandboxStore {
     this.#labWindow.labStore.selectedProcessId = id;
   }
 
-  /** Selects a card, which then stays open whatever the headline is about. */
+  /** Selects a card, which then stays open. A lab process gives way only to an external program that has just started. */
   pinClient(client: { readonly id: string }): void {
     this.selectClient(client);
     this.#isPinned = true;
   }
 
-  /** Selects the client of a new live headline. One lab process does not take over from another, whose buttons the user is pressing. */
+  /**
+   * Selects the client of a new live headline. The user is pressing the buttons of a selected lab process, so only an external program
+   * takes over from that, and only when it does something for the first time.
+   */
   followHeadline(): void {
     const { cursor, labStore } = this.#labWindow;
-    const id = this.headline.value.moment?.process;
-    const hasSelection = labStore.selectedProcessId === this.selectedId;
-    if (!id || cursor.isPast || (hasSelection && this.#isPinned)) return;
-    if (isExternalProcess(id) || this.process === undefined || !hasSelection) this.#select(id);
+    const { moment } = this.headline.value;
+    if (!moment?.process || cursor.isPast) return;
+    const { process: id, name } = moment;
+    const names = isExternalProcess(id) ? (this.#announced.get(id) ?? new Set<MomentName>()) : undefined;
+    const takesOver = this.#isPinned
+      ? this.process !== undefined && names?.size === 0
+      : this.process === undefined || names?.has(name) === false;
+    if (names) this.#announced.set(id, names.add(name));
+    if (takesOver || labStore.selectedProcessId !== this.selectedId) this.#select(id);
   }
 
   /** Returns the reactive composer fields of a producer. */

@@ -9,7 +9,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
-  import { formatMoment } from '../story/moments/format-moment.ts';
+  import { formatHeadline } from '../story/moments/format-moment.ts';
   import { drawMoments } from './timeline-strip.ts';
 
   const labWindow = useLabWindow();
@@ -35,7 +35,7 @@
     if (!slider.hasHistory) return t('slider.noHistory');
     if (cursor.shown === null) return moments.length === 0 ? t('timeline.empty') : '';
     const moment = slider.findMoment(cursor.shown);
-    if (moment !== undefined) return formatMoment(moment, t).headline;
+    if (moment !== undefined) return formatHeadline(moment, t);
     return t(slider.isTruncated ? 'slider.evicted' : 'slider.start');
   });
 

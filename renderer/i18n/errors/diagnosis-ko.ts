@@ -84,7 +84,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.prepare.held':
     '샌드박스에서 WriteTxnMarkers 요청이나 그 응답이 보류되어 있습니다. 코디네이터는 이 메시지가 전달될 때까지 기다립니다.',
   'diagnosis.prepare.advice':
-    '트랜잭션은 결과가 정해졌지만 아직 완료되지 않았습니다. 코디네이터가 실행 중인지, 다음 파티션에 리더와 충분한 ISR이 있는지 확인하세요: {partitions}.',
+    '코디네이터가 결과를 기록했지만 트랜잭션은 아직 완료되지 않았습니다. 코디네이터가 실행 중인지, 다음 파티션에 리더와 충분한 ISR이 있는지 확인하세요: {partitions}.',
   'diagnosis.ending.fenced':
     '다른 인스턴스나 관리 클라이언트가 {transactionalId} ID를 넘겨받아 열린 트랜잭션이 중단되고 에포크 {epoch}의 프로듀서가 펜싱되었습니다.',
   'diagnosis.ending.abort-then-init':

@@ -49,7 +49,7 @@ export const termsEn = {
   'term.twoPhaseCommit':
     'Two-phase commit: the coordinator first records its decision, and then writes the markers. Unlike in a database’s two-phase commit, the partitions do not vote.',
   'term.transactionVersion':
-    'transaction.version: the version of the transaction protocol. TV2 (KIP-890, Kafka 4.0) bumps the epoch after every transaction; TV1 does not.',
+    'transaction.version: the version of the transaction protocol. TV2 (KIP-890, Kafka 4.0) bumps the epoch after every transaction; TV1 does not. A client without TV2 support uses the older protocol on any broker.',
   'term.readCommitted':
     'read_committed: the consumer reads up to the last stable offset and skips aborted records.',
   'term.readUncommitted':

@@ -51,7 +51,7 @@ export const termsKo: Record<keyof typeof termsEn, string> = {
   'term.twoPhaseCommit':
     '2단계 커밋: 코디네이터가 결정을 먼저 기록한 뒤 마커를 쓰는 방식입니다. DB의 2단계 커밋과 달리 파티션에 찬반을 묻지 않습니다.',
   'term.transactionVersion':
-    'transaction.version: 트랜잭션 프로토콜의 버전입니다. TV2(KIP-890, Kafka 4.0)는 트랜잭션이 끝날 때마다 에포크를 올리고, TV1은 올리지 않습니다.',
+    'transaction.version: 트랜잭션 프로토콜의 버전입니다. TV2(KIP-890, Kafka 4.0)는 트랜잭션이 끝날 때마다 에포크를 올리고, TV1은 올리지 않습니다. TV2를 지원하지 않는 클라이언트는 브로커 설정과 관계없이 이전 프로토콜을 씁니다.',
   'term.readCommitted':
     'read_committed: 컨슈머가 마지막 안정 오프셋 직전까지 읽고, 중단된 레코드는 건너뜁니다.',
   'term.readUncommitted':

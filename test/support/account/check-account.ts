@@ -82,7 +82,7 @@ async function listMoments(calls: LabHandlers) {
 
 async function checkPresent(calls: LabHandlers, model: ButtonModel): Promise<void> {
   expect((await listMoments(calls)).map(toHeadline)).toEqual(model.slides.map(({ headline }) => headline));
-  const { moment, condition } = await calls['story.headline']({ skipsTraffic: true });
+  const { moment, condition } = await calls['story.headline']({ isLive: true });
   if (moment?.name !== 'rebalance')
     expect(toHeadline(moment)).toBe(model.slides.findLast(({ isTraffic }) => !isTraffic)?.headline);
   const conditions = model.listConditions();

@@ -51,6 +51,7 @@ export class StepModel {
   #hasEnded = false;
   #isReplaced = false;
   #hasMarkers = false;
+  #hasDiedInCommit = false;
 
   constructor(version: 1 | 2, flow: Flow) {
     const apis = [
@@ -288,6 +289,8 @@ export class StepModel {
         this.#show(
           `A is ${this.#a.isDead ? 'dead' : 'fenced'}, but its ${toNoun(late)} is still on its way.`,
         );
+      else if (client === this.#b && this.#hasDiedInCommit)
+        this.#show('A is gone, but its transaction was committed.');
       else
         this.#show(confirmation ?? `${this.#role} ${client.name} received the ${toResponseNoun(message)}.`);
       client.apis.shift();
@@ -297,6 +300,7 @@ export class StepModel {
 
   #complete(): void {
     this.state = this.state.replace('Prepare', 'Complete');
+    this.#hasDiedInCommit = this.#outcome === 'commit' && this.#a.isDead === true;
     this.#data.isAdded = this.#offsets.isAdded = false;
     this.#show(`The coordinator completed the ${this.#outcome} of A’s transaction.`);
     for (const client of [this.#a, this.#b].filter(({ isBlocked }) => isBlocked)) {

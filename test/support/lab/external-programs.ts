@@ -14,14 +14,20 @@ type Config = Readonly<Record<string, string>>;
 
 /** Starts a lab on simulated time with the topic `pay`, for external programs whose clients all have the client.id `app`. */
 export async function startProgramLab(brokerCount: BrokerCount = 1) {
-  const driver = new ReplayLab(await SimLab.start(brokerCount));
-  const { sim, calls } = driver;
+  const sim = await SimLab.start(brokerCount);
+  await sim.settle(sim.lab.createTopic('pay', 3));
+  return attachPrograms(sim);
+}
+
+/** Prepares a lab for external programs, whose OS processes it then identifies. */
+export function attachPrograms(sim: SimLab) {
+  const driver = new ReplayLab(sim);
+  const { calls } = driver;
   const { lab } = sim;
   const owners = new Map<number, number>();
   let lastOsPid = 0;
   driver.live = { subject: 'sandbox' };
   lab.scope.add(identifyClients(lab, async () => owners));
-  await sim.settle(lab.createTopic('pay', 3));
   const listCards = async (ref: SourceRef = {}) =>
     ((await calls['diagrams.system'](ref))?.clients ?? []).map(
       ({ id, role, status, isShared }) =>

@@ -94,7 +94,7 @@ export class SequenceLab {
 
   /** Returns the name and values of the live headline, and the name of its condition. */
   async readHeadline(at?: number) {
-    const { moment, condition } = await this.calls['story.headline']({ at, skipsTraffic: true });
+    const { moment, condition } = await this.calls['story.headline']({ at, isLive: true });
     return { ...moment?.values, name: moment?.name, condition: condition?.name };
   }
 

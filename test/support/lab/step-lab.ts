@@ -110,7 +110,7 @@ export class StepLab {
 
   /** Returns the live text, or that at a position. Checks that it is complete in both languages. */
   async read(at?: number): Promise<{ readonly headline: string; readonly body: string }> {
-    const { moment, condition } = await this.calls['story.headline']({ at, skipsTraffic: at === undefined });
+    const { moment, condition } = await this.calls['story.headline']({ at, isLive: at === undefined });
     const narration = { kind: 'moment', ...requireNonNull(moment, 'a moment'), condition } as const;
     for (const text of [en, ko])
       expect(Object.values(formatCaption(narration, text)).join(' ')).not.toMatch(/[{}⟦⟪?]|NaN|unknown/);

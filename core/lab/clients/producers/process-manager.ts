@@ -11,7 +11,8 @@ import { LabProcess, type LabProcessOptions } from './lab-process.ts';
 import type { ProcessLauncher } from './launcher.ts';
 import { RecordNumbers } from './record-numbers.ts';
 
-const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+/** Without I, which a sentence such as "I fenced H" turns into a pronoun. */
+const LETTERS = 'ABCDEFGHJKLMNOPQRSTUVWXYZ';
 /** Matches a label: its letter and its round. */
 export const PROCESS_LABEL = /^([A-Z])(\d{0,4})$/;
 /** The maximum number of running processes. Each uses about 50 MB of memory. */

@@ -3,6 +3,7 @@
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { Request } from '#core/history/entities.ts';
+import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
 import { isStepped } from '#core/history/stepping.ts';
 import type { Seq } from '#core/history/timeline.ts';
@@ -11,22 +12,26 @@ import type { MomentName, NarrationValues } from '#core/lab-api/views/moment-vie
 import type { InputReads } from './input-reads.ts';
 
 /**
- * The claim of a moment to the live headline.
+ * The claim of a moment to the live headline; see `Headlines`.
  * - `fault`: something failed, was lost or was fenced.
  * - `action`: the result of the user's own action.
- * - `notice`: a client left, or the broker acted on its own timer.
- * - `arrival`: an external client appeared.
- * - `traffic`: a running program's ordinary work, or a detail of an earlier moment.
+ * - `outcome`: the result of an external program's work, such as a commit.
+ * - `progress`: a step towards one, such as a write in an open transaction.
+ * - `background`: a lab client's automatic work, or a detail of an earlier moment. Only the story has it.
  */
-export type Weight = 'fault' | 'action' | 'notice' | 'arrival' | 'traffic';
+export type Weight = 'fault' | 'action' | 'outcome' | 'progress' | 'background';
 
 /** A change that a user would recognise. */
 export interface Change {
   readonly name: MomentName;
   /** Without those that name its client. */
   readonly values?: NarrationValues;
-  /** By default `traffic` if the client runs by itself, and otherwise `action`. */
+  /** By default `outcome` or `progress` for an external client, `background` for a lab client in auto mode, and otherwise `action`. */
   readonly weight?: Weight | undefined;
+  /** True for a step of a client's work that is not its result. */
+  readonly isProgress?: boolean;
+  /** True if a timeout caused it, and the user did not skip to that. */
+  readonly isTimed?: boolean;
   /** The process ID of the client that it is about. Null if that client is unknown. */
   readonly process?: string | null | undefined;
   /** The position at which that client acted, which identifies the instance of a process that has restarted since. */
@@ -51,6 +56,8 @@ export interface Context {
   /** The latest change, and the time since it. */
   readonly last: Change | undefined;
   readonly sinceLastMs: number;
+  /** The latest wait that the user skipped. */
+  readonly skipped: Entry<'timeSkipped'> | undefined;
   /** Returns the latest change of a process or, of those without a client, of a partition name. */
   findPrevious(subject: string | null): Change | undefined;
 }

@@ -1,77 +1,139 @@
+/**
+ * Chooses the live headline, by three rules:
+ *
+ * 1. A fault or the result of the user's action shows at once, and gets `READING_MS` to be read.
+ * 2. What programs and timers do meanwhile waits, and then the latest outcome shows.
+ * 3. What a program keeps repeating waits until it stops, so a busy one takes the headline only once.
+ */
+import { BoundedMap } from '#core/base/bounded-map.ts';
 import { type Seq, type Stamp, Timeline } from '#core/history/timeline.ts';
 import type { HeadlineView, MomentText } from '#core/lab-api/views/moment-views.ts';
 import type { Change, Weight } from './change.ts';
 
-/** The time for which a fault keeps the headline from clients that come and go, as they do when a program handles it. */
-const FAULT_HOLD_MS = 30_000;
-/** The time to read a notice while another program is at work. */
-const NOTICE_HOLD_MS = 10_000;
-const NEVER = Number.POSITIVE_INFINITY;
+/** The time to read a headline. It is also the longest pause within a series of repetitions. */
+const READING_MS = 8_000;
+const SERIES_MAX = 1_000;
+const WAITING_MAX = 20;
 
-/** The time after which a moment (row) displaces the headline (column). */
-const HOLDS_MS: Readonly<Record<Weight, Readonly<Record<Weight, number>>>> = {
-  fault: { fault: 0, action: 0, notice: 0, arrival: 0, traffic: 0 },
-  action: { fault: 0, action: 0, notice: 0, arrival: 0, traffic: 0 },
-  notice: { fault: FAULT_HOLD_MS, action: 0, notice: 0, arrival: 0, traffic: 0 },
-  arrival: { fault: FAULT_HOLD_MS, action: 0, notice: 0, arrival: 0, traffic: 0 },
-  traffic: { fault: NEVER, action: NEVER, notice: NOTICE_HOLD_MS, arrival: 0, traffic: 0 },
+/** While a headline is being read, only a moment of at least its rank replaces it. */
+const RANKS: Readonly<Record<Weight, number>> = {
+  fault: 3,
+  action: 3,
+  outcome: 2,
+  progress: 1,
+  background: 0,
 };
-
-/** This many moments of traffic within this time are too many to read. */
-const PACE = { count: 12, periodMs: 10_000 };
 
 /** A moment in the headline. */
 export type Headline = NonNullable<HeadlineView['moment']>;
 
-/** Follows the sandbox's latest moment, and the one that leads a live view because nothing of equal weight has followed it. */
+interface Candidate {
+  readonly headline: Headline;
+  readonly weight: Weight;
+  readonly isTimed: boolean;
+  /** Equal for moments that repeat each other, such as the commits of one producer. */
+  readonly series: string;
+  /** The time (epoch ms) from which it is shown or, while it waits, from which it may be. */
+  readonly fromMs: number;
+}
+
+interface State {
+  readonly shown: Candidate;
+  /** At most one per client, oldest first. */
+  readonly waiting: readonly Candidate[];
+}
+
+/** Follows the sandbox's latest moment, and the one that a live view shows. */
 export class Headlines {
   readonly latest = new Timeline<Headline>();
-  readonly leading = new Timeline<Headline>();
-  #lead: { readonly weight: Weight; readonly atMs: number } = { weight: 'traffic', atMs: 0 };
-  /** The client whose arrival a fault kept from the headline. Its later traffic counts as that arrival. */
-  #unannounced: string | null | undefined;
-  /** The latest moments of traffic. */
-  readonly #traffic: (Headline & { readonly atMs: number })[] = [];
+  readonly #states = new Timeline<State>();
+  /** The time of each series' latest moment. */
+  readonly #seriesMs = new BoundedMap<string, number>(SERIES_MAX);
 
   /** Adds a moment, or a later state of the last one. */
   add(
     moment: Change & MomentText & { readonly weight: Weight; readonly startSeq: Seq },
     { seq, atMs }: Stamp,
   ): void {
-    const { name, values, weight, startSeq, process = null } = moment;
+    const { name, values, weight, startSeq, process = null, isTimed = false } = moment;
     const headline = { name, values, startSeq, process, topic: moment.partition?.topic ?? null };
-    const leading = this.leading.latest;
-    const isTooFast = weight === 'traffic' && this.#measurePace(headline, atMs);
-    // The next run of a program makes the epochs of its last fault out of date.
-    const isNextRun = name === 'replaced' && values['transactionalId'] === leading?.values['transactionalId'];
-    const claim = weight === 'traffic' && process === this.#unannounced ? 'arrival' : weight;
-    const isHeld = !isNextRun && Math.max(0, atMs - this.#lead.atMs) < HOLDS_MS[claim][this.#lead.weight];
-    if (!isHeld || weight === 'arrival') this.#unannounced = isHeld ? process : undefined;
+    const added = { headline, weight, isTimed, series: `${name} ${process}`, fromMs: atMs };
+    const isRepeated = Math.abs(atMs - (this.#seriesMs.get(added.series) ?? -Infinity)) < READING_MS;
+    this.#seriesMs.set(added.series, atMs);
     this.latest.set(seq, headline);
-    if (isHeld || (isTooFast && leading?.name === 'busy')) return;
-    const isBusy = isTooFast && moment.isRoutine && this.#isRepeated(headline);
-    const topic = headline.topic ?? '';
-    this.leading.set(seq, isBusy ? { ...headline, name: 'busy', values: { ...values, topic } } : headline);
-    this.#lead = { weight, atMs };
+    if (weight === 'background') return;
+    const before = this.#states.latest;
+    this.#states.set(
+      seq,
+      before ? advance(offer(advance(before, atMs), added, isRepeated), atMs) : show(added),
+    );
+  }
+
+  /**
+   * Returns the live headline at a position, and the time (epoch ms) at which one that waits will replace it.
+   * @param nowMs By default the time of the position's last moment.
+   */
+  findLive(at: Seq, nowMs = -Infinity): Omit<HeadlineView, 'condition'> {
+    const recorded = this.#states.at(at);
+    if (recorded === undefined) return { moment: this.latest.at(at) ?? null };
+    const state = advance(recorded, nowMs);
+    const next = findNext(state);
+    return { moment: state.shown.headline, ...(next && { untilMs: next.dueMs }) };
   }
 
   /** Discards what is needed only before `horizon`. The headline at that position remains. */
   trim(horizon: Seq): void {
     this.latest.trim(horizon);
-    this.leading.trim(horizon);
+    this.#states.trim(horizon);
   }
+}
 
-  /** Adds a moment of traffic, and returns true if they follow each other too quickly. */
-  #measurePace(headline: Headline, atMs: number): boolean {
-    const traffic = this.#traffic;
-    if (traffic.at(-1)?.startSeq === headline.startSeq) traffic.pop();
-    if (traffic.push({ ...headline, atMs }) > PACE.count) traffic.shift();
-    return traffic.length === PACE.count && atMs - (traffic[0]?.atMs ?? 0) < PACE.periodMs;
-  }
+function show(shown: Candidate): State {
+  return { shown, waiting: [] };
+}
 
-  /** Returns true if a client has done the same to the same topic earlier in the latest traffic. */
-  #isRepeated({ name, process, topic }: Headline): boolean {
-    const isSame = (each: Headline) => each.name === name && each.process === process && each.topic === topic;
-    return process !== null && this.#traffic.slice(0, -1).some(isSame);
-  }
+/** Shows a new moment, or lets it wait in the place of its client's previous one. */
+function offer({ shown, waiting }: State, added: Candidate, isRepeated: boolean): State {
+  const { process } = added.headline;
+  // The system clock can be set back, which must not make a moment wait for as long.
+  if (rank(added, shown) === RANKS.action || added.fromMs < shown.fromMs - READING_MS) return show(added);
+  const others = waiting.filter(({ headline }) => headline.process !== process);
+  // A repetition of the headline updates its figures, such as the offset of the latest marker.
+  if (added.series === shown.series && added.weight === shown.weight)
+    return { shown: { ...shown, headline: added.headline }, waiting: others };
+  // After "B fenced A", for example, B's first writes would only hide the zombie.
+  const followsFault = shown.weight === 'fault' && added.fromMs < shown.fromMs + READING_MS;
+  const hasOutcome = waiting.some(
+    ({ headline, weight }) => headline.process === process && weight !== 'progress',
+  );
+  if (added.weight === 'progress' && (followsFault || hasOutcome)) return { shown, waiting };
+  const isUnfinished = shown.weight === 'progress' && shown.headline.process === process;
+  const fromMs = added.fromMs + (isRepeated && !isUnfinished ? READING_MS : 0);
+  return { shown, waiting: [...others, { ...added, fromMs }].slice(-WAITING_MAX) };
+}
+
+/** Shows the moments that are due by a time. The headline never returns to an earlier moment. */
+function advance(state: State, nowMs: number): State {
+  const next = findNext(state);
+  if (next === undefined || next.dueMs > nowMs) return state;
+  const waiting = state.waiting.slice(state.waiting.indexOf(next.candidate) + 1);
+  return advance({ shown: { ...next.candidate, fromMs: next.dueMs }, waiting }, nowMs);
+}
+
+/** Returns the waiting moment that is due first: of several, the latest outcome. */
+function findNext({ shown, waiting }: State) {
+  return waiting
+    .map((candidate) => {
+      const readMs = shown.fromMs + (rank(candidate, shown) < RANKS[shown.weight] ? READING_MS : 0);
+      return { candidate, dueMs: Math.max(candidate.fromMs, readMs) };
+    })
+    .sort((a, b) => b.dueMs - a.dueMs || rank(a.candidate, shown) - rank(b.candidate, shown))
+    .at(-1);
+}
+
+/** A moment need not wait for a headline that it completes, such as a kill's "still open" or the release of its own request. */
+function rank({ headline, weight, isTimed }: Candidate, shown: Candidate): number {
+  const isSameClient = headline.process === shown.headline.process;
+  if (isTimed) return isSameClient ? RANKS.action : RANKS.outcome;
+  return RANKS[isSameClient && shown.weight === 'action' ? 'action' : weight];
 }

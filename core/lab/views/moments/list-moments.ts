@@ -1,6 +1,7 @@
 /** Divides a history into moments. The headline, the slider, stories and the choice of excerpts all read this one list. */
 
 import { BoundedMap } from '#core/base/bounded-map.ts';
+import { isExternalProcess } from '#core/base/external-process.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
@@ -9,7 +10,7 @@ import { isStepped } from '#core/history/stepping.ts';
 import { countBy, type Seq } from '#core/history/timeline.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { type Change, isUnattended, nameClient, type Position, type Weight } from './change.ts';
-import { type Headline, Headlines } from './headlines.ts';
+import { Headlines } from './headlines.ts';
 import { InputReads } from './input-reads.ts';
 import { narrate } from './narrate.ts';
 
@@ -41,13 +42,9 @@ export function listMoments(history: History, sinceSeq: Seq = 0): readonly Momen
   return moments.slice(countBy(moments, sinceSeq - 1));
 }
 
-/**
- * Returns the sandbox's latest moment as it was at a position.
- * @param skipsTraffic Returns an earlier moment if that has more weight; see `Headlines`.
- */
-export function findHeadline(history: History, at: Seq, skipsTraffic: boolean): Headline | undefined {
-  const { latest, leading } = getList(history).headlines;
-  return (skipsTraffic ? leading : latest).at(at);
+/** Returns the sandbox's headlines. */
+export function getHeadlines(history: History): Pick<Headlines, 'latest' | 'findLive'> {
+  return getList(history).headlines;
 }
 
 /** Returns a text that is equal for moments that repeat each other, such as two kills. */
@@ -75,6 +72,7 @@ class MomentList {
   readonly #inputs: InputReads;
   readonly #bySubject = new BoundedMap<string | null, Change>(SUBJECTS_MAX);
   #lastEntry: Entry | undefined;
+  #skipped: Entry<'timeSkipped'> | undefined;
   /** The last moment, until something else begins. */
   #open: GrowingMoment | undefined;
 
@@ -104,9 +102,11 @@ class MomentList {
       inputs: this.#inputs,
       last,
       sinceLastMs: entry.atMs - (last?.entry.atMs ?? 0),
+      skipped: this.#skipped,
       findPrevious: this.#findPrevious,
     };
     this.#lastEntry = entry;
+    if (entry.kind === 'timeSkipped') this.#skipped = entry;
     this.#inputs.add(entry);
     const change = narrate(entry, context);
     if (this.#open !== undefined && (change !== undefined || isOpening(entry))) {
@@ -152,12 +152,14 @@ class MomentList {
 }
 
 /** The user has requested every message of a stepped client, and other programs must not take the headline from one that waits. */
-function weigh({ name, process = null, weight }: Change, position: Position): Weight {
+function weigh({ process = null, weight, isProgress }: Change, position: Position): Weight {
   const { history, at } = position;
-  const usual = weight ?? (isUnattended(position, process) ? 'traffic' : 'action');
-  if (usual === 'fault' || usual === 'action' || !history.faults.stepping.at(at)?.isOn) return usual;
-  if (isStepped(history, process, at)) return usual === 'notice' || name === 'connection' ? usual : 'action';
-  return history.faults.held.values(at).length > 0 ? 'traffic' : usual;
+  if (weight === 'fault' || weight === 'action') return weight;
+  if (isStepped(history, process, at)) return weight ?? 'action';
+  const isProgram = process === null || isExternalProcess(process);
+  if (weight === undefined && !isProgram) return isUnattended(position, process) ? 'background' : 'action';
+  const isStopped = history.faults.held.values(at).some(({ fault }) => fault.isStep);
+  return isStopped ? 'background' : (weight ?? (isProgress ? 'progress' : 'outcome'));
 }
 
 /** Returns true if the change of an entry is a later state of a moment. Each release of a message begins a new one. */

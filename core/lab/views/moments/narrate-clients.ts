@@ -2,9 +2,8 @@
 
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { Entry } from '#core/history/entry.ts';
+import type { Entry, Rebalance } from '#core/history/entry.ts';
 import { isStepped } from '#core/history/stepping.ts';
-import { getTransactionStatus } from '#core/history/transaction.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { type Change, type Context, isAlive, type Position, type Weight } from './change.ts';
 import { isFailure } from './narrate-responses.ts';
@@ -49,37 +48,27 @@ export function narrateAutoSend({ process, recordsPerSecond: rate }: Entry<'auto
   return { name: 'autoSend', process, weight: 'action', values: { rate } };
 }
 
-/** Narrates the arrival or departure of an external client. */
+/** Narrates the departure or return of an external client, if it has an open transaction or is a zombie. Its card shows the others. */
 export function narrateConnection(
-  { kind, process }: Entry<'clientAppeared' | 'clientReconnected' | 'clientDisconnected'>,
+  { kind, process }: Entry<'clientReconnected' | 'clientDisconnected'>,
   context: Context,
 ): Change | undefined {
   const { history, at } = context;
-  if (history.externalClients.findCard(process, at) !== process) return undefined;
-  const base = { name: 'connection', process } as const;
-  if (kind !== 'clientDisconnected') {
-    const values = { change: kind === 'clientAppeared' ? 'connected' : 'reconnected', isOpen: 'false' };
-    // The headline of its disconnection reports an open transaction, which can now change.
-    const wasLost = context.findPrevious(process)?.values?.['isOpen'] === 'true';
-    return { ...base, values, weight: wasLost ? 'action' : 'arrival', key: toStartKey(process) };
-  }
-  const { transactionalId } = history.externalClients.find(process, at) ?? {};
-  const isOpen = hasOpenTransaction(context, process, transactionalId);
   const previous = context.findPrevious(process);
+  const base = { name: 'connection', process, weight: 'fault' } as const;
+  if (kind === 'clientReconnected') {
+    const values = { change: 'reconnected', isOpen: 'false' };
+    return previous?.name === 'connection' ? { ...base, values, weight: 'action' } : undefined;
+  }
   // The headline must stop calling it a zombie, and still tell of the takeover.
   if (previous?.name === 'zombie')
-    return {
-      ...base,
-      weight: 'fault',
-      values: { change: 'fenced', by: previous.values?.['by'] ?? '?', isOpen: 'false' },
-    };
-  // A program closes a producer that was fenced, which adds nothing to the rejection.
-  const weight = previous?.name === 'fenced' ? 'traffic' : 'notice';
-  return {
-    ...base,
-    values: { change: 'disconnected', isOpen: String(isOpen) },
-    weight: isOpen ? 'fault' : weight,
-  };
+    return { ...base, values: { change: 'fenced', by: previous.values?.['by'] ?? '?', isOpen: 'false' } };
+  const isOpen = hasOpenTransaction(
+    context,
+    process,
+    history.externalClients.find(process, at)?.transactionalId,
+  );
+  return isOpen ? { ...base, values: { change: 'disconnected', isOpen: 'true' } } : undefined;
 }
 
 /**
@@ -105,8 +94,8 @@ export function narrateInitialization(entry: Entry<'epochAssigned'>, context: Co
       isNewInstance && takeover?.fenced !== process && toProcessLabel(takeover?.fenced ?? null);
     return { name: 'assigned', process, values: { ...values, previous: previous || 'none' } };
   }
-  if (!isNewInstance) return { name: 'renewed', process, values, weight: 'traffic' };
-  const usual: Weight = isExternalProcess(process) ? 'arrival' : 'action';
+  if (!isNewInstance) return { name: 'renewed', process, values, weight: 'background' };
+  const usual: Weight = isExternalProcess(process) ? 'progress' : 'action';
   const base = { process, values, key: toStartKey(process), weight: hasAborted ? 'fault' : usual } as const;
   // The clients of an old log snapshot are known only by a client.id, which several instances can share.
   const isShared = takeover?.fenced === process && isExternalProcess(process);
@@ -141,26 +130,35 @@ export function narrateRebalance(
     ...(isRemoved && { role: findPrevious(process)?.values?.['role'] ?? 'unknown' }),
     ...(move && { partition: partitionName(move), from: toLabel(move.from), to: toLabel(move.to) }),
   };
-  // A transactional processor joins just after its takeover, which says more.
-  const isOwn = history.processes.find(process, at)?.settings.transactionalId === null;
-  const isArrival = isExternalProcess(process) && left.length === 0;
-  const isLoss = move !== undefined && left.some((member) => isUnfencedProgram({ history, at }, member));
   const key = last?.values?.['change'] === 'starting' && toStartKey(process);
   return {
     name: 'rebalance',
     process,
     values,
     ...(key && { key }),
-    weight: isOwn || isLoss ? 'action' : isArrival ? 'arrival' : 'notice',
+    weight: weighRebalance(process, rebalance, { history, at }),
+    isTimed: expired.length > 0,
   };
 }
 
-/** Returns true for an external member whose loss is news, and not the consequence of a fencing. */
-function isUnfencedProgram({ history, at }: Position, member: string): boolean {
-  const { externalClients, epochs } = history;
-  const card = externalClients.find(externalClients.findCard(member, at), at);
-  const { producerId = -1, epoch = -1 } = card?.producer ?? {};
-  return card !== undefined && epochs.findEndings(producerId, epoch, at).takeover === undefined;
+function weighRebalance(process: string, { left, moves }: Rebalance, position: Position): Weight {
+  if (position.history.processes.find(process, position.at)?.settings.transactionalId === null)
+    return 'action';
+  if (left.length === 0) return 'progress';
+  // The end of a program's last transaction, or its takeover, says more than that its consumer has left.
+  return moves.length > 0 && left.some((member) => !isFenced(position, member)) ? 'outcome' : 'background';
+}
+
+/** Returns true for a member whose producer has been replaced by another instance. */
+function isFenced({ history, at }: Position, member: string): boolean {
+  const { externalClients, processes, epochs } = history;
+  const external = externalClients.find(externalClients.findCard(member, at), at)?.producer;
+  const own = processes.find(member, at)?.reported;
+  const [producerId = -1, epoch = -1] = [
+    (external ?? own)?.producerId,
+    external?.epoch ?? own?.producerEpoch,
+  ];
+  return epochs.findEndings(producerId, epoch, at).takeover !== undefined;
 }
 
 function toStartKey(process: string): string {
@@ -174,5 +172,5 @@ function hasOpenTransaction(
 ): boolean {
   const last = history.transactions.findLatest(transactionalId, at);
   if (last?.process !== process || history.processes.hasRestarted(process, last.epochSeq, at)) return false;
-  return getTransactionStatus(last, at) === 'open';
+  return history.transactions.findState(last.transactionalId, at)?.to === 'Ongoing';
 }

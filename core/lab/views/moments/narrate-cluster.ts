@@ -37,7 +37,7 @@ export function narrateLeadership(entry: Entry<'leadershipChanged'>, { last }: C
     isr,
     isUnclean: String(isUnclean),
   };
-  return { name, partition, values, key, weight: isUnclean ? 'fault' : 'traffic' };
+  return { name, partition, values, key, weight: isUnclean ? 'fault' : 'background' };
 }
 
 /** Narrates the removal of records that a follower has and its leader lacks. */
@@ -83,7 +83,7 @@ export function narrateLogChange({ change, partition }: Entry<'logChanged'>, con
       ...(name === 'compacted' && describeTombstone(partition, context)),
     },
     key: change,
-    weight: name === 'rolled' ? 'action' : isForSize ? 'traffic' : 'notice',
+    weight: name === 'rolled' ? 'action' : isForSize ? 'background' : 'outcome',
   };
 }
 

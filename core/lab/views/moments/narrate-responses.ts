@@ -195,7 +195,8 @@ function explainFailure(failure: Failure, context: Context): Pick<Change, 'name'
       ...(isEpochError(errorCode) &&
         comparison['checker'] !== 'unknown' && { ...sent, ...comparison, staleEpoch: epoch }),
     };
-    if (failure.heldSeq === undefined) return { name: 'rejected', values };
+    if (failure.heldSeq === undefined)
+      return { name: 'rejected', values: { ...values, ...describeOwnBump(failure, context) } };
     const latestSeq = context.history.transactions.findLatest(transactionalId, context.at)?.seq ?? 0;
     return { name: 'lateRejected', values: { ...values, isEarlier: String(failure.heldSeq < latestSeq) } };
   }
@@ -214,6 +215,17 @@ function describeComparison(failure: Failure, { history, at }: Context): Narrati
   if (typeof partitionEpoch === 'number') return { checker: 'partition', currentEpoch: partitionEpoch };
   const currentEpoch = history.epochs.list(transactionalId ?? '', at).at(-1)?.epoch ?? -1;
   return { checker: currentEpoch > producerEpoch ? 'coordinator' : 'unknown', currentEpoch };
+}
+
+/** Returns the call with which a producer itself ended the epoch of its rejected request, as every EndTxn does under TV2. */
+function describeOwnBump(failure: Failure, { history, at }: Context): NarrationValues | undefined {
+  const { call, errorCode, transactionalId, producerId, producerEpoch } = failure;
+  const { cause } =
+    history.epochs
+      .list(transactionalId ?? '', at)
+      .find((each) => each.producerId === producerId && each.epoch === producerEpoch + 1) ?? {};
+  if (!isEpochError(errorCode) || !cause?.startsWith('endTxn')) return undefined;
+  return { endedBy: cause === 'endTxnAbort' ? 'abort' : call === 'commit' ? 'sameCommit' : 'commit' };
 }
 
 function isStepBlocked(request: Request, errorCode: number, { history, at }: Context): boolean {

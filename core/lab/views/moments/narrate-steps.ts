@@ -6,6 +6,7 @@ import type { Entry } from '#core/history/entry.ts';
 import { getCallerOutcome, isDiscarded } from '#core/history/request.ts';
 import { hasSenderDied, isAbandoned, listHolds } from '#core/history/stepping.ts';
 import { isBy, sliceBy } from '#core/history/timeline.ts';
+import { getTransactionStatus } from '#core/history/transaction.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
@@ -15,14 +16,17 @@ import { type Change, type Context, isAlive, type Position } from './change.ts';
 const REACTION_MS = 250;
 
 /** Narrates the switch. */
-export function narrateStepping({ isOn, target }: Entry<'steppingChanged'>): Change {
+export function narrateStepping(
+  { isOn, target }: Entry<'steppingChanged'>,
+  { history, at }: Context,
+): Change {
   const scope = !isOn ? 'off' : target === null ? 'next' : target.transactionalId === null ? 'client' : 'id';
   return {
     name: 'stepping',
-    process: target?.process,
+    process: (isOn ? target : history.faults.stepping.at(at - 1)?.target)?.process,
     values: { scope },
     key: 'stepping',
-    weight: isOn ? 'action' : 'notice',
+    weight: 'action',
   };
 }
 
@@ -39,7 +43,7 @@ export function narrateStop({ request, fault }: Entry<'faultApplied'>, context: 
     return { ...base, name: 'markersResent', key: cause, values: { ...base.values, cause } };
   }
   const followsFault = context.last?.weight === 'fault' && context.sinceLastMs < REACTION_MS;
-  if (repeats === undefined) return { ...base, name: 'sent', weight: followsFault ? 'notice' : 'action' };
+  if (repeats === undefined) return { ...base, name: 'sent', weight: followsFault ? 'background' : 'action' };
   return { ...base, name: 'resent', values: { ...base.values, cause: findRetryCause(repeats, context) } };
 }
 
@@ -51,6 +55,7 @@ export function narrateStop({ request, fault }: Entry<'faultApplied'>, context: 
  * | was dropped                                                            | messageLost                          |
  * | is a request                                                           | delivered, until its effect is known |
  * | gives an epoch while a request of an earlier instance is still waiting | overtook                             |
+ * | gives an epoch to the successor of a producer that died in its commit  | commitSurvived                       |
  * | is any other response                                                  | responded                            |
  */
 export function narrateStep(
@@ -65,7 +70,8 @@ export function narrateStep(
     return { ...base, name: 'messageLost', weight: 'fault', values: { ...base.values, phase } };
   if (phase === 'request') return { ...base, name: 'delivered', awaits: request };
   const receiver = classifyReceiver(request, context);
-  const late = receiver === 'client' && request.api === 'InitProducerId' && findOvertaken(request, context);
+  const givesEpoch = receiver === 'client' && request.api === 'InitProducerId';
+  const late = givesEpoch && findOvertaken(request, context);
   if (late) {
     const overtaken = describeMessage(late, context);
     const values = {
@@ -74,8 +80,29 @@ export function narrateStep(
     };
     return { ...overtaken, name: 'overtook', values: { ...overtaken.values, ...values } };
   }
+  const survived = givesEpoch && narrateSurvivedCommit(request, context);
+  if (survived) return survived;
   const key = history.faults.markerTransactions.get(request) ?? request;
   return { ...base, name: 'responded', key, values: { ...base.values, receiver } };
+}
+
+function narrateSurvivedCommit(
+  { process: by, arrival }: Request,
+  { history, at }: Context,
+): Change | undefined {
+  const transaction = history.transactions.findLatest(arrival?.transactionalId, at);
+  if (
+    !transaction?.process ||
+    !transaction.completed ||
+    getTransactionStatus(transaction, at) !== 'committed'
+  )
+    return undefined;
+  const { process, epochSeq, transactionalId, completed } = transaction;
+  const isFirstSuccessor =
+    history.epochs.list(transactionalId, at).filter(({ seq }) => seq > completed.seq).length === 1;
+  if (!isFirstSuccessor || isAlive({ history, at: completed.seq }, process, epochSeq)) return undefined;
+  const values = { transactionalId, by: toProcessLabel(by) ?? '?' };
+  return { name: 'commitSurvived', process, actedSeq: epochSeq, weight: 'action', values };
 }
 
 /** Narrates an external client that stops waiting. For a lab process, its retry or its death gives the reason. */
@@ -87,11 +114,17 @@ export function narrateAbandonment(
   if (!fault?.isStep || !isExternalProcess(request.process ?? '') || isBy(request.interrupted, context.at))
     return undefined;
   const base = describeMessage(request, context);
+  // The response to an EndTxn that has decided is sent once the decision is replicated.
+  const hasDecided = request.api === 'EndTxn' && fault.phase === 'response' && request.hasDecided;
   return {
     ...base,
     name: 'gaveUp',
     weight: 'fault',
-    values: { ...base.values, phase: fault.phase },
+    values: {
+      ...base.values,
+      phase: fault.phase,
+      decision: hasDecided ? (base.values['marker'] ?? 'none') : 'none',
+    },
   };
 }
 
@@ -121,6 +154,7 @@ export function narrateBlocked(request: Request, context: Context): Change | und
     epochSeq: seq,
     decision,
   } = history.transactions.findLatest(request.arrival?.transactionalId, at) ?? {};
+  if (!isBy(decision?.replicated, at)) return undefined;
   const isOwn =
     process === request.process && !history.processes.hasRestarted(process ?? '', seq ?? at, request.seq);
   const isDead = process !== null && !isExternalProcess(process) && !isAlive(context, process, seq);

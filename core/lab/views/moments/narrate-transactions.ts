@@ -1,7 +1,7 @@
 /** The moments at the end of a transaction: the coordinator's decision, each marker, and its completion. */
 
 import { segmentFileName } from '#core/format/file-names.ts';
-import type { Copy, Transaction } from '#core/history/entities.ts';
+import type { Copy, Decision, Transaction } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { hasSteppedMarkers, isInScope } from '#core/history/stepping.ts';
 import { isBy, sliceBy } from '#core/history/timeline.ts';
@@ -13,26 +13,36 @@ import { type Change, type Context, isAlive, locate, type Position } from './cha
 /**
  * Narrates a state of a transaction. The first row that applies decides.
  *
- * | The state | The transaction                             | Moment      |
- * | --------- | ------------------------------------------- | ----------- |
- * | Prepare…  |                                             | decided     |
- * | Complete… | was ended by the EndTxn of an earlier one   | lateApplied |
- * | Complete… | is stepped, so its markers had their moment | completed   |
- * | Complete… | is aborted                                  | aborted     |
- * | Complete… | committed the input of a live lab processor | processed   |
- * | Complete… | is committed                                | committed   |
+ * | The state | The transaction                             | Moment                |
+ * | --------- | ------------------------------------------- | --------------------- |
+ * | Ongoing   | has lost its decision in a failover         | decisionLost          |
+ * | Prepare…  |                                             | see `narrateDecision` |
+ * | Complete… | was ended by the EndTxn of an earlier one   | lateApplied           |
+ * | Complete… | is stepped, so its markers had their moment | completed             |
+ * | Complete… | is aborted                                  | aborted               |
+ * | Complete… | committed the input of a live lab processor | processed             |
+ * | Complete… | is committed                                | committed             |
  */
 export function narrateState(entry: Entry<'transactionChanged'>, context: Context): Change | undefined {
-  const { transaction, change, seq } = entry;
-  if (transaction?.decision === undefined) return undefined;
-  const { decision, completed, process } = transaction;
-  const base = describeTransaction(transaction);
+  const { transaction, change, seq, decision = entry.lostDecision } = entry;
+  if (transaction === undefined || decision === undefined) return undefined;
+  const { completed, process } = transaction;
+  const base = describeTransaction(transaction, context, decision);
+  if (change.to === 'Ongoing')
+    return {
+      ...base,
+      name: 'decisionLost',
+      weight: 'fault',
+      isRoutine: false,
+      isTimed: false,
+      key: undefined,
+    };
+  if (change.to.startsWith('Prepare') && (decision.seq === seq || decision.replicated?.seq === seq))
+    return narrateDecision({ transaction, decision }, context);
   const values: NarrationValues = {
     ...base.values,
     ...(change.producerEpoch > transaction.epoch && { newEpoch: change.producerEpoch }),
   };
-  if (decision.seq === seq && change.to.startsWith('Prepare'))
-    return { ...base, name: 'decided', values, key: decision.request };
   if (completed?.seq !== seq || !change.to.startsWith('Complete')) return undefined;
   const isOwnerAlive = isAlive(context, process, transaction.epochSeq);
   const result = { ...values, ...describeResult(transaction, context), isAlive: String(isOwnerAlive) };
@@ -45,6 +55,21 @@ export function narrateState(entry: Entry<'transactionChanged'>, context: Contex
   return { ...base, name: 'processed', values: { ...values, ...reads }, ...repeated };
 }
 
+/** Narrates PrepareCommit or PrepareAbort, which is a decision only once it is replicated. */
+export function narrateDecision(
+  { transaction, decision }: Pick<Entry<'decisionReplicated'>, 'transaction' | 'decision'>,
+  context: Context,
+): Change {
+  const base = {
+    ...describeTransaction(transaction, context, decision),
+    key: decision.request ?? decision,
+    isProgress: true,
+  };
+  if (!isBy(decision.replicated, context.at)) return { ...base, name: 'prepared' };
+  const bump = decision.epoch > transaction.epoch && { newEpoch: decision.epoch };
+  return { ...base, name: 'decided', values: { ...base.values, ...bump } };
+}
+
 /** Narrates a marker. The next marker or the completion of its transaction replaces it. */
 export function narrateMarker({ copy }: Entry<'appended'>, context: Context): Change | undefined {
   const { append, transaction } = copy;
@@ -53,12 +78,22 @@ export function narrateMarker({ copy }: Entry<'appended'>, context: Context): Ch
   if (isInternalTopic(append.topic)) return undefined;
   const values = { ...locate(append), marker: append.marker };
   // Without a decision, an administrator wrote it (KIP-664).
-  const base = transaction?.decision ? describeTransaction(transaction) : ({ weight: 'action' } as const);
-  return { ...base, name: 'marker', process: transaction?.process ?? null, partition: append, values };
+  const base = transaction?.decision
+    ? describeTransaction(transaction, context)
+    : ({ weight: 'action' } as const);
+  return {
+    ...base,
+    name: 'marker',
+    process: transaction?.process ?? null,
+    partition: append,
+    values,
+    isProgress: true,
+  };
 }
 
 /** Narrates how many of a transaction's partitions have their marker, or a marker that its transaction did not need. */
-function narrateSteppedMarker(copy: Copy, { history, at }: Context): Change {
+function narrateSteppedMarker(copy: Copy, context: Context): Change {
+  const { history, at } = context;
   const { append, transaction } = copy;
   const values = { ...locate(append), marker: append.marker, epoch: append.producerEpoch };
   const markers = transaction ? listMarkers(transaction, at) : [];
@@ -68,7 +103,7 @@ function narrateSteppedMarker(copy: Copy, { history, at }: Context): Change {
   const total = history.transactions.findState(transaction.transactionalId, at)?.partitions.length ?? 0;
   const count = markers.length;
   return {
-    ...describeTransaction(transaction),
+    ...describeTransaction(transaction, context),
     name: 'markersWritten',
     weight: 'action',
     values: { ...values, count, total, missing: total - count },
@@ -107,12 +142,23 @@ function narrateExtraMarker(copy: Copy, values: NarrationValues, { history, at }
 
 /** Narrates a timeout on a remote cluster. */
 export function narratePolledTimeout({ process, epoch }: Entry<'timeoutPolled'>): Change {
-  return { name: 'endReported', process, weight: 'fault', values: { cause: 'timeout', newEpoch: epoch } };
+  return {
+    name: 'endReported',
+    process,
+    weight: 'fault',
+    isTimed: true,
+    values: { cause: 'timeout', newEpoch: epoch },
+  };
 }
 
-function describeTransaction(transaction: Transaction): Omit<Change, 'name'> & { values: NarrationValues } {
-  const { process, epochSeq, decision, copies } = transaction;
-  const cause = findCause(transaction);
+function describeTransaction(
+  transaction: Transaction,
+  { history, at, skipped }: Context,
+  decision = transaction.decision,
+): Omit<Change, 'name'> & { values: NarrationValues } {
+  const { seq, process, transactionalId, epochSeq, copies } = transaction;
+  const cause = findCause(transaction, decision);
+  const isSkipped = skipped?.transactionalId === transactionalId && skipped.seq > seq;
   const isRequested = cause === 'commit' || cause === 'abort';
   return {
     process,
@@ -120,10 +166,12 @@ function describeTransaction(transaction: Transaction): Omit<Change, 'name'> & {
     partition: copies.find(({ append }) => !isInternalTopic(append.topic))?.append,
     key: transaction,
     isRoutine: cause === 'commit',
+    isTimed:
+      cause === 'timeout' && !isSkipped && !isInScope(history, { transactionalId, clientId: null }, at),
     weight: isRequested ? undefined : 'fault',
     values: {
       cause,
-      transactionalId: transaction.transactionalId,
+      transactionalId,
       marker: decision?.isCommit ? 'COMMIT' : 'ABORT',
       ...(cause === 'fence' && { by: toProcessLabel(decision?.request?.process ?? null) ?? '?' }),
     },
@@ -131,7 +179,7 @@ function describeTransaction(transaction: Transaction): Omit<Change, 'name'> & {
 }
 
 /** Returns the recorded cause of a decision, refined by the request that made it. */
-function findCause({ seq, decision }: Transaction): string {
+function findCause({ seq }: Transaction, decision: Decision | undefined): string {
   const { cause, request } = decision ?? {};
   if (request?.api === 'EndTxn' && request.seq < seq) return 'late';
   // InitProducerId with an epoch comes from the transaction's own producer (KIP-360).

@@ -1,14 +1,17 @@
 /** The moments of a batch on its way into a log, and of the faults that it meets. */
+
+import { isExternalProcess } from '#core/base/external-process.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { findDuplicateEvidence, findRetryEvidence, getFate } from '#core/history/batch.ts';
 import type { Attempt, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { isDiscarded } from '#core/history/request.ts';
+import { isStepped } from '#core/history/stepping.ts';
 import { isBy } from '#core/history/timeline.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { toConfidence } from '../write-views.ts';
-import { type Change, type Context, locate } from './change.ts';
+import { type Change, type Context, locate, type Position, type Weight } from './change.ts';
 
 /** A client's writes are one moment while they follow each other within this time, as the requests of one Send do. */
 const WRITE_GAP_MS_MAX = 250;
@@ -48,10 +51,13 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
     return {
       ...base,
       name: 'retried',
-      weight: wasLost || RETRY_CAUSES.includes(cause?.name) ? cause?.weight : 'traffic',
+      isProgress: append.isTransactional,
+      weight:
+        wasLost || RETRY_CAUSES.includes(cause?.name) ? cause?.weight : weighUnrequested(process, context),
     };
   }
-  if (reads === undefined) return { ...base, ...narrateStored({ ...append, process }, context) };
+  if (reads === undefined)
+    return { ...base, ...narrateStored({ ...append, process }, context), isProgress: append.isTransactional };
   return {
     ...base,
     name: append.isTransactional ? 'reprocessing' : 'outputDuplicated',
@@ -77,8 +83,14 @@ export function narrateStored(
     key: continued?.key ?? at,
     isRoutine: true,
     // A processor writes whenever it has input, also if the user commits for it.
-    weight: history.processes.find(process, at)?.settings.consumer && 'traffic',
+    weight:
+      history.processes.find(process, at)?.settings.consumer && weighUnrequested(process, { history, at }),
   };
+}
+
+/** Returns `background` for a write that a lab client makes by itself, unless the user has delivered it. */
+function weighUnrequested(process: string, { history, at }: Position): Weight | undefined {
+  return isExternalProcess(process) || isStepped(history, process, at) ? undefined : 'background';
 }
 
 /** Narrates a retry that the leader recognised. */
@@ -126,7 +138,7 @@ export function narrateGap({ gap }: Entry<'requestsSkipped'>): Change | undefine
   if (topic === undefined || gap.produceRequests === 0) return undefined;
   const values = { topic, records: 0, transactions: 0, isCounted: 'false' };
   const partition = { topic, partition: 0 };
-  return { name: 'routine', values, partition, weight: 'traffic', isRoutine: true, key: `gap ${gap.id}` };
+  return { name: 'routine', values, partition, weight: 'background', isRoutine: true, key: `gap ${gap.id}` };
 }
 
 /**

@@ -15,7 +15,6 @@ type Rule<Kind extends Entry['kind']> = (entry: Entry<Kind>, context: Context) =
 const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   processChanged: clients.narrateProcess,
   autoSendChanged: clients.narrateAutoSend,
-  clientAppeared: clients.narrateConnection,
   clientReconnected: clients.narrateConnection,
   clientDisconnected: clients.narrateConnection,
   epochAssigned: clients.narrateInitialization,
@@ -38,7 +37,10 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   offsetCommitted: steps.narratePendingOffsets,
 
   transactionChanged: (entry, context) =>
-    (entry.change.to === 'Ongoing' ? steps.narrateAddition : transactions.narrateState)(entry, context),
+    (entry.change.to === 'Ongoing' && !entry.lostDecision
+      ? steps.narrateAddition
+      : transactions.narrateState)(entry, context),
+  decisionReplicated: transactions.narrateDecision,
   timeoutPolled: transactions.narratePolledTimeout,
 
   rejected: responses.narrateRejectedWrite,

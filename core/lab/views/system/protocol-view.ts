@@ -17,7 +17,7 @@ import type { FigureScript } from '#core/lab-api/views/story-views.ts';
 import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import type { LabState } from '../../sources/lab-state.ts';
-import { findHeadline } from '../moments/list-moments.ts';
+import { getHeadlines } from '../moments/list-moments.ts';
 import { findReceiver } from './recorded-requests.ts';
 
 /** From one InitProducerId to the next, with an aborted transaction between them. */
@@ -150,6 +150,8 @@ function toWaitingMessage(state: LabState, hold: Hold): WaitingMessage {
 function listStateRecords({ history, at }: LabState, transactionalId: string): readonly StateRecord[] {
   const changes = history.transactions.listRecords(transactionalId, at);
   const epochs = history.epochs.list(transactionalId, at);
+  const latest = history.transactions.findLatest(transactionalId, at);
+  const isUndecided = latest !== undefined && !isBy(latest.decision?.replicated, at);
   // The decision of an earlier transaction would be taken for that of the latest.
   const begin = changes.findLastIndex(({ from, to }) => to === 'Ongoing' && from !== to);
   return changes
@@ -166,6 +168,9 @@ function listStateRecords({ history, at }: LabState, transactionalId: string): r
         added: state === 'Ongoing' ? partitions.filter((name) => !before.includes(name)) : [],
         process:
           (cause === 'initProducerId' && epochs.findLast((each) => each.epoch === epoch)?.process) || null,
+        ...(change === changes.at(-1) &&
+          state.startsWith('Prepare') &&
+          isUndecided && { isUnreplicated: true }),
         partition: change.logPartition,
         offset: change.logOffset,
       };
@@ -206,7 +211,7 @@ function findCall(state: LabState, { id: process, transactionalId }: SystemClien
 /** Reads the headline's own values, so that the sentence and the picture cannot differ. */
 function findComparison({ history, at }: LabState): Comparison | null {
   const { checker, errorCode, partition, transactionalId, epoch, currentEpoch, sequence, lastSequence } =
-    findHeadline(history, at, true)?.values ?? {};
+    getHeadlines(history).findLive(at).moment?.values ?? {};
   if (lastSequence !== undefined)
     return {
       node: `partition:${partition}`,

@@ -1,7 +1,7 @@
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { formatRelativeTime } from '../../../i18n/format-units.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
-import { formatMoment } from '../../story/moments/format-moment.ts';
+import { formatHeadline } from '../../story/moments/format-moment.ts';
 import type { NotePin } from './note-pin.ts';
 
 /** Returns a function that labels a pin: a record by its offset, and a position by the latest moment before it. */
@@ -17,6 +17,6 @@ export function createPinFormatter(
       });
     const moment = timeline.moments.findLast(({ startSeq }) => startSeq <= pin.seq);
     if (moment === undefined) return t('notes.pin.start');
-    return `${formatRelativeTime(moment.atMs, runStartMs)} ${formatMoment(moment, t).headline}`;
+    return `${formatRelativeTime(moment.atMs, runStartMs)} ${formatHeadline(moment, t)}`;
   };
 }

@@ -8,7 +8,7 @@ export const momentsEn = {
   'moment.process':
     '{subject} {change, select, starting {is starting} killed {was killed} exited {exited} failed {received a fatal error} paused {was paused} resumed {was resumed} other {restarted}}.{isOpen, select, true { Its transaction is still open.} other {}}',
   'moment.process.detail':
-    '{change, select, starting {It runs in an OS process of its own.} paused {It sends no requests, as in a long garbage collection pause.} resumed {It continues with the state that it had in memory.} restarted {The new OS process has an empty buffer.} other {It sends no more requests.}}{isOpen, select, true { The coordinator aborts the transaction only at its timeout or for a new instance.} other {}}',
+    '{change, select, starting {It runs in an OS process of its own.} paused {It sends no requests, as in a long garbage collection pause.} resumed {It continues with the state that it had in memory.} restarted {The new OS process started with an empty buffer.} other {It sends no more requests.}}{isOpen, select, true { The coordinator aborts the transaction only at its timeout or for a new instance.} other {}}',
   'moment.ready': '{subject} is ready to send to {topic}.',
   'moment.ready.detail':
     'It sends a batch when the batch reaches batch.size, when linger.ms expires, or at a flush.',
@@ -107,6 +107,14 @@ export const momentsEn = {
   'moment.sendFailed.detail':
     '{error, select, TransactionAbortedException {Its records never reached the broker. The callback of each send() received {error}} other {The producer reported {error} and does not retry}}.',
 
+  'moment.prepared':
+    'The {marker, select, COMMIT {commit} other {abort}} of {client}’s transaction waits for replication.',
+  'moment.prepared.detail':
+    '⟦The coordinator⟧ appended {marker, select, COMMIT {PrepareCommit} other {PrepareAbort}} to its own log. Nothing is decided until the in-sync replicas of __transaction_state have it too.',
+  'moment.decisionLost':
+    '{marker, select, COMMIT {PrepareCommit} other {PrepareAbort}} was lost, so {client}’s transaction is open again.',
+  'moment.decisionLost.detail':
+    '⟦The new coordinator⟧ does not have that record, and loaded the state Ongoing.',
   'moment.decided':
     'The coordinator decided to {marker, select, COMMIT {commit} other {abort}} {client}’s transaction{cause, select, fence {, because {by} is taking over} timeout {, because it timed out} late {, because of a delayed EndTxn} admin {, at an administrator’s request} renewal {, to renew its epoch} other {}}.',
   'moment.decided.detail':
@@ -134,7 +142,7 @@ export const momentsEn = {
   'moment.endRepeated.detail': 'It had no open transaction for this producer, so it wrote no further marker.',
   'moment.lateApplied': 'The delayed EndTxn ended a later transaction of {client}.',
   'moment.lateApplied.detail':
-    'With transaction.version 1, consecutive transactions share an epoch, so the coordinator cannot distinguish their requests. No call of the producer ended this one.',
+    'Unless both the broker and the client use TV2, consecutive transactions share an epoch, so the coordinator cannot distinguish their requests. No call of the producer ended this one.',
   'moment.lateIgnored': 'The delayed EndTxn from {client} changed nothing.',
   'moment.lateIgnored.detail':
     'The transaction had already been committed or aborted as this EndTxn requested, so no further marker was written.',
@@ -155,7 +163,7 @@ export const momentsEn = {
   'moment.sent':
     '{subject} sent {api, select, Produce {a write to {count, plural, one {{partition}} =20 {at least # partitions} other {# partitions}}} EndTxn {EndTxn to {marker, select, COMMIT {commit} other {abort}}} other {{api}}}.',
   'moment.sent.detail':
-    '{api, select, InitProducerId {It requests a PID and an epoch.} AddPartitionsToTxn {Under TV1, a producer adds each partition to its transaction before it writes there.} AddOffsetsToTxn {Under TV1, it adds the group’s partition of __consumer_offsets before it sends offsets.} TxnOffsetCommit {It puts the consumer’s offsets into the transaction.} EndTxn {Only ⟦the coordinator⟧ decides the outcome.} other {The leader has not received it yet.}}',
+    '{api, select, InitProducerId {It requests a PID and an epoch.} AddPartitionsToTxn {This client uses the protocol from before TV2, so it adds each partition to its transaction before it writes there.} AddOffsetsToTxn {This client uses the protocol from before TV2, so it adds the group’s partition of __consumer_offsets before it sends offsets.} TxnOffsetCommit {It puts the consumer’s offsets into the transaction.} EndTxn {Only ⟦the coordinator⟧ decides the outcome.} other {The leader has not received it yet.}}',
   'moment.resent':
     '{cause, select, requestLost {The {request} was lost, so {client} sent it again} responseLost {The {response} was lost, so {client} sent its {request} again} completed {The transaction is complete, and {client} sent its {request} again} timeout {{subject} timed out and sent its {request} again} noResponse {{subject} stopped waiting and sent its {request} again} other {{subject} sent its {request} again}}.',
   'moment.resent.detail':
@@ -166,13 +174,13 @@ export const momentsEn = {
   'moment.responded':
     '{receiver, select, gone {The {response} came too late for {api, select, WriteTxnMarkers {the coordinator} other {{client}}}} paused {The {response} reached {client}, which is paused} coordinator {A leader confirmed the {marker} {count, plural, one {marker} other {markers}} to the coordinator} other {{subject} received the {response}}}.',
   'moment.responded.detail':
-    '{receiver, select, gone {The connection is closed. That does not undo the request.} paused {It reads the response when it resumes.} coordinator {⟦The coordinator⟧ completes the transaction once every leader has responded.} other {{api, select, InitProducerId {It has a PID and an epoch, and its sequence numbers start at 0.} Produce {The send is complete, so the producer will not retry it.} EndTxn {The response confirms the decision. It does not depend on the markers.} TxnOffsetCommit {The offsets take effect only if the transaction commits.} other {It can now send to that partition.}}}}',
+    '{receiver, select, gone {The connection is closed. That does not undo the request.} paused {It reads the response when it resumes.} coordinator {⟦The coordinator⟧ completes the transaction once every leader has responded.} other {{api, select, InitProducerId {It has a PID and an epoch, and its sequence numbers start at 0.} Produce {The send is complete, so the producer will not retry it.} EndTxn {The response confirms the decision. It does not depend on the markers.} TxnOffsetCommit {The offsets take effect only if the transaction commits.} other {It can now send to the partitions that it added.}}}}',
   'moment.messageLost':
     'The {phase, select, request {{request}} other {{response}}} {api, select, WriteTxnMarkers {for} other {{phase, select, request {from} other {to}}}} {client} was lost.',
   'moment.messageLost.detail':
     '{phase, select, request {The broker never handled it.} other {The broker had already handled the request.}} Its connection is closed, because TCP cannot skip a message.',
   'moment.gaveUp':
-    '{subject} stopped waiting, but {phase, select, request {its {request}} other {the {response}}} is still on its way.',
+    '{subject} stopped waiting, but {decision, select, COMMIT {its commit is already decided} ABORT {its abort is already decided} other {{phase, select, request {its {request}} other {the {response}}} is still on its way}}.',
   'moment.gaveUp.detail':
     'Its connection closed, as it does when one of the client’s own timeouts expires or the program ends.',
   'moment.outlived':
@@ -183,6 +191,9 @@ export const momentsEn = {
     '{Client} is {isDead, select, true {dead} other {fenced}}, but its {request} is still on its way.',
   'moment.overtook.detail':
     'It carries epoch {epoch}, and {by} has now received a newer one from ⟦the coordinator⟧.',
+  'moment.commitSurvived': '{Client} is gone, but its transaction was committed.',
+  'moment.commitSurvived.detail':
+    '⟦The coordinator⟧ completed the commit before it gave {by} a new epoch. A takeover aborts only a transaction that is not decided.',
   'moment.assigned': 'The coordinator assigned epoch {epoch} to {client}.',
   'moment.assigned.detail':
     '⟦The coordinator⟧ recorded it for {transactionalId}, with the state Empty.{previous, select, none {} other { {previous} is fenced.}}',
@@ -216,6 +227,8 @@ export const momentsEn = {
     'The coordinator completed the {marker, select, COMMIT {commit} other {abort}} of {client}’s transaction.',
   'moment.completed.detail':
     '⟦The coordinator⟧ recorded {marker, select, COMMIT {CompleteCommit} other {CompleteAbort}}, so {transactionalId} can have a new transaction or a new instance.',
+  'moment.endedBy':
+    'The {endedBy, select, abort {abort} other {commit}} of that transaction had already raised the epoch.{endedBy, select, sameCommit { The request only repeated that commit, so no records were lost.} other {}}',
   'moment.staleEpoch': 'The request had epoch {staleEpoch}, and the {checker} was at ⟦epoch {currentEpoch}⟧.',
 
   'moment.broker':
@@ -276,8 +289,6 @@ export const momentsEn = {
     '{isCounted, select, true {{transactions, plural, =0 {{records, number} more records were stored in} one {# more transaction was committed to} other {# more transactions were committed to}} {topic}} other {The writes to {topic} continued}}.',
   'moment.routine.detail':
     '{isCounted, select, true {This step summarises the writes of {records, plural, one {# record} other {# records}}.} other {Only some requests of this period are recorded, so its writes are not counted.}}',
-  'moment.busy': '{subject} sent a series of writes to {topic}.',
-  'moment.busy.detail': 'They follow each other too quickly to describe here. The timeline has each of them.',
 
   'condition.brokerDown': 'No broker is running. Clients keep reconnecting.',
   'condition.noLeader':

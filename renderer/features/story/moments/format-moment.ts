@@ -12,12 +12,17 @@ export interface TextPart {
 
 const PHRASE = /(⟪.*?⟫|⟦.*?⟧)/;
 /** The values that add a sentence of their own to any moment. */
-const ADDITIONS = ['expired', 'staleEpoch', 'newEpoch', 'indexFile', 'tombstone'] as const;
+const ADDITIONS = ['expired', 'staleEpoch', 'endedBy', 'newEpoch', 'indexFile', 'tombstone'] as const;
 const COMPACTION_LIMITS = [
   ...['logEnd', 'activeSegment', 'openTransaction', 'highWatermark'],
   ...['minCompactionLag', 'dirtyRatio', 'suspended', 'failed'],
 ] as const;
 const RETENTION_LIMITS = ['logEnd', 'withinRetention', 'highWatermark', 'suspended'] as const;
+
+/** Returns the headline of a moment. */
+export function formatHeadline({ name, values }: MomentText, t: Translate): string {
+  return t(`moment.${name}`, toParams(values, t));
+}
 
 /** Returns the headline of a moment and its explanation. The values can come from an untrusted file. */
 export function formatMoment(
@@ -43,7 +48,7 @@ export function formatMoment(
           ? { text }
           : { text: text.slice(1, -1), target: text.startsWith('⟪') ? 'client' : 'broker' },
     );
-  return { headline: t(`moment.${name}`, params), detail };
+  return { headline: formatHeadline({ name, values }, t), detail };
 }
 
 /** Returns the sentences about a lasting state. */
@@ -51,24 +56,31 @@ export function formatCondition({ name, values }: Condition, t: Translate): stri
   return t(`condition.${name}`, toParams(values, t));
 }
 
-/** `Client` and `subject` begin a sentence. The latter has the role too, because a bare "A" is easy to misread there. */
 function toParams(values: NarrationValues, t: Translate): NarrationValues {
-  const { by, errorCode, deleteHorizonMs } = values;
+  const { errorCode, deleteHorizonMs } = values;
+  return {
+    ...values,
+    ...('client' in values && nameClients(values, t)),
+    ...('call' in values && { call: t('moment.call', values) }),
+    ...('api' in values && { request: t('moment.request', values), response: t('moment.response', values) }),
+    ...(typeof deleteHorizonMs === 'number' && { horizon: formatZonedTime(deleteHorizonMs) }),
+    ...(typeof errorCode === 'number' && { error: formatErrorLabel(errorCode) }),
+  };
+}
+
+/** `Client` and `subject` begin a sentence. The latter has the role too, because a bare "A" is easy to misread there. */
+function nameClients(values: NarrationValues, t: Translate): NarrationValues {
+  const { by } = values;
   // A process that took over from itself has two instances, which a sentence must not call by one name.
-  const isOwnSuccessor = by !== undefined && by !== '?' && by === values['client'];
+  const isOwnSuccessor = by !== '?' && by === values['client'];
   const instance = isOwnSuccessor ? 'earlier' : (values['instance'] ?? 'current');
   const successor = isOwnSuccessor ? 'restarted' : by === '?' ? 'unknown' : 'current';
   const client = t('moment.client', { ...values, instance });
   const Client = instance === 'current' ? client : client.charAt(0).toUpperCase() + client.slice(1);
   return {
-    ...values,
     client,
     Client,
     subject: instance === 'current' ? t('story.subject', values) : Client,
-    by: t('moment.client', { client: by ?? '', instance: successor }),
-    call: t('moment.call', values),
-    ...('api' in values && { request: t('moment.request', values), response: t('moment.response', values) }),
-    ...(typeof deleteHorizonMs === 'number' && { horizon: formatZonedTime(deleteHorizonMs) }),
-    ...(typeof errorCode === 'number' && { error: formatErrorLabel(errorCode) }),
+    ...(by !== undefined && { by: t('moment.client', { client: by, instance: successor }) }),
   };
 }

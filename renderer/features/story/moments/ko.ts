@@ -10,7 +10,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.process':
     '{subject:이/가} {change, select, starting {시작되는 중입니다} killed {강제 종료되었습니다} exited {종료되었습니다} failed {치명적 오류로 멈췄습니다} paused {일시 정지되었습니다} resumed {재개되었습니다} other {재시작했습니다}}.{isOpen, select, true { 트랜잭션은 아직 열려 있습니다.} other {}}',
   'moment.process.detail':
-    '{change, select, starting {별도의 OS 프로세스로 실행됩니다.} paused {긴 GC로 멈췄을 때처럼 요청을 보내지 않습니다.} resumed {메모리에 남아 있던 상태 그대로 이어서 실행합니다.} restarted {새 OS 프로세스의 버퍼는 비어 있습니다.} other {더 이상 요청을 보내지 않습니다.}}{isOpen, select, true { 타임아웃되거나 새 인스턴스가 시작되어야 코디네이터가 트랜잭션을 중단합니다.} other {}}',
+    '{change, select, starting {별도의 OS 프로세스로 실행됩니다.} paused {긴 GC로 멈췄을 때처럼 요청을 보내지 않습니다.} resumed {메모리에 남아 있던 상태 그대로 이어서 실행합니다.} restarted {새 OS 프로세스는 빈 버퍼로 시작했습니다.} other {더 이상 요청을 보내지 않습니다.}}{isOpen, select, true { 타임아웃되거나 새 인스턴스가 시작되어야 코디네이터가 트랜잭션을 중단합니다.} other {}}',
   'moment.ready': '{subject:이/가} {topic}에 전송할 준비가 되었습니다.',
   'moment.ready.detail':
     '프로듀서는 배치가 batch.size만큼 찼을 때, linger.ms가 지났을 때, 또는 플러시할 때 배치를 보냅니다.',
@@ -105,6 +105,13 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.sendFailed.detail':
     '{error, select, TransactionAbortedException {이 배치의 레코드는 브로커에 전달되지 않았고, 각 send()의 콜백은 {error} 예외를 받았습니다} other {프로듀서가 {error} 예외를 알렸으며 더 이상 재전송하지 않습니다}}.',
 
+  'moment.prepared':
+    '{client}의 트랜잭션 {marker, select, COMMIT {커밋} other {중단}}이 복제를 기다리고 있습니다.',
+  'moment.prepared.detail':
+    '⟦코디네이터⟧가 {marker, select, COMMIT {PrepareCommit을} other {PrepareAbort를}} 자기 로그에 기록했습니다. 이 레코드가 __transaction_state의 ISR에 모두 복제되어야 결과가 확정됩니다.',
+  'moment.decisionLost':
+    '{marker, select, COMMIT {PrepareCommit이} other {PrepareAbort가}} 유실되어 {client}의 트랜잭션이 다시 열린 상태가 되었습니다.',
+  'moment.decisionLost.detail': '⟦새 코디네이터⟧의 로그에는 그 레코드가 없어 Ongoing 상태를 읽었습니다.',
   'moment.decided':
     '{cause, select, fence {{by:이/가} 초기화를 요청해 } timeout {타임아웃이 지나 } late {EndTxn이 늦게 도착해 } admin {관리자의 요청으로 } renewal {에포크를 갱신하려고 } other {}}코디네이터가 {client}의 트랜잭션을 {marker, select, COMMIT {커밋} other {중단}}하기로 결정했습니다.',
   'moment.decided.detail':
@@ -131,7 +138,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.endRepeated.detail': '열린 트랜잭션이 없었으므로 마커를 더 쓰지는 않았습니다.',
   'moment.lateApplied': '이전 트랜잭션의 EndTxn이 늦게 도착해 {client}의 새 트랜잭션이 종료되었습니다.',
   'moment.lateApplied.detail':
-    'transaction.version 1에서는 연속된 트랜잭션의 에포크가 같아 코디네이터가 어느 트랜잭션의 요청인지 구분하지 못합니다. 프로듀서는 이 트랜잭션을 끝내지 않았습니다.',
+    '브로커나 클라이언트가 TV2를 쓰지 않으면 연속된 트랜잭션의 에포크가 같아 코디네이터가 어느 트랜잭션의 요청인지 구분하지 못합니다. 프로듀서는 이 트랜잭션을 끝내지 않았습니다.',
   'moment.lateIgnored': '늦게 도착한 {client}의 EndTxn은 아무 영향도 주지 않았습니다.',
   'moment.lateIgnored.detail':
     '트랜잭션이 이미 이 EndTxn의 요청대로 커밋 또는 중단되었으므로 마커를 더 쓰지 않았습니다.',
@@ -152,7 +159,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.sent':
     '{subject:이/가} {api, select, Produce {{count, plural, =1 {{partition}} =20 {파티션 #개 이상} other {파티션 #개}}에 쓰기} EndTxn {{marker, select, COMMIT {커밋} other {중단}}하려고 EndTxn} other {{api}}} 요청을 보냈습니다.',
   'moment.sent.detail':
-    '{api, select, InitProducerId {PID와 에포크를 받기 위한 요청입니다.} AddPartitionsToTxn {TV1에서는 파티션에 쓰기 전에 그 파티션을 트랜잭션에 먼저 등록합니다.} AddOffsetsToTxn {TV1에서는 오프셋을 보내기 전에 그룹의 __consumer_offsets 파티션을 먼저 등록합니다.} TxnOffsetCommit {컨슈머의 오프셋을 트랜잭션에 넣는 요청입니다.} EndTxn {트랜잭션의 결과는 ⟦코디네이터⟧만 결정할 수 있습니다.} other {요청은 아직 리더에 도착하지 않았습니다.}}',
+    '{api, select, InitProducerId {PID와 에포크를 받기 위한 요청입니다.} AddPartitionsToTxn {이 클라이언트는 TV2 이전의 프로토콜을 쓰므로, 파티션에 쓰기 전에 그 파티션을 트랜잭션에 먼저 등록합니다.} AddOffsetsToTxn {이 클라이언트는 TV2 이전의 프로토콜을 쓰므로, 오프셋을 보내기 전에 그룹의 __consumer_offsets 파티션을 먼저 등록합니다.} TxnOffsetCommit {컨슈머의 오프셋을 트랜잭션에 넣는 요청입니다.} EndTxn {트랜잭션의 결과는 ⟦코디네이터⟧만 결정할 수 있습니다.} other {요청은 아직 리더에 도착하지 않았습니다.}}',
   'moment.resent':
     '{cause, select, requestLost {요청이 유실되어 } responseLost {{response:이/가} 유실되어 } completed {트랜잭션이 완료되자 } timeout {타임아웃이 나서 } noResponse {응답이 오지 않아 } other {}}{subject:이/가} {request:을/를} 다시 보냈습니다.',
   'moment.resent.detail':
@@ -163,13 +170,13 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.responded':
     '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터에} other {{client}에게}} 너무 늦게 도착했습니다} paused {{response:이/가} 일시 정지된 {client}에게 도착했습니다} coordinator {리더가 {marker} 마커 {count}개를 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
   'moment.responded.detail':
-    '{receiver, select, gone {연결은 이미 끊겼지만, 처리된 요청이 취소되지는 않습니다.} paused {재개되면 이 응답을 읽습니다.} coordinator {모든 리더가 응답하면 ⟦코디네이터⟧가 트랜잭션을 완료합니다.} other {{api, select, InitProducerId {PID와 에포크를 받았고, 시퀀스 번호는 0부터 시작합니다.} Produce {전송이 끝났으므로 프로듀서는 재시도하지 않습니다.} EndTxn {트랜잭션의 결과가 결정되었다는 뜻입니다. 코디네이터는 마커 기록을 기다리지 않고 응답합니다.} TxnOffsetCommit {오프셋은 트랜잭션이 커밋되어야 반영됩니다.} other {이제 그 파티션에 데이터를 보낼 수 있습니다.}}}}',
+    '{receiver, select, gone {연결은 이미 끊겼지만, 처리된 요청이 취소되지는 않습니다.} paused {재개되면 이 응답을 읽습니다.} coordinator {모든 리더가 응답하면 ⟦코디네이터⟧가 트랜잭션을 완료합니다.} other {{api, select, InitProducerId {PID와 에포크를 받았고, 시퀀스 번호는 0부터 시작합니다.} Produce {전송이 끝났으므로 프로듀서는 재시도하지 않습니다.} EndTxn {트랜잭션의 결과가 결정되었다는 뜻입니다. 코디네이터는 마커 기록을 기다리지 않고 응답합니다.} TxnOffsetCommit {오프셋은 트랜잭션이 커밋되어야 반영됩니다.} other {이제 등록한 파티션에 데이터를 보낼 수 있습니다.}}}}',
   'moment.messageLost':
     '{client}{api, select, WriteTxnMarkers {의 트랜잭션에 대한} other {의}} {phase, select, request {{request:이/가}} other {{response:이/가}}} 유실되었습니다.',
   'moment.messageLost.detail':
     '{phase, select, request {브로커는 이 요청을 처리하지 않았습니다.} other {브로커는 요청을 이미 처리했습니다.}} TCP는 메시지를 건너뛸 수 없으므로 연결도 끊어집니다.',
   'moment.gaveUp':
-    '{subject:이/가} 응답 대기를 포기했지만, {phase, select, request {{request:은/는}} other {{response:은/는}}} 아직 전송 중입니다.',
+    '{subject:이/가} 응답 대기를 포기했지만, {decision, select, COMMIT {커밋은 이미 결정되었습니다} ABORT {중단은 이미 결정되었습니다} other {{phase, select, request {{request:은/는}} other {{response:은/는}}} 아직 전송 중입니다}}.',
   'moment.gaveUp.detail':
     '연결이 닫혔습니다. 클라이언트의 타임아웃이 지나거나 프로그램이 종료되면 이렇게 됩니다.',
   'moment.outlived':
@@ -180,6 +187,9 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{Client:은/는} {isDead, select, true {죽었지만} other {펜싱되었지만}}, {request:은/는} 아직 전송 중입니다.',
   'moment.overtook.detail':
     '이 요청의 에포크는 {epoch}이고, {by:은/는} 방금 ⟦코디네이터⟧에서 더 높은 에포크를 받았습니다.',
+  'moment.commitSurvived': '{Client:은/는} 사라졌지만 트랜잭션은 커밋되었습니다.',
+  'moment.commitSurvived.detail':
+    '⟦코디네이터⟧는 커밋을 마친 뒤에 {by}에게 새 에포크를 주었습니다. 새 인스턴스가 시작될 때 중단되는 것은 결과가 결정되지 않은 트랜잭션뿐입니다.',
   'moment.assigned': '코디네이터가 {client}에게 에포크 {epoch:을/를} 부여했습니다.',
   'moment.assigned.detail':
     '⟦코디네이터⟧는 {transactionalId}의 새 에포크를 Empty 상태와 함께 기록했습니다.{previous, select, none {} other { {previous:은/는} 펜싱되었습니다.}}',
@@ -213,6 +223,8 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '코디네이터가 {client}의 트랜잭션 {marker, select, COMMIT {커밋} other {중단}}을 완료했습니다.',
   'moment.completed.detail':
     '⟦코디네이터⟧가 {marker, select, COMMIT {CompleteCommit} other {CompleteAbort}} 상태를 기록했습니다. 이제 {transactionalId}의 새 트랜잭션이나 새 인스턴스를 시작할 수 있습니다.',
+  'moment.endedBy':
+    '이 트랜잭션은 이미 {endedBy, select, abort {중단} other {커밋}}되었고 그때 에포크가 올랐습니다.{endedBy, select, sameCommit { 같은 커밋을 반복한 요청이므로 유실된 레코드는 없습니다.} other {}}',
   'moment.staleEpoch':
     '요청의 에포크는 {staleEpoch}, {checker, select, partition {파티션} other {코디네이터}}의 ⟦에포크는 {currentEpoch}⟧입니다.',
 
@@ -273,9 +285,6 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{topic}에 {isCounted, select, true {{transactions, plural, =0 {레코드 {records, number}개가 더 저장되었습니다} other {트랜잭션 #개가 더 커밋되었습니다}}} other {쓰기가 계속되었습니다}}.',
   'moment.routine.detail':
     '{isCounted, select, true {레코드 {records, number}개를 쓴 구간을 한 단계로 요약했습니다.} other {이 구간은 요청이 일부만 기록되어 있어 개수를 세지 않았습니다.}}',
-  'moment.busy': '{subject:이/가} {topic}에 연달아 레코드를 보냈습니다.',
-  'moment.busy.detail':
-    '진행이 너무 빨라 여기에는 일일이 표시하지 않습니다. 타임라인에서 하나씩 볼 수 있습니다.',
 
   'condition.brokerDown': '실행 중인 브로커가 없습니다. 클라이언트는 연결을 계속 시도합니다.',
   'condition.noLeader':

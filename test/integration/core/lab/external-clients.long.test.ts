@@ -21,7 +21,7 @@ async function setUp(brokerCount: BrokerCount = 1) {
     ...started,
     list: async () => (await calls['clients.external']({})).value,
     read: async () => requireNonNull(await calls['diagrams.system']({}), 'a system view'),
-    readHeadline: async (at?: number) => (await calls['story.headline']({ at, skipsTraffic: true })).moment,
+    readHeadline: async (at?: number) => (await calls['story.headline']({ at, isLive: true })).moment,
     wait: (ms: number) => sim.settle(sleep(lab.clock, ms)),
     listChanges: () =>
       lab.history
@@ -71,7 +71,7 @@ describe.each([
       { process: A, fencing: { fenced: A, by: B } },
     ]);
     expect(lab.history.transactions.list('till')).toMatchObject([{ process: A }, { process: B }]);
-    expect(listChanges()).toEqual(['clientAppeared A', 'clientAppeared B', 'clientDisconnected A']);
+    expect(listChanges()).toEqual(['clientDisconnected A']);
     const { clients } = await calls['diagrams.sequence']({ clientIds: ['app'], process: A, topics: [] });
     expect(clients).toMatchObject([{ process: A }, { process: B }]);
     await driver.expectSameWhenReopened();
@@ -92,12 +92,12 @@ describe.each([
     for (const call of ['broker.crash', 'broker.start'] as const)
       await sim.settle(Promise.resolve(calls[call](null)));
     await commitAndSend();
-    expect(listChanges()).toEqual(['clientAppeared A']);
+    expect(listChanges()).toEqual([]);
     program.dropConnections();
     await wait(100);
     await commitAndSend();
     await expectCards('producer A inTransaction');
-    expect(listChanges()).toEqual(['clientAppeared A', 'clientDisconnected A', 'clientReconnected A']);
+    expect(listChanges()).toEqual(['clientDisconnected A', 'clientReconnected A']);
   });
 
   it('does not call a program a zombie that has not returned since a broker crash', async () => {
@@ -240,16 +240,24 @@ it("draws an application's only producer and consumer as one card", async () => 
   const { lab, launch, join, expectCards, read } = await setUp();
   const program = launch();
   await join(program.createConsumer());
-  await program.openTransaction();
+  await program.openTransaction('till', 'out');
   await expectCards('processor B inTransaction');
   expect(lab.history.externalClients.findCard(A)).toBe(B);
   expect((await read()).groups).toMatchObject([{ members: [{ process: B }] }]);
 });
 
+it('does not take a producer and the consumer of its topic for a processor', async () => {
+  const { launch, join, expectCards } = await setUp();
+  const program = launch();
+  await join(program.createConsumer());
+  await program.openTransaction();
+  await expectCards('consumer A connected', 'producer B inTransaction');
+});
+
 it('returns its own card to a consumer that outlives its producer', async () => {
   const { sim, launch, join, expectCards, readHeadline } = await setUp();
   const program = launch();
-  const producer = await program.openTransaction();
+  const producer = await program.openTransaction('till', 'out');
   await join(program.createConsumer());
   expect(await readHeadline()).toMatchObject({
     name: 'rebalance',
@@ -308,10 +316,25 @@ it('keeps the latest 100 instances, and folds those that have left', async () =>
   const view = await read();
   const ids = view.clients.map(({ id }) => id);
   expect([ids.length, ...ids.slice(0, 2)]).toEqual([100, A, C]);
+  expect(ids.map(toProcessLabel)).not.toContain('I');
   expect(listFolded(view, view.clients.at(-1)).map(({ id }) => id)).toEqual(ids.slice(1, -3));
   expect(omitUnrelatedLinks(view, view.clients.at(-1)).links.map(({ from }) => from)).toEqual(
     ids.slice(-3).map((id) => `client:${id}`),
   );
+});
+
+it('folds a finished producer that is only disconnected, but not one with an open transaction', async () => {
+  const { sim, calls, launch, read } = await setUp();
+  const program = launch();
+  await sim.settle((await program.openTransaction('finished')).commitTransaction());
+  await sim.settle(Promise.resolve(calls['broker.crash'](null)));
+  program.kill();
+  await sim.settle(Promise.resolve(calls['broker.start'](null)));
+  await sim.settle((await launch().openTransaction('open')).close(0));
+  await launch().openTransaction();
+  const view = await read();
+  expect(view.clients.map(({ status }) => status)).toEqual(['disconnected', 'left', 'inTransaction']);
+  expect(listFolded(view, view.clients.at(-1)).map(({ id }) => id)).toEqual([A]);
 });
 
 it('still draws a held request after its retry', async () => {
@@ -319,7 +342,7 @@ it('still draws a held request after its retry', async () => {
   await calls['faults.add']({ match: { api: 'Produce' }, action: { kind: 'hold' } });
   await sim.settle(launch().createProducer({ 'request.timeout.ms': '1000' }).send(RECORD));
   expect((await read()).links).toMatchObject([{ from: `client:${A}`, message: { outcome: 'held' } }]);
-  expect(listChanges()).toEqual(['clientAppeared A']);
+  expect(listChanges()).toEqual([]);
 });
 
 it("omits the lab's own clients", async () => {
@@ -338,6 +361,43 @@ it('keeps a stop in the headline when another program starts', async () => {
   await wait(500);
   await launch().openTransaction();
   expect(await readHeadline()).toMatchObject({ name: 'sent', process: A });
+});
+
+describe.each(['till', 'another-id', null])('a program that starts with the transactional ID %s', (id) => {
+  it.each(['nothing', 'a lab producer', 'its ended run', 'its run, which then ends'] as const)(
+    'is stepped if the switch was pressed for %s',
+    async (selected) => {
+      const { driver, sim, lab, calls, launch, wait } = await setUp();
+      const earlier = launch();
+      await sim.settle((await earlier.openTransaction()).commitTransaction());
+      const bystander = launch().createProducer({ 'client.id': 'busy' });
+      await sim.settle(bystander.send(RECORD));
+      await driver.user.startProducer();
+      if (selected === 'its ended run') earlier.kill();
+      await wait(100);
+      await calls['faults.startStepping']({
+        process: { nothing: '', 'a lab producer': 'C' }[selected as string] ?? A,
+      });
+      const hasTarget = lab.history.faults.stepping.latest?.target !== null;
+      expect(hasTarget).toBe(selected !== 'nothing' && selected !== 'its ended run');
+      if (hasTarget) await sim.settle(bystander.send(RECORD));
+      earlier.kill();
+      await wait(100);
+      if (hasTarget) await sim.settle(bystander.send(RECORD));
+      const producer = launch().createProducer(id ? { 'transactional.id': id } : {});
+      (id ? producer.initTransactions() : producer.send(RECORD)).catch(() => undefined);
+      await wait(500);
+      expect(lab.history.faults.held.values()).toMatchObject([{ request: { process: 'D@0@app' } }]);
+    },
+  );
+});
+
+it('keeps stepping a program that is idle while another one starts', async () => {
+  const { lab, calls, launch } = await setUp();
+  await launch().openTransaction();
+  await calls['faults.startStepping']({ process: A });
+  await launch().openTransaction('other');
+  expect(lab.history.faults.stepping.latest?.target?.process).toBe(A);
 });
 
 it('saves a run in which the user only stepped an external producer', async () => {

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import { findCardHint } from '../../../../renderer/features/sandbox/clients/card-hint.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../renderer/features/sandbox/producer/producer-form.ts';
+import { toHeadline } from '../../../support/headline.ts';
 import { ReplayLab } from '../../../support/lab/replay-lab.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
 
@@ -93,7 +93,9 @@ it.each([
   expect((await lab.readProtocol()).calls).toEqual([{ ...A, name: 'send', status: 'interrupted' }]);
   await lab.press('producers.restart', A);
   await lab.deliverAll('A Produce request');
-  expect((await lab.read()).headline).toBe('The earlier A is dead, but its write is still on its way.');
+  expect((await lab.read()).headline).toBe(
+    toHeadline('overtook', { instance: 'earlier', api: 'Produce', isDead: 'true' }),
+  );
   await lab.act('deliver');
   expect(await lab.readProtocol()).toMatchObject({
     comparison: { ...comparison, field: 'epoch', sent: 0 },
@@ -115,7 +117,7 @@ it.each([
   await lab.send();
   await lab.deliverAll('A Produce response');
   await lab.act('lose');
-  expect((await lab.read()).headline).toBe('The ACK was lost, so A sent its write again.');
+  expect((await lab.read()).headline).toBe(toHeadline('resent', { api: 'Produce', cause: 'responseLost' }));
   await lab.act('deliver');
   expect((await lab.read()).headline).toContain(result);
   expect((await lab.readProtocol()).comparison).toEqual(comparison);
@@ -129,14 +131,14 @@ it('loses only the chosen write of a producer that expects no ACK', async () => 
     calls: [{ status: 'returned' }],
   });
   await lab.act('lose');
-  expect((await lab.read()).headline).toBe('Producer A lost 1 record without an error.');
+  expect((await lab.read()).headline).toBe(toHeadline('recordsLost', { count: 1 }));
   await lab.deliverAll();
   expect((await lab.readLogs()).logs).toEqual(['', 'p-2 e-1']);
 });
 
 it.each([
-  [1, 'The delayed EndTxn ended a later transaction of A.'],
-  [2, 'The coordinator rejected the delayed EndTxn from A.'],
+  [1, toHeadline('lateApplied')],
+  [2, toHeadline('lateRejected')],
 ] as const)('delivers an EndTxn during the next transaction under TV%i', async (version, headline) => {
   const lab = await commit({ version });
   await lab.act('timeOut');
@@ -163,7 +165,7 @@ it('keeps a processor’s repeated output to two partitions in the headline', as
   await lab.press('producers.abort', { process: 'B' });
   for (let round = 0; round < 2; round++)
     await lab.deliverAll('B Produce response').then(() => lab.think(1_000));
-  expect((await lab.read()).headline).toBe('The first output was aborted, and B read the input again.');
+  expect((await lab.read()).headline).toBe(toHeadline('reprocessing', { client: 'B' }));
 });
 
 it('still steps the commit of a producer that was removed', async () => {
@@ -171,7 +173,7 @@ it('still steps the commit of a producer that was removed', async () => {
   for (const call of ['producers.kill', 'producers.dismiss'] as const) await lab.press(call, A);
   await lab.act('deliver');
   expect(await lab.listWaiting()).toEqual([MARKERS]);
-  expect((await lab.read()).headline).toBe('The coordinator decided to commit A’s transaction.');
+  expect((await lab.read()).headline).toBe(toHeadline('decided', { marker: 'COMMIT', cause: 'commit' }));
 });
 
 it.each(['producers.kill', 'transactions.skipToTimeout'] as const)(
@@ -223,9 +225,7 @@ it.each(['skip', 'wait'])('times a transaction out while its EndTxn waits (%s)',
     : lab.think(30_000));
   await lab.deliverAll('A EndTxn request');
   await lab.deliverAll();
-  expect((await lab.read()).headline).toBe(
-    'The broker rejected A’s commit, because its transaction had timed out.',
-  );
+  expect((await lab.read()).headline).toBe(toHeadline('fenced', { call: 'commit', cause: 'timeout' }));
 });
 
 it('holds one message of a producer in auto mode, which continues afterwards', async () => {
@@ -249,27 +249,6 @@ it('does not understate the partitions of a request, of which only some are reco
   expect(sentences).toContain('Producer A sent a write to at least 20 partitions.');
 });
 
-it('delivers a response to a paused producer', async () => {
-  const lab = await commit();
-  await lab.act('deliver');
-  await lab.press('producers.pause', A);
-  await lab.act('deliver');
-  expect((await lab.read()).headline).toMatch(/reached A, which is paused/);
-});
-
-it('reports a marker that ends a transaction without a decision', async () => {
-  const lab = await commit();
-  const [{ producerId = -1 } = {}] = (await lab.readProtocol()).waiting;
-  const marker = { topic: 'payments', partition: 0, producerId, producerEpoch: 0, coordinatorEpoch: 0 };
-  const { platform, cluster } = lab.sim.lab;
-  const admin = new KafkaAdmin({ platform, config: { 'bootstrap.servers': cluster.bootstrap } });
-  await lab.sim.settle(admin.abortTransaction(marker).finally(() => admin.close()));
-  expect(await lab.read()).toMatchObject({
-    headline: 'payments-0 received an unexpected ABORT marker.',
-    body: expect.stringContaining('It ended the open transaction in this partition'),
-  });
-});
-
 it('does not attribute a delayed EndTxn to an earlier transaction if there is only one', async () => {
   const lab = await commit();
   await lab.act('timeOut');
@@ -277,7 +256,7 @@ it('does not attribute a delayed EndTxn to an earlier transaction if there is on
   await lab.act('deliver', 1);
   await lab.act('deliver');
   expect(await lab.read()).toMatchObject({
-    headline: 'The coordinator rejected the delayed EndTxn from A.',
+    headline: toHeadline('lateRejected'),
     body: expect.stringMatching(/^The EndTxn request returned 51.CONCURRENT_TRANSACTIONS/),
   });
 });
@@ -298,7 +277,9 @@ describe('with three brokers', () => {
       for (let count = 0; count < 2; count++) await lab.act('deliver');
       expect(await lab.listWaiting()).toEqual([MARKERS, MARKERS]);
       await lab.act('deliver', index);
-      expect((await lab.read()).headline).toBe('1 of 2 partitions has the COMMIT marker of A’s transaction.');
+      expect((await lab.read()).headline).toBe(
+        toHeadline('markersWritten', { marker: 'COMMIT', count: 1, missing: 1, total: 2 }),
+      );
       expect((await lab.readLogs()).reads).toHaveLength(1);
       await replaceCoordinator(lab);
       await lab.deliverAll(MARKERS);
@@ -324,25 +305,13 @@ describe('with three brokers', () => {
     expect((await lab.read()).body).toContain('It has COMMIT markers in 2 partitions.');
   });
 
-  it('reports that a partition rejects the marker of a replaced coordinator', async () => {
-    const lab = await commit({ brokers: 3 });
-    for (let count = 0; count < 2; count++) await lab.act('deliver');
-    await replaceCoordinator(lab);
-    await lab.deliverAll(MARKERS);
-    await lab.act('deliver');
-    expect(await lab.read()).toMatchObject({
-      headline: 'The marker request for A’s transaction returned an error.',
-      body: expect.stringContaining('TRANSACTION_COORDINATOR_FENCED'),
-    });
-  });
-
   it('does not let a paused broker handle a delivered write', async () => {
     const lab = await StepLab.start({ brokers: 3, transactionalId: null, config: GUARANTEES.atLeastOnce });
     await lab.send();
     const [{ nodeId = 0 } = {}] = (await lab.readProtocol()).waiting;
     await lab.press('broker.pause', { nodeId });
     await lab.act('deliver');
-    expect((await lab.read()).headline).toBe('The write from A reached the broker.');
+    expect((await lab.read()).headline).toBe(toHeadline('delivered', { api: 'Produce' }));
     await lab.press('broker.resume', { nodeId });
     expect(await lab.listWaiting()).toEqual(['A Produce response']);
   });
@@ -372,7 +341,7 @@ describe('while the markers of an acknowledged commit wait', () => {
     const lab = await decide();
     await lab.press('faults.stopStepping', null);
     await expectCommitted(lab);
-    expect((await lab.read()).headline).toBe('Producer A committed its transaction, unblocking the LSO.');
+    expect((await lab.read()).headline).toBe(toHeadline('committed', { isAlive: 'true', unblocks: 'true' }));
   });
 
   it('the lab quits, and the next launch writes them', async () => {
@@ -408,7 +377,7 @@ describe('while the markers of an acknowledged commit wait', () => {
     const lab = await decide();
     await lab.send();
     await lab.deliverAll(MARKERS);
-    expect((await lab.read()).headline).toBe('Producer A must wait until its transaction is complete.');
+    expect((await lab.read()).headline).toBe(toHeadline('concurrent', { owner: 'caller' }));
     await lab.deliverAll();
     expect((await lab.readLogs()).logs[0]).toBe('p-1 e0, COMMIT e1, p-1 e1');
     expect((await lab.readProtocol()).records.map(({ state }) => state)).toEqual([
@@ -439,7 +408,9 @@ describe('while the markers of an acknowledged commit wait', () => {
     });
     await lab.send(0, 'B');
     await lab.press('producers.commit', { process: 'B' });
-    expect((await lab.read()).headline).toBe('Producer B committed its transaction, unblocking the LSO.');
+    expect((await lab.read()).headline).toBe(
+      toHeadline('committed', { client: 'B', isAlive: 'true', unblocks: 'true' }),
+    );
     const story = await replay.read(await replay.open(await replay.export({ topics: ['refunds'] })));
     const page = readFileSync(await replay.export({ topics: ['refunds'], format: 'html' }), 'utf8');
     expect(JSON.stringify(story) + page).not.toMatch(/payment|shop/);
@@ -467,6 +438,6 @@ describe('while the markers of an acknowledged commit wait', () => {
       (await lab.calls['diagrams.system'](await replay.open(await replay.export())))?.protocol?.waiting,
     ).toEqual(waiting);
     await lab.deliverAll();
-    expect((await lab.read()).headline).toBe('The coordinator completed the commit of A’s transaction.');
+    expect((await lab.read()).headline).toBe(toHeadline('completed', { marker: 'COMMIT' }));
   });
 });

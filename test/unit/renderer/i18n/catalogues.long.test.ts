@@ -6,19 +6,14 @@ import { ko } from '../../../../renderer/i18n/ko.ts';
 
 const KEYS = Object.keys(en) as MessageKey[];
 
-/** Returns the names of the parameters that a message uses. */
+/** Returns the parameters that a message uses in any of its branches. A brace opens a parameter and a branch in turn. */
 function listPlaceholders(message: string): readonly string[] {
   const names = new Set<string>();
-  const params = new Proxy<{ [name: string]: number }>(
-    {},
-    {
-      get: (_, name) => {
-        names.add(String(name));
-        return 2;
-      },
-    },
-  );
-  formatMessage(message, params);
+  let depth = 0;
+  for (const [token, name = ''] of message.matchAll(/\{(\w*)|\}/g)) {
+    if (token === '}') depth--;
+    else if (depth++ % 2 === 0) names.add(name.replace(/^(subject|Client)$/, 'client'));
+  }
   return [...names].sort();
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatId, formatMessage } from '#core/base/format-message.ts';
+import { formatId, formatMessage, messageOptions } from '#core/base/format-message.ts';
 
 describe('formatMessage', () => {
   it('substitutes named parameters', () => {
@@ -48,7 +48,9 @@ describe('formatMessage', () => {
     );
   });
 
-  it('keeps the placeholder of a missing parameter', () => {
+  it('keeps the placeholder of a missing parameter, except in tests', () => {
+    expect(() => formatMessage('{a, select, other {}}')).toThrow('a is missing');
+    messageOptions.isStrict = false;
     expect(formatMessage('epoch {epoch}')).toBe('epoch {epoch}');
   });
 

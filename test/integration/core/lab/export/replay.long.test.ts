@@ -2,11 +2,13 @@ import { join } from 'pathe';
 import { describe, expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
+import { messageOptions } from '#core/base/format-message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { RECENT_DRAFTS_MAX } from '#core/lab/export/drafts.ts';
 import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
 import { listLanes } from '../../../../../renderer/features/story/step-notes.ts';
+import { toHeadline } from '../../../../support/headline.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 import { readWindow } from '../../../../support/lab/window-queries.ts';
@@ -158,13 +160,16 @@ describe('a reopened log snapshot', () => {
   test('derives the steps of a snapshot from an earlier version', async () => {
     const driver = await ReplayLab.start();
     const replay = await driver.read(await driver.open(fixturePath('snapshots/zombie-is-fenced.fence')));
-    expect(listHeadlines(replay).join(' ')).toMatch(
-      /B fenced A, which is now a zombie.*rejected A’s write, because B has replaced A/,
-    );
+    const expected = [
+      toHeadline('zombie', { by: 'B' }),
+      toHeadline('fenced', { call: 'write', by: 'B', cause: 'newInstance' }),
+    ];
+    expect(listHeadlines(replay).filter((headline) => expected.includes(headline))).toEqual(expected);
     expect(replay.steps.at(-1)?.scene).toMatchObject({ diagram: 'system' });
   });
 
   test('skips and reports the invalid parts of a story', async () => {
+    messageOptions.isStrict = false;
     const driver = await ReplayLab.playDemo('kill', 2);
     const entries = await readEntries(await driver.export({ story: TEXT }));
     const story = JSON.parse(String(entries.get('story.json')));
@@ -380,19 +385,19 @@ describe("the sandbox's story", () => {
       },
     });
     expect(listHeadlines(replay)).toEqual([
-      'Producer A is ready to send to payments.',
-      'The broker stored 1 record from A.',
-      'The ACK to A was lost.',
-      'Producer A retried, and the broker stored a duplicate.',
-      'Producer B is ready to begin a transaction.',
-      'The broker stored 1 record from B.',
-      'Producer B was paused. Its transaction is still open.',
-      'Producer C is starting.',
-      'The coordinator decided to abort B’s transaction, because C is taking over.',
-      'The coordinator aborted B’s transaction for C, unblocking the LSO.',
-      'C fenced B, which is now a zombie.',
-      'Producer B was resumed.',
-      'The broker rejected B’s write, because C has replaced B.',
+      toHeadline('ready', { topic: 'payments' }),
+      toHeadline('stored', { count: 1 }),
+      toHeadline('ackLost'),
+      toHeadline('duplicated', { evidence: 'certain' }),
+      toHeadline('readyToBegin', { client: 'B' }),
+      toHeadline('stored', { count: 1, client: 'B' }),
+      toHeadline('process', { client: 'B', change: 'paused', isOpen: 'true' }),
+      toHeadline('process', { client: 'C', change: 'starting', isOpen: 'false' }),
+      toHeadline('decided', { client: 'B', by: 'C', marker: 'ABORT', cause: 'fence' }),
+      toHeadline('aborted', { client: 'B', by: 'C', cause: 'fence', unblocks: 'true' }),
+      toHeadline('zombie', { by: 'C', client: 'B' }),
+      toHeadline('process', { client: 'B', change: 'resumed', isOpen: 'false' }),
+      toHeadline('fenced', { client: 'B', call: 'write', by: 'C', cause: 'newInstance' }),
     ]);
   });
 
@@ -414,8 +419,8 @@ describe("the sandbox's story", () => {
       await sim.settle(producer.send({ topic, partition, key: null, value: 'v' }));
     expect(listLastLanes(await driver.read())).toEqual(['wide-2', 'wide-6', 'payments-0']);
     expect(listHeadlines(await driver.read()).slice(1)).toEqual([
-      'The broker stored 2 records from A.',
-      'The broker stored 1 record from A.',
+      toHeadline('stored', { count: 2 }),
+      toHeadline('stored', { count: 1 }),
     ]);
     const narrowed = await driver.open(await driver.export({ topics: ['payments'] }));
     expect(listLastLanes(await driver.read(narrowed))).toEqual(['payments-0']);
@@ -447,7 +452,7 @@ describe("the sandbox's story", () => {
     await sim.settle(sim.lab.processes.remove(await sandbox.startProducer({ transactionalId: 'shop' })));
     await sandbox.startProducer({ transactionalId: 'shop' });
     expect(listHeadlines(await driver.read()).slice(1)).toEqual([
-      'Producer A was killed.',
+      toHeadline('process', { change: 'killed', isOpen: 'false' }),
       'Producer B replaced A.',
     ]);
   });
@@ -461,10 +466,10 @@ describe("the sandbox's story", () => {
     await sandbox.startProducer({ transactionalId: 'shop' });
     await sandbox.sim.settle(Promise.resolve(driver.calls['topics.delete']({ topic: 'other' })));
     expect(listHeadlines(await driver.read()).slice(2)).toEqual([
-      'The broker stored 1 record from B.',
-      'Producer A was killed.',
+      toHeadline('stored', { count: 1, client: 'B' }),
+      toHeadline('process', { change: 'killed', isOpen: 'false' }),
       'Producer C replaced A.',
-      'Producer B was killed.',
+      toHeadline('process', { client: 'B', change: 'killed', isOpen: 'false' }),
       'The topic other was deleted.',
     ]);
   });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { findStepIndex, STORY_LIMITS, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
 import { listLanes } from '../../../../../renderer/features/story/step-notes.ts';
+import { toHeadline } from '../../../../support/headline.ts';
 import { USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { startUsedLab } from '../../../../support/lab/used-lab.ts';
@@ -10,24 +11,23 @@ import { fixturePath } from '../../../../support/system/files.ts';
 
 type Replay = Awaited<ReturnType<ReplayLab['read']>>;
 
-const OPEN = 'Its transaction is still open.';
 const listAbort = (owner: string, by: string) => [
-  `The coordinator decided to abort ${owner}’s transaction, because ${by} is taking over.`,
-  `The coordinator aborted ${owner}’s transaction for ${by}, unblocking the LSO.`,
+  toHeadline('decided', { client: owner, by, marker: 'ABORT', cause: 'fence' }),
+  toHeadline('aborted', { client: owner, by, cause: 'fence', unblocks: 'true' }),
 ];
 const listKill = (producer: string) => [
-  `Producer ${producer} was killed. ${OPEN}`,
-  `Producer ${producer} restarted.`,
-  ...listAbort(`the earlier ${producer}`, `the new ${producer}`),
-  `Producer ${producer} restarted, and the coordinator aborted its open transaction.`,
+  toHeadline('process', { client: producer, change: 'killed', isOpen: 'true' }),
+  toHeadline('process', { client: producer, change: 'restarted', isOpen: 'false' }),
+  ...listAbort(producer, producer),
+  toHeadline('restarted', { client: producer, abortEpoch: 1 }),
 ];
 const listFencing = (zombie: string, by: string) => [
-  `Producer ${zombie} was paused. ${OPEN}`,
-  `Producer ${by} is starting.`,
+  toHeadline('process', { client: zombie, change: 'paused', isOpen: 'true' }),
+  toHeadline('process', { client: by, change: 'starting', isOpen: 'false' }),
   ...listAbort(zombie, by),
-  `${by} fenced ${zombie}, which is now a zombie.`,
-  `Producer ${zombie} was resumed.`,
-  `The broker rejected ${zombie}’s write, because ${by} has replaced ${zombie}.`,
+  toHeadline('zombie', { by, client: zombie }),
+  toHeadline('process', { client: zombie, change: 'resumed', isOpen: 'false' }),
+  toHeadline('fenced', { client: zombie, call: 'write', by, cause: 'newInstance' }),
 ];
 const EARLY_FAULTS = [...listKill('A'), ...listFencing('A', 'B')];
 
@@ -43,7 +43,9 @@ function listProducers({ steps }: Replay, headline: string) {
 }
 
 function expectStatesOfTheirTime(replay: Replay): void {
-  expect(listProducers(replay, 'Producer A was killed.')).toEqual(['A killed 0']);
+  expect(listProducers(replay, toHeadline('process', { change: 'killed', isOpen: 'false' }))).toEqual([
+    'A killed 0',
+  ]);
   expect(listProducers(replay, 'Producer A was paused.')).toEqual(['A paused 2']);
 }
 

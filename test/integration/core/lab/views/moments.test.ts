@@ -1,14 +1,15 @@
-/** The accounts that the model of the buttons does not reach: holds, several partitions, retention, traffic and eviction. */
+/** The accounts that the models and the transcripts do not reach: holds, exports, traffic and eviction. */
 
 import { expect, it } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { readRequestHistory } from '#core/lab/diagnosis/read-request-history.ts';
-import { findHeadline } from '#core/lab/views/moments/list-moments.ts';
+import { getHeadlines } from '#core/lab/views/moments/list-moments.ts';
 import type { CallName, InputOf } from '#core/lab-api/contract.ts';
-import { HOLD_MARKERS } from '#core/lab-api/replication-faults.ts';
+import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import { describeBatching } from '../../../../../renderer/features/sandbox/diagrams/describe-batching.ts';
 import { formatCaption } from '../../../../../renderer/features/story/format-caption.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { toHeadline } from '../../../../support/headline.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 
@@ -16,8 +17,8 @@ const A = { process: 'A' };
 const template = { key: 'p-{n}', value: 'item', headers: [] };
 const english = createTranslator(() => 'en');
 
-async function start({ partitions = 1, brokers = 1 as 1 | 3, config = {} } = {}) {
-  const sandbox = await SequenceLab.start(2, partitions, brokers);
+async function start({ brokers = 1 as 1 | 3, config = {} } = {}) {
+  const sandbox = await SequenceLab.start(2, 1, brokers);
   const { sim, calls } = sandbox;
   const replay = new ReplayLab(sim);
   replay.live = { subject: 'sandbox' };
@@ -36,7 +37,7 @@ async function start({ partitions = 1, brokers = 1 as 1 | 3, config = {} } = {})
       await wait(1_500);
     },
     async read() {
-      const { moment, condition } = await calls['story.headline']({ skipsTraffic: true });
+      const { moment, condition } = await calls['story.headline']({ isLive: true });
       const text = moment && formatCaption({ kind: 'moment', ...moment, condition }, english);
       return `${text?.headline} ${text?.body}`;
     },
@@ -48,7 +49,8 @@ it('does not blame a takeover for an error from before it', async () => {
   await press('producers.send', { ...A, count: 1, template });
   expect(await read()).toMatch(/^A send\(\) call by A failed.+RecordTooLargeException/);
   await press('producers.startSecondInstance', A);
-  expect(await read()).toMatch(/^B fenced A, which is now a zombie\.(?!.*RecordTooLarge)/);
+  expect(await read()).toContain(toHeadline('zombie', { by: 'B' }));
+  expect(await read()).not.toContain('RecordTooLarge');
 });
 
 it('tells the late request of a killed instance from its restarted process', async () => {
@@ -59,8 +61,12 @@ it('tells the late request of a killed instance from its restarted process', asy
   expect(await read()).toContain('The EndTxn request from the earlier A is still held.');
   const [held] = (await sandbox.calls['faults.list']({})).value.held;
   await press('faults.release', { frame: held?.frame ?? 0, outcome: 'released' });
-  const headline =
-    'The broker rejected the earlier A’s commit, because the new A has replaced the earlier A.';
+  const headline = toHeadline('fenced', {
+    instance: 'earlier',
+    call: 'commit',
+    by: 'A',
+    cause: 'newInstance',
+  });
   expect(await read()).toContain(headline);
   const system = await sandbox.calls['diagrams.system']({});
   expect(system?.links.filter(({ message }) => message?.outcome === 'rejected')).toEqual([]);
@@ -76,11 +82,38 @@ it('credits the coordinator with a commit that was decided before a kill', async
   await press('faults.remove', { id: rule?.id ?? 0 });
   const { steps } = await replay.expectSameWhenReopened();
   expect(steps.slice(2).map(({ en }) => [en.headline, en.body.includes('marker is held')])).toEqual([
-    ['The coordinator decided to commit A’s transaction.', true],
-    ['Producer A was killed.', true],
-    ['Producer A restarted.', true],
-    ['The coordinator completed the earlier A’s commit, unblocking the LSO.', false],
-    ['Producer A restarted with a new epoch.', false],
+    [toHeadline('decided', { marker: 'COMMIT', cause: 'commit' }), true],
+    [toHeadline('process', { change: 'killed', isOpen: 'false' }), true],
+    [toHeadline('process', { change: 'restarted', isOpen: 'false' }), true],
+    [toHeadline('committed', { instance: 'earlier', isAlive: 'false', unblocks: 'true' }), false],
+    [toHeadline('restarted', { abortEpoch: 'none' }), false],
+  ]);
+});
+
+it('calls a commit decided only once it is replicated, also in the picture and in an export', async () => {
+  const { sandbox, press, replay } = await start({ brokers: 3 });
+  const readSystem = (at?: number) => sandbox.calls['diagrams.system']({ at });
+  await press('producers.send', { ...A, count: 1, template });
+  await press('faults.add', HOLD_REPLICATION);
+  for (const call of ['producers.commit', 'producers.kill', 'faults.startStepping'] as const)
+    await press(call, A);
+  const at = sandbox.sim.lab.history.last;
+  await press('faults.stopStepping', null);
+  await press('broker.crash', { nodeId: (await readSystem())?.transactions[0]?.nodeId ?? 0 });
+  const [rule] = (await sandbox.calls['faults.list']({})).value.rules;
+  await press('faults.remove', { id: rule?.id ?? 0 });
+  await press('producers.restart', A);
+  expect((await readSystem(at))?.protocol?.records.at(-1)).toMatchObject({
+    state: 'PrepareCommit',
+    isUnreplicated: true,
+  });
+  const { steps } = await replay.expectSameWhenReopened();
+  expect(
+    steps.filter(({ en }) => /Prepare/.test(en.headline + en.body)).map(({ en }) => en.headline),
+  ).toEqual([
+    toHeadline('prepared', { marker: 'COMMIT' }),
+    toHeadline('decisionLost', { marker: 'COMMIT' }),
+    toHeadline('decided', { marker: 'ABORT', cause: 'fence', by: 'A' }),
   ]);
 });
 
@@ -89,37 +122,6 @@ it('does not take a repeated InitProducerId for a restart', async () => {
   await sandbox.addFault('InitProducerId', { kind: 'loseResponse' });
   const producer = await sandbox.startProducer({ transactionalId: 'refund' });
   expect(await sandbox.readLatest(producer)).toMatchObject({ name: 'renewed', epoch: 1 });
-});
-
-it('counts the markers and the records of a transaction', async () => {
-  const { press, read } = await start({ partitions: 3 });
-  await press('producers.send', { ...A, count: 20, template });
-  expect(await read()).toContain('The broker stored 20 records from A.');
-  await press('producers.abort', A);
-  expect(await read()).toContain(
-    'It has ABORT markers in 3 partitions. read_committed consumers skip its 20 records.',
-  );
-});
-
-it('does not promise records that retention has deleted', async () => {
-  const { press, read } = await start();
-  const log = { topic: 'payments', partition: 0, isConfirmed: true };
-  await press('producers.send', { ...A, count: 1, template });
-  await press('topics.configure', { ...log, configs: { 'retention.ms': '1' } });
-  await press('topics.cleanLog', log);
-  await press('producers.commit', A);
-  expect(await read()).toMatch(/offset 1 of payments-0\. Retention had already deleted 1 of its records\./);
-});
-
-it('names the transaction that still blocks the LSO after another one commits', async () => {
-  const { sandbox, press, read } = await start();
-  const { id: process } = await sandbox.startProducer({ transactionalId: 'refund' });
-  await press('producers.send', { ...A, count: 1, template });
-  await press('producers.send', { process, count: 1, template });
-  await press('producers.commit', { process });
-  expect(await read()).toMatch(
-    /^Producer B committed its transaction\. .+ once the LSO .+ of A blocks the LSO/,
-  );
 });
 
 it('does not take an injected epoch error for fencing', async () => {
@@ -154,7 +156,9 @@ it('names the successor when a resumed automatic producer commits', async () => 
   await press('producers.resume', A);
   await wait(35_000);
   expect(history.rejections.listLatest()).toEqual([]);
-  expect(JSON.stringify(await replay.read())).toContain('rejected A’s commit, because B has replaced A.');
+  expect(JSON.stringify(await replay.read())).toContain(
+    toHeadline('fenced', { call: 'commit', by: 'B', cause: 'newInstance' }),
+  );
 });
 
 it('keeps the clients of a fenced write for Doctor when its events are evicted', async () => {
@@ -178,10 +182,10 @@ it('forgets the evicted states of a moment that never ends', async () => {
   for (let round = 0; round < 2; round++) {
     const at = history.last;
     await wait(500);
-    expect(findHeadline(history, at, false)?.name).toBe('stored');
+    expect(getHeadlines(history).latest.at(at)?.name).toBe('stored');
     history.trim(history.last);
     await wait(500);
-    expect(findHeadline(history, at, false)).toBeUndefined();
+    expect(getHeadlines(history).latest.at(at)).toBeUndefined();
   }
 });
 
@@ -192,7 +196,7 @@ it('leaves the blocker of an excluded topic out of an export', async () => {
   await sandbox.send(await sandbox.startProducer({ topic: 'shown' }), 'x');
   expect(await read()).toContain('payments-0');
   const { steps } = await replay.read(await replay.open(await replay.export({ topics: ['shown'] })));
-  expect(steps.at(-1)?.en.headline).toBe('The broker stored 1 record from B.');
+  expect(steps.at(-1)?.en.headline).toBe(toHeadline('stored', { count: 1, client: 'B' }));
   expect(JSON.stringify(steps)).not.toContain('payments');
 });
 
@@ -204,16 +208,10 @@ it('exports a rejected commit although its successor wrote to an excluded topic'
   await press('producers.send', { process, count: 1, template });
   await press('producers.commit', A);
   const { steps } = await replay.read(await replay.open(await replay.export({ topics: ['payments'] })));
-  expect(steps.at(-1)?.en.headline).toBe('The broker rejected A’s commit, because B has replaced A.');
+  expect(steps.at(-1)?.en.headline).toBe(
+    toHeadline('fenced', { call: 'commit', by: 'B', cause: 'newInstance' }),
+  );
   expect(JSON.stringify(steps)).not.toContain('hidden');
-});
-
-it('reports the deletion of a topic instead of an offset in it', async () => {
-  const { press, read } = await start();
-  await press('producers.send', { ...A, count: 1, template });
-  await press('producers.commit', A);
-  await press('topics.delete', { topic: 'payments' });
-  expect(await read()).toMatch(/^The topic payments was deleted\./);
 });
 
 it('describes a sticky batch that its last record filled exactly', async () => {

@@ -6,6 +6,7 @@ import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { listReadable } from '../../../../../renderer/drawings/system/readable-records.ts';
+import { toHeadline } from '../../../../support/headline.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
 import { readWindow } from '../../../../support/lab/window-queries.ts';
@@ -168,7 +169,9 @@ test('shows the log between compactions, a crash and retention', async () => {
   await recorder.expectSamePast();
   driver.live = { subject: 'sandbox' };
   const { steps } = await driver.expectSameWhenReopened();
-  expect(steps.map(({ en }) => en.headline)).toContain('Compaction removed 2 records from orders-0.');
+  expect(steps.map(({ en }) => en.headline)).toContain(
+    toHeadline('compacted', { count: 2, partition: 'orders-0' }),
+  );
 });
 
 test.each(['pause', 'crash'] as const)(

@@ -7,6 +7,7 @@ import { formatRiseReason } from '../../../../../renderer/drawings/system/client
 import { describeLink } from '../../../../../renderer/drawings/system/message-labels.ts';
 import { listReadable } from '../../../../../renderer/drawings/system/readable-records.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { toHeadline } from '../../../../support/headline.ts';
 import { EXTERNAL_APP, USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
@@ -255,9 +256,9 @@ it('narrates a commit that an earlier transaction still blocks, and each rebalan
   driver.live = { subject: 'sandbox' };
   const { steps } = await driver.expectSameWhenReopened();
   expect(steps.slice(5).map(({ en }) => en.headline)).toEqual([
-    'Producer B committed its transaction.',
-    'Consumer C joined the group billing.',
-    'Consumer D joined the group billing.',
+    toHeadline('committed', { client: 'B', isAlive: 'true', unblocks: 'false' }),
+    toHeadline('rebalance', { client: 'C', groupId: 'billing', role: 'consumer', change: 'joined' }),
+    toHeadline('rebalance', { client: 'D', groupId: 'billing', role: 'consumer', change: 'joined' }),
   ]);
   expect(steps.at(-1)?.scene).toMatchObject({ system: { groups: [{ generation: 2 }] } });
 
@@ -269,7 +270,12 @@ it('narrates a commit that an earlier transaction still blocks, and each rebalan
     { en: { headline: 'Consumer D was killed.' }, scene: { system: { groups: [{ members: [{}, {}] }] } } },
     {
       en: {
-        headline: 'Consumer D is no longer in the group billing.',
+        headline: toHeadline('rebalance', {
+          client: 'D',
+          groupId: 'billing',
+          role: 'consumer',
+          change: 'left',
+        }),
         body: expect.stringContaining('removed D, whose session had timed out'),
       },
     },

@@ -1,54 +1,93 @@
 import { expect, it } from 'vitest';
-import type { Weight } from '#core/lab/views/moments/change.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import { Headlines } from '#core/lab/views/moments/headlines.ts';
 
-/** Returns the live headline after moments at a fixed interval. Its `startSeq` is the moment's index. */
-function lead(
-  intervalMs: number,
-  weights: readonly Weight[],
-  details: (index: number) => object = () => ({}),
-) {
-  const headlines = new Headlines();
-  for (const [seq, weight] of weights.entries()) {
-    const moment = { name: 'stored', values: {}, process: 'A', isRoutine: weight === 'traffic' } as const;
-    headlines.add({ ...moment, ...details(seq), weight, startSeq: seq }, { seq, atMs: seq * intervalMs });
-  }
-  return headlines.leading.latest;
+const KINDS = {
+  click: { name: 'process', weight: 'action' },
+  fault: { name: 'fenced', weight: 'fault' },
+  timeout: { name: 'decided', weight: 'fault', isTimed: true },
+  commit: { name: 'committed', weight: 'outcome' },
+  abort: { name: 'aborted', weight: 'outcome' },
+  write: { name: 'stored', weight: 'progress' },
+  auto: { name: 'committed', weight: 'background' },
+} as const;
+
+function add(headlines: Headlines, moment: string, seq: number): void {
+  const [second, process, kind] = moment.split(' ') as [string, string, keyof typeof KINDS];
+  headlines.add(
+    { ...KINDS[kind], values: { kind }, process, startSeq: seq },
+    { seq, atMs: Number(second) * 1_000 },
+  );
 }
 
-it('keeps a fault while its program closes and opens clients, but not for ever', () => {
-  expect(lead(1_000, ['fault', 'notice', 'arrival', 'traffic'])?.startSeq).toBe(0);
-  expect(lead(60_000, ['fault', 'traffic'])?.startSeq).toBe(0);
-  expect(lead(60_000, ['fault', 'arrival', 'traffic'])?.startSeq).toBe(2);
-});
+/** Returns each change of the live headline within a minute. A moment is written as its second, its client and its kind. */
+function watch(moments: string): string {
+  const headlines = new Headlines();
+  const changes: string[] = [];
+  let seq = 0;
+  let announcedMs: number | undefined;
+  for (let second = 0; second < 60; second++) {
+    const added = moments.split(', ').filter((each) => each.startsWith(`${second} `));
+    for (const each of added) add(headlines, each, ++seq);
+    const { moment, untilMs } = headlines.findLive(PRESENT, second * 1_000);
+    const text = `${moment?.process} ${moment?.values['kind']}`;
+    if (!changes.at(-1)?.endsWith(text)) {
+      changes.push(`${second} ${text}`);
+      // Without an event, the window reloads only at the announced time.
+      if (added.length === 0) expect(announcedMs).toBe(second * 1_000);
+    }
+    announcedMs = untilMs;
+  }
+  return changes.join(', ');
+}
 
-it('turns to a program that arrived soon after a fault, once the fault has been read', () => {
-  const weights = ['fault', 'arrival', 'traffic'] as const;
-  expect(lead(20_000, weights)?.startSeq).toBe(2);
-  expect(lead(20_000, weights, (index) => ({ process: `P${index}` }))?.startSeq).toBe(0);
-});
+const busy = (process: string, seconds = 60) =>
+  Array.from(
+    { length: seconds / 2 },
+    (_, index) => `${2 * index} ${process} write, ${2 * index + 1} ${process} commit`,
+  ).join(', ');
 
-it('describes the writes of a slow program, and stands still for a fast one', () => {
-  const writes = Array<Weight>(100).fill('traffic');
-  expect(lead(2_000, writes)).toMatchObject({ name: 'stored', startSeq: 99 });
-  expect(lead(300, writes)).toMatchObject({ name: 'busy', startSeq: 11 });
-  expect(lead(30, [...writes, 'notice', ...writes])?.startSeq).toBe(100);
-  expect(lead(300, [...writes, 'notice', ...writes])).toMatchObject({ name: 'busy', startSeq: 134 });
-});
-
-it.each(['traffic', 'notice'] as const)('follows the %s of many clients that each act once', (weight) => {
-  const headline = lead(10, Array<Weight>(100).fill(weight), (index) => ({ process: `P${index}` }));
-  expect(headline).toMatchObject({ name: 'stored', process: 'P99' });
+it.each([
+  ['clicks and faults', '0 A click, 1 B fault, 2 C click'],
+  ['the runs of a program', '0 A write, 1 A commit, 2 B abort, 20 C write'],
+  ['the outcome of a click', '0 A click, 1 A commit'],
+  ['a repeated outcome of the write in the headline', '0 A commit, 1 A click, 2 A write, 3 A commit'],
+  ['the timeout of the client in the headline', '0 A fault, 1 A timeout'],
+  ['an outcome long after a fault', '0 A fault, 40 B commit, 41 B abort'],
+])('shows %s at once', (_, moments) => {
+  expect(watch(moments)).toBe(moments);
 });
 
 it.each([
-  ['till', 'replaced'],
-  ['other', 'fenced'],
-])('shows the next run of %s at once only if the fault was its own', (transactionalId, expected) => {
-  const headline = lead(1_000, ['fault', 'arrival'], (index) =>
-    index === 0
-      ? { name: 'fenced', values: { transactionalId: 'till' } }
-      : { name: 'replaced', values: { transactionalId } },
-  );
-  expect(headline?.name).toBe(expected);
+  ['lets a timeout wait for a click', '0 A click, 1 B timeout', '0 A click, 8 B timeout'],
+  ['shows the latest outcome after a fault', '0 A fault, 1 B commit, 2 C abort', '0 A fault, 8 C abort'],
+  [
+    'prefers an outcome to later writes',
+    '0 A click, 1 B commit, 2 B write, 3 C write',
+    '0 A click, 8 B commit, 16 C write',
+  ],
+  ['drops the writes that directly follow a fault', '0 A fault, 1 B write', '0 A fault'],
+  ['never returns to an earlier moment', '0 A click, 1 B commit, 2 C click', '0 A click, 2 C click'],
+  ['ignores auto-send', '0 A click, 1 A auto, 30 A auto', '0 A click'],
+  ['stands still for a busy program', busy('A'), '0 A write, 1 A commit'],
+  ['stands still for two', `${busy('A')}, ${busy('B')}`, '0 B write, 1 B commit'],
+  ['keeps an outcome beside a busy program', `${busy('A')}, 5 B abort`, '0 A write, 1 A commit, 5 B abort'],
+  [
+    'shows a program that starts beside a busy one',
+    `${busy('A')}, 20 B write`,
+    '0 A write, 1 A commit, 20 B write',
+  ],
+  [
+    'shows the last outcome of a series',
+    `${busy('A', 20)}, 5 B click`,
+    '0 A write, 1 A commit, 5 B click, 27 A commit',
+  ],
+])('%s', (_, moments, expected) => {
+  expect(watch(moments)).toBe(expected);
+});
+
+it('does not wait for a system clock that was set back', () => {
+  const headlines = new Headlines();
+  for (const [seq, moment] of ['3600 A click', '0 B commit'].entries()) add(headlines, moment, seq);
+  expect(headlines.findLive(PRESENT, 0).moment?.process).toBe('B');
 });
