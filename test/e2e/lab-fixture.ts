@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { WebSocket } from 'ws';
 import { requireNonNull } from '#core/base/assert.ts';
@@ -13,9 +12,9 @@ import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { LabUser } from '../support/lab/lab-user.ts';
+import { ROOT } from '../support/system/files.ts';
 import { test as base } from './browser-fixture.ts';
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const STARTUP_TIMEOUT_MS = 60_000;
 
 /** Resolves with the URL in the first `open http…` line that `child` prints. Rejects on timeout or exit. */

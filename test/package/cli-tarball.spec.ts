@@ -2,11 +2,9 @@ import { execSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { SEARCH_TIMEOUT_MS } from '../e2e/pages/verify-page.ts';
-
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+import { ROOT } from '../support/system/files.ts';
 
 test('the npm tarball installs into an empty folder, without Electron, and runs a search', async () => {
   test.setTimeout(SEARCH_TIMEOUT_MS);

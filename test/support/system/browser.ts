@@ -39,7 +39,7 @@ export async function unpackChromium(folder: string): Promise<void> {
   fs.mkdirSync(path.dirname(folder), { recursive: true });
   const staging = fs.mkdtempSync(`${folder}-`);
   // The last variable makes the package extract its own copies of shared libraries that minimal systems lack.
-  const variables = { TMPDIR: staging, TEMP: staging, AWS_EXECUTION_ENV: 'AWS_Lambda_nodejs20.x' };
+  const variables = { TMPDIR: staging, AWS_EXECUTION_ENV: 'AWS_Lambda_nodejs20.x' };
   const original = { ...process.env };
   Object.assign(process.env, variables);
   try {
