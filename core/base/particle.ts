@@ -1,6 +1,6 @@
 /**
  * Selects Korean particles, which depend on the final sound of the preceding word. Digits are read in Korean (3 is 삼).
- * The Latin letters l, m and n count as final consonants.
+ * The Latin letters l, m and n count as final consonants, and so do the endings of shop (숍), app (앱) and billing (빌링).
  */
 
 /** How a word ends: without a final consonant, with ㄹ, or with another one. */
@@ -26,10 +26,8 @@ const DIGIT_ENDINGS: readonly Ending[] = [
 ];
 
 function classifyEnding(word: string): Ending {
-  const last = word
-    .replace(/[^\p{L}\p{N}]+$/u, '')
-    .slice(-1)
-    .toLowerCase();
+  const trimmed = word.replace(/[^\p{L}\p{N}]+$/u, '');
+  const last = trimmed.slice(-1).toLowerCase();
   const code = last.charCodeAt(0);
   if (code >= HANGUL_FIRST && code <= HANGUL_LAST) {
     const final = (code - HANGUL_FIRST) % FINAL_CONSONANT_COUNT;
@@ -38,7 +36,7 @@ function classifyEnding(word: string): Ending {
   }
   if (last >= '0' && last <= '9') return DIGIT_ENDINGS[Number(last)] ?? 'open';
   if (last === 'l') return 'rieul';
-  if (last === 'm' || last === 'n') return 'closed';
+  if (last === 'm' || last === 'n' || /([aeiou]pp?|ng)$/.test(trimmed)) return 'closed';
   return 'open';
 }
 

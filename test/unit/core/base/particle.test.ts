@@ -32,6 +32,12 @@ describe('a Korean particle', () => {
     ]);
   });
 
+  it('follows the pronunciation of common English names', () => {
+    expect(['shop', 'app', 'billing', 'tcp'].map((word) => selectParticle(word, '을/를')).join('')).toBe(
+      '을을을를',
+    );
+  });
+
   it('ignores closing punctuation', () => {
     expect(selectParticle('파티션)', '이/가')).toBe('이');
   });
