@@ -38,6 +38,8 @@ export const COMMENTS_KO: { readonly [comment: string]: string } = {
     '되감지 않으면 close()가 처리하지 못한 레코드의 오프셋까지 커밋합니다.',
   "The lab's address and the console. Nothing here affects how records are delivered.":
     '브로커 주소와 콘솔 입출력을 맡습니다. 레코드 전송 방식에는 영향을 주지 않습니다.',
+  'A Kafka client would retry silently for a minute or more.':
+    'Kafka 클라이언트는 연결에 실패해도 1분 이상 아무 출력 없이 재시도합니다.',
   'Distinguishes the records of two runs.': '어느 실행에서 보낸 레코드인지 구별하는 값입니다.',
   'Creates the topic if it is missing, and returns the address. Exits if no broker responds.':
     '토픽이 없으면 만들고 브로커 주소를 반환합니다. 브로커가 응답하지 않으면 종료합니다.',

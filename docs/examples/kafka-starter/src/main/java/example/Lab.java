@@ -1,6 +1,7 @@
 package example;
 
 import java.io.*;
+import java.net.*;
 import java.util.*;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,15 +20,28 @@ class Lab {
   // Creates the topic if it is missing, and returns the address. Exits if no broker responds.
   static String prepare() {
     var address = System.getProperty("bootstrap.servers", "127.0.0.1:9092");
+    if (Arrays.stream(address.split(",")).noneMatch(Lab::isListening)) {
+      System.out.println("No broker responds at " + address + ". Start Fencepost and its broker, and copy the command again.");
+      System.exit(1);
+    }
     try (var admin = Admin.create(Map.of("bootstrap.servers", address))) {
-      if (!admin.listTopics(new ListTopicsOptions().timeoutMs(8000)).names().get().contains("orders"))
+      if (!admin.listTopics().names().get().contains("orders"))
         admin.createTopics(List.of(new NewTopic("orders", Optional.of(2), Optional.empty()))).all().get();
     } catch (Exception error) {
-      if (error.getCause() instanceof TimeoutException)
-        System.out.println("No broker responds at " + address + ". Start Fencepost, and copy the command again.");
       if (!(error.getCause() instanceof TopicExistsException)) exit(error);
     }
     return address;
+  }
+
+  // A Kafka client would retry silently for a minute or more.
+  private static boolean isListening(String address) {
+    try (var socket = new Socket()) {
+      var uri = URI.create("tcp://" + address.trim());
+      socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), 5000);
+      return true;
+    } catch (IOException | IllegalArgumentException error) {
+      return false;
+    }
   }
 
   static List<String> createOrders(int count) {
