@@ -56,7 +56,7 @@ const EFFECTS: readonly Effect[] = [
   {
     name: 'a few keyless records share a partition',
     lesson: 'keyless-records',
-    without: addSetting('partitioner.class', 'RoundRobinPartitioner.class'),
+    without: addSetting('partitioner.class', '"org.apache.kafka.clients.producer.RoundRobinPartitioner"'),
     partitions: 3,
     isObserved: usesOnePartition,
   },
