@@ -50,7 +50,7 @@ const en = {
   verdicts: { correct: 'Each order is delivered once', duplicated: 'Each order is delivered twice' },
   takeaway: [
     'A fenced producer must stop',
-    'Java reports fencing with one of two exceptions, so catch both and close the producer. Give each running instance its own transactional.id, and reuse an ID only to replace that instance. B now holds this one, so restarting A with it would fence B.',
+    'Java reports fencing with one of two exceptions, so catch both and close the producer. Give each running instance its own transactional.id, and its replacement the same one. B now holds this one, so restarting A with it would fence B.',
   ],
 } satisfies LessonText;
 
@@ -95,7 +95,7 @@ const ko: typeof en = {
   verdicts: { correct: '주문이 한 번씩 전달됨', duplicated: '주문이 두 번씩 전달됨' },
   takeaway: [
     '펜싱된 프로듀서는 종료해야 합니다',
-    'Java에서는 펜싱되면 두 가지 예외 중 하나가 발생하므로, 둘 다 잡아서 프로듀서를 닫으세요. transactional.id는 실행 중인 인스턴스마다 하나씩 두고, 그 인스턴스를 교체할 때만 물려주세요. 지금은 B가 이 ID를 쓰므로 같은 ID로 A를 재시작하면 B가 펜싱됩니다.',
+    'Java에서는 펜싱되면 두 가지 예외 중 하나가 발생하므로, 둘 다 잡아서 프로듀서를 닫으세요. transactional.id는 실행 중인 인스턴스마다 하나씩 두고, 그 인스턴스를 교체할 때 그대로 물려주세요. 지금은 B가 이 ID를 쓰므로 같은 ID로 A를 재시작하면 B가 펜싱됩니다.',
   ],
 };
 

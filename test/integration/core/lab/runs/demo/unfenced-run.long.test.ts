@@ -27,7 +27,7 @@ const ROWS = [
   { outcomes: ['committed', 'committed'], repeats: [false, false, true, true, false, true] },
 ];
 
-// The logs are those of the Java client on Apache Kafka 4.3.1.
+// The order of the batches and their epochs are those of the Java client on Apache Kafka 4.3.1.
 test.each([
   [1, 'o-20,o-21 e0 o-20,o-21,o-22 e0 COMMIT e0 o-22 e0 COMMIT e0'],
   [2, 'o-20,o-21 e1 o-20,o-21,o-22 e0 COMMIT e1 o-22 e1 COMMIT e2'],
