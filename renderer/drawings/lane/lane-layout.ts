@@ -49,7 +49,9 @@ import { drawTransactionSpans } from './lane-transactions.ts';
 const WRITE_CELLS = 3.2;
 const CARD_CELL_WIDTH_MIN = 60;
 /** Fits the label of a COMMIT marker. */
-const LESSON_CELL_WIDTH_MIN = 49;
+const LESSON_CELL_WIDTH_MIN = 54;
+/** A lesson's cells shrink to this share of their width if the whole log then fits beside a rejected write's caption. */
+const LESSON_CELL_SHARE_MIN = 0.9;
 /** Width of a cell's glyph and padding. */
 const KEY_MARGIN = 25;
 const EMPTY_CARD_HEIGHT = 24;
@@ -143,15 +145,13 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
   const cells = options.cellCount ?? ownCells;
   const room = visible - measureRejectionGaps(lane) - measureSegmentGaps(lane);
   const fitted = fitCellWidth({ trackWidth: room, cells });
-  const rejectionWidth = measureRejectionAtEnd(lane, geometry, t);
-  // In a lesson's larger text, the caption of a rejected write can be wider than the cells reserved for it.
-  const widest =
-    size === 'lesson' && rejectionWidth > 0
-      ? (room - TRACK_START - rejectionWidth) / Math.max(1, ownCells - WRITE_CELLS)
-      : fitted;
-  const cellWidth = isCard
-    ? Math.max(measureCardCell(lane, geometry, options), Math.min(CELL_WIDTH_WITH_VALUE, fitted, widest))
+  const preferred = isCard
+    ? Math.max(measureCardCell(lane, geometry, options), Math.min(CELL_WIDTH_WITH_VALUE, fitted))
     : Math.max(showsValues ? CELL_WIDTH_WITH_VALUE : 0, fitted);
+  const rejectionWidth = measureRejectionAtEnd(lane, geometry, t);
+  const whole = (room - TRACK_START - rejectionWidth) / (ownCells - WRITE_CELLS);
+  const canShrink = size === 'lesson' && rejectionWidth > 0 && whole >= preferred * LESSON_CELL_SHARE_MIN;
+  const cellWidth = canShrink ? Math.min(preferred, whole) : preferred;
   const unfolded = new LaneColumns(lane.batches, lane, cellWidth);
   // A short lane would be scrolled past its records if it were as long as its neighbours.
   const endCells = isCard && !incoming ? 0 : Math.min(cells, ownCells) - unfolded.columns.length;
