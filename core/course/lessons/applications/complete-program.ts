@@ -28,7 +28,7 @@ const en = {
     ],
     open: [
       'A bills o-2 and o-3, and sends the invoice for o-4',
-      'The retry succeeded. The transaction for o-4 is still open, and A has not sent its offset yet.',
+      'The retry succeeded. The transaction for o-4 is still open.',
     ],
     crash: [
       'A crash cannot separate an invoice from its offset: sendOffsetsToTransaction()',
@@ -95,7 +95,7 @@ const ko: typeof en = {
     ],
     open: [
       'A가 o-2와 o-3의 청구를 마치고 o-4의 청구서를 보냅니다',
-      '재시도는 성공했습니다. o-4의 트랜잭션은 아직 열려 있고, 오프셋도 보내기 전입니다.',
+      '재시도는 성공했습니다. o-4의 트랜잭션은 아직 열려 있습니다.',
     ],
     crash: [
       'A가 죽어도 청구서와 오프셋은 어긋나지 않습니다',
