@@ -145,6 +145,10 @@ export const RUNS: { readonly [name: string]: Run } = {
       java1 start, java1 send, java1 close, wait 9, java1 start till, java1 send, java1 dropConnections, java1 send, java1 kill,
       skipToTimeout till`,
   },
+  'program-offsets': {
+    actions:
+      'topic 1, java1 start till, java1 send, java1 commit, java1 sendOffsets, java1 commit, wait 9, java1 sendOffsets, java1 abort',
+  },
   'program-started-twice': {
     actions: `topic 1, java1 start till, java1 send, java2 start till, java2 send, wait 9, java1 commit, java1 close, java2 commit, wait 9,
       java2 send, java2 abort, java1 start till, java2 close`,

@@ -148,6 +148,14 @@ export class TranscriptUser {
 
   #listProgramCalls(name: string): Verbs {
     const get = () => requireNonNull(this.#programs.get(name), name);
+    const begin = () => {
+      const program = get();
+      if (program.isOpen === false) {
+        program.producer.beginTransaction();
+        program.isOpen = true;
+      }
+      return program.producer;
+    };
     const end = (call: 'commitTransaction' | 'abortTransaction') => {
       get().isOpen = false;
       ignoreResult(get().producer[call]());
@@ -161,14 +169,12 @@ export class TranscriptUser {
         this.#programs.set(name, { ...program, producer, ...(id && { isOpen: false }) });
         if (id) ignoreResult(producer.initTransactions());
       },
-      send: () => {
-        const program = get();
-        if (program.isOpen === false) {
-          program.producer.beginTransaction();
-          program.isOpen = true;
-        }
-        ignoreResult(program.producer.send({ topic, partition: 0, value: this.#takeValue() }));
-      },
+      send: () => ignoreResult(begin().send({ topic, partition: 0, value: this.#takeValue() })),
+      sendOffsets: () =>
+        begin().sendOffsetsToTransaction(
+          [{ topic, partition: 0, offset: 1 }],
+          get().createConsumer().groupMetadata(),
+        ),
       commit: () => end('commitTransaction'),
       abort: () => end('abortTransaction'),
       close: () => get().producer.close(0),

@@ -70,9 +70,11 @@ export function isEstablished({ transactionalId, groupId, topics }: ExternalClie
   return transactionalId !== null || groupId !== null || topics.length > 0;
 }
 
-/** Returns true if a producer only writes a consumer's input, so that the two do not form a processor. */
+/** Returns true if a consumer reads exactly the topics that a producer writes, so that the two do not form a processor. */
 function feeds({ role, topics }: ExternalClient, consumer: ExternalClient): boolean {
-  return role === 'producer' && topics.length > 0 && topics.every((topic) => consumer.topics.includes(topic));
+  return (
+    role === 'producer' && topics.length > 0 && topics.toSorted().join() === consumer.topics.toSorted().join()
+  );
 }
 
 /** Collects the clients outside the lab from their requests. `InstanceTracker` has recorded which instance sent each. */

@@ -42,7 +42,9 @@
   function formatInvitation(): ReturnType<typeof formatMoment> {
     const { bootstrap } = labWindow;
     const text = t(session.isRemote ? 'remoteLab.status.empty' : 'status.empty.detail', { bootstrap });
-    return { headline: t(hasClients ? 'status.none' : 'status.empty'), detail: hasClients ? [] : [{ text }] };
+    // A program that has only connected has no moment yet.
+    const invites = labWindow.cursor.isPast ? !hasClients : labStore.sandboxProcesses.length === 0;
+    return { headline: t(invites ? 'status.empty' : 'status.none'), detail: invites ? [{ text }] : [] };
   }
 </script>
 

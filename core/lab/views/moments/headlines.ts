@@ -3,7 +3,7 @@
  *
  * 1. A fault or the result of the user's action shows at once, and gets `READING_MS` to be read.
  * 2. What programs and timers do meanwhile waits, and then the latest outcome shows.
- * 3. What a program keeps repeating waits until it stops, so a busy one takes the headline only once.
+ * 3. What a program keeps repeating does not take the headline from another client until it stops.
  */
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import { type Seq, type Stamp, Timeline } from '#core/history/timeline.ts';
@@ -58,15 +58,12 @@ export class Headlines {
     const { name, values, weight, startSeq, process = null, isTimed = false } = moment;
     const headline = { name, values, startSeq, process, topic: moment.partition?.topic ?? null };
     const added = { headline, weight, isTimed, series: `${name} ${process}`, fromMs: atMs };
-    const isRepeated = Math.abs(atMs - (this.#seriesMs.get(added.series) ?? -Infinity)) < READING_MS;
+    const pauseMs = Math.abs(atMs - (this.#seriesMs.get(added.series) ?? -Infinity));
     this.#seriesMs.set(added.series, atMs);
     this.latest.set(seq, headline);
     if (weight === 'background') return;
     const before = this.#states.latest;
-    this.#states.set(
-      seq,
-      before ? advance(offer(advance(before, atMs), added, isRepeated), atMs) : show(added),
-    );
+    this.#states.set(seq, before ? advance(offer(advance(before, atMs), added, pauseMs), atMs) : show(added));
   }
 
   /**
@@ -92,31 +89,40 @@ function show(shown: Candidate): State {
   return { shown, waiting: [] };
 }
 
-/** Shows a new moment, or lets it wait in the place of its client's previous one. */
-function offer({ shown, waiting }: State, added: Candidate, isRepeated: boolean): State {
-  const { process } = added.headline;
+/**
+ * Shows a new moment, or lets it wait in the place of its client's previous one.
+ * @param pauseMs The time since the previous moment of its series. Infinite for the first.
+ */
+function offer(state: State, added: Candidate, pauseMs: number): State {
+  const { shown, waiting } = state;
   // The system clock can be set back, which must not make a moment wait for as long.
   if (rank(added, shown) === RANKS.action || added.fromMs < shown.fromMs - READING_MS) return show(added);
-  const others = waiting.filter(({ headline }) => headline.process !== process);
+  const own = waiting.find((each) => isSameClient(each, added));
+  const others = waiting.filter((each) => each !== own);
   // A repetition of the headline updates its figures, such as the offset of the latest marker.
   if (added.series === shown.series && added.weight === shown.weight)
     return { shown: { ...shown, headline: added.headline }, waiting: others };
   // After "B fenced A", for example, B's first writes would only hide the zombie.
-  const followsFault = shown.weight === 'fault' && added.fromMs < shown.fromMs + READING_MS;
-  const hasOutcome = waiting.some(
-    ({ headline, weight }) => headline.process === process && weight !== 'progress',
-  );
-  if (added.weight === 'progress' && (followsFault || hasOutcome)) return { shown, waiting };
-  const isUnfinished = shown.weight === 'progress' && shown.headline.process === process;
-  const fromMs = added.fromMs + (isRepeated && !isUnfinished ? READING_MS : 0);
+  const followsResult = isResult(own) || (isResult(shown) && added.fromMs < shown.fromMs + READING_MS);
+  if (added.weight === 'progress' && followsResult) return state;
+  const keepsTurn = own !== undefined && own.fromMs <= added.fromMs;
+  const fromMs = keepsTurn || pauseMs === Infinity ? added.fromMs : delayRepetition(added, shown, pauseMs);
   return { shown, waiting: [...others, { ...added, fromMs }].slice(-WAITING_MAX) };
 }
 
-/** Shows the moments that are due by a time. The headline never returns to an earlier moment. */
+/** Returns the time (epoch ms) from which a repeated moment may show, unless it is repeated again by then. */
+function delayRepetition(added: Candidate, shown: Candidate, pauseMs: number): number {
+  const isOwn = isSameClient(added, shown);
+  if (isOwn && shown.weight === 'progress') return added.fromMs;
+  const isBusy = pauseMs < READING_MS && !(isOwn && isResult(added));
+  return isBusy ? added.fromMs + READING_MS : Math.max(added.fromMs, shown.fromMs + READING_MS);
+}
+
+/** Shows the moments that are due by a time. Only later outcomes keep waiting, so the headline never goes back. */
 function advance(state: State, nowMs: number): State {
   const next = findNext(state);
   if (next === undefined || next.dueMs > nowMs) return state;
-  const waiting = state.waiting.slice(state.waiting.indexOf(next.candidate) + 1);
+  const waiting = state.waiting.slice(state.waiting.indexOf(next.candidate) + 1).filter(isResult);
   return advance({ shown: { ...next.candidate, fromMs: next.dueMs }, waiting }, nowMs);
 }
 
@@ -132,8 +138,16 @@ function findNext({ shown, waiting }: State) {
 }
 
 /** A moment need not wait for a headline that it completes, such as a kill's "still open" or the release of its own request. */
-function rank({ headline, weight, isTimed }: Candidate, shown: Candidate): number {
-  const isSameClient = headline.process === shown.headline.process;
-  if (isTimed) return isSameClient ? RANKS.action : RANKS.outcome;
-  return RANKS[isSameClient && shown.weight === 'action' ? 'action' : weight];
+function rank(candidate: Candidate, shown: Candidate): number {
+  const isOwn = isSameClient(candidate, shown);
+  if (candidate.isTimed) return isOwn ? RANKS.action : RANKS.outcome;
+  return RANKS[isOwn && shown.weight === 'action' ? 'action' : candidate.weight];
+}
+
+function isSameClient(a: Candidate, b: Candidate): boolean {
+  return a.headline.process === b.headline.process;
+}
+
+function isResult(candidate: Candidate | undefined): boolean {
+  return candidate?.weight === 'outcome' || candidate?.weight === 'fault';
 }

@@ -5,6 +5,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { Entry, Rebalance } from '#core/history/entry.ts';
 import { isStepped } from '#core/history/stepping.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { type Change, type Context, isAlive, type Position, type Weight } from './change.ts';
 import { isFailure } from './narrate-responses.ts';
 import { narrateOutlived } from './narrate-steps.ts';
@@ -63,12 +64,13 @@ export function narrateConnection(
   // The headline must stop calling it a zombie, and still tell of the takeover.
   if (previous?.name === 'zombie')
     return { ...base, values: { change: 'fenced', by: previous.values?.['by'] ?? '?', isOpen: 'false' } };
-  const isOpen = hasOpenTransaction(
-    context,
-    process,
-    history.externalClients.find(process, at)?.transactionalId,
-  );
-  return isOpen ? { ...base, values: { change: 'disconnected', isOpen: 'true' } } : undefined;
+  const { transactionalId } = history.externalClients.find(process, at) ?? {};
+  if (!hasOpenTransaction(context, process, transactionalId)) return undefined;
+  // Of several blocked topics, the line below the headline then names this one.
+  const partition = history.transactions
+    .findLatest(transactionalId, at)
+    ?.copies.find(({ seq, append }) => seq <= at && !isInternalTopic(append.topic))?.append;
+  return { ...base, partition, values: { change: 'disconnected', isOpen: 'true' } };
 }
 
 /**

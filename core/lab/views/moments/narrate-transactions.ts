@@ -50,7 +50,9 @@ export function narrateState(entry: Entry<'transactionChanged'>, context: Contex
   if (isInScope(context.history, { ...change, clientId: null }, seq)) return { ...base, name: 'completed' };
   if (!decision.isCommit) return { ...base, name: 'aborted', values: result };
   const reads = context.inputs.findCommitted(transaction);
-  if (reads === undefined || !isOwnerAlive) return { ...base, name: 'committed', values: result };
+  // Streams and Spring often follow a commit with one that has only offsets.
+  if (reads === undefined || !isOwnerAlive)
+    return { ...base, name: 'committed', values: result, isProgress: base.partition === undefined };
   const repeated = reads.readCount > 1 && ({ weight: 'action', isRoutine: false } as const);
   return { ...base, name: 'processed', values: { ...values, ...reads }, ...repeated };
 }

@@ -29,7 +29,14 @@ export function chooseMoments(
   readonly isPartial: boolean;
 } {
   const noted = new Set(pinned.map((position) => all.find(({ seq }) => seq >= position)));
-  const incidents = all.filter((moment) => !moment.isRoutine || noted.has(moment));
+  // A program's first result is kept too, or that of a short one would vanish among the commits of a busy one.
+  const outcomes = groupBy(
+    all.filter(({ weight }) => weight === 'outcome'),
+    ({ process }) => process,
+  );
+  const incidents = all.filter(
+    (moment) => !moment.isRoutine || noted.has(moment) || outcomes.get(moment.process)?.[0] === moment,
+  );
   const kept = new Set(
     rankIncidents(incidents, classifyMoment).slice(0, STORY_LIMITS.steps - ROUTINE_STEPS_MIN),
   );

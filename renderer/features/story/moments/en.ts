@@ -125,11 +125,11 @@ export const momentsEn = {
   'moment.committed':
     '{isAlive, select, true {{subject} committed its transaction} other {The coordinator completed {client}’s commit}}{unblocks, select, true {, unblocking the LSO} other {}}.',
   'moment.committed.detail':
-    '{markers, plural, =0 {No topic needed a marker.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers receive {records, plural, one {its record} other {its # records}}{unblocks, select, true {} other { once the LSO allows it}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
+    '{markers, plural, =0 {No marker was needed outside Kafka’s internal topics, as for a transaction with only offsets.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers receive {records, plural, one {its record} other {its # records}}{unblocks, select, true {} other { once the LSO allows it}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
   'moment.aborted':
     '{cause, select, abort {{subject} aborted its transaction} timeout {The transaction of {client} timed out and was aborted} fence {The coordinator aborted {client}’s transaction for {by}} other {The coordinator aborted {client}’s transaction}}{unblocks, select, true {, unblocking the LSO} other {}}.',
   'moment.aborted.detail':
-    '{markers, plural, =0 {No topic needed a marker.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers skip {records, plural, one {its record} other {its # records}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
+    '{markers, plural, =0 {No marker was needed outside Kafka’s internal topics, as for a transaction with only offsets.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers skip {records, plural, one {its record} other {its # records}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
   'moment.processed':
     'The input was read {readCount, plural, =1 {once} =2 {twice} other {# times}} and its output committed once.',
   'moment.processed.detail':

@@ -121,11 +121,11 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.committed':
     '{isAlive, select, true {{subject:이/가} 트랜잭션을 커밋했습니다} other {코디네이터가 {client}의 커밋을 완료했습니다}}.{unblocks, select, true { 막혀 있던 LSO가 풀립니다.} other {}}',
   'moment.committed.detail':
-    '{markers, plural, =0 {마커가 필요한 토픽은 없었습니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 {unblocks, select, true {} other {LSO가 올라가면 }}레코드 {records, number}개를 받습니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
+    '{markers, plural, =0 {Kafka 내부 토픽 말고는 마커가 필요한 곳이 없었습니다. 오프셋만 담은 트랜잭션이 그런 경우입니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 {unblocks, select, true {} other {LSO가 올라가면 }}레코드 {records, number}개를 받습니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
   'moment.aborted':
     '{cause, select, abort {{subject:이/가} 트랜잭션을 중단했습니다} timeout {{client}의 트랜잭션이 타임아웃되어 중단되었습니다} fence {{by}의 초기화로 코디네이터가 {client}의 트랜잭션을 중단했습니다} other {코디네이터가 {client}의 트랜잭션을 중단했습니다}}.{unblocks, select, true { 막혀 있던 LSO가 풀립니다.} other {}}',
   'moment.aborted.detail':
-    '{markers, plural, =0 {마커가 필요한 토픽은 없었습니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 레코드 {records, number}개를 건너뜁니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
+    '{markers, plural, =0 {Kafka 내부 토픽 말고는 마커가 필요한 곳이 없었습니다. 오프셋만 담은 트랜잭션이 그런 경우입니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 레코드 {records, number}개를 건너뜁니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
   'moment.processed':
     '입력은 {readCount, plural, =1 {한 번} =2 {두 번} other {#번}} 읽었고, 출력은 한 번만 커밋되었습니다.',
   'moment.processed.detail':

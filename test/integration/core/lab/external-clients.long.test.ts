@@ -7,6 +7,7 @@ import { listMoments } from '#core/lab/views/moments/list-moments.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { listFolded, omitUnrelatedLinks } from '../../../../renderer/drawings/system/system-focus.ts';
+import { toHeadline } from '../../../support/headline.ts';
 import { replayHistory } from '../../../support/history/events.ts';
 import { startProgramLab } from '../../../support/lab/external-programs.ts';
 
@@ -389,6 +390,22 @@ describe.each(['till', 'another-id', null])('a program that starts with the tran
       await wait(500);
       expect(lab.history.faults.held.values()).toMatchObject([{ request: { process: 'D@0@app' } }]);
     },
+  );
+});
+
+it("keeps a program's only commit in the story while another one commits to the same topic", async () => {
+  const { driver, sim, launch, wait } = await setUp();
+  const [busy, once] = [await launch().openTransaction('busy'), await launch().openTransaction()];
+  for (let round = 0; round < 10; round++) {
+    await sim.settle(busy.commitTransaction());
+    if (round === 5) await sim.settle(once.commitTransaction());
+    await wait(500);
+    busy.beginTransaction();
+    await sim.settle(busy.send(RECORD));
+  }
+  const { steps } = await driver.expectSameWhenReopened();
+  expect(steps.map(({ en }) => en.headline)).toContain(
+    toHeadline('committed', { client: 'B', isAlive: 'true', unblocks: 'true' }),
   );
 });
 

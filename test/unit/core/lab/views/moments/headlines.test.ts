@@ -64,10 +64,22 @@ it.each([
   [
     'prefers an outcome to later writes',
     '0 A click, 1 B commit, 2 B write, 3 C write',
-    '0 A click, 8 B commit, 16 C write',
+    '0 A click, 8 B commit',
   ],
   ['drops the writes that directly follow a fault', '0 A fault, 1 B write', '0 A fault'],
   ['never returns to an earlier moment', '0 A click, 1 B commit, 2 C click', '0 A click, 2 C click'],
+  ['drops those after an outcome too', '0 A commit, 1 B write', '0 A commit'],
+  ['shows a busy program that starts just after a click', `0 B click, ${busy('A')}`, '0 B click, 8 A commit'],
+  [
+    'returns to the commits of a busy program after its abort',
+    `${busy('A')}, 6 A abort`,
+    '0 A write, 1 A commit, 6 A abort, 14 A commit',
+  ],
+  [
+    'lets a slow repetition wait for an outcome',
+    '0 A commit, 8 B abort, 10 A commit',
+    '0 A commit, 8 B abort, 16 A commit',
+  ],
   ['ignores auto-send', '0 A click, 1 A auto, 30 A auto', '0 A click'],
   ['stands still for a busy program', busy('A'), '0 A write, 1 A commit'],
   ['stands still for two', `${busy('A')}, ${busy('B')}`, '0 B write, 1 B commit'],
