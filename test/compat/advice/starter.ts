@@ -35,7 +35,7 @@ export interface StarterCheck extends Omit<AdviceCheck, 'run'> {
 export const PROMPT = /^Press Enter/;
 
 /** Matches the line with the result of a send. */
-export const SEND_RESULT = /^(Stored|Not acknowledged) /;
+const SEND_RESULT = /^(Stored|Not acknowledged) /;
 
 /** Makes the producer take its orders from its input, up to the word `end`. */
 export const ORDERS_FROM_INPUT: Edit = [
