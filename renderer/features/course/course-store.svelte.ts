@@ -201,18 +201,19 @@ export class CourseStore {
     this.page = 'ending';
   }
 
-  /** Finds out whether Java is installed, and proposes the home folder for saving. */
+  /** Finds out whether Java is installed, and proposes the folder of the last save, or else the home folder. */
   async describeComputer(): Promise<void> {
     this.computer ??= await this.#labWindow.session.call('lessons.describeComputer', null);
-    this.saveFolder ||= this.computer.homeDirectory;
+    this.saveFolder ||=
+      this.#labWindow.session.lab?.windowSettings.exampleFolder ?? this.computer.homeDirectory;
   }
 
   /** Saves an example project in a new folder in `parent`. */
   async saveExample(name: SavedExample, parent: string, language: 'en' | 'ko'): Promise<void> {
-    this.savedExamples.set(
-      name,
-      await this.#labWindow.session.call('lessons.saveExample', { name, parent, language }),
-    );
+    const { session } = this.#labWindow;
+    const directory = await session.call('lessons.saveExample', { name, parent, language });
+    await session.call('lab.updateWindowSettings', { exampleFolder: parent });
+    this.savedExamples.set(name, directory);
   }
 
   #listItems(chapter: ChapterId): readonly CourseItem[] {

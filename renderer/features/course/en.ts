@@ -117,7 +117,8 @@ export const courseEn = {
     'Sends two orders in a transaction, and commits when you press Enter. The transaction times out after ten minutes.',
   'program.consumer': 'Consumer',
   'program.consumer.about': 'Prints the topic orders from its beginning, until you press Ctrl-C.',
-  'program.unsaved': 'Save the project to get the command that runs it.',
+  'program.unsaved':
+    'Save the project to get the command that runs it. A copy that is already there keeps your changes.',
   'program.run':
     'Run this in any terminal, and watch the sandbox. The first run is silent while it downloads libraries.',
   'program.source': 'Code: src/main/java/example/{file}',
@@ -129,7 +130,7 @@ export const courseEn = {
     'Press Enter in the first. It prints “Fenced”, because the second has taken over its transactional.id. Only the second can commit.',
   'program.kill': 'Try it: kill it during its commit',
   'program.kill.1':
-    'While it waits at “Press Enter”, turn on “Step by step” in the sandbox. Then press Enter in the terminal.',
+    'While it waits at “Press Enter”, select its card in the sandbox and turn on “Step by step”. Then press Enter in the terminal.',
   'program.kill.2':
     'Press “Deliver next” until the coordinator shows PrepareCommit. Then press Ctrl-C in the terminal.',
   'program.kill.3':

@@ -118,7 +118,8 @@ export const courseKo: typeof courseEn = {
     '트랜잭션으로 주문 2건을 보낸 뒤, Enter를 누르면 커밋합니다. 트랜잭션은 10분이 지나면 타임아웃됩니다.',
   'program.consumer': '컨슈머',
   'program.consumer.about': 'Ctrl-C를 누를 때까지 orders 토픽을 처음부터 읽어 출력합니다.',
-  'program.unsaved': '프로젝트를 저장하면 실행 명령이 여기에 나타납니다.',
+  'program.unsaved':
+    '프로젝트를 저장하면 실행 명령이 여기에 나타납니다. 이미 저장해 둔 프로젝트는 덮어쓰지 않습니다.',
   'program.run':
     '터미널에서 아래 명령을 실행하고 샌드박스를 보세요. 처음에는 라이브러리를 내려받느라 한동안 출력이 없습니다.',
   'program.source': '코드: src/main/java/example/{file}',
@@ -130,7 +131,7 @@ export const courseKo: typeof courseEn = {
     '첫 번째 터미널에서 Enter를 누르세요. 두 번째가 transactional.id를 넘겨받았으므로 “Fenced”가 출력됩니다. 커밋은 두 번째만 할 수 있습니다.',
   'program.kill': '해 보기: 커밋 도중에 강제 종료하기',
   'program.kill.1':
-    '“Press Enter”가 나온 상태에서 샌드박스의 “단계별 실행”을 켜고, 터미널에서 Enter를 누르세요.',
+    '“Press Enter”가 나오면 샌드박스에서 이 프로그램의 카드를 선택해 “단계별 실행”을 켜고, 터미널에서 Enter를 누르세요.',
   'program.kill.2':
     '코디네이터가 PrepareCommit이 될 때까지 “다음 메시지 전달”을 누른 뒤, 터미널에서 Ctrl-C를 누르세요.',
   'program.kill.3':
