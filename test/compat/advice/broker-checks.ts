@@ -21,7 +21,7 @@ import type { Trial } from './trial.ts';
 
 const PORT = 19290;
 /** The topic that the lesson on min.insync.replicas creates. */
-const TOPIC = 'payments';
+const TOPIC = 'payouts';
 /** Makes the producer send the orders of its input to that topic. */
 const WORKLOAD = [ORDERS_FROM_INPUT, ['"orders", order', `"${TOPIC}", 0, order`]] as const;
 /** The duration of a fault in which the advised producer gets no ACK, so that there is no condition to wait for. */
