@@ -1,6 +1,6 @@
 /**
  * Selects Korean particles, which depend on the final sound of the preceding word. Digits are read in Korean (3 is 삼).
- * The Latin letters l, m and n count as final consonants, and so do the endings of shop (숍), app (앱) and billing (빌링).
+ * The Latin letters l, m and n and a lone R count as final consonants, and so do the endings of shop (숍), app (앱) and billing (빌링).
  */
 
 /** How a word ends: without a final consonant, with ㄹ, or with another one. */
@@ -35,7 +35,7 @@ function classifyEnding(word: string): Ending {
     return final === RIEUL_INDEX ? 'rieul' : 'closed';
   }
   if (last >= '0' && last <= '9') return DIGIT_ENDINGS[Number(last)] ?? 'open';
-  if (last === 'l') return 'rieul';
+  if (last === 'l' || /\bR$/.test(trimmed)) return 'rieul';
   if (last === 'm' || last === 'n' || /([aeiou]pp?|ng)$/.test(trimmed)) return 'closed';
   return 'open';
 }

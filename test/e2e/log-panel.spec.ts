@@ -65,7 +65,7 @@ test('follows a tombstone through compaction and retention', async ({ page, lab 
   for (const value of ['joined', null]) await producer.send({ topic, messages: [{ key: 'm1', value }] });
   await producer.disconnect();
   await ui.openSandbox();
-  await expect(ui.status).toContainText('disconnected');
+  await expect(ui.client('A')).toContainText('left');
   await page.getByRole('gridcell', { name: 'members-0, offset 1,' }).click();
   await expect(ui.inspector).toContainText('This topic is not compacted');
   await configure({ 'cleanup.policy': 'compact', 'delete.retention.ms': '86400000' });

@@ -57,7 +57,7 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions: `${OPEN}, producer refund, B startAuto 1, wait 9, A kill, wait 9, B stopAuto, producer, C startAuto 2, wait 6`,
   },
   consumers: {
-    actions: `topic 2, producer, A startAuto 1, wait 1, A stopAuto, consumer, wait 4, B commit, consumer, wait 4, B kill, wait 14,
+    actions: `topic 2, producer, A startAuto 1, wait 1, A startAuto 2, A stopAuto, consumer, wait 4, B commit, consumer, wait 4, B kill, wait 14,
       C kill, consumer, wait 14`,
   },
   processor: {
@@ -72,6 +72,10 @@ export const RUNS: { readonly [name: string]: Run } = {
       A send, roll, clean, A abort, configure min.compaction.lag.ms=60000, roll, clean,
       configure min.compaction.lag.ms=0, clean, clean, configure min.cleanable.dirty.ratio=0.9, A send bob, A commit, roll, clean,
       configure min.cleanable.dirty.ratio=0, clean`,
+  },
+  'expired-tombstones': {
+    actions: `topic 1, configure cleanup.policy=compact delete.retention.ms=1, producer shop, A send dave 2, A abort,
+      A send dave 2, A tombstone, A commit, roll, clean, A send bob, A commit, roll, clean, A send bob, A commit, roll, clean`,
   },
   retention: {
     actions: `${OPEN}, clean, configure retention.ms=1, clean, clean, A commit,
@@ -99,7 +103,11 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions:
       'topic 1 minIsr=2, producer, broker stop 2, broker stop 3, A send, A kill, broker stop 1, broker start 2',
   },
-  'held-markers': { brokerCount: 3, actions: `${OPEN}, hold markers, A commit, A kill, clearFaults` },
+  'held-markers': {
+    brokerCount: 3,
+    actions: `${OPEN}, hold markers, A commit, A kill, clearFaults,
+      A restart, A send, delay WriteTxnMarkers 1, A commit, wait 1`,
+  },
   'unreplicated-decision': {
     brokerCount: 3,
     actions: `${OPEN}, hold replication, A abort, clearFaults, A send,
@@ -118,6 +126,9 @@ export const RUNS: { readonly [name: string]: Run } = {
   'steps-losses': {
     actions: `${OPEN}, A step, A send, lose, deliver, lose, deliver, timeOut, ${deliver(3)}, A abort, deliver, A pause, deliver,
       lose, deliver, lose, ${deliver(2)}`,
+  },
+  'steps-many-partitions': {
+    actions: `TV1, topic 22, producer shop linger.ms=100, A step, A send k-{n} 99, ${deliver(4)}, A commit, ${deliver(3)}, stepping off, deleteTopic`,
   },
   'steps-outage': {
     actions: `${OPEN}, A step, A send, broker crash, broker start, wait 1, abortAsAdmin`,
@@ -152,6 +163,11 @@ export const RUNS: { readonly [name: string]: Run } = {
   'program-started-twice': {
     actions: `topic 1, java1 start till, java1 send, java2 start till, java2 send, wait 9, java1 commit, java1 close, java2 commit, wait 9,
       java2 send, java2 abort, java1 start till, java2 close`,
+  },
+  'program-killed-in-end': {
+    brokerCount: 3,
+    actions: `topic 1, java1 start till, java1 send, hold replication, java1 commit, java1 kill, clearFaults, wait 8,
+      java1 start till, java1 send, stepping on, java1 abort, deliver, java1 kill`,
   },
   'program-stepped': {
     actions: `topic 1, java1 start till-1, java1 send, stepping on, java1 commit, deliver, java1 kill, ${deliver(3)},

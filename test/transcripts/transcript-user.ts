@@ -109,7 +109,7 @@ export class TranscriptUser {
       this.#call('faults.add', { match: { api }, action: { kind, ...options } } as FaultRule),
     delay: ([api = '', seconds]) =>
       this.#call('faults.add', {
-        match: { api },
+        match: { api, ...(api === 'WriteTxnMarkers' && { fromBroker: true }) },
         action: { kind: 'delay', delayMs: Number(seconds) * 1_000 },
       }),
     hold: ([held]) => this.#call('faults.add', held === 'markers' ? HOLD_MARKERS : HOLD_REPLICATION),

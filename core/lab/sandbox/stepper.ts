@@ -1,5 +1,6 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import { EXTERNAL_CLIENTS_MAX, isExternalProcess } from '#core/base/external-process.ts';
+import { isSameProducer } from '#core/base/same-producer.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { FaultInjector } from '#core/faults/fault-injector.ts';
 import type { Request } from '#core/history/entities.ts';
@@ -44,7 +45,7 @@ export class Stepper {
 
   /**
    * Starts stepping, or turns to another producer. Messages that already wait stay.
-   * @param process Unless this is a producer or a processor that is still there, the next one that sends is stepped.
+   * @param process Unless this is a producer or a processor of which an instance remains, the next one that sends is stepped.
    * @throws {LabError} On a remote cluster.
    */
   start(process = ''): void {
@@ -65,12 +66,23 @@ export class Stepper {
       );
       this.#scope.add(bus.subscribe(({ type }) => WAIT_EVENTS.test(type) && this.#updateClocks()));
     }
-    const { clientId = null, transactionalId = null } = findClient(history, process, PRESENT) ?? {};
-    const target = this.#listProducers().includes(process) ? { process, clientId, transactionalId } : null;
+    const target = this.#findTarget(process);
     this.#chosenSeq = history.last;
     this.#bystanders.clear();
-    if (history.faults.stepping.latest?.target?.process !== process)
+    if (target === null || history.faults.stepping.latest?.target?.process !== target.process)
       bus.publish('fault.steppingChanged', { isOn: true, target });
+  }
+
+  /** Returns a producer or, if it has left, the latest instance of its transactional ID that has not. */
+  #findTarget(wanted: string) {
+    const describe = (process: string) => {
+      const { clientId = null, transactionalId = null } =
+        findClient(this.#lab.history, process, PRESENT) ?? {};
+      return { process, clientId, transactionalId };
+    };
+    const [selected, present] = [describe(wanted), this.#listProducers()];
+    if (present.includes(wanted)) return selected;
+    return present.map(describe).findLast((each) => isSameProducer(each, selected)) ?? null;
   }
 
   /** Stops stepping, and delivers or drops the messages that wait, oldest first. */

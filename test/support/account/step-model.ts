@@ -283,7 +283,7 @@ export class StepModel {
       (each) => client === this.#b && each.client === this.#a && each.phase === 'request',
     );
     if (client === undefined) this.#complete();
-    else if (isAbandoned) this.#show(`The ${toResponseNoun(message)} came too late for A.`);
+    else if (isAbandoned) this.#show(`The ${toResponseNoun(message)} could no longer reach A.`);
     else {
       if (late)
         this.#show(

@@ -49,7 +49,7 @@ export function narrateAutoSend({ process, recordsPerSecond: rate }: Entry<'auto
   return { name: 'autoSend', process, weight: 'action', values: { rate } };
 }
 
-/** Narrates the departure or return of an external client, if it has an open transaction or is a zombie. Its card shows the others. */
+/** Narrates the departure or return of an external client, if it has an undecided transaction or is a zombie. Its card shows the others. */
 export function narrateConnection(
   { kind, process }: Entry<'clientReconnected' | 'clientDisconnected'>,
   context: Context,
@@ -65,12 +65,13 @@ export function narrateConnection(
   if (previous?.name === 'zombie')
     return { ...base, values: { change: 'fenced', by: previous.values?.['by'] ?? '?', isOpen: 'false' } };
   const { transactionalId } = history.externalClients.find(process, at) ?? {};
-  if (!hasOpenTransaction(context, process, transactionalId)) return undefined;
+  const isOpen = hasOpenTransaction(context, process, transactionalId);
+  if (!isOpen && previous?.name !== 'prepared') return undefined;
   // Of several blocked topics, the line below the headline then names this one.
   const partition = history.transactions
     .findLatest(transactionalId, at)
     ?.copies.find(({ seq, append }) => seq <= at && !isInternalTopic(append.topic))?.append;
-  return { ...base, partition, values: { change: 'disconnected', isOpen: 'true' } };
+  return { ...base, partition, values: { change: 'disconnected', isOpen: String(isOpen) } };
 }
 
 /**

@@ -16,6 +16,7 @@ export const momentsEn = {
     '{rate, plural, =0 {Auto-send is off for {client}} other {{subject} is set to send automatically}}.',
   'moment.autoSend.detail':
     '{rate, plural, =0 {It completes the work that it has begun.} one {The target rate is # record/s.} other {The target rate is # records/s.}}',
+  // Only the stored stories of earlier versions have `connected`.
   'moment.connection':
     '{subject} {change, select, connected {connected} reconnected {connected again} fenced {disconnected after {by} had fenced it} other {disconnected}}.{isOpen, select, true { Its transaction is still open.} other {}}',
   'moment.connection.detail':
@@ -172,7 +173,7 @@ export const momentsEn = {
     'The {request} {api, select, WriteTxnMarkers {for} other {from}} {client} reached the broker.',
   'moment.delivered.detail': 'It has added nothing to a log so far.',
   'moment.responded':
-    '{receiver, select, gone {The {response} came too late for {api, select, WriteTxnMarkers {the coordinator} other {{client}}}} paused {The {response} reached {client}, which is paused} coordinator {A leader confirmed the {marker} {count, plural, one {marker} other {markers}} to the coordinator} other {{subject} received the {response}}}.',
+    '{receiver, select, gone {The {response} could no longer reach {api, select, WriteTxnMarkers {the coordinator} other {{client}}}} paused {The {response} reached {client}, which is paused} coordinator {A leader confirmed the {marker} {count, plural, one {marker} other {markers}} to the coordinator} other {{subject} received the {response}}}.',
   'moment.responded.detail':
     '{receiver, select, gone {The connection is closed. That does not undo the request.} paused {It reads the response when it resumes.} coordinator {⟦The coordinator⟧ completes the transaction once every leader has responded.} other {{api, select, InitProducerId {It has a PID and an epoch, and its sequence numbers start at 0.} Produce {The send is complete, so the producer will not retry it.} EndTxn {The response confirms the decision. It does not depend on the markers.} TxnOffsetCommit {The offsets take effect only if the transaction commits.} other {It can now send to the partitions that it added.}}}}',
   'moment.messageLost':
@@ -180,9 +181,9 @@ export const momentsEn = {
   'moment.messageLost.detail':
     '{phase, select, request {The broker never handled it.} other {The broker had already handled the request.}} Its connection is closed, because TCP cannot skip a message.',
   'moment.gaveUp':
-    '{subject} stopped waiting, but {decision, select, COMMIT {its commit is already decided} ABORT {its abort is already decided} other {{phase, select, request {its {request}} other {the {response}}} is still on its way}}.',
+    '{subject} disconnected, but {decision, select, COMMIT {its commit is already decided} ABORT {its abort is already decided} other {{phase, select, request {its {request}} other {the {response}}} is still on its way}}.',
   'moment.gaveUp.detail':
-    'Its connection closed, as it does when one of the client’s own timeouts expires or the program ends.',
+    'A connection closes when the program ends, or when one of the client’s own timeouts expires.',
   'moment.outlived':
     '{subject} was killed, but its {api, select, WriteTxnMarkers {transaction will {marker, select, COMMIT {commit} other {be aborted}}} other {{request} is still on its way}}.',
   'moment.outlived.detail':

@@ -168,7 +168,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{client}{api, select, WriteTxnMarkers {의 트랜잭션에 대한} other {의}} {request:이/가} 브로커에 도착했습니다.',
   'moment.delivered.detail': '이 요청으로 로그에 기록된 것은 아직 없습니다.',
   'moment.responded':
-    '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터에} other {{client}에게}} 너무 늦게 도착했습니다} paused {{response:이/가} 일시 정지된 {client}에게 도착했습니다} coordinator {리더가 {marker} 마커 {count}개를 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
+    '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터에} other {{client}에게}} 전달되지 못했습니다} paused {{response:이/가} 일시 정지된 {client}에게 도착했습니다} coordinator {리더가 {marker} 마커 {count}개를 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
   'moment.responded.detail':
     '{receiver, select, gone {연결은 이미 끊겼지만, 처리된 요청이 취소되지는 않습니다.} paused {재개되면 이 응답을 읽습니다.} coordinator {모든 리더가 응답하면 ⟦코디네이터⟧가 트랜잭션을 완료합니다.} other {{api, select, InitProducerId {PID와 에포크를 받았고, 시퀀스 번호는 0부터 시작합니다.} Produce {전송이 끝났으므로 프로듀서는 재시도하지 않습니다.} EndTxn {트랜잭션의 결과가 결정되었다는 뜻입니다. 코디네이터는 마커 기록을 기다리지 않고 응답합니다.} TxnOffsetCommit {오프셋은 트랜잭션이 커밋되어야 반영됩니다.} other {이제 등록한 파티션에 데이터를 보낼 수 있습니다.}}}}',
   'moment.messageLost':
@@ -176,9 +176,8 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.messageLost.detail':
     '{phase, select, request {브로커는 이 요청을 처리하지 않았습니다.} other {브로커는 요청을 이미 처리했습니다.}} TCP는 메시지를 건너뛸 수 없으므로 연결도 끊어집니다.',
   'moment.gaveUp':
-    '{subject:이/가} 응답 대기를 포기했지만, {decision, select, COMMIT {커밋은 이미 결정되었습니다} ABORT {중단은 이미 결정되었습니다} other {{phase, select, request {{request:은/는}} other {{response:은/는}}} 아직 전송 중입니다}}.',
-  'moment.gaveUp.detail':
-    '연결이 닫혔습니다. 클라이언트의 타임아웃이 지나거나 프로그램이 종료되면 이렇게 됩니다.',
+    '{subject}의 연결이 끊겼지만, {decision, select, COMMIT {커밋은 이미 결정되었습니다} ABORT {중단은 이미 결정되었습니다} other {{phase, select, request {{request:은/는}} other {{response:은/는}}} 아직 전송 중입니다}}.',
+  'moment.gaveUp.detail': '프로그램이 종료되거나 클라이언트의 타임아웃이 지나면 연결이 끊깁니다.',
   'moment.outlived':
     '{subject:이/가} 강제 종료되었지만, {api, select, WriteTxnMarkers {트랜잭션은 결정대로 {marker, select, COMMIT {커밋} other {중단}}됩니다} other {{request:은/는} 아직 전송 중입니다}}.',
   'moment.outlived.detail':

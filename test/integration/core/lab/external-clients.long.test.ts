@@ -409,6 +409,16 @@ it("keeps a program's only commit in the story while another one commits to the 
   );
 });
 
+it('steps the successor of a selected zombie that has left', async () => {
+  const { lab, calls, launch, wait } = await setUp();
+  const zombie = launch();
+  for (const program of [zombie, launch()]) await program.openTransaction();
+  zombie.kill();
+  await wait(100);
+  await calls['faults.startStepping']({ process: A });
+  expect(lab.history.faults.stepping.latest?.target?.process).toBe(B);
+});
+
 it('keeps stepping a program that is idle while another one starts', async () => {
   const { lab, calls, launch } = await setUp();
   await launch().openTransaction();

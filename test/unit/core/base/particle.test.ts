@@ -33,8 +33,8 @@ describe('a Korean particle', () => {
   });
 
   it('follows the pronunciation of common English names', () => {
-    expect(['shop', 'app', 'billing', 'tcp'].map((word) => selectParticle(word, '을/를')).join('')).toBe(
-      '을을을를',
+    expect(['shop', 'app', 'billing', 'tcp', 'R'].map((word) => selectParticle(word, '을/를')).join('')).toBe(
+      '을을을를을',
     );
   });
 
