@@ -113,9 +113,12 @@ function evaluateHeadlines(lab: Lab, { values, processes }: DemoView): { [S in D
     committed: isCommittedOnce,
     recovered: isCommittedOnce && !isOpen,
     zombie: state === 'running' && !isCurrent,
-    rejected: ![...open, ...markers.flatMap(({ records }) => records)].some(
-      ({ key, epoch }) => key === 'o-22' && epoch === values.rejectedEpoch,
-    ),
+    // Under TV1, the zombie may have committed o-22 with that epoch before it was fenced.
+    rejected:
+      isCommittedOnce &&
+      ![...open, ...markers.flatMap(({ type, records }) => (type === 'COMMIT' ? [] : records))].some(
+        ({ key, epoch }) => key === 'o-22' && epoch === values.rejectedEpoch,
+      ),
     stuck: state !== 'dead' && process?.reportedState?.state.endsWith('_ERROR') === true,
   };
 }

@@ -148,7 +148,7 @@ function weighRebalance(process: string, { left, moves }: Rebalance, position: P
   if (position.history.processes.find(process, position.at)?.settings.transactionalId === null)
     return 'action';
   if (left.length === 0) return 'progress';
-  // The end of a program's last transaction, or its takeover, says more than that its consumer has left.
+  // The end of a program's last transaction, or its takeover, matters more than the departure of its consumer.
   return moves.length > 0 && left.some((member) => !isFenced(position, member)) ? 'outcome' : 'background';
 }
 

@@ -31,7 +31,7 @@ export function chooseMoments(
   const noted = new Set(pinned.map((position) => all.find(({ seq }) => seq >= position)));
   // A program's first result is kept too, or that of a short one would vanish among the commits of a busy one.
   const outcomes = groupBy(
-    all.filter(({ weight }) => weight === 'outcome'),
+    all.filter(({ weight, process }) => weight === 'outcome' && process),
     ({ process }) => process,
   );
   const incidents = all.filter(
@@ -45,7 +45,11 @@ export function chooseMoments(
     if (kept.has(moment)) stretches.push({ after: moment, moments: [] });
     else stretches.at(-1)?.moments.push(moment);
   }
-  const routine = stretches.flatMap(summarise).sort(compareMoments);
+  // A transaction has no topic to summarise if it holds only offsets, or if an excerpt begins after its writes.
+  const routine = stretches
+    .flatMap(summarise)
+    .filter(({ values }) => values['topic'] !== '')
+    .sort(compareMoments);
   const chosen = [...kept, ...routine.slice(kept.size - STORY_LIMITS.steps)].sort(compareMoments);
   return {
     chosen,

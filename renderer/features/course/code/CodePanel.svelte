@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A code box: its title says where the code belongs, and its buttons copy it and open that program. */
+  /** A code box: its title names the code's place, and its buttons copy it and open that program. */
 
   import { formatLines, locateExcerpt } from '#core/course/excerpts.ts';
   import type { Excerpt } from '#core/lab-api/views/lesson-views.ts';

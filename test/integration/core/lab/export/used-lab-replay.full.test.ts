@@ -32,9 +32,7 @@ const listFencing = (zombie: string, by: string) => [
 const EARLY_FAULTS = [...listKill('A'), ...listFencing('A', 'B')];
 
 const listFaults = ({ steps }: Replay) =>
-  steps
-    .map(({ en }) => en.headline)
-    .filter((headline) => !/ready|stored|commit|continued|disconnected/.test(headline));
+  steps.map(({ en }) => en.headline).filter((headline) => !/ready|stored|commit|continued/.test(headline));
 
 function listProducers({ steps }: Replay, headline: string) {
   const scene = steps.find(({ en }) => en.headline.startsWith(headline))?.scene;
@@ -89,6 +87,7 @@ test('keeps the faults that precede the retained events, also when the snapshot 
     await driver.read(await driver.open(await driver.export(copy))),
   ]) {
     expect(listFaults(replay)).toEqual(expected);
+    expect(replay.steps.map(({ en }) => en.headline).join()).not.toMatch(/ {2}|unknown/);
     expectStatesOfTheirTime(replay);
     const rejection = replay.steps.find(({ en }) => en.headline === EARLY_FAULTS.at(-1));
     expect(listLanes(rejection?.scene)[1]).toMatchObject({
