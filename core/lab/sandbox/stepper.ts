@@ -75,14 +75,14 @@ export class Stepper {
 
   /** Returns a producer or, if it has left, the latest instance of its transactional ID that has not. */
   #findTarget(wanted: string) {
-    const describe = (process: string) => {
+    const toTarget = (process: string) => {
       const { clientId = null, transactionalId = null } =
         findClient(this.#lab.history, process, PRESENT) ?? {};
       return { process, clientId, transactionalId };
     };
-    const [selected, present] = [describe(wanted), this.#listProducers()];
+    const [selected, present] = [toTarget(wanted), this.#listProducers()];
     if (present.includes(wanted)) return selected;
-    return present.map(describe).findLast((each) => isSameProducer(each, selected)) ?? null;
+    return present.map(toTarget).findLast((each) => isSameProducer(each, selected)) ?? null;
   }
 
   /** Stops stepping, and delivers or drops the messages that wait, oldest first. */
