@@ -118,9 +118,9 @@ export class Ledger {
   /** The label of the next process. */
   get nextLabel(): string {
     const index = this.processes.length + this.externalCount;
-    return (
-      String.fromCharCode('A'.charCodeAt(0) + (index % 26)) + (index < 26 ? '' : Math.floor(index / 26) + 1)
-    );
+    const letters = 'ABCDEFGHJKLMNOPQRSTUVWXYZ';
+    const round = Math.floor(index / letters.length) + 1;
+    return letters.charAt(index % letters.length) + (round === 1 ? '' : round);
   }
 
   get topics(): string[] {

@@ -146,7 +146,7 @@ export class ButtonModel {
       instance.client = 'ending';
       this.#request(instance, () => this.#end(instance, button));
     } else if (button === 'restart') this.#launch(name, id);
-    else if (button === 'second') this.#launch(String.fromCharCode(65 + this.#clients.size), id);
+    else if (button === 'second') this.#launch('ABCDEFGHJKLMNOPQRSTUVWXYZ'.charAt(this.#clients.size), id);
     else if (button === 'skip') {
       instance.hasTimedOut = true;
       this.#decide(instance, 'abort', ', because it timed out');
