@@ -333,7 +333,7 @@ export class Lab implements LabContext {
     this.opened = local?.opened ?? new LogSourceRegistry({ disk, clock, bus, scanWorker: this.scanWorker });
     this.recentPaths = (local ?? options.previous)?.recentPaths ?? new RecentPaths(this.state, disk);
     this.installation = installation;
-    this.demo = new Demo(this);
+    this.demo = new Demo(this, () => this.savedRuns?.saveDemo());
     this.scenarios = new ScenarioRunner(this, options.scenarios ?? []);
     this.lessons = new LessonRunner(this, options.lessons ?? []);
     this.#subscribe();

@@ -280,8 +280,20 @@ export function isFromRunningCluster({ point }: Pick<SnapshotArchiveView, 'point
 /** A part of the sandbox that a launch could not restore: the last run was never saved, its file is unreadable, or a client's settings are. */
 export type SavedRunProblem = 'notSaved' | 'corrupt' | 'clients';
 
-/** The log snapshots of the sandbox's earlier runs, latest first. `savedAtMs` is epoch ms. */
+/** The last result of a finished demo: a commit after an abort, a zombie's rejected write, or the run without fencing after that. */
+export const DEMO_ENDINGS = ['recovered', 'rejected', 'compared'] as const;
+
+/** The log snapshot of an earlier run. `savedAtMs` is epoch ms, and only a demo has an `ending`. */
+export type SavedRunView = {
+  readonly path: string;
+  readonly name: string;
+  readonly savedAtMs: number;
+  readonly ending: (typeof DEMO_ENDINGS)[number] | undefined;
+};
+
+/** The saved runs of the sandbox (`files`) and of the demo, each latest first. */
 export type SavedRunsView = {
-  readonly files: readonly { readonly path: string; readonly name: string; readonly savedAtMs: number }[];
+  readonly files: readonly SavedRunView[];
+  readonly demos: readonly SavedRunView[];
   readonly problems: readonly SavedRunProblem[];
 };

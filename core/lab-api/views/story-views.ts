@@ -262,6 +262,11 @@ export function toRunDraftKey(sourceKind: string, startedAtMs: number | undefine
   return `${sourceKind} ${startedAtMs} ${source}`;
 }
 
+/** Returns the key of the draft with the title and the notes of one run of the demo. `runKey` is from `toRunDraftKey`. */
+export function toDemoDraftKey(runKey: string, startedAtMs: number | null | undefined): string {
+  return `${runKey} demo ${startedAtMs}`;
+}
+
 /** Returns true for a sandbox title that was exported before the lab started. It is not offered for the next day's work. */
 export function isSpentTitle({ key, isExported, editedAtMs }: Draft, startedAtMs: number): boolean {
   return key === SANDBOX_DRAFT_KEY && isExported && editedAtMs < startedAtMs;

@@ -18,7 +18,7 @@ export function requireSnapshots({ snapshots }: Lab): NonNullable<Lab['snapshots
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
-    'snapshots.listSavedRuns': () => lab.savedRuns?.list() ?? { files: [], problems: [] },
+    'snapshots.listSavedRuns': () => lab.savedRuns?.list() ?? { files: [], demos: [], problems: [] },
     'snapshots.listDrafts': () => listDrafts(lab.state),
     'snapshots.listNoteTopics': () => listNoteTopics(lab),
     'snapshots.saveDraft': (draft) => saveDraft(lab.state, draft),

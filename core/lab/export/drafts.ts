@@ -12,6 +12,7 @@ import {
   SANDBOX_DRAFT_KEY,
   STORY_LIMITS,
   type StoryText,
+  toDemoDraftKey,
   toRunDraftKey,
 } from '#core/lab-api/views/story-views.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
@@ -43,12 +44,17 @@ export function listDrafts(state: StateStore): readonly Draft[] {
   return state.read(STATE_KEY, v.array(DRAFT)) ?? [];
 }
 
-/** Returns the sandbox's title and description, and the notes on its positions and records. */
-export function readSandboxText(lab: LabContext): StoryText {
+/** Returns the title, the description and the notes of a run of the demo, or by default of the sandbox. */
+export function readRunText(lab: LabContext, demo?: { readonly startedAtMs: number }): StoryText {
+  const runKey = toRunDraftKey('lab', lab.startedAtMs);
+  const demoKey = demo && toDemoDraftKey(runKey, demo.startedAtMs);
   const drafts = listDrafts(lab.state).filter((draft) => !isSpentTitle(draft, lab.startedAtMs));
-  const { title = '', description = '' } = drafts.find(({ key }) => key === SANDBOX_DRAFT_KEY) ?? {};
-  const topicKeys = listNoteTopics(lab).flatMap(({ key, isOfDemo }) => (isOfDemo ? [] : key));
-  const keys = [toRunDraftKey('lab', lab.startedAtMs), ...topicKeys];
+  const { title = '', description = '' } =
+    drafts.find(({ key }) => key === (demoKey ?? SANDBOX_DRAFT_KEY)) ?? {};
+  const topicKeys = listNoteTopics(lab).flatMap(({ key, isOfDemo }) =>
+    isOfDemo === Boolean(demo) ? key : [],
+  );
+  const keys = [demoKey ?? runKey, ...topicKeys];
   const notes = drafts.flatMap((draft) => (keys.includes(draft.key) ? draft.notes : []));
   return { title, description, notes: notes.slice(0, STORY_LIMITS.notes) };
 }

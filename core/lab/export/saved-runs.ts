@@ -1,53 +1,59 @@
 /**
- * Keeps the sandbox's experiment over a relaunch. A rejected write is in no log, so without the recorded events the evidence of a
- * fencing would be lost.
+ * Keeps the sandbox's experiment and the finished demos over a relaunch. A rejected write is in no log, so without the recorded events
+ * the evidence of a fencing would be lost.
  */
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Scope } from '#core/base/scope.ts';
 import { Task } from '#core/base/task.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
-import type {
-  SavedRunProblem,
-  SavedRunsView,
-  SnapshotSelection,
+import { LabError, labError } from '#core/lab-api/lab-error.ts';
+import {
+  DEMO_ENDINGS,
+  type ExportedRun,
+  type SavedRunProblem,
+  type SavedRunsView,
+  type SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { verifyArchive } from '#core/snapshot/archive/read-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import type { Demo } from '../runs/demo/demo.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { restoreClients } from '../sandbox/saved-clients.ts';
-import { readSandboxText } from './drafts.ts';
+import { readRunText } from './drafts.ts';
 import type { SnapshotPlatform } from './export-source.ts';
-import { SnapshotService, type SnapshotServiceContext } from './snapshot-service.ts';
+import { SnapshotService, type SnapshotServiceContext, toSnapshotError } from './snapshot-service.ts';
 
 /** Matches a run's file, and one that was set aside as corrupt. The highest number is the latest. */
-const RUN_FILE = /^fencepost-run-(\d{1,9})\.fence(\.corrupt)?$/;
+const RUN_FILES = {
+  sandbox: /^fencepost-run-(\d{1,9})\.fence(\.corrupt)?$/,
+  demo: /^fencepost-demo-(\d{1,9})-(?:recovered|rejected|compared)\.fence$/,
+};
 /** Exists while a run is not saved. It is empty, so that it can also be created on a full disk. */
 const UNSAVED_FILE = 'fencepost-run.unsaved';
-/** Several runs are kept, so that a short visit does not replace a long experiment. */
+/** Several runs are kept, so that a short visit does not replace a long experiment. The sandbox and the demo each have these limits. */
 export const SAVED_RUNS_MAX = 5;
 const TOTAL_BYTES_MAX = 128 * 1024 * 1024;
 /** Limits the logs of a saved run, and with them the time that quitting takes. The format limits its events and requests. */
 export const SAVED_LOG_BYTES_MAX = 32 * 1024 * 1024;
 const EVERYTHING: SnapshotSelection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 
-/** The sandbox's clients and log snapshots of its latest runs, all stored in the cluster's directory. */
+type SavingLab = LabContext & SnapshotServiceContext & { readonly demo: Demo };
+
+/** The sandbox's clients and log snapshots of the latest runs, all stored in the cluster's directory. */
 export class SavedRuns {
-  readonly #lab: LabContext & SnapshotServiceContext;
+  readonly #lab: SavingLab;
   readonly #host: SnapshotPlatform;
   readonly #directory: string;
   #problems: SavedRunProblem[] = [];
   #verified: Promise<void> | undefined;
   #hasRun = false;
+  /** The run of the demo whose failed save has been reported. */
+  #unsavedDemo: Demo['currentRun'];
 
   /** Restores the clients, and follows the lab until `scope` is closed. */
-  constructor(
-    lab: LabContext & SnapshotServiceContext,
-    host: SnapshotPlatform,
-    directory: string,
-    scope: Scope,
-  ) {
+  constructor(lab: SavingLab, host: SnapshotPlatform, directory: string, scope: Scope) {
     this.#lab = lab;
     this.#host = host;
     // An opened log snapshot is identified by its real path.
@@ -70,50 +76,64 @@ export class SavedRuns {
   async list(): Promise<SavedRunsView> {
     this.#verified ??= this.#verifyLatest();
     await this.#verified;
-    const files = this.#listFiles().flatMap(({ path, name, stat, isCorrupt }) =>
-      isCorrupt ? [] : { path, name, savedAtMs: stat.modifiedMs },
-    );
-    return { files, problems: [...this.#problems] };
+    const listRuns = (run: ExportedRun) =>
+      this.#listFiles(run).flatMap(({ path, name, stat, isCorrupt }) => {
+        const ending = DEMO_ENDINGS.find((each) => name.includes(each));
+        return isCorrupt ? [] : { path, name, savedAtMs: stat.modifiedMs, ending };
+      });
+    return { files: listRuns('sandbox'), demos: listRuns('demo'), problems: [...this.#problems] };
   }
 
   /** Returns true for a path that `list` returns. */
   has(path: string): boolean {
-    return this.#listFiles().some((file) => file.path === path);
+    return this.#listAllFiles().some((file) => file.path === path);
   }
 
   /**
-   * Saves the run of the stopped lab, if the user made an experiment, and deletes the runs beyond the limits. It never rejects: after a
-   * failure or `signal`, the next launch reports that this run is missing.
+   * Saves the stopped lab's experiment and finished demo, if it has any. It never rejects: after a failure or `signal`, the next launch
+   * reports that a run is missing.
    */
   async save(signal?: AbortSignal): Promise<void> {
-    if (!this.#hasRun) return;
-    const isSaved = await this.#write(signal).then(
-      () => true,
-      () => false,
-    );
-    this.#setUnsaved(!isSaved);
-    let totalBytes = 0;
-    for (const [index, { path, stat }] of this.#listFiles().entries()) {
-      totalBytes += stat.size;
-      if (index >= SAVED_RUNS_MAX || (index > 0 && totalBytes > TOTAL_BYTES_MAX)) this.#removeFile(path);
+    const results = await Promise.allSettled([this.#hasRun && this.#write(signal), this.#writeDemo(signal)]);
+    this.#setUnsaved(results.some(({ status }) => status === 'rejected'));
+  }
+
+  /**
+   * Saves the demo's run, if it is finished, before it is deleted.
+   * @throws {LabError} Only at a run's first failure, so that a full disk cannot prevent starting over.
+   */
+  async saveDemo(): Promise<void> {
+    const { currentRun } = this.#lab.demo;
+    try {
+      await this.#writeDemo();
+    } catch (cause) {
+      if (this.#unsavedDemo === currentRun) return;
+      this.#unsavedDemo = currentRun;
+      const error = toSnapshotError(cause, (reason) => reason);
+      if (!(error instanceof LabError)) throw error;
+      throw labError(error.failure.code, error.failure.localizable.message, 'hint.demoNotSaved');
     }
   }
 
   /** Closes and deletes the saved runs, and forgets the current one. */
   clear(): void {
-    for (const { path } of this.#listFiles()) this.#removeFile(path);
+    for (const { path } of this.#listAllFiles()) this.#removeFile(path);
     this.#setUnsaved(false);
     this.#hasRun = false;
     this.#problems = [];
   }
 
+  #listAllFiles() {
+    return [...this.#listFiles(), ...this.#listFiles('demo')];
+  }
+
   /** Returns the latest first. */
-  #listFiles() {
+  #listFiles(run: ExportedRun = 'sandbox') {
     const { disk } = this.#lab.platform;
     return (ignoreDiskError(() => disk.list(this.#directory)) ?? [])
       .flatMap(({ name }) => {
         const path = `${this.#directory}/${name}`;
-        const [, number, suffix] = RUN_FILE.exec(name) ?? [];
+        const [, number, suffix] = RUN_FILES[run].exec(name) ?? [];
         const stat = number && ignoreDiskError(() => disk.stat(path));
         return stat
           ? { name, path, stat, number: Number(number), isCorrupt: suffix !== undefined || !stat.isFile }
@@ -144,27 +164,48 @@ export class SavedRuns {
   }
 
   async #write(signal: AbortSignal | undefined): Promise<void> {
-    const { disk, clock } = this.#lab.platform;
-    const task = new Task({ clock, signal });
+    const task = new Task({ clock: this.#lab.platform.clock, signal });
     const story = await (await this.#lab.getSource({})).readStory('sandbox', task);
     if (!story?.steps.length) return;
-    const selection = await this.#select(task);
+    await this.#export('sandbox', await this.#select(task), signal);
+  }
+
+  async #writeDemo(signal?: AbortSignal): Promise<void> {
+    if (this.#lab.demo.ending !== undefined) await this.#export('demo', EVERYTHING, signal);
+  }
+
+  /** Writes the next file of the sandbox or the demo, and deletes its files beyond the limits. */
+  async #export(
+    run: ExportedRun,
+    selection: SnapshotSelection,
+    signal: AbortSignal | undefined,
+  ): Promise<void> {
+    const { disk } = this.#lab.platform;
+    const { currentRun, ending } = this.#lab.demo;
+    const demo = run === 'demo' ? currentRun : undefined;
+    const number = (this.#listFiles(run)[0]?.number ?? 0) + 1;
+    const name = demo ? `fencepost-demo-${number}-${ending}.fence` : `fencepost-run-${number}.fence`;
     // An export cannot be written into a log directory.
     const folder = this.#host.createTempDirectory();
-    const name = `fencepost-run-${(this.#listFiles()[0]?.number ?? 0) + 1}.fence`;
     const path = `${folder}/${name}`;
     try {
-      // The lab's own service was closed with it.
+      // The lab's own service closes with it.
       await new SnapshotService(this.#lab, this.#host).export(selection, {
         path,
         control: { signal },
-        run: 'sandbox',
-        story: readSandboxText(this.#lab),
+        run,
+        originMs: demo?.startedAtMs,
+        story: readRunText(this.#lab, demo),
         scenario: null,
       });
       disk.replace(`${this.#directory}/${name}`, disk.readFile(path));
     } finally {
       await disk.removeAsync(folder);
+    }
+    let totalBytes = 0;
+    for (const [index, { path, stat }] of this.#listFiles(run).entries()) {
+      totalBytes += stat.size;
+      if (index >= SAVED_RUNS_MAX || (index > 0 && totalBytes > TOTAL_BYTES_MAX)) this.#removeFile(path);
     }
   }
 

@@ -7,6 +7,13 @@ import type { SimClock } from '#core/sim/sim-clock.ts';
 await loadXxh3();
 
 const SIMULATED_TIMEOUT_MS = 600_000;
+const instantWork = new Set<Promise<unknown>>();
+
+/** Keeps `advanceUntilSettled` from advancing during work that it cannot detect, such as compression on the thread pool. */
+export function takeNoTime<T>(work: Promise<T>): Promise<T> {
+  instantWork.add(work);
+  return work.finally(() => instantWork.delete(work));
+}
 
 /** Runs everything that is due and waits for pending file operations, without advancing the clock. */
 export async function runUntilIdle(clock: SimClock): Promise<void> {
@@ -34,6 +41,7 @@ export async function advanceUntilSettled<T>(
   for (let step = 1; !isSettled; step++) {
     if (clock.monotonicMs() >= deadlineMs)
       throw new Error(`Still pending after ${SIMULATED_TIMEOUT_MS} simulated ms`);
+    while (instantWork.size > 0) await runUntilIdle(clock);
     const untilMs = clock.monotonicMs() + Math.min(step, stepMaxMs);
     await runTimers(clock, untilMs);
     await clock.advance(untilMs - clock.monotonicMs());

@@ -18,7 +18,7 @@ import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { SimNetwork } from '#core/sim/sim-network.ts';
 import { SMALL_INTERNAL_TOPICS } from '../broker/replay-harness.ts';
-import { advanceUntilSettled } from '../fakes/simulated-time.ts';
+import { advanceUntilSettled, takeNoTime } from '../fakes/simulated-time.ts';
 import { createTestDirectory } from '../system/files.ts';
 import { WorkerLauncher } from './worker-launcher.ts';
 
@@ -68,6 +68,11 @@ export class SimLab {
         port: 0,
         brokerCount,
         brokerConfig,
+      }).then((lab) => {
+        const savedRuns = requireNonNull(lab.savedRuns, 'the saved runs');
+        const saveDemo = savedRuns.saveDemo.bind(savedRuns);
+        savedRuns.saveDemo = () => takeNoTime(saveDemo());
+        return lab;
       });
     const sim = new SimLab(
       await advanceUntilSettled(clock, launch(), STEP_MS),

@@ -8,6 +8,7 @@ import {
   type DemoView,
   isInProgress,
 } from '#core/lab-api/views/demo-views.ts';
+import { DEMO_ENDINGS, type SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
 import {
   createStory,
   type Story,
@@ -32,8 +33,11 @@ export class Demo {
   /** Counts only the runs that started a producer, and the current one. */
   #runNumber = 1;
   readonly #runner: Runner;
+  readonly #saveRun: () => Promise<void> | undefined;
 
-  constructor(lab: LabContext) {
+  /** @param saveRun Called before another run replaces the current one. If it rejects, the current run stays. */
+  constructor(lab: LabContext, saveRun: () => Promise<void> | undefined) {
+    this.#saveRun = saveRun;
     this.#lab = lab;
     this.#runner = new Runner(lab);
   }
@@ -41,6 +45,11 @@ export class Demo {
   /** The run that is on screen, if there is one. */
   get currentRun(): Pick<DemoRun, 'topics' | 'transactionalIds' | 'startedAtMs'> | undefined {
     return this.#demoRun;
+  }
+
+  /** The last result that the current run has reached; undefined until it is finished. */
+  get ending(): SavedRunView['ending'] {
+    return DEMO_ENDINGS.findLast((ending) => this.#stepViews.some(({ situation }) => situation === ending));
   }
 
   /** Returns the current state. Creates nothing: a run begins with `act` or `reset`. @throws {LabError} READ_ONLY, CONFIG */
@@ -71,7 +80,7 @@ export class Demo {
     return createStory('demo', steps);
   }
 
-  /** Removes the current run, even in the middle of a step, and starts a new one. */
+  /** Removes the current run, even in the middle of a step, and starts a new one. @throws The error of `saveRun`. */
   reset(): Promise<DemoView> {
     return this.#runner.enqueue(async () => this.#capture(await this.#startRun()));
   }
@@ -145,6 +154,7 @@ export class Demo {
   async #startRun(): Promise<DemoRun> {
     const lab = this.#lab;
     await requireUsableCluster(lab);
+    await this.#saveRun();
     const run = await this.#removeRun();
     run.task.throwIfCancelled();
     const startedAtMs = lab.clock.nowMs();
@@ -163,7 +173,8 @@ export class Demo {
     for (const topic of demoRun.topics) this.#lab.watch(topic);
     const current = toView(demoRun, PRESENT, this.#stepViews.at(-1)?.steps ?? []);
     const { situation, values, steps } = current;
-    if (isInProgress(situation)) return current;
+    // The shutdown is no step of the run that is saved after it.
+    if (isInProgress(situation) || this.#lab.isStopped) return current;
     const view = {
       ...current,
       steps: moveToStep(steps, { situation, producer: values.producer, seq: this.#lab.bus.seq }),

@@ -9,6 +9,7 @@ import {
   SANDBOX_DRAFT_KEY,
   STORY_LIMITS,
   type StoryText,
+  toDemoDraftKey,
   toRunDraftKey,
 } from '#core/lab-api/views/story-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
@@ -181,7 +182,7 @@ export class DraftStore {
 
   /** Each run of the demo has its own text. */
   get #demoKey(): string {
-    return `${this.#sourceKey} demo ${this.#dependencies.demo.live.value?.startedAtMs}`;
+    return toDemoDraftKey(this.#sourceKey, this.#dependencies.demo.live.value?.startedAtMs);
   }
 
   get #titleKey(): string {

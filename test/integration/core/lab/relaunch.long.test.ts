@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { SAVED_LOG_BYTES_MAX, SAVED_RUNS_MAX } from '#core/lab/export/saved-runs.ts';
-import { toRunDraftKey } from '#core/lab-api/views/story-views.ts';
+import { toDemoDraftKey, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
 import { listLanes } from '../../../../renderer/features/story/step-notes.ts';
 import { USED_TOPIC } from '../../../support/lab/lab-user.ts';
 import type { ReplayLab } from '../../../support/lab/replay-lab.ts';
@@ -153,7 +153,11 @@ test('starts with its logs, and reports a corrupt run and corrupt clients', asyn
   fs.truncateSync(path, fs.statSync(path).size >> 1);
   fs.writeFileSync(`${driver.sim.lab.directory}/fencepost-clients.json`, '{"clients":[');
   await driver.relaunch();
-  expect(await describeSaved(driver)).toEqual({ files: [], problems: ['clients', 'corrupt'] });
+  expect(await describeSaved(driver)).toEqual({
+    files: [],
+    demos: [expect.anything()],
+    problems: ['clients', 'corrupt'],
+  });
   expect(driver.sim.lab.cluster.metadata.partition({ topic: USED_TOPIC, partition: 0 })?.logEndOffset).toBe(
     3,
   );
@@ -171,6 +175,55 @@ test('keeps the saved run and the clients out of an export of the data directory
   await driver.sim.settle(lab.reset({ includeProgress: false }));
   expect(lab.opened.list().map(({ id }) => id)).toEqual([source]);
   await driver.relaunch();
-  expect(await describeSaved(driver)).toEqual({ files: [], problems: [] });
+  expect(await describeSaved(driver)).toEqual({ files: [], demos: [], problems: [] });
   expect(await listClients(driver)).toEqual([]);
+});
+
+test.each([
+  ['its other path', 1],
+  ['a relaunch', 3],
+] as const)('exports a finished demo with its text after %s, on %i brokers', async (way, brokerCount) => {
+  const driver = await startUsedLab(SHORT, brokerCount);
+  const { sim, user } = driver;
+  await user.playDemo('pause');
+  const { startedAtMs, steps } = await sim.settle(sim.lab.demo.act({ kind: 'compare', producer: 'A' }));
+  const text = { title: 'My talk', description: '', notes: [{ seq: steps[2]?.seq ?? 0, text: 'paused' }] };
+  const key = toDemoDraftKey(toRunDraftKey('lab', sim.lab.startedAtMs), startedAtMs);
+  await driver.calls['snapshots.saveDraft']({ key, ...text, editedAtMs: 0, isExported: false });
+  const exportedAtOnce = await driver.read(await driver.open(await driver.export({ run: 'demo' })));
+  await (way === 'a relaunch' ? driver.relaunch() : user.playDemo('kill'));
+
+  const { demos, problems } = await describeSaved(driver);
+  expect([demos.map(({ ending }) => ending), problems]).toEqual([['compared', 'recovered'], []]);
+  const saved = await driver.open(demos[0]?.path ?? '');
+  const path = await driver.export(saved);
+  expect(await driver.read(await driver.open(path))).toEqual({ ...exportedAtOnce, ...text });
+  expect([...(await readEntries(path)).values()].join()).not.toMatch(/PRIVATE|payment/);
+  expect(readReplayPage(await driver.export({ ...saved, format: 'html' })).steps).toHaveLength(steps.length);
+});
+
+test("keeps the latest finished demos apart from the sandbox's runs", async () => {
+  const driver = await startUsedLab(SHORT);
+  await driver.relaunch();
+  const { files } = await describeSaved(driver);
+  for (let count = 0; count < SAVED_RUNS_MAX; count++) await driver.user.playDemo('pause');
+  await driver.sim.settle(driver.sim.lab.demo.reset());
+  await driver.sim.settle(driver.sim.lab.demo.act({ kind: 'start', producer: 'A' }));
+  await driver.relaunch();
+  const demos = Array(SAVED_RUNS_MAX).fill({ ending: 'rejected' });
+  expect(await describeSaved(driver)).toMatchObject({ files, demos });
+});
+
+test('replaces a demo that cannot be saved only at the second attempt', async () => {
+  const { sim, user } = await startUsedLab(SHORT);
+  const { demo, platform } = sim.lab;
+  await user.playDemo('kill');
+  const replace = platform.disk.replace.bind(platform.disk);
+  vi.spyOn(platform.disk, 'replace').mockImplementation((path, bytes) => {
+    if (path.endsWith('.fence')) throw Object.assign(new Error('full'), { code: 'ENOSPC', syscall: 'write' });
+    replace(path, bytes);
+  });
+  await expect(sim.settle(demo.reset())).rejects.toMatchObject({ failure: { code: 'DISK_FAILED' } });
+  expect(await demo.describe()).toMatchObject({ situation: 'recovered' });
+  expect(await sim.settle(demo.reset())).toMatchObject({ situation: 'ready' });
 });
