@@ -162,7 +162,10 @@ export type OutputLine = {
   readonly frame: number | null;
 };
 
-/** The contents of the records to send. `{n}` is replaced with the record number, which continues after a transactional ID's last committed one. */
+/**
+ * The contents of the records to send. `{x}` is replaced with the producer's letter in its topic, and `{n}` with the record number, which
+ * continues after a transactional ID's last committed one.
+ */
 export type RecordTemplate = {
   readonly key: string | null;
   /** Null for a tombstone. */

@@ -111,7 +111,7 @@ export class SavedRuns {
       this.#unsavedDemo = currentRun;
       const error = toSnapshotError(cause, (reason) => reason);
       if (!(error instanceof LabError)) throw error;
-      throw labError(error.failure.code, error.failure.localizable.message, 'hint.demoNotSaved');
+      throw labError('FAILED', error.failure.localizable.message, 'hint.demoNotSaved');
     }
   }
 

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
+import type { Json } from '#core/events/events.ts';
 import { PROCESS_LABEL } from '../clients/producers/process-manager.ts';
 import { NUMBERED_IDS_MAX } from '../clients/producers/record-numbers.ts';
 import { parseClientSettings } from '../clients/stored-settings.ts';
@@ -15,10 +16,14 @@ const CLIENTS = v.pipe(
   v.maxLength(CLIENTS_MAX),
 );
 const NUMBERS_KEY = 'recordNumbers';
+const COUNT = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const SERIES = v.object({ topic: v.string(), letter: v.string() });
 const NUMBERS = v.pipe(
-  v.array(v.tuple([v.string(), v.pipe(v.number(), v.safeInteger(), v.minValue(0))])),
+  v.array(v.tuple([v.string(), COUNT, v.optional(SERIES)])),
   v.maxLength(NUMBERED_IDS_MAX),
 );
+const LETTERS_KEY = 'letterCounts';
+const LETTERS = v.pipe(v.array(v.tuple([v.string(), COUNT])), v.maxLength(NUMBERED_IDS_MAX));
 /** Record numbers are stored this long after a commit, so that auto-send does not flush the file in every transaction. */
 const NUMBERS_DELAY_MS = 2_000;
 
@@ -32,33 +37,48 @@ export function restoreClients(
   directory: string,
 ): { readonly isComplete: boolean; readonly stop: Cancel } {
   const state = new StateStore(platform.disk, directory, FILE_NAME);
-  const read = () => state.read(STATE_KEY, CLIENTS) ?? [];
-  const stored = read().map(({ label, settings }) => ({ label, settings: parseClientSettings(settings) }));
+  const stored = (state.read(STATE_KEY, CLIENTS) ?? []).map(({ label, settings }) => ({
+    label,
+    settings: parseClientSettings(settings),
+  }));
   for (const { label, settings } of stored) if (settings) processes.addStopped(settings, label);
-  const readNumbers = () => state.read(NUMBERS_KEY, NUMBERS) ?? [];
-  processes.recordNumbers.restore(readNumbers());
+  const { recordNumbers } = processes;
+  recordNumbers.restore(state.read(NUMBERS_KEY, NUMBERS) ?? []);
+  for (const [topic, count] of state.read(LETTERS_KEY, LETTERS) ?? [])
+    recordNumbers.reserveLetters(topic, count);
+  const store = (key: string, value: Json): void => {
+    if (JSON.stringify(value) !== JSON.stringify(state.read(key, v.unknown()) ?? []))
+      state.tryWrite(key, value);
+  };
   let cancelSave: Cancel | undefined;
-  const save = (): void => {
+  const save = ({ isFinal } = { isFinal: false }): void => {
     cancelSave?.();
     cancelSave = undefined;
-    const numbers = processes.recordNumbers.list();
-    if (JSON.stringify(numbers) !== JSON.stringify(readNumbers())) state.tryWrite(NUMBERS_KEY, numbers);
+    // After a kill, a stored number can be too low, so its ID must not continue with the same letter.
+    store(
+      NUMBERS_KEY,
+      recordNumbers
+        .list()
+        .map(([id, number, series]) => (isFinal && series ? [id, number, series] : [id, number])),
+    );
+    store(LETTERS_KEY, recordNumbers.listLetterCounts());
     const clients = processes
       .all()
       .filter(({ workspace }) => workspace === 'sandbox')
       .slice(-CLIENTS_MAX)
       .map(({ label, settings }) => ({ label, settings: parseClientSettings(settings) ?? null }));
-    if (JSON.stringify(clients) !== JSON.stringify(read())) state.tryWrite(STATE_KEY, clients);
+    store(STATE_KEY, clients);
   };
   const unsubscribe = bus.subscribe(({ type }) => {
-    if (type === 'process.configured' || type === 'process.removed') save();
+    if (type === 'process.configured' || type === 'process.stateChanged' || type === 'process.removed')
+      save();
     else if (type === 'txn.stateChanged') cancelSave ??= platform.clock.schedule(NUMBERS_DELAY_MS, save);
   });
   return {
     isComplete: state.corruption === null && stored.every(({ settings }) => settings),
     stop() {
       unsubscribe();
-      save();
+      save({ isFinal: true });
     },
   };
 }

@@ -64,7 +64,7 @@ export const sandboxEn = {
     'Sends the key with a null value, which deletes it in a compacted topic. {placeholder} is the number of the last record.',
   'compose.flushHint': 'Sends buffered batches now, without waiting for linger.ms',
   'compose.placeholderHint':
-    'The key and the value. {placeholder} is replaced with the record number: 1, 2, 3, …',
+    'The key and the value. {placeholder} is replaced with the record number, and {letter} with a letter that no other producer of the topic uses.',
   'compose.note.count': 'Enter a record count from 1 to 1,000.',
   'compose.note.headers': 'Enter headers as key=value, separated by commas.',
   'compose.note.rate': 'Enter a send rate from 0.1 to 100 per second.',

@@ -23,6 +23,7 @@ import type {
   ProcessConnection,
   ProducerCommand,
   ProducerReport,
+  RecordName,
 } from './producer-messages.ts';
 
 /** Maximum wait for a process to confirm a pause or resume, which can be slow on a loaded machine. */
@@ -47,8 +48,8 @@ export interface LabProcessOptions {
   readonly bus: EventBus;
   /** Returns the number of a client's latest frame with this API and error code, or null. */
   readonly findFrame: (clientId: string, api: string, errorCode: number) => number | null;
-  /** Called when the producer is initialised. Returns the record number after which it continues. */
-  readonly takeOver: (process: LabProcess) => number;
+  /** Called when the producer is initialised. Returns the record after which it continues. */
+  readonly takeOver: (process: LabProcess) => RecordName;
 }
 
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
@@ -167,8 +168,9 @@ export class LabProcess implements ProcessListener {
     const { settings } = this;
     const ready = this.command({ kind: 'start', ...connection, clientId, settings }).then(() => {
       // Until now, an older instance could still commit.
-      this.#generatedCount = takeOver(this);
-      this.command({ kind: 'continueAfter', recordNumber: this.#generatedCount }).catch(() => undefined);
+      const record = takeOver(this);
+      this.#generatedCount = record.number;
+      this.command({ kind: 'continueAfter', record }).catch(() => undefined);
       if (this.#state === 'starting') this.#transitionTo('running');
       this.#stateBeforePause = 'running';
     });

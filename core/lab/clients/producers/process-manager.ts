@@ -61,6 +61,7 @@ export class ProcessManager {
       this.recordNumbers.handle(event);
       const { type, data } = event;
       if (type !== 'topic.deleted') return;
+      if (this.#countWriters(data.topic) === 0) this.recordNumbers.forgetTopic(data.topic);
       for (const process of this.all()) {
         if (process.settings.consumer?.topic !== data.topic) continue;
         // The command fails for a dead process, which has no positions.
@@ -106,6 +107,14 @@ export class ProcessManager {
   /** Lists a sandbox client without running it, with `label` unless a later one is in use. `restart` runs it. */
   addStopped(settings: ProducerSettings, label?: string): void {
     this.#register(settings, 'sandbox', label).announceStopped();
+    // A log snapshot or an earlier version's folder has records, but no stored letters.
+    this.recordNumbers.reserveLetters(settings.topic, this.#countWriters(settings.topic));
+  }
+
+  #countWriters(topic: string): number {
+    return this.all().filter(
+      ({ settings }) => settings.topic === topic && settings.consumer?.role !== 'consumer',
+    ).length;
   }
 
   /** Returns the process ID of a new external instance, which takes the sandbox's next label. */

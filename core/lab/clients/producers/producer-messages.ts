@@ -55,8 +55,8 @@ export type ProducerCommand =
       readonly clientId: string;
       readonly settings: ProducerSettings;
     })
-  /** Follows `start`: sets the number of the last generated record, and starts auto mode. */
-  | { readonly kind: 'continueAfter'; readonly id: number; readonly recordNumber: number }
+  /** Follows `start`: sets the name of the last generated record, and starts auto mode. */
+  | { readonly kind: 'continueAfter'; readonly id: number; readonly record: RecordName }
   | { readonly kind: 'begin' | 'commit' | 'abort' | 'close'; readonly id: number }
   /** Bypasses the command queue, so that it can flush the records of a pending `send`. */
   | { readonly kind: 'flush'; readonly id: number }
@@ -134,3 +134,6 @@ export type ProducerReport =
   | { readonly kind: 'resumed' }
   /** The producer is closing after a fatal error. */
   | { readonly kind: 'fatal'; readonly exception: string };
+
+/** The values of `{x}` and `{n}` in a record template. */
+export type RecordName = { readonly letter: string; readonly number: number };

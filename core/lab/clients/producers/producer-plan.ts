@@ -1,5 +1,5 @@
 import type { RecordTemplate } from '#core/lab-api/views/lab-views.ts';
-import type { PlannedRecord, ProducerCommand } from './producer-messages.ts';
+import type { PlannedRecord, ProducerCommand, RecordName } from './producer-messages.ts';
 
 const ORDER_AMOUNTS_EUR = [40, 9, 5, 88, 3, 64, 17, 2, 31, 12, 7, 52] as const;
 
@@ -12,9 +12,12 @@ export function createSampleOrder(orderNumber: number): PlannedRecord {
   };
 }
 
-/** Creates a record from a template, replacing every `{n}` with `recordNumber`. */
-export function expandTemplate({ key, value, headers }: RecordTemplate, recordNumber: number): PlannedRecord {
-  const expand = (text: string): string => text.replaceAll('{n}', String(recordNumber));
+/** Creates a record from a template, replacing every `{x}` and `{n}`. */
+export function expandTemplate(
+  { key, value, headers }: RecordTemplate,
+  { letter, number }: RecordName,
+): PlannedRecord {
+  const expand = (text: string): string => text.replaceAll('{x}', letter).replaceAll('{n}', String(number));
   return {
     partition: null,
     key: key === null ? null : expand(key),

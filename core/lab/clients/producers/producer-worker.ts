@@ -69,6 +69,7 @@ export class ProducerWorker {
   #transactionNumber = 0;
   #sentInTransaction = 0;
   #generatedCount = 0;
+  #letter = '';
   #pendingRecords = 0;
   #isCountReportDue = false;
   #auto: AutoSettings = { transactionsPerSecond: 0, recordsPerTransaction: 1 };
@@ -177,7 +178,8 @@ export class ProducerWorker {
       case 'start':
         return this.#start(command);
       case 'continueAfter':
-        this.#generatedCount = command.recordNumber;
+        this.#generatedCount = command.record.number;
+        this.#letter = command.record.letter;
         return this.#setAuto(this.#auto);
       case 'begin':
         return this.#begin();
@@ -418,7 +420,9 @@ export class ProducerWorker {
     return Array.from({ length: count }, () => {
       // A tombstone repeats the last number, so that it deletes a key that exists.
       const number = template?.value === null ? this.#generatedCount : ++this.#generatedCount;
-      return template === undefined ? createSampleOrder(number) : expandTemplate(template, number);
+      return template === undefined
+        ? createSampleOrder(number)
+        : expandTemplate(template, { letter: this.#letter, number });
     });
   }
 

@@ -1,11 +1,19 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { LabProcess } from './lab-process.ts';
+import type { RecordName } from './producer-messages.ts';
 
-/** The number of transactional IDs whose record numbers are kept. */
+/** The number of transactional IDs, and of topics, whose record numbers are kept. */
 export const NUMBERED_IDS_MAX = 1000;
 
+/** Of two partitions, the keys `<letter>-1` and `<letter>-2` reach both, so that a short transaction has two markers. */
+const LETTERS = 'xunhgf';
+
+/** The `{x}` of one producer, which no other producer of its topic has. */
+type Series = { readonly topic: string; readonly letter: string };
+
 interface Progress {
+  series?: Series | undefined;
   committed: number;
   /** The number in a prepared commit, which is lost if its coordinator fails before replicating it. */
   prepared?: number | undefined;
@@ -14,29 +22,67 @@ interface Progress {
   isCommitting?: boolean;
 }
 
-/** Follows the last committed record number (`{n}`) of each transactional ID in the sandbox, as an application's checkpoint would. */
+/**
+ * Names the sandbox's records, so that two are alike only if one repeats the other. Each producer of a topic has a letter (`{x}`). The
+ * instances of a transactional ID share theirs, and continue after its last committed number (`{n}`), as from an application's checkpoint.
+ */
 export class RecordNumbers {
   readonly #byId = new BoundedMap<string, Progress>(NUMBERED_IDS_MAX);
+  /** The series of the processes without a transactional ID. */
+  readonly #byProcess = new WeakMap<LabProcess, Series>();
+  /** The number of letters that each topic has used. */
+  readonly #letterCounts = new BoundedMap<string, number>(NUMBERED_IDS_MAX);
 
-  /** Returns each transactional ID that has committed a record, with its number. */
-  list(): [string, number][] {
-    return [...this.#byId].flatMap(([id, { committed, prepared = committed }]) =>
-      prepared > 0 ? [[id, prepared]] : [],
-    );
+  /** Returns each transactional ID with its last committed number and its series. */
+  list(): [string, number, Series | undefined][] {
+    return [...this.#byId].map(([id, { committed, prepared = committed, series }]) => [id, prepared, series]);
   }
 
-  /** Restores the result of `list` from an earlier launch. */
-  restore(numbers: readonly (readonly [string, number])[]): void {
-    for (const [id, committed] of numbers) this.#byId.set(id, { committed });
+  /** Restores the result of `list` from an earlier launch. An ID without a series gets a new letter. */
+  restore(numbers: readonly (readonly [string, number, Series | undefined])[]): void {
+    for (const [id, committed, series] of numbers) this.#byId.set(id, { committed, series });
   }
 
-  /** Returns the number after which an initialised process continues. Without a transactional ID, that is its own last number. */
-  takeOver(holder: LabProcess): number {
-    const id = holder.settings.transactionalId;
-    if (id === null || holder.workspace !== 'sandbox') return holder.generatedCount;
-    const committed = this.#byId.get(id)?.committed ?? holder.generatedCount;
-    this.#byId.set(id, { committed, holder });
-    return committed;
+  /** Returns each topic with the number of letters that it has used. */
+  listLetterCounts(): [string, number][] {
+    return [...this.#letterCounts];
+  }
+
+  /** Marks a topic's first `count` letters as used. */
+  reserveLetters(topic: string, count: number): void {
+    this.#letterCounts.set(topic, Math.max(count, this.#letterCounts.get(topic) ?? 0));
+  }
+
+  /** Frees the letters of a deleted topic that no process writes to. */
+  forgetTopic(topic: string): void {
+    this.#letterCounts.delete(topic);
+    for (const progress of this.#byId.values())
+      if (progress.series?.topic === topic) progress.series = undefined;
+  }
+
+  /** Returns the record after which an initialised process continues. Without a transactional ID, that is its own last record. */
+  takeOver(holder: LabProcess): RecordName {
+    const { transactionalId: id, topic, consumer } = holder.settings;
+    if (holder.workspace !== 'sandbox' || consumer?.role === 'consumer')
+      return { letter: LETTERS.charAt(0), number: holder.generatedCount };
+    const progress = id === null ? undefined : this.#byId.get(id);
+    const earlier = id === null ? this.#byProcess.get(holder) : progress?.series;
+    const series = earlier?.topic === topic ? earlier : this.#startSeries(topic);
+    const number = progress?.committed ?? holder.generatedCount;
+    if (id === null) this.#byProcess.set(holder, series);
+    else {
+      this.#byProcess.delete(holder);
+      this.#byId.set(id, { committed: number, holder, series });
+    }
+    return { letter: series.letter, number };
+  }
+
+  /** After the last letter come x2, u2, and so on. */
+  #startSeries(topic: string): Series {
+    const index = this.#letterCounts.get(topic) ?? 0;
+    this.#letterCounts.set(topic, index + 1);
+    const round = Math.floor(index / LETTERS.length) + 1;
+    return { topic, letter: `${LETTERS[index % LETTERS.length]}${round === 1 ? '' : round}` };
   }
 
   handle({ type, data }: AnyEvent): void {

@@ -92,7 +92,7 @@
       {#if draft && isOpen}
         <div
           class="record"
-          title={t('compose.placeholderHint', { placeholder: '{n}' })}
+          title={t('compose.placeholderHint', { placeholder: '{n}', letter: '{x}' })}
           onchange={() => process && sandbox.updateAuto(process)}
         >
           <TextField

@@ -3,8 +3,7 @@ import { parseInteger, parsePairs } from '../parse-fields.ts';
 
 const RECORD_COUNT_MAX = 1000;
 const SENDS_PER_SECOND = { min: 0.1, max: 100 };
-/** Of two partitions, the first two keys reach both, so that a short transaction has two markers. */
-const DEFAULT_TEMPLATE: RecordTemplate = { key: 'x-{n}', value: 'item-{n}', headers: [] };
+const DEFAULT_TEMPLATE: RecordTemplate = { key: '{x}-{n}', value: 'item-{n}', headers: [] };
 
 /** The fields of the record composer, as typed. */
 export interface RecordDraft {

@@ -223,7 +223,9 @@ test('replaces a demo that cannot be saved only at the second attempt', async ()
     if (path.endsWith('.fence')) throw Object.assign(new Error('full'), { code: 'ENOSPC', syscall: 'write' });
     replace(path, bytes);
   });
-  await expect(sim.settle(demo.reset())).rejects.toMatchObject({ failure: { code: 'DISK_FAILED' } });
+  await expect(sim.settle(demo.reset())).rejects.toMatchObject({
+    failure: { localizable: { hint: { key: 'hint.demoNotSaved' } } },
+  });
   expect(await demo.describe()).toMatchObject({ situation: 'recovered' });
   expect(await sim.settle(demo.reset())).toMatchObject({ situation: 'ready' });
 });

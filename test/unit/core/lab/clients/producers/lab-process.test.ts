@@ -18,7 +18,7 @@ async function launch(pauseMethod: 'signal' | 'pipe') {
     clock,
     bus,
     findFrame: () => null,
-    takeOver: () => 0,
+    takeOver: () => ({ letter: 'x', number: 0 }),
   });
   const stuck = { osPid: 1, send: vi.fn(), pause: vi.fn(), resume: vi.fn(), kill: vi.fn() };
   await process.launch({ pauseMethod, launch: async () => stuck, close: vi.fn() });
