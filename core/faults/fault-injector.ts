@@ -211,8 +211,7 @@ export class FaultInjector {
   }
 }
 
-function toReleaseAction({ faultId, exchange }: HeldMessage, outcome: Outcome): InterceptAction {
-  if (faultId !== undefined) return outcome === 'released' ? PASS : { kind: 'close' };
+function toReleaseAction({ exchange }: HeldMessage, outcome: Outcome): InterceptAction {
   // The delay uses the broker's clock, so a paused broker handles the message only when it resumes.
   if (outcome === 'released') return { kind: 'delay', delayMs: 0 };
   // With acks=0, closing the connection would also lose the writes behind this one, which the user has not seen.

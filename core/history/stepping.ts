@@ -75,3 +75,8 @@ export function isBlocked(history: History, process: string | null, at: Seq): bo
 export function listHolds({ faults }: History, at: Seq): readonly Hold[] {
   return faults.held.values(at).sort((a, b) => a.fault.seq - b.fault.seq);
 }
+
+/** Returns true if a stepped message was waiting at a position. */
+export function hasWaitingStep({ faults }: History, at: Seq): boolean {
+  return faults.held.values(at).some(({ fault }) => fault.isStep);
+}

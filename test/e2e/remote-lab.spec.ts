@@ -38,7 +38,7 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
 
   const producer = await ui.addProducer();
   await producer.press('Send');
-  await expect(ui.status).toContainText(/stored 1 record from A.+blocks the LSO/s);
+  await expect(ui.status).toContainText('stored 1 record from A');
   await ui.showOptions();
   await expect(ui.button('Lose next ACK')).toBeDisabled();
   await expect(ui.stepSwitch).toBeDisabled();

@@ -108,7 +108,7 @@ test.describe('from an empty sandbox', () => {
   test('an open transaction blocks the LSO, and a restart releases it', async ({ page, ui }) => {
     await ui.click(ui.suggestion('Block and unblock the LSO'));
     await ui.follow('Send');
-    await expect(ui.status).toContainText('blocks the LSO');
+    await expect(ui.status).toContainText('stored 1 record');
     await ui.follow('Kill');
     await expect(ui.status).toContainText(toHeadline('process', { change: 'killed', isOpen: 'true' }));
     await expect(page.getByRole('timer')).toContainText('times out in');
@@ -125,7 +125,7 @@ test.describe('from an empty sandbox', () => {
   test('a second instance fences a zombie', async ({ ui }) => {
     await ui.click(ui.suggestion('Fence a zombie'));
     await ui.follow('Send');
-    await expect(ui.status).toContainText('blocks the LSO');
+    await expect(ui.status).toContainText('stored 1 record');
     await ui.follow('Pause', 'Second instance');
     await expect(ui.status).toContainText(toHeadline('zombie', { by: 'B' }));
     await ui.follow('Resume', 'Send');
@@ -242,7 +242,7 @@ test.describe('from an empty sandbox', () => {
   test('the next recipe ends the transaction of an abandoned one', async ({ ui, lab }) => {
     await ui.click(ui.suggestion('zombie'));
     await ui.follow('Send');
-    await expect(ui.status).toContainText('blocks the LSO');
+    await expect(ui.status).toContainText('stored 1 record');
     await ui.click('Things to try', ui.suggestion('Cause a duplicate'));
     await expect(ui.status).toContainText('B is ready to send');
     await expect
@@ -284,7 +284,7 @@ test.describe('from an empty sandbox', () => {
       await expectNoViolations(page, 'empty');
       await activate(ui.suggestion('Block and unblock the LSO'));
       await activate(ui.button('Send'));
-      await expect(ui.status).toContainText('blocks the LSO');
+      await expect(ui.status).toContainText('stored 1 record');
       await expectNoViolations(page, 'open transaction');
       await activate(ui.button('Commit'));
       await expect(ui.status).toContainText('A committed its transaction');

@@ -48,6 +48,9 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions: `topic 1, producer shop, inject Produce hold phase=response, A send, deliver, inject Produce hold, A send, lose,
       inject EndTxn hold, A commit, wait 4, deliver, A send, inject EndTxn hold, A commit, wait 4, A send, deliver`,
   },
+  'held-offsets': {
+    actions: 'topic 1, producer, A send, consumer, wait 4, inject OffsetCommit hold, B commit, deliver',
+  },
   'late-end-tv1': { actions: `TV1, ${OPEN}, inject EndTxn hold, A abort, wait 4, A send, deliver` },
   'repeated-end': {
     actions: `${OPEN}, delay EndTxn 6, A commit, wait 4, A send, wait 1, delay EndTxn 6, A abort, wait 4, A send, wait 1`,

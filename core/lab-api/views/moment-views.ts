@@ -5,7 +5,7 @@ export const MOMENT_NAMES = [
   ...['process', 'ready', 'autoSend', 'connection', 'rebalance', 'offsetsCommitted'],
   ...['readyToBegin', 'restarted', 'zombie', 'replaced', 'renewed'],
   ...['stored', 'storedLate', 'retried', 'duplicated', 'deduplicated', 'reprocessing', 'outputDuplicated'],
-  ...['fault', 'released', 'ackLost', 'requestLost', 'recordsLost', 'lostInFailover'],
+  ...['fault', 'ackLost', 'requestLost', 'recordsLost', 'lostInFailover'],
   ...['rejected', 'fenced', 'groupFenced', 'sendFailed'],
   ...['prepared', 'decided', 'decisionLost'],
   ...['marker', 'committed', 'aborted', 'processed', 'endReported', 'endRepeated'],
@@ -22,7 +22,7 @@ export type MomentName = (typeof MOMENT_NAMES)[number];
 /** The lasting states that keep records from being written or read. */
 export const CONDITION_NAMES = [
   ...['brokerDown', 'noLeader', 'underMinIsr', 'brokerPaused', 'replicationHeld', 'markerHeld'],
-  ...['waiting', 'held', 'overtaken', 'blocked', 'brokerAbsent'],
+  ...['held', 'overtaken', 'blocked', 'brokerAbsent'],
 ] as const;
 
 /** The recorded values that fill the placeholders of a message. */

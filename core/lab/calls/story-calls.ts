@@ -24,7 +24,7 @@ export const STORY_QUERIES: SourceQueries<'story'> = {
     const found = isLive
       ? headlines.findLive(at, clock.nowMs())
       : { moment: headlines.latest.at(at) ?? null };
-    return { ...found, condition: findCondition(history, at, found.moment?.topic ?? null) };
+    return { ...found, condition: findCondition(history, at, found.moment) };
   },
   'story.moments': async ({ sinceSeq, process }, { readRecording }) => {
     const recording = await readRecording();

@@ -8,6 +8,7 @@ import {
   canTimeOut,
   findClient,
   hasSteppedMarkers,
+  hasWaitingStep,
   isAwaited,
   isBlocked,
   isInScope,
@@ -153,8 +154,7 @@ export class Stepper {
    */
   #succeedsTarget(process: string): boolean {
     const { history } = this.#lab;
-    if (this.#bystanders.has(process) || history.faults.held.values().some(({ fault }) => fault.isStep))
-      return false;
+    if (this.#bystanders.has(process) || hasWaitingStep(history, PRESENT)) return false;
     const stepped = this.#listProducers().filter((id) => isStepped(history, id, PRESENT));
     const isNewProgram =
       isExternalProcess(process) && !history.externalClients.find(process, this.#chosenSeq);

@@ -21,9 +21,13 @@ import { tryParseJson } from './text-entry.ts';
 import { createExportScope } from './timeline.ts';
 
 const WITH_STEPS = v.looseObject({ steps: v.array(v.unknown()) });
-/** A step that version 0.4.0 or an earlier one derived, sometimes wrongly. A story without steps is derived again from its events. */
+const DERIVED_STEP = v.object({ narration: v.object({ kind: v.literal('moment') }) });
+/** A derived step of version 0.4.0 or earlier, which can be wrong, or one of 0.5.0 whose text no longer exists. */
 const OUTDATED_STEP = v.object({
-  narration: v.object({ kind: v.literal('moment'), condition: v.optional(v.never()) }),
+  narration: v.union([
+    v.object({ kind: v.literal('moment'), condition: v.optional(v.object({ name: v.literal('waiting') })) }),
+    v.object({ kind: v.literal('moment'), name: v.literal('released') }),
+  ]),
 });
 
 /** The first and last position of an exported history. */
@@ -106,7 +110,9 @@ export function readStory(
   const stored = tryParseJson(disk.readFile(path));
   const invalid = { story: null, checks: checkSkipped(ARCHIVE_FILES.story, 1) };
   if (!v.is(WITH_STEPS, stored)) return invalid;
-  const all = stored.steps.filter((step) => !v.is(OUTDATED_STEP, step));
+  // A story without steps is derived again from its events.
+  const isOutdated = stored.steps.some((step) => v.is(OUTDATED_STEP, step));
+  const all = stored.steps.filter((step) => !(isOutdated && v.is(DERIVED_STEP, step)));
   const steps = all.slice(0, STORY_LIMITS.steps).filter((step) => v.is(STORY_STEP, step));
   const parsed = v.safeParse(STORY, { ...stored, steps }, { abortEarly: true });
   if (!parsed.success) return invalid;

@@ -82,12 +82,22 @@ export class ButtonModel {
     }));
   }
 
-  /** Returns the sentences of which one must begin the second line. Empty if there must be none. */
-  listConditions(): readonly string[] {
+  /**
+   * Returns the sentences of which one must begin the second line. Empty if there must be none.
+   * @param isRebalance True if a rebalance of the processor, which follows a timer, has taken the headline.
+   */
+  listConditions(isRebalance: boolean): readonly string[] {
     if (this.#isBrokerDown) return ['No broker is running'];
-    return [...new Set([...this.#clients.values()].map(({ id }) => id))].flatMap(({ holder, openRecords }) =>
-      holder && openRecords > 0 ? `The open transaction of ${this.#name(holder)} blocks the LSO` : [],
-    );
+    const { headline = '' } = this.slides.findLast(({ isTraffic }) => !isTraffic) ?? {};
+    // The processor, which is B, uses both topics. Its output does not concern a headline about a producer.
+    const concernsOutput = isRebalance || /\bB\b|^The (input|broker started)/.test(headline);
+    return [...new Set([...this.#clients.values()].map(({ id }) => id))]
+      .filter((id) => id.openRecords > 0 && (id === this.#producers || concernsOutput))
+      .flatMap(({ holder }) =>
+        holder && holder.process !== 'running'
+          ? `The open transaction of ${this.#name(holder)} blocks the LSO`
+          : [],
+      );
   }
 
   listActions(): readonly Action[] {

@@ -85,7 +85,7 @@ async function checkPresent(calls: LabHandlers, model: ButtonModel): Promise<voi
   const { moment, condition } = await calls['story.headline']({ isLive: true });
   if (moment?.name !== 'rebalance')
     expect(toHeadline(moment)).toBe(model.slides.findLast(({ isTraffic }) => !isTraffic)?.headline);
-  const conditions = model.listConditions();
+  const conditions = model.listConditions(moment?.name === 'rebalance');
   if (condition === null) expect(conditions).toEqual([]);
   else expect(conditions).toContain(formatCondition(condition, en.t).split('.')[0]);
   const processes = (await calls['producers.list']({})).value;

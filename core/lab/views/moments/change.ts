@@ -2,13 +2,14 @@
 
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { Request } from '#core/history/entities.ts';
+import type { Request, Transaction } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
 import { isStepped } from '#core/history/stepping.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { MomentName, NarrationValues } from '#core/lab-api/views/moment-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { InputReads } from './input-reads.ts';
 
 /**
@@ -92,6 +93,11 @@ export function isAlive({ history, at }: Position, process: string | null, acted
   return history.processes.find(process, at)?.failedSeq === undefined;
 }
 
+/** Returns true for a paused lab process. */
+export function isPaused({ history, at }: Position, process: string | null): boolean {
+  return history.processes.find(process ?? '', at)?.change?.state === 'paused';
+}
+
 /** Returns true if a client is at work without the user: an external program, or a lab process in auto mode, unless it is stepped. */
 export function isUnattended({ history, at }: Position, process: string | null): boolean {
   if (process === null) return true;
@@ -105,4 +111,12 @@ export function isUnattended({ history, at }: Position, process: string | null):
 /** Returns the values that name the position of a batch. */
 export function locate(batch: TopicPartition & { readonly baseOffset: number }): NarrationValues {
   return { partition: partitionName(batch), offset: batch.baseOffset };
+}
+
+/** Returns the first partition of a user's topic that a transaction had written to by a position. */
+export function findFirstPartition(
+  transaction: Transaction | undefined,
+  at: Seq,
+): TopicPartition | undefined {
+  return transaction?.copies.find(({ seq, append }) => seq <= at && !isInternalTopic(append.topic))?.append;
 }

@@ -4,6 +4,7 @@ import { findLsoBlocker } from '#core/base/lso-blocker.ts';
 import { getEffectiveMinIsr } from '#core/base/min-isr.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { PartitionState } from '#core/events/cluster-fields.ts';
+import type { Copy } from '#core/history/entities.ts';
 import type { BrokerState } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
 import { listHolds } from '#core/history/stepping.ts';
@@ -11,12 +12,16 @@ import { isBy, type Seq } from '#core/history/timeline.ts';
 import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import { type HeadlineView, UNATTENDED_AGE_MIN_MS } from '#core/lab-api/views/moment-views.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
-import { isUnattended, nameClient } from './change.ts';
+import { isAlive, isPaused, isUnattended, nameClient } from './change.ts';
 import { describeMessage } from './narrate-steps.ts';
 
 type Found = NonNullable<HeadlineView['condition']> | undefined;
 
+/** The client and the topic that a headline is about. */
+type Subject = Pick<NonNullable<HeadlineView['moment']>, 'process' | 'topic'>;
+
 interface Sandbox {
+  readonly subject: Subject | null;
   readonly history: History;
   readonly at: Seq;
   readonly brokers: readonly { readonly nodeId: number; readonly state: BrokerState }[];
@@ -40,19 +45,19 @@ const RULES: readonly ((sandbox: Sandbox) => Found)[] = [
 
 /**
  * Returns the most severe condition at a position, or null if there is none.
- * @param topic Preferred among the topics that have the same condition.
+ * @param subject Null without a headline. Its topic is preferred among those that have the same condition.
  */
-export function findCondition(history: History, at: Seq, topic: string | null): HeadlineView['condition'] {
+export function findCondition(history: History, at: Seq, subject: Subject | null): HeadlineView['condition'] {
   const brokers = history.brokers.states.entries(at).map(([nodeId = 1, state]) => ({ nodeId, state }));
   const partitions = history.cluster
     .listTopics(at)
     .filter(({ isInternal, workspace }) => !isInternal && workspace !== 'demo')
-    .sort((a, b) => Number(b.name === topic) - Number(a.name === topic))
+    .sort((a, b) => Number(b.name === subject?.topic) - Number(a.name === subject?.topic))
     .flatMap(({ name, minIsr }) =>
       history.cluster.listPartitions(name, at).map((state) => ({ topic: name, minIsr, ...state })),
     );
   for (const rule of RULES) {
-    const found = rule({ history, at, brokers, partitions });
+    const found = rule({ subject, history, at, brokers, partitions });
     if (found !== undefined) return found;
   }
   return null;
@@ -63,32 +68,24 @@ function findOutage({ brokers }: Sandbox): Found {
   return isDown ? { name: 'brokerDown', values: {} } : undefined;
 }
 
+/** An ordinary step is no condition, because the user asked for it to wait. */
 function findHeldMessage(sandbox: Sandbox): Found {
   const { history, at } = sandbox;
-  const holds = listHolds(history, at);
-  if (holds[0] === undefined) return undefined;
-  const {
-    request,
-    fault: { phase, isStep },
-  } = holds[0];
-  const { api, seq, arrival } = request;
-  const { process = null, actedSeq, values } = describeMessage(request, sandbox);
-  const { decision } = history.transactions.findLatest(arrival?.transactionalId, seq) ?? {};
-  const isOvertaken =
-    api === 'EndTxn' &&
-    phase === 'request' &&
-    isBy(decision, at) &&
-    decision?.request?.api === api &&
-    decision.request.seq > seq;
-  return {
-    name: isOvertaken ? 'overtaken' : isStep ? 'waiting' : 'held',
-    values: {
-      ...nameClient(sandbox, process, actedSeq),
-      api,
-      phase,
-      ...(isStep && { ...values, others: holds.length - 1 }),
-    },
-  };
+  for (const { request, fault } of listHolds(history, at)) {
+    const { api, seq, arrival } = request;
+    const { decision } = history.transactions.findLatest(arrival?.transactionalId, seq) ?? {};
+    const isOvertaken =
+      api === 'EndTxn' &&
+      fault.phase === 'request' &&
+      isBy(decision, at) &&
+      decision?.request?.api === api &&
+      decision.request.seq > seq;
+    if (fault.isStep && !isOvertaken) continue;
+    const { process = null, actedSeq } = describeMessage(request, sandbox);
+    const values = { ...nameClient(sandbox, process, actedSeq), api, phase: fault.phase };
+    return { name: isOvertaken ? 'overtaken' : 'held', values };
+  }
+  return undefined;
 }
 
 function findOfflinePartition({ partitions }: Sandbox): Found {
@@ -124,18 +121,22 @@ function findBrokerHold({ history, at }: Sandbox): Found {
   return find(HOLD_MARKERS)?.appliedCount ? { name: 'markerHeld', values: {} } : undefined;
 }
 
+/** Every open transaction blocks the LSO. That matters once its producer cannot end it, or it hides the records of others. */
 function findBlockedLso(sandbox: Sandbox): Found {
   const { history, at, partitions } = sandbox;
+  const topics = listSubjectTopics(sandbox);
   const blocked = partitions.flatMap((partition) => {
     const open = findLsoBlocker(partition);
-    if (open === undefined) return [];
+    if (open === undefined || (topics.length > 0 && !topics.includes(partition.topic))) return [];
     const process = history.producerIds.findOwner(open.producerId, open.epoch, at);
-    if (process !== null && isLeftBehind(sandbox, process, partition.topic)) return [];
     const transactionalId = history.producerIds.findTransactionalId(open.producerId) ?? '';
+    const { epochSeq } = history.transactions.findLatest(transactionalId, at) ?? {};
+    const isHealthy = isAlive(sandbox, process, epochSeq) && !isPaused(sandbox, process);
+    if (isHealthy && !hidesRecords(sandbox, partition)) return [];
     const { startedAtMs = 0, isCompleting = false } =
       history.cluster.transactionalIds.get(transactionalId, at) ?? {};
     const values = {
-      ...nameClient(sandbox, process, history.transactions.findLatest(transactionalId, at)?.epochSeq),
+      ...nameClient(sandbox, process, epochSeq),
       transactionalId,
       topic: partition.topic,
       partition: partitionName(partition),
@@ -148,18 +149,32 @@ function findBlockedLso(sandbox: Sandbox): Found {
   return blocked.sort((a, b) => a.fromMs - b.fromMs)[0];
 }
 
-/** Returns true if a lab process was removed, as at the end of a recipe, and the remaining clients use other topics. */
-function isLeftBehind({ history, at }: Sandbox, process: string, topic: string): boolean {
-  if (!history.clients.hasEnded(process, at) || history.processes.find(process, at)) return false;
-  const used = [
+/** Returns true if a committed or non-transactional batch is recorded above a partition's LSO. */
+function hidesRecords({ history, at }: Sandbox, state: Sandbox['partitions'][number]): boolean {
+  const partition = history.partitions.find(state, at);
+  // Searching for the marker of every batch of a large open transaction would take quadratic time.
+  const isOpen = ({ producerId, baseOffset }: Copy['append']) =>
+    state.openTransactions.some((open) => open.producerId === producerId && open.firstOffset <= baseOffset);
+  return Boolean(
+    partition
+      ?.read(at)
+      .filter(({ append }) => append.baseOffset >= state.lastStableOffset && !isOpen(append))
+      .some((copy) => ['committed', 'plain'].includes(partition.getStatus(copy, at))),
+  );
+}
+
+/** Returns the topics of a headline and its client or, if it has none, those of all the sandbox's clients. */
+function listSubjectTopics({ subject, history, at }: Sandbox): readonly string[] {
+  if (subject === null) return [];
+  const clients = [
     ...history.processes
       .list(at)
-      .flatMap(({ workspace, settings }) =>
-        workspace === 'sandbox' ? [settings.topic, settings.consumer?.topic] : [],
-      ),
-    ...history.externalClients.list(at).flatMap(({ topics }) => topics),
+      .filter(({ workspace }) => workspace === 'sandbox')
+      .map(({ id, settings: { topic, consumer } }) => ({ id, topics: [topic, consumer?.topic ?? topic] })),
+    ...history.externalClients.list(at),
   ];
-  return used.length > 0 && !used.includes(topic);
+  const own = [subject.topic ?? [], clients.find(({ id }) => id === subject.process)?.topics ?? []].flat();
+  return own.length > 0 ? own : clients.flatMap(({ topics }) => topics);
 }
 
 function findAbsentBrokers({ brokers }: Sandbox): Found {

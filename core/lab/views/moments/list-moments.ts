@@ -6,7 +6,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
 import { getBrokerOutcome } from '#core/history/request.ts';
-import { isStepped } from '#core/history/stepping.ts';
+import { hasWaitingStep, isStepped } from '#core/history/stepping.ts';
 import { countBy, type Seq } from '#core/history/timeline.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { type Change, isUnattended, nameClient, type Position, type Weight } from './change.ts';
@@ -119,7 +119,8 @@ class MomentList {
     const process = change.process && history.externalClients.findCard(change.process, entry.seq);
     const isStep = isStepped(history, process, entry.seq);
     const weight = weigh({ ...change, process }, context);
-    const replaced = last && continues(last, entry, key, isStep) ? this.moments.pop() : undefined;
+    const replaced =
+      last && continues(last, entry, { key, process }, isStep) ? this.moments.pop() : undefined;
     const values = {
       ...(process !== undefined && nameClient(context, process, change.actedSeq)),
       ...(process !== change.process && { role: 'processor' }),
@@ -158,15 +159,19 @@ function weigh({ process = null, weight, isProgress }: Change, position: Positio
   if (isStepped(history, process, at)) return weight ?? 'action';
   const isProgram = process === null || isExternalProcess(process);
   if (weight === undefined && !isProgram) return isUnattended(position, process) ? 'background' : 'action';
-  const isStopped = history.faults.held.values(at).some(({ fault }) => fault.isStep);
-  return isStopped ? 'background' : (weight ?? (isProgress ? 'progress' : 'outcome'));
+  return hasWaitingStep(history, at) ? 'background' : (weight ?? (isProgress ? 'progress' : 'outcome'));
 }
 
 /** Returns true if the change of an entry is a later state of a moment. Each release of a message begins a new one. */
-function continues(last: Moment, { kind, seq }: Entry, key: unknown, isStep: boolean): boolean {
+function continues(
+  last: Moment,
+  { kind, seq }: Entry,
+  { key, process }: Pick<Change, 'key' | 'process'>,
+  isStep: boolean,
+): boolean {
   if (kind === 'faultReleased') return false;
   const isEffect =
-    isStep &&
+    (isStep || process === last.process) &&
     kind !== 'processChanged' &&
     last.awaits &&
     getBrokerOutcome(last.awaits, seq - 1) === 'handling';

@@ -5,8 +5,14 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { Entry, Rebalance } from '#core/history/entry.ts';
 import { isStepped } from '#core/history/stepping.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { type Change, type Context, isAlive, type Position, type Weight } from './change.ts';
+import {
+  type Change,
+  type Context,
+  findFirstPartition,
+  isAlive,
+  type Position,
+  type Weight,
+} from './change.ts';
 import { isFailure } from './narrate-responses.ts';
 import { narrateOutlived } from './narrate-steps.ts';
 
@@ -68,9 +74,7 @@ export function narrateConnection(
   const isOpen = hasOpenTransaction(context, process, transactionalId);
   if (!isOpen && previous?.name !== 'prepared') return undefined;
   // Of several blocked topics, the line below the headline then names this one.
-  const partition = history.transactions
-    .findLatest(transactionalId, at)
-    ?.copies.find(({ seq, append }) => seq <= at && !isInternalTopic(append.topic))?.append;
+  const partition = findFirstPartition(history.transactions.findLatest(transactionalId, at), at);
   return { ...base, partition, values: { change: 'disconnected', isOpen: String(isOpen) } };
 }
 

@@ -1,4 +1,4 @@
-/** The moments of a producer that is stepped: each message that it sends, and what the user does with it. */
+/** The moments of the messages that stepping or a fault rule holds, and of a stepped producer. */
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { Request } from '#core/history/entities.ts';
@@ -10,7 +10,7 @@ import { getTransactionStatus } from '#core/history/transaction.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { type Change, type Context, isAlive, type Position } from './change.ts';
+import { type Change, type Context, isAlive, isPaused, type Position } from './change.ts';
 
 /** A request that follows a fault within this time is not the user's, and leaves the fault in the headline. */
 const REACTION_MS = 250;
@@ -31,10 +31,11 @@ export function narrateStepping(
 }
 
 /** Narrates a request that begins to wait. A response, and the first request with markers, belong to the moment that caused them. */
-export function narrateStop({ request, fault }: Entry<'faultApplied'>, context: Context): Change | undefined {
+export function narrateHold({ request, fault }: Entry<'faultApplied'>, context: Context): Change | undefined {
   const { history, at } = context;
-  const { repeats } = history.faults.held.get(request.frame, at) ?? {};
-  if (fault.phase === 'response') return undefined;
+  const hold = history.faults.held.get(request.frame, at);
+  if (hold === undefined || fault.phase === 'response') return undefined;
+  const { repeats } = hold;
   const base = describeMessage(request, context);
   if (request.process === null) {
     const isLoaded = isFromNewCoordinator(request, context, repeats);
@@ -42,13 +43,14 @@ export function narrateStop({ request, fault }: Entry<'faultApplied'>, context: 
     if (cause === undefined) return undefined;
     return { ...base, name: 'markersResent', key: cause, values: { ...base.values, cause } };
   }
+  if (!fault.isStep) return { ...base, name: 'sent', weight: 'fault' };
   const followsFault = context.last?.weight === 'fault' && context.sinceLastMs < REACTION_MS;
   if (repeats === undefined) return { ...base, name: 'sent', weight: followsFault ? 'background' : 'action' };
   return { ...base, name: 'resent', values: { ...base.values, cause: findRetryCause(repeats, context) } };
 }
 
 /**
- * Narrates the end of a stop. The first row that applies decides.
+ * Narrates the end of a hold. The first row that applies decides.
  *
  * | The message                                                            | Moment                               |
  * | ---------------------------------------------------------------------- | ------------------------------------ |
@@ -58,18 +60,20 @@ export function narrateStop({ request, fault }: Entry<'faultApplied'>, context: 
  * | gives an epoch to the successor of a producer that died in its commit  | commitSurvived                       |
  * | is any other response                                                  | responded                            |
  */
-export function narrateStep(
+export function narrateRelease(
   { request, fault }: Entry<'faultReleased'>,
   context: Context,
 ): Change | undefined {
   const { history, at } = context;
-  if (!history.faults.stepping.at(at)?.isOn || isLostWithBroker(request, context)) return undefined;
+  // Switching stepping off, or removing a rule for brokers, releases many messages at once.
+  const isSingle = fault.isStep ? history.faults.stepping.at(at)?.isOn : request.process !== null;
+  if (!isSingle || isLostWithBroker(request, context)) return undefined;
   const base = describeMessage(request, context);
   const { phase, release } = fault;
   if (release?.outcome === 'dropped')
     return { ...base, name: 'messageLost', weight: 'fault', values: { ...base.values, phase } };
   if (phase === 'request') return { ...base, name: 'delivered', awaits: request };
-  const receiver = classifyReceiver(request, context);
+  const receiver = classifyReceiver({ request, fault }, context);
   const givesEpoch = receiver === 'client' && request.api === 'InitProducerId';
   const late = givesEpoch && findOvertaken(request, context);
   if (late) {
@@ -198,6 +202,7 @@ export function describeMessage(
   return {
     process,
     actedSeq: transaction?.epochSeq ?? request.seq,
+    originSeq: request.seq,
     partition: written.find(({ topic }) => !isInternalTopic(topic)),
     weight: 'action',
     values: {
@@ -211,13 +216,15 @@ export function describeMessage(
   };
 }
 
+/** `delayed` is a client whose response a rule held. Unlike a stepped response, that one can be an error. */
 function classifyReceiver(
-  request: Request,
+  { request, fault }: Pick<Entry<'faultReleased'>, 'request' | 'fault'>,
   { history, at }: Context,
-): 'gone' | 'coordinator' | 'paused' | 'client' {
+): 'gone' | 'coordinator' | 'paused' | 'delayed' | 'client' {
   if (isAbandoned(history, request, at)) return 'gone';
   if (request.process === null) return 'coordinator';
-  return history.processes.find(request.process, at)?.change?.state === 'paused' ? 'paused' : 'client';
+  if (isPaused({ history, at }, request.process)) return 'paused';
+  return fault.isStep ? 'client' : 'delayed';
 }
 
 function isLostWithBroker({ nodeId, faults, interrupted }: Request, { history, at }: Context): boolean {

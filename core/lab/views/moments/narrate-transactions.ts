@@ -8,7 +8,7 @@ import { isBy, sliceBy } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { type Change, type Context, isAlive, locate, type Position } from './change.ts';
+import { type Change, type Context, findFirstPartition, isAlive, locate, type Position } from './change.ts';
 
 /**
  * Narrates a state of a transaction. The first row that applies decides.
@@ -158,14 +158,14 @@ function describeTransaction(
   { history, at, skipped }: Context,
   decision = transaction.decision,
 ): Omit<Change, 'name'> & { values: NarrationValues } {
-  const { seq, process, transactionalId, epochSeq, copies } = transaction;
+  const { seq, process, transactionalId, epochSeq } = transaction;
   const cause = findCause(transaction, decision);
   const isSkipped = skipped?.transactionalId === transactionalId && skipped.seq > seq;
   const isRequested = cause === 'commit' || cause === 'abort';
   return {
     process,
     actedSeq: epochSeq,
-    partition: copies.find(({ append }) => !isInternalTopic(append.topic))?.append,
+    partition: findFirstPartition(transaction, at),
     key: transaction,
     isRoutine: cause === 'commit',
     isTimed:

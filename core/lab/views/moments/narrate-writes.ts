@@ -16,7 +16,13 @@ import { type Change, type Context, locate, type Position, type Weight } from '.
 /** A client's writes are one moment while they follow each other within this time, as the requests of one Send do. */
 const WRITE_GAP_MS_MAX = 250;
 /** After these, an ordinary retry is the result that the user waits for. */
-const RETRY_CAUSES: readonly (MomentName | undefined)[] = ['requestLost', 'fault', 'released', 'rejected'];
+const RETRY_CAUSES: readonly (MomentName | undefined)[] = [
+  'requestLost',
+  'fault',
+  'sent',
+  'messageLost',
+  'rejected',
+];
 
 type StoredBatch = TopicPartition & { readonly baseOffset: number; readonly recordCount: number };
 
@@ -155,7 +161,7 @@ export function narrateFault(
   { request, fault }: Entry<'faultApplied'>,
   context: Context,
 ): Change | undefined {
-  if (request.process === null) return undefined;
+  if (request.process === null || fault.isStep) return undefined;
   const { api, attempts } = request;
   const { action, phase } = fault;
   const base = { ...describeRequest(request), weight: 'fault' } as const;
@@ -167,13 +173,6 @@ export function narrateFault(
   if (action === 'loseResponse' && stored)
     return { ...base, name: 'ackLost', values: locate(stored.append), key: undefined };
   return { ...base, name: 'fault', values: { api, action, phase }, key: undefined };
-}
-
-/** Narrates the end of a hold. The effect of the message replaces it. */
-export function narrateRelease({ request, fault }: Entry<'faultReleased'>): Change | undefined {
-  if (request.process === null) return undefined;
-  const values = { api: request.api, phase: fault.phase, outcome: fault.release?.outcome ?? 'released' };
-  return { ...describeRequest(request), name: 'released', weight: 'action', values };
 }
 
 /** Returns the fields that relate a change to a request, by default to its first batch. */

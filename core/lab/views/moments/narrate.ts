@@ -26,11 +26,9 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   deduplicated: writes.narrateDeduplication,
   copiesRemoved: writes.narrateRemoval,
   requestsSkipped: writes.narrateGap,
-  faultApplied: (entry, context) =>
-    (entry.fault.isStep ? steps.narrateStop : writes.narrateFault)(entry, context),
+  faultApplied: (entry, context) => steps.narrateHold(entry, context) ?? writes.narrateFault(entry, context),
   faultReleased: (entry, context) =>
-    writes.narrateSilentLoss(entry.request, context) ??
-    (entry.fault.isStep ? steps.narrateStep : writes.narrateRelease)(entry, context),
+    writes.narrateSilentLoss(entry.request, context) ?? steps.narrateRelease(entry, context),
 
   steppingChanged: steps.narrateStepping,
   requestAbandoned: steps.narrateAbandonment,

@@ -21,7 +21,8 @@ import { chooseMoments } from './choose-moments.ts';
 const LANES_MAX = 4;
 /** The moments that are about the order of requests, which the system view shows only while stepping. */
 const SEQUENCE_MOMENTS: readonly MomentName[] = [
-  ...(['fault', 'released', 'ackLost', 'requestLost', 'recordsLost', 'sendFailed'] as const),
+  ...(['sent', 'delivered', 'responded', 'messageLost'] as const),
+  ...(['fault', 'ackLost', 'requestLost', 'recordsLost', 'sendFailed'] as const),
   ...(['retried', 'deduplicated', 'duplicated', 'storedLate'] as const),
   ...(['lateApplied', 'lateIgnored', 'lateRejected'] as const),
 ];
@@ -45,8 +46,8 @@ export async function projectStory(
   for (const moment of chosen) {
     await task.yieldIfDue();
     topic = findTopic(moment, topic);
-    const { history, seq, name, values, partition } = moment;
-    const found = findCondition(history, seq, partition?.topic ?? null);
+    const { history, seq, name, values, partition, process = null } = moment;
+    const found = findCondition(history, seq, { process, topic: partition?.topic ?? null });
     const condition = found && { name: found.name, values: found.values };
     steps.push({
       seq,

@@ -75,10 +75,6 @@ export const momentsEn = {
     'The {api} {phase, select, request {request from} other {response to}} {client} was {action, select, hold {held} delay {delayed} disconnect {cut off by a disconnect} error {replaced by an error} other {lost}}.',
   'moment.fault.detail':
     'The fault was injected {phase, select, request {before} other {after}} the broker handled the request.',
-  'moment.released':
-    'The held {api} {phase, select, request {request from} other {response to}} {client} was {outcome, select, dropped {lost} other {delivered}}.',
-  'moment.released.detail':
-    '{outcome, select, dropped {Its connection was closed.} other {The client receives a response only if it is still waiting for one.}}',
   'moment.ackLost': 'The ACK to {client} was lost.',
   'moment.ackLost.detail':
     'The batch is stored at offset {offset} of {partition}, but the producer gets no ACK. Its request times out after request.timeout.ms.',
@@ -164,18 +160,18 @@ export const momentsEn = {
   'moment.sent':
     '{subject} sent {api, select, Produce {a write to {count, plural, one {{partition}} =20 {at least # partitions} other {# partitions}}} EndTxn {EndTxn to {marker, select, COMMIT {commit} other {abort}}} other {{api}}}.',
   'moment.sent.detail':
-    '{api, select, InitProducerId {It requests a PID and an epoch.} AddPartitionsToTxn {This client uses the protocol from before TV2, so it adds each partition to its transaction before it writes there.} AddOffsetsToTxn {This client uses the protocol from before TV2, so it adds the group’s partition of __consumer_offsets before it sends offsets.} TxnOffsetCommit {It puts the consumer’s offsets into the transaction.} EndTxn {Only ⟦the coordinator⟧ decides the outcome.} other {The leader has not received it yet.}}',
+    '{api, select, InitProducerId {It requests a PID and an epoch.} AddPartitionsToTxn {This client uses the protocol from before TV2, so it adds each partition to its transaction before it writes there.} AddOffsetsToTxn {This client uses the protocol from before TV2, so it adds the group’s partition of __consumer_offsets before it sends offsets.} TxnOffsetCommit {It puts the consumer’s offsets into the transaction.} EndTxn {Only ⟦the coordinator⟧ decides the outcome.} Produce {The leader has not received it yet.} other {The broker has not received it yet.}}',
   'moment.resent':
     '{cause, select, requestLost {The {request} was lost, so {client} sent it again} responseLost {The {response} was lost, so {client} sent its {request} again} completed {The transaction is complete, and {client} sent its {request} again} timeout {{subject} timed out and sent its {request} again} noResponse {{subject} stopped waiting and sent its {request} again} other {{subject} sent its {request} again}}.',
   'moment.resent.detail':
     '{cause, select, completed {⟦The coordinator⟧ could not accept it until every marker was confirmed.} error {The earlier attempt returned a retriable error.} brokerDown {The broker went down before it had responded.} other {Without a response, a producer cannot distinguish a request that took effect from one that did not.}}',
   'moment.delivered':
     'The {request} {api, select, WriteTxnMarkers {for} other {from}} {client} reached the broker.',
-  'moment.delivered.detail': 'It has added nothing to a log so far.',
+  'moment.delivered.detail': 'It takes effect only when the broker handles it.',
   'moment.responded':
     '{receiver, select, gone {The {response} could no longer reach {api, select, WriteTxnMarkers {the coordinator} other {{client}}}} paused {The {response} reached {client}, which is paused} coordinator {A leader confirmed the {marker} {count, plural, one {marker} other {markers}} to the coordinator} other {{subject} received the {response}}}.',
   'moment.responded.detail':
-    '{receiver, select, gone {The connection is closed. That does not undo the request.} paused {It reads the response when it resumes.} coordinator {⟦The coordinator⟧ completes the transaction once every leader has responded.} other {{api, select, InitProducerId {It has a PID and an epoch, and its sequence numbers start at 0.} Produce {The send is complete, so the producer will not retry it.} EndTxn {The response confirms the decision. It does not depend on the markers.} TxnOffsetCommit {The offsets take effect only if the transaction commits.} other {It can now send to the partitions that it added.}}}}',
+    '{receiver, select, gone {The connection is closed. That does not undo the request.} paused {It reads the response when it resumes.} delayed {The broker had handled the request before the response was held.} coordinator {⟦The coordinator⟧ completes the transaction once every leader has responded.} other {{api, select, InitProducerId {It has a PID and an epoch, and its sequence numbers start at 0.} Produce {The send is complete, so the producer will not retry it.} EndTxn {The response confirms the decision. It does not depend on the markers.} TxnOffsetCommit {The offsets take effect only if the transaction commits.} other {It can now send to the partitions that it added.}}}}',
   'moment.messageLost':
     'The {phase, select, request {{request}} other {{response}}} {api, select, WriteTxnMarkers {for} other {{phase, select, request {from} other {to}}}} {client} was lost.',
   'moment.messageLost.detail':
@@ -302,8 +298,6 @@ export const momentsEn = {
     'Replication is held. With acks=1 the leader still acknowledges; with acks=all the producer waits. Followers leave the ISR after replica.lag.time.max.ms.',
   'condition.markerHeld':
     'A transaction marker is held. The outcome is decided, but the LSO cannot advance until the marker is written.',
-  'condition.waiting':
-    'Next: {api, select, WriteTxnMarkers {{phase, select, request {the {marker} {count, plural, one {marker} other {markers}}} other {the response to the coordinator}}} other {{phase, select, request {the {request} from} other {the {response} to}} {client}}}{others, plural, =0 {} other {, and # more}}.',
   'condition.held':
     'The {api} {phase, select, request {request from} other {response to}} {client} is still held. A client stops waiting after request.timeout.ms.',
   'condition.overtaken':

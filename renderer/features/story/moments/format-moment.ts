@@ -48,7 +48,7 @@ export function formatMoment(
           ? { text }
           : { text: text.slice(1, -1), target: text.startsWith('⟪') ? 'client' : 'broker' },
     );
-  return { headline: formatHeadline({ name, values }, t), detail };
+  return { headline: t(`moment.${name}`, params), detail };
 }
 
 /** Returns the sentences about a lasting state. */

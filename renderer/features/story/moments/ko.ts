@@ -73,10 +73,6 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{client}의 {api} {phase, select, request {요청} other {응답}}이 {action, select, hold {보류되었습니다} delay {지연되었습니다} disconnect {연결이 끊겨 전달되지 않았습니다} error {오류로 대체되었습니다} other {유실되었습니다}}.',
   'moment.fault.detail':
     '브로커가 요청을 {phase, select, request {처리하기 전에} other {처리한 뒤에}} 장애가 주입되었습니다.',
-  'moment.released':
-    '보류했던 {client}의 {api} {phase, select, request {요청} other {응답}}을 {outcome, select, dropped {유실시켰} other {전달했}}습니다.',
-  'moment.released.detail':
-    '{outcome, select, dropped {해당 연결은 닫혔습니다.} other {클라이언트가 아직 기다리고 있어야 응답을 받습니다.}}',
   'moment.ackLost': '{client}에게 보낸 ACK가 유실되었습니다.',
   'moment.ackLost.detail':
     '배치는 {partition}의 오프셋 {offset}에 저장되었지만, 프로듀서는 ACK를 받지 못합니다. request.timeout.ms가 지나면 요청이 타임아웃됩니다.',
@@ -159,18 +155,18 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.sent':
     '{subject:이/가} {api, select, Produce {{count, plural, =1 {{partition}} =20 {파티션 #개 이상} other {파티션 #개}}에 쓰기} EndTxn {{marker, select, COMMIT {커밋} other {중단}}하려고 EndTxn} other {{api}}} 요청을 보냈습니다.',
   'moment.sent.detail':
-    '{api, select, InitProducerId {PID와 에포크를 받기 위한 요청입니다.} AddPartitionsToTxn {이 클라이언트는 TV2 이전의 프로토콜을 쓰므로, 파티션에 쓰기 전에 그 파티션을 트랜잭션에 먼저 등록합니다.} AddOffsetsToTxn {이 클라이언트는 TV2 이전의 프로토콜을 쓰므로, 오프셋을 보내기 전에 그룹의 __consumer_offsets 파티션을 먼저 등록합니다.} TxnOffsetCommit {컨슈머의 오프셋을 트랜잭션에 넣는 요청입니다.} EndTxn {트랜잭션의 결과는 ⟦코디네이터⟧만 결정할 수 있습니다.} other {요청은 아직 리더에 도착하지 않았습니다.}}',
+    '{api, select, InitProducerId {PID와 에포크를 받기 위한 요청입니다.} AddPartitionsToTxn {이 클라이언트는 TV2 이전의 프로토콜을 쓰므로, 파티션에 쓰기 전에 그 파티션을 트랜잭션에 먼저 등록합니다.} AddOffsetsToTxn {이 클라이언트는 TV2 이전의 프로토콜을 쓰므로, 오프셋을 보내기 전에 그룹의 __consumer_offsets 파티션을 먼저 등록합니다.} TxnOffsetCommit {컨슈머의 오프셋을 트랜잭션에 넣는 요청입니다.} EndTxn {트랜잭션의 결과는 ⟦코디네이터⟧만 결정할 수 있습니다.} Produce {요청은 아직 리더에 도착하지 않았습니다.} other {요청은 아직 브로커에 도착하지 않았습니다.}}',
   'moment.resent':
     '{cause, select, requestLost {요청이 유실되어 } responseLost {{response:이/가} 유실되어 } completed {트랜잭션이 완료되자 } timeout {타임아웃이 나서 } noResponse {응답이 오지 않아 } other {}}{subject:이/가} {request:을/를} 다시 보냈습니다.',
   'moment.resent.detail':
     '{cause, select, completed {모든 마커가 확인되기 전에는 ⟦코디네이터⟧가 이 요청을 받아들일 수 없었습니다.} error {앞선 요청은 재시도 가능한 오류로 실패했습니다.} brokerDown {응답을 보내기 전에 브로커가 내려갔습니다.} other {응답을 받지 못한 프로듀서는 요청이 처리되었는지 알 수 없습니다.}}',
   'moment.delivered':
     '{client}{api, select, WriteTxnMarkers {의 트랜잭션에 대한} other {의}} {request:이/가} 브로커에 도착했습니다.',
-  'moment.delivered.detail': '이 요청으로 로그에 기록된 것은 아직 없습니다.',
+  'moment.delivered.detail': '요청은 브로커가 처리해야 반영됩니다.',
   'moment.responded':
     '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터에} other {{client}에게}} 전달되지 못했습니다} paused {{response:이/가} 일시 정지된 {client}에게 도착했습니다} coordinator {리더가 {marker} 마커 {count}개를 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
   'moment.responded.detail':
-    '{receiver, select, gone {연결은 이미 끊겼지만, 처리된 요청이 취소되지는 않습니다.} paused {재개되면 이 응답을 읽습니다.} coordinator {모든 리더가 응답하면 ⟦코디네이터⟧가 트랜잭션을 완료합니다.} other {{api, select, InitProducerId {PID와 에포크를 받았고, 시퀀스 번호는 0부터 시작합니다.} Produce {전송이 끝났으므로 프로듀서는 재시도하지 않습니다.} EndTxn {트랜잭션의 결과가 결정되었다는 뜻입니다. 코디네이터는 마커 기록을 기다리지 않고 응답합니다.} TxnOffsetCommit {오프셋은 트랜잭션이 커밋되어야 반영됩니다.} other {이제 등록한 파티션에 데이터를 보낼 수 있습니다.}}}}',
+    '{receiver, select, gone {연결은 이미 끊겼지만, 처리된 요청이 취소되지는 않습니다.} paused {재개되면 이 응답을 읽습니다.} delayed {브로커는 응답이 보류되기 전에 요청을 이미 처리했습니다.} coordinator {모든 리더가 응답하면 ⟦코디네이터⟧가 트랜잭션을 완료합니다.} other {{api, select, InitProducerId {PID와 에포크를 받았고, 시퀀스 번호는 0부터 시작합니다.} Produce {전송이 끝났으므로 프로듀서는 재시도하지 않습니다.} EndTxn {트랜잭션의 결과가 결정되었다는 뜻입니다. 코디네이터는 마커 기록을 기다리지 않고 응답합니다.} TxnOffsetCommit {오프셋은 트랜잭션이 커밋되어야 반영됩니다.} other {이제 등록한 파티션에 데이터를 보낼 수 있습니다.}}}}',
   'moment.messageLost':
     '{client}{api, select, WriteTxnMarkers {의 트랜잭션에 대한} other {의}} {phase, select, request {{request:이/가}} other {{response:이/가}}} 유실되었습니다.',
   'moment.messageLost.detail':
@@ -296,8 +292,6 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '복제가 보류 중입니다. acks=1이면 리더가 계속 ACK를 보내고, acks=all이면 프로듀서가 기다립니다. replica.lag.time.max.ms가 지나면 팔로워가 ISR에서 빠집니다.',
   'condition.markerHeld':
     '트랜잭션 마커가 보류 중입니다. 결과는 정해졌지만 마커가 쓰이기 전에는 LSO가 올라가지 않습니다.',
-  'condition.waiting':
-    '다음 메시지: {api, select, WriteTxnMarkers {{phase, select, request {{count, plural, =1 {} other {여러 파티션으로 가는 }}{marker} 마커} other {코디네이터로 가는 응답}}} other {{phase, select, request {{client}의 {request}} other {{client:이/가} 받을 {response}}}}}{others, plural, =0 {} other { 외 #개}}.',
   'condition.held':
     '{client}의 {api} {phase, select, request {요청} other {응답}}이 아직 보류 중입니다. 클라이언트는 request.timeout.ms까지만 기다립니다.',
   'condition.overtaken':

@@ -81,7 +81,7 @@ test('holds the Fetch responses to followers until the rule is removed', async (
   const action = respond('broker-2-fetcher');
   expect(faults.held).toHaveLength(1);
   faults.remove(1);
-  expect(await action).toBe(PASS);
+  expect(await action).toEqual({ kind: 'delay', delayMs: 0 });
 });
 
 test.each([

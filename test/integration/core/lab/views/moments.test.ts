@@ -12,6 +12,7 @@ import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.t
 import { toHeadline } from '../../../../support/headline.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
+import { readEntries, writeEntries } from '../../../../support/snapshot/edit-archive.ts';
 
 const A = { process: 'A' };
 const template = { key: 'p-{n}', value: 'item', headers: [] };
@@ -117,6 +118,32 @@ it('calls a commit decided only once it is replicated, also in the picture and i
   ]);
 });
 
+it('does not let a paused broker handle a request that a rule had held', async () => {
+  const { sandbox, press } = await start({ brokers: 3 });
+  await sandbox.addFault('Produce', { kind: 'hold' });
+  const { id: process } = await sandbox.startProducer({ config: { 'request.timeout.ms': '30000' } });
+  await press('producers.send', { process, count: 1, template });
+  const { frame = 0, nodeId = 0 } = (await sandbox.calls['diagrams.system']({}))?.protocol?.waiting[0] ?? {};
+  await press('broker.pause', { nodeId });
+  await press('faults.release', { frame, outcome: 'released' });
+  expect(await sandbox.readHeadline()).toMatchObject({ name: 'delivered' });
+});
+
+it.each([{ name: 'released' }, { condition: { name: 'waiting', values: {} } }])(
+  'tells a run again whose story version 0.5.0 stored with %o',
+  async (outdated) => {
+    const { press, replay } = await start();
+    await press('producers.send', { ...A, count: 1, template });
+    const path = await replay.export();
+    const entries = await readEntries(path);
+    const story = JSON.parse(String(entries.get('story.json')));
+    Object.assign(story.steps[0].narration, outdated);
+    writeEntries(path, entries.set('story.json', Buffer.from(JSON.stringify(story))));
+    const { steps } = await replay.read(await replay.open(path));
+    expect(steps.map(({ en }) => en)).toEqual((await replay.read()).steps.map(({ en }) => en));
+  },
+);
+
 it('does not take a repeated InitProducerId for a restart', async () => {
   const { sandbox } = await start();
   await sandbox.addFault('InitProducerId', { kind: 'loseResponse' });
@@ -189,14 +216,34 @@ it('forgets the evicted states of a moment that never ends', async () => {
   }
 });
 
+it('reports a blocked LSO only for an absent owner or hidden records, and only in the topic of the headline', async () => {
+  const { sandbox, press } = await start();
+  const isReported = async (button: 'send' | 'pause' | 'resume' | 'commit' | 'abort', process: string) => {
+    await press(`producers.${button}`, { process, count: 1, template });
+    return (await sandbox.readHeadline()).condition === 'blocked';
+  };
+  await sandbox.sim.settle(sandbox.sim.lab.createTopic('other', 1));
+  await sandbox.startProducer({ transactionalId: 'refund' });
+  await sandbox.startProducer({ topic: 'other' });
+  expect(await isReported('send', 'A')).toBe(false);
+  expect(await isReported('pause', 'A')).toBe(true);
+  expect(await isReported('send', 'C')).toBe(false);
+  expect(await isReported('pause', 'C')).toBe(false);
+  expect(await isReported('resume', 'A')).toBe(false);
+  for (const button of ['send', 'abort', 'send'] as const) expect(await isReported(button, 'B')).toBe(false);
+  expect(await isReported('commit', 'B')).toBe(true);
+});
+
 it('leaves the blocker of an excluded topic out of an export', async () => {
   const { sandbox, press, read, replay } = await start();
   await sandbox.sim.settle(sandbox.sim.lab.createTopic('shown', 1));
   await press('producers.send', { ...A, count: 1, template });
+  await press('producers.kill', A);
   await sandbox.send(await sandbox.startProducer({ topic: 'shown' }), 'x');
+  for (const call of ['broker.stop', 'broker.start'] as const) await press(call, null);
   expect(await read()).toContain('payments-0');
   const { steps } = await replay.read(await replay.open(await replay.export({ topics: ['shown'] })));
-  expect(steps.at(-1)?.en.headline).toBe(toHeadline('stored', { count: 1, client: 'B' }));
+  expect(steps.at(-1)?.en.headline).toBe(toHeadline('broker', { nodeId: 'only', change: 'started' }));
   expect(JSON.stringify(steps)).not.toContain('payments');
 });
 
