@@ -108,6 +108,9 @@ export class LabWindow {
     if (previous === 'demo' || previous === 'sandbox') this.#labArea = previous;
     if ((target === 'demo' || target === 'sandbox') && target !== (this.#labArea ?? target))
       this.selection.clear();
+    // A selection follows only into Inspect and back.
+    const showsSelection = isInspectTab(this.#area) || target === 'demo' || target === 'sandbox';
+    if (target !== previous && !showsSelection) this.selection.clear();
   }
 
   /**

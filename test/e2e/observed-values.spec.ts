@@ -51,6 +51,30 @@ test('explains a blocked record and a fenced write of an external client', async
   await Promise.all([zombie, plain, successor].map((producer) => producer.disconnect()));
 });
 
+test("shows a record's own timestamp, or its batch's under LogAppendTime", async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const admin = (await createClient(page, 'admin')).admin();
+  const producer = await connectProducer(page, 'sensor');
+  const messages = [2019, 2020, 2021].map((year) => ({
+    value: 'v',
+    timestamp: String(Date.UTC(year, 5, 15)),
+  }));
+  await ui.goTo('Logs');
+  for (const topic of ['CreateTime', 'LogAppendTime']) {
+    const configEntries = [{ name: 'message.timestamp.type', value: topic }];
+    await admin.createTopics({ topics: [{ topic, numPartitions: 1, configEntries }] });
+    const [result] = await producer.send({ topic, messages });
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.getByRole('dialog').getByRole('combobox').fill(`@${topic}-0:1`);
+    await page.getByRole('option', { name: topic }).click();
+    const year = topic === 'CreateTime' ? 2020 : new Date(Number(result?.logAppendTime)).getFullYear();
+    await expect(ui.inspector.getByText(/^\d{4}-\d\d-\d\d /)).toHaveText([new RegExp(`^${year}-`)]);
+  }
+  await Promise.all([admin.disconnect(), producer.disconnect()]);
+});
+
 test('shows a failed refresh with a retry button, and a lost connection', async ({ page, lab }) => {
   let isFailing = true;
   await page.routeWebSocket(/./, (socket) => {

@@ -26,7 +26,7 @@
   const partition = $derived(logs.partition);
   const corruptions = $derived(partition?.corruptions ?? []);
 
-  /** Opens the selected batch or, by default, the first partition with a problem or with records. */
+  /** Opens the selected batch or, by default, the preferred topic, or the first partition with a problem or with records. */
   $effect(() => {
     const selected = selection.current;
     if (selected?.kind === 'batch') {
@@ -34,9 +34,12 @@
       void [logs.isOffline, labWindow.cursor.shown];
       untrack(() => void labWindow.attempt(() => logs.follow(selected)));
     } else if (logs.open === null && logs.standaloneFile === null) {
+      const all = logs.partitions.value;
+      const preferred = all.filter(({ topic }) => source.isLive && topic === logs.preferredTopic);
+      const candidates = preferred.length > 0 ? preferred : all;
       const first =
-        logs.partitions.value.find((item) => diagnosis.findByPartition(item).length > 0) ??
-        chooseDefaultPartition(logs.partitions.value, source.isLive);
+        candidates.find((item) => diagnosis.findByPartition(item).length > 0) ??
+        chooseDefaultPartition(candidates, source.isLive);
       const file = logs.partitions.isLoaded ? source.view?.files[0] : undefined;
       if (first !== undefined) untrack(() => void labWindow.attempt(() => logs.openPartition(first)));
       else if (file) untrack(() => void labWindow.attempt(() => logs.openStandaloneFile(file.name)));

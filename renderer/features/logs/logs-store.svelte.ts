@@ -31,6 +31,8 @@ const BUSY_REFRESH_INTERVAL_MS = 1000;
 
 /** State of the log explorer: the open partition, its table rows, and the bytes in the hex view. */
 export class LogsStore implements CursorFollower {
+  /** The topic that the demo or the sandbox showed last. */
+  preferredTopic: string | undefined;
   readonly partitions: LiveView<readonly SourcePartitionView[]>;
   /** The unfiltered table, which covers the whole log. */
   readonly scroll: LogScroll;
@@ -163,6 +165,13 @@ export class LogsStore implements CursorFollower {
   readonly matchingBatchRows = $derived.by(() =>
     [...new Set(this.matchingRows.map((row) => row.batch))].map(createBatchRow),
   );
+
+  /** Makes Logs open on a topic, instead of another topic that is open. An internal topic stays, because it concerns them all. */
+  preferTopic(topic: string | undefined): void {
+    this.preferredTopic = topic;
+    if (topic !== undefined && this.open && this.open.topic !== topic && !this.partition?.isInternal)
+      void this.#show(null);
+  }
 
   /** Opens a partition. Does nothing if it is already open. */
   async openPartition(ref: TopicPartition): Promise<void> {

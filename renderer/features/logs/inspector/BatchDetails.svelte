@@ -69,9 +69,8 @@
     // may still be loading.
     return (selectedRecord ?? (batch.slice === undefined ? batch.records[0] : undefined))?.offset ?? null;
   });
-  /** Timestamp of the batch's first record, if it is loaded. */
-  const firstTimeMs = $derived(
-    (batch?.slice?.index ?? 0) === 0 && !batch?.isRemoved ? (batch?.records[0]?.timestampMs ?? null) : null,
+  const markerTimeMs = $derived(
+    batch?.marker && !batch.isRemoved ? (batch.records[0]?.timestampMs ?? null) : null,
   );
   const sequences = $derived.by(() => {
     if (batch === null || batch.baseSequence < 0) return '-1';
@@ -182,7 +181,7 @@
           ),
         createMonoRow(text.t('inspector.size'), formatBytes(batch.size)),
         batch.marker === null && createMonoRow(text.t('inspector.codec'), batch.codec),
-        firstTimeMs !== null && createMonoRow(text.t('inspector.time'), formatTime(firstTimeMs)),
+        markerTimeMs !== null && createMonoRow(text.t('inspector.time'), formatTime(markerTimeMs)),
       ]}
     />
   </InspectorSection>

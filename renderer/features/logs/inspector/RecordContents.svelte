@@ -9,9 +9,11 @@
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatInternalRecord } from '../../../i18n/format-record.ts';
-  import { formatBytes } from '../../../i18n/format-units.ts';
+  import { formatBytes, formatDateTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { layoutContent } from './layout-content.ts';
 
   interface Props {
@@ -29,6 +31,7 @@
   const MAX_BYTES = 4 * 1024 * 1024;
   let contents = $state.raw<RecordContentsView | null>(null);
   let isReading = $state(false);
+  const timestampMs = $derived(batch.records.find((record) => record.offset === offset)?.timestampMs ?? -1);
 
   async function read(bytesMax: number): Promise<void> {
     const requestedOffset = offset;
@@ -103,6 +106,9 @@
 
 {#if contents !== null}
   <InspectorSection title={text.t('inspector.content', { offset })}>
+    {#if timestampMs >= 0}
+      <KeyValueList rows={[createMonoRow(text.t('inspector.time'), formatDateTime(timestampMs))]} />
+    {/if}
     {#if contents.stored}
       {@const { summary, key, value } = contents.stored}
       <p class="message">
