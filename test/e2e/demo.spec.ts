@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { test } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
 import { DEMO_BUTTONS, LabPage, ProcessCard } from './pages/lab-page.ts';
 import { PresenterPage } from './pages/presenter-page.ts';
 
@@ -70,13 +71,31 @@ test("the demo's selection follows into Inspect, but not into the sandbox", asyn
   }
 });
 
+test('Inspect opens the topic that was on screen, and Course closes the details', async ({ page, lab }) => {
+  const { ui } = await openDemo(page, lab.url);
+  await ui.step('Start producer A').click();
+  await expect(ui.step('Kill A')).toBeEnabled();
+  await ui.goTo('Logs');
+  await expect(ui.inspector).toContainText('demo-orders-0');
+  await lab.user.commitRoutinely(await lab.user.startProducer(), 1);
+  await ui.openSandbox();
+  await page.getByRole('gridcell', { name: /COMMIT/ }).click();
+  await expect(ui.inspector).toBeVisible();
+  await ui.goTo('Course');
+  await expect(ui.inspector).toBeHidden();
+  await ui.openSandbox();
+  await ui.goTo('Logs');
+  await expect(ui.inspector).toContainText('payments-');
+});
+
 test.describe('in a used lab', () => {
   test.use({ isUsed: true });
 
   test("pause: the zombie's write is rejected, and a rehearsal changes no key", async ({ page, lab }) => {
     const { ui, narration } = await openDemo(page, lab.url);
     await ui.goTo('Demo');
-    await pressThrough(ui, 'Space', DEMO_BUTTONS);
+    await pressThrough(ui, 'Space', DEMO_BUTTONS.slice(0, -1));
+    await ui.step('Inspect the rejection').click();
 
     const lane = ui.lane('demo-orders-0');
     await expect(lane.getByRole('gridcell', { name: /offset 8, committed/ })).toBeVisible();
@@ -90,6 +109,8 @@ test.describe('in a used lab', () => {
     await expect(main.getByText('ProducerFencedException').first()).toBeVisible();
     await ui.button('Details').click();
 
+    await page.keyboard.press('Escape');
+    await expect(ui.inspector).toBeHidden();
     await page.keyboard.press('PageDown');
     await expect(main.getByRole('list', { name: 'read_committed' })).toHaveText([
       /^\s*o-20\s*o-21\s*o-22\s*$/,
@@ -99,12 +120,18 @@ test.describe('in a used lab', () => {
     await expect(ui.step('Inspect the first run’s rejection')).toBeVisible();
     for (const _ of [1, 2]) await page.keyboard.press('PageDown');
     expect(await ui.step('Try killing A').isEnabled(), 'Next keeps a finished run').toBe(true);
+    await expect(ui.inspector).toBeHidden();
+    await expect(ui.button('Deliver a late write')).toBeVisible();
 
     await ui.step('Try killing A').click();
     await expect(ui.step('Restart A')).toBeEnabled();
     await ui.button('Start over').click();
     await pressThrough(ui, 'PageDown', DEMO_BUTTONS.slice(0, 2));
     await expect(narration).toContainText('A is paused.');
+    const dialog = new ExportDialog(page);
+    await dialog.open();
+    await dialog.chooseSavedRun('Demo: with and without fencing');
+    await expect(dialog.preview).toContainText(/8 steps.*demo-orders, demo-unfenced/s);
   });
 });
 
@@ -142,7 +169,8 @@ test('fits 1280x720 and follows a remote, in both languages, under a protocol ch
   await expect(narration).toContainText('EndTxn v4 left the epoch at 2.');
   await expect(ui.lane('demo-orders-0')).toBeInViewport({ ratio: 0.99 });
 
-  await pressThrough(ui, 'PageDown', DEMO_BUTTONS.slice(4));
+  await pressThrough(ui, 'PageDown', DEMO_BUTTONS.slice(4, -1));
+  await ui.step('Inspect the rejection').click();
   await expect(ui.inspector).toContainText('INVALID_PRODUCER_EPOCH');
   await expect(ui.lane('demo-orders-0')).toBeInViewport({ ratio: 0.99 });
 

@@ -43,7 +43,7 @@ test(
 
     const dialog = new ExportDialog(page);
     await dialog.open();
-    await ui.button('Export the previous run instead').click();
+    await dialog.chooseSavedRun('Sandbox run');
     await expect(dialog.root).toHaveAccessibleName(/fencepost-run-1/);
     await dialog.root.getByText('Web page', { exact: true }).click();
     const path = testInfo.outputPath('run.html');

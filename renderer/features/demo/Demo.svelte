@@ -15,6 +15,7 @@
   import DemoActions from './DemoActions.svelte';
   import DemoDetails from './DemoDetails.svelte';
   import DemoNavigation from './DemoNavigation.svelte';
+  import DemoRecipes from './DemoRecipes.svelte';
   import { formatSteps, STEP_COUNT_MAX } from './demo-steps.ts';
   import PredictQuestion from './PredictQuestion.svelte';
   import SwitchProtocolDialog from './SwitchProtocolDialog.svelte';
@@ -74,6 +75,7 @@
       {#if ['zombie', 'rejected'].includes(view.situation) && !selection.current}
         <PredictQuestion values={view.values} />
       {/if}
+      <DemoRecipes />
     </div>
   {/if}
 {:else if demo.clusterFailure}

@@ -47,23 +47,21 @@
     const offered = view.actions.map((action) => ({
       label: text.t(`demo.action.${action.kind}`, action),
       icon: ICONS[action.kind],
-      ...(action === (next.kind === 'act' ? next.action : demo.comparison)
-        ? {}
-        : { run: () => demo.act(action) }),
+      ...(next.kind === 'act' && action === next.action ? {} : { run: () => demo.act(action) }),
     }));
-    if (next.kind === 'act') return offered;
-    if (!('target' in next))
+    if (next.kind === 'startOver')
       return [{ label: text.t('demo.startOver'), icon: RotateCcw, run: () => demo.reset() }];
-    const { untriedPath } = demo;
+    const { outcome, untriedPath } = demo;
+    if (outcome === undefined) return offered;
     return [
+      ...offered,
       {
-        label: text.t(next.target.kind === 'batch' ? 'demo.inspectMarker' : 'demo.inspectRejection', {
+        label: text.t(outcome.kind === 'batch' ? 'demo.inspectMarker' : 'demo.inspectRejection', {
           situation: view.situation,
         }),
         icon: Search,
-        ...(demo.comparison && { run: () => demo.inspect() }),
+        ...(next.kind !== 'inspect' && { run: () => demo.inspect() }),
       },
-      ...offered,
       {
         label: text.t(`demo.try.${untriedPath}`),
         icon: ICONS[untriedPath],

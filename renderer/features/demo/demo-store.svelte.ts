@@ -22,8 +22,7 @@ export type Prediction = 'append' | 'appendAbort' | '47' | '90';
 /** The action of the demo's main button, Space and a presentation remote. Only a button can `startOver`. */
 export type DemoPrimaryAction =
   | { readonly kind: 'act'; readonly action: DemoAction }
-  | { readonly kind: 'inspect'; readonly target: SelectedItem }
-  | { readonly kind: 'forward' | 'wait' | 'startOver' };
+  | { readonly kind: 'forward' | 'inspect' | 'wait' | 'end' | 'startOver' };
 
 /** The figure comes from one query, so that no card shows an effect before the log shows its cause. It is null on other screens. */
 type DrawnDemo = DemoView & { readonly scene: Known<Scene> | null };
@@ -136,10 +135,10 @@ export class DemoStore {
     const { view } = this;
     if (this.#dependencies.cursor.isPast) return { kind: 'forward' };
     if (view === null || isInProgress(view.situation)) return { kind: 'wait' };
-    const action = chooseAction(view, 'pause');
+    const action = chooseAction(view, 'pause') ?? view.actions.find(({ kind }) => kind === 'compare');
     if (action !== undefined) return { kind: 'act', action };
-    const target = this.#findOutcome(view);
-    return target === undefined ? { kind: 'startOver' } : { kind: 'inspect', target };
+    if (view.situation === 'compared') return { kind: 'end' };
+    return { kind: this.outcome ? 'inspect' : 'startOver' };
   }
 
   /** The path that a finished run did not take. */
@@ -153,21 +152,13 @@ export class DemoStore {
     if (this.isBusy) return;
     if (next.kind === 'forward') await this.show(this.#findStep((seq) => seq > this.#position));
     if (next.kind === 'act') await this.act(next.action);
-    if (next.kind !== 'inspect') return;
-    if (this.comparison) await this.act(this.comparison);
-    else this.inspect();
-  }
-
-  /** The run without fencing, if it is offered and the rejection's details are open, so that `advance` goes on to it. */
-  get comparison(): DemoAction | undefined {
-    const isInspected = this.#dependencies.selection.current?.kind === 'rejectedWrite';
-    return this.view?.actions.find(({ kind }) => isInspected && kind === 'compare');
+    if (next.kind === 'inspect') this.inspect();
   }
 
   /** Opens the details of a finished run's marker or rejection. */
   inspect(): void {
-    const { next } = this;
-    if (next.kind === 'inspect') this.#dependencies.selection.select(next.target);
+    const { outcome } = this;
+    if (outcome) this.#dependencies.selection.select(outcome);
   }
 
   /** Kills the producer at the step at which `advance` pauses it. Does nothing at any other step. */
@@ -236,8 +227,10 @@ export class DemoStore {
     }
   }
 
-  /** Returns the rejected write of a finished run or, if there is none, its ABORT marker. */
-  #findOutcome({ situation, values, processes }: DemoView): SelectedItem | undefined {
+  /** The rejected write of a finished run or, if there is none, its ABORT marker. */
+  get outcome(): SelectedItem | undefined {
+    if (this.view === null) return undefined;
+    const { situation, values, processes } = this.view;
     if (!['rejected', 'compared', 'recovered'].includes(situation)) return undefined;
     const { topic, producer, abortOffset: offset } = values;
     const lane = this.#dependencies.labStore.lanes.value.find((each) => each.topic === topic);

@@ -31,9 +31,10 @@ export const sourcesEn = {
   'source.snapshot.hint': 'A .fence file, read-only',
   'source.openSample': 'Open the sample logs',
   'source.sample.hint': 'From Apache Kafka; orders-2 has a blocked LSO',
-  'savedRun.title': 'Sandbox run, {time}',
+  'savedRun.title':
+    '{ending, select, recovered {Demo: recovery} rejected {Demo: zombie} compared {Demo: with and without fencing} other {Sandbox run}}, {time}',
   'savedRun.replay': 'Replay the previous run',
-  'savedRun.export': 'Export the previous run instead',
+  'savedRun.export': 'Export an earlier run',
   'savedRun.problem': 'Part of the sandbox could not be restored. Its logs and notes are kept.',
   'savedRun.problem.notSaved':
     'The last run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving it. Earlier runs are kept. Clients that were added while the disk was full may be missing.',

@@ -21,7 +21,7 @@ export const createSourcesFeature: FeatureFactory = (labWindow, { t }) => {
     views: [
       { view: source.opened, invalidatedBy: ['opened'] },
       { view: opener.recent },
-      { view: opener.savedRuns },
+      { view: opener.savedRuns, invalidatedBy: ['demo'] },
       { view: source.time, followsSource: true },
       { view: source.state, followsSource: true, invalidatedBy: ['log'] },
     ],

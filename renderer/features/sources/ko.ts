@@ -33,7 +33,8 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.snapshot.hint': '.fence 파일, 읽기 전용',
   'source.openSample': '예제 로그 열기',
   'source.sample.hint': '실제 Kafka 로그, orders-2의 LSO가 멈춘 상태',
-  'savedRun.title': '샌드박스 실행, {time}',
+  'savedRun.title':
+    '{ending, select, recovered {데모: 복구} rejected {데모: 좀비} compared {데모: 펜싱 유무 비교} other {샌드박스 실행}}, {time}',
   'savedRun.replay': '이전 실행 다시 보기',
   'savedRun.export': '이전 실행 내보내기',
   'savedRun.problem': '샌드박스의 일부를 복원하지 못했습니다. 로그와 메모는 그대로 있습니다.',

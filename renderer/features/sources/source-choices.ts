@@ -9,6 +9,7 @@ import Package from '@lucide/svelte/icons/package';
 import PackageOpen from '@lucide/svelte/icons/package-open';
 import Plug from '@lucide/svelte/icons/plug';
 import Server from '@lucide/svelte/icons/server';
+import type { SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import { formatDateTime } from '../../i18n/format-units.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
@@ -59,13 +60,11 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
       },
     });
   }
-  for (const saved of labWindow.opener.savedRuns.value?.files ?? []) {
+  for (const saved of listSavedRuns(labWindow, t)) {
     if (source.opened.value.some(({ filePath }) => filePath === saved.path)) continue;
     choices.push({
       id: saved.path,
-      title: t('savedRun.title', {
-        time: formatDateTime(saved.savedAtMs).slice(0, 'YYYY-MM-DD hh:mm'.length),
-      }),
+      title: saved.title,
       hint: saved.name,
       icon: History,
       run: () => void labWindow.opener.showSavedRun(saved),
@@ -84,6 +83,20 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
     });
   }
   return choices;
+}
+
+/** Returns the saved runs of the demo and the sandbox with their titles, latest first. */
+export function listSavedRuns(
+  { opener }: LabWindow,
+  t: Translator['t'],
+): readonly (SavedRunView & { readonly title: string })[] {
+  const { demos = [], files = [] } = opener.savedRuns.value ?? {};
+  return [...demos, ...files]
+    .sort((a, b) => b.savedAtMs - a.savedAtMs)
+    .map((saved) => {
+      const time = formatDateTime(saved.savedAtMs).slice(0, 'YYYY-MM-DD hh:mm'.length);
+      return { ...saved, title: t('savedRun.title', { ending: saved.ending ?? 'none', time }) };
+    });
 }
 
 /** Returns the ways to add a source. */

@@ -20,6 +20,15 @@ export class ExportDialog {
     await expect(this.root).toBeVisible();
   }
 
+  /** Switches to the latest saved run with this title. */
+  async chooseSavedRun(title: string): Promise<void> {
+    await this.root.getByRole('button', { name: 'Export an earlier run' }).click();
+    const run = this.#page.getByRole('button', { name: title }).first();
+    const fileName = await run.getAttribute('title');
+    await run.click();
+    await expect(this.root).toHaveAccessibleName(`Export: ${fileName}`);
+  }
+
   /** Saves the file as a browser download. */
   async download(): Promise<Download> {
     const [download] = await Promise.all([this.#page.waitForEvent('download'), this.saveButton.click()]);

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 
-/** The labels of the demo's primary button, in order. */
+/** The labels of the demo's primary button, in order, and then of the button that inspects the result. */
 export const DEMO_BUTTONS = [
   'Start producer A',
   'Pause A',

@@ -21,10 +21,11 @@
   import ExportPreview from './ExportPreview.svelte';
   import ExportSelection from './ExportSelection.svelte';
   import { toFileName } from './file-name.ts';
+  import SavedRunMenu from './SavedRunMenu.svelte';
   import { isTimeRangeInvalid } from './time-range.ts';
 
   const labWindow = useLabWindow();
-  const { snapshots, source, demo, opener, toasts } = labWindow;
+  const { snapshots, source, demo, toasts } = labWindow;
   const { draft, exportJob: job } = snapshots;
   const text = useText();
   const { t } = text;
@@ -41,11 +42,6 @@
   const canExport = $derived(
     whyUnavailable === null && snapshots.includedParts.length > 0 && !isTimeRangeInvalid(snapshots),
   );
-
-  async function exportSavedRun(): Promise<void> {
-    snapshots.isDialogOpen = false;
-    if (await opener.showSavedRun()) labWindow.openExport();
-  }
 
   async function save(): Promise<void> {
     const fileName = name;
@@ -152,8 +148,8 @@
       {@const { path } = exportedFile}
       <Button onclick={() => desktop?.showInFolder(path)}>{t('snapshots.showInFolder')}</Button>
     {/if}
-    {#if source.isLive && snapshots.run !== 'demo' && opener.savedRuns.value?.files[0] && !job.isRunning}
-      <Button onclick={() => void exportSavedRun()}>{t('savedRun.export')}</Button>
+    {#if !job.isRunning}
+      <SavedRunMenu />
     {/if}
     <Button
       kind="primary"

@@ -39,11 +39,13 @@
     const own = partitions.filter(({ isInternal }) => !isInternal);
     const topics = [...new Set(own.map(({ topic }) => topic))];
     const records = own.reduce((sum, each) => sum + Math.max(0, each.logEndOffset - each.logStartOffset), 0);
-    const { hasHistory, includedParts, format } = snapshots;
+    const { hasHistory, includedParts, format, names } = snapshots;
     return [
-      topics.length === 0
-        ? { label: t('snapshots.topics'), value: t('word.none') }
-        : createMonoRow(t('snapshots.topics'), joinFirst(topics, LISTED_TOPICS_MAX)),
+      // The list of names has the topics, unless the source is too large for it.
+      names.isLoaded &&
+        names.value === null &&
+        topics.length > 0 &&
+        createMonoRow(t('snapshots.topics'), joinFirst(topics, LISTED_TOPICS_MAX)),
       includedParts.includes('logs') && {
         label: t('export.records'),
         value: t('export.recordCount', { count: records }),

@@ -12,6 +12,7 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import CoordinatorPanel from '../../demo/CoordinatorPanel.svelte';
   import DemoActions from '../../demo/DemoActions.svelte';
+  import DemoRecipes from '../../demo/DemoRecipes.svelte';
   import MoreActions from '../../demo/MoreActions.svelte';
   import PredictQuestion from '../../demo/PredictQuestion.svelte';
   import { formatNarration } from '../format-narration.ts';
@@ -53,6 +54,7 @@
     {#if view.situation === 'zombie' || view.situation === 'rejected'}
       <PredictQuestion values={view.values} isStage />
     {/if}
+    <DemoRecipes isStage />
   {/snippet}
   {#snippet details()}
     <p class="prose">{formatNarration(narration, text).body}</p>
