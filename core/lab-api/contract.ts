@@ -62,7 +62,12 @@ import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
 import { snapshotContract } from './snapshot-contract.ts';
 import { FIGURE } from './story-schema.ts';
 import { verifyContract } from './verify-contract.ts';
-import type { ForeignRecords, LogConfigs } from './views/cleanup-views.ts';
+import {
+  type ForeignRecords,
+  type LogConfigs,
+  RESET_LOSS_KINDS,
+  type ResetLoss,
+} from './views/cleanup-views.ts';
 import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView, ReferenceView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoView } from './views/demo-views.ts';
@@ -178,6 +183,15 @@ export const labContract = {
    * obtained confirmation.
    */
   'lab.reset': command(object({ includeProgress: boolean() })).returns<null>(),
+  /**
+   * Stops auto-send, starts the brokers and saves the run. Then resets the lab, except for its saved runs and lessons, and returns an
+   * empty list. If that would lose anything that is not `confirmed`, it keeps the data and returns all the losses instead.
+   */
+  'lab.startAfresh': command(
+    object({
+      confirmed: pipe(array(object({ kind: picklist(RESET_LOSS_KINDS), name: string() })), readonly()),
+    }),
+  ).returns<readonly ResetLoss[]>(),
   /**
    * Restarts the lab with another number of brokers, and remembers it. Each count has its own logs. Clients, opened sources and the
    * recorded history end, so the caller must have obtained confirmation. Fails without a restart if a port is unavailable;

@@ -2,6 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import { createExternalProcessId } from '#core/base/external-process.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
+import { SerialQueue } from '#core/base/serial-queue.ts';
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
@@ -199,6 +200,8 @@ export class Lab implements LabContext {
   portFallback: LabView['portFallback'] = null;
   /** Set if `keepsSandbox` is, except on a copy. The host saves the run once the lab has stopped. */
   savedRuns: SavedRuns | undefined;
+  /** Orders the resets of all windows, because one saves files that another would delete. */
+  readonly resets = new SerialQueue();
   /** The subscriptions that record events. */
   readonly #recording = new Scope();
   readonly #launcher: ProcessLauncher;
@@ -442,23 +445,32 @@ export class Lab implements LabContext {
       );
   }
 
-  /** Cancels all runs and deletes the lab's processes, topics, transactional IDs and groups, the recorded history and the saved runs. */
-  async reset(options: { readonly includeProgress: boolean }): Promise<void> {
+  /** Cancels the lessons and scenarios, deletes the saved runs and empties the lab. */
+  async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
     this.requireWritable();
+    await Promise.all([this.scenarios.close(), this.lessons.close(), this.processes.clear('sandbox')]);
+    this.savedRuns?.clear();
+    await this.empty(() => {
+      if (includeProgress) clearProgress(this.state);
+    });
+  }
+
+  /**
+   * Deletes the lab's processes, topics, transactional IDs and groups, the demo's run and the recorded history.
+   * @param beforeDeletion See `Workspaces.clearAll`. It can use the reserved disk space.
+   */
+  async empty(beforeDeletion: () => void): Promise<void> {
     // On a full disk, the sandbox's producers would use up the released space.
     await this.processes.clear('sandbox');
     this.stepper.stop('dropped');
-    this.savedRuns?.clear();
     this.#diskReserve?.release();
-    await this.#reset(options).finally(() => this.#diskReserve?.restore());
+    await this.#empty(beforeDeletion).finally(() => this.#diskReserve?.restore());
   }
 
-  async #reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
+  async #empty(beforeDeletion: () => void): Promise<void> {
     await this.cluster.control?.start();
-    await Promise.all([this.scenarios.close(), this.lessons.close()]);
-    if (includeProgress) clearProgress(this.state);
     this.faults.clear();
-    await this.workspaces.clearAll().catch(async (error: unknown) => {
+    await this.workspaces.clearAll(beforeDeletion).catch(async (error: unknown) => {
       // The demo's processes have already been removed.
       await this.demo.stop();
       throw error;
@@ -467,6 +479,8 @@ export class Lab implements LabContext {
     this.stateReporter.flush();
     for (const store of [this.journal, this.#idleJournal, this.frames, this.history, this.#excerptKeeper])
       store.clear();
+    this.processes.recordNumbers.clear();
+    this.savedRuns?.beginRun();
     this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
     await this.demo.clear();

@@ -65,7 +65,9 @@ test(
     await relaunch();
     await expect(page.getByText('The last run cannot be replayed')).toBeVisible();
     await expect(ui.clients.getByText('stopped')).toHaveCount(3);
-    await ui.button('Replay the previous run').click();
+    await expect(ui.button('Replay that run')).toBeHidden();
+    await page.keyboard.press('s');
+    await page.getByText('fencepost-run-1.fence').click();
     await expect(page.getByText(toHeadline('process', { change: 'killed', isOpen: 'false' }))).toBeVisible();
   },
 );

@@ -131,6 +131,8 @@ export type SourceStateView = Pick<LabView, 'brokers'> & {
   readonly atMs: number | null;
   /** The first and last position that calls accept as `at`; null if the source cannot be rewound. */
   readonly range: { readonly first: number; readonly last: number } | null;
+  /** True if events before `range` were discarded. A reset begins a new recording instead. */
+  readonly isTruncated: boolean;
 };
 
 /** A settings file that was partly or wholly unusable. */

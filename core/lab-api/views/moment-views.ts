@@ -59,6 +59,8 @@ export type HeadlineView = {
     | null;
   /** The time (epoch ms) at which a moment that is waiting takes a live headline, without any further event. */
   readonly untilMs?: number;
+  /** Set if the lab started on existing topics, until the user or a client acts. `moment` is then the brokers' own work. */
+  readonly isRestored?: true;
   /** `fromMs` is the time (epoch ms) from which a live view shows it, so that a program's short transactions do not flicker. */
   readonly condition: (Condition & { readonly fromMs?: number }) | null;
 };

@@ -288,6 +288,8 @@ export type SavedRunView = {
   readonly path: string;
   readonly name: string;
   readonly savedAtMs: number;
+  /** True for the run that left the logs on which the lab started. */
+  readonly isOfLastVisit: boolean;
   readonly ending: (typeof DEMO_ENDINGS)[number] | undefined;
 };
 

@@ -6,6 +6,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { CAPABILITIES, type LabView, type SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
 import type { Lab } from '../lab.ts';
+import { startAfresh } from '../sandbox/start-afresh.ts';
 import { type BrokerControl, requireCapability } from '../sources/cluster.ts';
 import { listConnections } from './connection-calls.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -32,7 +33,8 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
     'broker.pause': ({ nodeId }) => requireControl().pause(nodeId),
     'broker.resume': ({ nodeId }) => requireControl().resume(nodeId),
     'lab.describe': () => toLabView(lab),
-    'lab.reset': (options) => lab.reset(options),
+    'lab.reset': (options) => lab.resets.enqueue(() => lab.reset(options)),
+    'lab.startAfresh': ({ confirmed }) => lab.resets.enqueue(() => startAfresh(lab, confirmed)),
     'lab.setBrokerCount': ({ brokerCount }) => {
       if (lab.copy) throw labError('ILLEGAL_STATE', labMessage('lab.copy.oneBroker'), 'hint.discardCopy');
       requireControl();
@@ -84,6 +86,7 @@ async function describeSource(
     atMs: (at === PRESENT && lab ? (stoppedAtMs ?? lab.clock.nowMs()) : history?.timeAt(at)) ?? null,
     // The window still has a lab's timeline items between its excerpts, but their positions cannot be read.
     range: recording && { first: lab ? recording.history.first : horizon, last: recording.history.last },
+    isTruncated: lab ? !lab.history.isComplete : horizon > 0,
   };
 }
 

@@ -1,5 +1,6 @@
 import { PRESENT } from '#core/history/timeline.ts';
 import type { MomentView } from '#core/lab-api/views/moment-views.ts';
+import { isRestored } from '../sandbox/is-restored.ts';
 import { listHistories } from '../sources/recording.ts';
 import { findCondition } from '../views/moments/find-condition.ts';
 import { getHeadlines, listMoments, type Moment } from '../views/moments/list-moments.ts';
@@ -17,13 +18,16 @@ export const STORY_QUERIES: SourceQueries<'story'> = {
       const scene = await readScene(seek, figure);
       return previous === undefined ? scene : { ...scene, motion: await readMotion(seek, figure, previous) };
     }),
-  'story.headline': async ({ at = PRESENT, isLive }, { clock, readRecording }) => {
+  'story.headline': async ({ at = PRESENT, isLive }, { clock, readRecording, getSource }) => {
     const history = (await readRecording())?.history;
     if (history === undefined) return { moment: null, condition: null };
     const headlines = getHeadlines(history);
     const found = isLive
       ? headlines.findLive(at, clock.nowMs())
       : { moment: headlines.latest.at(at) ?? null };
+    const { lab } = await getSource({});
+    if (lab && isRestored(lab, at))
+      return { ...found, isRestored: true, condition: findCondition(history, at, null) };
     return { ...found, condition: findCondition(history, at, found.moment) };
   },
   'story.moments': async ({ sinceSeq, process }, { readRecording }) => {

@@ -2,6 +2,7 @@
  * Keeps the sandbox's experiment and the finished demos over a relaunch. A rejected write is in no log, so without the recorded events
  * the evidence of a fencing would be lost.
  */
+import * as v from 'valibot';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Scope } from '#core/base/scope.ts';
 import { Task } from '#core/base/task.ts';
@@ -15,14 +16,20 @@ import {
   type SavedRunsView,
   type SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import { SANDBOX_DRAFT_KEY } from '#core/lab-api/views/story-views.ts';
 import { verifyArchive } from '#core/snapshot/archive/read-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import { hasPart } from '#core/snapshot/source/resolve-selection.ts';
 import type { Demo } from '../runs/demo/demo.ts';
 import type { LabContext } from '../runs/lab-context.ts';
+import { trackExternalTopics } from '../sandbox/created-topics.ts';
+import { isRestored } from '../sandbox/is-restored.ts';
 import { restoreClients } from '../sandbox/saved-clients.ts';
-import { readRunText } from './drafts.ts';
+import { listTopicVersions } from '../sandbox/topic-versions.ts';
+import { deleteDraft, readRunText } from './drafts.ts';
 import type { SnapshotPlatform } from './export-source.ts';
+import { findRunScope } from './run-scope.ts';
 import { SnapshotService, type SnapshotServiceContext, toSnapshotError } from './snapshot-service.ts';
 
 /** Matches a run's file, and one that was set aside as corrupt. The highest number is the latest. */
@@ -38,11 +45,25 @@ const TOTAL_BYTES_MAX = 128 * 1024 * 1024;
 /** Limits the logs of a saved run, and with them the time that quitting takes. The format limits its events and requests. */
 export const SAVED_LOG_BYTES_MAX = 32 * 1024 * 1024;
 const EVERYTHING: SnapshotSelection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+/** The file that the last visit saved, and the versions of the topics in it. The name is empty if that run is lost or was reset. */
+const LAST_VISIT = v.object({ name: v.string(), versions: v.array(v.string()) });
+
+/** The result of saving a running lab. */
+interface LiveSave {
+  /** The new files. */
+  readonly paths: readonly string[];
+  /** The saved versions of the sandbox's topics (see `listTopicVersions`); null if its run could not be saved. */
+  readonly versions: readonly string[] | null;
+  readonly hasDemo: boolean;
+}
 
 type SavingLab = LabContext & SnapshotServiceContext & { readonly demo: Demo };
 
 /** The sandbox's clients and log snapshots of the latest runs, all stored in the cluster's directory. */
 export class SavedRuns {
+  /** See `trackExternalTopics`. */
+  readonly externalTopicIds: ReadonlySet<string>;
+  readonly #lastVisitKey: string;
   readonly #lab: SavingLab;
   readonly #host: SnapshotPlatform;
   readonly #directory: string;
@@ -58,7 +79,12 @@ export class SavedRuns {
     this.#host = host;
     // An opened log snapshot is identified by its real path.
     this.#directory = lab.platform.disk.realPath(directory);
-    if (lab.platform.disk.exists(`${directory}/${UNSAVED_FILE}`)) this.#problems.push('notSaved');
+    this.#lastVisitKey = `lastVisit:${lab.cluster.metadata.clusterId()}`;
+    this.externalTopicIds = trackExternalTopics(lab, scope);
+    if (lab.platform.disk.exists(`${directory}/${UNSAVED_FILE}`)) {
+      this.#problems.push('notSaved');
+      this.#setLastVisit('', []);
+    }
     this.#setUnsaved(false);
     const clients = restoreClients(lab, directory);
     if (!clients.isComplete) this.#problems.push('clients');
@@ -76,10 +102,13 @@ export class SavedRuns {
   async list(): Promise<SavedRunsView> {
     this.#verified ??= this.#verifyLatest();
     await this.#verified;
+    const lastName = this.#findLastVisit()?.name;
     const listRuns = (run: ExportedRun) =>
       this.#listFiles(run).flatMap(({ path, name, stat, isCorrupt }) => {
         const ending = DEMO_ENDINGS.find((each) => name.includes(each));
-        return isCorrupt ? [] : { path, name, savedAtMs: stat.modifiedMs, ending };
+        return isCorrupt
+          ? []
+          : { path, name, savedAtMs: stat.modifiedMs, ending, isOfLastVisit: name === lastName };
       });
     return { files: listRuns('sandbox'), demos: listRuns('demo'), problems: [...this.#problems] };
   }
@@ -96,6 +125,31 @@ export class SavedRuns {
   async save(signal?: AbortSignal): Promise<void> {
     const results = await Promise.allSettled([this.#hasRun && this.#write(signal), this.#writeDemo(signal)]);
     this.#setUnsaved(results.some(({ status }) => status === 'rejected'));
+    this.#prune();
+  }
+
+  /** Saves the running lab, and never rejects. No earlier run is deleted until `beginRun`, so `discard` undoes it. */
+  async saveLive(): Promise<LiveSave> {
+    const demo = await this.#writeDemo().catch(() => undefined);
+    const run = await this.#writeLive().catch(() => undefined);
+    const paths = [demo, run?.name].flatMap((name) => (name ? `${this.#directory}/${name}` : []));
+    return { paths, versions: run?.versions ?? null, hasDemo: demo !== undefined };
+  }
+
+  /** Closes and deletes saved runs. */
+  discard(paths: readonly string[]): void {
+    for (const path of paths) this.#removeFile(path);
+  }
+
+  /** Returns the files beyond the limits. */
+  listExcess(): readonly { readonly name: string; readonly path: string }[] {
+    return [this.#listFiles(), this.#listFiles('demo')].flatMap((files) => {
+      let totalBytes = 0;
+      return files.filter(({ stat }, index) => {
+        totalBytes += stat.size;
+        return index >= SAVED_RUNS_MAX || (index > 0 && totalBytes > TOTAL_BYTES_MAX);
+      });
+    });
   }
 
   /**
@@ -106,6 +160,7 @@ export class SavedRuns {
     const { currentRun } = this.#lab.demo;
     try {
       await this.#writeDemo();
+      this.#prune();
     } catch (cause) {
       if (this.#unsavedDemo === currentRun) return;
       this.#unsavedDemo = currentRun;
@@ -115,12 +170,36 @@ export class SavedRuns {
     }
   }
 
-  /** Closes and deletes the saved runs, and forgets the current one. */
+  /** Closes and deletes all saved runs. */
   clear(): void {
     for (const { path } of this.#listAllFiles()) this.#removeFile(path);
+  }
+
+  /** Forgets the current run and its title, once the lab is empty, and deletes the files beyond the limits. */
+  beginRun(): void {
+    this.#prune();
+    this.#setLastVisit('', []);
+    ignoreDiskError(() => deleteDraft(this.#lab.state, SANDBOX_DRAFT_KEY));
     this.#setUnsaved(false);
     this.#hasRun = false;
     this.#problems = [];
+  }
+
+  #prune(): void {
+    for (const { path } of this.listExcess()) this.#removeFile(path);
+  }
+
+  #findLastVisit(): v.InferOutput<typeof LAST_VISIT> | undefined {
+    const [latest] = this.#listFiles();
+    if (latest === undefined || latest.isCorrupt || this.#problems.some((each) => each !== 'clients'))
+      return undefined;
+    // Version 0.5.0 stored only the file.
+    const visit = this.#lab.state.read(this.#lastVisitKey, LAST_VISIT) ?? { name: latest.name, versions: [] };
+    return visit.name === latest.name ? visit : undefined;
+  }
+
+  #setLastVisit(name: string, versions: readonly string[]): void {
+    this.#lab.state.tryWrite(this.#lastVisitKey, { name, versions });
   }
 
   #listAllFiles() {
@@ -165,21 +244,49 @@ export class SavedRuns {
 
   async #write(signal: AbortSignal | undefined): Promise<void> {
     const task = new Task({ clock: this.#lab.platform.clock, signal });
+    if (!(await this.#hasSteps(task))) return;
+    const selection = await this.#select(task);
+    this.#setLastVisit(await this.#export('sandbox', selection, signal), this.#listVersions(selection));
+  }
+
+  /** Writes no file if the sandbox is empty, or the last visit's file has the same contents. */
+  async #writeLive(): Promise<{ readonly name?: string; readonly versions: readonly string[] }> {
+    const task = new Task({ clock: this.#lab.platform.clock });
+    this.#verified ??= this.#verifyLatest();
+    await this.#verified;
+    const selection = await this.#select(task);
+    const hasActivity = !isRestored(this.#lab) && (await this.#hasSteps(task));
+    const hasText = Object.values(readRunText(this.#lab)).some(({ length }) => length > 0);
+    const versions = this.#listVersions(selection);
+    const saved = this.#findLastVisit()?.versions ?? [];
+    if (!hasActivity && !hasText && versions.every((version) => saved.includes(version))) return { versions };
+    return { name: await this.#export('sandbox', selection, undefined), versions };
+  }
+
+  async #hasSteps(task: Task): Promise<boolean> {
     const story = await (await this.#lab.getSource({})).readStory('sandbox', task);
-    if (!story?.steps.length) return;
-    await this.#export('sandbox', await this.#select(task), signal);
+    return Boolean(story?.steps.length);
   }
 
-  async #writeDemo(signal?: AbortSignal): Promise<void> {
-    if (this.#lab.demo.ending !== undefined) await this.#export('demo', EVERYTHING, signal);
+  /** Returns the present versions of the topics whose logs a selection of the sandbox's run has. */
+  #listVersions(selection: SnapshotSelection): readonly string[] {
+    if (!hasPart(selection, 'logs')) return [];
+    const scope = selection.topics.length > 0 ? selection : findRunScope(this.#lab, 'sandbox', undefined);
+    return listTopicVersions(this.#lab).flatMap(({ name, version }) =>
+      scope?.topics.includes(name) ? version : [],
+    );
   }
 
-  /** Writes the next file of the sandbox or the demo, and deletes its files beyond the limits. */
+  async #writeDemo(signal?: AbortSignal): Promise<string | undefined> {
+    return this.#lab.demo.ending && this.#export('demo', EVERYTHING, signal);
+  }
+
+  /** Writes the next file of the sandbox or the demo, and returns its name. */
   async #export(
     run: ExportedRun,
     selection: SnapshotSelection,
     signal: AbortSignal | undefined,
-  ): Promise<void> {
+  ): Promise<string> {
     const { disk } = this.#lab.platform;
     const { currentRun, ending } = this.#lab.demo;
     const demo = run === 'demo' ? currentRun : undefined;
@@ -202,11 +309,7 @@ export class SavedRuns {
     } finally {
       await disk.removeAsync(folder);
     }
-    let totalBytes = 0;
-    for (const [index, { path, stat }] of this.#listFiles(run).entries()) {
-      totalBytes += stat.size;
-      if (index >= SAVED_RUNS_MAX || (index > 0 && totalBytes > TOTAL_BYTES_MAX)) this.#removeFile(path);
-    }
+    return name;
   }
 
   /** Selects every topic or, if those are too large, the ones of the sandbox's own clients, or else no logs. */

@@ -1,9 +1,16 @@
-/** Remembers which topics the user created in the sandbox, because an export must tell them from those of external applications. */
+/** Remembers which topics the user created in the sandbox and which external applications changed. Exports and resets tell them apart. */
 import * as v from 'valibot';
+import type { Scope } from '#core/base/scope.ts';
+import type { Exchange } from '#core/protocol/interceptor.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
+import { TxnOffsetCommit } from '#core/protocol/messages/28-txn-offset-commit.ts';
+import type { RequestData } from '#core/protocol/schema/api.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { StateStore } from '../state-store.ts';
 
 const STATE_KEY = 'sandboxTopicIds';
+const EXTERNAL_KEY = 'externalTopicIds';
 /** Deleted topics are not pruned, because the list also covers the cluster of the other broker count. */
 const TOPICS_MAX = 1_000;
 
@@ -19,6 +26,36 @@ export function listCreatedTopics({ state, cluster }: LabContext): readonly stri
   return cluster.metadata.topics().flatMap(({ id, name }) => (ids.has(id) ? name : []));
 }
 
-function readTopicIds(state: StateStore): readonly string[] {
-  return state.read(STATE_KEY, v.array(v.string())) ?? [];
+/**
+ * Returns the IDs of the topics to which an external client has sent records or offsets, also in an earlier launch. Until `scope` is
+ * closed, a topic joins the set before the broker handles such a request.
+ */
+export function trackExternalTopics(
+  { state, cluster, workspaces }: LabContext,
+  scope: Scope,
+): ReadonlySet<string> {
+  const ids = new Set(readTopicIds(state, EXTERNAL_KEY));
+  const stop = cluster.brokerEvents?.observeArrival((exchange) => {
+    if (workspaces.isLabClient(exchange.clientId ?? '')) return;
+    const { metadata } = cluster;
+    const { size } = ids;
+    for (const { name, topicId = '' } of listChangedTopics(exchange)) {
+      if (ids.has(topicId)) continue;
+      const topic = metadata.topic(name) ?? metadata.topics().find(({ id }) => id === topicId);
+      if (topic !== undefined) ids.add(topic.id);
+    }
+    if (ids.size > size) state.tryWrite(EXTERNAL_KEY, [...ids].slice(-TOPICS_MAX));
+  });
+  if (stop) scope.add(stop);
+  return ids;
+}
+
+function listChangedTopics({ api, request }: Exchange): readonly { name: string; topicId?: string }[] {
+  if (api === Produce) return (request as RequestData<typeof Produce>).topicData;
+  if (api === OffsetCommit) return (request as RequestData<typeof OffsetCommit>).topics;
+  return api === TxnOffsetCommit ? (request as RequestData<typeof TxnOffsetCommit>).topics : [];
+}
+
+function readTopicIds(state: StateStore, key = STATE_KEY): readonly string[] {
+  return state.read(key, v.array(v.string())) ?? [];
 }

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
-import type { Json } from '#core/events/events.ts';
+import type { EventType, Json } from '#core/events/events.ts';
 import { PROCESS_LABEL } from '../clients/producers/process-manager.ts';
 import { NUMBERED_IDS_MAX } from '../clients/producers/record-numbers.ts';
 import { parseClientSettings } from '../clients/stored-settings.ts';
@@ -24,6 +24,12 @@ const NUMBERS = v.pipe(
 );
 const LETTERS_KEY = 'letterCounts';
 const LETTERS = v.pipe(v.array(v.tuple([v.string(), COUNT])), v.maxLength(NUMBERED_IDS_MAX));
+const SAVE_TRIGGERS = new Set<EventType>([
+  'process.configured',
+  'process.stateChanged',
+  'process.removed',
+  'lab.reset',
+]);
 /** Record numbers are stored this long after a commit, so that auto-send does not flush the file in every transaction. */
 const NUMBERS_DELAY_MS = 2_000;
 
@@ -70,8 +76,7 @@ export function restoreClients(
     store(STATE_KEY, clients);
   };
   const unsubscribe = bus.subscribe(({ type }) => {
-    if (type === 'process.configured' || type === 'process.stateChanged' || type === 'process.removed')
-      save();
+    if (SAVE_TRIGGERS.has(type)) save();
     else if (type === 'txn.stateChanged') cancelSave ??= platform.clock.schedule(NUMBERS_DELAY_MS, save);
   });
   return {

@@ -351,14 +351,17 @@ export class Workspaces {
    * Clears every workspace, including the sandbox. Deleting the internal topics unloads both coordinators, which removes all
    * transactional IDs and groups, even those in use by external clients. The broker recreates these topics on demand.
    * On a shared cluster, only claimed resources are deleted.
+   * @param beforeDeletion Throws to keep the data. The built-in broker handles no request between this call and the deletion.
    */
-  async clearAll(): Promise<void> {
+  async clearAll(beforeDeletion?: () => void): Promise<void> {
     const { cluster, processes } = this.#options;
     if (this.isShared) {
+      beforeDeletion?.();
       for (const workspace of WORKSPACES) await this.clear(workspace);
       return;
     }
     await Promise.all(WORKSPACES.map((workspace) => processes.clear(workspace)));
+    beforeDeletion?.();
     const claims = this.#claims;
     await cluster.admin.deleteTopics(cluster.metadata.topics().map(({ name }) => name));
     this.#release(claims);

@@ -90,7 +90,7 @@
     <div class="header">{@render header()}</div>
   {/if}
   {#if !isOneLine}
-    {#if isTransactional}
+    {#if isTransactional && client.status !== 'stopped'}
       <p class="epoch"><b title={t('term.epoch')}>{epoch}</b> {formatEpochComparison(client, t)}</p>
     {/if}
     {#if call}

@@ -8,7 +8,7 @@
     readonly node?: SystemNode;
     /** The ID, and details such as its PID and broker. */
     readonly identity: readonly string[];
-    /** The epoch or generation, with its label. */
+    /** The epoch or generation, with its label. Empty if none is recorded. */
     readonly counter: string;
     readonly changes?: readonly string[];
     /** Draws the counter at the size of text, for a card that is not the main one. */
@@ -26,7 +26,9 @@
     <b>{title}</b> <span class="mono truncate" title={identity.join(' · ')}>{identity.join(' · ')}</span>
   </p>
   <div class="state">
-    <b>{counter}</b>
+    {#if counter}
+      <b>{counter}</b>
+    {/if}
     {@render children?.()}
     {#if changes.length > 0}
       <ul>

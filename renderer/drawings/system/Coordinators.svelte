@@ -133,7 +133,9 @@
     title={t('system.groupCoordinator')}
     node="group:{groupId}"
     identity={group ? [groupId, group.state, ...listBroker(group)] : [groupId]}
-    counter={t('system.generation', { generation: group?.generation ?? 'unknown' })}
+    counter={typeof group?.generation === 'number'
+      ? t('system.generation', { generation: group.generation })
+      : ''}
     changes={group ? listChanges(group) : []}
     isMinor={ownId !== null || typeof group?.generation !== 'number'}
   >

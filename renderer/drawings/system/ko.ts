@@ -45,7 +45,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.compared.epoch':
     '거부: 요청의 에포크 {sent} {sign} {type, select, partition {파티션} other {코디네이터}}의 에포크 {current}',
   'system.compared.sequence': '재전송이므로 저장하지 않음: 시퀀스 {sent} {sign} 마지막 시퀀스 {current}',
-  'system.generation': '{generation, select, unknown {세대 알 수 없음} other {세대 {generation}}}',
+  'system.generation': '세대 {generation}',
   'system.members': '{count, plural, =0 {멤버 없음} other {멤버 {members}}}',
   'system.joined': '{members} 참여',
   'system.left': '{members} 제외됨',

@@ -5,13 +5,14 @@
   import Phrase from '../../drawings/Phrase.svelte';
   import { formatErrorCode } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
   import TermText from '../../ui/terms/TermText.svelte';
-  import { formatCondition, formatMoment } from '../story/moments/format-moment.ts';
+  import { formatCondition, formatHeadline, formatMoment } from '../story/moments/format-moment.ts';
   import { useSandbox } from './sandbox-store.svelte.ts';
 
   const { children }: { readonly children: Snippet } = $props();
   const labWindow = useLabWindow();
-  const { labStore, session } = labWindow;
+  const { labStore, session, opener } = labWindow;
   const sandbox = useSandbox();
   const translator = useText();
   const { t } = translator;
@@ -21,7 +22,18 @@
     const { moment } = sandbox.headline.value;
     return moment?.process && !hasClients && !sandbox.stepping.isActive ? null : moment;
   });
-  const { headline, detail } = $derived(moment ? formatMoment(moment, t) : formatInvitation());
+  const { isRestored } = $derived(sandbox.headline.value);
+  /** The ID of a transaction that a restored client left open. Its sentence replaces the condition. */
+  const leftOpenId = $derived.by(() => {
+    const { name, values } = sandbox.headline.value.condition ?? {};
+    if (!isRestored || name !== 'blocked' || values?.['isDecided'] === 'true') return undefined;
+    const ids = labStore.sandboxProcesses.map(({ settings }) => settings.transactionalId);
+    return ids.find((id) => id === values?.['transactionalId']);
+  });
+  const lastRun = $derived(opener.savedRuns.value?.files.find(({ isOfLastVisit }) => isOfLastVisit));
+  const { headline, detail } = $derived(
+    isRestored ? formatRestored() : moment ? formatMoment(moment, t) : formatInvitation(),
+  );
   const { checker, partition, transactionalId, errorCode, endedBy } = $derived(moment?.values ?? {});
   /** The usual causes of an error whose actual cause is not recorded. */
   const error = $derived(
@@ -39,11 +51,25 @@
     untrack(() => sandbox.followHeadline());
   });
 
+  function formatRestored(): ReturnType<typeof formatMoment> {
+    const sentences = [
+      t(labStore.sandboxProcesses.length > 0 ? 'status.restored.clients' : 'status.empty'),
+      moment && transactionalId && formatHeadline(moment, t),
+      leftOpenId && t('status.restored.open', { transactionalId: leftOpenId }),
+    ];
+    return {
+      headline: t(
+        session.lab?.snapshotCopy && !session.isRemote ? 'status.restored.copy' : 'status.restored',
+      ),
+      detail: [{ text: sentences.filter(Boolean).join(' ') }],
+    };
+  }
+
   function formatInvitation(): ReturnType<typeof formatMoment> {
     const { bootstrap } = labWindow;
     const text = t(session.isRemote ? 'remoteLab.status.empty' : 'status.empty.detail', { bootstrap });
-    // A program that has only connected has no moment yet.
-    const invites = labWindow.cursor.isPast ? !hasClients : labStore.sandboxProcesses.length === 0;
+    // A client's card appears before its first moment.
+    const invites = !labWindow.cursor.isPast || !hasClients;
     return { headline: t(invites ? 'status.empty' : 'status.none'), detail: invites ? [{ text }] : [] };
   }
 </script>
@@ -62,11 +88,14 @@
         {/if}
       {/each}
       {error}
-      {#if sandbox.condition}
+      {#if sandbox.condition && !leftOpenId}
         <span class="condition"><TermText text={formatCondition(sandbox.condition, t)} /></span>
       {/if}
     </p>
   </div>
+  {#if isRestored && lastRun}
+    <Button onclick={() => void opener.showSavedRun(lastRun)}>{t('savedRun.replay')}</Button>
+  {/if}
   {@render children()}
 </div>
 

@@ -21,7 +21,7 @@
   import { useSandbox } from './sandbox-store.svelte.ts';
 
   const labWindow = useLabWindow();
-  const { labStore, cursor, opener } = labWindow;
+  const { labStore, cursor } = labWindow;
   const sandbox = useSandbox();
   const text = useText();
   const recipes = useRecipes();
@@ -44,11 +44,6 @@
   </Headline>
   <SandboxTabs>
     <RecipeGuide />
-    {#if opener.savedRuns.value?.files[0] && recipes.step.value === null}
-      <Button kind="quiet" size="small" onclick={() => void opener.showSavedRun()}
-        >{text.t('savedRun.replay')}</Button
-      >
-    {/if}
     {#if labStore.autoProducers.length > 0}
       <Button
         size="small"

@@ -16,6 +16,7 @@
   import SequenceDiagram from './diagrams/SequenceDiagram.svelte';
   import ReplicasTab from './ReplicasTab.svelte';
   import SandboxSystem from './SandboxSystem.svelte';
+  import StartAfresh from './StartAfresh.svelte';
   import { createClientScope, TABS, useSandbox } from './sandbox-store.svelte.ts';
   import SteppingControls from './stepping/SteppingControls.svelte';
 
@@ -69,6 +70,7 @@
         onChange={(name) => (sandbox.selectedTopicName = name)}
       />
     {/if}
+    <StartAfresh />
     {#if tab === 'system'}
       <ImageMenu name="system" getTarget={() => panel} />
     {:else}

@@ -224,5 +224,26 @@ export const sandboxEn = {
   'status.empty': 'Add a producer and send a record.',
   'status.empty.detail':
     'You can also connect your own application to {bootstrap}. Each of its producers and consumers gets a card.',
+  'status.restored': 'These are the logs of your last visit.',
+  'status.restored.copy': 'These logs are a copy of the log snapshot.',
+  'status.restored.clients': 'Its clients have stopped.',
+  'status.restored.open':
+    'The transaction of {transactionalId} is still open, and restarting its producer will abort it.',
+  'afresh.action': 'Start afresh',
+  'afresh.hint':
+    'Saves this run in the Source menu and empties the lab. Asks first if anything would be lost.',
+  'afresh.title': 'Start afresh?',
+  'afresh.warning':
+    'This empties the lab, and permanently deletes the following. To keep a copy, cancel and export it.',
+  'afresh.loss.external': 'Topics that other programs created or used, with their committed offsets',
+  'afresh.loss.transactionalId': 'The transactional IDs of other programs',
+  'afresh.loss.topic': 'Topics that could not be saved, with their committed offsets',
+  'afresh.loss.run': 'The clients and the timeline. Saving them failed; the disk may be full.',
+  'afresh.loss.temporaryRun':
+    'The lab’s clients, their groups and the timeline. A run on a remote cluster or on a copy is not saved.',
+  'afresh.loss.demo': 'The demo run, which has not been saved',
+  'afresh.loss.savedRun':
+    'The oldest saved {count, plural, one {run} other {runs}}, to make room for this one',
+  'afresh.confirm': 'Delete and start afresh',
   'status.none': 'No action is recorded up to this point.',
 };

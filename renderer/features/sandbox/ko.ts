@@ -224,5 +224,24 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.empty': '프로듀서를 추가하고 레코드를 보내 보세요.',
   'status.empty.detail':
     '직접 만든 애플리케이션도 {bootstrap}에 연결할 수 있습니다. 프로듀서와 컨슈머마다 카드가 생깁니다.',
+  'status.restored': '지난번에 남긴 로그입니다.',
+  'status.restored.copy': '로그 스냅샷에서 복사한 로그입니다.',
+  'status.restored.clients': '클라이언트는 모두 중지된 상태입니다.',
+  'status.restored.open':
+    '{transactionalId}의 트랜잭션은 아직 열려 있으며, 그 프로듀서를 재시작하면 중단됩니다.',
+  'afresh.action': '새로 시작',
+  'afresh.hint':
+    '이번 실행을 소스 메뉴에 저장하고 실습 환경을 비웁니다. 사라지는 항목이 있으면 먼저 확인합니다.',
+  'afresh.title': '새로 시작할까요?',
+  'afresh.warning': '실습 환경을 비우면서 다음 항목을 영구 삭제합니다. 보관하려면 취소하고 먼저 내보내세요.',
+  'afresh.loss.external': '다른 프로그램이 만들거나 사용한 토픽과 커밋된 오프셋',
+  'afresh.loss.transactionalId': '다른 프로그램의 transactional.id',
+  'afresh.loss.topic': '저장하지 못한 토픽과 커밋된 오프셋',
+  'afresh.loss.run': '클라이언트와 타임라인. 저장에 실패했으니 디스크 공간을 확인하세요.',
+  'afresh.loss.temporaryRun':
+    '실습 클라이언트와 그 컨슈머 그룹, 타임라인. 원격 클러스터나 복사본에서 한 실행은 저장되지 않습니다.',
+  'afresh.loss.demo': '아직 저장되지 않은 데모 실행',
+  'afresh.loss.savedRun': '보관 한도를 넘게 되는 가장 오래된 실행 {count}개',
+  'afresh.confirm': '삭제하고 새로 시작',
   'status.none': '이 시점까지 기록된 동작이 없습니다.',
 };

@@ -33,7 +33,7 @@ export const sourcesEn = {
   'source.sample.hint': 'From Apache Kafka; orders-2 has a blocked LSO',
   'savedRun.title':
     '{ending, select, recovered {Demo: recovery} rejected {Demo: zombie} compared {Demo: with and without fencing} other {Sandbox run}}, {time}',
-  'savedRun.replay': 'Replay the previous run',
+  'savedRun.replay': 'Replay that run',
   'savedRun.export': 'Export an earlier run',
   'savedRun.problem': 'Part of the sandbox could not be restored. Its logs and notes are kept.',
   'savedRun.problem.notSaved':

@@ -51,7 +51,7 @@ export class SliderStore {
       : undefined,
   );
 
-  /** The oldest position that is still recorded, or 0 if nothing has been evicted. */
+  /** The oldest position that is still recorded. */
   readonly #horizon = $derived.by(() =>
     Math.max(this.#window.source.state.value?.range?.first ?? 0, this.#window.timeline.evictedUntilSeq),
   );
@@ -82,7 +82,8 @@ export class SliderStore {
 
   /** Whether events before `start` have been evicted. */
   get isTruncated(): boolean {
-    return this.#horizon > 0;
+    const { source, timeline } = this.#window;
+    return source.state.value?.isTruncated === true || timeline.evictedUntilSeq > 0;
   }
 
   /** Whether the source has recorded what its earlier positions need. */

@@ -1,13 +1,17 @@
 import fs from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { sleep } from '#core/base/clock.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import { describeInstallation } from '#core/host/installation.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import type { LabContext } from '#core/lab/runs/lab-context.ts';
 import { toRunSourceId } from '#core/lab/runs/scenarios/run-source.ts';
+import { startAfresh } from '#core/lab/sandbox/start-afresh.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
+import type { ResetLoss } from '#core/lab-api/views/cleanup-views.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { LessonRunView } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
@@ -122,6 +126,19 @@ export class SimLab {
   /** Advances simulated time until the promise settles. */
   settle<T>(promise: Promise<T>): Promise<T> {
     return advanceUntilSettled(this.#clock, promise, STEP_MS);
+  }
+
+  /** Like `settle`, but no faster than real time, in which compression runs. */
+  async settleExport<T>(promise: Promise<T>): Promise<T> {
+    const settled = Promise.allSettled([promise]);
+    while (!(await Promise.race([settled, setTimeout(STEP_MS)])))
+      await this.settle(sleep(this.#clock, STEP_MS));
+    return promise;
+  }
+
+  /** Performs `lab.startAfresh`. */
+  startAfresh(confirmed: readonly ResetLoss[] = []): Promise<readonly ResetLoss[]> {
+    return this.settleExport(startAfresh(this.lab, confirmed));
   }
 
   /** Returns the directories of the temporary clusters that have not been deleted. */

@@ -85,6 +85,12 @@ export class RecordNumbers {
     return { topic, letter: `${LETTERS[index % LETTERS.length]}${round === 1 ? '' : round}` };
   }
 
+  /** Forgets every letter and number. */
+  clear(): void {
+    this.#byId.clear();
+    this.#letterCounts.clear();
+  }
+
   handle({ type, data }: AnyEvent): void {
     if (type === 'txn.stateChanged') {
       const progress = this.#byId.get(data.transactionalId);

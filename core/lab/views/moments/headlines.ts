@@ -46,6 +46,8 @@ interface State {
 /** Follows the sandbox's latest moment, and the one that a live view shows. */
 export class Headlines {
   readonly latest = new Timeline<Headline>();
+  /** The position of the first moment that the user or a client caused. */
+  firstActionSeq: Seq | undefined;
   readonly #states = new Timeline<State>();
   /** The time of each series' latest moment. */
   readonly #seriesMs = new BoundedMap<string, number>(SERIES_MAX);
@@ -61,6 +63,7 @@ export class Headlines {
     const pauseMs = Math.abs(atMs - (this.#seriesMs.get(added.series) ?? -Infinity));
     this.#seriesMs.set(added.series, atMs);
     this.latest.set(seq, headline);
+    if (!isUnprompted(moment)) this.firstActionSeq ??= seq;
     if (weight === 'background') return;
     const before = this.#states.latest;
     this.#states.set(seq, before ? advance(offer(advance(before, atMs), added, pauseMs), atMs) : show(added));
@@ -83,6 +86,11 @@ export class Headlines {
     this.latest.trim(horizon);
     this.#states.trim(horizon);
   }
+}
+
+/** Returns true for the work of brokers that have started on existing logs: elections, pending markers, timeouts and retention. */
+function isUnprompted({ name, values, process, weight, isTimed }: Change & MomentText): boolean {
+  return isTimed || (!process && weight !== 'action' && name !== 'broker' && values['cause'] !== 'timeout');
 }
 
 function show(shown: Candidate): State {

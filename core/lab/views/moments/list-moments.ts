@@ -43,7 +43,7 @@ export function listMoments(history: History, sinceSeq: Seq = 0): readonly Momen
 }
 
 /** Returns the sandbox's headlines. */
-export function getHeadlines(history: History): Pick<Headlines, 'latest' | 'findLive'> {
+export function getHeadlines(history: History): Pick<Headlines, 'latest' | 'findLive' | 'firstActionSeq'> {
   return getList(history).headlines;
 }
 

@@ -78,7 +78,7 @@ export function narrateMarker({ copy }: Entry<'appended'>, context: Context): Ch
   if (hasSteppedMarkers(context.history, append.producerId, context.at))
     return narrateSteppedMarker(copy, context);
   if (isInternalTopic(append.topic)) return undefined;
-  const values = { ...locate(append), marker: append.marker };
+  const values = describeMarker(copy);
   // Without a decision, an administrator wrote it (KIP-664).
   const base = transaction?.decision
     ? describeTransaction(transaction, context)
@@ -93,11 +93,19 @@ export function narrateMarker({ copy }: Entry<'appended'>, context: Context): Ch
   };
 }
 
+function describeMarker({ append, transaction }: Copy): NarrationValues {
+  return {
+    ...locate(append),
+    marker: append.marker,
+    ...(transaction && { transactionalId: transaction.transactionalId }),
+  };
+}
+
 /** Narrates how many of a transaction's partitions have their marker, or a marker that its transaction did not need. */
 function narrateSteppedMarker(copy: Copy, context: Context): Change {
   const { history, at } = context;
   const { append, transaction } = copy;
-  const values = { ...locate(append), marker: append.marker, epoch: append.producerEpoch };
+  const values = { ...describeMarker(copy), epoch: append.producerEpoch };
   const markers = transaction ? listMarkers(transaction, at) : [];
   const isRepeated = markers.some((each) => each !== copy && each.partition === copy.partition);
   if (!transaction || !isBy(transaction.decision, at) || isRepeated)

@@ -107,8 +107,10 @@ function selectRises(epochs: readonly Epoch[], instances: readonly SystemClient[
   return epochs.filter((each, index) => {
     const next = epochs[index + 1];
     const isAbort = each.cause === 'fence' || each.cause === 'timeout';
+    const isLoaded = index === 0 && each.cause === 'unknown';
     return (
       each.epoch > 0 &&
+      !isLoaded &&
       (selected.has(each) || (isAbort && next?.cause === 'initTransactions' && selected.has(next)))
     );
   });

@@ -70,7 +70,10 @@ function toParams(values: NarrationValues, t: Translate): NarrationValues {
 
 /** `Client` and `subject` begin a sentence. The latter has the role too, because a bare "A" is easy to misread there. */
 function nameClients(values: NarrationValues, t: Translate): NarrationValues {
-  const { by } = values;
+  const { by, transactionalId } = values;
+  // The logs of an earlier launch identify a producer only by its transactional.id.
+  if (values['instance'] === 'unknown' && transactionalId)
+    return nameClients({ ...values, client: transactionalId, instance: 'current' }, t);
   // A process that took over from itself has two instances, which a sentence must not call by one name.
   const isOwnSuccessor = by !== '?' && by === values['client'];
   const instance = isOwnSuccessor ? 'earlier' : (values['instance'] ?? 'current');

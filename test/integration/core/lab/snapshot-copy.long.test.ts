@@ -94,6 +94,16 @@ beforeAll(async () => {
 
 afterAll(() => removeRecursively(folder));
 
+test('starts afresh on a copy only after a confirmation', async () => {
+  const { running, client, open } = await start();
+  await client.call('snapshots.startCopy', await open(exercise));
+  expect(await client.call('story.headline', {})).toMatchObject({ isRestored: true });
+  const confirmed = await client.call('lab.startAfresh', { confirmed: [] });
+  expect(confirmed).toMatchObject([{ kind: 'topic', name: 'orders' }, { kind: 'temporaryRun' }]);
+  expect(await client.call('lab.startAfresh', { confirmed })).toEqual([]);
+  expect(running.lab.topicNames()).toEqual([]);
+});
+
 test('continues on a copy with stopped clients, and returns to the unchanged lab', async () => {
   const bytes = readFileSync(exercise);
   const { running, client, open, listStatuses, waitForCommand } = await start({ brokerCount: 3 });

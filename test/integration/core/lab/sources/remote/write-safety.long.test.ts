@@ -52,6 +52,20 @@ test('rejects commands until writing is enabled', async () => {
   await expectFailure(calls['topics.create']({ topic: 'mine', partitions: 1 }), 'READ_ONLY');
   await expectFailure(calls['demo.act']({ kind: 'start', producer: 'A' }), 'READ_ONLY');
   await expectFailure(calls['lab.reset']({ includeProgress: false }), 'READ_ONLY');
+  await expectFailure(calls['lab.startAfresh']({ confirmed: [] }), 'READ_ONLY');
+});
+
+test('starts afresh only after a confirmation, because the run is not saved', async () => {
+  const { server, lab, calls } = await startRemoteLab();
+  await lab.remote.setWritable(true);
+  await calls['topics.create']({ topic: 'mine', partitions: 1 });
+  await calls['consumers.start']({ ...CONSUMER, groupId: 'mine' });
+  const confirmed = await calls['lab.startAfresh']({ confirmed: [] });
+  expect(confirmed).toMatchObject([{ kind: 'topic', name: 'mine' }, { kind: 'temporaryRun' }]);
+  expect(server.lab.topicNames()).toEqual(['mine', 'theirs']);
+  expect(await calls['lab.startAfresh']({ confirmed })).toEqual([]);
+  expect(server.lab.topicNames()).toEqual(['theirs']);
+  expect(server.lab.cluster.metadata.transaction('theirs-1')?.state).toBe('Ongoing');
 });
 
 test('reads, changes and deletes only the topics that it created', async () => {

@@ -1,0 +1,59 @@
+<script lang="ts">
+  /** The button that saves the run and empties the lab, and the confirmation of anything that would be lost. */
+  import { groupBy } from '#core/base/group-by.ts';
+  import type { ResetLoss } from '#core/lab-api/views/cleanup-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/overlays/Dialog.svelte';
+
+  const labWindow = useLabWindow();
+  const { session, cursor } = labWindow;
+  const { t } = useText();
+  let losses: readonly ResetLoss[] = $state.raw([]);
+  let isOpen = $state(false);
+  let isBusy = $state(false);
+
+  async function start(confirmed: readonly ResetLoss[]): Promise<void> {
+    isBusy = true;
+    const hasResponded = await labWindow.attempt(async () => {
+      losses = await session.call('lab.startAfresh', { confirmed });
+      isOpen = losses.length > 0;
+    });
+    // After a reset every window reloads, which discards its drafts, selection and recipe.
+    isBusy = hasResponded && !isOpen;
+  }
+</script>
+
+<Button size="small" title={t('afresh.hint')} disabled={cursor.isPast} {isBusy} onclick={() => void start([])}
+  >{t('afresh.action')}</Button
+>
+{#if isOpen}
+  <Dialog bind:isOpen title={t('afresh.title')} description={t('afresh.warning')}>
+    <ul>
+      {#each groupBy(losses, ({ kind }) => kind) as [kind, items] (kind)}
+        <li>
+          {t(`afresh.loss.${kind}`, { count: items.length })}
+          <p class="mono">{items.map(({ name }) => name).join(', ')}</p>
+        </li>
+      {/each}
+    </ul>
+    {#snippet actions()}
+      <Button disabled={isBusy} onclick={() => (isOpen = false)}>{t('action.cancel')}</Button>
+      <Button kind="danger" {isBusy} onclick={() => void start(losses)}>{t('afresh.confirm')}</Button>
+    {/snippet}
+  </Dialog>
+{/if}
+
+<style>
+  ul {
+    display: grid;
+    gap: 10px;
+    padding-left: 18px;
+    list-style: disc;
+    overflow-wrap: anywhere;
+  }
+  p {
+    color: var(--text-2);
+  }
+</style>
