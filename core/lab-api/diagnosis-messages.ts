@@ -70,6 +70,8 @@ export const diagnosisMessage = defineMessages({
     'The LSO of {partition} stays at {lso} while the log ends at {end}: {producer} has an open transaction since offset {firstOffset}.',
   'diagnosis.lso.open':
     'It has been open for {age}, and read_committed consumers cannot read past it until it commits, aborts or times out.',
+  'diagnosis.lso.decided':
+    'The coordinator has already recorded its outcome, and read_committed consumers continue once its marker is written.',
   'diagnosis.lso.young':
     'It has been open for only {age}, which is normal; read_committed consumers continue when it ends.',
   'diagnosis.lso.stored':

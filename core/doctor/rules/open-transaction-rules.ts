@@ -34,6 +34,7 @@ function assessOpenTransactions(evidence: Evidence) {
     const isStuck = isConfirmedHanging || (origin === 'final-files' && open.blocksOthers);
     const isStalled = isStuck || isOlderThan(LONG_OPEN_MS);
     const isWithinTimeout = !isStuck && owner?.state === 'Ongoing' && !isOlderThan(owner.timeoutMs);
+    const isDecided = !isUntracked && (owner?.state === 'PrepareCommit' || owner?.state === 'PrepareAbort');
     const transactionalId = owner?.transactionalId;
     const history = (owner && histories.get(owner.transactionalId)) ?? [];
     const params = {
@@ -50,6 +51,7 @@ function assessOpenTransactions(evidence: Evidence) {
       producerId,
       openTransaction: { topic, partition, startOffset: firstOffset },
       ...(isWithinTimeout && { isWithinTimeout }),
+      ...(isDecided && { isDecided }),
       sinceMs: startMs < 0 ? undefined : startMs,
       evidence: [
         { label: diagnosisMessage('diagnosis.link.firstRecord'), topic, partition, offset: firstOffset },
@@ -67,12 +69,13 @@ export const findBlockedLsos: Rule = (evidence) =>
     ({ open: { topic, lso, logEndOffset }, isConfirmedHanging, isYoung, params, finding }) => {
       if (lso === null || topic === CONSUMER_OFFSETS) return [];
       const liveAdvice = isYoung ? 'diagnosis.lso.young' : 'diagnosis.lso.open';
+      const openAdvice = evidence.origin === 'cluster' ? liveAdvice : 'diagnosis.lso.stored';
       return {
         ...finding,
         observation: diagnosisMessage('diagnosis.lso', { ...params, lso, end: logEndOffset }),
         advice: isConfirmedHanging
           ? diagnosisMessage('diagnosis.hanging.advice')
-          : diagnosisMessage(evidence.origin === 'cluster' ? liveAdvice : 'diagnosis.lso.stored', params),
+          : diagnosisMessage(finding.isDecided ? 'diagnosis.lso.decided' : openAdvice, params),
       };
     },
   );

@@ -95,6 +95,8 @@ export type FindingView = DiagnosisDetail & {
   /** The error that a client received, if the source recorded it. */
   readonly error?: ErrorName | undefined;
   readonly openTransaction?: OpenTransactionRef | undefined;
+  /** Set if that transaction is in PrepareCommit or PrepareAbort, in which it cannot be aborted. */
+  readonly isDecided?: true | undefined;
 };
 
 /** The checks whose findings are themselves causes of errors. */

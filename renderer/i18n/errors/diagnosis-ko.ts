@@ -70,6 +70,8 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '{producer}의 트랜잭션이 오프셋 {firstOffset}부터 열려 있어 {partition}의 LSO가 {lso}에 멈춰 있습니다(로그 끝 {end}).',
   'diagnosis.lso.open':
     '트랜잭션이 {age} 동안 열려 있습니다. 커밋, 중단 또는 타임아웃으로 끝날 때까지 read_committed 컨슈머는 그 뒤를 읽지 못합니다.',
+  'diagnosis.lso.decided':
+    '코디네이터가 트랜잭션의 결과를 이미 기록했습니다. 파티션에 마커가 기록되면 read_committed 컨슈머가 이어서 읽습니다.',
   'diagnosis.lso.young':
     '트랜잭션이 열린 지 {age}밖에 되지 않아 정상 범위입니다. 트랜잭션이 끝나면 read_committed 컨슈머가 이어서 읽습니다.',
   'diagnosis.lso.stored':

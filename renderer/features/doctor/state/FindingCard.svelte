@@ -21,7 +21,8 @@
     readonly finding: DiagnosisDetail &
       Pick<CauseView, 'title' | 'advice'> &
       Partial<
-        Pick<CauseView, 'status'> & Pick<FindingView, 'severity' | 'cause' | 'command' | 'openTransaction'>
+        Pick<CauseView, 'status'> &
+          Pick<FindingView, 'severity' | 'cause' | 'command' | 'openTransaction' | 'isDecided'>
       >;
     readonly onAbort?: () => void;
   }
@@ -59,7 +60,7 @@
     {#if sinceMs !== undefined}
       <span class="faint">{text.t('findings.since', { time: formatDateTime(sinceMs) })}</span>
     {/if}
-    {#if onAbort && finding.openTransaction && labWindow.source.isLive}
+    {#if onAbort && finding.openTransaction && !finding.isDecided && labWindow.source.isLive}
       <Button size="small" onclick={onAbort}>{text.t('findings.abort')}</Button>
     {/if}
   </div>
