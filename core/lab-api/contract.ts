@@ -589,7 +589,7 @@ export const labContract = {
       text: string(),
       /** Selects requests with an error, an injected fault or a missing response. */
       onlyErrors: boolean(),
-      /** Includes heartbeats and empty fetches. They are also included if `apis` names their API. */
+      /** Includes heartbeats, empty fetches and successful Metadata requests. They are also included if `apis` names their API. */
       includeIdle: boolean(),
       untilFrame: nullable(integerBetween(0, OFFSET_MAX)),
     }),

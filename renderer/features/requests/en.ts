@@ -26,7 +26,7 @@ export const requestsEn = {
   'requests.search': 'Search',
   'requests.search.hint': 'Name, error, key or value',
   'requests.onlyErrors': 'Errors and faults only',
-  'requests.includeIdle': 'Show heartbeats and empty fetches',
+  'requests.includeIdle': 'Show heartbeats, Metadata and empty fetches',
   'requests.clear': 'Clear filters',
 
   'requests.time': 'Time',

@@ -27,7 +27,7 @@ export const requestsKo: Record<keyof typeof requestsEn, string> = {
   'requests.search': '검색',
   'requests.search.hint': '이름, 오류, 키, 값',
   'requests.onlyErrors': '오류와 장애만',
-  'requests.includeIdle': '하트비트와 빈 Fetch 표시',
+  'requests.includeIdle': '하트비트, Metadata, 빈 Fetch 표시',
   'requests.clear': '필터 지우기',
 
   'requests.time': '시각',

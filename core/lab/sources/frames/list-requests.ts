@@ -96,12 +96,17 @@ function matches(stored: StoredFrame, filter: RequestFilter): boolean {
   const { clientIds, apis, topics, untilFrame } = filter;
   return (
     (untilFrame === null || stored.frame <= untilFrame) &&
-    (apis.length === 0 ? filter.includeIdle || !stored.isIdle : apis.includes(stored.api.name)) &&
+    (apis.length === 0 ? filter.includeIdle || !isPeriodic(stored) : apis.includes(stored.api.name)) &&
     (clientIds.length === 0 || clientIds.includes(stored.clientId ?? '')) &&
     (topics.length === 0 || topics.some((topic) => stored.topics.includes(topic))) &&
     (!filter.onlyErrors || hasErrorOrFault(stored)) &&
     containsText(stored, filter.text.trim())
   );
+}
+
+/** A client also refreshes its metadata for as long as it runs. */
+function isPeriodic(stored: StoredFrame): boolean {
+  return stored.isIdle || (stored.api.name === 'Metadata' && !hasErrorOrFault(stored));
 }
 
 function hasErrorOrFault(stored: StoredFrame): boolean {

@@ -83,3 +83,10 @@ it('does not report the absent response of acks=0 as an error', async () => {
   expect(await waitForProduce()).toMatchObject({ outcome: 'acksZero' });
   expect(await list({ onlyErrors: true })).toEqual([]);
 });
+
+it('lists successful Metadata requests only with the heartbeats', async () => {
+  const { list, send } = await start();
+  await send();
+  for (const includeIdle of [false, true])
+    expect((await list({ includeIdle })).some(({ api }) => api === 'Metadata')).toBe(includeIdle);
+});
