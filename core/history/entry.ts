@@ -33,6 +33,8 @@ export type RejectedWrite = Stamp &
     readonly process: string | null;
     /** The newer epoch that the failed check compared it with. Null if the rejection had another cause. */
     readonly currentEpoch: number | null;
+    /** Whose epoch `currentEpoch` is. */
+    readonly checker: 'partition' | 'coordinator';
     /** The fencing that invalidated its epoch, if that was recorded. */
     readonly fencing: Fencing | undefined;
     /** True if fault injection returned the error instead of the broker. */

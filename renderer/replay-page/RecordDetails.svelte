@@ -60,7 +60,8 @@
     return [
       createMonoRow(t('page.error'), formatErrorLabel(write.errorCode)),
       ...describeWriter(write),
-      write.currentEpoch !== null && createMonoRow(t('page.currentEpoch'), write.currentEpoch),
+      write.currentEpoch !== null &&
+        createMonoRow(t('page.currentEpoch', { checker: write.checker }), write.currentEpoch),
       write.keys.length > 0 && createMonoRow(t('page.key'), write.keys.map(formatContent).join(', ')),
     ];
   }

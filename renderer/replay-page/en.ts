@@ -31,7 +31,7 @@ export const replayPageEn = {
   'page.key': 'key',
   'page.value': 'value',
   'page.error': 'error',
-  'page.currentEpoch': 'partition’s epoch',
+  'page.currentEpoch': '{checker}’s epoch',
   'page.omitted.partial': 'Some steps of the run were not recorded or not selected.',
   'page.omitted.partitions':
     '{count, plural, one {# more partition is} other {# more partitions are}} left out.',

@@ -201,12 +201,16 @@ test.describe('on three brokers', () => {
     await expect.poll(() => lab.call('producers.list', {})).toMatchObject({ value: [{ pendingRecords: 0 }] });
     for (const control of [ui.stepSwitch, ui.button('Commit'), ui.button('Deliver next')])
       await control.click();
-    await expect(ui.message('WriteTxnMarkers COMMIT')).toHaveCount(2);
+    const cluster = page.getByRole('region', { name: '3 brokers' });
+    await expect(cluster.getByRole('article', { name: 'WriteTxnMarkers COMMIT' })).toHaveCount(2);
+    await expect(ui.button('Roll segment')).toHaveCount(0);
     await findDeliver(ui, 'WriteTxnMarkers COMMIT').first().click();
     for (const status of ['committed', 'open']) await expect(cells(status)).toBeInViewport();
     await page.getByRole('button', { name: /^Kill broker/ }).click();
     await expect(ui.button('2 of 3 brokers running')).toBeVisible();
     await ui.stepSwitch.click();
     await expect(cells('committed')).toHaveCount(2);
+    await cluster.getByRole('button', { name: /^Start broker/ }).click();
+    await expect(ui.button('2 of 3 brokers running')).toBeHidden();
   });
 });

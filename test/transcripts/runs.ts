@@ -96,6 +96,7 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions: `topic 1, producer ${PLAIN} acks=1, A send, hold replication, A send, broker crash 1, clearFaults,
       broker start 1, wait 3, broker pause 3, broker resume 3`,
   },
+  'cluster-outage': { brokerCount: 3, actions: 'topic 1, broker crash, broker start, broker stop' },
   'unclean-election': {
     brokerCount: 3,
     brokerConfig: { 'unclean.leader.election.enable': 'true' },

@@ -7,7 +7,7 @@ import { findErrorCode } from '../request.ts';
 import { PRESENT, type Seq, type Stamp, sliceBy, trimList } from '../timeline.ts';
 import type { Clients } from './clients.ts';
 import type { Epochs } from './epochs.ts';
-import { findFencingEpoch } from './rejections.ts';
+import { findChecker, findFencingEpoch } from './rejections.ts';
 import type { Requests } from './requests.ts';
 
 /** The latest responses to an ID that a lab process uses outlive the horizon, as its transactions do. */
@@ -59,7 +59,8 @@ export class ProducerResponses {
     const { type, data } = event;
     if (type === 'produce.rejected') {
       const request = this.#requests.findOpen(data.frame);
-      if (request !== undefined) this.#checkedEpochs.set(request, findFencingEpoch(data));
+      if (request !== undefined && findChecker(data) === 'partition')
+        this.#checkedEpochs.set(request, findFencingEpoch(data));
     } else if (type === 'frame.exchanged' && data.transactionalId !== null) {
       const request = this.#requests.findOpen(data.frame);
       const { api, version, producerEpoch } = data;

@@ -111,6 +111,7 @@ export class Rejections {
         cluster.findPartition(data)?.logEndOffset ??
         0,
       currentEpoch: findFencingEpoch(data),
+      checker: findChecker(data),
       fencing: epochs.findFencing(data.producerId, data.producerEpoch),
       isInjected: data.checks.some(({ check }) => check === 'faultInjection'),
     };
@@ -120,6 +121,11 @@ export class Rejections {
     const producers = partitions.find(data)?.describeProducers(data.producerId) ?? NO_PRODUCER_STATES;
     this.#add({ kind: 'rejected', seq, atMs, write, attempt, producers });
   }
+}
+
+/** Returns whose state the failed check of a write read. */
+export function findChecker({ checks }: EventPayload<'produce.rejected'>): RejectedWrite['checker'] {
+  return checks.at(-1)?.check.startsWith('coordinator') ? 'coordinator' : 'partition';
 }
 
 /** Returns the higher epoch that the failed check compared a write with, or null if it was rejected for another reason. */

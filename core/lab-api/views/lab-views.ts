@@ -302,6 +302,8 @@ export type RejectedWriteView = Pick<
   readonly atMs: number;
   /** The newer epoch that fenced the producer. Null if the rejection had another cause. */
   readonly currentEpoch: number | null;
+  /** Whose epoch `currentEpoch` is. */
+  readonly checker: 'partition' | 'coordinator';
   /** The fencing that invalidated the write's epoch, if the lab recorded it. */
   readonly fencing?: FencingView | undefined;
   /** Whether fault injection returned the error instead of the broker. */

@@ -73,6 +73,8 @@ export type ProducerCall = {
     | 'commitTransaction'
     | 'abortTransaction';
   readonly status: 'pending' | 'returned' | 'failed' | 'interrupted';
+  /** The number of its records that are behind a waiting message, and so have no card yet. */
+  readonly queuedRecords?: number;
 };
 
 /** The values from which a partition or a coordinator rejected an epoch, or a partition recognised a retry. */

@@ -122,6 +122,7 @@ export function formatRejectionName(partition: string, write: RejectedWriteView,
     writer: formatSender(write, t),
     epoch: write.producerId < 0 ? 'none' : write.producerEpoch,
     current: write.currentEpoch ?? 'none',
+    checker: write.checker,
     isInjected: write.isInjected ? 'yes' : 'no',
     earlier: write.ordinal - 1,
   });

@@ -14,7 +14,7 @@
     readonly isLeftward: boolean;
   }
 
-  const MAIN_APIS = ['Produce', 'EndTxn', 'TxnOffsetCommit', 'OffsetCommit'];
+  const MAIN_APIS = ['Produce', 'EndTxn', 'WriteTxnMarkers', 'TxnOffsetCommit', 'OffsetCommit'];
 
   const { item, label, isLeftward }: Props = $props();
   const draws = useLayers();

@@ -293,7 +293,11 @@ function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, 
   const { producerId, producerEpoch, batches, isCommit } = details;
   const pidEpoch = producerId >= 0 && t('sequence.pidEpoch', { producerId, producerEpoch });
   const transaction = details.transactionalId !== null && `transactional.id ${details.transactionalId}`;
-  if (api === 'EndTxn') return { title: `${api}: ${isCommit ? 'COMMIT' : 'ABORT'}`, detail: join(pidEpoch) };
+  if (api === 'EndTxn' || api === 'WriteTxnMarkers')
+    return {
+      title: `${api}: ${isCommit ? 'COMMIT' : 'ABORT'}`,
+      detail: join(formatPartitions(details.partitions, t) || pidEpoch),
+    };
   if (api !== 'Produce' && to === 'leader')
     return { title: join(api, t('sequence.anyBroker')), detail: join(transaction) };
   if (batches.length === 0)

@@ -117,6 +117,7 @@
       isTransactional={client.transactionalId !== null}
       call={findCall(client)}
       isOneLine={size === 'line'}
+      wrapsHeader={client.role === 'consumer' && view.protocol?.hasStops === true}
       isSelected={client === selected}
       onSelect={onSelect && (() => onSelect(client))}
     >

@@ -120,4 +120,9 @@
   .note {
     font-weight: var(--fw-strong);
   }
+  /* In the broker, a third line would push the partitions out of view. */
+  :global(.broker) :is(.title, .note) {
+    order: -1;
+    width: auto;
+  }
 </style>

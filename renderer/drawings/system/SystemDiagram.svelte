@@ -62,6 +62,7 @@
       readonly column: Snippet<[SystemColumn]>;
       readonly placeholder: Snippet<[SystemColumn]>;
       readonly client: Snippet<[SystemClient, CardSize]>;
+      readonly stoppedBroker: Snippet<[nodeId: number]>;
       readonly transaction: Snippet<[SystemTransaction]>;
       readonly topic: Snippet<[string]>;
       readonly partition: Snippet<[LaneView]>;
@@ -104,11 +105,9 @@
   const isStacked = $derived(
     columnsWidth < WIDTH_MIN[controls ? 'withControls' : hasTwoColumns ? 'twoColumns' : 'picture'],
   );
-  /** The markers below the coordinator. There, a card for each leader would push the partitions out of view. */
+  /** The markers, which wait below their coordinator. */
   const brokerCards = $derived(
-    isStacked || script || view.brokers.length > 1
-      ? []
-      : cards.filter(({ sender }) => !sender.startsWith('client:')),
+    isStacked || script ? [] : cards.filter(({ sender }) => !sender.startsWith('client:')),
   );
   const selected = $derived(view.clients.find(({ id }) => id === process));
   const selectedId = $derived(selected?.id);
@@ -235,9 +234,12 @@
     <header data-node="broker:">
       <b>{t('system.broker', { count: view.brokers.length })}</b>
       <span class="space down">
-        {view.brokers
-          .flatMap((broker) => (broker.state === 'running' ? [] : t('system.brokerAbsent', broker)))
-          .join(' ')}
+        {#each view.brokers.filter(({ state }) => state !== 'running') as broker}
+          <span>{t('system.brokerAbsent', broker)}</span>
+          {#if broker.state === 'crashed' || broker.state === 'stopped'}
+            {@render controls?.stoppedBroker(broker.nodeId)}
+          {/if}
+        {/each}
       </span>
       {#if view.skippedMs > 0}
         <Chip glyph="waiting" label={formatSkip(view.skippedMs, t)} />
@@ -352,11 +354,21 @@
     padding: 4px 8px;
   }
   header b {
+    margin-right: auto;
     font-size: var(--fs-read);
   }
   .down {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 2px 6px;
     padding-left: 6px;
     color: var(--status-aborted);
+  }
+  .down:has(:global(button)) {
+    flex-basis: 100%;
+    order: 1;
+    padding-left: 0;
   }
   [data-scroller] {
     position: relative;

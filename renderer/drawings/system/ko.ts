@@ -78,7 +78,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'client.epoch.current': '최신',
   'client.epoch.last': '마지막 에포크',
   'client.epoch.older': '{coordinatorEpoch}보다 낮음',
-  'client.epoch.renewing': '{coordinatorEpoch} 수신 대기',
+  'client.epoch.renewing': '새 에포크 {coordinatorEpoch} 대기 중',
   'client.epoch.otherPid': 'PID가 다름',
   'client.epoch.unknown': '확인되지 않음',
   'client.assignment':

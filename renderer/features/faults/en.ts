@@ -77,6 +77,7 @@ export const faultsEn = {
   'broker.crash.hint':
     'Stops the broker without a clean shutdown, like kill -9. The next start runs log recovery.',
   'broker.kill': 'Kill broker {nodeId}',
+  'broker.startOne': 'Start broker {nodeId}',
   'broker.start': 'Start {count, plural, one {broker} other {all brokers}}',
   'broker.none': 'No broker is running',
   'broker.alone': 'Only 1 of {count} brokers is running',

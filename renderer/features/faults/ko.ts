@@ -76,6 +76,7 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'broker.crash': '{count, plural, =1 {브로커} other {모든 브로커}} 강제 종료',
   'broker.crash.hint': 'kill -9처럼 정상 종료 절차 없이 브로커를 중지합니다. 다음 시작 때 로그를 복구합니다.',
   'broker.kill': '{nodeId}번 브로커 강제 종료',
+  'broker.startOne': '{nodeId}번 브로커 시작',
   'broker.start': '{count, plural, =1 {브로커} other {모든 브로커}} 시작',
   'broker.none': '실행 중인 브로커 없음',
   'broker.alone': '브로커 {count}대 중 1대만 실행 중',

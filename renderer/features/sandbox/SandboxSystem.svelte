@@ -70,6 +70,18 @@
   {/if}
 {/snippet}
 
+<!-- If no broker is running, the banner starts them all. -->
+{#snippet stoppedBroker(nodeId: number)}
+  {#if session.lab?.broker.state === 'running' && !session.lacks('control') && !cursor.isPast}
+    <Button
+      size="small"
+      name="startBroker-{nodeId}"
+      onclick={() => labWindow.attempt(() => session.call('broker.start', { nodeId }))}
+      >{t('broker.startOne', { nodeId })}</Button
+    >
+  {/if}
+{/snippet}
+
 {#snippet client(shown: SystemClient, size: CardSize)}
   <ClientControls client={shown} isOpen={size === 'open'} />
 {/snippet}
@@ -107,7 +119,7 @@
 {/snippet}
 
 {#snippet partition(lane: LaneView)}
-  {#if lane.logEndOffset > 0 && !session.lacks('control') && !cursor.isPast}
+  {#if lane.logEndOffset > 0 && !session.lacks('control') && !cursor.isPast && !sandbox.stepping.state.isOn}
     <PartitionControls topic={lane.topic} partition={lane.partition} />
   {/if}
 {/snippet}
@@ -130,6 +142,7 @@
         column,
         placeholder,
         client,
+        stoppedBroker,
         transaction,
         topic,
         partition,

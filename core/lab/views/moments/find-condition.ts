@@ -7,7 +7,7 @@ import type { PartitionState } from '#core/events/cluster-fields.ts';
 import type { Copy } from '#core/history/entities.ts';
 import type { BrokerState } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
-import { listHolds } from '#core/history/stepping.ts';
+import { hasWaitingStep, listHolds } from '#core/history/stepping.ts';
 import { isBy, type Seq } from '#core/history/timeline.ts';
 import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import { type HeadlineView, UNATTENDED_AGE_MIN_MS } from '#core/lab-api/views/moment-views.ts';
@@ -177,7 +177,9 @@ function listSubjectTopics({ subject, history, at }: Sandbox): readonly string[]
   return own.length > 0 ? own : clients.flatMap(({ topics }) => topics);
 }
 
-function findAbsentBrokers({ brokers }: Sandbox): Found {
+function findAbsentBrokers({ history, at, brokers }: Sandbox): Found {
+  // It would follow every step of a failover, whose picture names the broker already.
+  if (hasWaitingStep(history, at)) return undefined;
   const nodeIds = brokers.flatMap(({ nodeId, state }) => (state === 'running' ? [] : nodeId)).sort();
   const values = { nodeIds: nodeIds.join(', '), count: nodeIds.length };
   return nodeIds.length > 0 ? { name: 'brokerAbsent', values } : undefined;

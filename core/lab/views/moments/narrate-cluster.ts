@@ -4,7 +4,7 @@ import type { Entry } from '#core/history/entry.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { Change, Context } from './change.ts';
 
-/** Narrates the stop, start, pause or resumption of a broker. */
+/** Narrates the stop, start, pause or resumption of a broker, or of all if the others have just changed in the same way. */
 export function narrateBroker(
   { nodeId, change }: Entry<'brokerChanged'>,
   { history, at }: Context,
@@ -16,7 +16,14 @@ export function narrateBroker(
   )
     return undefined;
   const weight = change === 'started' || change === 'resumed' ? 'action' : 'fault';
-  return { name: 'broker', weight, values: { nodeId: nodeId ?? 'only', change } };
+  const count = history.brokers.states.values(at).length;
+  const alike = history
+    .listEntries(at)
+    .flatMap((entry) => (entry.kind === 'brokerChanged' && entry.change) || [])
+    .slice(-count)
+    .filter((each) => each === change);
+  const subject = count > 1 && alike.length === count ? 'all' : nodeId;
+  return { name: 'broker', weight, values: { nodeId: subject ?? 'only', change } };
 }
 
 /** Narrates an election or a change of the ISR. Both follow from a fault, which keeps the headline. */

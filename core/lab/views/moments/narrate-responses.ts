@@ -72,7 +72,7 @@ export function narrateRejectedWrite(
       weight: 'fault',
       values: { count: recordCount, cause: 'rejected' },
     };
-  const partitionEpoch = write.checks.at(-1)?.check.startsWith('coordinator') ? null : currentEpoch;
+  const partitionEpoch = write.checker === 'partition' ? currentEpoch : null;
   const isRetry = Boolean(attempt?.evidence);
   const failure = narrateFailure({ ...write, call: 'write', partitionEpoch, isRetry }, context);
   return failure && { ...base, ...failure, values: { ...failure.values, partition: partitionName(write) } };

@@ -96,7 +96,7 @@ export function buildProtocolView(
         return found ? { partition: partitionName(partition), producerId, ...found } : [];
       }),
     ),
-    calls: senders.flatMap((client) => findCall(state, client) ?? []),
+    calls: senders.flatMap((client) => findCall(state, client, waiting) ?? []),
     comparison: findComparison(state),
   };
 }
@@ -178,7 +178,11 @@ function listStateRecords({ history, at }: LabState, transactionalId: string): r
 }
 
 /** Derives a lab producer's latest call from the state that it reported, or else from its latest request. */
-function findCall(state: LabState, { id: process, transactionalId }: SystemClient): ProducerCall | undefined {
+function findCall(
+  state: LabState,
+  { id: process, transactionalId }: SystemClient,
+  waiting: readonly WaitingMessage[],
+): ProducerCall | undefined {
   const { history, at } = state;
   const own = history.processes.find(process, at);
   if (own === undefined) return undefined;
@@ -187,7 +191,10 @@ function findCall(state: LabState, { id: process, transactionalId }: SystemClien
   if (timedOutCall) return { process, name: `${timedOutCall}Transaction`, status: 'failed' };
   const current =
     (transactionalId !== null && CALLS_BY_STATE.get(reported)) || (own.pendingRecords > 0 && 'send');
-  if (current) return { process, name: current, status: pending };
+  const awaited = waiting.filter(({ from, isAbandoned }) => from === `client:${process}` && !isAbandoned);
+  const queuedRecords = awaited.reduce((rest, { recordCount = 0 }) => rest - recordCount, own.pendingRecords);
+  const isQueued = awaited.length > 0 && queuedRecords > 0;
+  if (current) return { process, name: current, status: pending, ...(isQueued && { queuedRecords }) };
   const entry = history
     .listEntries(at)
     .findLast((each) =>

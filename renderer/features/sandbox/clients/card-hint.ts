@@ -33,6 +33,14 @@ const HINTS = {
         it.standing === 'timedOut' && it.transactionVersion === 2 && it.availableCommands.includes('abort'),
     ],
     ['mustAbort', 'error', (it) => it.status === 'mustAbort' && !it.isAutomatic && !it.consumption],
+    [
+      'endWaits',
+      'note',
+      (it) =>
+        it.pendingRecords > 0 &&
+        (it.call?.name === 'commitTransaction' || it.call?.name === 'abortTransaction'),
+    ],
+    ['queued', 'note', (it) => it.call?.queuedRecords],
     ['unacknowledged', 'note', (it) => it.pendingRecords > 0 && it.call],
     // In automatic mode, a count changes too quickly to read.
     ['pending', 'note', (it) => it.pendingRecords > 0 && (!it.isAutomatic || it.isBrokerDown)],
@@ -57,6 +65,7 @@ export function findCardHint(process: ProcessView, cluster: Cluster, call?: Prod
   const rule = HINTS[process.state].find(([, , applies]) => applies(facts));
   const params = {
     count: process.pendingRecords,
+    queued: call?.queuedRecords ?? 0,
     error: process.fatalException ?? 'KafkaException',
     call: process.timedOutCall ?? '',
     version: process.transactionVersion ?? 0,

@@ -36,6 +36,10 @@ export const clientsEn = {
   'hint.timedOutV2': 'The transaction timed out. Press Abort to continue with a new epoch.',
   'hint.mustAbort': 'The transaction failed. Press Abort.',
   'hint.pending': '{count, plural, one {# record waits} other {# records wait}} in the buffer.',
+  'hint.endWaits':
+    'EndTxn is not sent yet, because {count, plural, one {# record has} other {# records have}} no ACK.',
+  'hint.queued':
+    '{queued, plural, one {# record is} other {# records are}} queued behind the waiting message.',
   'hint.unacknowledged': '{count, plural, one {# record has} other {# records have}} no ACK yet.',
   'hint.begun': 'Only the producer is in a transaction. The coordinator has none open.',
   'hint.noTopic': 'Create the input topic to continue.',

@@ -39,6 +39,8 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'hint.timedOutV2': '트랜잭션이 타임아웃되었습니다. 중단을 누르면 새 에포크로 계속 실행됩니다.',
   'hint.mustAbort': '트랜잭션이 실패했습니다. 중단을 누르세요.',
   'hint.pending': '레코드 {count, number}개가 버퍼에서 대기 중입니다.',
+  'hint.endWaits': '레코드 {count, number}개의 ACK를 기다리느라 EndTxn을 아직 보내지 않았습니다.',
+  'hint.queued': '레코드 {queued, number}개가 대기 중인 메시지 뒤에서 차례를 기다립니다.',
   'hint.unacknowledged': '레코드 {count, number}개의 ACK를 아직 받지 못했습니다.',
   'hint.begun': '프로듀서만 트랜잭션을 진행 중입니다. 코디네이터에는 열린 트랜잭션이 없습니다.',
   'hint.noTopic': '입력 토픽을 만들면 이어서 읽습니다.',

@@ -229,9 +229,9 @@ export const momentsEn = {
   'moment.staleEpoch': 'The request had epoch {staleEpoch}, and the {checker} was at ⟦epoch {currentEpoch}⟧.',
 
   'moment.broker':
-    '{nodeId, select, only {The broker} other {Broker {nodeId}}} {change, select, crashed {was killed} stopped {was stopped} paused {was paused} resumed {was resumed} other {started}}.',
+    '{nodeId, select, only {The broker} all {Every broker} other {Broker {nodeId}}} {change, select, crashed {was killed} stopped {was stopped} paused {was paused} resumed {was resumed} other {started}}.',
   'moment.broker.detail':
-    '{change, select, crashed {It had no clean shutdown, so it recovers its logs when it starts.} stopped {It shut down cleanly.} paused {Its connections stay open, but it handles no requests.} other {Clients and other brokers can reach it again.}}',
+    '{change, select, crashed {Without a clean shutdown, a broker recovers its logs when it starts.} stopped {The shutdown was clean.} paused {Connections stay open, but no requests are handled.} other {Requests from clients and other brokers are handled again.}}',
   'moment.leader':
     '{leader, plural, =-1 {{partition} has no leader} other {Broker {leader} became the leader of {partition}}}.',
   'moment.leader.detail':

@@ -224,9 +224,9 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '요청의 에포크는 {staleEpoch}, {checker, select, partition {파티션} other {코디네이터}}의 ⟦에포크는 {currentEpoch}⟧입니다.',
 
   'moment.broker':
-    '{nodeId, select, only {} other {{nodeId}번 }}브로커가 {change, select, crashed {강제 종료되었습니다} stopped {중지되었습니다} paused {일시 정지되었습니다} resumed {재개되었습니다} other {시작되었습니다}}.',
+    '{nodeId, select, only {} all {모든 } other {{nodeId}번 }}브로커가 {change, select, crashed {강제 종료되었습니다} stopped {중지되었습니다} paused {일시 정지되었습니다} resumed {재개되었습니다} other {시작되었습니다}}.',
   'moment.broker.detail':
-    '{change, select, crashed {정상 종료가 아니므로 다시 시작할 때 로그를 복구합니다.} stopped {정상적으로 종료되었습니다.} paused {연결은 유지되지만 요청을 처리하지 않습니다.} other {클라이언트도 다른 브로커도 이 브로커와 다시 통신할 수 있습니다.}}',
+    '{change, select, crashed {정상 종료가 아니므로 다시 시작할 때 로그를 복구합니다.} stopped {정상적으로 종료되었습니다.} paused {연결은 유지되지만 요청을 처리하지 않습니다.} other {클라이언트 및 다른 브로커와 다시 통신할 수 있습니다.}}',
   'moment.leader':
     '{leader, plural, =-1 {{partition}에 리더가 없습니다} other {{leader}번 브로커가 {partition}의 리더가 되었습니다}}.',
   'moment.leader.detail':

@@ -2,9 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { formatRejectionName } from '../../../../renderer/drawings/lane/lane-labels.ts';
 import { findCardHint } from '../../../../renderer/features/sandbox/clients/card-hint.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { GUARANTEES } from '../../../../renderer/features/sandbox/producer/producer-form.ts';
+import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
 import { toHeadline } from '../../../support/headline.ts';
 import { ReplayLab } from '../../../support/lab/replay-lab.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
@@ -187,6 +189,67 @@ it.each(['producers.kill', 'transactions.skipToTimeout'] as const)(
     expect(process && findCardHint(process, await lab.calls['lab.describe'](null), calls[0])).toBeUndefined();
   },
 );
+
+it('explains on the card what a second send and a commit wait for', async () => {
+  const lab = await StepLab.start();
+  const readHint = async () => {
+    const [process] = (await lab.calls['producers.list']({})).value;
+    const { calls } = await lab.readProtocol();
+    return process && findCardHint(process, await lab.calls['lab.describe'](null), calls[0]);
+  };
+  await lab.send();
+  expect(await readHint()).toMatchObject({ name: 'unacknowledged' });
+  await lab.send();
+  expect(await readHint()).toMatchObject({ name: 'queued', params: { queued: 1 } });
+  await lab.press('producers.commit', A);
+  expect(await readHint()).toMatchObject({ name: 'endWaits', params: { count: 2 } });
+  await lab.deliverAll();
+  expect(await readHint()).toBeUndefined();
+});
+
+it('draws markers and their response in the sequence diagram while they wait', async () => {
+  const lab = await commit();
+  const listMarkers = async () => {
+    const { items, heldFrames } = await lab.calls['diagrams.sequence']({ clientIds: [], topics: [] });
+    return items.filter(
+      (item) => 'api' in item && item.api === 'WriteTxnMarkers' && heldFrames.includes(item.frame),
+    );
+  };
+  await lab.deliverAll(MARKERS);
+  expect(await listMarkers()).toMatchObject([
+    { kind: 'request', from: 'transactionCoordinator', to: 'leader' },
+  ]);
+  await lab.act('deliver');
+  expect(await listMarkers()).toMatchObject([
+    { kind: 'response', from: 'leader', to: 'transactionCoordinator' },
+  ]);
+});
+
+it('diagnoses a transaction whose markers wait as decided', async () => {
+  const lab = await commit();
+  await lab.deliverAll(MARKERS);
+  const { findings } = await lab.sim.settle(
+    Promise.resolve(lab.calls['doctor.diagnose']({ verifiesFiles: false })),
+  );
+  expect(findings.find(({ openTransaction }) => openTransaction)).toMatchObject({
+    isDecided: true,
+    advice: { key: 'diagnosis.lso.decided' },
+  });
+});
+
+it.each([
+  [0, 'partition’s epoch 1'],
+  [1, 'coordinator’s epoch 2'],
+])('names who compared the epoch of a zombie’s write to partition %i', async (partition, expected) => {
+  const lab = await StepLab.start();
+  await lab.press('faults.stopStepping', null);
+  await lab.send();
+  await lab.press('producers.startSecondInstance', A);
+  await lab.send(partition);
+  const { value: lanes } = await lab.calls['lanes.list']({ topics: [], recordsMax: 5 });
+  const [write] = lanes.flatMap(({ rejectedWrites }) => rejectedWrites);
+  expect(write && formatRejectionName('', write, createTranslator(() => 'en').t)).toContain(expected);
+});
 
 it('attributes a transaction that a late write opened to the instance that sent it', async () => {
   const lab = await StepLab.start();

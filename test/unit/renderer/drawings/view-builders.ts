@@ -127,6 +127,7 @@ export function rejectedWrite(options: Partial<RejectedWriteView> = {}): Rejecte
     clientId: 'order-service',
     isInjected: false,
     currentEpoch: 4,
+    checker: 'partition',
     errorCode: 47,
     process: 'A',
     keys: ['o-23', 'o-24'],

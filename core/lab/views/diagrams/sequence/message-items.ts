@@ -73,7 +73,11 @@ export function findRequest(entry: Entry): Request | undefined {
   return 'request' in entry ? entry.request : undefined;
 }
 
-function toRequestItem(request: Request, { participants, at }: SequenceScope): SequenceItem<'request'> {
+/** Returns the arrow of a request from its client. */
+export function toRequestItem(
+  request: Request,
+  { participants, at }: SequenceScope,
+): SequenceItem<'request'> {
   const { seq, atMs, frame, api, nodeId, arrival, isLate } = request;
   const faults = request.faults.filter((fault) => fault.phase === 'request' && isBy(fault, at));
   let delivery: MessageDelivery = 'delivered';
@@ -113,7 +117,8 @@ function toCompletionItem(entry: Entry<'requestCompleted'>, scope: SequenceScope
   };
 }
 
-function toResponseItem(
+/** Returns the arrow of a response to its client, without the response's own fields. */
+export function toResponseItem(
   { seq, atMs }: Stamp,
   request: Request,
   delivery: MessageDelivery,

@@ -7,7 +7,7 @@ import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { toGapView } from '../../timeline-items.ts';
 import { findClient } from '../participants.ts';
 import { listStatePartitions } from '../role-brokers.ts';
-import { type SequenceScope, toMessageItem } from './message-items.ts';
+import { type SequenceScope, toMessageItem, toRequestItem, toResponseItem } from './message-items.ts';
 import { OutsideItems } from './outside-items.ts';
 
 const COORDINATOR = 'transactionCoordinator';
@@ -32,6 +32,7 @@ export class SequenceItems {
     else if (entry.kind === 'transactionChanged') this.#addState(entry);
     else if (entry.kind === 'verified') this.#addVerification(entry);
     else if (entry.kind === 'appended') this.#addMarker(entry);
+    else if (entry.kind === 'faultApplied') this.#addWaitingMarkers(entry);
     else if (entry.kind === 'markerRejected') this.#addRejectedMarker(entry);
     else if (entry.kind === 'sendFailed') this.#addSendFailure(entry);
     else if (entry.kind === 'requestsSkipped') this.#addGap(entry);
@@ -99,6 +100,20 @@ export class SequenceItems {
       offset,
       producerEpoch,
     });
+  }
+
+  /** A WriteTxnMarkers request or its response has a row only while it waits. Afterwards, each marker has its own. */
+  #addWaitingMarkers({ request, fault }: Entry<'faultApplied'>): void {
+    const { held, markerTransactions } = this.#history.faults;
+    const { transactionalId = null } = markerTransactions.get(request) ?? {};
+    if (held.get(request.frame, this.#scope.at)?.fault !== fault || !this.#includes(transactionalId)) return;
+    const owners = request.arrival?.partitions.map((name) => findOwner(parsePartitionName(name)?.topic));
+    const owner = owners?.includes('leader') ? 'leader' : 'groupCoordinator';
+    this.all.push(
+      fault.phase === 'request'
+        ? { ...toRequestItem(request, this.#scope), from: COORDINATOR, to: owner }
+        : { ...toResponseItem(fault, request, 'held', this.#scope), from: owner, to: COORDINATOR },
+    );
   }
 
   #addRejectedMarker({ seq, atMs, rejection }: Entry<'markerRejected'>): void {

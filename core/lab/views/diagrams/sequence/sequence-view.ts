@@ -9,7 +9,6 @@ import { findParticipants, type Participants } from '../participants.ts';
 import { findRoleBrokers } from '../role-brokers.ts';
 import { foldItems } from './fold-items.ts';
 import { listLogTails } from './log-tails.ts';
-import { isDrawn } from './message-items.ts';
 import { orderPipelinedResponses } from './pipelined-responses.ts';
 import { SequenceItems } from './sequence-items.ts';
 
@@ -57,8 +56,9 @@ export function buildSequenceView(
     isComplete: items.length === folded.length && history.isComplete,
     truncations: listTruncations(history),
     heldFrames: requests
-      .filter((request) => getBrokerOutcome(request, at) === 'held' && isDrawn(request, scope))
-      .map(({ frame }) => frame),
+      .filter((request) => getBrokerOutcome(request, at) === 'held')
+      .map(({ frame }) => frame)
+      .filter((frame) => all.some((item) => 'frame' in item && item.frame === frame)),
     openTransaction:
       state?.to === 'Ongoing'
         ? {
