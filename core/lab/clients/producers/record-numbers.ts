@@ -6,8 +6,11 @@ import type { RecordName } from './producer-messages.ts';
 /** The number of transactional IDs, and of topics, whose record numbers are kept. */
 export const NUMBERED_IDS_MAX = 1000;
 
-/** Of two partitions, the keys `<letter>-1` and `<letter>-2` reach both, so that a short transaction has two markers. */
-const LETTERS = 'xunhgf';
+/**
+ * Of two partitions, every key `<letter>-1` reaches the first, where one producer's open transaction blocks another's record. With the
+ * first four letters, `<letter>-2` reaches the second, so that a short transaction has two markers.
+ */
+const LETTERS = 'xgnakpqtz';
 
 /** The `{x}` of one producer, which no other producer of its topic has. */
 type Series = { readonly topic: string; readonly letter: string };
@@ -77,7 +80,7 @@ export class RecordNumbers {
     return { letter: series.letter, number };
   }
 
-  /** After the last letter come x2, u2, and so on. */
+  /** After the last letter come x2, g2, and so on. */
   #startSeries(topic: string): Series {
     const index = this.#letterCounts.get(topic) ?? 0;
     this.#letterCounts.set(topic, index + 1);

@@ -31,13 +31,14 @@ async function start(options: { readonly directory?: string } = {}) {
 
 test('gives each producer of a topic its own keys, also after the others were removed', async () => {
   const { sim, add, send, listKeys, readKeys } = await start();
-  for (let count = 1; count <= 8; count++) {
+  for (let count = 1; count <= 10; count++) {
     const producer = await add(count % 2 === 0 ? null : `id-${count}`);
     await send(producer, 2);
     await sim.settle(sim.lab.processes.remove(sim.lab.processes.get(producer.id)));
     const partitions = await listKeys();
     expect(new Set(partitions.flat()).size).toBe(2 * count);
-    if (count <= 6) expect(partitions.map(({ length }) => length)).toEqual([count, count]);
+    if (count <= 4) expect(partitions.map((keys) => keys.at(-1)?.at(-1))).toEqual(['1', '2']);
+    if (count <= 4) expect(partitions[1]).toHaveLength(count);
     if (count === 3) await sim.relaunch();
   }
   await send(await add('other', 'invoices'), 2);
@@ -49,7 +50,7 @@ test('gives each producer of a topic its own keys, also after the others were re
 
 test.each([
   ['id', 'x-1 x-1 x-1 x-1'],
-  [null, 'n-1 u-1 x-1 x-2'],
+  [null, 'g-1 n-1 x-1 x-2'],
 ])('repeats only aborted work in the new instances of transactional.id %s', async (id, keys) => {
   const { sim, call, add, send, readKeys } = await start();
   await send(await add(id));
@@ -66,7 +67,7 @@ test('auto-sends other keys from a second instance without a transactional.id', 
   await send(await add(null));
   await call('producers.startAuto', { ...A, ...records, perSecond: 1 });
   await call('producers.startSecondInstance', A);
-  await sim.waitFor(async () => expect(await readKeys()).toBe('u-1 x-1 x-2'));
+  await sim.waitFor(async () => expect(await readKeys()).toBe('g-1 x-1 x-2'));
 });
 
 test('does not repeat a record that was committed just before the lab was killed', async () => {
@@ -77,5 +78,5 @@ test('does not repeat a record that was committed just before the lab was killed
   copyRecursively(first.sim.lab.directory, directory, (name) => !name.endsWith('lock'));
   const { call, send, readKeys } = await start({ directory });
   await send(await call('producers.restart', A));
-  expect(await readKeys()).toBe('u-1 x-1');
+  expect(await readKeys()).toBe('g-1 x-1');
 });
