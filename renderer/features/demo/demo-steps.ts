@@ -32,10 +32,11 @@ const PAUSE_PATH: readonly Omit<DemoStep, 'seq'>[] = [
   { situation: 'committed', producer: 'B' },
   { situation: 'zombie', producer: 'A' },
   { situation: 'rejected', producer: 'A' },
+  { situation: 'compared', producer: 'A' },
 ];
 
-/** The number of steps on the longer path, with the comparison. The progress bar has room for them from the start, so that no step moves. */
-export const STEP_COUNT_MAX = 2 + PAUSE_PATH.length;
+/** The number of steps on the longer path. The progress bar has room for them from the start, so that no step moves. */
+export const STEP_COUNT_MAX = 1 + PAUSE_PATH.length;
 
 /** Returns the labels of the progress bar: the steps taken after `ready`, followed by the steps expected next. */
 export function formatSteps({ steps, actions, values }: DemoView, text: Translator): readonly string[] {
@@ -47,6 +48,7 @@ export function formatSteps({ steps, actions, values }: DemoView, text: Translat
     return [format({ situation: 'open', producer: 'A' }), text.t('demo.step.choice')];
   if (last?.situation === 'open') return [...taken, text.t('demo.step.choice')];
   if (actions.some(({ kind }) => kind === 'compare')) return [...taken, text.t('demo.step.compared')];
+  if (last?.situation === 'rejected') return taken;
   // Expect the pause path while a producer is paused or still has an old epoch, and otherwise the kill path.
   const path = last?.situation === 'paused' || values.staleProducer !== undefined ? PAUSE_PATH : KILL_PATH;
   const reached = last?.situation === 'exited' ? 'killed' : last?.situation;

@@ -21,7 +21,7 @@ export const demoEn = {
   'demo.step.recovered': 'Recovered',
   'demo.step.compared': 'Without fencing',
   'demo.step.interrupted': 'Demo interrupted',
-  'demo.step.choice': 'Kill (3 steps) or pause (5 steps)',
+  'demo.step.choice': 'Kill (3 steps) or pause (6 steps)',
   'demo.step.outcome': 'Outcome',
   'demo.inProgress': 'In progress',
   'demo.inspectRejection': 'Inspect the {situation, select, compared {first run’s } other {}}rejection',

@@ -115,7 +115,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.step.recovered': '복구 완료',
   'demo.step.compared': '펜싱이 없다면',
   'demo.step.interrupted': '데모 진행 불가',
-  'demo.step.choice': '강제 종료(3단계) 또는 일시 정지(5단계)',
+  'demo.step.choice': '강제 종료(3단계) 또는 일시 정지(6단계)',
   'demo.step.outcome': '결과',
   'demo.inProgress': '진행 중',
   'demo.inspectRejection': '{situation, select, compared {첫 실행에서 } other {}}거부된 이유 보기',
