@@ -65,12 +65,13 @@ test("shows a record's own timestamp, or its batch's under LogAppendTime", async
   for (const topic of ['CreateTime', 'LogAppendTime']) {
     const configEntries = [{ name: 'message.timestamp.type', value: topic }];
     await admin.createTopics({ topics: [{ topic, numPartitions: 1, configEntries }] });
-    const [result] = await producer.send({ topic, messages });
+    await producer.send({ topic, messages });
     await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('dialog').getByRole('combobox').fill(`@${topic}-0:1`);
     await page.getByRole('option', { name: topic }).click();
-    const year = topic === 'CreateTime' ? 2020 : new Date(Number(result?.logAppendTime)).getFullYear();
-    await expect(ui.inspector.getByText(/^\d{4}-\d\d-\d\d /)).toHaveText([new RegExp(`^${year}-`)]);
+    // A time since the lab started has no date.
+    const time = topic === 'CreateTime' ? /^2020-06/ : /^\+?\d\d:\d\d\./;
+    await expect(ui.inspector.getByText(/\d\d:\d\d\.\d\d/)).toHaveText([time]);
   }
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 });

@@ -9,7 +9,7 @@
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatInternalRecord } from '../../../i18n/format-record.ts';
-  import { formatBytes, formatDateTime } from '../../../i18n/format-units.ts';
+  import { formatBytes, formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
@@ -107,7 +107,8 @@
 {#if contents !== null}
   <InspectorSection title={text.t('inspector.content', { offset })}>
     {#if timestampMs >= 0}
-      <KeyValueList rows={[createMonoRow(text.t('inspector.time'), formatDateTime(timestampMs))]} />
+      {@const time = formatRelativeTime(timestampMs, labWindow.timestampOriginMs)}
+      <KeyValueList rows={[createMonoRow(text.t('inspector.time'), time)]} />
     {/if}
     {#if contents.stored}
       {@const { summary, key, value } = contents.stored}
