@@ -70,12 +70,12 @@
         onChange={(name) => (sandbox.selectedTopicName = name)}
       />
     {/if}
-    <StartAfresh />
     {#if tab === 'system'}
       <ImageMenu name="system" getTarget={() => panel} />
     {:else}
       <BrokerControls />
     {/if}
+    <StartAfresh />
   </div>
   <div class="body">
     {#if tab !== 'system' && system}
