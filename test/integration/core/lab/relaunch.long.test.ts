@@ -150,6 +150,7 @@ test('starts with its logs, and reports a corrupt run and corrupt clients', asyn
   const driver = await startUsedLab(SHORT);
   await driver.relaunch();
   const path = await getSavedPath(driver);
+  await driver.sim.settle(driver.sim.lab.stop());
   fs.truncateSync(path, fs.statSync(path).size >> 1);
   fs.writeFileSync(`${driver.sim.lab.directory}/fencepost-clients.json`, '{"clients":[');
   await driver.relaunch();
