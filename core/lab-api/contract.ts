@@ -160,6 +160,11 @@ const pageQuery = {
 /** The maximum number of bytes displayed of a key, value or header. */
 const CONTENT_BYTES_MAX = 16 * 1024 * 1024;
 const recordQuery = { offset: integerBetween(0, OFFSET_MAX), bytesMax: integerBetween(1, CONTENT_BYTES_MAX) };
+const topicOptions = {
+  partitions: partitionCount,
+  replication: optional(object({ replicationFactor: replicaCount, minIsr: replicaCount })),
+  configs: optional(logConfigs),
+};
 
 /** Every RPC call by name, with its input schema and result type. */
 export const labContract = {
@@ -355,14 +360,7 @@ export const labContract = {
 
   'topics.list': query(object(sourceRef)).returns<readonly SandboxTopicView[]>(),
   /** Creates a sandbox topic with size-based retention. */
-  'topics.create': command(
-    object({
-      topic,
-      partitions: partitionCount,
-      replication: optional(object({ replicationFactor: replicaCount, minIsr: replicaCount })),
-      configs: optional(logConfigs),
-    }),
-  ).returns<null>(),
+  'topics.create': command(object({ topic, ...topicOptions })).returns<null>(),
   /** Raises the partition count of a sandbox topic to `partitions`. */
   'topics.grow': command(object({ topic, partitions: partitionCount })).returns<null>(),
   /** Returns the effective `LOG_CONFIGS` of a topic or, given null, those that a new sandbox topic would have. */
@@ -380,10 +378,7 @@ export const labContract = {
   /** Creates topics and producers in the sandbox. Topic names and transactional IDs that are taken get a numeric suffix. */
   'sandbox.load': command(
     object({
-      topics: pipe(
-        array(object({ name: topic, partitions: partitionCount, configs: optional(logConfigs) })),
-        readonly(),
-      ),
+      topics: pipe(array(object({ name: topic, ...topicOptions })), readonly()),
       producers: pipe(array(producerSettings), readonly()),
     }),
   ).returns<readonly ProcessView[]>(),

@@ -254,10 +254,13 @@ export class LabWindow {
   }
 
   /** Opens the Export dialog. The demo and the sandbox export their own run, and the other areas the whole source. */
-  openExport(): void {
+  openExport(topics?: readonly string[]): void {
     const { workspace, demo } = this;
     const isRun = workspace === 'sandbox' || (workspace === 'demo' && demo.hasStarted);
-    this.snapshots.openDialog(isRun && this.source.capabilities.hasBrokerControl ? workspace : undefined);
+    this.snapshots.openDialog(
+      isRun && this.source.capabilities.hasBrokerControl ? workspace : undefined,
+      topics,
+    );
   }
 
   /** Selects a request by its number. */

@@ -11,7 +11,7 @@ import { createProcessesFeature } from './processes/feature.ts';
 import { createRequestsFeature } from './requests/feature.ts';
 import { createDiagramsFeature } from './sandbox/diagrams/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
-import { createSteppingFeature } from './sandbox/stepping/feature.ts';
+import { createNextActionFeature } from './sandbox/next/feature.ts';
 import { createSettingsFeature } from './settings/feature.ts';
 import { createSnapshotsFeature } from './snapshots/feature.ts';
 import { createSourcesFeature } from './sources/feature.ts';
@@ -29,7 +29,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createProcessesFeature,
   createFaultsFeature,
   createSandboxFeature,
-  createSteppingFeature,
+  createNextActionFeature,
   createReplayFeature,
   createDiagramsFeature,
   createSourcesFeature,

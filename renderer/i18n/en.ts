@@ -22,6 +22,7 @@ import { clientsEn } from '../features/sandbox/clients/en.ts';
 import { copyEn } from '../features/sandbox/copy/en.ts';
 import { diagramsEn } from '../features/sandbox/diagrams/en.ts';
 import { sandboxEn } from '../features/sandbox/en.ts';
+import { recipesEn } from '../features/sandbox/recipes/en.ts';
 import { settingsEn } from '../features/settings/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
 import { sourcesEn } from '../features/sources/en.ts';
@@ -61,6 +62,7 @@ export const en = {
   ...processesEn,
   ...logsEn,
   ...clientsEn,
+  ...recipesEn,
   ...presenterEn,
   ...copyEn,
   ...producerDiagramEn,

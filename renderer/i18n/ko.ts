@@ -22,6 +22,7 @@ import { clientsKo } from '../features/sandbox/clients/ko.ts';
 import { copyKo } from '../features/sandbox/copy/ko.ts';
 import { diagramsKo } from '../features/sandbox/diagrams/ko.ts';
 import { sandboxKo } from '../features/sandbox/ko.ts';
+import { recipesKo } from '../features/sandbox/recipes/ko.ts';
 import { settingsKo } from '../features/settings/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
 import { sourcesKo } from '../features/sources/ko.ts';
@@ -62,6 +63,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...processesKo,
   ...logsKo,
   ...clientsKo,
+  ...recipesKo,
   ...presenterKo,
   ...copyKo,
   ...producerDiagramKo,

@@ -445,7 +445,7 @@ test.describe('in a used lab', () => {
     for (let visit = 0; visit < 2; visit++) {
       await ui.button('Open in Sandbox').click();
       await expect(page.getByRole('status', { name: 'Recipe' })).toContainText(
-        'Kill a processor Press “Send”',
+        'Kill a processor Give processor',
       );
       await expect(page.getByRole('main')).toBeFocused();
       await ui.button('Back to the lesson').click();

@@ -4,6 +4,7 @@ import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test as base } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
+import { RecipePage } from './pages/recipe-page.ts';
 
 const ACTIONS_MAX = 10;
 
@@ -19,15 +20,14 @@ class CountingPage extends LabPage {
     }
   }
 
-  suggestion(name: string): Locator {
-    return this.page.getByRole('list', { name: 'Things to try' }).getByRole('button', { name });
+  readonly recipe = new RecipePage(this.page);
+
+  async choose(name: string): Promise<void> {
+    this.actionCount += 2;
+    await this.recipe.choose(name);
   }
 
-  get guide(): Locator {
-    return this.page.getByRole('status', { name: 'Recipe' });
-  }
-
-  /** Presses the named buttons in order, each once it is the only highlighted one. */
+  /** Presses the named buttons in order, each once it is the only one with the ring. */
   async follow(...names: string[]): Promise<void> {
     const highlighted = this.page.locator('main [aria-current="step"]');
     for (const name of names) {
@@ -38,9 +38,9 @@ class CountingPage extends LabPage {
 
   /** Starts a recipe and follows it to its end. */
   async complete(recipe: string, ...names: string[]): Promise<void> {
-    await this.click(this.suggestion(recipe));
+    await this.choose(recipe);
     await this.follow(...names);
-    await expect(this.guide).toContainText('Done.');
+    await this.recipe.expectStatus('reached');
   }
 
   cells(name: RegExp = /offset \d+/): Locator {
@@ -86,7 +86,7 @@ test.describe('from an empty sandbox', () => {
   });
 
   test('a sticky batch fills and is sent, and the partition changes', async ({ page, ui }) => {
-    await ui.click(ui.suggestion('Watch a sticky batch fill'));
+    await ui.choose('Watch a sticky batch fill');
     const note = page.getByRole('tabpanel').getByText(/The partitioner (picks|counts)/);
     for (const count of [1, 2, 3, 4]) {
       await ui.follow('Send');
@@ -102,11 +102,11 @@ test.describe('from an empty sandbox', () => {
       await expect(page.getByRole('tabpanel')).toContainText(`item-${count}`);
       await expect(note).not.toHaveText(before);
     }
-    await expect(ui.guide).toContainText('Done.');
+    await ui.recipe.expectStatus('reached');
   });
 
   test('an open transaction blocks the LSO, and a restart releases it', async ({ page, ui }) => {
-    await ui.click(ui.suggestion('Block and unblock the LSO'));
+    await ui.choose('Block and unblock the LSO');
     await ui.follow('Send');
     await expect(ui.status).toContainText('stored 1 record');
     await ui.follow('Kill');
@@ -115,7 +115,7 @@ test.describe('from an empty sandbox', () => {
     await ui.follow('Restart');
     await expect(ui.status).toContainText(toHeadline('restarted', { abortEpoch: 1 }));
     await expect(ui.cells(/ABORT marker/)).toBeVisible();
-    await expect(ui.guide).toContainText('Done.');
+    await ui.recipe.expectStatus('reached');
     await expect(page.getByRole('region', { name: 'read_committed' })).toContainText('0 records');
     await expect(page.getByRole('region', { name: 'read_uncommitted' }).getByRole('listitem')).toHaveText([
       /aborted/,
@@ -123,7 +123,7 @@ test.describe('from an empty sandbox', () => {
   });
 
   test('a second instance fences a zombie', async ({ ui }) => {
-    await ui.click(ui.suggestion('Fence a zombie'));
+    await ui.choose('Fence a zombie');
     await ui.follow('Send');
     await expect(ui.status).toContainText('stored 1 record');
     await ui.follow('Pause', 'Second instance');
@@ -133,18 +133,18 @@ test.describe('from an empty sandbox', () => {
       toHeadline('fenced', { call: 'write', by: 'B', cause: 'newInstance' }),
     );
     await expect(ui.rejectedCell('payments')).toBeVisible();
-    await expect(ui.guide).toContainText('Done.');
+    await ui.recipe.expectStatus('reached');
     await expect(ui.client('A')).toContainText('It cannot commit new records');
   });
 
   test('a killed processor commits its output once, also after an early commit', async ({ ui }) => {
-    await ui.click(ui.suggestion('Kill a processor'));
+    await ui.choose('Kill a processor');
     await ui.follow('Send');
-    await expect(ui.guide).toContainText('Kill');
+    await expect(ui.recipe.next).toContainText('Kill');
     await ui.click('Commit');
     await ui.follow('Send', 'Kill', 'Restart', 'Commit');
     await expect(ui.status).toContainText(toHeadline('processed', { readCount: 2 }));
-    await expect(ui.guide).toContainText('Done.');
+    await ui.recipe.expectStatus('reached');
 
     await ui.click('Other producers', 'Processor…');
     await ui.page.getByRole('dialog').getByRole('textbox').first().fill('orders');
@@ -171,7 +171,7 @@ test.describe('from an empty sandbox', () => {
       tag: hasRecipe ? [] : '@full',
     }, async ({ ui }) => {
       if (hasRecipe) {
-        await ui.click(ui.suggestion('Abort across two segments'));
+        await ui.choose('Abort across two segments');
         await ui.follow('Send', 'Roll segment', 'Send', 'Abort');
       } else {
         await ui.click('Add producer', ui.page.getByLabel('Key', { exact: true }));
@@ -187,14 +187,14 @@ test.describe('from an empty sandbox', () => {
       await expect(ui.status).toContainText('00000000000000000001.txnindex');
       await ui.click(ui.cells(/offset 2/));
       await expect(ui.inspector).toContainText('.txnindex offsets 0..2');
-      if (hasRecipe) await expect(ui.guide).toContainText('Done.');
+      if (hasRecipe) await ui.recipe.expectStatus('reached');
     });
 
     test(`a tombstone and compaction remove a key's values, ${how}`, {
       tag: hasRecipe ? [] : '@full',
     }, async ({ page, ui }) => {
       if (hasRecipe) {
-        await ui.click(ui.suggestion('Compact a key away'));
+        await ui.choose('Compact a key away');
         await ui.follow('Send');
         await expect(ui.cells()).toHaveCount(1);
         await ui.click(ui.cells());
@@ -219,17 +219,18 @@ test.describe('from an empty sandbox', () => {
       await expect(page.getByRole('region', { name: 'read_committed' })).toContainText(
         /tombstone\s+1 record/,
       );
-      if (hasRecipe) await expect(ui.guide).toContainText('Done.');
+      if (hasRecipe) await ui.recipe.expectStatus('reached');
       await ui.slider.press('ArrowLeft');
       await expect(ui.button('Roll segment')).toHaveCount(0);
     });
   }
 
   test('the next recipe removes only the clients of the previous one', async ({ ui, lab }) => {
-    await ui.complete('zombie', 'Send', 'Pause', 'Second instance', 'Resume', 'Send');
+    await ui.choose('zombie');
+    await ui.recipe.finish();
     await ui.click('Add producer');
     await expect(ui.client('C')).toBeVisible();
-    await ui.click('Things to try', ui.suggestion('Cause a duplicate'));
+    await ui.choose('Cause a duplicate');
     await expect(ui.client('D')).toBeVisible();
     expect((await lab.call('producers.list', {})).value).toMatchObject([
       { id: 'C', exit: null },
@@ -240,10 +241,10 @@ test.describe('from an empty sandbox', () => {
   });
 
   test('the next recipe ends the transaction of an abandoned one', async ({ ui, lab }) => {
-    await ui.click(ui.suggestion('zombie'));
+    await ui.choose('zombie');
     await ui.follow('Send');
     await expect(ui.status).toContainText('stored 1 record');
-    await ui.click('Things to try', ui.suggestion('Cause a duplicate'));
+    await ui.choose('Cause a duplicate');
     await expect(ui.status).toContainText('B is ready to send');
     await expect
       .poll(() => lab.call('transactions.list', {}))
@@ -251,21 +252,27 @@ test.describe('from an empty sandbox', () => {
   });
 
   test('the next recipe shows its own topic, not the one that was edited', async ({ page, ui }) => {
-    await ui.click(ui.suggestion('zombie'));
+    await ui.choose('zombie');
     await page.getByRole('button', { name: 'Edit topic' }).click();
     await page.getByRole('radio', { name: 'compact', exact: true }).click();
-    await ui.click('Save', 'Things to try', ui.suggestion('Cause a duplicate'));
+    await ui.click('Save');
+    await ui.choose('Cause a duplicate');
     await expect(ui.client('B')).toBeVisible();
     await expect(page.getByRole('region', { name: 'Consumers' })).toContainText(/A consumer of (?!payments)/);
   });
 
   test('a recipe leads back to its client, and confirms a restart that would remove it', async ({ ui }) => {
-    await ui.click(ui.suggestion('Cause a duplicate'));
+    await ui.choose('Cause a duplicate');
     await ui.follow('Lose next ACK');
     await ui.addProducer({ guarantee: 'Idempotent' });
-    await ui.follow('Show the control', 'Send');
-    await ui.click('Things to try', ui.suggestion('Lose an acknowledged record'), 'Cancel');
-    await expect(ui.guide).toContainText('Done.');
+    await ui.recipe.press('Send from A');
+    await expect(ui.selectedClient).toContainText('Producer A');
+    await ui.click(
+      'Things to try',
+      ui.page.getByRole('button', { name: 'Lose an acknowledged record' }),
+      'Cancel',
+    );
+    await ui.recipe.expectStatus('reached');
     await expect(ui.clients).toHaveCount(2);
   });
 
@@ -282,7 +289,7 @@ test.describe('from an empty sandbox', () => {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
       await expectNoViolations(page, 'empty');
-      await activate(ui.suggestion('Block and unblock the LSO'));
+      await activate(page.getByRole('button', { name: 'Fence a zombie' }));
       await activate(ui.button('Send'));
       await expect(ui.status).toContainText('stored 1 record');
       await expectNoViolations(page, 'open transaction');

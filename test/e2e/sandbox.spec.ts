@@ -94,7 +94,8 @@ test.describe('the sandbox', () => {
     await expect(page.getByRole('list', { name: 'Things to try' })).toBeVisible();
     const card = await ui.addProducer();
     await ui.showOptions();
-    for (const action of ['Send', 'Flush', 'Kill', 'Remove']) await card.press(action);
+    for (const action of ['Send', 'Flush', 'Kill']) await card.press(action);
+    await ui.pressOption('Remove');
     await page.reload();
     await ui.button('Skip to the timeout').click();
     const marker = ui.lane('payments-0').getByRole('gridcell', { name: /ABORT marker/ });

@@ -90,7 +90,7 @@ test('follows the selected producer, and delivers one message for each press', a
   const b = await ui.addProducer();
   await ui.stepSwitch.click();
   await expect(bar).toContainText('Applies to order-service-1');
-  for (const name of ['Kill', 'Remove']) await b.press(name);
+  for (const name of ['Kill', 'More', 'Remove']) await b.press(name);
   await expect(bar).toContainText('Applies to the next producer');
   await ui.selectClient('A');
   await expect(bar).toContainText('Applies to payment-service-1');
@@ -130,64 +130,6 @@ test('keeps stepping a processor while the user sends its input', async ({ page,
   for (const name of ['Send', 'Commit']) await a.press(name);
   await findDeliver(ui, 'Produce x-1').click();
   await expect(ui.client('B')).toContainText('in send().get()');
-});
-
-test('guides through the recipes, each of which leaves the switch on', { tag: '@full' }, async ({
-  page,
-  ui,
-}) => {
-  const guide = page.getByRole('status', { name: 'Recipe' });
-  async function start(name: string): Promise<void> {
-    await ui.button('Things to try').click();
-    await page.getByRole('dialog').getByRole('button', { name }).click();
-  }
-  async function follow(...steps: string[]): Promise<void> {
-    for (const step of steps) {
-      await expect(guide).toContainText(new RegExp(`${step}”?\\.`));
-      await page.locator('main [aria-current="step"]').click();
-    }
-  }
-
-  await start('Deliver a late write');
-  await follow('Send', 'Step by step', 'Send', 'Kill', 'Second instance', ...TAKEOVER, 'Produce x-2');
-  await expect(guide).toContainText('Done.');
-
-  const markers = ['WriteTxnMarkers COMMIT', 'WriteTxnMarkers response'];
-  await start('Kill after the decision');
-  await follow(
-    'Send',
-    'Send',
-    'Step by step',
-    'Commit',
-    'EndTxn COMMIT',
-    'Kill',
-    'Second instance',
-    'InitProducerId',
-  );
-  await follow('EndTxn response', ...markers, 'InitProducerId', 'InitProducerId response');
-  await expect(guide).toContainText('Done.');
-  await expect(page.getByRole('region', { name: 'read_committed' })).toContainText('2 records');
-
-  const retry = [
-    'Send',
-    'Step by step',
-    'Commit',
-    'Let it time out',
-    'resent EndTxn COMMIT',
-    'EndTxn response',
-    ...markers,
-    'Send',
-  ];
-  const late = ['Produce x-2', 'ACK x-2', 'EndTxn COMMIT'];
-  await start('Deliver a late EndTxn');
-  await follow(...retry, ...late);
-  await expect(ui.status).toContainText('rejected the delayed EndTxn');
-  await ui.button('Repeat under TV1').click();
-  await follow(...retry, 'AddPartitionsToTxn', 'AddPartitionsToTxn response', ...late, ...markers);
-  await expect(ui.status).toContainText('ended a later transaction');
-  await expect(guide).toContainText('Done.');
-  await ui.stepSwitch.click();
-  await expect(ui.clients).toContainText('The coordinator has none open');
 });
 
 test.describe('on three brokers', () => {

@@ -47,10 +47,10 @@ export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'top
 
 async function loadSetup(lab: Lab, { topics, producers }: InputOf<'sandbox.load'>): Promise<ProcessView[]> {
   const topicNames = new Map<string, string>();
-  for (const { name, partitions, configs } of topics) {
+  for (const { name, partitions, ...options } of topics) {
     const freeName = findFreeName(name, (candidate) => lab.cluster.metadata.isTopicNameTaken(candidate));
     topicNames.set(name, freeName);
-    await createSandboxTopic(lab, freeName, partitions, { configs });
+    await createSandboxTopic(lab, freeName, partitions, options);
   }
   const isIdTaken = (id: string): boolean => lab.workspaces.findTransactionalIdOwner(id) !== undefined;
   const views: ProcessView[] = [];

@@ -84,6 +84,13 @@ export class LabSession {
     return this.lab?.brokers.length ?? 0;
   }
 
+  /** Whether too few brokers run for clients to work. On a cluster, the transaction log has min.insync.replicas=2. */
+  get isClusterDown(): boolean {
+    const { broker, brokers = [] } = this.lab ?? {};
+    const isAlone = brokers.length > 1 && brokers.filter(({ state }) => state === 'running').length === 1;
+    return isAlone || (broker?.state ?? 'running') !== 'running';
+  }
+
   /** Whether the selected cluster rejects writes until the user enables them. */
   get isReadOnly(): boolean {
     return this.isRemote && this.lab?.remote?.isWritable === false;

@@ -65,7 +65,11 @@ function drawCellContent({ geometry, cellWidth, showsValues, isStage }: LaneCont
   const name = cell.isDuplicate ? 'duplicate' : status;
   const hasGlyph = name !== 'plain' && name !== 'gap';
   const key = cell.text ?? '';
-  const value = (showsValues || (isStage && !hasGlyph)) && cell.value !== key ? cell.value : undefined;
+  // A cell whose text must be legible on a slide has room for one line.
+  const value =
+    ((showsValues && !geometry.textSizeMin) || (isStage && !hasGlyph)) && cell.value !== key
+      ? cell.value
+      : undefined;
   // The room is that of a batch's narrowest cell, so that keys of equal length get the same layout.
   const room = cellWidth - BATCH_GAP - 6;
   const isStacked =
@@ -156,7 +160,9 @@ function drawBatch(
       isViolating: context.lane.violatingOffsets?.includes(column.first),
       text: column.record === null ? missingText : labelRecord(column.record),
       ...(column.record !== null && { value: formatContent(column.record.value) }),
-      ...(context.showsValues && column.record !== null && { text: formatContent(column.record.key) }),
+      ...(context.showsValues &&
+        !context.geometry.textSizeMin &&
+        column.record !== null && { text: formatContent(column.record.key) }),
       ...(isTombstone(column.record) && { isTombstone: true, value: context.t('lane.tombstone') }),
     });
   });

@@ -236,6 +236,7 @@
   }
   .name {
     padding: 3px 2px;
+    white-space: var(--frame-wrap, nowrap);
     color: var(--text-3);
   }
   .failure {

@@ -25,6 +25,8 @@
     readonly selected: SystemClient | undefined;
     /** Another ID to show, because its open transaction blocks consumers. */
     readonly blockingId: string | undefined;
+    /** The number of an ID's latest state records to draw. */
+    readonly recordsMax: number;
     readonly nowMs: number;
     /** The controls of a transaction coordinator. */
     readonly controls?: Snippet<[SystemTransaction]> | undefined;
@@ -35,7 +37,7 @@
   const RISES_MAX = 2;
   const OTHERS_MAX = 2;
 
-  const { view, selected, blockingId, nowMs, controls, onSelectBatch }: Props = $props();
+  const { view, selected, blockingId, recordsMax, nowMs, controls, onSelectBatch }: Props = $props();
   const { t } = useText();
   const draws = useLayers();
   const ownId = $derived(draws('transactionCoordinator') ? (selected?.transactionalId ?? null) : null);
@@ -117,7 +119,7 @@
     {/if}
     {#snippet footer()}
       {#if ownRecords.length > 0}
-        <StateRecords records={ownRecords} onSelect={onSelectBatch} />
+        <StateRecords records={ownRecords.slice(-recordsMax)} onSelect={onSelectBatch} />
       {/if}
       <ComparisonNote {view} node="transaction:{id}" />
     {/snippet}

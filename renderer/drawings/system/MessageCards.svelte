@@ -27,8 +27,8 @@
     <div class="text">
       <p class="title">
         <b class="truncate" {title}>{title}</b>
-        {#if card.isNext || card.isDelivered}
-          <span class="next">{t(card.isNext ? 'waiting.next' : 'waiting.delivered')}</span>
+        {#if card.isDelivered}
+          <span class="badge">{t('waiting.delivered')}</span>
         {/if}
       </p>
       <p>
@@ -70,7 +70,13 @@
     overflow-wrap: anywhere;
   }
   .request {
-    background: color-mix(in srgb, var(--accent) 10%, var(--bg-2));
+    background: color-mix(in srgb, var(--tone) 10%, var(--bg-2));
+  }
+  /* Only the message with the ring keeps its colour. */
+  :global(.system:has(article [aria-current])) article:not(.repeated, :has(:global([aria-current]))) {
+    --tone: var(--text-2);
+    border-color: var(--line-strong);
+    background: var(--bg-2);
   }
   .delivered {
     --tone: var(--text-1);
@@ -107,7 +113,7 @@
   .fields {
     color: var(--text-2);
   }
-  .next {
+  .badge {
     padding-inline: 5px;
     border-radius: var(--r-3);
     background: var(--tone);

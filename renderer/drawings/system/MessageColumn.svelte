@@ -43,14 +43,19 @@
 <style>
   .column {
     display: flex;
-    flex: 0 0 12.25rem;
+    flex: none;
     flex-direction: column;
-    margin-inline: 26px;
+    width: 12.25rem;
+    margin-inline: var(--cards-margin, 26px);
     overflow: hidden auto;
+  }
+  :global(.slide) > .column,
+  .stacked {
+    grid-area: messages;
   }
   .stacked {
     display: block;
-    grid-area: messages;
+    width: auto;
     margin: 0;
   }
   .group {

@@ -53,6 +53,8 @@
     /** Another transactional ID to show, because its open transaction blocks consumers. */
     readonly blockingId?: string | undefined;
     readonly script?: FigureScript | undefined;
+    /** Lays out a picture without a script for an audience. */
+    readonly isSlide?: boolean;
     /** The messages of the player's frame. */
     readonly travelling?: readonly SystemMessage[] | undefined;
     readonly lane: Snippet<[LaneView]>;
@@ -75,6 +77,8 @@
 
   /** Below these widths the columns are stacked, without connectors. Cards with buttons need more room. */
   const WIDTH_MIN = { twoColumns: 580, picture: 860, withControls: 1000 };
+  /** The coordinator's records that fit one line of a slide. */
+  const SLIDE_RECORDS_MAX = 3;
 
   const {
     view,
@@ -84,6 +88,7 @@
     nowMs,
     blockingId,
     script,
+    isSlide = false,
     travelling = [],
     lane,
     actions,
@@ -103,12 +108,14 @@
     script !== undefined && new Set(view.clients.map(({ role }) => role === 'consumer')).size < 2,
   );
   const isStacked = $derived(
-    columnsWidth < WIDTH_MIN[controls ? 'withControls' : hasTwoColumns ? 'twoColumns' : 'picture'],
+    (isSlide ? width : columnsWidth) <
+      WIDTH_MIN[controls ? 'withControls' : hasTwoColumns ? 'twoColumns' : 'picture'],
   );
   /** The markers, which wait below their coordinator. */
   const brokerCards = $derived(
     isStacked || script ? [] : cards.filter(({ sender }) => !sender.startsWith('client:')),
   );
+  const isPlain = $derived(isSlide || script !== undefined);
   const selected = $derived(view.clients.find(({ id }) => id === process));
   const selectedId = $derived(selected?.id);
   /** The topics that the user opened or closed and the partitions that they chose, until another client is selected. */
@@ -178,7 +185,7 @@
   {@const databases = script?.databases.filter((each) => each.column === column) ?? []}
   {#if controls || clients.length > 0 || databases.length > 0 || preview !== undefined}
     <section class={column} aria-label={t(`system.${column}`)}>
-      {#if !script}
+      {#if !isPlain}
         <header><b class="space">{t(`system.${column}`)}</b>{@render controls?.column(column)}</header>
       {/if}
       <div data-scroller>
@@ -191,7 +198,7 @@
           <div class="list preview">
             <p class="faint">{t('system.preview', { topic: preview })}</p>
             <IsolationCard isolation="read_committed" lanes={listLanes(preview)} {shownMax} />
-            {#if !script}
+            {#if !isPlain}
               <IsolationCard isolation="read_uncommitted" lanes={listLanes(preview)} {shownMax} />
             {/if}
           </div>
@@ -212,6 +219,7 @@
       picture: !controls,
       stepped: hasStops,
       lesson: script,
+      slide: isSlide,
       tight: script && width < 760,
       'whole-log': script && view.clients.length === 0,
     },
@@ -252,6 +260,7 @@
           {view}
           {selected}
           {blockingId}
+          recordsMax={isSlide ? SLIDE_RECORDS_MAX : Infinity}
           {nowMs}
           controls={controls?.transaction ?? coordinatorAction}
           onSelectBatch={controls?.onSelectBatch}
@@ -267,7 +276,10 @@
             client={focus.selected}
             chosen={choices.get(topic.name)?.partition}
             onChoose={(partition) => choose(topic.name, { isOpen: true, partition })}
-            onToggle={script ? undefined : () => choose(topic.name, { isOpen: !isOpen(topic.name) })}
+            hasSideLabels={isSlide &&
+              lanes.length > 1 &&
+              !listLanes(topic.name).some((each) => each.rejectedWrites[0])}
+            onToggle={isPlain ? undefined : () => choose(topic.name, { isOpen: !isOpen(topic.name) })}
             {lane}
             {controls}
           />
@@ -287,7 +299,7 @@
   {@render clientColumn(
     'consumers',
     consumers,
-    controls || script || isStacked || columnsWidth >= WIDTH_MIN.withControls ? unread : undefined,
+    controls || isPlain || isStacked || columnsWidth >= WIDTH_MIN.withControls ? unread : undefined,
   )}
   {#if !isStacked}
     <Connectors
@@ -396,8 +408,9 @@
   .stepped .consumers:not(:has(:global([data-node]))) {
     --link-saving: 60px;
   }
-  /* A lesson must fit a slide, so it has larger text and less space around it. */
-  .lesson {
+  /* A slide, which a lesson must also fit, has larger text and less space around it. */
+  .lesson,
+  .slide {
     --fs-micro: var(--fs-base);
     --fs-dense: var(--fs-base);
     --label-size: var(--fs-base);
@@ -443,7 +456,7 @@
     align-items: center;
     padding-bottom: 0;
   }
-  .lesson header {
+  :is(.lesson, .slide) header {
     min-height: 24px;
     padding-block: 2px;
   }
@@ -459,6 +472,28 @@
   }
   .whole-log .consumers,
   .lesson .consumers:has(.preview) {
+    margin: 0;
+  }
+  .slide:not(.stacked) {
+    --link-width: 150px;
+    --cards-margin: 12px;
+    --frame-wrap: normal;
+    padding-block: 0 4px;
+  }
+  /* The preview goes below the producers, because the logs need the width. */
+  .slide:not(.stacked):has(.preview) {
+    display: grid;
+    grid-template: "producers messages broker" minmax(0, 1fr) "consumers messages broker" min-content / 14.5rem auto minmax(
+        0,
+        1fr
+      );
+    padding-inline: 0 30px;
+  }
+  .slide:not(.stacked, .stepped):has(.preview) {
+    grid-template-columns: 15rem var(--link-width) minmax(0, 1fr);
+    padding-right: 68px;
+  }
+  .slide:has(.preview) :is(.producers, .consumers) {
     margin: 0;
   }
   .stacked {

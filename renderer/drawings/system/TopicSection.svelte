@@ -17,6 +17,8 @@
     readonly isOpen: boolean;
     /** Whether it shares the column with another topic of the selected client, which leaves room for one log. */
     readonly isShared: boolean;
+    /** Saves height by naming each partition beside its log, without its producer state. */
+    readonly hasSideLabels: boolean;
     /** The selected client, whose partitions are emphasised. */
     readonly client: SystemNode | undefined;
     /** The partition that the user chose among many. */
@@ -42,6 +44,7 @@
     lanes,
     isOpen,
     isShared,
+    hasSideLabels,
     client,
     chosen,
     onChoose,
@@ -92,7 +95,7 @@
         <svg viewBox="0 0 8 8" aria-hidden="true"><path d={isOpen ? 'M0 2h8L4 7z' : 'M2 0v8l5-4z'} /></svg>
         {t('system.partitions', { name: topic.name, count: topic.partitionCount })}
       </button>
-    {:else if topic.partitionCount > 1}
+    {:else if topic.partitionCount > 1 && !hasSideLabels}
       <p>{t('system.topic', { name: topic.name })}</p>
     {/if}
     {#if !isOpen && lanes.some(isBlocked)}
@@ -123,7 +126,10 @@
   {/if}
   {#each keyBy(drawn, partitionName) as [key, lane] (key)}
     <div
-      class={['partition', { empty: lane.logEndOffset === 0 && lane.rejectedWrites.length === 0 }]}
+      class={[
+        'partition',
+        { flat: hasSideLabels || (lane.logEndOffset === 0 && lane.rejectedWrites.length === 0) },
+      ]}
       data-node={toNode(lane)}
     >
       <div class="name" title={formatOffsets(lane)}>
@@ -134,8 +140,9 @@
         {/if}
         {@render controls?.partition(lane)}
       </div>
-      {#each view.protocol?.producerStates.filter(({ partition }) => partition === partitionName(lane)) ??
-        [] as state}
+      {#each view.protocol?.producerStates.filter(
+        ({ partition }) => !hasSideLabels && partition === partitionName(lane),
+      ) ?? [] as state}
         {@const label = t('system.producerState', { ...state, lastSequence: String(state.lastSequence) })}
         {#if controls}
           <button
@@ -248,7 +255,7 @@
   .partition + .partition {
     margin-top: 6px;
   }
-  .empty {
+  .flat {
     display: grid;
     grid-template-columns: minmax(0, max-content) minmax(96px, 1fr);
     gap: 12px;

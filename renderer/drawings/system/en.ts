@@ -95,7 +95,6 @@ export const systemEn = {
   'waiting.field':
     '{field, select, producerId {PID} epoch {epoch} sequence {sequence} other {offset}} {value}',
   'waiting.delivered': 'delivered',
-  'waiting.next': 'up next',
   'waiting.abandoned': 'its {phase, select, request {sender} other {receiver}} no longer waits',
   'waiting.repeated': 'retries until the transaction is complete',
   'waiting.more': 'and {count, number} more',

@@ -96,7 +96,6 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'waiting.field':
     '{field, select, producerId {PID} epoch {에포크} sequence {시퀀스} other {오프셋}} {value}',
   'waiting.delivered': '전달됨',
-  'waiting.next': '전달 차례',
   'waiting.abandoned': '{phase, select, request {보낸} other {받을}} 쪽은 더 기다리지 않음',
   'waiting.repeated': '트랜잭션이 완료될 때까지 재시도',
   'waiting.more': '외 {count, number}개',

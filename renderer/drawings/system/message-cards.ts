@@ -23,8 +23,6 @@ export interface MessageCard {
   readonly destinations: readonly SystemNode[];
   /** The client or coordinator that sent the request. */
   readonly sender: SystemNode;
-  /** True for the oldest of several messages. */
-  readonly isNext: boolean;
   readonly isDelivered: boolean;
   readonly message: WaitingMessage | undefined;
 }
@@ -42,7 +40,6 @@ export function listMessageCards(protocol: ProtocolView | null): MessageCard[] {
       origins,
       destinations,
       sender: from,
-      isNext: message === waiting[0] && messages.length > 1,
       isDelivered: index === 0 && delivered !== undefined,
       message,
     };

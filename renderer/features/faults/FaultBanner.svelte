@@ -20,11 +20,8 @@
   const rules = $derived(source.isLive ? faults.value.rules : []);
   const isWaiting = $derived(labWindow.workspace !== 'sandbox' && held.length > 0);
   const brokerState = $derived(session.lab?.broker.state ?? 'running');
-  const brokers = $derived(session.lab?.brokers ?? []);
-  const count = $derived(brokers.length || 1);
-  // The transaction log has min.insync.replicas=2 on a cluster.
-  const isAlone = $derived(count > 1 && brokers.filter(({ state }) => state === 'running').length === 1);
-  const isDown = $derived(source.isLive && (brokerState !== 'running' || isAlone));
+  const count = $derived(session.brokerCount || 1);
+  const isDown = $derived(source.isLive && session.isClusterDown);
   let isExpanded = $state(false);
 
   function showMessages(): void {
@@ -39,7 +36,7 @@
       <div class="down">
         <PowerOff size={16} aria-hidden="true" />
         <p role="alert">
-          {#if isAlone}
+          {#if brokerState === 'running'}
             <b>{t('broker.alone', { count })}</b> {t('broker.alone.detail')}
           {:else}
             <b>{count > 1 ? t('broker.none') : t('broker.state', { state: brokerState })}</b>
@@ -48,7 +45,8 @@
         </p>
         <Button
           size="small"
-          kind="primary"
+          kind={labWindow.workspace === 'sandbox' ? 'normal' : 'primary'}
+          name="startBrokers"
           disabled={cursor.isPast}
           isBusy={brokerState === 'starting' || brokerState === 'stopping'}
           onclick={() => labWindow.attempt(() => session.call('broker.start', null))}
@@ -91,6 +89,7 @@
         <Button
           size="small"
           kind="quiet"
+          name="clearFault-{fault.id}"
           icon={X}
           disabled={cursor.isPast}
           onclick={() => labWindow.attempt(() => session.call('faults.remove', { id: fault.id }))}

@@ -43,7 +43,7 @@
       )}
       <Button
         size="small"
-        name={preset.kind}
+        name="{preset.kind}-{clientId}"
         isPressed={active !== undefined}
         disabled={preset.kind === 'loseResponse' && !expectsAcks && active === undefined}
         title={t(`fault.hint.${preset.kind}`)}
@@ -59,7 +59,6 @@
       )}
       <Button
         size="small"
-        name="offsetCommit"
         isPressed={active !== undefined}
         disabled={offsetCommit === null}
         title={offsetCommit ? t('fault.hint.offsetCommit', offsetCommit) : t('fault.hint.noOffsetCommit')}

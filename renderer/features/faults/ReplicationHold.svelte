@@ -17,7 +17,7 @@
 
 <Button
   size="small"
-  name="replication"
+  name={active ? 'releaseReplication' : 'holdReplication'}
   disabled={cursor.isPast}
   isPressed={active !== undefined}
   title={t('fault.hint.replication')}

@@ -8,12 +8,14 @@
   import Button from '../../ui/controls/Button.svelte';
   import TermText from '../../ui/terms/TermText.svelte';
   import { formatCondition, formatHeadline, formatMoment } from '../story/moments/format-moment.ts';
+  import { useRecipes } from './recipes/recipe-store.svelte.ts';
   import { useSandbox } from './sandbox-store.svelte.ts';
 
   const { children }: { readonly children: Snippet } = $props();
   const labWindow = useLabWindow();
   const { labStore, session, opener } = labWindow;
   const sandbox = useSandbox();
+  const recipes = useRecipes();
   const translator = useText();
   const { t } = translator;
   const hasClients = $derived(Boolean(labStore.system.value?.clients.length));
@@ -30,6 +32,10 @@
     const ids = labStore.sandboxProcesses.map(({ settings }) => settings.transactionalId);
     return ids.find((id) => id === values?.['transactionalId']);
   });
+  /** A recipe about fencing leaves a transaction open on purpose, and its bar needs the attention. */
+  const isBesideThePoint = $derived(
+    recipes.isRunning && recipes.run?.recipe.subject === 'fencing' && sandbox.condition?.name === 'blocked',
+  );
   const lastRun = $derived(opener.savedRuns.value?.files.find(({ isOfLastVisit }) => isOfLastVisit));
   const { headline, detail } = $derived(
     isRestored ? formatRestored() : moment ? formatMoment(moment, t) : formatInvitation(),
@@ -88,7 +94,7 @@
         {/if}
       {/each}
       {error}
-      {#if sandbox.condition && !leftOpenId}
+      {#if sandbox.condition && !isBesideThePoint && !leftOpenId}
         <span class="condition"><TermText text={formatCondition(sandbox.condition, t)} /></span>
       {/if}
     </p>

@@ -4,19 +4,14 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
-  import { setHighlight } from '../../ui/controls/highlight.ts';
   import KnownContent from '../../ui/KnownContent.svelte';
-  import Dialog from '../../ui/overlays/Dialog.svelte';
   import Panel from '../../ui/Panel.svelte';
   import BackToLesson from '../course/lesson/BackToLesson.svelte';
   import RejectedWriteList from '../processes/inspector/RejectedWriteList.svelte';
-  import BrokerCountDialog from '../settings/BrokerCountDialog.svelte';
   import Headline from './Headline.svelte';
   import ProducerDialog from './producer/ProducerDialog.svelte';
-  import RecipeGuide from './recipes/RecipeGuide.svelte';
-  import RecipeList from './recipes/RecipeList.svelte';
+  import RecipeBar from './recipes/RecipeBar.svelte';
   import { useRecipes } from './recipes/recipe-store.svelte.ts';
-  import { getControlName } from './recipes/recipes.ts';
   import SandboxTabs from './SandboxTabs.svelte';
   import { useSandbox } from './sandbox-store.svelte.ts';
 
@@ -25,25 +20,21 @@
   const sandbox = useSandbox();
   const text = useText();
   const recipes = useRecipes();
-  let isSuggestionsOpen = $state(false);
-
-  setHighlight(() => {
-    const step = recipes.step.value;
-    if (step === null || cursor.isPast) return undefined;
-    return recipes.isShown ? getControlName(step) : 'showRecipe';
-  });
 </script>
 
 <h1 class="sr-only">{text.t('area.sandbox')}</h1>
 <KnownContent known={(labStore.processes.isLoaded ? labStore.system : labStore.processes).known}>
   <Headline>
     <BackToLesson />
-    <Button disabled={cursor.isPast} onclick={() => (isSuggestionsOpen = true)}
+    <Button disabled={cursor.isPast} onclick={() => (recipes.isListOpen = true)}
       >{text.t('sandbox.suggestions')}</Button
     >
   </Headline>
+  {#if labWindow.presented === null}
+    <RecipeBar />
+  {/if}
   <SandboxTabs>
-    <RecipeGuide />
+    <span class="space"></span>
     {#if labStore.autoProducers.length > 0}
       <Button
         size="small"
@@ -60,17 +51,7 @@
     </Panel>
   {/if}
 </KnownContent>
-{#if isSuggestionsOpen}
-  <Dialog bind:isOpen={isSuggestionsOpen} title={text.t('sandbox.suggestions')} width={720}>
-    <RecipeList onSelect={() => (isSuggestionsOpen = false)} />
-  </Dialog>
-{:else if recipes.unconfirmed}
-  {@const recipe = recipes.unconfirmed}
-  <BrokerCountDialog
-    onRestart={() => recipes.restartWith(recipe)}
-    onClose={() => (recipes.unconfirmed = null)}
-  />
-{:else if sandbox.producerDialog}
+{#if sandbox.producerDialog}
   <ProducerDialog {...sandbox.producerDialog} />
 {/if}
 

@@ -66,7 +66,7 @@
 {#snippet placeholder(name: SystemColumn)}
   <p class="faint" data-no-image>{t(`sandbox.empty.${name}`)}</p>
   {#if name === 'broker' && !labWindow.isPresenting}
-    <RecipeList />
+    <RecipeList only="fencing" />
   {/if}
 {/snippet}
 

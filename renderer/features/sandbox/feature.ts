@@ -3,8 +3,15 @@ import Plus from '@lucide/svelte/icons/plus';
 import type { FeatureFactory } from '../../app/feature.ts';
 import LabScreen from '../processes/LabScreen.svelte';
 import ContinueDialog from './copy/ContinueDialog.svelte';
+import RecipeDialogs from './recipes/RecipeDialogs.svelte';
 import { RecipeStore, setRecipes } from './recipes/recipe-store.svelte.ts';
 import { SandboxStore, setSandbox } from './sandbox-store.svelte.ts';
+
+/** The events that can add a moment. */
+const STORY_EVENTS = [
+  ...(['process', 'producer', 'client', 'frame', 'produce', 'fault', 'recording'] as const),
+  ...(['broker', 'cluster', 'topic', 'partition', 'replica', 'log', 'txn', 'group'] as const),
+];
 
 /** Registers the Sandbox area. */
 export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
@@ -26,20 +33,11 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
       screen: { component: LabScreen },
       whyUnavailable: () => (labWindow.source.openedId === undefined ? undefined : t('source.needsCluster')),
     },
-    overlays: [ContinueDialog],
+    overlays: [ContinueDialog, RecipeDialogs],
     views: [
       { view: sandbox.externalClients, invalidatedBy: ['client', 'frame', 'fault', 'topic', 'txn'] },
-      {
-        view: sandbox.headline,
-        invalidatedBy: [
-          ...(['process', 'producer', 'client', 'frame', 'produce', 'fault', 'recording'] as const),
-          ...(['broker', 'cluster', 'topic', 'partition', 'replica', 'log', 'txn', 'group'] as const),
-        ],
-      },
-      {
-        view: recipes.step,
-        invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'group', 'topic', 'frame'],
-      },
+      { view: sandbox.headline, invalidatedBy: STORY_EVENTS },
+      { view: recipes.progress, invalidatedBy: STORY_EVENTS },
     ],
     onEvents({ isIdle }) {
       // An empty Fetch can be the first sign of an external client's topic.

@@ -72,6 +72,7 @@ export class SnapshotsStore {
   exportedFile: ExportedFileView | null = $state.raw(null);
   /** Name of the file being saved. */
   savingName = $state('');
+  #isPreset = false;
   readonly #session: LabSession;
   readonly #source: SourceStore;
   readonly #dependencies: DraftDependencies;
@@ -123,15 +124,23 @@ export class SnapshotsStore {
     this.draft.editedPin = null;
   }
 
-  /** Opens the dialog. It shows an earlier selection, which would otherwise narrow the export unnoticed. */
-  openDialog(run: ExportedRun | undefined): void {
+  /**
+   * Opens the dialog. It shows an earlier selection, which would otherwise narrow the export unnoticed.
+   * @param topics Replaces that selection, for this export only.
+   */
+  openDialog(run: ExportedRun | undefined, topics?: readonly string[]): void {
+    if (topics !== undefined || this.#isPreset) this.clear();
+    this.#isPreset = topics !== undefined;
     this.isDialogOpen = true;
     this.isSelectionShown = this.isNarrowed || this.parts.length < SNAPSHOT_ARCHIVE_PARTS.length;
+    this.topics = topics ?? this.topics;
     this.plan.clear();
-    this.chooseRun(run);
+    this.run = run;
+    this.#replan();
   }
 
   chooseRun(run: ExportedRun | undefined): void {
+    if (this.#isPreset) this.topics = [];
     this.run = run;
     this.#replan();
   }

@@ -4,7 +4,7 @@
   import type { HTMLButtonAttributes } from 'svelte/elements';
   import type { Icon } from '../icon.ts';
   import Spinner from '../Spinner.svelte';
-  import { useHighlight } from './highlight.ts';
+  import { type Highlight, useHighlight } from './highlight.ts';
 
   interface Props extends Omit<HTMLButtonAttributes, 'children'> {
     readonly kind?: 'normal' | 'primary' | 'quiet' | 'danger';
@@ -37,8 +37,8 @@
     disabled = false,
     ...rest
   }: Props = $props();
-  const getHighlightedName = useHighlight();
-  const isHighlighted = $derived(Boolean(rest.name) && rest.name === getHighlightedName?.());
+  const getHighlight = useHighlight();
+  const isNamed = (part: keyof Highlight) => Boolean(rest.name) && rest.name === getHighlight()[part];
 
   function ignoreRepeatedClick(event: MouseEvent): void {
     if (isRepeatable || event.detail <= 1) return;
@@ -53,12 +53,12 @@
 
 <button
   type="button"
-  aria-current={isHighlighted ? 'step' : undefined}
+  aria-current={isNamed('ring') ? 'step' : undefined}
   {...rest}
   data-no-image
-  class={['button', kind, size]}
+  class={['button', isNamed('primary') ? 'primary' : kind, size]}
   aria-pressed={isPressed}
-  aria-busy={isBusy || undefined}
+  aria-busy={isBusy || rest['aria-busy'] || undefined}
   aria-disabled={isBusy || rest['aria-disabled'] || undefined}
   {disabled}
   onclickcapture={ignoreRepeatedClick}
@@ -164,8 +164,8 @@
   }
   .button[aria-current="step"] {
     box-shadow:
-      0 0 0 2px var(--accent),
-      0 0 0 7px color-mix(in srgb, var(--accent) 30%, transparent);
+      0 0 0 1px var(--bg-2),
+      0 0 0 3px var(--brand);
   }
   .primary kbd {
     border-color: color-mix(in srgb, currentColor 40%, transparent);

@@ -1,15 +1,21 @@
 import { getContext, setContext } from 'svelte';
 
-type GetName = () => string | undefined;
+/** The controls to press next, by their `name`. */
+export interface Highlight {
+  /** The button that is drawn as the primary one. */
+  readonly primary?: string | undefined;
+  /** Another control that does the same, and gets a ring. */
+  readonly ring?: string | undefined;
+}
 
 const KEY = Symbol('highlight');
 
-/** Highlights the descendant `Button` whose `name` the function returns, as the next one to press. */
-export function setHighlight(getName: GetName): void {
-  setContext(KEY, getName);
+/** Highlights the descendant controls that the function names. */
+export function setHighlight(getHighlight: () => Highlight): void {
+  setContext(KEY, getHighlight);
 }
 
-/** Returns the function of the nearest `setHighlight`, if there is one. */
-export function useHighlight(): GetName | undefined {
-  return getContext(KEY);
+/** Returns the function of the nearest `setHighlight`, or one that names no control. */
+export function useHighlight(): () => Highlight {
+  return getContext(KEY) ?? (() => ({}));
 }

@@ -37,6 +37,8 @@ export async function expectAgreement(
     for (const lane of shown.lanes) expect(lane).toEqual(lanes[lane.name]);
     checkCoordinators(ledger, shown.coordinators);
     checkConnectors(ledger, await readConnectors(ui.page));
+    const dark = await ui.page.locator('button.primary').all();
+    expect([[], [true]]).toContainEqual(await Promise.all(dark.map((button) => button.isEnabled())));
   }).toPass(POLLING);
   await expect(async () => {
     const shown = await readSandbox(context, topics);

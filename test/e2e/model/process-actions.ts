@@ -158,7 +158,7 @@ function listTransactionActions(
     },
     {
       name: 'Second instance',
-      weight: canStartProducer(ledger) && isWritten && 3,
+      weight: canStartProducer(ledger) && isWritten && !(state === 'dead' && isStale) && 3,
       run: async () => ledger.startProducer({ ...producer, label: (await ui.startSecondInstance(card)).id }),
     },
   ];

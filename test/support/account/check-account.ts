@@ -10,6 +10,7 @@ import { formatCondition, formatMoment } from '../../../renderer/features/story/
 import { createTranslator } from '../../../renderer/i18n/messages.svelte.ts';
 import { SimLab } from '../lab/sim-lab.ts';
 import { type Action, type Button, ButtonModel } from './button-model.ts';
+import { checkNextAction } from './check-next-action.ts';
 
 const { topic } = DEFAULT_SETTINGS;
 const IDS = { producer: 'payment-service-1', processor: 'enricher-1' };
@@ -97,6 +98,7 @@ async function checkPresent(calls: LabHandlers, model: ButtonModel): Promise<voi
     calls: processes[index]?.availableCommands.filter((call) => ['send', 'commit', 'abort'].includes(call)),
   }));
   expect(cards).toEqual(model.listCards());
+  await checkNextAction(calls);
 }
 
 /** Checks that each slide has the rewound headline, and a picture with nothing that happened later. */

@@ -12,12 +12,13 @@
     readonly action: ProcessAction;
     /** Defaults to whether the process lists the command as available. */
     readonly isEnabled?: boolean | undefined;
-    readonly isPrimary?: boolean;
+    /** The name by which it can be highlighted. */
+    readonly name?: string;
     readonly icon?: Icon;
     readonly title?: string | undefined;
   }
 
-  const { process, action, isEnabled, isPrimary = false, icon, title }: Props = $props();
+  const { process, action, isEnabled, name, icon, title }: Props = $props();
   const labWindow = useLabWindow();
   const text = useText();
   let runningAction = $state<ProcessAction | null>(null);
@@ -38,8 +39,7 @@
 
 <Button
   size="small"
-  kind={isPrimary ? 'primary' : 'normal'}
-  name={action}
+  {name}
   {icon}
   {title}
   isBusy={runningAction === action && !isStepped}

@@ -35,7 +35,7 @@
 
 <Button
   size="small"
-  kind={kind === 'producer' && sandbox.selectedId === undefined ? 'primary' : 'normal'}
+  name="add-{kind}"
   icon={Plus}
   aria-label={t(`sandbox.add.${kind}`)}
   title={t(`sandbox.add.${kind}.hint`)}

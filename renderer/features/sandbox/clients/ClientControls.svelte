@@ -1,10 +1,9 @@
 <script lang="ts">
-  /** The buttons on a client's card: its main actions or, on an open card, all of them. */
+  /** The buttons on a client's card: its main actions or, on an open card, all of them. A dead client has only those that apply. */
   import type { SystemClient } from '#core/lab-api/views/system-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import { setHighlight, useHighlight } from '../../../ui/controls/highlight.ts';
   import TextField from '../../../ui/controls/TextField.svelte';
   import type { ProcessAction } from '../../processes/lab-store.svelte.ts';
   import CommandButton from '../../processes/process/CommandButton.svelte';
@@ -12,31 +11,33 @@
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import ClientOptions from './ClientOptions.svelte';
   import { findCardHint } from './card-hint.ts';
-  import { findNextAction } from './next-action.ts';
 
   const { client, isOpen }: { readonly client: SystemClient; readonly isOpen: boolean } = $props();
   const { labStore, cursor, session } = useLabWindow();
   const sandbox = useSandbox();
   const { t } = useText();
   const process = $derived(labStore.findProcess(client.id));
-  const draft = $derived(process?.role === 'producer' ? sandbox.getDraft(process) : undefined);
+  const draft = $derived(
+    process?.role === 'producer' && process.state !== 'dead' ? sandbox.getDraft(process) : undefined,
+  );
   const records = $derived(draft && parseDraft(draft));
-  const isSelected = $derived(sandbox.selectedId === client.id);
   // The options of an external program stay open for its next run.
   const optionsKey = $derived(process ? client.id : client.clientId);
-  const isExpanded = $derived(sandbox.expanded.has(optionsKey));
+  const isExpanded = $derived(isOpen && sandbox.expanded.has(optionsKey));
   const isTransactional = $derived(client.transactionalId !== null);
   /** While auto-send runs the transactions, the user cannot. */
   const isManual = $derived(!isTransactional || !process?.settings.transactionsPerSecond);
-  const next = $derived(
-    process && isSelected && sandbox.stepping.waiting.length === 0 ? findNextAction(process) : undefined,
+  const isDead = $derived(process?.state === 'dead');
+  const hasSuccessor = $derived(
+    labStore.sandboxProcesses.some(
+      ({ state, fencing, settings }) =>
+        state !== 'dead' && !fencing && settings.transactionalId === client.transactionalId,
+    ),
   );
   const latestCall = $derived(
     labStore.system.value?.protocol?.calls.find((each) => each.process === client.id),
   );
   const hint = $derived(process && session.lab && findCardHint(process, session.lab, latestCall));
-  const getHighlighted = useHighlight();
-  setHighlight(() => (isSelected ? getHighlighted?.() : undefined));
   let focused: HTMLElement | undefined;
 
   // A button that its own action disables, such as Commit, would leave the keyboard focus on the page's body.
@@ -52,24 +53,47 @@
     sandbox.selectClient(client);
     if (process) void sandbox.sendDraft(process, 'producers.send');
   }
+
+  function toggleOptions(): void {
+    sandbox.expanded[isExpanded ? 'delete' : 'add'](optionsKey);
+    if (!isOpen) sandbox.pinClient(client);
+  }
 </script>
 
 {#snippet command(action: ProcessAction, isEnabled?: boolean, title?: string)}
   {#if process}
-    <CommandButton {process} {action} {isEnabled} {title} isPrimary={action === next} />
+    <CommandButton {process} {action} {isEnabled} {title} name="{action}-{process.id}" />
   {/if}
+{/snippet}
+
+{#snippet more()}
+  <Button
+    size="small"
+    kind="quiet"
+    title={t('sandbox.more.hint')}
+    aria-expanded={isExpanded}
+    onclick={toggleOptions}
+    >{t('sandbox.more')}</Button
+  >
 {/snippet}
 
 <!-- Opposite actions share one element, so that keyboard focus survives the state change. -->
 {#snippet lifecycle()}
-  {@const isDead = process?.state === 'dead'}
   {@const toggle = process?.state === 'paused' ? 'resume' : 'pause'}
-  {@render command(
-    isDead ? 'dismiss' : toggle,
-    isDead || undefined,
-    process?.pauseMethod === 'pipe' && !isDead && toggle === 'pause' ? t('process.pausesByPipe') : undefined,
-  )}
+  {#if !isDead}
+    {@render command(
+      toggle,
+      undefined,
+      process?.pauseMethod === 'pipe' && toggle === 'pause' ? t('process.pausesByPipe') : undefined,
+    )}
+  {/if}
   {@render command(isDead ? 'restart' : 'kill')}
+  {#if isTransactional && (isDead ? !hasSuccessor : isOpen)}
+    {@render command('startSecondInstance', undefined, t('sandbox.secondInstanceHint'))}
+  {/if}
+  {#if isDead}
+    {@render more()}
+  {/if}
 {/snippet}
 
 <div class="controls" onfocusin={({ target }) => (focused = target as HTMLElement)}>
@@ -78,8 +102,7 @@
       {#if draft}
         <Button
           size="small"
-          kind={next === 'send' && isManual ? 'primary' : 'normal'}
-          name="send"
+          name="send-{client.id}"
           isRepeatable
           disabled={cursor.isPast ||
             !isManual ||
@@ -120,7 +143,7 @@
       {/if}
     </div>
   {/if}
-  {#if isOpen}
+  {#if isOpen && !isDead}
     <div class="row">
       {#if isTransactional || !draft}
         {@render command('commit', isManual && undefined)}
@@ -131,22 +154,12 @@
         {@render command('abort', isManual && undefined)}
       {/if}
       <span class="space"></span>
-      <Button
-        size="small"
-        kind="quiet"
-        title={t('sandbox.more.hint')}
-        aria-expanded={isExpanded}
-        onclick={() => sandbox.expanded[isExpanded ? 'delete' : 'add'](optionsKey)}
-        >{t('sandbox.more')}</Button
-      >
+      {@render more()}
     </div>
+  {/if}
+  {#if isOpen}
     {#if process}
-      <div class="row lifecycle">
-        {@render lifecycle()}
-        {#if isTransactional}
-          {@render command('startSecondInstance', undefined, t('sandbox.secondInstanceHint'))}
-        {/if}
-      </div>
+      <div class="row lifecycle">{@render lifecycle()}</div>
     {/if}
     {#if isExpanded}
       <ClientOptions {client} />
@@ -185,7 +198,7 @@
     align-items: center;
     gap: 3px;
   }
-  .lifecycle {
+  .row + .lifecycle {
     padding-top: 6px;
     border-top: 1px solid var(--line);
   }

@@ -6,6 +6,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import FaultControls from '../../faults/FaultControls.svelte';
+  import CommandButton from '../../processes/process/CommandButton.svelte';
   import SendOptions from '../producer/SendOptions.svelte';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import ExternalClientPanel from './ExternalClientPanel.svelte';
@@ -63,6 +64,9 @@
       <Button size="small" onclick={() => selection.select({ kind: 'process', process: id })}
         >{t('sandbox.details')}</Button
       >
+      {#if process.state === 'dead'}
+        <CommandButton {process} action="dismiss" isEnabled />
+      {/if}
     </div>
   {/if}
 </div>

@@ -66,7 +66,7 @@
     {/if}
     <Button
       size="small"
-      name="sendTombstone"
+      name="sendTombstone-{process.id}"
       title={t('compose.tombstoneHint', { placeholder: '{n}' })}
       disabled={labWindow.cursor.isPast || draft.isKeyNull || !process.availableCommands.includes('send')}
       onclick={() => void sandbox.sendTombstone(process)}

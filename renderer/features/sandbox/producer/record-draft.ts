@@ -1,4 +1,4 @@
-import type { ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
+import type { ProcessView, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import { parseInteger, parsePairs } from '../parse-fields.ts';
 
 const RECORD_COUNT_MAX = 1000;
@@ -15,6 +15,11 @@ export interface RecordDraft {
   count: string;
   /** Auto-mode sends per second. */
   rate: string;
+}
+
+/** Returns what Send sends while the draft of a new producer is unchanged. */
+export function getDefaultRecords({ settings }: ProcessView) {
+  return { count: settings.recordsPerTransaction, template: settings.template ?? DEFAULT_TEMPLATE };
 }
 
 /** Returns the initial composer fields of a producer. */

@@ -4,16 +4,18 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import { useRecipes } from './recipe-store.svelte.ts';
-  import { RECIPES } from './recipes.ts';
+  import { RECIPES, type Recipe } from './recipes.ts';
 
-  const { onSelect }: { readonly onSelect?: () => void } = $props();
+  /** `only` limits the list to one subject. */
+  const { only }: { readonly only?: Recipe['subject'] } = $props();
+  const listed = $derived(RECIPES.filter(({ subject }) => subject === (only ?? subject)));
   const recipes = useRecipes();
   const { session, cursor } = useLabWindow();
   const text = useText();
 </script>
 
 <ul aria-label={text.t('sandbox.suggestions')}>
-  {#each groupBy(RECIPES, ({ subject }) => subject) as [subject, members] (subject)}
+  {#each groupBy(listed, ({ subject }) => subject) as [subject, members] (subject)}
     <li>
       <h3>{text.t(`recipe.subject.${subject}`)}</h3>
       <ul>
@@ -24,7 +26,7 @@
               type="button"
               disabled={isUnsupported || cursor.isPast || recipes.starting !== null}
               onclick={() => {
-                onSelect?.();
+                recipes.isListOpen = false;
                 void recipes.start(recipe);
               }}
             >

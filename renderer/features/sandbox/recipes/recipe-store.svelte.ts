@@ -1,52 +1,57 @@
-import { createContext } from 'svelte';
-import { findFreeName } from '#core/base/free-name.ts';
+import { createContext, untrack } from 'svelte';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import { LiveView } from '../../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import type { Bookmark } from '../../course/course-store.svelte.ts';
+import type { CallLab } from '../next/sandbox-action.ts';
+import { getDefaultRecords, parseDraft } from '../producer/record-draft.ts';
 import type { SandboxStore } from '../sandbox-store.svelte.ts';
-import { RECIPES, type Recipe, type RecipeStep } from './recipes.ts';
+import type { RecipeProgress } from './recipe-progress.ts';
+import { endRun, type RecipeRun, readProgress, startRun } from './recipe-run.ts';
+import { RECIPES, type Recipe } from './recipes.ts';
 
-/** The sessionStorage key of the recipe to start, and of the lesson to return to, after the page reloads with three brokers. */
+/** The sessionStorage key of the recipe to start, and of the lesson or the presenter view to return to, after the page reloads with three brokers. */
 const PENDING_KEY = 'fencepost.pendingRecipe';
-const RECORDS_MAX = 32;
 
-/** Starts recipes, and follows the one in progress. */
+/** Starts recipes, and follows the one in progress. Create it during component initialisation. */
 export class RecipeStore {
-  /** The recipe in progress and its process. */
-  active: { readonly recipe: Recipe; readonly process: ProcessView } | null = $state.raw(null);
+  /** The run that the bar shows. */
+  run: RecipeRun | null = $state.raw(null);
+  /** Whether "Things to try" is open. */
+  isListOpen = $state(false);
   /** The recipe whose clients or brokers are starting. */
   starting: Recipe | null = $state.raw(null);
   /** The recipe that waits for the user to confirm the switch to three brokers. */
   unconfirmed: Recipe | null = $state.raw(null);
-  /** The next step in the present. Null if there is no recipe or its process was removed. */
-  readonly step: LiveView<RecipeStep | null> = new LiveView(null, () => this.#loadStep());
-  /** The clients of the latest recipe, which outlast its guidance. */
-  #started: readonly ProcessView[] = [];
+  /** The progress of `run` in the present. */
+  readonly progress: LiveView<RecipeProgress | null> = new LiveView(null, () => this.#loadProgress());
+  /** The latest run, whose clients outlast its bar. */
+  #latest: RecipeRun | undefined;
   readonly #labWindow: LabWindow;
   readonly #sandbox: SandboxStore;
+  readonly #call: CallLab = (name, input) => this.#labWindow.session.call(name, input);
 
   constructor(labWindow: LabWindow, sandbox: SandboxStore) {
     this.#labWindow = labWindow;
     this.#sandbox = sandbox;
+    let followedId: string | undefined;
+    // Follow the steps from one client to another, but keep the user's selection otherwise.
+    $effect(() => {
+      const id = this.#actor?.id ?? followedId;
+      if (id !== followedId) untrack(() => this.showClient());
+      followedId = id;
+    });
   }
 
-  /** The client whose controls the next step needs. */
-  get processId(): string | undefined {
-    return this.step.value?.processId ?? this.active?.process.id;
+  get isRunning(): boolean {
+    return this.progress.value?.status === 'running';
   }
 
-  /** Whether the sandbox shows the controls that the next step needs. */
-  get isShown(): boolean {
-    const { selectedId, tab, expanded } = this.#sandbox;
-    if (this.#isUnderMore && !expanded.has(selectedId ?? '')) return false;
-    if (this.active?.recipe.needs === 'control' && tab !== 'system') return false;
-    return selectedId === this.processId && (this.active?.recipe.tab !== 'replicas' || tab === 'replicas');
-  }
-
-  get #isUnderMore(): boolean {
-    const name = this.step.value?.name;
-    return name === 'loseResponse' || name === 'loseRequest' || name === 'sendTombstone';
+  /** The client that the step acts on, if any. */
+  get #actor(): ProcessView | undefined {
+    const progress = this.progress.value;
+    const action = progress?.status === 'running' ? progress.action : undefined;
+    return action && 'process' in action ? action.process : undefined;
   }
 
   /** Opens the sandbox on a recipe. If that recipe is in progress, it continues. */
@@ -54,9 +59,8 @@ export class RecipeStore {
     const { labStore } = this.#labWindow;
     this.#labWindow.openLab('sandbox');
     // Until now the processes were those of another source, such as a lesson's run.
-    await Promise.all([labStore.reloadClients(), this.step.reload()]);
-    const step = this.active?.recipe === recipe ? this.step.value : null;
-    if (step !== null && step.name !== 'done') this.show();
+    await Promise.all([labStore.reloadClients(), this.progress.reload()]);
+    if (this.run?.recipe === recipe && this.isRunning) this.#show(recipe);
     else await this.start(recipe);
   }
 
@@ -74,10 +78,11 @@ export class RecipeStore {
   /** Restarts the lab with three brokers, which reloads the page, and then starts a recipe. Returns false on failure. */
   async restartWith(recipe: Recipe): Promise<boolean> {
     this.starting = recipe;
+    const { course, isPresenting } = this.#labWindow;
     const isRestarting = await this.#labWindow.attempt(() => {
       sessionStorage.setItem(
         PENDING_KEY,
-        JSON.stringify({ id: recipe.id, lesson: this.#labWindow.course.bookmark }),
+        JSON.stringify({ id: recipe.id, lesson: course.bookmark, isPresenting }),
       );
       return this.#labWindow.session.call('lab.setBrokerCount', { brokerCount: 3 });
     });
@@ -90,24 +95,37 @@ export class RecipeStore {
 
   /** Starts the recipe for which the lab was restarted, unless three brokers failed to start. */
   startPending(): void {
-    const { id, lesson } = takePendingRecipe();
+    const { id, lesson, isPresenting } = takePendingRecipe();
     const recipe = RECIPES.find((each) => each.id === id);
     if (recipe !== undefined && this.#labWindow.session.brokerCount > 1) void this.start(recipe);
+    if (isPresenting) this.#labWindow.isPresenting = true;
     if (lesson) void this.#labWindow.course.restore(lesson);
   }
 
-  /** Selects the client and the tab of the next step. */
-  show(): void {
-    if (this.active === null || this.processId === undefined) return;
-    this.#sandbox.pinClient({ id: this.processId });
-    this.#sandbox.tab = this.active.recipe.tab ?? 'system';
-    if (this.active.recipe.expandsCard) this.#sandbox.expanded.add(this.processId);
+  /** Selects the client of the step, so that the picture shows its result. */
+  showClient(): void {
+    const client = this.#actor ?? this.run?.process;
+    if (client === undefined) return;
+    this.#sandbox.pinClient(client);
+    this.#sandbox.selectedTopicName = null;
   }
 
-  /** Ends the guidance. The recipe's topics stay, and so do its clients until the next recipe starts. */
+  /** Returns the records of a step's Send: the user's draft, unless it is invalid or the result depends on the recipe's own. */
+  getRecords(process: ProcessView): ReturnType<typeof getDefaultRecords> {
+    const draft = parseDraft(this.#sandbox.getDraft(process));
+    return typeof draft === 'string' || this.run?.recipe.template ? getDefaultRecords(process) : draft;
+  }
+
+  /** Closes the bar. The recipe's topics stay, and so do its clients until the next recipe starts. */
   close(): void {
-    this.active = null;
-    this.step.clear();
+    this.run = null;
+    this.progress.clear();
+  }
+
+  #show({ tab = 'system', expandsCard }: Recipe): void {
+    this.showClient();
+    this.#sandbox.tab = tab;
+    if (expandsCard && this.run) this.#sandbox.expanded.add(this.run.process.id);
   }
 
   #isLabInUse(): boolean {
@@ -117,105 +135,34 @@ export class RecipeStore {
   }
 
   async #startClients(recipe: Recipe): Promise<void> {
-    const { labStore, session, selection } = this.#labWindow;
+    const { labStore, selection } = this.#labWindow;
     const defaults = this.#sandbox.suggestSettings(recipe.isTransactional ? 'transactional' : 'idempotent');
-    // A recipe gets its own topic, where earlier records cannot be mistaken for its result.
     const topic = this.#sandbox.topic ? labStore.suggestName(recipe.topic ?? recipe.id) : defaults.topic;
-    const settings = {
-      ...defaults,
-      topic,
-      template: recipe.template,
-      config: { ...defaults.config, ...recipe.config },
-    };
-    const topics = [{ name: topic, partitions: recipe.partitionCount ?? 1, configs: recipe.topicConfigs }];
     if (this.#sandbox.stepping.state.isOn) await this.#sandbox.stepping.toggle();
-    await this.#removeClients();
-    const [producer] = await session.call('sandbox.load', { topics, producers: [settings] });
-    if (producer === undefined) return;
-    this.#sandbox.selectedTopicName = null;
-    const process = recipe.hasProcessor ? await this.#startProcessor(producer.settings.topic) : producer;
-    this.#started = [producer, process];
-    await labStore.reloadClients();
     this.close();
-    this.active = { recipe, process };
-    await this.step.reload();
+    if (this.#latest) await endRun(this.#call, this.#latest);
+    this.#latest = await startRun(this.#call, recipe, { ...defaults, topic });
+    await labStore.reloadClients();
+    this.run = this.#latest;
+    await this.progress.reload();
     selection.clear();
-    this.show();
+    this.#show(recipe);
   }
 
-  /** Removes the previous recipe's clients and their second instances, which have the same settings. */
-  async #removeClients(): Promise<void> {
-    const { session, labStore } = this.#labWindow;
-    const isOfRecipe = ({ id, startedAtMs, settings }: ProcessView) =>
-      this.#started.some((own) =>
-        own.id === id
-          ? own.startedAtMs === startedAtMs
-          : settings.transactionalId !== null && JSON.stringify(own.settings) === JSON.stringify(settings),
-      );
-    const { value: processes } = await session.call('producers.list', {});
-    for (const { id: process, state, settings, openTransaction } of processes.filter(isOfRecipe)) {
-      if (state !== 'dead') await session.call('producers.kill', { process });
-      // Its timeout would take the next recipe's headline. A remote or stopped coordinator cannot skip to it.
-      if (openTransaction)
-        await labStore.skipToTimeout(settings.transactionalId ?? '').catch(() => undefined);
-      await session.call('producers.dismiss', { process });
-    }
-  }
-
-  #startProcessor(topic: string): Promise<ProcessView> {
-    const { labStore, session } = this.#labWindow;
-    const groupId = findFreeName(`${topic}-enricher`, (name) =>
-      labStore.sandboxProcesses.some(({ settings }) => settings.consumer?.groupId === name),
-    );
-    const output = findFreeName(`${topic}-out`, (name) =>
-      labStore.sandboxTopics.value.some((each) => each.name === name),
-    );
-    return session.call('consumers.start', {
-      topic,
-      groupId,
-      isolation: 'read_committed',
-      commitMode: 'manual',
-      output: { topic: output, transactionalId: labStore.suggestTransactionalId(groupId) },
-    });
-  }
-
-  /** Reads all state at once. The sandbox's own views reload at different times, and a mix of them would suggest wrong steps. */
-  async #loadStep(): Promise<RecipeStep | null> {
-    const { active } = this;
-    if (active === null || this.step.value?.name === 'done') return this.step.value;
-    const { session } = this.#labWindow;
-    const { id, clientId, settings } = active.process;
-    const [processes, moments, diagram, faults, lab, topics, lanes, system] = await Promise.all([
-      session.call('producers.list', {}),
-      session.call('story.moments', { sinceSeq: 0, process: id }),
-      session.call('diagrams.producer', { clientIds: [clientId], topics: [] }),
-      session.call('faults.list', {}),
-      session.call('lab.describe', null),
-      session.call('topics.list', {}),
-      session.call('lanes.list', { topics: [settings.topic], recordsMax: RECORDS_MAX }),
-      session.call('diagrams.system', {}),
-    ]);
-    const process = processes.value.find((each) => each.id === id);
-    if (process === undefined) return null;
-    const inspected = this.#labWindow.inspected.batch;
-    return active.recipe.findStep({
-      process,
-      processes: processes.value,
-      moments: moments.value,
-      stickyRuns: diagram?.stickyRuns ?? [],
-      rules: faults.value.rules,
-      isStepping: faults.value.stepping.isOn,
-      waiting: system?.protocol?.waiting ?? [],
-      retries: system?.protocol?.retries ?? [],
-      brokers: lab.brokers,
-      topic: topics.find(({ name }) => name === settings.topic),
-      lanes: lanes.value,
-      selected: inspected?.topic === settings.topic ? inspected.batch : undefined,
-    });
+  /** An ended run keeps its verdict, whose evidence later actions can remove. Only the result itself replaces a miss. */
+  async #loadProgress(): Promise<RecipeProgress | null> {
+    const before = this.progress.value;
+    if (this.run === null || before?.status === 'reached') return before;
+    const progress = await readProgress(this.#call, this.run);
+    return before?.status === 'missed' && progress.status !== 'reached' ? before : progress;
   }
 }
 
-function takePendingRecipe(): { readonly id?: string; readonly lesson?: Bookmark } {
+function takePendingRecipe(): {
+  readonly id?: string;
+  readonly lesson?: Bookmark;
+  readonly isPresenting?: boolean;
+} {
   try {
     const pending = sessionStorage.getItem(PENDING_KEY);
     sessionStorage.removeItem(PENDING_KEY);

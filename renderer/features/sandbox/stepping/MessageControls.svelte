@@ -16,7 +16,7 @@
     // The pressed button is about to be removed.
     button
       .closest('main')
-      ?.querySelector<HTMLElement>('[name="deliverNext"]')
+      ?.querySelector<HTMLElement>('[name="deliverNext"], [name="recipeStep"]')
       ?.focus({ preventScroll: true });
     void stepping.apply(action, { frame, phase });
   }

@@ -3,16 +3,18 @@
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import Button from '../../../ui/controls/Button.svelte';
   import { useHighlight } from '../../../ui/controls/highlight.ts';
   import Switch from '../../../ui/controls/Switch.svelte';
+  import NextButton from '../next/NextButton.svelte';
+  import { useRecipes } from '../recipes/recipe-store.svelte.ts';
   import { useSandbox } from '../sandbox-store.svelte.ts';
 
   const { session } = useLabWindow();
   const { stepping } = useSandbox();
   const { t } = useText();
   const id = $props.id();
-  const getHighlighted = useHighlight();
+  const getHighlight = useHighlight();
+  const recipes = useRecipes();
   const { isOn, target } = $derived(stepping.state);
   const count = $derived(stepping.waiting.length);
 </script>
@@ -21,23 +23,17 @@
   <label
     for={id}
     title={t(session.lacks('faults') ? 'remoteLab.noFaults' : 'stepping.hint')}
-    aria-current={getHighlighted?.() === 'startStepping' ? 'step' : undefined}
+    aria-current={getHighlight().ring === 'startStepping' && !isOn ? 'step' : undefined}
   >
     <Switch {id} {isOn} onToggle={() => stepping.toggle()} />{t('stepping.name')}
   </label>
   {#if stepping.isActive}
-    <Button
-      size="small"
-      kind="primary"
-      name="deliverNext"
-      keyHint="→"
-      aria-disabled={count === 0}
-      onclick={() => stepping.deliverNext()}
-      >{t('stepping.deliverNext')}</Button
-    >
-    <b>{t('stepping.count', { count })}</b>
+    {#if recipes.run === null || (count > 0 && !recipes.isRunning)}
+      <NextButton size="small" name="deliverNext">{t('stepping.deliverNext')}</NextButton>
+    {/if}
+    <span>{t('stepping.count', { count })}</span>
   {/if}
-  {#if isOn}
+  {#if isOn && !recipes.run}
     {@const scope = target
       ? t('stepping.target', { name: target.transactionalId ?? toProcessLabel(target.process) })
       : t('stepping.noTarget')}
@@ -67,12 +63,14 @@
     opacity: 0.6;
   }
   [aria-current] {
-    outline: 2px solid var(--accent);
+    outline: 2px solid var(--brand);
     outline-offset: 2px;
   }
   span {
-    max-width: 14rem;
     color: var(--text-2);
+  }
+  .truncate {
+    max-width: 14rem;
     font-size: var(--fs-dense);
   }
 </style>

@@ -45,7 +45,7 @@ export class SteppingStore {
 
   /** Switches stepping on for the selected producer, or off. */
   toggle(): Promise<void> {
-    if (this.state.isOn) return this.#show(this.#labWindow.session.call('faults.stopStepping', null));
+    if (this.state.isOn) return this.show(this.#labWindow.session.call('faults.stopStepping', null));
     return this.#start(this.#sandbox.client?.id);
   }
 
@@ -62,11 +62,6 @@ export class SteppingStore {
     if (!this.#isStepped(client)) void this.#start(process);
   }
 
-  /** Delivers the oldest message on screen, if any. */
-  async deliverNext(): Promise<void> {
-    if (this.waiting[0]) await this.apply('deliver', this.waiting[0]);
-  }
-
   /** Acts on a message. The phase keeps a repeated command from reaching a response that is not on screen yet. */
   apply(
     action: 'deliver' | 'lose' | 'timeOut',
@@ -76,8 +71,8 @@ export class SteppingStore {
     const stepped = labStore.system.value?.clients.findLast((client) => this.#isStepped(client));
     // The picture has the selected client's topics, and must show the result.
     if (stepped && !this.#isStepped(this.#sandbox.client)) this.#sandbox.selectClient(stepped);
-    if (action === 'timeOut') return this.#show(session.call('faults.timeOut', { frame }));
-    return this.#show(
+    if (action === 'timeOut') return this.show(session.call('faults.timeOut', { frame }));
+    return this.show(
       session.call('faults.release', { frame, phase, outcome: action === 'lose' ? 'dropped' : 'released' }),
     );
   }
@@ -87,11 +82,11 @@ export class SteppingStore {
   }
 
   #start(process: string | undefined): Promise<void> {
-    return this.#show(this.#labWindow.session.call('faults.startStepping', { process }));
+    return this.show(this.#labWindow.session.call('faults.startStepping', { process }));
   }
 
   /** Shows the result of a call without waiting for its events. */
-  async #show(call: Promise<unknown>): Promise<void> {
+  async show(call: Promise<unknown>): Promise<void> {
     const { system, lanes, processes } = this.#labWindow.labStore;
     await this.#labWindow.attempt(() => call);
     const views = [system, this.#sandbox.headline];

@@ -5,8 +5,6 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import { setHighlight, useHighlight } from '../../../ui/controls/highlight.ts';
-  import { useSandbox } from '../sandbox-store.svelte.ts';
   import ForeignRecordsDialog from './ForeignRecordsDialog.svelte';
 
   const ACTIONS = ['rollSegment', 'cleanLog'] as const;
@@ -15,11 +13,8 @@
   const { topic, partition }: TopicPartition = $props();
   const labWindow = useLabWindow();
   const { session } = labWindow;
-  const sandbox = useSandbox();
   const { t } = useText();
   const name = $derived(partitionName({ topic, partition }));
-  const getHighlighted = useHighlight();
-  setHighlight(() => (sandbox.process?.settings.topic === topic ? getHighlighted?.() : undefined));
   let running: Action | undefined = $state();
   let unconfirmed: { readonly action: Action; readonly foreign: ForeignRecords } | null = $state.raw(null);
 
@@ -39,7 +34,7 @@
     <Button
       size="small"
       kind="quiet"
-      name={action}
+      name="{action}-{name}"
       title={t(`cleanup.${action}.hint`)}
       isBusy={running === action}
       onclick={() => void run(action, false)}

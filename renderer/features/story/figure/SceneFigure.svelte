@@ -118,11 +118,17 @@
         openTopics={scene.system.topics.map(({ name }) => name)}
         nowMs={scene.atMs}
         script={scene.script}
+        isSlide={isStage && !scene.script}
         {actions}
         travelling={player.frame?.messages}
       >
         {#snippet lane(view)}
-          <LaneStack lanes={[view]} size={scene.script ? 'lesson' : 'card'} {isSelected} {onSelect} />
+          <LaneStack
+            lanes={[view]}
+            size={scene.script || isStage ? 'lesson' : 'card'}
+            {isSelected}
+            {onSelect}
+          />
         {/snippet}
       </SystemDiagram>
     {:else if scene.diagram === 'disk'}

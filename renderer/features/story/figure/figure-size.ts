@@ -20,9 +20,8 @@ const DIAGRAM_HEIGHT = 340;
 const FENCING_HEIGHT = 260;
 const DELIVERY = { width: 696, row: 118, heading: 22, cellsMin: 5 };
 const THREE_COLUMNS_WIDTH = 1080;
-const COORDINATOR_HEIGHT = 170;
-const TOPIC_HEIGHT = 80;
-const LOG_HEIGHT = 125;
+/** Room for both partitions of a default topic keeps the buttons in place when the second gets a record. */
+const SANDBOX = { width: 1140, height: 420, topicHeight: 80 };
 /** The coordinator's records, the card of its markers and the partitions' producer states. */
 const PROTOCOL_HEIGHT = 110;
 const EPOCHS_HEIGHT = 132;
@@ -36,6 +35,8 @@ const PANEL_GAP = 2;
 const FLAT_HEIGHT = 160;
 /** Every system view of a lesson has this height, so that its size does not change from page to page. */
 const LESSON_HEIGHT = 358;
+/** A system view of the sandbox has room for a coordinator and two logs. A further log or a group adds a row. */
+const SLIDE = { height: 372, rows: 2, rowHeight: 90 };
 const TWO_COLUMNS_WIDTH = 700;
 /** The narrowest panels that do not scroll sideways. */
 const PANEL_WIDTHS = { producer: 530, buffer: 530, replicas: 700 } as const;
@@ -64,15 +65,14 @@ export function measureScene(
         width: isWide(scene) || scene.system.protocol ? DIAGRAM_WIDTH : TWO_COLUMNS_WIDTH,
         height: LESSON_HEIGHT,
       };
-    const { clients, topics, protocol } = scene.system;
+    const { clients, groups, protocol } = scene.system;
     const hasConsumers = clients.some(({ role }) => role === 'consumer');
-    const logCount = scene.lanes.filter(({ logEndOffset }) => logEndOffset > 0).length;
-    return measureSystem(
-      hasConsumers ? THREE_COLUMNS_WIDTH : DIAGRAM_WIDTH,
-      topics.length,
-      logCount,
-      protocol,
-    );
+    const rowCount =
+      scene.lanes.filter(({ logEndOffset }) => logEndOffset > 0).length + Math.sign(groups.length);
+    return {
+      width: hasConsumers ? THREE_COLUMNS_WIDTH + (protocol ? CARDS_WIDTH : 0) : DIAGRAM_WIDTH,
+      height: SLIDE.height + Math.max(0, rowCount - SLIDE.rows) * SLIDE.rowHeight,
+    };
   }
   if (scene.diagram === 'lanes') {
     const heights = scene.panels.flatMap(({ title, view }) => [
@@ -103,17 +103,9 @@ function isWide({ system, script }: Extract<Scene, { diagram: 'system' }>): bool
   return columns.size > 1 || system.clients.length === 0;
 }
 
-/**
- * Returns the size of a system view with a number of open topics, and of partitions with records in them.
- * @param width The width of its columns without waiting messages.
- */
-export function measureSystem(
-  width: number,
-  topicCount: number,
-  logCount: number,
-  protocol: ProtocolView | null = null,
-) {
-  const height = COORDINATOR_HEIGHT + topicCount * TOPIC_HEIGHT + Math.max(1, logCount) * LOG_HEIGHT;
+/** Returns the size of the sandbox's system view with its controls and a number of open topics. */
+export function measureSandbox(topicCount: number, protocol: ProtocolView | null = null) {
+  const [width, height] = [SANDBOX.width, SANDBOX.height + topicCount * SANDBOX.topicHeight];
   return protocol ? { width: width + CARDS_WIDTH, height: height + PROTOCOL_HEIGHT } : { width, height };
 }
 

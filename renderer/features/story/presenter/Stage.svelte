@@ -25,6 +25,8 @@
     readonly question?: string;
     /** Shown below the figure, unless the side panel needs the room. */
     readonly answers?: Snippet;
+    /** Shown above the footer, across the figure and the side panel. The header then takes less room. */
+    readonly bar?: Snippet | undefined;
     readonly scene?: Scene | undefined;
     /** Replaces the figure of the scene. */
     readonly figure?: Snippet | undefined;
@@ -45,6 +47,7 @@
     sentenceSize,
     question = '',
     answers,
+    bar,
     scene,
     figure,
     highlightAfterSeq = null,
@@ -74,7 +77,7 @@
 <FaultBanner />
 <StatusBanners />
 <div class="stage">
-  <div class="slide">
+  <div class={['slide', { compact: bar }]}>
     <!-- The window announces the demo's steps itself. -->
     <header
       style:--sentence-size={sentenceSize}
@@ -119,6 +122,7 @@
     </aside>
   {/if}
 </div>
+{@render bar?.()}
 <footer>
   {@render children()}
   <span class="space"></span>
@@ -150,7 +154,7 @@
   }
   /* A long headline shrinks to stay on one line. */
   h1 {
-    font-size: clamp(28 * var(--unit), 96cqw / var(--length), 42 * var(--unit));
+    font-size: clamp(28 * var(--unit), 96cqw / var(--length), var(--headline-size, 42) * var(--unit));
     font-weight: var(--fw-strong);
     line-height: 1.25;
   }
@@ -159,6 +163,14 @@
     font-size: calc(var(--sentence-size, 22) * var(--unit));
     line-height: 1.35;
     text-wrap: pretty;
+  }
+  .compact {
+    --headline-size: 32;
+    --sentence-size: 18;
+    padding-top: calc(8 * var(--unit));
+  }
+  .compact header {
+    min-height: calc(96 * var(--unit));
   }
   .question {
     color: var(--text-1);

@@ -9,23 +9,24 @@
   import Button from '../../../ui/controls/Button.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import Scaled from '../../../ui/Scaled.svelte';
+  import { useNext } from '../../sandbox/next/next-store.svelte.ts';
+  import RecipeBar from '../../sandbox/recipes/RecipeBar.svelte';
+  import RecipeFigure from '../../sandbox/recipes/RecipeFigure.svelte';
+  import { useRecipes } from '../../sandbox/recipes/recipe-store.svelte.ts';
   import SandboxSystem from '../../sandbox/SandboxSystem.svelte';
   import { useSandbox } from '../../sandbox/sandbox-store.svelte.ts';
   import SteppingControls from '../../sandbox/stepping/SteppingControls.svelte';
-  import { measureSystem } from '../figure/figure-size.ts';
+  import { measureSandbox } from '../figure/figure-size.ts';
   import { formatCaption } from '../format-caption.ts';
   import { useReplay } from '../replay/replay-store.svelte.ts';
   import StepNotes from '../replay/StepNotes.svelte';
   import Stage from './Stage.svelte';
 
-  /** The width that the system view needs with its controls, in CSS pixels before it is enlarged. */
-  const SANDBOX_WIDTH = 1140;
-  /** The partitions of a default topic. Room for both keeps the buttons in place when the second gets a record. */
-  const SANDBOX_LOGS = 2;
-
   const { features }: { readonly features: readonly Feature[] } = $props();
   const labWindow = useLabWindow();
   const sandbox = useSandbox();
+  const recipes = useRecipes();
+  const next = useNext();
   const store = useReplay();
   const text = useText();
   const { t } = text;
@@ -33,15 +34,19 @@
   const story = $derived(store.story.value);
   const shown = $derived(store.shown.value);
   const isSandbox = $derived(labWindow.presented === 'sandbox');
-  /** Without its controls, the sandbox is the last step's figure, which is enlarged further. */
-  let showsControls = $state(true);
-  const isLive = $derived(isSandbox && showsControls && !labWindow.cursor.isPast);
-  const delivers = $derived(sandbox.stepping.isEnabled && sandbox.stepping.isActive);
+  const isPresent = $derived(isSandbox && !labWindow.cursor.isPast);
+  const hasRecipe = $derived(isSandbox && (recipes.run ?? recipes.starting) !== null);
+  /** A figure without controls is enlarged further, and a recipe needs none. */
+  let showsControls = $derived(!hasRecipe);
+  const isLive = $derived(isPresent && (showsControls || hasRecipe));
   const { headline, body } = $derived.by(() => {
     // The live picture follows the live headline, which routine traffic does not displace.
     const { moment } = sandbox.headline.value;
     if (isLive && moment)
-      return formatCaption({ kind: 'moment', ...moment, condition: sandbox.condition }, text);
+      return formatCaption(
+        { kind: 'moment', ...moment, condition: hasRecipe ? null : sandbox.condition },
+        text,
+      );
     if (shown) return formatCaption(shown.step.narration, text, 1);
     if (!store.story.isLoaded || steps.length > 0) return { headline: '', body: '' };
     return { headline: t('presenter.empty'), body: isSandbox ? t('presenter.empty.sandbox') : '' };
@@ -54,15 +59,17 @@
 </script>
 
 {#snippet liveSandbox()}
-  <Scaled
-    {...measureSystem(
-      SANDBOX_WIDTH,
-      sandbox.client?.topics.length ?? 1,
-      SANDBOX_LOGS,
-      labWindow.labStore.system.value?.protocol,
-    )}
-    ><SandboxSystem /></Scaled
-  >
+  {#if showsControls}
+    <Scaled {...measureSandbox(sandbox.client?.topics.length ?? 1, labWindow.labStore.system.value?.protocol)}
+      ><SandboxSystem /></Scaled
+    >
+  {:else if recipes.run}
+    <RecipeFigure run={recipes.run} />
+  {/if}
+{/snippet}
+
+{#snippet recipeBar()}
+  <RecipeBar isOnSlide />
 {/snippet}
 
 <Stage
@@ -72,6 +79,7 @@
   scene={shown?.scene}
   highlightAfterSeq={shown?.previousSeq ?? null}
   figure={isLive ? liveSandbox : undefined}
+  bar={hasRecipe ? recipeBar : undefined}
 >
   <Button icon={ChevronLeft} disabled={index <= 0} onclick={() => void store.showPrevious()}
     >{t('presenter.back')}</Button
@@ -82,8 +90,8 @@
   <Button
     icon={ChevronRight}
     data-primary
-    disabled={index >= steps.length - 1 && !delivers}
-    onclick={() => (delivers ? sandbox.stepping.deliverNext() : store.show(index + 1))}
+    aria-disabled={isPresent ? next.choice.action === undefined : index >= steps.length - 1}
+    onclick={() => (isPresent ? next.press() : store.show(index + 1))}
   >
     {t('presenter.next')}
   </Button>
@@ -91,7 +99,12 @@
     <Button kind="quiet" isPressed={showsControls} onclick={() => (showsControls = !showsControls)}
       >{t('presenter.controls')}</Button
     >
-    <SteppingControls />
+    {#if showsControls || !hasRecipe}
+      <SteppingControls />
+    {/if}
+    <Button kind="quiet" disabled={!isPresent} onclick={() => (recipes.isListOpen = true)}
+      >{t('sandbox.suggestions')}</Button
+    >
   {/if}
   {#if store.shown.known?.is === 'unknown'}
     <KnownContent known={store.shown.known} />

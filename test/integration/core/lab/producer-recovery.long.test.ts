@@ -3,7 +3,7 @@ import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import { findCardHint } from '../../../../renderer/features/sandbox/clients/card-hint.ts';
-import { findNextAction } from '../../../../renderer/features/sandbox/clients/next-action.ts';
+import { suggestCommand } from '../../../../renderer/features/sandbox/next/next-action.ts';
 import { createProducerSettings } from '../../../support/lab/running-lab.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 
@@ -21,7 +21,7 @@ async function start(transactionVersion: 1 | 2) {
       const view = (await call('producers.list', {})).value.find(({ id }) => id === process) as ProcessView;
       const hint = findCardHint(view, await call('lab.describe', null))?.name;
       const calls = view.availableCommands.filter((each) => /send|commit|abort/.test(each));
-      expect({ ...view, hint, calls, next: findNextAction(view) }).toMatchObject(expected);
+      expect({ ...view, hint, calls, next: suggestCommand(view) }).toMatchObject(expected);
     });
   const send = async (client: typeof A) => {
     await expectCard(client, { calls: expect.arrayContaining(['send']) });

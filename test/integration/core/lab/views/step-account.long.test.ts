@@ -1,5 +1,6 @@
 /** Injects each fault at each stop of a transaction, and compares every later stop with a model, live and rewound. */
 import { describe, expect, it } from 'vitest';
+import { checkNextAction } from '../../../../support/account/check-next-action.ts';
 import { type Flow, type StepAction, StepModel } from '../../../../support/account/step-model.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
@@ -99,6 +100,7 @@ async function check(version: 1 | 2, flow: Flow, moves: readonly Move[]): Promis
     else await lab.act(action, (await readStop(lab)).names.indexOf(model.listWaiting()[index] ?? ''));
     model.apply(action, index);
     await reach();
+    await checkNextAction(lab.calls);
     const moments = (await listMoments()).slice(count);
     const headlines = await Promise.all(moments.map(async ({ seq }) => (await lab.read(seq)).headline));
     // No button decides which of two clients retries first.

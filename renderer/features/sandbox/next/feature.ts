@@ -1,0 +1,49 @@
+import StepForward from '@lucide/svelte/icons/step-forward';
+import type { FeatureFactory } from '../../../app/feature.ts';
+import { createStepKeys } from '../../../app/step-keys.ts';
+import { setHighlight } from '../../../ui/controls/highlight.ts';
+import { useRecipes } from '../recipes/recipe-store.svelte.ts';
+import { useSandbox } from '../sandbox-store.svelte.ts';
+import { NextStore, setNext } from './next-store.svelte.ts';
+
+/** Registers the sandbox's next action, and the commands and keys that step through the sandbox. */
+export const createNextActionFeature: FeatureFactory = (labWindow, { t }) => {
+  const { cursor, slider } = labWindow;
+  const { stepping } = useSandbox();
+  const recipes = useRecipes();
+  const next = setNext(new NextStore(labWindow));
+  const press = () => next.press();
+  const isGuided = () => labWindow.workspace === 'sandbox' && (stepping.isActive || recipes.run !== null);
+  setHighlight(() => next.choice);
+
+  return {
+    commands() {
+      const title = t('stepping.toggle', { isOn: String(stepping.state.isOn) });
+      const toggle = { title, icon: StepForward, run: () => stepping.toggle() };
+      const label = t(recipes.isRunning ? 'recipe.next' : 'stepping.deliverNext');
+      return [
+        ...(stepping.isEnabled ? [toggle] : []),
+        ...(next.choice.action ? [{ title: label, hint: '→', icon: StepForward, run: press }] : []),
+      ];
+    },
+    shortcuts: [
+      createStepKeys({
+        description: 'keys.nextAction',
+        isActive: () => isGuided() && !cursor.isPast,
+        isPresenting: () => labWindow.isPresenting,
+        next: press,
+      }),
+      // The presenter view moves by slides instead, with the replay's keys.
+      {
+        ...createStepKeys({
+          description: 'keys.nextAction',
+          isActive: () =>
+            !labWindow.isPresenting && (isGuided() || (labWindow.workspace === 'sandbox' && cursor.isPast)),
+          next: () => slider.next(),
+          back: () => slider.back(),
+        }),
+        labels: [],
+      },
+    ],
+  };
+};

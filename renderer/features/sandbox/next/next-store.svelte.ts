@@ -1,0 +1,73 @@
+import { createContext } from 'svelte';
+import { SvelteSet } from 'svelte/reactivity';
+import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import { useRecipes } from '../recipes/recipe-store.svelte.ts';
+import { useSandbox } from '../sandbox-store.svelte.ts';
+import { chooseNextAction, type NextAction } from './next-action.ts';
+import { performAction, type SandboxAction } from './sandbox-action.ts';
+
+/** A second press within this time is an accident: nobody has read the result of the first. */
+const DOUBLE_PRESS_MS = 300;
+
+/** The next action of the sandbox on screen. Create it during component initialisation. */
+export class NextStore {
+  readonly #sandbox = useSandbox();
+  readonly #recipes = useRecipes();
+  readonly #labWindow: LabWindow;
+  /** The controls whose calls have not returned. A stepped commit stays here while its messages are delivered. */
+  readonly #running = new SvelteSet<string | undefined>();
+  #wasJustPressed = $state(false);
+
+  constructor(labWindow: LabWindow) {
+    this.#labWindow = labWindow;
+  }
+
+  /** Empty in other areas and in the past. */
+  readonly choice: NextAction = $derived.by(() => {
+    const { workspace, cursor, session } = this.#labWindow;
+    if (workspace !== 'sandbox' || cursor.isPast || this.#recipes.starting) return {};
+    const { stepping, selectedId, process } = this.#sandbox;
+    return chooseNextAction({
+      progress: this.#recipes.progress.value,
+      waiting: stepping.waiting,
+      isDown: session.isClusterDown,
+      hasClients: selectedId !== undefined,
+      process,
+    });
+  });
+
+  /** Whether a press would be ignored, because the previous one is still taking effect. */
+  get isBusy(): boolean {
+    return this.#wasJustPressed || this.#running.has(this.choice.ring);
+  }
+
+  /** Performs the recipe's step or the delivery that is on screen, if any. */
+  async press(): Promise<void> {
+    const { action, ring } = this.choice;
+    if (action === undefined || this.isBusy) return;
+    this.#wasJustPressed = true;
+    setTimeout(() => (this.#wasJustPressed = false), DOUBLE_PRESS_MS);
+    this.#running.add(ring);
+    // The user may just have done the same with the ringed control.
+    await this.#recipes.progress.reload();
+    if (this.choice.ring === ring) await this.#perform(action);
+    await this.#recipes.progress.reload();
+    this.#running.delete(ring);
+  }
+
+  #perform(action: SandboxAction): Promise<void> {
+    const { session } = this.#labWindow;
+    const { stepping } = this.#sandbox;
+    if (this.#recipes.isRunning) this.#recipes.showClient();
+    if ('message' in action) return stepping.apply(action.name, action.message);
+    // The card explains a call that ends with its process.
+    if (action.name === 'commit' || action.name === 'abort')
+      return this.#labWindow.runProcessAction(action.process.id, action.name);
+    return stepping.show(
+      performAction(session.call.bind(session), action, (process) => this.#recipes.getRecords(process)),
+    );
+  }
+}
+
+/** Gets and sets the `NextStore` in the Svelte context. */
+export const [useNext, setNext] = createContext<NextStore>();

@@ -1,0 +1,53 @@
+/** The progress of the recipes about duplicates and loss. */
+import type { MomentName } from '#core/lab-api/views/moment-views.ts';
+import { findPreset, holdsReplication } from '../../faults/fault-rules.ts';
+import {
+  command,
+  makeIdle,
+  miss,
+  type RecipeProgress,
+  type RecipeState,
+  reach,
+  step,
+} from './recipe-progress.ts';
+
+/** Lose the next ACK or request, and Send. @param goal The moment that is the result. */
+export function followFault(
+  { process, moments, rules }: RecipeState,
+  fault: 'loseResponse' | 'loseRequest',
+  goal: MomentName,
+): RecipeProgress {
+  const result = moments.find(({ name }) => name === goal);
+  if (result) return reach(result.values);
+  const isArmed = rules.some((rule) => findPreset(rule)?.kind === fault);
+  const reason = fault === 'loseResponse' ? 'awaitAck' : 'noAck';
+  return (
+    makeIdle(reason, process) ?? (isArmed ? command(reason, 'send', process) : command(fault, fault, process))
+  );
+}
+
+/** Hold replication, Send, kill the leader, release replication, and start that broker again. */
+export function followFailover({ process, moments, rules, brokers, lanes }: RecipeState): RecipeProgress {
+  const { replication, leaderEpoch = 0, logEndOffset = 0, highWatermark = 0 } = lanes[0] ?? {};
+  const { leader = -1, isr = [], replicas = [] } = replication ?? {};
+  const hold = rules.find(holdsReplication);
+  const loss = moments.find(({ name }) => name === 'lostInFailover');
+  const absent = brokers.find(({ state }) => state !== 'running');
+  if (absent?.state === 'paused') return step('brokerDown', { name: 'resumeBroker', nodeId: absent.nodeId });
+  // The followers must elect a leader before they fetch again, or they could still get the record.
+  if (absent?.nodeId === leader) return step('elect');
+  const reason = loss ? 'rejoin' : 'brokerDown';
+  if (hold && (absent || loss)) return step(reason, { name: 'releaseReplication', faultId: hold.id });
+  if (absent?.state === 'starting' || absent?.state === 'stopping') return step(reason);
+  if (absent) return step(reason, { name: 'startBroker', nodeId: absent.nodeId });
+  if (hold === undefined) {
+    if (leader < 0 || isr.length < replicas.length) return step(reason);
+    if (loss) return reach(loss.values);
+    return leaderEpoch > 0 && highWatermark > 0
+      ? miss('replicated')
+      : step('lag', { name: 'holdReplication' });
+  }
+  if (logEndOffset > highWatermark && process.pendingRecords === 0)
+    return step('elect', { name: 'killBroker', nodeId: leader });
+  return makeIdle('leaderOnly', process) ?? command('leaderOnly', 'send', process);
+}

@@ -1,0 +1,167 @@
+/** Starts and ends one run of a recipe, and reads its progress. It uses only the lab's calls, so it also runs without a window. */
+import { requireNonNull } from '#core/base/assert.ts';
+import { findFreeName } from '#core/base/free-name.ts';
+import { isSameProducer } from '#core/base/same-producer.ts';
+import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
+import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { findPreset, holdsReplication } from '../../faults/fault-rules.ts';
+import type { CallLab } from '../next/sandbox-action.ts';
+import { command, deliver, miss, type RecipeProgress, type RecipeState, step } from './recipe-progress.ts';
+import type { Recipe } from './recipes.ts';
+
+const RECORDS_MAX = 32;
+
+/** A recipe, with its clients as they were started. */
+export interface RecipeRun extends Pick<RecipeState, 'process' | 'producer'> {
+  readonly recipe: Recipe;
+  /** The position before its first event. */
+  readonly sinceSeq: number;
+}
+
+/**
+ * Creates a recipe's topics and clients. It gets topics of its own, where earlier records cannot be mistaken for its result.
+ * @param defaults The settings of a new producer. A topic or an ID that is taken gets a numeric suffix.
+ */
+export async function startRun(
+  call: CallLab,
+  recipe: Recipe,
+  defaults: ProducerSettings,
+): Promise<RecipeRun> {
+  const { template = defaults.template, config, partitionCount = 1, topicConfigs, replication } = recipe;
+  const { seq: sinceSeq } = await call('producers.list', {});
+  const started = await call('sandbox.load', {
+    topics: [{ name: defaults.topic, partitions: partitionCount, configs: topicConfigs, replication }],
+    producers: [{ ...defaults, template, config: { ...defaults.config, ...config } }],
+  });
+  const producer = requireNonNull(started[0], 'the recipe’s producer');
+  const process = recipe.hasProcessor ? await startProcessor(call, producer.settings.topic) : producer;
+  return { recipe, producer, process, sinceSeq };
+}
+
+async function startProcessor(call: CallLab, topic: string): Promise<ProcessView> {
+  const { topics, transactionalIds } = await call('lab.ownership', {});
+  const isTaken = (wanted: string) => [...topics, ...transactionalIds].some(({ name }) => name === wanted);
+  const groupId = findFreeName(`${topic}-enricher`, (name) => isTaken(`${name}-1`));
+  return call('consumers.start', {
+    topic,
+    groupId,
+    isolation: 'read_committed',
+    commitMode: 'manual',
+    output: { topic: findFreeName(`${topic}-out`, isTaken), transactionalId: `${groupId}-1` },
+  });
+}
+
+/** Returns a run's topics, a processor's input first. */
+export function listTopics({ producer, process }: RecipeRun): readonly string[] {
+  return [...new Set([producer.settings.topic, process.settings.topic])];
+}
+
+/** Removes a run's clients, their second instances and the fault that it left. Its topics stay. */
+export async function endRun(call: CallLab, run: RecipeRun): Promise<void> {
+  const [processes, faults] = await Promise.all([call('producers.list', {}), call('faults.list', {})]);
+  const clients = new Set([run.producer, run.process].flatMap((own) => listInstances(processes.value, own)));
+  for (const rule of listRules(faults.value, [...clients]))
+    if (isOwnRule(run.recipe, rule)) await call('faults.remove', { id: rule.id });
+  for (const { id: process, state, settings, openTransaction } of clients) {
+    if (state !== 'dead') await call('producers.kill', { process });
+    const { transactionalId } = settings;
+    // Its timeout would take the next recipe's headline. A remote or stopped coordinator cannot skip to it.
+    if (openTransaction && transactionalId !== null)
+      await call('transactions.skipToTimeout', { transactionalId }).catch(() => undefined);
+    await call('producers.dismiss', { process });
+  }
+}
+
+/** Returns a run's progress in the present. It reads everything at once, because the window's views reload at different times. */
+export async function readProgress(call: CallLab, run: RecipeRun): Promise<RecipeProgress> {
+  const { recipe, sinceSeq } = run;
+  const { id, clientId, settings } = run.process;
+  const [processes, moments, diagram, faults, { brokers }, system, lanes] = await Promise.all([
+    call('producers.list', {}),
+    call('story.moments', { sinceSeq, process: id }),
+    recipe.tab === 'batches' ? call('diagrams.producer', { clientIds: [clientId], topics: [] }) : null,
+    call('faults.list', {}),
+    call('lab.describe', null),
+    call('diagrams.system', {}),
+    call('lanes.list', { topics: [settings.topic], recordsMax: RECORDS_MAX }),
+  ]);
+  const instances = listInstances(processes.value, run.process);
+  const [[process], [producer]] = [instances, listInstances(processes.value, run.producer)];
+  if (process?.id !== id || producer === undefined) return miss('removed');
+  if (!hasSameSettings(process, run.process) || !hasSameSettings(producer, run.producer))
+    return miss('changed');
+  if (brokers.length > 0 && brokers.every(({ state }) => state !== 'running')) return startBrokers(brokers);
+  if (await hasTopicChanged(call, run, lanes.value.length)) return miss('changed');
+  const clients = [producer, ...instances];
+  const nodes = [`transaction:${settings.transactionalId}`, ...clients.map((each) => `client:${each.id}`)];
+  const { waiting = [], retries = [] } = system?.protocol ?? {};
+  return findProgress(recipe, {
+    process,
+    producer,
+    instances,
+    moments: moments.value,
+    lanes: lanes.value,
+    waiting: waiting.filter(({ from }) => nodes.includes(from)),
+    retries: retries.filter(({ from }) => nodes.includes(from)),
+    isStepped: isSameProducer({ clientId, ...settings }, faults.value.stepping.target),
+    stickyRuns: diagram?.stickyRuns ?? [],
+    rules: listRules(faults.value, clients),
+    brokers,
+  });
+}
+
+/** Returns the recipe's own progress, after the steps that undo whatever the user has put in its way. */
+function findProgress(recipe: Recipe, state: RecipeState): RecipeProgress {
+  const { process, instances, brokers, rules, waiting } = state;
+  if (recipe.tab !== 'replicas' && brokers.some((each) => each.state !== 'running'))
+    return startBrokers(brokers);
+  const progress = recipe.follow(state);
+  if (progress.status !== 'running') return progress;
+  const foreign = rules.find((rule) => !isOwnRule(recipe, rule));
+  if (foreign) return step('otherFault', { name: 'clearFault', faultId: foreign.id });
+  if (!recipe.isStepped && waiting[0]) return deliver('inTheWay', waiting[0]);
+  const paused = instances.find((each) => each.state === 'paused' && (each !== process || !each.clientState));
+  return paused ? command('notRunning', 'resume', paused) : progress;
+}
+
+function startBrokers(brokers: RecipeState['brokers']): RecipeProgress {
+  const isChanging = brokers.some(({ state }) => state === 'starting' || state === 'stopping');
+  return step('brokerDown', isChanging ? undefined : { name: 'startBrokers' });
+}
+
+async function hasTopicChanged(call: CallLab, { recipe, process }: RecipeRun, partitionCount: number) {
+  if (!recipe.hasProcessor && partitionCount > (recipe.partitionCount ?? 1)) return true;
+  if (recipe.topicConfigs === undefined) return false;
+  const configs = await call('topics.configs', { topic: process.settings.topic });
+  return Object.entries(recipe.topicConfigs).some(([name, value]) => configs[name] !== value);
+}
+
+/** Returns a client, unless it was removed, and its second instances. A process ID can be reused after a reset. */
+function listInstances(processes: readonly ProcessView[], own: ProcessView): readonly ProcessView[] {
+  return processes.filter((each) =>
+    each.id === own.id
+      ? each.startedAtMs === own.startedAtMs
+      : own.settings.transactionalId !== null && hasSameSettings(each, own),
+  );
+}
+
+function hasSameSettings(a: ProcessView, b: ProcessView): boolean {
+  return JSON.stringify(a.settings) === JSON.stringify(b.settings);
+}
+
+function listRules({ rules }: FaultsView, clients: readonly ProcessView[]): FaultsView['rules'] {
+  return rules.filter(({ rule: { match } }) =>
+    clients.some(
+      ({ clientId, settings: { topic, transactionalId } }) =>
+        (match.clientId ?? clientId) === clientId &&
+        (match.topic ?? topic) === topic &&
+        (match.transactionalId ?? transactionalId) === transactionalId,
+    ),
+  );
+}
+
+function isOwnRule({ fault }: Recipe, rule: FaultsView['rules'][number]): boolean {
+  return (
+    fault !== undefined && fault === (holdsReplication(rule) ? 'holdReplication' : findPreset(rule)?.kind)
+  );
+}

@@ -1,0 +1,60 @@
+/** The progress of the recipes about transactions and their consumers. */
+import {
+  command,
+  findKill,
+  findLiveInstance,
+  listBatches,
+  makeIdle,
+  makeReady,
+  miss,
+  openTransaction,
+  type RecipeProgress,
+  type RecipeState,
+  reach,
+  step,
+} from './recipe-progress.ts';
+
+/** Send, Kill, Restart. */
+export function followLso(state: RecipeState): RecipeProgress {
+  const { process, lanes, instances } = state;
+  const kill = findKill(state);
+  if (kill === undefined) return openTransaction('open', state) ?? command('abandon', 'kill', process);
+  const batch = listBatches(state, kill.atMs).at(-1);
+  if (!batch || kill.values['isOpen'] === 'false' || batch.verdict === 'committed') return miss('killed');
+  if (batch.markerOffset === null)
+    return findLiveInstance(state) || !process.openTransaction
+      ? step('unblock')
+      : command('unblock', 'restart', process);
+  const [from, to = 0] = [batch.transactionFirstOffset ?? 0, lanes[0]?.lastStableOffset];
+  if (lanes[0]?.openTransactions.some(({ firstOffset }) => firstOffset < from)) return miss('shared');
+  const isSettled = to > from && instances.every((each) => each.state !== 'starting');
+  return isSettled ? reach({ from, to }, batch) : step('unblock');
+}
+
+/** Send the input, then Kill, Restart and Commit the processor. */
+export function followProcessor(state: RecipeState): RecipeProgress {
+  const { producer, instances } = state;
+  const batches = listBatches(state);
+  const aborted = batches.filter(({ verdict }) => verdict === 'aborted').flatMap(({ records }) => records);
+  const repeated = batches.findLast(
+    ({ verdict, records: [first] }) =>
+      verdict !== 'aborted' && aborted.some(({ key, value }) => key === first?.key && value === first.value),
+  );
+  if (repeated?.verdict === 'committed') return reach({}, repeated);
+  const processor = findLiveInstance(state) ?? state.process;
+  // A replaced instance keeps its partition for as long as it is a member of the group.
+  const stale = instances.find(({ state, fencing }) => state !== 'dead' && fencing);
+  if (stale) return command('stale', 'kill', stale);
+  const isRedoing = batches.some(({ verdict }) => verdict !== 'committed');
+  if (processor.state === 'dead' && isRedoing) return command('reread', 'restart', processor);
+  const reason = repeated ? 'commitBoth' : isRedoing ? 'reread' : 'input';
+  const obstacle = makeReady(reason, processor);
+  if (obstacle) return obstacle;
+  if (batches.at(-1)?.verdict === 'open') {
+    const [why, name] = repeated ? (['commitBoth', 'commit'] as const) : (['crash', 'kill'] as const);
+    return processor.availableCommands.includes('commit') ? command(why, name, processor) : step(why);
+  }
+  const { lag, hasJoined } = processor.consumption ?? {};
+  if (isRedoing || !hasJoined || lag) return step(reason);
+  return makeIdle('input', producer) ?? command('input', 'send', producer);
+}

@@ -1,0 +1,58 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+
+/** A restarted processor waits for the session of its previous instance to expire. */
+const STEP_TIMEOUT_MS = 40_000;
+
+/** Page object for a recipe's bar, in the sandbox or in the presenter view above it, and in either language. */
+export class RecipePage {
+  readonly bar: Locator;
+  /** The button of the step. */
+  readonly next: Locator;
+  readonly #page: Page;
+
+  constructor(page: Page) {
+    this.#page = page;
+    this.bar = page.getByRole('status', { name: /^(Recipe|추천 실습 안내)$/ }).locator('..');
+    this.next = this.bar.locator('[name="recipeStep"]');
+  }
+
+  async choose(name: string): Promise<void> {
+    await this.#page
+      .getByRole('button', { name: /^(Things to try|추천 실습)$/ })
+      .last()
+      .click();
+    await this.#page.getByRole('dialog').getByRole('button', { name }).click();
+    await expect(this.#page.getByRole('dialog')).toBeHidden();
+  }
+
+  /** Waits for the next step or the end, and returns true for a step. */
+  async hasStep(): Promise<boolean> {
+    const end = this.bar.and(this.#page.locator('[data-status="reached"], [data-status="missed"]'));
+    const step = this.next.and(this.#page.locator(':not([aria-busy])'));
+    await expect(step.or(end)).toBeVisible({ timeout: STEP_TIMEOUT_MS });
+    return !(await end.isVisible());
+  }
+
+  /** Presses a remote's Next for each of the named steps. */
+  async press(...labels: string[]): Promise<void> {
+    for (const label of labels) {
+      await expect(this.next).toContainText(label);
+      await this.hasStep();
+      await this.#page.keyboard.press('PageDown');
+    }
+  }
+
+  /** Presses a remote's Next until the result. @param onStop Runs before each press, and at the result. */
+  async finish(onStop?: () => Promise<unknown>): Promise<void> {
+    while (await this.hasStep()) {
+      await onStop?.();
+      await this.#page.keyboard.press('PageDown');
+    }
+    await this.expectStatus('reached');
+    await onStop?.();
+  }
+
+  async expectStatus(status: 'running' | 'reached' | 'missed'): Promise<void> {
+    await expect(this.bar).toHaveAttribute('data-status', status, { timeout: STEP_TIMEOUT_MS });
+  }
+}

@@ -1,0 +1,119 @@
+/** The recipes by the Next key. Their verdicts after other actions are enumerated on simulated time, in `lab/recipes`. */
+import { expect } from '@playwright/test';
+import { recipesEn } from '../../renderer/features/sandbox/recipes/en.ts';
+import { recipesKo } from '../../renderer/features/sandbox/recipes/ko.ts';
+import { RECIPES } from '../../renderer/features/sandbox/recipes/recipes.ts';
+import { expectNoViolations } from './accessibility.ts';
+import { test as base } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+import { PresenterPage } from './pages/presenter-page.ts';
+import { RecipePage } from './pages/recipe-page.ts';
+
+const TO_TWO_MESSAGES = ['Send', 'Step by step', 'Send', 'Kill', 'second instance'];
+
+const test = base.extend<{ ui: LabPage; recipe: RecipePage }>({
+  ui: ({ page }, use) => use(new LabPage(page)),
+  recipe: async ({ page, lab, ui }, use) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    await use(new RecipePage(page));
+    await expect(page.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
+  },
+});
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('leads to a late write by one dark button, and on to its marker and its export', async ({
+  page,
+  ui,
+  recipe,
+}) => {
+  await (await ui.addProducer()).press('Send');
+  await recipe.choose('Deliver a late write');
+  await recipe.press(...TO_TWO_MESSAGES);
+  await expect(ui.message('InitProducerId').locator('[aria-current]')).toHaveText('Deliver');
+  await expect(ui.client('B').getByRole('button')).toHaveText([/Producer B/, 'Restart', 'More']);
+  await expectNoViolations(page, 'step');
+  const height = (await recipe.bar.boundingBox())?.height;
+  await recipe.finish(async () => {
+    await expect(page.locator('button.primary')).toHaveCount(await recipe.next.count());
+    expect((await recipe.bar.boundingBox())?.height).toBe(height);
+  });
+  await expect(ui.rejectedCell('invoices')).toBeVisible();
+  await expectNoViolations(page, 'result');
+
+  await ui.button('Show the marker').click();
+  await expect(ui.inspector).toContainText('ABORT');
+  await ui.button('Export this run').click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('order-service');
+  await expect(dialog).not.toContainText('payment-service');
+  await page.keyboard.press('Escape');
+  await page.getByRole('banner').getByRole('button', { name: 'Export' }).click();
+  await expect(dialog).toContainText('payment-service');
+});
+
+test('performs one step for a double or held press, none when rewound, and reports a miss', async ({
+  page,
+  ui,
+  lab,
+  recipe,
+}) => {
+  await recipe.choose('Deliver a late write');
+  await recipe.hasStep();
+  await page.evaluate(() => {
+    for (const _ of [1, 2])
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
+  });
+  await expect(recipe.next).toContainText('Step by step');
+  await recipe.hasStep();
+  await page.locator('body').dispatchEvent('keydown', { key: 'PageDown', repeat: true });
+  await page.keyboard.press('PageUp');
+  await expect(recipe.bar).toContainText('earlier moment');
+  await expect(page.locator('button.primary')).toHaveCount(1);
+  await page.keyboard.press('PageDown');
+  await recipe.expectStatus('running');
+  expect(await lab.call('faults.list', {})).toMatchObject({ value: { stepping: { isOn: false } } });
+  await expect(page.getByRole('gridcell', { name: /offset \d/ })).toHaveCount(1);
+
+  await recipe.press(...TO_TWO_MESSAGES.slice(1));
+  await expect(ui.message('InitProducerId')).toBeVisible();
+  await ui.message('Produce x-2').getByRole('button', { name: 'Deliver' }).click();
+  await recipe.expectStatus('missed');
+  await expect(recipe.bar).toContainText('stored it');
+  await expect(page.locator('button.primary')).toHaveText([/Deliver next/]);
+  await ui.button('Again').click();
+  await recipe.press('Send from C');
+});
+
+for (const { id, subject } of RECIPES)
+  for (const version of subject === 'fencing' ? ([2, 1] as const) : ([2] as const))
+    test(`presents ${id} under TV${version}`, {
+      tag: id === 'decided' && version === 2 ? [] : '@full',
+    }, async ({ page, lab, recipe }) => {
+      const presenter = new PresenterPage(page);
+      await lab.call('lab.setTransactionVersion', { transactionVersion: version });
+      await page.setViewportSize({ width: 1280, height: 720 });
+      await page.emulateMedia({ colorScheme: version === 1 ? 'dark' : 'light' });
+      await presenter.open();
+      if (version === 1) await presenter.toggleLanguage();
+      await recipe.choose((version === 1 ? recipesKo : recipesEn)[`recipe.${id}`]);
+      await recipe.finish(async () => {
+        await expect(presenter.main.getByRole('figure').first()).toBeVisible();
+        if (subject === 'fencing') await presenter.expectLegibleSlide();
+      });
+      await expectNoViolations(page, 'result');
+    });
+
+test('repeats a late EndTxn under the other version', { tag: '@full' }, async ({ ui, recipe }) => {
+  await recipe.choose('Deliver a late EndTxn');
+  await recipe.finish();
+  await expect(ui.status).toContainText('rejected the delayed EndTxn');
+  await ui.button('Repeat under TV1').click();
+  await recipe.expectStatus('running');
+  await recipe.finish();
+  await expect(ui.status).toContainText('ended a later transaction');
+  await ui.stepSwitch.click();
+  await expect(ui.clients).toContainText('The coordinator has none open');
+});
