@@ -104,6 +104,7 @@
     align-items: center;
     justify-content: space-between;
     gap: 16px;
+    min-height: var(--h-control-lg);
   }
   h1 {
     font-size: var(--fs-headline);

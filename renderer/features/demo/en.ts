@@ -29,7 +29,7 @@ export const demoEn = {
   'demo.inspectMarker': 'Inspect the ABORT marker',
   'demo.try.kill': 'Try killing A',
   'demo.try.pause': 'Try pausing A',
-  'demo.recipes': 'Continue in the sandbox',
+  'demo.recipes': 'Try next',
   'demo.forward': 'Forward to step {step}',
   'demo.more': 'More actions',
   'demo.startOver': 'Start over',

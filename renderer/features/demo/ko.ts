@@ -123,7 +123,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.inspectMarker': 'ABORT 마커 보기',
   'demo.try.kill': 'A 강제 종료해 보기',
   'demo.try.pause': 'A 일시 정지해 보기',
-  'demo.recipes': '샌드박스에서 이어 하기',
+  'demo.recipes': '이어서 해 볼 실습',
   'demo.forward': '{step}단계로 이동',
   'demo.more': '다른 동작',
   'demo.startOver': '처음부터 다시 하기',
