@@ -131,7 +131,7 @@ test.describe('in a used lab', () => {
     const dialog = new ExportDialog(page);
     await dialog.open();
     await dialog.chooseSavedRun('Demo: with and without fencing');
-    await expect(dialog.preview).toContainText(/8 steps.*demo-orders, demo-unfenced/s);
+    await expect(dialog.preview).toContainText(/demo-orders, demo-unfenced.*8 steps/s);
   });
 });
 

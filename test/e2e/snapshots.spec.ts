@@ -23,8 +23,8 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
   await test.step('export while a transaction is open', async () => {
     await dialog.open();
     await expect(dialog.preview).toContainText(/transactions? (is|are) open at export time/);
-    await expect(dialog.preview).toContainText(/Narration\s*\d+ steps?.*Topics\s*demo-orders/s);
-    await expect(dialog.preview.getByText('Topics', { exact: true })).toHaveCount(1);
+    await expect(dialog.preview).toContainText(/demo-orders.*Narration\s*\d+ steps?/s);
+    await expect(dialog.preview.getByText('demo-orders')).toHaveCount(1);
     await expect(dialog.preview).toContainText(/Names in the file.*Transactional IDs\s*demo-order-service/s);
     await expect(dialog.preview).not.toContainText('PRIVATE');
     await dialog.root.getByLabel('Title').fill('Who fenced A?');

@@ -161,7 +161,7 @@ export const snapshotsEn = {
   'export.preview': 'Included',
   'export.names.fence': 'Names in the file',
   'export.names.html': 'Names that the page can contain',
-  'export.names.topic': 'Topics',
+  'export.names.topic': 'Other topics',
   'export.names.transactionalId': 'Transactional IDs',
   'export.names.group': 'Groups',
   'export.names.clientId': 'Client IDs',

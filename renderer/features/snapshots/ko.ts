@@ -157,7 +157,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.preview': '포함되는 내용',
   'export.names.fence': '파일에 담기는 이름',
   'export.names.html': '페이지에 담길 수 있는 이름',
-  'export.names.topic': '토픽',
+  'export.names.topic': '그 밖의 토픽',
   'export.names.transactionalId': '트랜잭션 ID',
   'export.names.group': '그룹',
   'export.names.clientId': '클라이언트 ID',

@@ -17,6 +17,8 @@
   const { snapshots } = useLabWindow();
   const { t } = useText();
   const plan = $derived(snapshots.plan.value);
+  const own = $derived(plan?.partitions.filter(({ isInternal }) => !isInternal) ?? []);
+  const topics = $derived([...new Set(own.map(({ topic }) => topic))]);
   const checks = $derived(snapshots.exportedFile?.checks ?? plan?.checks ?? []);
   const isRewritten = $derived(plan?.checks.some(({ check }) => check === 'internalTopicsRewritten'));
 
@@ -36,16 +38,12 @@
     frameBytes,
     stepCount,
   }: SnapshotPlanView) {
-    const own = partitions.filter(({ isInternal }) => !isInternal);
-    const topics = [...new Set(own.map(({ topic }) => topic))];
     const records = own.reduce((sum, each) => sum + Math.max(0, each.logEndOffset - each.logStartOffset), 0);
-    const { hasHistory, includedParts, format, names } = snapshots;
+    const { hasHistory, includedParts, format } = snapshots;
     return [
-      // The list of names has the topics, unless the source is too large for it.
-      names.isLoaded &&
-        names.value === null &&
-        topics.length > 0 &&
-        createMonoRow(t('snapshots.topics'), joinFirst(topics, LISTED_TOPICS_MAX)),
+      topics.length === 0
+        ? { label: t('snapshots.topics'), value: t('word.none') }
+        : createMonoRow(t('snapshots.topics'), joinFirst(topics, LISTED_TOPICS_MAX)),
       includedParts.includes('logs') && {
         label: t('export.records'),
         value: t('export.recordCount', { count: records }),
@@ -77,7 +75,7 @@
     {/if}
   </KnownContent>
   <h3>{t(`export.names.${snapshots.format}`)}</h3>
-  <ExportedNames />
+  <ExportedNames listedTopics={topics.slice(0, LISTED_TOPICS_MAX)} />
   {#if checks.length > 0}
     <h3>{t(snapshots.exportedFile ? 'snapshots.verified' : 'snapshots.checks')}</h3>
     <CheckList {checks} />

@@ -9,10 +9,19 @@
 
   const COLLAPSED_NAMES_MAX = 5;
 
+  /** `listedTopics` are shown above, and are not repeated. */
+  const { listedTopics }: { readonly listedTopics: readonly string[] } = $props();
   const { snapshots } = useLabWindow();
   const { t } = useText();
-  const lists = $derived(snapshots.names.value);
+  const lists = $derived(snapshots.names.value?.flatMap(omitListed) ?? null);
   let isExpanded = $state(false);
+
+  function omitListed(list: ExportedNamesView[number]): ExportedNamesView {
+    if (list.kind !== 'topic') return [list];
+    const names = list.names.filter((name) => !listedTopics.includes(name));
+    const count = list.count - (list.names.length - names.length);
+    return count === 0 ? [] : [{ ...list, names, count }];
+  }
 
   function toRow({ kind, names, count }: ExportedNamesView[number]): KeyValueRow {
     const label = t(`export.names.${kind}`);
