@@ -493,9 +493,6 @@
     grid-template-columns: 15rem var(--link-width) minmax(0, 1fr);
     padding-right: 68px;
   }
-  .slide:has(.preview) :is(.producers, .consumers) {
-    margin: 0;
-  }
   .stacked {
     display: grid;
     flex: none;
@@ -514,7 +511,8 @@
   .narrow.stepped {
     grid-template: "producers" "messages" "broker" "consumers" / minmax(0, 1fr);
   }
-  .stacked :is(.producers, .consumers) {
+  .stacked :is(.producers, .consumers),
+  .slide:has(.preview) :is(.producers, .consumers) {
     margin: 0;
   }
 </style>
