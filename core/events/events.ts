@@ -769,7 +769,7 @@ const DIRECT_EVENTS = {
     },
     'A lab process was paused, resumed, fenced or killed, or it exited.',
   ),
-  'process.removed': event({ process: name }, 'A terminated process was removed from the lab.'),
+  'process.removed': event({ process: name }, 'A process was removed from the lab.'),
   'process.polled': event(
     {
       process: name,

@@ -382,6 +382,8 @@ export const labContract = {
       producers: pipe(array(producerSettings), readonly()),
     }),
   ).returns<readonly ProcessView[]>(),
+  /** Removes clients without narrating their deaths, and turns stepping off. Their topics stay. */
+  'sandbox.unload': command(object({ processes: pipe(array(string()), readonly()) })).returns<null>(),
 
   /**
    * Returns the latest `recordsMax` records and the consumers of each partition. Empty `topics` selects all

@@ -2,6 +2,7 @@ import { expect } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
+import { RecipePage } from './pages/recipe-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
 test('runs the demo and the sandbox on a remote cluster once writing is enabled', async ({ page, lab }) => {
@@ -49,4 +50,20 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
   await ui.button('Add consumer').click();
   await expect(ui.client('B')).toContainText('1 received');
   await expect(ui.button('Roll segment')).toHaveCount(0);
+});
+
+test('runs the recipes that need no built-in broker on a remote cluster', { tag: '@full' }, async ({
+  page,
+  lab,
+}) => {
+  const [ui, recipe] = [new LabPage(page), new RecipePage(page)];
+  await ui.open(lab.url);
+  await new SourceMenu(page).connectToLabBroker();
+  await expect(page.getByRole('switch', { name: 'Enable writing' })).toBeVisible();
+  await ui.goTo('Sandbox');
+  for (const name of ['Enable writing…', 'Enable writing']) await ui.button(name).click();
+  for (const name of ['Fence a zombie', 'Block and unblock the LSO', 'Watch a sticky batch fill']) {
+    await recipe.choose(name);
+    await recipe.finish();
+  }
 });

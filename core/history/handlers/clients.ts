@@ -14,6 +14,8 @@ const LAST_FRAMES_MAX = 4_096;
 export type ProcessLookup = (clientId: string | null) => string | null;
 
 interface LatestState {
+  /** The exit of a process that was removed first is not part of the experiment. */
+  isRemoved?: boolean;
   readonly instance: ProcessInstance;
   state: ProcessState;
   transactionState?: string;
@@ -83,7 +85,7 @@ export class Clients {
     if (type === 'process.started') this.#onStarted(event);
     else if (type === 'process.stateChanged') this.#onStateChanged(event);
     else if (type === 'process.removed' || (type === 'process.configured' && data.isLaunch))
-      this.#add({ kind: 'processReplaced', seq, atMs, process: data.process });
+      this.#onReplaced(event);
     else if (type === 'process.belief') this.#onReported(event);
     else if (type === 'process.output') this.#add({ kind: 'processPrinted', seq, atMs, ...data });
     else if (type === 'command.observed')
@@ -121,16 +123,27 @@ export class Clients {
     this.#add({ kind: 'processChanged', seq, atMs, process, change, state, instance, signal: null });
   }
 
+  #onReplaced({
+    seq,
+    atMs,
+    type,
+    data: { process },
+  }: LabEvent<'process.removed'> | LabEvent<'process.configured'>): void {
+    const latest = this.#processes.get(process);
+    if (latest) latest.isRemoved = type === 'process.removed';
+    this.#add({ kind: 'processReplaced', seq, atMs, process });
+  }
+
   #onStateChanged({ seq, atMs, data }: LabEvent<'process.stateChanged'>): void {
     const { process, state, signal } = data;
     // A log snapshot may begin after the process did.
-    const latest = this.#processes.get(process) ?? {
+    const latest: LatestState = this.#processes.get(process) ?? {
       instance: { seq, atMs, process, clientId: '', osPid: -1 },
       state,
     };
     // A restored client is dead without ever having been launched.
     const isOnlyListed = latest.state === 'dead' && signal === null && data.exitCode === null;
-    const change = isOnlyListed ? undefined : toChange(data, latest.state);
+    const change = isOnlyListed || latest.isRemoved ? undefined : toChange(data, latest.state);
     latest.state = state;
     if (state === 'dead') this.#ended.set(process, seq, true);
     this.#processes.set(process, latest);

@@ -42,6 +42,13 @@ export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'top
     'topics.cleanLog': (input) => cleanSandboxLog(lab, input),
     'topics.delete': ({ topic }) => deleteSandboxTopic(lab, topic),
     'sandbox.load': (setup) => loadSetup(lab, setup),
+    'sandbox.unload': async ({ processes }) => {
+      const clients = lab.processes
+        .all()
+        .filter(({ id, workspace }) => workspace === 'sandbox' && processes.includes(id));
+      await Promise.all(clients.map((client) => lab.processes.discard(client)));
+      lab.stepper.stop('released');
+    },
   };
 }
 

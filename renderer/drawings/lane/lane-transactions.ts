@@ -88,7 +88,7 @@ export function drawTransactionSpans({
       // A transaction inside a fold has no width.
       if (level < 0 || endX <= x) return [];
       levelEndOffsets[level] = closeOffset;
-      const y = geometry.blockY - 8 + level * 3;
+      const y = Math.max(geometry.blockY - 8, geometry.labelY + 3) + level * 3;
       const ticks = (marker ? [...data, marker] : data).map(
         ({ baseOffset }) => `M${columns.getCentreX(baseOffset)} ${y}V${geometry.blockY}`,
       );

@@ -196,7 +196,7 @@
         {#if preview !== undefined}
           {@const shownMax = view.protocol ? 2 : 3}
           <div class="list preview">
-            <p class="faint">{t('system.preview', { topic: preview })}</p>
+            <p class={isSlide ? 'sr-only' : 'faint'}>{t('system.preview', { topic: preview })}</p>
             <IsolationCard isolation="read_committed" lanes={listLanes(preview)} {shownMax} />
             {#if !isPlain}
               <IsolationCard isolation="read_uncommitted" lanes={listLanes(preview)} {shownMax} />
@@ -487,7 +487,7 @@
         0,
         1fr
       );
-    padding-inline: 0 30px;
+    padding-inline: 0 34px;
   }
   .slide:not(.stacked, .stepped):has(.preview) {
     grid-template-columns: 15rem var(--link-width) minmax(0, 1fr);

@@ -64,9 +64,7 @@
       leftOpenId && t('status.restored.open', { transactionalId: leftOpenId }),
     ];
     return {
-      headline: t(
-        session.lab?.snapshotCopy && !session.isRemote ? 'status.restored.copy' : 'status.restored',
-      ),
+      headline: t(sandbox.restoredTitle),
       detail: [{ text: sentences.filter(Boolean).join(' ') }],
     };
   }

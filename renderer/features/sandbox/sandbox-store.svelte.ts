@@ -73,6 +73,12 @@ export class SandboxStore {
     return condition?.fromMs && !cursor.isPast && ticker.nowMs < condition.fromMs ? null : condition;
   });
 
+  /** The headline of a lab that has only the logs with which it started. */
+  get restoredTitle() {
+    const { lab, isRemote } = this.#labWindow.session;
+    return lab?.snapshotCopy && !isRemote ? 'status.restored.copy' : 'status.restored';
+  }
+
   /** The process ID of the card to open. An earlier position follows its headline without changing the selection. */
   readonly #wantedId = $derived.by(() => {
     const { cursor, labStore } = this.#labWindow;

@@ -34,6 +34,7 @@ export const sourcesEn = {
   'savedRun.title':
     '{ending, select, recovered {Demo: recovery} rejected {Demo: zombie} compared {Demo: with and without fencing} other {Sandbox run}}, {time}',
   'savedRun.replay': 'Replay that run',
+  'savedRun.onlyLogs': 'This file would have no steps to replay. Your earlier runs have them.',
   'savedRun.export': 'Export an earlier run',
   'savedRun.problem': 'Part of the sandbox could not be restored. Its logs and notes are kept.',
   'savedRun.problem.notSaved':

@@ -36,6 +36,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'savedRun.title':
     '{ending, select, recovered {데모: 복구} rejected {데모: 좀비} compared {데모: 펜싱 유무 비교} other {샌드박스 실행}}, {time}',
   'savedRun.replay': '이전 실행 다시 보기',
+  'savedRun.onlyLogs': '이 파일에는 재생할 단계가 없습니다. 단계는 이전 실행에 저장되어 있습니다.',
   'savedRun.export': '이전 실행 내보내기',
   'savedRun.problem': '샌드박스의 일부를 복원하지 못했습니다. 로그와 메모는 그대로 있습니다.',
   'savedRun.problem.notSaved':

@@ -158,7 +158,12 @@ function listTransactionActions(
     },
     {
       name: 'Second instance',
-      weight: canStartProducer(ledger) && isWritten && !(state === 'dead' && isStale) && 3,
+      weight:
+        canStartProducer(ledger) &&
+        isWritten &&
+        (state !== 'dead' ||
+          ledger.producers.findLast((each) => each.transactionalId === transactionalId) === producer) &&
+        3,
       run: async () => ledger.startProducer({ ...producer, label: (await ui.startSecondInstance(card)).id }),
     },
   ];

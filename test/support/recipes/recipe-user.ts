@@ -57,7 +57,6 @@ export class RecipeUser {
 
   /** Removes the run, as the start of another does. */
   async leave(): Promise<void> {
-    await this.#lab.press('faults.stopStepping', null);
     await this.#lab.sim.settle(endRun(this.#call, this.run));
   }
 

@@ -166,6 +166,12 @@ export class ProcessManager {
     this.#unregister(process.id);
   }
 
+  /** Like `remove`, but the process leaves the lab before it is killed, so that no story reports that as a fault. */
+  discard(process: LabProcess): Promise<void> {
+    this.#unregister(process.id);
+    return process.kill();
+  }
+
   /** Begins another run in a workspace, whose first process is labelled A. */
   restartLabels(workspace: Workspace): void {
     this.#runs.delete(workspace);

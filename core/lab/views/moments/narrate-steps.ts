@@ -1,4 +1,3 @@
-/** The moments of the messages that stepping or a fault rule holds, and of a stepped producer. */
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { Request } from '#core/history/entities.ts';
@@ -15,15 +14,18 @@ import { type Change, type Context, isAlive, isPaused, type Position } from './c
 /** A request that follows a fault within this time is not the user's, and leaves the fault in the headline. */
 const REACTION_MS = 250;
 
-/** Narrates the switch. */
+/** Narrates the switch, unless it is turned off because its producer was removed. */
 export function narrateStepping(
   { isOn, target }: Entry<'steppingChanged'>,
   { history, at }: Context,
-): Change {
+): Change | undefined {
+  const process = (isOn ? target : history.faults.stepping.at(at - 1)?.target)?.process;
+  if (!isOn && process && !isExternalProcess(process) && !history.processes.find(process, at))
+    return undefined;
   const scope = !isOn ? 'off' : target === null ? 'next' : target.transactionalId === null ? 'client' : 'id';
   return {
     name: 'stepping',
-    process: (isOn ? target : history.faults.stepping.at(at - 1)?.target)?.process,
+    process,
     values: { scope },
     key: 'stepping',
     weight: 'action',

@@ -29,10 +29,9 @@
   const isManual = $derived(!isTransactional || !process?.settings.transactionsPerSecond);
   const isDead = $derived(process?.state === 'dead');
   const hasSuccessor = $derived(
-    labStore.sandboxProcesses.some(
-      ({ state, fencing, settings }) =>
-        state !== 'dead' && !fencing && settings.transactionalId === client.transactionalId,
-    ),
+    labStore.sandboxProcesses.findLast(
+      ({ settings }) => settings.transactionalId === client.transactionalId,
+    ) !== process,
   );
   const latestCall = $derived(
     labStore.system.value?.protocol?.calls.find((each) => each.process === client.id),

@@ -47,7 +47,9 @@
       <Check size={18} role="img" aria-label={t('recipe.reached')} />
     {/if}
     <p role="status" aria-label={t('recipe.guide')}>
-      <b>{t(`recipe.${recipe.id}`)}</b>
+      {#if !cursor.isPast}
+        <b>{t(`recipe.${recipe.id}`)}</b>
+      {/if}
       {#if run && progress}
         {formatProgress(run, progress, t)}
       {:else}

@@ -55,7 +55,8 @@ export function followLateWrite(state: RecipeState): RecipeProgress {
     return miss(since.includes('fenced') ? 'timedOut' : 'lost');
   }
   const successor = findLiveInstance(state);
-  if (successor === undefined) return command('overtake', 'startSecondInstance', process);
+  if (successor === undefined)
+    return command('overtake', 'startSecondInstance', state.instances.at(-1) ?? process);
   const other = waiting.find((each) => !late.includes(each));
   if (other === undefined && successor.clientState) return deliver('arrive', late[0]);
   return deliver(other?.api === 'WriteTxnMarkers' ? 'raiseEpoch' : 'overtake', other);
@@ -74,7 +75,8 @@ export function followDecided(state: RecipeState): RecipeProgress {
   }
   if (kill.values['marker'] !== 'COMMIT') return miss('killed');
   const [successor, [init]] = [findLiveInstance(state), listRequests(state, 'InitProducerId')];
-  if (hasMarkers && successor === undefined) return command('tooLate', 'startSecondInstance', process);
+  if (hasMarkers && successor === undefined)
+    return command('tooLate', 'startSecondInstance', state.instances.at(-1) ?? process);
   // The markers wait until the new instance has received CONCURRENT_TRANSACTIONS.
   if (hasMarkers && retries.length === 0 && state.isStepped) return deliver('tooLate', init);
   const isOpen = batches.some(({ verdict }) => verdict === 'open');

@@ -56,20 +56,17 @@ export function listTopics({ producer, process }: RecipeRun): readonly string[] 
   return [...new Set([producer.settings.topic, process.settings.topic])];
 }
 
-/** Removes a run's clients, their second instances and the fault that it left. Its topics stay. */
+/** Removes a run's clients, their second instances and the fault that it left, and turns stepping off. Its topics stay. */
 export async function endRun(call: CallLab, run: RecipeRun): Promise<void> {
   const [processes, faults] = await Promise.all([call('producers.list', {}), call('faults.list', {})]);
   const clients = new Set([run.producer, run.process].flatMap((own) => listInstances(processes.value, own)));
   for (const rule of listRules(faults.value, [...clients]))
     if (isOwnRule(run.recipe, rule)) await call('faults.remove', { id: rule.id });
-  for (const { id: process, state, settings, openTransaction } of clients) {
-    if (state !== 'dead') await call('producers.kill', { process });
-    const { transactionalId } = settings;
-    // Its timeout would take the next recipe's headline. A remote or stopped coordinator cannot skip to it.
-    if (openTransaction && transactionalId !== null)
-      await call('transactions.skipToTimeout', { transactionalId }).catch(() => undefined);
-    await call('producers.dismiss', { process });
-  }
+  await call('sandbox.unload', { processes: [...clients].map(({ id }) => id) });
+  const { transactionalId } = run.process.settings;
+  // Its timeout would take the next recipe's headline. A remote or stopped coordinator cannot skip to it.
+  if (transactionalId !== null && [...clients].some(({ openTransaction }) => openTransaction))
+    await call('transactions.skipToTimeout', { transactionalId }).catch(() => undefined);
 }
 
 /** Returns a run's progress in the present. It reads everything at once, because the window's views reload at different times. */

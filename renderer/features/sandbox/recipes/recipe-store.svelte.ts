@@ -138,9 +138,9 @@ export class RecipeStore {
     const { labStore, selection } = this.#labWindow;
     const defaults = this.#sandbox.suggestSettings(recipe.isTransactional ? 'transactional' : 'idempotent');
     const topic = this.#sandbox.topic ? labStore.suggestName(recipe.topic ?? recipe.id) : defaults.topic;
-    if (this.#sandbox.stepping.state.isOn) await this.#sandbox.stepping.toggle();
     this.close();
     if (this.#latest) await endRun(this.#call, this.#latest);
+    else if (this.#sandbox.stepping.state.isOn) await this.#sandbox.stepping.toggle();
     this.#latest = await startRun(this.#call, recipe, { ...defaults, topic });
     await labStore.reloadClients();
     this.run = this.#latest;

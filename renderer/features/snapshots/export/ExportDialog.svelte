@@ -16,6 +16,7 @@
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
+  import { listSavedRuns } from '../../sources/source-choices.ts';
   import NoteList from '../notes/NoteList.svelte';
   import { showSaveResult } from '../show-save-result.ts';
   import ExportPreview from './ExportPreview.svelte';
@@ -38,6 +39,9 @@
   );
   const name = $derived(
     toFileName([draft.text.title, defaultName], snapshots.isRedacted ? `redacted.${format}` : format),
+  );
+  const hasOnlyEarlierSteps = $derived(
+    source.isLive && snapshots.plan.value?.stepCount === 0 && listSavedRuns(labWindow, t).length > 0,
   );
   const canExport = $derived(
     whyUnavailable === null && snapshots.includedParts.length > 0 && !isTimeRangeInvalid(snapshots),
@@ -142,6 +146,8 @@
               : t('snapshots.writtenTo', { path: exportedFile.path })}
           </p>
         </div>
+      {:else if hasOnlyEarlierSteps}
+        <p>{t('savedRun.onlyLogs')}</p>
       {/if}
     </div>
     {#if exportedFile?.path}

@@ -41,7 +41,8 @@
   const isLive = $derived(isPresent && (showsControls || hasRecipe));
   const { headline, body } = $derived.by(() => {
     // The live picture follows the live headline, which routine traffic does not displace.
-    const { moment } = sandbox.headline.value;
+    const { moment, isRestored } = sandbox.headline.value;
+    if (isPresent && isRestored) return { headline: t(sandbox.restoredTitle), body: '' };
     if (isLive && moment)
       return formatCaption(
         { kind: 'moment', ...moment, condition: hasRecipe ? null : sandbox.condition },
@@ -84,7 +85,7 @@
   <Button icon={ChevronLeft} disabled={index <= 0} onclick={() => void store.showPrevious()}
     >{t('presenter.back')}</Button
   >
-  {#if steps.length > 0}
+  {#if steps.length > 0 && !(isPresent && hasRecipe)}
     <span>{t('stepper.step', { step: index + 1, count: steps.length })}</span>
   {/if}
   <Button

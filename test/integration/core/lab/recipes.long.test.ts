@@ -108,16 +108,29 @@ it.each(RECIPES)('$id reaches its result for a speaker who talks at every step',
   }),
 );
 
-it('reports a late write that is delivered before the new epoch as stored', () =>
-  withRecipe(
-    requireNonNull(
-      RECIPES.find(({ id }) => id === 'lateWrite'),
-      'the recipe',
-    ),
-    2,
-    async (user, lab) => {
+describe('a late write', () => {
+  const recipe = requireNonNull(
+    RECIPES.find(({ id }) => id === 'lateWrite'),
+    'the recipe',
+  );
+
+  it('is reported as stored if it is delivered before the new epoch', () =>
+    withRecipe(recipe, 2, async (user, lab) => {
       await user.pressNext(5);
       await lab.act('deliver');
       expect(await finish(user, lab)).toEqual({ status: 'missed', cause: 'stored' });
-    },
-  ));
+    }));
+
+  it('stays the last step of its story, with both cards, when its clients are removed', () =>
+    withRecipe(recipe, 2, async (user, lab) => {
+      await finish(user, lab);
+      await user.leave();
+      const last = (await lab.calls['story.moments']({ sinceSeq: 0 })).value.at(-1);
+      expect(last?.name).toBe('fenced');
+      expect((await lab.calls['producers.list']({ at: last?.seq })).value).toMatchObject([
+        { state: 'dead' },
+        { state: 'running' },
+      ]);
+      expect((await lab.calls['producers.list']({})).value).toEqual([]);
+    }));
+});
