@@ -261,8 +261,10 @@ export class Lab implements LabContext {
     try {
       await lab.workspaces.clear('demo');
       for (const settings of copy?.clients ?? []) lab.processes.addStopped(settings);
-      if (options.keepsSandbox && options.snapshotPlatform && !copy)
-        lab.savedRuns = new SavedRuns(lab, options.snapshotPlatform, directory, lab.#recording);
+      if (options.keepsSandbox && options.snapshotPlatform && !copy) {
+        const sibling = getClusterDirectory(platform.disk, options.directory, brokerCount === 1 ? 3 : 1);
+        lab.savedRuns = new SavedRuns(lab, options.snapshotPlatform, { directory, sibling }, lab.#recording);
+      }
     } catch (error) {
       await lab.stop();
       throw error;

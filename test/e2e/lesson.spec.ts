@@ -431,7 +431,7 @@ test.describe('in a used lab', () => {
     const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
     const listTopics = async () => (await lab.call('topics.list', {})).map(({ name }) => name);
     const listProcesses = async () => (await lab.call('producers.list', {})).value;
-    await lab.call('topics.create', { topic: 'processor-out', partitions: 1 });
+    await lab.call('topics.create', { topic: 'purchases-out', partitions: 1 });
     const [topics, processes] = [await listTopics(), await listProcesses()];
     await ui.open(lab.url);
     await page.getByRole('button', { name: /^Search terms/ }).click();
@@ -454,7 +454,7 @@ test.describe('in a used lab', () => {
     await page.reload();
     await ui.button('Back to the lesson').click();
     await expect(ui.button('Open in Sandbox')).toBeVisible();
-    expect(await listTopics()).toEqual([...topics, 'processor', 'processor-out-2'].sort());
+    expect(await listTopics()).toEqual([...topics, 'purchases', 'purchases-out-2'].sort());
     const after = await listProcesses();
     expect(after).toHaveLength(processes.length + 2);
     expect(after).toMatchObject([

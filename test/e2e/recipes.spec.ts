@@ -83,6 +83,8 @@ test('performs one step for a double or held press, none when rewound, and repor
   await recipe.expectStatus('missed');
   await expect(recipe.bar).toContainText('stored it');
   await expect(page.locator('button.primary')).toHaveText([/Deliver next/]);
+  await ui.button('Stop broker').click();
+  await expect(ui.button('Start broker')).toBeEnabled();
   await ui.button('Again').click();
   await recipe.press('Send from C');
 });

@@ -30,6 +30,9 @@ test('continues from the last visit, and starts afresh as on the first launch', 
   await lab.launch();
   await ui.open(lab.url);
   await expect(ui.status).toContainText(/last visit.*payment-service-1 is still open/s);
+  await ui.button('Present').click();
+  await expect(page.getByRole('heading', { level: 1, name: 'last visit' })).toBeVisible();
+  await page.keyboard.press('Escape');
   await expect(page.getByRole('main')).not.toContainText(/unknown|epoch –|not recorded/);
   await card.press('Restart');
   await expect(ui.lane('payments-1').getByRole('gridcell', { name: 'ABORT marker' })).toBeVisible();

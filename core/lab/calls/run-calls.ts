@@ -4,22 +4,15 @@ import { requireCapability, requireRunningBroker } from '../sources/cluster.ts';
 import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
 
 /** Returns the handlers that control the demo, the scenarios and the lessons. */
-export function createRunCalls({
-  demo,
-  scenarios,
-  lessons,
-  state,
-  bus,
-  cluster,
-  installation,
-}: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'lessons'> {
+export function createRunCalls(lab: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'lessons'> {
+  const { demo, scenarios, lessons, state, bus, cluster, installation } = lab;
   const requireLocalLab = (): void => void requireCapability(cluster, 'control');
   return {
     'demo.describe': ({ at }) =>
       readWithSequence(bus, async () => (at === undefined ? demo.describe() : demo.getEarlierView(at))),
     'demo.act': (action) => {
       requireRunningBroker(cluster);
-      return demo.act(action);
+      return demo.act(action).finally(() => lab.savedRuns?.trackDemo());
     },
     'demo.reset': () => {
       requireRunningBroker(cluster);

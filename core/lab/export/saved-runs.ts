@@ -54,7 +54,7 @@ interface LiveSave {
   readonly paths: readonly string[];
   /** The saved versions of the sandbox's topics (see `listTopicVersions`); null if its run could not be saved. */
   readonly versions: readonly string[] | null;
-  readonly hasDemo: boolean;
+  readonly isDemoSaved: boolean;
 }
 
 type SavingLab = LabContext & SnapshotServiceContext & { readonly demo: Demo };
@@ -67,18 +67,25 @@ export class SavedRuns {
   readonly #lab: SavingLab;
   readonly #host: SnapshotPlatform;
   readonly #directory: string;
+  readonly #sibling: string;
   #problems: SavedRunProblem[] = [];
   #verified: Promise<void> | undefined;
   #hasRun = false;
   /** The run of the demo whose failed save has been reported. */
   #unsavedDemo: Demo['currentRun'];
 
-  /** Restores the clients, and follows the lab until `scope` is closed. */
-  constructor(lab: SavingLab, host: SnapshotPlatform, directory: string, scope: Scope) {
+  /** Restores the clients, and follows the lab until `scope` is closed. `sibling` is the directory of the other broker count. */
+  constructor(
+    lab: SavingLab,
+    host: SnapshotPlatform,
+    { directory, sibling }: Readonly<Record<'directory' | 'sibling', string>>,
+    scope: Scope,
+  ) {
     this.#lab = lab;
     this.#host = host;
     // An opened log snapshot is identified by its real path.
     this.#directory = lab.platform.disk.realPath(directory);
+    this.#sibling = ignoreDiskError(() => lab.platform.disk.realPath(sibling)) ?? sibling;
     this.#lastVisitKey = `lastVisit:${lab.cluster.metadata.clusterId()}`;
     this.externalTopicIds = trackExternalTopics(lab, scope);
     if (lab.platform.disk.exists(`${directory}/${UNSAVED_FILE}`)) {
@@ -104,18 +111,24 @@ export class SavedRuns {
     await this.#verified;
     const lastName = this.#findLastVisit()?.name;
     const listRuns = (run: ExportedRun) =>
-      this.#listFiles(run).flatMap(({ path, name, stat, isCorrupt }) => {
+      this.#listOffered(run).flatMap(({ path, name, stat, isCorrupt }) => {
         const ending = DEMO_ENDINGS.find((each) => name.includes(each));
         return isCorrupt
           ? []
-          : { path, name, savedAtMs: stat.modifiedMs, ending, isOfLastVisit: name === lastName };
+          : {
+              path,
+              name,
+              savedAtMs: stat.modifiedMs,
+              ending,
+              isOfLastVisit: path === `${this.#directory}/${lastName}`,
+            };
       });
     return { files: listRuns('sandbox'), demos: listRuns('demo'), problems: [...this.#problems] };
   }
 
   /** Returns true for a path that `list` returns. */
   has(path: string): boolean {
-    return this.#listAllFiles().some((file) => file.path === path);
+    return [...this.#listOffered('sandbox'), ...this.#listOffered('demo')].some((file) => file.path === path);
   }
 
   /**
@@ -133,7 +146,7 @@ export class SavedRuns {
     const demo = await this.#writeDemo().catch(() => undefined);
     const run = await this.#writeLive().catch(() => undefined);
     const paths = [demo, run?.name].flatMap((name) => (name ? `${this.#directory}/${name}` : []));
-    return { paths, versions: run?.versions ?? null, hasDemo: demo !== undefined };
+    return { paths, versions: run?.versions ?? null, isDemoSaved: demo !== undefined };
   }
 
   /** Closes and deletes saved runs. */
@@ -152,6 +165,11 @@ export class SavedRuns {
     });
   }
 
+  /** Lets the next launch report the demo's run as missing, if it is finished and the lab is killed before saving it. */
+  trackDemo(): void {
+    if (this.#lab.demo.ending) this.#setUnsaved(true);
+  }
+
   /**
    * Saves the demo's run, if it is finished, before it is deleted.
    * @throws {LabError} Only at a run's first failure, so that a full disk cannot prevent starting over.
@@ -160,6 +178,7 @@ export class SavedRuns {
     const { currentRun } = this.#lab.demo;
     try {
       await this.#writeDemo();
+      this.#setUnsaved(this.#hasRun);
       this.#prune();
     } catch (cause) {
       if (this.#unsavedDemo === currentRun) return;
@@ -172,7 +191,7 @@ export class SavedRuns {
 
   /** Closes and deletes all saved runs. */
   clear(): void {
-    for (const { path } of this.#listAllFiles()) this.#removeFile(path);
+    for (const { path } of [...this.#listFiles(), ...this.#listFiles('demo')]) this.#removeFile(path);
   }
 
   /** Forgets the current run and its title, once the lab is empty, and deletes the files beyond the limits. */
@@ -202,16 +221,19 @@ export class SavedRuns {
     this.#lab.state.tryWrite(this.#lastVisitKey, { name, versions });
   }
 
-  #listAllFiles() {
-    return [...this.#listFiles(), ...this.#listFiles('demo')];
+  /** Adds the runs of the other broker count, because a recipe can switch it in the middle of a talk. They are only read. */
+  #listOffered(run: ExportedRun) {
+    return [...new Set([this.#directory, this.#sibling])].flatMap((directory) =>
+      this.#listFiles(run, directory),
+    );
   }
 
   /** Returns the latest first. */
-  #listFiles(run: ExportedRun = 'sandbox') {
+  #listFiles(run: ExportedRun = 'sandbox', directory = this.#directory) {
     const { disk } = this.#lab.platform;
-    return (ignoreDiskError(() => disk.list(this.#directory)) ?? [])
+    return (ignoreDiskError(() => disk.list(directory)) ?? [])
       .flatMap(({ name }) => {
-        const path = `${this.#directory}/${name}`;
+        const path = `${directory}/${name}`;
         const [, number, suffix] = RUN_FILES[run].exec(name) ?? [];
         const stat = number && ignoreDiskError(() => disk.stat(path));
         return stat

@@ -48,7 +48,7 @@ async function saveRuns(lab: Lab, savedRuns: SavedRuns, ownIds: ReadonlySet<stri
     listTopicVersions(lab).filter(({ id, isOfDemo }) => !isOfDemo && !isExternal(lab, ownIds, id));
   for (let attempt = 1; ; attempt++) {
     const before = JSON.stringify(listOwn());
-    const { paths, versions, hasDemo } = await savedRuns.saveLive();
+    const { paths, versions, isDemoSaved } = await savedRuns.saveLive();
     const topics = listOwn();
     if (attempt < SAVE_ATTEMPTS_MAX && JSON.stringify(topics) !== before) {
       savedRuns.discard(paths);
@@ -62,7 +62,7 @@ async function saveRuns(lab: Lab, savedRuns: SavedRuns, ownIds: ReadonlySet<stri
       ...toLosses('savedRun', savedRuns.listExcess()),
     ];
     if (versions === null) unsaved.push({ kind: 'run', name: '' });
-    if (!hasDemo && lab.demo.findStory(undefined)) unsaved.push({ kind: 'demo', name: '' });
+    if (!isDemoSaved && lab.demo.findStory(undefined)) unsaved.push({ kind: 'demo', name: '' });
     return { paths, unsaved };
   }
 }

@@ -65,9 +65,9 @@ function drawCellContent({ geometry, cellWidth, showsValues, isStage }: LaneCont
   const name = cell.isDuplicate ? 'duplicate' : status;
   const hasGlyph = name !== 'plain' && name !== 'gap';
   const key = cell.text ?? '';
-  // A cell whose text must be legible on a slide has room for one line.
+  // On a slide, a status matters more than a value, which would be too small to read.
   const value =
-    ((showsValues && !geometry.textSizeMin) || (isStage && !hasGlyph)) && cell.value !== key
+    ((showsValues && !(geometry.textSizeMin && hasGlyph)) || (isStage && !hasGlyph)) && cell.value !== key
       ? cell.value
       : undefined;
   // The room is that of a batch's narrowest cell, so that keys of equal length get the same layout.

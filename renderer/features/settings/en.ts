@@ -43,9 +43,9 @@ export const settingsEn = {
     'Three brokers replicate every partition, so you can kill a leader and watch the ISR change. Each broker count has its own topics.',
   'brokerCount.title': 'Restart the lab with {count, plural, one {# broker} other {# brokers}}?',
   'brokerCount.warning':
-    'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline and the demo run.',
+    'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline. The sandbox’s run and a finished demo are saved.',
   'brokerCount.kept':
-    'Your topics, offsets, client settings and sandbox run stay on disk and return when you switch back to {count, plural, one {# broker} other {# brokers}}.',
+    'Your topics, offsets and client settings stay on disk and return when you switch back to {count, plural, one {# broker} other {# brokers}}.',
   'brokerCount.confirm': 'Restart',
   'brokerCount.failed': 'The lab could not start with {count, plural, one {# broker} other {# brokers}}.',
 

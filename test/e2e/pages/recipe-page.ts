@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
-/** A restarted processor waits for the session of its previous instance to expire. */
+/** A step can wait for a retry, an election or the start of three brokers. */
 const STEP_TIMEOUT_MS = 40_000;
 
 /** Page object for a recipe's bar, in the sandbox or in the presenter view above it, and in either language. */

@@ -34,7 +34,7 @@ const EMPTY_REPLAY_PAGE = '<script type="application/json" id="replay"></script>
 export class SimLab {
   /** Replaced by `relaunch`. */
   lab: Lab;
-  readonly #launch: () => Promise<Lab>;
+  readonly #launch: (brokerCount?: BrokerCount) => Promise<Lab>;
   readonly #clock: SimClock;
   readonly #clusterDirectories: readonly string[];
 
@@ -50,7 +50,7 @@ export class SimLab {
     const random = new SeededRandom(1);
     const platform = { clock, disk: new NodeDisk(), network: new SimNetwork(clock), random };
     const clusterDirectories: string[] = [];
-    const launch = () =>
+    const launch = (count = brokerCount) =>
       Lab.start({
         platform,
         launcher: new WorkerLauncher(platform),
@@ -70,7 +70,7 @@ export class SimLab {
         directory,
         keepsSandbox: true,
         port: 0,
-        brokerCount,
+        brokerCount: count,
         brokerConfig,
       }).then((lab) => {
         const savedRuns = requireNonNull(lab.savedRuns, 'the saved runs');
@@ -93,7 +93,7 @@ export class SimLab {
 
   private constructor(
     lab: Lab,
-    launch: () => Promise<Lab>,
+    launch: (brokerCount?: BrokerCount) => Promise<Lab>,
     clock: SimClock,
     clusterDirectories: readonly string[],
   ) {
@@ -104,9 +104,9 @@ export class SimLab {
   }
 
   /** Stops the lab and saves its run, unless it has stopped, and starts another on the same data directory. */
-  async relaunch(): Promise<void> {
+  async relaunch(brokerCount?: BrokerCount): Promise<void> {
     if (!this.lab.isStopped) await this.settle(this.lab.stop()).then(() => this.lab.savedRuns?.save());
-    this.lab = await this.settle(this.#launch());
+    this.lab = await this.settle(this.#launch(brokerCount));
   }
 
   /** Advances simulated time until `assertion` no longer throws. Rethrows its error after two simulated minutes. */

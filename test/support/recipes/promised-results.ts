@@ -128,7 +128,7 @@ const PROMISES: Record<RecipeRun['recipe']['id'], (evidence: Evidence) => boolea
   processor({ batches }) {
     const listValues = (marker: string) =>
       batches.flatMap(
-        ({ content, end }) => (end?.marker === marker && content.match(/[a-z]-\d+.*/s)?.[0]) || [],
+        ({ content, end }) => (end?.marker === marker && content.match(/[a-z]-\d+.[ -~]*/gs)) || [],
       );
     return listValues('ABORT').some(
       (value) => listValues('COMMIT').filter((each) => each === value).length === 1,

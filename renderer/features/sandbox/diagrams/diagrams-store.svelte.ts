@@ -32,7 +32,10 @@ export class DiagramsStore {
     // Parents create equal scope objects on every update, so scopes are compared by value.
     const key = $derived(JSON.stringify(getScope()));
     let scope: DiagramScope;
-    const view = createAdaptiveView(this.#source, ({ at }) => load({ ...scope, at: scope.at ?? at }));
+    // A reload can start after its diagram is gone, and with it the values that `load` reads.
+    const view: SourceView<T | null> = createAdaptiveView(this.#source, async ({ at }) =>
+      this.#mounted.has(view) ? load({ ...scope, at: scope.at ?? at }) : null,
+    );
     $effect(() => {
       scope = JSON.parse(key);
       this.#mounted.set(view, scope);

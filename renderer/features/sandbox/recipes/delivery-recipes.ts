@@ -37,7 +37,7 @@ export function followFailover({ process, moments, rules, brokers, lanes }: Reci
   // The followers must elect a leader before they fetch again, or they could still get the record.
   if (absent?.nodeId === leader) return step('elect');
   const reason = loss ? 'rejoin' : 'brokerDown';
-  if (hold && (absent || loss)) return step(reason, { name: 'releaseReplication', faultId: hold.id });
+  if (hold && (absent || loss)) return step('catchUp', { name: 'releaseReplication', faultId: hold.id });
   if (absent?.state === 'starting' || absent?.state === 'stopping') return step(reason);
   if (absent) return step(reason, { name: 'startBroker', nodeId: absent.nodeId });
   if (hold === undefined) {

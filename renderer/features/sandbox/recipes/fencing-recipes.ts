@@ -109,13 +109,13 @@ export function followLateEndTxn(state: RecipeState): RecipeProgress {
   const [late] = listRequests(state, 'EndTxn');
   if (!late?.isAbandoned) {
     if (isInBroker(state)) return step('strayEnd');
-    if (ended || process.coordinatorState?.transaction.startsWith('Prepare')) return miss('noLateEndTxn');
+    if (ended || isPrepared(state)) return miss('noLateEndTxn');
     if (late?.canTimeOut && process.state === 'running')
       return step('delay', { name: 'timeOut', message: late });
     return startSteppedCall('holdEndTxn', 'commit', state);
   }
   const other = waiting.find((each) => each !== late);
-  const isEnding = !ended || process.coordinatorState?.transaction.startsWith('Prepare');
+  const isEnding = !ended || isPrepared(state);
   const reason = isEnding ? 'retry' : 'nextTransaction';
   if (other || (isEnding && process.state === 'running')) return deliver(reason, other);
   return openTransaction(reason, state) ?? deliver('strayEnd', late);
@@ -135,9 +135,13 @@ function startSteppedCall(
   const current = count < lanes.length ? opening : reason;
   if (waiting[0] && process.state !== 'paused')
     return deliver(waiting[0].api === 'EndTxn' ? reason : 'inTheWay', waiting[0]);
-  if (process.coordinatorState?.transaction.startsWith('Prepare') && !waiting[0]) return step(current);
+  if (isPrepared(state) && !waiting[0]) return step(current);
   if (count < lanes.length) return openTransaction(opening, state) ?? command(opening, 'send', process);
   return openTransaction(reason, state) ?? command(reason, isStepped ? name : 'startStepping', process);
+}
+
+function isPrepared({ process }: RecipeState): boolean {
+  return process.coordinatorState?.transaction.startsWith('Prepare') ?? false;
 }
 
 function listRequests({ waiting }: RecipeState, api: string): readonly WaitingMessage[] {

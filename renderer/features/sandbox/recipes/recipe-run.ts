@@ -1,5 +1,4 @@
 /** Starts and ends one run of a recipe, and reads its progress. It uses only the lab's calls, so it also runs without a window. */
-import { requireNonNull } from '#core/base/assert.ts';
 import { findFreeName } from '#core/base/free-name.ts';
 import { isSameProducer } from '#core/base/same-producer.ts';
 import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
@@ -29,11 +28,11 @@ export async function startRun(
 ): Promise<RecipeRun> {
   const { template = defaults.template, config, partitionCount = 1, topicConfigs, replication } = recipe;
   const { seq: sinceSeq } = await call('producers.list', {});
-  const started = await call('sandbox.load', {
+  const [producer] = await call('sandbox.load', {
     topics: [{ name: defaults.topic, partitions: partitionCount, configs: topicConfigs, replication }],
     producers: [{ ...defaults, template, config: { ...defaults.config, ...config } }],
   });
-  const producer = requireNonNull(started[0], 'the recipe’s producer');
+  if (producer === undefined) throw new Error('The lab started no producer for the recipe.');
   const process = recipe.hasProcessor ? await startProcessor(call, producer.settings.topic) : producer;
   return { recipe, producer, process, sinceSeq };
 }

@@ -122,9 +122,9 @@ export class RecipeStore {
     this.progress.clear();
   }
 
-  #show({ tab = 'system', expandsCard }: Recipe): void {
+  #show({ tab, expandsCard }: Recipe): void {
     this.showClient();
-    this.#sandbox.tab = tab;
+    this.#sandbox.tab = tab ?? 'system';
     if (expandsCard && this.run) this.#sandbox.expanded.add(this.run.process.id);
   }
 
@@ -135,9 +135,10 @@ export class RecipeStore {
   }
 
   async #startClients(recipe: Recipe): Promise<void> {
-    const { labStore, selection } = this.#labWindow;
+    const { labStore, selection, session } = this.#labWindow;
+    if (session.isClusterDown) await session.call('broker.start', null);
     const defaults = this.#sandbox.suggestSettings(recipe.isTransactional ? 'transactional' : 'idempotent');
-    const topic = this.#sandbox.topic ? labStore.suggestName(recipe.topic ?? recipe.id) : defaults.topic;
+    const topic = this.#sandbox.topic ? labStore.suggestName(recipe.topic) : defaults.topic;
     this.close();
     if (this.#latest) await endRun(this.#call, this.#latest);
     else if (this.#sandbox.stepping.state.isOn) await this.#sandbox.stepping.toggle();

@@ -31,8 +31,8 @@ export interface Recipe extends Partial<Pick<ProducerSettings, 'config' | 'templ
   readonly isTransactional?: boolean;
   /** Whether a processor reads the producer's topic. The processor is then the recipe's process. */
   readonly hasProcessor?: boolean;
-  /** The name of its topic in a sandbox that already has one. Defaults to `id`. */
-  readonly topic?: string;
+  /** The name of its topic in a sandbox that already has one. */
+  readonly topic: string;
   /** Defaults to 1. */
   readonly partitionCount?: number;
   readonly topicConfigs?: LogConfigs;
@@ -54,7 +54,7 @@ const STEPPED = { isTransactional: true, isStepped: true, needs: 'control' } as 
 
 /** The recipes, in the order shown. */
 export const RECIPES: readonly Recipe[] = [
-  { id: 'zombie', subject: 'fencing', isTransactional: true, follow: followZombie },
+  { id: 'zombie', subject: 'fencing', topic: 'shipments', isTransactional: true, follow: followZombie },
   { id: 'lateWrite', subject: 'fencing', topic: 'invoices', ...STEPPED, follow: followLateWrite },
   {
     id: 'decided',
@@ -72,10 +72,11 @@ export const RECIPES: readonly Recipe[] = [
     ...STEPPED,
     follow: followLateEndTxn,
   },
-  { id: 'lso', subject: 'transactions', isTransactional: true, follow: followLso },
+  { id: 'lso', subject: 'transactions', topic: 'bookings', isTransactional: true, follow: followLso },
   {
     id: 'processor',
     subject: 'transactions',
+    topic: 'purchases',
     hasProcessor: true,
     needs: 'brokerEvents',
     follow: followProcessor,
@@ -83,6 +84,7 @@ export const RECIPES: readonly Recipe[] = [
   {
     id: 'duplicate',
     subject: 'delivery',
+    topic: 'charges',
     config: GUARANTEES.atLeastOnce,
     needs: 'faults',
     expandsCard: true,
@@ -92,6 +94,7 @@ export const RECIPES: readonly Recipe[] = [
   {
     id: 'idempotence',
     subject: 'delivery',
+    topic: 'deposits',
     config: GUARANTEES.idempotent,
     needs: 'faults',
     expandsCard: true,
@@ -101,6 +104,7 @@ export const RECIPES: readonly Recipe[] = [
   {
     id: 'loss',
     subject: 'delivery',
+    topic: 'metrics',
     config: GUARANTEES.atMostOnce,
     needs: 'faults',
     expandsCard: true,
@@ -110,6 +114,7 @@ export const RECIPES: readonly Recipe[] = [
   {
     id: 'batch',
     subject: 'storage',
+    topic: 'clicks',
     config: { 'batch.size': '120', 'linger.ms': '60000' },
     template: { key: null, value: 'item-{n}', headers: [] },
     partitionCount: 4,
@@ -119,6 +124,7 @@ export const RECIPES: readonly Recipe[] = [
   {
     id: 'failover',
     subject: 'delivery',
+    topic: 'signups',
     config: { ...GUARANTEES.atLeastOnce, acks: '1' },
     // A slow user lets the held followers leave the ISR. Below min.insync.replicas they remain eligible to lead (KIP-966).
     replication: { replicationFactor: 3, minIsr: 2 },

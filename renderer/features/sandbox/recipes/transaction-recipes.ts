@@ -18,9 +18,15 @@ import {
 export function followLso(state: RecipeState): RecipeProgress {
   const { process, lanes, instances } = state;
   const kill = findKill(state);
-  if (kill === undefined) return openTransaction('open', state) ?? command('abandon', 'kill', process);
-  const batch = listBatches(state, kill.atMs).at(-1);
-  if (!batch || kill.values['isOpen'] === 'false' || batch.verdict === 'committed') return miss('killed');
+  const batch = listBatches(state, kill?.atMs).at(-1);
+  // A remote cluster's log arrives with the next poll.
+  if (kill === undefined)
+    return openTransaction('open', state) ?? (batch ? command('abandon', 'kill', process) : step('open'));
+  const latest = state.moments.findLast(
+    ({ name, seq }) => seq < kill.seq && ['stored', 'decided', 'endReported'].includes(name),
+  );
+  const wasOpen = kill.name === 'outlived' || kill.values['isOpen'] === 'true' || latest?.name === 'stored';
+  if (!batch || !wasOpen || batch.verdict === 'committed') return miss('killed');
   if (batch.markerOffset === null)
     return findLiveInstance(state) || !process.openTransaction
       ? step('unblock')

@@ -35,7 +35,7 @@ const PANEL_GAP = 2;
 const FLAT_HEIGHT = 160;
 /** Every system view of a lesson has this height, so that its size does not change from page to page. */
 const LESSON_HEIGHT = 358;
-/** A system view of the sandbox has room for a coordinator and two logs. A further log or a group adds a row. */
+/** A system view of the sandbox has room for a coordinator, its marker request and two logs. Each further card adds a row. */
 const SLIDE = { height: 372, rows: 2, rowHeight: 90 };
 const TWO_COLUMNS_WIDTH = 700;
 /** The narrowest panels that do not scroll sideways. */
@@ -67,8 +67,9 @@ export function measureScene(
       };
     const { clients, groups, protocol } = scene.system;
     const hasConsumers = clients.some(({ role }) => role === 'consumer');
-    const rowCount =
-      scene.lanes.filter(({ logEndOffset }) => logEndOffset > 0).length + Math.sign(groups.length);
+    const markerCount = protocol?.waiting.filter(({ from }) => from.startsWith('transaction:')).length ?? 0;
+    const logCount = scene.lanes.filter(({ logEndOffset }) => logEndOffset > 0).length;
+    const rowCount = logCount + Math.sign(groups.length) + Math.max(0, markerCount - 1);
     return {
       width: hasConsumers ? THREE_COLUMNS_WIDTH + (protocol ? CARDS_WIDTH : 0) : DIAGRAM_WIDTH,
       height: SLIDE.height + Math.max(0, rowCount - SLIDE.rows) * SLIDE.rowHeight,

@@ -4,13 +4,16 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { SAVED_LOG_BYTES_MAX, SAVED_RUNS_MAX } from '#core/lab/export/saved-runs.ts';
 import { toDemoDraftKey, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
+import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { listLanes } from '../../../../renderer/features/story/step-notes.ts';
 import { USED_TOPIC } from '../../../support/lab/lab-user.ts';
-import type { ReplayLab } from '../../../support/lab/replay-lab.ts';
+import { ReplayLab } from '../../../support/lab/replay-lab.ts';
+import { SimLab } from '../../../support/lab/sim-lab.ts';
+import { StepLab } from '../../../support/lab/step-lab.ts';
 import { startUsedLab } from '../../../support/lab/used-lab.ts';
 import { readEntries } from '../../../support/snapshot/edit-archive.ts';
 import { readReplayPage } from '../../../support/snapshot/replay-page.ts';
-import { copyRecursively } from '../../../support/system/files.ts';
+import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
 
 const SHORT = { transactions: 5 };
 const describeSaved = async ({ calls }: ReplayLab) => calls['snapshots.listSavedRuns'](null);
@@ -229,4 +232,21 @@ test('replaces a demo that cannot be saved only at the second attempt', async ()
   });
   expect(await demo.describe()).toMatchObject({ situation: 'recovered' });
   expect(await sim.settle(demo.reset())).toMatchObject({ situation: 'ready' });
+});
+
+test('reports a finished demo that a kill has lost', async () => {
+  const { sim, user } = await ReplayLab.start();
+  await user.playDemo('kill');
+  await sim.settle(sim.lab.stop());
+  await sim.relaunch();
+  expect(await sim.lab.savedRuns?.list()).toMatchObject({ demos: [], problems: ['notSaved'] });
+});
+
+test('offers the saved runs after a switch of the broker count', async () => {
+  const sim = await SimLab.start(1, { directory: `${createTestDirectory()}/data` });
+  const lab = new StepLab(sim);
+  await lab.press('producers.start', DEFAULT_SETTINGS);
+  await lab.send();
+  await sim.relaunch(3);
+  expect(await sim.lab.savedRuns?.list()).toMatchObject({ files: [{ isOfLastVisit: false }] });
 });
