@@ -28,8 +28,8 @@ const IDLE_ENTRIES_MAX = 2_000;
 /** Builds the entities of one kind from events. */
 interface Handler {
   handle(event: AnyEvent): void;
-  /** Discards what is needed only for positions before `horizon`. */
-  trim?(horizon: Seq): void;
+  /** Discards what is needed only for positions before `firstSeq`. */
+  trim?(firstSeq: Seq): void;
   /** Discards what no event would end when the lab is reset. */
   clear?(): void;
 }
@@ -62,7 +62,7 @@ export class History {
   /** In dependency order. */
   readonly #handlers: readonly Handler[];
   readonly #entries: Entry[] = [];
-  /** Heartbeats and empty fetches. They continue while nothing happens, so they must not move the horizon. */
+  /** Heartbeats and empty fetches. They continue while nothing happens, so they must not cause a trim. */
   readonly #idleEntries: Entry[] = [];
   readonly #stamps: Stamp[] = [];
   #isIdle = false;
@@ -116,7 +116,7 @@ export class History {
     ];
   }
 
-  /** The horizon: the earliest position that can be read. */
+  /** The earliest position that can be read. */
   get first(): Seq {
     return this.#first;
   }
@@ -126,13 +126,13 @@ export class History {
     return this.#last;
   }
 
-  /** False if events before the horizon were discarded. */
+  /** False if events before the first position were discarded. */
   get isComplete(): boolean {
     return this.#isComplete;
   }
 
   /**
-   * Returns what happened between the horizon and a position, in order.
+   * Returns what happened between the first position and a position, in order.
    * @param includesIdle Adds the latest heartbeats and empty fetches.
    */
   listEntries(at: Seq = PRESENT, includesIdle = false): readonly Entry[] {
@@ -142,7 +142,7 @@ export class History {
       : entries;
   }
 
-  /** Returns the entries that follow one, or all of them if it is undefined or before the horizon. */
+  /** Returns the entries that follow one, or all of them if it is undefined or before the first position. */
   listEntriesAfter(entry: Entry | undefined): readonly Entry[] {
     return this.#entries.slice(entry === undefined ? 0 : this.#entries.lastIndexOf(entry) + 1);
   }
@@ -165,12 +165,12 @@ export class History {
     if (this.#idleEntries.length >= 2 * IDLE_ENTRIES_MAX) this.#idleEntries.splice(0, IDLE_ENTRIES_MAX);
   }
 
-  /** Moves the horizon forward. Each entity keeps its state at the horizon. */
-  trim(horizon: Seq): void {
-    this.#first = horizon;
+  /** Discards the history before a position, which becomes the first. Each entity keeps its state there. */
+  trim(firstSeq: Seq): void {
+    this.#first = firstSeq;
     this.#isComplete = false;
-    for (const items of [this.#entries, this.#idleEntries, this.#stamps]) trimList(items, horizon);
-    for (const handler of this.#handlers) handler.trim?.(horizon);
+    for (const items of [this.#entries, this.#idleEntries, this.#stamps]) trimList(items, firstSeq);
+    for (const handler of this.#handlers) handler.trim?.(firstSeq);
   }
 
   /** Begins a new recording at the latest position, after the lab has deleted its topics and transactional IDs. */

@@ -6,7 +6,7 @@ import { addSequence } from '#core/protocol/records/sequence.ts';
 import type { Copy, CopyStatus, Placement } from './entities.ts';
 import { countBy, PRESENT, type Seq, Timeline, TimelineMap, trimList } from './timeline.ts';
 
-/** The end of a log is part of its present state, so it outlives the horizon. */
+/** The end of a log is part of its present state, so it survives trimming. */
 const KEPT_COPIES = 64;
 const PRODUCERS_MAX = 1_000;
 const LISTED_PRODUCERS_MAX = 3;
@@ -131,10 +131,10 @@ export class Replica {
     this.#offsets.set(seq, offsets);
   }
 
-  trim(horizon: Seq): void {
-    this.#offsets.trim(horizon);
-    trimList(this.#placements, horizon, KEPT_COPIES);
-    trimList(this.#log, horizon, KEPT_COPIES);
+  trim(firstSeq: Seq): void {
+    this.#offsets.trim(firstSeq);
+    trimList(this.#placements, firstSeq, KEPT_COPIES);
+    trimList(this.#log, firstSeq, KEPT_COPIES);
   }
 
   #countBelow(offset: number): number {
@@ -272,8 +272,8 @@ export class Partition implements TopicPartition {
     for (const producerId of producerIds) this.#producers.delete(producerId);
   }
 
-  trim(horizon: Seq): void {
-    trimList(this.copies, horizon, KEPT_COPIES);
+  trim(firstSeq: Seq): void {
+    trimList(this.copies, firstSeq, KEPT_COPIES);
     for (const part of [
       this.leadership,
       this.committedOffset,
@@ -282,7 +282,7 @@ export class Partition implements TopicPartition {
       this.leader,
       ...this.#replicas.values(),
     ])
-      part.trim(horizon);
+      part.trim(firstSeq);
   }
 }
 

@@ -1,7 +1,7 @@
 import type { OffsetRun, ReceivedRecord } from '#core/events/client-fields.ts';
 import { countBy, type Seq, trimList } from './timeline.ts';
 
-/** The most offsets that a lane can request. As many runs outlive the horizon, because a lane draws older records too. */
+/** The most offsets that a lane can request. As many runs survive trimming, because a lane draws older records too. */
 const OFFSETS_MAX = 5_000;
 
 /** The offsets that one consumer received from one topic. */
@@ -47,7 +47,7 @@ export class ReceivedOffsets {
     return this.#runs.slice(Math.max(0, count - countMax), count);
   }
 
-  trim(horizon: Seq): void {
-    trimList(this.#runs, horizon, OFFSETS_MAX);
+  trim(firstSeq: Seq): void {
+    trimList(this.#runs, firstSeq, OFFSETS_MAX);
   }
 }

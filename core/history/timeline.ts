@@ -27,9 +27,9 @@ export function sliceBy<T extends Pick<Stamp, 'seq'>>(items: readonly T[], at: S
   return items.slice(0, countBy(items, at));
 }
 
-/** Removes the items at or before `horizon`, but keeps the last `keptMin` items of the list in any case. */
-export function trimList(items: Pick<Stamp, 'seq'>[], horizon: Seq, keptMin = 0): void {
-  items.splice(0, Math.max(0, Math.min(countBy(items, horizon), items.length - keptMin)));
+/** Removes the items at or before `firstSeq`, but keeps the last `keptMin` items of the list in any case. */
+export function trimList(items: Pick<Stamp, 'seq'>[], firstSeq: Seq, keptMin = 0): void {
+  items.splice(0, Math.max(0, Math.min(countBy(items, firstSeq), items.length - keptMin)));
 }
 
 /** The values that something has had over time. */
@@ -55,9 +55,9 @@ export class Timeline<T> {
     if (value !== this.latest) this.#changes.push({ seq, value });
   }
 
-  /** Discards the values that had been replaced by `horizon`, and returns the remaining ones. */
-  trim(horizon: Seq): readonly T[] {
-    this.#changes.splice(0, Math.max(0, countBy(this.#changes, horizon) - 1));
+  /** Discards the values that had been replaced by `firstSeq`, and returns the remaining ones. */
+  trim(firstSeq: Seq): readonly T[] {
+    this.#changes.splice(0, Math.max(0, countBy(this.#changes, firstSeq) - 1));
     return this.#changes.map(({ value }) => value);
   }
 }
@@ -94,10 +94,10 @@ export class TimelineMap<K, V> {
     this.#timelines.clear();
   }
 
-  /** Discards the values that had been replaced or deleted by `horizon`, and returns the remaining ones. */
-  trim(horizon: Seq): readonly V[] {
+  /** Discards the values that had been replaced or deleted by `firstSeq`, and returns the remaining ones. */
+  trim(firstSeq: Seq): readonly V[] {
     return [...this.#timelines].flatMap(([key, timeline]) => {
-      const kept = timeline.trim(horizon).filter((value) => value !== undefined);
+      const kept = timeline.trim(firstSeq).filter((value) => value !== undefined);
       if (kept.length === 0) this.#timelines.delete(key);
       return kept;
     });

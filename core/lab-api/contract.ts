@@ -256,7 +256,7 @@ export const labContract = {
   /** Cancels the current run. */
   'scenarios.cancel': command(noInput).returns<null>(),
 
-  /** Describes the horizon instead of a position before it, so that the caller always learns the valid range. */
+  /** Describes the first position instead of a position before it, so that the caller always learns the valid range. */
   'source.describe': query(object(sourceRef)).returns<SourceStateView>(),
 
   /** Shuts brokers down cleanly while clients keep running. */

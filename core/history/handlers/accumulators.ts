@@ -49,12 +49,12 @@ export class Accumulators {
     else if ('batch' in data) this.#onBatchEvent(event as BatchEvent);
   }
 
-  trim(horizon: Seq): void {
+  trim(firstSeq: Seq): void {
     for (const accumulator of this.#byInstance.values()) {
       const { instance, totals, blockedSend, clockOffsetMs, batches, records, sends, ended } = accumulator;
-      if (isBy(ended, horizon)) this.#byInstance.delete(instance);
-      for (const timeline of [totals, blockedSend, clockOffsetMs]) timeline.trim(horizon);
-      for (const items of [batches, records, sends]) trimList(items, horizon);
+      if (isBy(ended, firstSeq)) this.#byInstance.delete(instance);
+      for (const timeline of [totals, blockedSend, clockOffsetMs]) timeline.trim(firstSeq);
+      for (const items of [batches, records, sends]) trimList(items, firstSeq);
     }
   }
 

@@ -54,9 +54,9 @@ export class Batches {
   }
 
   /** Keeps the batches that may still be retried, however old. */
-  trim(horizon: Seq): void {
+  trim(firstSeq: Seq): void {
     const isOpen = (batch: Batch) =>
-      !hasAck(batch, PRESENT) || batch.attempts.some(({ request }) => request.seq > horizon);
+      !hasAck(batch, PRESENT) || batch.attempts.some(({ request }) => request.seq > firstSeq);
     for (const [key, batches] of this.#recent) {
       if (batches.some(isOpen)) this.#recent.set(key, batches.filter(isOpen));
       else this.#recent.delete(key);

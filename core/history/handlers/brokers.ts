@@ -32,9 +32,9 @@ export class Brokers {
     }
   }
 
-  trim(horizon: Seq): void {
-    this.states.trim(horizon);
-    this.fencedSeqs.trim(horizon);
+  trim(firstSeq: Seq): void {
+    this.states.trim(firstSeq);
+    this.fencedSeqs.trim(firstSeq);
   }
 }
 

@@ -61,8 +61,8 @@ export class Clients {
     return this.#ended.get(process, at) ?? false;
   }
 
-  trim(horizon: Seq): void {
-    this.#ended.trim(horizon);
+  trim(firstSeq: Seq): void {
+    this.#ended.trim(firstSeq);
   }
 
   /** Returns the report about a request, which is empty until the producer reports. Undefined unless a lab process sent it. */

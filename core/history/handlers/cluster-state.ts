@@ -95,10 +95,10 @@ export class ClusterState {
       this.transactionVersion.set(seq, data.transactionVersion);
   }
 
-  trim(horizon: Seq): void {
-    const ofTopics = this.#topics.trim(horizon).map(({ partitions }) => partitions);
+  trim(firstSeq: Seq): void {
+    const ofTopics = this.#topics.trim(firstSeq).map(({ partitions }) => partitions);
     for (const part of new Set([...ofTopics, this.transactionalIds, this.groups, this.transactionVersion]))
-      part.trim(horizon);
+      part.trim(firstSeq);
   }
 
   #onTopicDescribed({ seq, data: { topic: name, state, changed } }: LabEvent<'topic.described'>): void {

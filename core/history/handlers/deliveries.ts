@@ -29,8 +29,8 @@ export class Deliveries {
     this.#deliveries.set(`${data.isolation} ${partitionName(data)}`, seq, { received, ...data });
   }
 
-  trim(horizon: Seq): void {
-    const kept = this.#deliveries.trim(horizon).map(({ received }) => received);
-    for (const received of new Set(kept)) received.trim(horizon);
+  trim(firstSeq: Seq): void {
+    const kept = this.#deliveries.trim(firstSeq).map(({ received }) => received);
+    for (const received of new Set(kept)) received.trim(firstSeq);
   }
 }

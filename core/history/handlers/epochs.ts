@@ -10,7 +10,7 @@ import type { Clients } from './clients.ts';
 import type { ProducerIds } from './producer-ids.ts';
 import type { Requests } from './requests.ts';
 
-/** The number of an ID's latest epochs that are listed. They outlive the horizon. */
+/** The number of an ID's latest epochs that are listed. They survive trimming. */
 const EPOCHS_MAX = 200;
 const PRODUCER_IDS_MAX = 1_000;
 
@@ -99,9 +99,9 @@ export class Epochs {
     if (isTimeout) this.#add({ kind: 'timeoutPolled', seq, atMs, process: latest.process, epoch });
   }
 
-  trim(horizon: Seq): void {
-    for (const epochs of this.#byId.trim(horizon)) trimList(epochs, horizon, EPOCHS_MAX);
-    this.#takeovers.trim(horizon);
+  trim(firstSeq: Seq): void {
+    for (const epochs of this.#byId.trim(firstSeq)) trimList(epochs, firstSeq, EPOCHS_MAX);
+    this.#takeovers.trim(firstSeq);
   }
 
   /** Forgets every transactional ID. */

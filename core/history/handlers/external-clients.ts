@@ -163,8 +163,8 @@ export class ExternalClients {
     }
   }
 
-  trim(horizon: Seq): void {
-    this.#byId.trim(horizon);
+  trim(firstSeq: Seq): void {
+    this.#byId.trim(firstSeq);
   }
 
   /** Forgets all clients. A connected one reappears with its next request. */
@@ -236,7 +236,7 @@ export class ExternalClients {
     return client;
   }
 
-  /** Stores only actual changes, because idle requests arrive without moving the horizon. */
+  /** Stores only actual changes, because idle requests arrive without causing a trim. */
   #update({ seq, atMs }: Stamp, client: ExternalClient, changes: Changes): void {
     const { id: process } = client;
     if (changes.memberId && !this.#members.has(changes.memberId))

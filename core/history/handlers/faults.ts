@@ -68,8 +68,9 @@ export class Faults {
     }
   }
 
-  trim(horizon: Seq): void {
-    for (const timeline of [this.rules, this.stepping, this.held, this.lastCompleted]) timeline.trim(horizon);
+  trim(firstSeq: Seq): void {
+    for (const timeline of [this.rules, this.stepping, this.held, this.lastCompleted])
+      timeline.trim(firstSeq);
   }
 
   #onApplied({ seq, data: applied }: LabEvent<'fault.applied'>): void {

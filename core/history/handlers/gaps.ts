@@ -43,8 +43,8 @@ export class Gaps {
     this.#add({ kind: 'requestsSkipped', seq, atMs, gap });
   }
 
-  trim(horizon: Seq): void {
-    trimList(this.#states, horizon);
+  trim(firstSeq: Seq): void {
+    trimList(this.#states, firstSeq);
   }
 
   clear(): void {

@@ -62,9 +62,9 @@ export class Partitions {
         .setOffsets(seq, { logStartOffset: data.logStartOffset });
   }
 
-  trim(horizon: Seq): void {
-    this.#createdSeqs.trim(horizon);
-    for (const partition of this.#partitions.trim(horizon)) partition.trim(horizon);
+  trim(firstSeq: Seq): void {
+    this.#createdSeqs.trim(firstSeq);
+    for (const partition of this.#partitions.trim(firstSeq)) partition.trim(firstSeq);
   }
 
   #onDeleted(event: LabEvent<'topic.deleted'>): void {

@@ -100,11 +100,11 @@ export class Processes {
     }
   }
 
-  trim(horizon: Seq): void {
-    const kept = this.#processes.trim(horizon);
+  trim(firstSeq: Seq): void {
+    const kept = this.#processes.trim(firstSeq);
     for (const lines of new Set(kept.map(({ lines }) => lines)))
-      lines.splice(0, Math.max(0, countBy(lines, horizon) - LINES_MAX));
-    for (const offsets of new Set(kept.map(({ consumption }) => consumption.offsets))) offsets.trim(horizon);
+      lines.splice(0, Math.max(0, countBy(lines, firstSeq) - LINES_MAX));
+    for (const offsets of new Set(kept.map(({ consumption }) => consumption.offsets))) offsets.trim(firstSeq);
   }
 
   #onConfigured({ seq, atMs, data }: LabEvent<'process.configured'>): void {

@@ -14,7 +14,7 @@ interface ProducerId {
   readonly highestOwned: Timeline<number>;
 }
 
-/** Records which process used each PID and epoch. This outlives the horizon, because a stored batch keeps its PID. */
+/** Records which process used each PID and epoch. This survives trimming, because a stored batch keeps its PID. */
 export class ProducerIds {
   readonly #clients: Clients;
   readonly #byId = new BoundedMap<number, ProducerId>(PRODUCER_IDS_MAX);
@@ -54,8 +54,8 @@ export class ProducerIds {
     }
   }
 
-  trim(horizon: Seq): void {
-    for (const { highestOwned } of this.#byId.values()) highestOwned.trim(horizon);
+  trim(firstSeq: Seq): void {
+    for (const { highestOwned } of this.#byId.values()) highestOwned.trim(firstSeq);
   }
 
   /** Attributes an epoch to the first process seen using it. A zombie that uses it later is that same process. */

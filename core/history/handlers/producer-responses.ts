@@ -10,7 +10,7 @@ import type { Epochs } from './epochs.ts';
 import { findChecker, findFencingEpoch } from './rejections.ts';
 import type { Requests } from './requests.ts';
 
-/** The latest responses to an ID that a lab process uses outlive the horizon, as its transactions do. */
+/** The latest responses to an ID that a lab process uses survive trimming, as its transactions do. */
 const KEPT_RESPONSES = 200;
 
 type ResponseFields = Pick<
@@ -71,9 +71,9 @@ export class ProducerResponses {
       this.#add(event, data.transactionalId, data.process, data);
   }
 
-  trim(horizon: Seq): void {
+  trim(firstSeq: Seq): void {
     for (const [transactionalId, responses] of this.#byId) {
-      trimList(responses, horizon, responses.some(({ instance }) => instance) ? KEPT_RESPONSES : 0);
+      trimList(responses, firstSeq, responses.some(({ instance }) => instance) ? KEPT_RESPONSES : 0);
       if (responses.length === 0) this.#byId.delete(transactionalId);
     }
   }

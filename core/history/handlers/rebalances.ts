@@ -58,9 +58,9 @@ export class Rebalances {
     }
   }
 
-  trim(horizon: Seq): void {
-    this.generations.trim(horizon);
-    this.latest.trim(horizon);
+  trim(firstSeq: Seq): void {
+    this.generations.trim(firstSeq);
+    this.latest.trim(firstSeq);
   }
 }
 

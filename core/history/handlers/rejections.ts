@@ -13,7 +13,7 @@ import type { Partitions } from './partitions.ts';
 import type { Requests } from './requests.ts';
 
 const LISTED_WRITES_MAX = 50;
-/** The latest rejected writes outlive the horizon, because a lane shows them as its present state. */
+/** The latest rejected writes survive trimming, because a lane shows them as its present state. */
 const KEPT_WRITES = 200;
 /** Clients can write to any number of partitions that do not exist. */
 const PARTITIONS_MAX = 500;
@@ -87,8 +87,8 @@ export class Rejections {
     }
   }
 
-  trim(horizon: Seq): void {
-    trimList(this.#writes, horizon, KEPT_WRITES);
+  trim(firstSeq: Seq): void {
+    trimList(this.#writes, firstSeq, KEPT_WRITES);
   }
 
   clear(): void {

@@ -9,7 +9,7 @@ import type { ClusterState } from './cluster-state.ts';
 import type { ProducerIds } from './producer-ids.ts';
 import type { Requests } from './requests.ts';
 
-/** A lab process's latest transactions outlive the horizon, because a demo can stand still for a whole talk. */
+/** A lab process's latest transactions survive trimming, because a demo can stand still for a whole talk. */
 const KEPT_TRANSACTIONS = 32;
 const KEPT_COPIES = 32;
 
@@ -90,12 +90,12 @@ export class Transactions {
     }
   }
 
-  trim(horizon: Seq): void {
-    for (const { states, transactions } of this.#byId.trim(horizon)) {
+  trim(firstSeq: Seq): void {
+    for (const { states, transactions } of this.#byId.trim(firstSeq)) {
       const isLabProcess = this.#clients.findInstance(transactions.at(-1)?.process ?? null) !== undefined;
-      states.trim(horizon);
-      trimList(transactions, horizon, isLabProcess ? KEPT_TRANSACTIONS : 1);
-      for (const { copies } of transactions) trimList(copies, horizon, isLabProcess ? KEPT_COPIES : 0);
+      states.trim(firstSeq);
+      trimList(transactions, firstSeq, isLabProcess ? KEPT_TRANSACTIONS : 1);
+      for (const { copies } of transactions) trimList(copies, firstSeq, isLabProcess ? KEPT_COPIES : 0);
     }
   }
 

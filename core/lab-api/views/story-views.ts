@@ -208,17 +208,17 @@ export type SceneEpochs = {
   readonly transaction: TransactionView | null;
 };
 
-/** The maximum number of frames that lead to one picture. */
-export const FRAMES_MAX = 8;
+/** The maximum number of keyframes that lead to one picture. */
+export const KEYFRAMES_MAX = 8;
 
 /** The picture just before a change, and the messages that cause the change. */
-export type MotionFrame<Picture> = { readonly picture: Picture; readonly messages: readonly SystemMessage[] };
+export type Keyframe<Picture> = { readonly picture: Picture; readonly messages: readonly SystemMessage[] };
 
-/** The frames that lead from one position to another, oldest first. */
+/** The keyframes that lead from one position to another, oldest first. */
 export type Motion = {
   readonly afterSeq: number;
   readonly seq: number;
-  readonly frames: readonly MotionFrame<Scene>[];
+  readonly keyframes: readonly Keyframe<Scene>[];
 };
 
 /** Everything that a figure draws at one position, as plain JSON. */

@@ -65,8 +65,8 @@ async function describeSource(
   { getSource }: SourceAccess,
 ): Promise<SourceStateView> {
   const recording = await (await getSource({})).readRecording();
-  const horizon = (recording?.excerpts[0] ?? recording)?.history.first ?? 0;
-  const position = wanted === undefined ? undefined : Math.max(wanted, horizon);
+  const firstSeq = (recording?.excerpts[0] ?? recording)?.history.first ?? 0;
+  const position = wanted === undefined ? undefined : Math.max(wanted, firstSeq);
   const { cluster, lab, state, at, stoppedAtMs } = await getSource({ at: position });
   const history = state?.history;
   const present = cluster?.control?.brokers() ?? [];
@@ -85,8 +85,8 @@ async function describeSource(
     transactionVersion: state?.metadata.transactionVersion() ?? null,
     atMs: (at === PRESENT && lab ? (stoppedAtMs ?? lab.clock.nowMs()) : history?.timeAt(at)) ?? null,
     // The window still has a lab's timeline items between its excerpts, but their positions cannot be read.
-    range: recording && { first: lab ? recording.history.first : horizon, last: recording.history.last },
-    isTruncated: lab ? !lab.history.isComplete : horizon > 0,
+    range: recording && { first: lab ? recording.history.first : firstSeq, last: recording.history.last },
+    isTruncated: lab ? !lab.history.isComplete : firstSeq > 0,
   };
 }
 

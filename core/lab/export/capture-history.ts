@@ -24,12 +24,12 @@ export function captureHistory(
     const all = retained.slice(countBy(retained, history.first), countBy(retained, history.last));
     const start = all.findIndex(({ atMs }) => fromMs === null || atMs >= fromMs);
     const lastExcluded = start < 0 ? all.at(-1) : all[start - 1];
-    const horizon = Math.max(history.first, lastExcluded?.seq ?? 0, afterSeq);
-    const events = all.filter(({ seq }) => seq > horizon);
+    const firstSeq = Math.max(history.first, lastExcluded?.seq ?? 0, afterSeq);
+    const events = all.filter(({ seq }) => seq > firstSeq);
     const [oldest] = events;
     if (oldest === undefined) return [];
-    const isDescribed = horizon > 0 && (toMs === null || oldest.atMs <= toMs);
-    return { events, baseline: isDescribed ? createBaseline(history, horizon) : [] };
+    const isDescribed = firstSeq > 0 && (toMs === null || oldest.atMs <= toMs);
+    return { events, baseline: isDescribed ? createBaseline(history, firstSeq) : [] };
   });
   return {
     events: periods.flatMap(({ events }) => events),

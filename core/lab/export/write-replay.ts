@@ -23,7 +23,7 @@ export const FIGURE_BYTES_MAX = 8_000_000;
 /** Limits the partitions of a page without steps. */
 export const LANES_MAX = 32;
 /** A frame passes too quickly to be scrolled, so it needs only the records that fit on screen. */
-const FRAME_RECORDS = 24;
+const KEYFRAME_RECORDS = 24;
 const DATA_START_TAG = '<script type="application/json" id="replay">';
 
 /** The contents of a replay page. */
@@ -90,7 +90,10 @@ async function drawSteps(
     const seek = (at = seq) => getSource(at);
     const fitted = await readFitting(bytesMax, task, (recordsMax) => readScene(seek, figure, recordsMax));
     const previous = steps[drawn.length - 1] ?? null;
-    const moving = fitted && { ...fitted, motion: await readMotion(seek, figure, previous, FRAME_RECORDS) };
+    const moving = fitted && {
+      ...fitted,
+      motion: await readMotion(seek, figure, previous, KEYFRAME_RECORDS),
+    };
     const scene = moving && measureJson(moving) <= bytesMax ? moving : fitted;
     const step: ReplayStep = { seq, narration, scene: scene ?? { diagram: 'lanes', atMs: 0, panels: [] } };
     drawn.push(step);

@@ -94,11 +94,11 @@ export class ExcerptKeeper {
     this.#open = excerpt.events.length < EXCERPT_EVENTS_MAX ? excerpt : undefined;
   }
 
-  #begin(horizon: Seq): GrowingExcerpt {
-    const baseline = createBaseline(this.#recording.history, horizon);
+  #begin(firstSeq: Seq): GrowingExcerpt {
+    const baseline = createBaseline(this.#recording.history, firstSeq);
     const history = new History((clientId) => this.#recording.findProcessId(clientId));
     for (const event of baseline) history.add(event);
-    history.trim(horizon);
+    history.trim(firstSeq);
     const excerpt = { history, events: [], kinds: new Set<string>(), bytes: estimateBytes(baseline) };
     this.#excerpts.push(excerpt);
     return excerpt;

@@ -10,7 +10,7 @@ import type { FrameStore } from './frames/frame-store.ts';
 /** The maximum number of excerpts in a recording. */
 export const EXCERPTS_MAX = 100;
 
-/** A period before a recording's horizon whose events were kept. Its history begins with the state at its start. */
+/** A period before a recording's first position whose events were kept. Its history begins with the state at its start. */
 export interface RecordingExcerpt {
   readonly history: History;
   readonly events: readonly AnyEvent[];

@@ -3,7 +3,7 @@
   import type { SystemLink, SystemMessage, SystemView } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useLayers } from '../figure-layers.ts';
-  import { FRAME_MS } from '../player.svelte.ts';
+  import { KEYFRAME_MS } from '../player.svelte.ts';
   import ShortName from '../ShortName.svelte';
   import { type Boxes, cutCurve, layoutCurves, toPath } from './connector-layout.ts';
   import { type ConnectorLine, drawCardConnectors, drawConnectors, STOPS } from './connector-marks.ts';
@@ -65,7 +65,7 @@
       class="label travelling truncate"
       style:color="var(--{getMessageColour(message)})"
       style:offset-path="path('{toPath(cutCurve(curve, STOPS[message.outcome]?.[0] ?? 1))}')"
-      style:animation-duration="{FRAME_MS}ms"
+      style:animation-duration="{KEYFRAME_MS}ms"
     >
       {formatMessage(simplify(message), t)}
     </div>

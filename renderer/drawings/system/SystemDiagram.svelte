@@ -55,7 +55,7 @@
     readonly script?: FigureScript | undefined;
     /** Lays out a picture without a script for an audience. */
     readonly isSlide?: boolean;
-    /** The messages of the player's frame. */
+    /** The messages of the player's keyframe. */
     readonly travelling?: readonly SystemMessage[] | undefined;
     readonly lane: Snippet<[LaneView]>;
     readonly actions?: Snippet<[ActionSite]> | undefined;

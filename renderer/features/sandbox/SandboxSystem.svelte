@@ -131,9 +131,9 @@
 <figure class="fill-column" aria-label={t('system.name')} {@attach player.attach}>
   {#if labStore.system.value}
     <SystemDiagram
-      view={keepControls(labStore.system.value, player.frame?.picture.system)}
-      lanes={player.frame?.picture.lanes ?? labStore.lanes.value}
-      travelling={player.frame?.messages}
+      view={keepControls(labStore.system.value, player.keyframe?.picture.system)}
+      lanes={player.keyframe?.picture.lanes ?? labStore.lanes.value}
+      travelling={player.keyframe?.messages}
       process={sandbox.selectedId}
       openTopics={sandbox.topic ? [sandbox.topic.name] : []}
       nowMs={ticker.nowMs}

@@ -12,7 +12,7 @@ export function createLivePlayer({ labStore, session, cursor, source }: LabWindo
   const player = new Player<Picture>();
   let latest: Picture | null = null;
 
-  async function loadFrames({ system: { seq }, lanes }: Picture, { seq: at, links }: SystemView) {
+  async function loadKeyframes({ system: { seq }, lanes }: Picture, { seq: at, links }: SystemView) {
     const partitions = links
       .flatMap(({ from, to, message }) => (message && message.seq > seq ? [from, to] : []))
       .flatMap((node) => /^partition:(.*)/.exec(node)?.[1] ?? [])
@@ -24,7 +24,7 @@ export function createLivePlayer({ labStore, session, cursor, source }: LabWindo
       figure,
       previous: { seq, figure },
     });
-    return (motion?.frames ?? []).flatMap(({ picture, messages }) => {
+    return (motion?.keyframes ?? []).flatMap(({ picture, messages }) => {
       if (picture.diagram !== 'system' || messages.length === 0) return [];
       const merged = lanes.map((lane) => picture.lanes.find((each) => isSamePartition(each, lane)) ?? lane);
       return { picture: { ...picture, lanes: merged }, messages };
@@ -38,14 +38,16 @@ export function createLivePlayer({ labStore, session, cursor, source }: LabWindo
     if (!before || !system || sentSeq === undefined || before.system.protocol || system.protocol)
       player.finish();
     else if (sentSeq > before.system.seq)
-      untrack(() => void player.playLoaded(before, () => loadFrames(before, system)));
+      untrack(() => void player.playLoaded(before, () => loadKeyframes(before, system)));
   });
   return player;
 }
 
-/** Returns the view of a frame with the present's cards, topics and brokers, so that their controls never wait for the player. */
-export function keepControls(present: SystemView, frame = present): SystemView {
-  if (frame === present) return present;
-  const clients = present.clients.map((client) => frame.clients.find(({ id }) => id === client.id) ?? client);
-  return { ...frame, clients, topics: present.topics, brokers: present.brokers };
+/** Returns the view of a keyframe with the present's cards, topics and brokers, so that their controls never wait for the player. */
+export function keepControls(present: SystemView, keyframe = present): SystemView {
+  if (keyframe === present) return present;
+  const clients = present.clients.map(
+    (client) => keyframe.clients.find(({ id }) => id === client.id) ?? client,
+  );
+  return { ...keyframe, clients, topics: present.topics, brokers: present.brokers };
 }

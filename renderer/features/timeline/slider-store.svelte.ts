@@ -52,14 +52,14 @@ export class SliderStore {
   );
 
   /** The oldest position that is still recorded. */
-  readonly #horizon = $derived.by(() =>
+  readonly #firstSeq = $derived.by(() =>
     Math.max(this.#window.source.state.value?.range?.first ?? 0, this.#window.timeline.evictedUntilSeq),
   );
 
   /** The recorded moments of the current workspace. */
   readonly moments: readonly MomentView[] = $derived.by(() => {
     const { source, timeline, workspace } = this.#window;
-    const [first, last] = [this.#horizon, this.#lessonEnd ?? Infinity];
+    const [first, last] = [this.#firstSeq, this.#lessonEnd ?? Infinity];
     const isWhole = !source.isLive || workspace === null;
     return timeline.moments.filter(
       ({ startSeq, seq, isOfDemo }) =>
@@ -68,7 +68,7 @@ export class SliderStore {
   });
 
   /** The slider's lowest position, which precedes the first moment. */
-  readonly start: number = $derived(Math.max(this.#horizon, (this.moments[0]?.startSeq ?? 0) - 1));
+  readonly start: number = $derived(Math.max(this.#firstSeq, (this.moments[0]?.startSeq ?? 0) - 1));
 
   /** The slider's highest value, which stands for the present. */
   readonly end: number = $derived(

@@ -1,4 +1,4 @@
-/** Projects a run of the demo from a history. It reads only entities that outlive the horizon, because a run can last a whole talk. */
+/** Projects a run of the demo from a history. It reads only entities that survive trimming, because a run can last a whole talk. */
 import { isEpochError, type ProducerResponse } from '#core/history/handlers/producer-responses.ts';
 import type { History } from '#core/history/history.ts';
 import { isBy, type Seq, sliceBy } from '#core/history/timeline.ts';

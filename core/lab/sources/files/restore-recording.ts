@@ -42,14 +42,14 @@ export async function restoreRecording(
   const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
   const excerpts: RecordingExcerpt[] = [];
   const periods = splitIntoPeriods(baseline, upgradeRecording(baseline, lines));
-  for (const { horizon, described, replayed } of periods) {
+  for (const { firstSeq, described, replayed } of periods) {
     const history = new History(findProcessId);
     for (const line of described) {
       if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
-      history.add({ ...line, seq: horizon });
+      history.add({ ...line, seq: firstSeq });
       await task.yieldIfDue();
     }
-    if (!isComplete || periods.length > 1) history.trim(horizon);
+    if (!isComplete || periods.length > 1) history.trim(firstSeq);
     // A complete recording has a baseline if it began with a reset of the lab.
     else if (described.length > 0) history.clear();
     const tracker = createUpgradeTracker(lines, history);
@@ -62,7 +62,7 @@ export async function restoreRecording(
       tracker?.observe(line);
       await task.yieldIfDue();
     }
-    excerpts.push({ history, events: lines.slice(countBy(lines, horizon), countBy(lines, history.last)) });
+    excerpts.push({ history, events: lines.slice(countBy(lines, firstSeq), countBy(lines, history.last)) });
   }
   const { history, events } = requireNonNull(excerpts.pop(), 'a period');
   const journal = {
@@ -90,11 +90,11 @@ function splitIntoPeriods(baseline: readonly TimelineLine[], lines: readonly Tim
   const bySeq = groupBy(baseline, ({ seq }) => seq);
   const first = Math.max(0, Math.min(baseline[0]?.seq ?? Infinity, (lines[0]?.seq ?? 1) - 1));
   const later = [...bySeq.keys()].filter((seq) => seq > first).sort((a, b) => a - b);
-  const horizons = [first, ...later.slice(0, EXCERPTS_MAX)];
-  return horizons.map((horizon, index) => ({
-    horizon,
-    described: bySeq.get(horizon) ?? [],
-    replayed: lines.slice(countBy(lines, horizon), countBy(lines, horizons[index + 1] ?? PRESENT)),
+  const firstSeqs = [first, ...later.slice(0, EXCERPTS_MAX)];
+  return firstSeqs.map((firstSeq, index) => ({
+    firstSeq,
+    described: bySeq.get(firstSeq) ?? [],
+    replayed: lines.slice(countBy(lines, firstSeq), countBy(lines, firstSeqs[index + 1] ?? PRESENT)),
   }));
 }
 

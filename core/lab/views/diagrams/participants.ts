@@ -71,7 +71,7 @@ export function findClient({ clients }: Participants, clientId: string | null): 
 
 /** Returns the index of the lifeline that sent a request, or −1 if it has none. */
 export function findSender(participants: Participants, request: Request): number {
-  // A request that arrived before the horizon has no entry.
+  // A request that arrived before the first position has no entry.
   return (
     participants.senders.get(request) ??
     participants.clients.findIndex(

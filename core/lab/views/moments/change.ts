@@ -35,12 +35,12 @@ export interface Change {
   readonly isTimed?: boolean;
   /** The process ID of the client that it is about. Null if that client is unknown. */
   readonly process?: string | null | undefined;
-  /** The position at which that client acted, which identifies the instance of a process that has restarted since. */
+  /** The position at which that client acted. If A sends at 10 and restarts at 15, the write that arrives at 20 is "the earlier A"'s. */
   readonly actedSeq?: Seq | undefined;
   readonly partition?: TopicPartition | undefined;
   /** Consecutive changes with the same key, such as the markers of one transaction, are one moment. The last one describes it. */
   readonly key?: unknown;
-  /** A request that the broker is handling. Its first effect replaces this change. */
+  /** A request that the broker is handling. Its first effect replaces this change: "reached the broker" becomes "stored 1 record". */
   readonly awaits?: Request;
   /** True for a write or a commit that went as usual. A story summarises long stretches of these. */
   readonly isRoutine?: boolean;

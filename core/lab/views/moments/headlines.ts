@@ -81,10 +81,10 @@ export class Headlines {
     return { moment: state.shown.headline, ...(next && { untilMs: next.dueMs }) };
   }
 
-  /** Discards what is needed only before `horizon`. The headline at that position remains. */
-  trim(horizon: Seq): void {
-    this.latest.trim(horizon);
-    this.#states.trim(horizon);
+  /** Discards what is needed only before `firstSeq`. The headline at that position remains. */
+  trim(firstSeq: Seq): void {
+    this.latest.trim(firstSeq);
+    this.#states.trim(firstSeq);
   }
 }
 
@@ -118,7 +118,10 @@ function offer(state: State, added: Candidate, pauseMs: number): State {
   return { shown, waiting: [...others, { ...added, fromMs }].slice(-WAITING_MAX) };
 }
 
-/** Returns the time (epoch ms) from which a repeated moment may show, unless it is repeated again by then. */
+/**
+ * Returns the time (epoch ms) from which a repeated moment may show, unless it is repeated again by then. For example, while A's
+ * rejection is shown, a program that commits every second takes the headline only `READING_MS` after its last commit.
+ */
 function delayRepetition(added: Candidate, shown: Candidate, pauseMs: number): number {
   const isOwn = isSameClient(added, shown);
   if (isOwn && shown.weight === 'progress') return added.fromMs;

@@ -54,7 +54,7 @@ export function classifyMoment({ name, values: { change, cause, action, errorCod
 
 function getList(history: History): MomentList {
   const known = LISTS.get(history);
-  // A complete history with another horizon was cleared.
+  // A complete history with another first position was cleared.
   const list =
     known && (!history.isComplete || known.first === history.first) ? known : new MomentList(history);
   LISTS.set(history, list);
@@ -64,7 +64,7 @@ function getList(history: History): MomentList {
 
 /** Narrates each entry of a history once, when its moments are first needed. */
 class MomentList {
-  /** The history's horizon at the latest call of `advance`. */
+  /** The history's first position at the latest call of `advance`. */
   first: Seq;
   readonly moments: GrowingMoment[] = [];
   readonly headlines = new Headlines();
@@ -162,7 +162,10 @@ function weigh({ process = null, weight, isProgress }: Change, position: Positio
   return hasWaitingStep(history, at) ? 'background' : (weight ?? (isProgress ? 'progress' : 'outcome'));
 }
 
-/** Returns true if the change of an entry is a later state of a moment. Each release of a message begins a new one. */
+/**
+ * Returns true if the change of an entry is a later state of a moment, as "A is ready to send" is of "A is starting". Each release of a
+ * message begins a new one.
+ */
 function continues(
   last: Moment,
   { kind, seq }: Entry,

@@ -2,7 +2,7 @@ import type { Entry } from '#core/history/entry.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import {
   type FigureSpec,
-  FRAMES_MAX,
+  KEYFRAMES_MAX,
   type Motion,
   type Scene,
   type StoryStep,
@@ -15,7 +15,7 @@ import { readScene } from './read-scene.ts';
 /** The diagrams whose objects change. The others only grow, so their final picture contains the earlier ones. */
 const STATE_DIAGRAMS: readonly Scene['diagram'][] = ['system', 'fencing', 'lanes'];
 
-/** Returns the last frames between the previous step and a figure. The other parameters are those of `readScene`. */
+/** Returns the last keyframes between the previous step and a figure. The other parameters are those of `readScene`. */
 export async function readMotion(
   getSource: (at?: Seq) => Promise<Source>,
   figure: FigureSpec,
@@ -31,8 +31,8 @@ export async function readMotion(
     script,
   } = figure;
   const seq = Math.min(state.at, history.last);
-  const frames: Motion['frames'][number][] = [];
-  const motion = { afterSeq: previous?.seq ?? seq, seq, frames };
+  const keyframes: Motion['keyframes'][number][] = [];
+  const motion = { afterSeq: previous?.seq ?? seq, seq, keyframes };
   if (!previous || !panel || panel.at !== undefined || !STATE_DIAGRAMS.includes(diagram)) return motion;
   const listMessages = async (at: Seq) => {
     const past = diagram === 'system' && (await getSource(at)).state;
@@ -48,7 +48,7 @@ export async function readMotion(
   const changes = history.listEntries(seq).filter((entry) => entry.seq > afterSeq && isDrawn(entry, figure));
   const earlier = toEarlierFigure(figure, previous.figure);
   // A view lists only the latest messages, so the search runs backwards.
-  for (let at = seq, count = 0; count < 2 * FRAMES_MAX && frames.length < FRAMES_MAX; count++) {
+  for (let at = seq, count = 0; count < 2 * KEYFRAMES_MAX && keyframes.length < KEYFRAMES_MAX; count++) {
     const latest = await listMessages(at);
     const sentSeq = latest.at(-1)?.seq ?? 0;
     const changeSeq = Math.max(sentSeq, changes.findLast((entry) => entry.seq <= at)?.seq ?? 0);
@@ -58,16 +58,16 @@ export async function readMotion(
     at = changeSeq - 1;
     if (messages.some(({ to }) => figure.omits?.some((layer) => layer === `${to.split(':')[0]}Coordinator`)))
       continue;
-    if (isRepeated(messages[0], frames[0]?.messages[0])) frames.shift();
+    if (isRepeated(messages[0], keyframes[0]?.messages[0])) keyframes.shift();
     const picture = await readScene(() => getSource(at), earlier, recordsMax);
     // A message that waited has already left its sender, which may be dead by now.
     if (picture.diagram === 'system' && picture.system.protocol?.hasStops) break;
-    frames.unshift({ messages, picture });
+    keyframes.unshift({ messages, picture });
   }
   return motion;
 }
 
-/** Returns true for a change that gets a frame even without a message. A system view has a message for each write. */
+/** Returns true for a change that gets a keyframe even without a message. A system view has a message for each write. */
 function isDrawn(entry: Entry, { diagram, panels }: FigureSpec): boolean {
   if (entry.kind === 'processChanged') return entry.change !== undefined;
   if (entry.kind === 'rejected') return diagram !== 'system';

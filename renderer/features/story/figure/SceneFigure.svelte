@@ -72,7 +72,7 @@
   const text = useText();
   setOmittedLayers(() => scene.omits);
   const player = new Player<Scene>();
-  const scene = $derived(player.frame?.picture ?? final);
+  const scene = $derived(player.keyframe?.picture ?? final);
   let played: Scene['motion'];
   let width = $state(NARROW_WIDTH_PX);
   const isStage = $derived(size === 'stage');
@@ -84,9 +84,10 @@
 
   $effect.pre(() => {
     const { motion } = final;
-    if (motion?.afterSeq === played?.afterSeq && motion?.frames.length === played?.frames.length) return;
+    if (motion?.afterSeq === played?.afterSeq && motion?.keyframes.length === played?.keyframes.length)
+      return;
     player.finish();
-    if (motion && motion.afterSeq >= (played?.seq ?? 0)) untrack(() => player.play(motion.frames));
+    if (motion && motion.afterSeq >= (played?.seq ?? 0)) untrack(() => player.play(motion.keyframes));
     played = motion;
   });
 
@@ -120,7 +121,7 @@
         script={scene.script}
         isSlide={isStage && !scene.script}
         {actions}
-        travelling={player.frame?.messages}
+        travelling={player.keyframe?.messages}
       >
         {#snippet lane(view)}
           <LaneStack

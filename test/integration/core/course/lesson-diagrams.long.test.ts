@@ -236,6 +236,6 @@ test.each([
     figure,
     previous: steps.at(-2),
   });
-  const senders = motion?.frames.flatMap(({ messages }) => messages.map(({ from }) => from.split('@')[0]));
+  const senders = motion?.keyframes.flatMap(({ messages }) => messages.map(({ from }) => from.split('@')[0]));
   expect(new Set(senders)).toEqual(new Set(expected));
 });

@@ -182,7 +182,7 @@ it('takes its labels from the sandbox, and keeps them after a baseline and in a 
   const killed = launch();
   await killed.openTransaction();
   await wait(1_000);
-  const [horizon, fromMs] = [lab.history.last, lab.clock.nowMs()];
+  const [firstSeq, fromMs] = [lab.history.last, lab.clock.nowMs()];
   killed.kill();
   await launch().openTransaction();
   await expectCards(
@@ -191,7 +191,7 @@ it('takes its labels from the sandbox, and keeps them after a baseline and in a 
     'producer C left',
     'producer D inTransaction',
   );
-  const events = [...createBaseline(lab.history, horizon), ...lab.journal.since(horizon)];
+  const events = [...createBaseline(lab.history, firstSeq), ...lab.journal.since(firstSeq)];
   const excerpt = replayHistory(events, (clientId) => lab.findProcessId(clientId));
   expect(excerpt.externalClients.list()).toEqual(lab.history.externalClients.list());
   for (const range of [{}, { fromMs }]) {

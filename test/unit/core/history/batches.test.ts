@@ -70,7 +70,7 @@ describe('a batch without a PID', () => {
     expect(getFate(findAttempt(0).batch, PRESENT)).toMatchObject({ outcome: 'plain', isAcknowledged: true });
   });
 
-  it('is duplicated even if its first attempt has left the horizon', () => {
+  it('is duplicated even if its first attempt was trimmed', () => {
     loseAck();
     script.history.trim(script.history.last);
     write('a', 100, 2, 1);

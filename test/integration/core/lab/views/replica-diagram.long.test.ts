@@ -337,7 +337,7 @@ test('bounds its columns, and reports what was not recorded as unknown', async (
   expect([leader, successor].map((nodeId) => formatLane(live, nodeId))).toEqual(['LEO 10', 'LEO 1']);
   expect(live).toMatchObject({ isComplete: false, columns: [{ offset: 0, isGap: true }] });
 
-  // The end of each log is present state, and outlives the horizon.
+  // The end of each log is present state, and survives trimming.
   lab.history.trim(seq);
   expect(await draw()).toMatchObject({ isComplete: false, brokers: complete.brokers });
 });

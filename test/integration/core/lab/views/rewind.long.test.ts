@@ -143,7 +143,7 @@ test("shows a finished lesson's lanes at its start and at the end of each step",
   expect(last.filter(({ duplicates = {} }) => Object.keys(duplicates).length > 0)).toHaveLength(1);
 });
 
-test('rejects a position before the horizon, and one for a call that examines the present', async () => {
+test('rejects a position before the first position, and one for a call that examines the present', async () => {
   const { driver, sim, lab } = await startWriting(1);
   const { calls } = driver;
   const at = lab.bus.seq;

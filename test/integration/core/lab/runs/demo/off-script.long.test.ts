@@ -35,7 +35,7 @@ test("expects no zombie after A is killed, and does not attribute B's abort to A
   expect(sentences).not.toContain('abortedByInit');
 });
 
-test('narrates a run whose events have left the horizon, at any of its positions', async () => {
+test('narrates a run whose events were trimmed, at any of its positions', async () => {
   const lab = await start();
   const { history } = lab;
   for (let step = 0; step < 8; step++) {
