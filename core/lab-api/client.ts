@@ -19,6 +19,7 @@ export type EventBatchListener = (batch: EventBatch) => void | Promise<void>;
 const CLUSTER_AREAS =
   /^(demo|broker|faults|consumers|producers|topics|sandbox)\.(?!(list|describe|validate|choices|configs)$)/;
 const OTHER_CLUSTER_COMMANDS: readonly CallName[] = [
+  'lab.startAfresh',
   'lab.setTransactionVersion',
   'transactions.skipToTimeout',
   'doctor.abort',

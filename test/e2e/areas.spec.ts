@@ -73,6 +73,7 @@ test('Requests filters, follows and decodes requests', async ({ page }) => {
 test('Requests marks a lost ACK and shows the response that the client missed', async ({ page }) => {
   const ui = new LabPage(page);
   await ui.openSandbox();
+  await ui.button('Things to try').click();
   await page.getByRole('button', { name: 'Cause a duplicate' }).click();
   for (const name of ['Lose next ACK', 'Send']) await ui.button(name).click();
   await ui.goTo('Requests');

@@ -22,7 +22,7 @@ import { readLogLane } from './replay-lanes.ts';
 export const FIGURE_BYTES_MAX = 8_000_000;
 /** Limits the partitions of a page without steps. */
 export const LANES_MAX = 32;
-/** A frame passes too quickly to be scrolled, so it needs only the records that fit on screen. */
+/** A keyframe passes too quickly to be scrolled, so it needs only the records that fit on screen. */
 const KEYFRAME_RECORDS = 24;
 const DATA_START_TAG = '<script type="application/json" id="replay">';
 

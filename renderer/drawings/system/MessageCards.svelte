@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { useHighlight } from '../../ui/controls/highlight.ts';
   import { keyBy } from '../../ui/key-by.ts';
   import { formatEnds, formatFields, formatTitle, type MessageCard } from './message-cards.ts';
 
@@ -13,6 +14,13 @@
 
   const { cards, controls }: Props = $props();
   const { t } = useText();
+  const getHighlight = useHighlight();
+
+  /** Returns true if the next action is about another message. A message's controls are named `<action>-<frame>-<phase>`. */
+  function isLater({ frame, phase }: WaitingMessage): boolean {
+    const next = /\d+-(request|response)$/.exec(getHighlight().ring ?? '')?.[0];
+    return next !== undefined && next !== `${frame}-${phase}`;
+  }
 </script>
 
 {#each keyBy(cards, ({ node }) => node) as [key, card] (key)}
@@ -20,7 +28,10 @@
   {@const title = message ? formatTitle(message, t) : card.api}
   {@const [origin, destination] = formatEnds(card, t)}
   <article
-    class={card.isDelivered ? 'delivered' : (message?.phase ?? 'repeated')}
+    class={[
+      card.isDelivered ? 'delivered' : (message?.phase ?? 'repeated'),
+      { later: message && isLater(message) },
+    ]}
     aria-label="{title}, {origin} → {destination}"
     data-node={card.node}
   >
@@ -72,8 +83,7 @@
   .request {
     background: color-mix(in srgb, var(--tone) 10%, var(--bg-2));
   }
-  /* Only the message with the ring keeps its colour. */
-  :global(.system:has(article [aria-current])) article:not(.repeated, :has(:global([aria-current]))) {
+  .later {
     --tone: var(--text-2);
     border-color: var(--line-strong);
     background: var(--bg-2);
