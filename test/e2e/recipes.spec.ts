@@ -4,6 +4,7 @@ import { recipesEn } from '../../renderer/features/sandbox/recipes/en.ts';
 import { recipesKo } from '../../renderer/features/sandbox/recipes/ko.ts';
 import { RECIPES } from '../../renderer/features/sandbox/recipes/recipes.ts';
 import { expectNoViolations } from './accessibility.ts';
+import { CallGate } from './call-gate.ts';
 import { test as base } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { PresenterPage } from './pages/presenter-page.ts';
@@ -88,6 +89,27 @@ test('performs one step for a double or held press, none when rewound, and repor
   await ui.button('Again').click();
   await recipe.press('Send from C');
 });
+
+base(
+  'reports no failure for the pending reload of a slide whose recipe was replaced',
+  async ({ page, lab }) => {
+    const [gate, ui, recipe] = [await CallGate.install(page), new LabPage(page), new RecipePage(page)];
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    await new PresenterPage(page).open();
+    await recipe.choose('Deliver a late write');
+    gate.hold('story.scene');
+    await recipe.press('Send', 'Step by step');
+    await recipe.hasStep();
+    gate.hold('sandbox.load');
+    const { heldCount } = gate;
+    await recipe.choose('Deliver a late EndTxn');
+    await expect.poll(() => gate.heldCount).toBeGreaterThan(heldCount);
+    gate.release();
+    await recipe.press('Send from B');
+    await expect(page.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
+  },
+);
 
 for (const { id, subject } of RECIPES)
   for (const version of subject === 'fencing' ? ([2, 1] as const) : ([2] as const))

@@ -16,10 +16,10 @@
   const { t } = useText();
   const getHighlight = useHighlight();
 
-  /** Returns true if the next action is about another message. A message's controls are named `<action>-<frame>-<phase>`. */
+  /** Returns true if the next action is about another message. */
   function isLater({ frame, phase }: WaitingMessage): boolean {
-    const next = /\d+-(request|response)$/.exec(getHighlight().ring ?? '')?.[0];
-    return next !== undefined && next !== `${frame}-${phase}`;
+    const next = getHighlight().message;
+    return next !== undefined && (next.frame !== frame || next.phase !== phase);
   }
 </script>
 

@@ -32,10 +32,6 @@
     const ids = labStore.sandboxProcesses.map(({ settings }) => settings.transactionalId);
     return ids.find((id) => id === values?.['transactionalId']);
   });
-  /** A recipe about fencing leaves a transaction open on purpose, and its bar needs the attention. */
-  const isBesideThePoint = $derived(
-    recipes.isRunning && recipes.run?.recipe.subject === 'fencing' && sandbox.condition?.name === 'blocked',
-  );
   const lastRun = $derived(opener.savedRuns.value?.files.find(({ isOfLastVisit }) => isOfLastVisit));
   const { headline, detail } = $derived(
     isRestored ? formatRestored() : moment ? formatMoment(moment, t) : formatInvitation(),
@@ -92,8 +88,8 @@
         {/if}
       {/each}
       {error}
-      {#if sandbox.condition && !isBesideThePoint && !leftOpenId}
-        <span class="condition"><TermText text={formatCondition(sandbox.condition, t)} /></span>
+      {#if recipes.condition && !leftOpenId}
+        <span class="condition"><TermText text={formatCondition(recipes.condition, t)} /></span>
       {/if}
     </p>
   </div>

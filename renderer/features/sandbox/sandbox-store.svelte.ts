@@ -10,6 +10,7 @@ import type { HeadlineView, MomentName } from '#core/lab-api/views/moment-views.
 import { SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { Guarantee } from '../../drawings/system/guarantee.ts';
+import { sendTombstone } from './next/sandbox-action.ts';
 import { ADDITIONAL_PRODUCER_NAMES, DEFAULT_SETTINGS } from './producer/producer-defaults.ts';
 import { GUARANTEES } from './producer/producer-form.ts';
 import { createDraft, parseDraft, type RecordDraft } from './producer/record-draft.ts';
@@ -181,10 +182,10 @@ export class SandboxStore {
 
   /** Sends one record with the key of a producer's draft and a null value. */
   async sendTombstone(process: ProcessView): Promise<void> {
-    const template = { key: this.getDraft(process).key, value: null, headers: [] };
+    const { session } = this.#labWindow;
     this.selectClient(process);
     await this.#labWindow.attempt(() =>
-      this.#labWindow.session.call('producers.send', { process: process.id, count: 1, template }),
+      sendTombstone(session.call.bind(session), process.id, this.getDraft(process).key),
     );
   }
 

@@ -6,6 +6,8 @@ export interface Highlight {
   readonly primary?: string | undefined;
   /** Another control that does the same, and gets a ring. */
   readonly ring?: string | undefined;
+  /** The waiting message that they act on, if any. */
+  readonly message?: { readonly frame: number; readonly phase: string } | undefined;
 }
 
 const KEY = Symbol('highlight');

@@ -33,7 +33,7 @@ type Offer = readonly [name: string, take: () => Promise<unknown>];
 /** A user of one recipe on simulated time, who presses the Next key or takes another action that the window offers. */
 export class RecipeUser {
   readonly run: RecipeRun;
-  /** What the user has done and read. */
+  /** The actions taken and the texts read so far. */
   readonly trail: string[] = [];
   readonly #lab: StepLab;
   readonly #call: CallLab;

@@ -29,6 +29,7 @@ export function chooseNextAction({ progress, waiting, isDown, hasClients, proces
     primary,
     action,
     ring: action && getControlName(action),
+    message: action && 'message' in action ? action.message : undefined,
   });
   if (progress?.status === 'running') return lead('recipeStep', progress.action);
   if (waiting[0]) return lead('deliverNext', { name: 'deliver', message: waiting[0] });

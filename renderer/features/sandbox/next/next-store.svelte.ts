@@ -6,7 +6,7 @@ import { useSandbox } from '../sandbox-store.svelte.ts';
 import { chooseNextAction, type NextAction } from './next-action.ts';
 import { performAction, type SandboxAction } from './sandbox-action.ts';
 
-/** A second press within this time is an accident: nobody has read the result of the first. */
+/** A second press within this time is an accident: the user cannot have read the result of the first. */
 const DOUBLE_PRESS_MS = 300;
 
 /** The next action of the sandbox on screen. Create it during component initialisation. */

@@ -49,11 +49,7 @@ export function performAction(
   action: SandboxAction,
   getRecords: (process: ProcessView) => { readonly count: number; readonly template: RecordTemplate },
 ): Promise<unknown> {
-  if ('message' in action) {
-    const { frame, phase } = action.message;
-    if (action.name === 'timeOut') return call('faults.timeOut', { frame });
-    return call('faults.release', { frame, phase, outcome: 'released' });
-  }
+  if ('message' in action) return actOnMessage(call, action.name, action.message);
   if ('nodeId' in action)
     return call(action.name === 'killBroker' ? 'broker.crash' : 'broker.start', { nodeId: action.nodeId });
   if ('faultId' in action) return call('faults.remove', { id: action.faultId });
@@ -63,10 +59,8 @@ export function performAction(
   switch (action.name) {
     case 'send':
       return call('producers.send', { process, ...getRecords(action.process) });
-    case 'sendTombstone': {
-      const { key } = getRecords(action.process).template;
-      return call('producers.send', { process, count: 1, template: { key, value: null, headers: [] } });
-    }
+    case 'sendTombstone':
+      return sendTombstone(call, process, getRecords(action.process).template.key);
     case 'loseResponse':
     case 'loseRequest':
       return call('faults.add', { match: { api: 'Produce', clientId }, action: { kind: action.name } });
@@ -78,4 +72,23 @@ export function performAction(
     default:
       return call(`producers.${action.name}`, { process });
   }
+}
+
+/** Acts on a waiting message. The phase keeps a repeated command from reaching a response that is not on screen yet. */
+export function actOnMessage(
+  call: CallLab,
+  action: 'deliver' | 'lose' | 'timeOut',
+  { frame, phase }: Pick<WaitingMessage, 'frame' | 'phase'>,
+): Promise<unknown> {
+  if (action === 'timeOut') return call('faults.timeOut', { frame });
+  return call('faults.release', { frame, phase, outcome: action === 'lose' ? 'dropped' : 'released' });
+}
+
+/** Sends one record with a null value. */
+export function sendTombstone(call: CallLab, processId: string, key: string | null): Promise<unknown> {
+  return call('producers.send', {
+    process: processId,
+    count: 1,
+    template: { key, value: null, headers: [] },
+  });
 }

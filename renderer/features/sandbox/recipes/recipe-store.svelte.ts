@@ -47,6 +47,18 @@ export class RecipeStore {
     return this.progress.value?.status === 'running';
   }
 
+  /**
+   * The headline's second line, unless it competes with the bar. A slide has no room for both, and a recipe about fencing blocks the
+   * LSO on purpose.
+   */
+  get condition(): SandboxStore['condition'] {
+    const { condition } = this.#sandbox;
+    if (this.#labWindow.isPresenting && (this.run ?? this.starting)) return null;
+    return this.isRunning && this.run?.recipe.subject === 'fencing' && condition?.name === 'blocked'
+      ? null
+      : condition;
+  }
+
   /** The client that the step acts on, if any. */
   get #actor(): ProcessView | undefined {
     const progress = this.progress.value;

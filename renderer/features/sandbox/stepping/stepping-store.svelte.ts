@@ -5,6 +5,7 @@ import type { SystemClient } from '#core/lab-api/views/system-views.ts';
 import type { LiveView } from '../../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { useFaults } from '../../faults/feature.ts';
+import { actOnMessage } from '../next/sandbox-action.ts';
 
 interface SteppedSandbox {
   readonly client: SystemClient | undefined;
@@ -62,19 +63,16 @@ export class SteppingStore {
     if (!this.#isStepped(client)) void this.#start(process);
   }
 
-  /** Acts on a message. The phase keeps a repeated command from reaching a response that is not on screen yet. */
+  /** Acts on a message, and shows the result. */
   apply(
     action: 'deliver' | 'lose' | 'timeOut',
-    { frame, phase }: Pick<WaitingMessage, 'frame' | 'phase'>,
+    message: Pick<WaitingMessage, 'frame' | 'phase'>,
   ): Promise<void> {
     const { session, labStore } = this.#labWindow;
     const stepped = labStore.system.value?.clients.findLast((client) => this.#isStepped(client));
     // The picture has the selected client's topics, and must show the result.
     if (stepped && !this.#isStepped(this.#sandbox.client)) this.#sandbox.selectClient(stepped);
-    if (action === 'timeOut') return this.show(session.call('faults.timeOut', { frame }));
-    return this.show(
-      session.call('faults.release', { frame, phase, outcome: action === 'lose' ? 'dropped' : 'released' }),
-    );
+    return this.show(actOnMessage(session.call.bind(session), action, message));
   }
 
   #isStepped(client: SystemClient | undefined): boolean {

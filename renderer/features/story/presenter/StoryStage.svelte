@@ -44,10 +44,7 @@
     const { moment, isRestored } = sandbox.headline.value;
     if (isPresent && isRestored) return { headline: t(sandbox.restoredTitle), body: '' };
     if (isLive && moment)
-      return formatCaption(
-        { kind: 'moment', ...moment, condition: hasRecipe ? null : sandbox.condition },
-        text,
-      );
+      return formatCaption({ kind: 'moment', ...moment, condition: recipes.condition }, text);
     if (shown) return formatCaption(shown.step.narration, text, 1);
     if (!store.story.isLoaded || steps.length > 0) return { headline: '', body: '' };
     return { headline: t('presenter.empty'), body: isSandbox ? t('presenter.empty.sandbox') : '' };

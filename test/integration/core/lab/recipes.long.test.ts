@@ -6,6 +6,7 @@
 import { describe, expect, it } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
+import type { RecipeProgress } from '../../../../renderer/features/sandbox/recipes/recipe-progress.ts';
 import { RECIPES, type Recipe } from '../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
@@ -18,6 +19,13 @@ const SEEDS = Number(process.env['RECIPE_SEEDS'] ?? 2);
 /** Longer than a follower may lag, and than a request may take. */
 const TALK_MS = 50_000;
 const ENUMERATION_TIMEOUT_MS = 900_000;
+
+function findRecipe(id: Recipe['id']): Recipe {
+  return requireNonNull(
+    RECIPES.find((each) => each.id === id),
+    'the recipe',
+  );
+}
 
 /** Starts a recipe in a new lab, which is stopped as soon as `use` ends, because one test can need hundreds. */
 async function withRecipe(
@@ -108,29 +116,47 @@ it.each(RECIPES)('$id reaches its result for a speaker who talks at every step',
   }),
 );
 
-describe('a late write', () => {
-  const recipe = requireNonNull(
-    RECIPES.find(({ id }) => id === 'lateWrite'),
-    'the recipe',
-  );
+/** For each cause of a miss: a recipe, the presses of Next, and the offers that the user then takes. */
+const MISSES: Record<
+  Extract<RecipeProgress, { status: 'missed' }>['cause'],
+  readonly [Recipe['id'], number, ...RegExp[]]
+> = {
+  killed: ['zombie', 1, /^kill-/],
+  replaced: ['lateWrite', 1, /^startSecondInstance/],
+  timedOut: ['lateWrite', 1, /skipToTimeout/],
+  failed: ['zombie', 1, /skipToTimeout/, /^commit-/],
+  stored: ['lateWrite', 5, /^Deliver Produce/],
+  lost: ['lateWrite', 4, /dropped/],
+  committed: ['decided', 2, /^commit-/],
+  aborted: ['decided', 4, /^kill-/, /skipToTimeout/, /stopStepping/],
+  noLateEndTxn: ['lateEndTxn', 3, /^Deliver EndTxn/],
+  replicated: ['failover', 2, /^clearFault/, /^broker.crash .*1/],
+  shared: ['compaction', 1, /^producers.start/, /^send-/],
+  changed: ['zombie', 1, /^topics.grow/],
+  removed: ['zombie', 1, /^kill-/, /^dismiss-/],
+};
 
-  it('is reported as stored if it is delivered before the new epoch', () =>
-    withRecipe(recipe, 2, async (user, lab) => {
-      await user.pressNext(5);
-      await lab.act('deliver');
-      expect(await finish(user, lab)).toEqual({ status: 'missed', cause: 'stored' });
-    }));
+it.each(Object.entries(MISSES))('reports a miss with its cause: %s', (cause, [id, presses, ...patterns]) =>
+  withRecipe(findRecipe(id), 2, async (user, lab) => {
+    await user.pressNext(presses);
+    for (const pattern of patterns) {
+      const offer = (await user.listOffers()).findLast(([name]) => pattern.test(name));
+      await user.take(requireNonNull(offer, `an offer like ${pattern}`));
+      await user.look();
+    }
+    expect(await finish(user, lab)).toEqual({ status: 'missed', cause });
+  }),
+);
 
-  it('stays the last step of its story, with both cards, when its clients are removed', () =>
-    withRecipe(recipe, 2, async (user, lab) => {
-      await finish(user, lab);
-      await user.leave();
-      const last = (await lab.calls['story.moments']({ sinceSeq: 0 })).value.at(-1);
-      expect(last?.name).toBe('fenced');
-      expect((await lab.calls['producers.list']({ at: last?.seq })).value).toMatchObject([
-        { state: 'dead' },
-        { state: 'running' },
-      ]);
-      expect((await lab.calls['producers.list']({})).value).toEqual([]);
-    }));
-});
+it('keeps a late write as the last step of its story, with both cards, when its clients are removed', () =>
+  withRecipe(findRecipe('lateWrite'), 2, async (user, lab) => {
+    await finish(user, lab);
+    await user.leave();
+    const last = (await lab.calls['story.moments']({ sinceSeq: 0 })).value.at(-1);
+    expect(last?.name).toBe('fenced');
+    expect((await lab.calls['producers.list']({ at: last?.seq })).value).toMatchObject([
+      { state: 'dead' },
+      { state: 'running' },
+    ]);
+    expect((await lab.calls['producers.list']({})).value).toEqual([]);
+  }));
