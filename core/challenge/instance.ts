@@ -15,6 +15,7 @@ export const INSTANCE_PLACEHOLDER = '<instance>';
 
 /** A batch that an instance sent while an earlier one was in flight. No broker event shows that moment. */
 export interface PipelinedSend extends Stamp {
+  /** The label of its process, such as `A`. */
   readonly process: string;
   /** The value of its first record. */
   readonly value: string;

@@ -205,10 +205,10 @@ function formatText(message: string, params: { readonly [name: string]: number |
 /** Returns the fields that a step adds to `facts` in the output of `demo --json`. Scripts depend on the field names. */
 function collectJsonFields(
   lab: Lab,
-  { situation, values, processes, pendingKeys, steps }: DemoView,
+  { situation, values, processIds, pendingKeys, steps }: DemoView,
 ): { readonly [name: string]: number | string | null | undefined } {
   const { osPid, epoch, producerId, partition, openFirst, openLast, lso, commitOffset, abortOffset } = values;
-  const processA = lab.processes.all().find(({ id }) => id === processes.A);
+  const processA = lab.processes.all().find(({ id }) => id === processIds.A);
   const abortFields = {
     initRefusals: values.initRetries,
     abortOffset,
@@ -244,7 +244,7 @@ function collectJsonFields(
       return { restartCommitOffset: commitOffset, finalEpoch: values.coordinatorEpoch };
     case 'zombie': {
       const step = steps.find((each) => each.situation === 'paused');
-      const paused = step && lab.history.processes.find(processes.A ?? '', step.seq);
+      const paused = step && lab.history.processes.find(processIds.A ?? '', step.seq);
       return { frozenMs: paused && lab.clock.nowMs() - paused.sinceMs, nextKeys: pendingKeys.join(' ') };
     }
     case 'rejected':

@@ -116,7 +116,7 @@ export const EXTERNAL_CLIENT_FIELDS = {
   transactionalId: optional(nullable(name)),
   groupId: optional(nullable(name)),
   memberId: optional(nullable(name)),
-  /** The consumer whose offsets it last committed in a transaction (KIP-447). */
+  /** The process ID of the consumer whose offsets it last committed in a transaction (KIP-447). */
   consumerProcess: optional(nullable(name)),
 };
 

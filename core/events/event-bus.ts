@@ -7,7 +7,7 @@ export interface LabEvent<T extends EventType = EventType> {
   readonly atMs: number;
   /** The broker that published the event. Set only in a cluster with several brokers. */
   readonly nodeId?: number;
-  /** The external instance that sent the request which the event is about. */
+  /** The process ID of the external instance that sent the request which the event is about. */
   readonly process?: string | null;
   readonly type: T;
   readonly data: EventPayload<T>;
@@ -107,8 +107,8 @@ export class EventBus {
     const plain = (
       nodeId === undefined ? { seq, atMs, type, data } : { seq, atMs, nodeId, type, data }
     ) as AnyEvent;
-    const process = tracker?.identify(plain);
-    const event = process === undefined ? plain : { process, ...plain };
+    const processId = tracker?.identify(plain);
+    const event = processId === undefined ? plain : { process: processId, ...plain };
     for (const listener of listeners) listener(event);
     tracker?.observe(event);
   }

@@ -4,7 +4,7 @@
  * imports only types from here.
  *
  * Payloads are plain JSON so that they can be sent to the window unchanged. Events with rate `high` may be dropped for
- * a slow window; `state` events are never dropped silently.
+ * a slow window; `state` events are never dropped silently. A field named `process` holds a process ID, such as `A`.
  */
 import * as v from 'valibot';
 import { FAULT_RULE } from '#core/protocol/fault-rule.ts';

@@ -49,21 +49,22 @@ function describeStepping({ faults }: History, at: Seq, emit: Emit): void {
   if (!stepping?.isOn) return;
   emit('fault.steppingChanged', stepping);
   for (const {
-    request: { arrival, nodeId, process },
+    request: { arrival, nodeId, processId },
     applied,
   } of faults.held.values(at)) {
-    if (arrival !== null) emit('frame.received', arrival, nodeId, { process });
-    emit('fault.applied', applied, nodeId, { process });
+    if (arrival !== null) emit('frame.received', arrival, nodeId, { process: processId });
+    emit('fault.applied', applied, nodeId, { process: processId });
   }
 }
 
 /** A transactional ID and a group get an event each, so that a filtered export can omit them and keep the client. */
 function describeExternalClients({ externalClients }: History, at: Seq, emit: Emit): void {
   for (const client of externalClients.list(at)) {
-    const { id: process, clientId, transactionalId, groupId, memberId, consumerProcess, ...rest } = client;
-    emit('client.observed', { process, clientId, ...rest });
-    if (transactionalId !== null) emit('client.observed', { process, clientId, transactionalId });
-    if (groupId !== null) emit('client.observed', { process, clientId, groupId, memberId, consumerProcess });
+    const { id: processId, clientId, transactionalId, groupId, memberId, consumerProcess, ...rest } = client;
+    emit('client.observed', { process: processId, clientId, ...rest });
+    if (transactionalId !== null) emit('client.observed', { process: processId, clientId, transactionalId });
+    if (groupId !== null)
+      emit('client.observed', { process: processId, clientId, groupId, memberId, consumerProcess });
   }
 }
 
@@ -109,19 +110,19 @@ function describeTransactionalIds(
     const listed = epochs.listWithTakeover(transactionalId, at, EPOCHS_MAX);
     const change = transactions.findState(transactionalId, at);
     for (const [index, epoch] of listed.entries()) {
-      const { producerId, epoch: producerEpoch, cause, process, isNewInstance = false } = epoch;
+      const { producerId, epoch: producerEpoch, cause, processId, isNewInstance = false } = epoch;
       const owner = producerIds.findOwner(producerId, producerEpoch, at);
       if (owner !== null) emit('process.belief', { process: owner, producerId, producerEpoch, state: '' });
       if (cause === 'timeout' && change !== undefined)
         emit('txn.stateChanged', { ...change, producerId, producerEpoch, cause, to: 'CompleteAbort' });
       if (
-        process === null ||
+        processId === null ||
         (cause !== 'initTransactions' && cause !== 'endTxnCommit' && cause !== 'endTxnAbort')
       )
         continue;
       const hasWaited = listed[index - 1]?.cause === 'fence';
       emit('process.epochAssigned', {
-        process,
+        process: processId,
         clientId: '',
         transactionalId,
         producerId,
@@ -138,7 +139,7 @@ function describeTransactionalIds(
 
 function describeProcess({ cluster }: History, described: Process, at: Seq, emit: Emit): void {
   const {
-    id: process,
+    id: processId,
     workspace,
     clientId,
     pauseMethod,
@@ -149,17 +150,24 @@ function describeProcess({ cluster }: History, described: Process, at: Seq, emit
     consumption,
   } = described;
   const { name, transactionalId, consumer } = settings;
-  emit('process.configured', { ...settings, process, workspace, clientId, pauseMethod, isLaunch: true });
-  if (osPid !== null) emit('process.started', { process, clientId, osPid, name, transactionalId });
+  emit('process.configured', {
+    ...settings,
+    process: processId,
+    workspace,
+    clientId,
+    pauseMethod,
+    isLaunch: true,
+  });
+  if (osPid !== null) emit('process.started', { process: processId, clientId, osPid, name, transactionalId });
   if (change !== undefined) emit('process.stateChanged', change);
   if (reported !== undefined) emit('process.belief', reported);
-  emit('process.counted', { process, pendingRecords: described.pendingRecords });
+  emit('process.counted', { process: processId, pendingRecords: described.pendingRecords });
   if (consumer === undefined) return;
   const runs = cluster
     .listPartitions(consumer.topic, at)
     .flatMap(({ partition, logEndOffset }) => listRuns(consumption.offsets, partition, logEndOffset, at));
   emit('process.polled', {
-    process,
+    process: processId,
     topic: consumer.topic,
     recordCount: consumption.count,
     status: described.member,

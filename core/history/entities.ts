@@ -36,7 +36,7 @@ export interface Request extends Stamp {
   readonly nodeId: number | undefined;
   readonly clientId: string | null;
   /** The lab process or external client that sent it; null for the lab's and the brokers' own clients. */
-  readonly process: string | null;
+  readonly processId: string | null;
   readonly api: string;
   /** Null for an API that is recorded only on completion, such as Fetch. */
   readonly arrival: EventPayload<'frame.received'> | null;
@@ -142,7 +142,7 @@ export interface Transaction extends Stamp {
   /** The epoch of its records. Its markers can have a higher one. */
   readonly epoch: number;
   /** The process that began it, if known. */
-  readonly process: string | null;
+  readonly processId: string | null;
   /** The position at which its epoch began. This identifies the instance, because a late request can begin it after a restart. */
   readonly epochSeq: Seq;
   /** Its data batches and markers in all partitions, in order of appending. */

@@ -18,7 +18,7 @@ export type ProcessChange = 'restarted' | 'paused' | 'resumed' | 'killed' | 'exi
 
 /** One OS process of a lab process. Correlation IDs and batch numbers restart with each. Its stamp is that of its start. */
 export interface ProcessInstance extends Stamp {
-  readonly process: string;
+  readonly processId: string;
   readonly clientId: string;
   readonly osPid: number;
 }
@@ -30,7 +30,7 @@ export type RejectedWrite = Stamp &
     readonly ordinal: number;
     /** The partition's last recorded log end offset at the time. */
     readonly logEndOffset: number;
-    readonly process: string | null;
+    readonly processId: string | null;
     /** The newer epoch that the failed check compared it with. Null if the rejection had another cause. */
     readonly currentEpoch: number | null;
     /** Whose epoch `currentEpoch` is. */
@@ -77,7 +77,7 @@ type EntryFields = {
   requestsSkipped: { readonly gap: Gap };
   /** A producer's `send()` failed for good, with the name of the Java exception. */
   sendFailed: {
-    readonly process: string;
+    readonly processId: string;
     readonly clientId: string;
     readonly topic: string | undefined;
     readonly exception: string;
@@ -142,7 +142,7 @@ type EntryFields = {
     readonly hasAborted: boolean;
   };
   /** A poll of a remote cluster showed that a process's transaction has timed out. */
-  timeoutPolled: { readonly process: string | null; readonly epoch: number };
+  timeoutPolled: { readonly processId: string | null; readonly epoch: number };
   /** A partition leader checked with the coordinator before a transaction's first write. */
   verified: { readonly verification: EventPayload<'txn.verified'> };
   coordinatorRejected: {
@@ -162,16 +162,16 @@ type EntryFields = {
     readonly groupId: string;
     readonly rebalance: Rebalance;
     /** The first member that joined or, if none did, left. */
-    readonly process: string | null;
+    readonly processId: string | null;
   };
 
   /** An external producer or consumer closed its last connection, and neither a fault nor its broker gave it a reason. */
-  clientDisconnected: { readonly process: string };
+  clientDisconnected: { readonly processId: string };
   /** It returned after that. */
-  clientReconnected: { readonly process: string };
+  clientReconnected: { readonly processId: string };
 
   processChanged: {
-    readonly process: string;
+    readonly processId: string;
     /** Undefined for a change that is only a phase of starting or closing. */
     readonly change: ProcessChange | undefined;
     readonly state: ProcessState;
@@ -180,12 +180,12 @@ type EntryFields = {
     readonly signal: string | null;
   };
   /** The lab is about to launch a process, or has removed it. Its earlier state ends here. */
-  processReplaced: { readonly process: string };
+  processReplaced: { readonly processId: string };
   /** The rate is 0 if auto-send was switched off. */
-  autoSendChanged: { readonly process: string; readonly recordsPerSecond: number };
+  autoSendChanged: { readonly processId: string; readonly recordsPerSecond: number };
   /** A process called `beginTransaction()`, which sends no request. */
-  transactionBegun: { readonly process: string };
-  processPrinted: { readonly process: string; readonly text: string };
+  transactionBegun: { readonly processId: string };
+  processPrinted: { readonly processId: string; readonly text: string };
   /** A fault search submitted an input, or saw a stored row, outside Kafka. */
   commandObserved: { readonly observation: EventPayload<'command.observed'> };
   databaseChanged: EventPayload<'database.changed'>;

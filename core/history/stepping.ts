@@ -16,11 +16,11 @@ export function isInScope({ faults }: History, sender: Sender, at: Seq): boolean
 /** Returns the IDs and the role of a lab process or an external client at a position. */
 export function findClient(
   history: History,
-  process: string,
+  processId: string,
   at: Seq,
 ): (Sender & { readonly role: string | null }) | undefined {
-  const own = history.processes.find(process, at);
-  if (own === undefined) return history.externalClients.find(process, at);
+  const own = history.processes.find(processId, at);
+  if (own === undefined) return history.externalClients.find(processId, at);
   const { transactionalId, consumer } = own.settings;
   return { clientId: own.clientId, transactionalId, role: consumer?.role ?? 'producer' };
 }
@@ -32,16 +32,22 @@ export function hasSteppedMarkers(history: History, producerId: number, at: Seq)
 }
 
 /** Returns true if a lab process or an external client was being stepped at a position. */
-export function isStepped(history: History, process: string | null | undefined, at: Seq): boolean {
+export function isStepped(history: History, processId: string | null | undefined, at: Seq): boolean {
   const target = history.faults.stepping.at(at)?.target;
-  if (!process || !target) return false;
-  const sender = findClient(history, process, at);
-  return sender === undefined ? target.process === process : isInScope(history, sender, at);
+  if (!processId || !target) return false;
+  const sender = findClient(history, processId, at);
+  return sender === undefined ? target.process === processId : isInScope(history, sender, at);
 }
 
 /** Returns true if the lab process that sent a request had died by a position. The death of an external client is not observed. */
-export function hasSenderDied({ clients, processes }: History, { process, seq }: Request, at: Seq): boolean {
-  return process !== null && (clients.hasEnded(process, at) || processes.hasRestarted(process, seq, at));
+export function hasSenderDied(
+  { clients, processes }: History,
+  { processId, seq }: Request,
+  at: Seq,
+): boolean {
+  return (
+    processId !== null && (clients.hasEnded(processId, at) || processes.hasRestarted(processId, seq, at))
+  );
 }
 
 /** Returns true if the sender of a request is known to have stopped waiting for its response. */
@@ -56,19 +62,19 @@ export function isAwaited(history: History, request: Request, at: Seq): boolean 
 
 /** Returns true if the lab can make the sender of a held message time out. */
 export function canTimeOut(history: History, { request, fault }: Hold, at: Seq): boolean {
-  const { process } = request;
-  if (!fault.isStep || process === null || isExternalProcess(process)) return false;
-  return history.processes.find(process, at)?.change?.state !== 'paused' && isAwaited(history, request, at);
+  const { processId } = request;
+  if (!fault.isStep || processId === null || isExternalProcess(processId)) return false;
+  return history.processes.find(processId, at)?.change?.state !== 'paused' && isAwaited(history, request, at);
 }
 
 /** Returns true if a stepped client got CONCURRENT_TRANSACTIONS for a transaction that is still being completed. */
-export function isBlocked(history: History, process: string | null, at: Seq): boolean {
-  const request = history.faults.lastCompleted.get(process, at);
+export function isBlocked(history: History, processId: string | null, at: Seq): boolean {
+  const request = history.faults.lastCompleted.get(processId, at);
   if (!request?.completed || findErrorCode(request.completed.data) !== ERRORS.CONCURRENT_TRANSACTIONS.code)
     return false;
   const { decision, completed } = history.transactions.findLatest(request.arrival?.transactionalId, at) ?? {};
   const isCompleting = isBy(decision, request.completed.seq) && !isBy(completed, at);
-  return isCompleting && isStepped(history, process, at) && !isAbandoned(history, request, at);
+  return isCompleting && isStepped(history, processId, at) && !isAbandoned(history, request, at);
 }
 
 /** Returns the messages that were held at a position, oldest first. */

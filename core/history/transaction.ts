@@ -25,7 +25,7 @@ export interface Epoch extends Stamp {
     | 'producerIdRotated'
     | 'unknown';
   /** The process whose request caused the bump. */
-  readonly process: string | null;
+  readonly processId: string | null;
   /** True if the request was a producer's first InitProducerId, rather than a renewal of its epoch (KIP-360). Absent if unknown. */
   readonly isNewInstance?: boolean;
 }

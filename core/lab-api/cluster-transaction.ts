@@ -3,7 +3,7 @@ import type { TransactionView } from './views/lab-views.ts';
 
 /** The coordinator's state for one transactional ID. */
 export interface ClusterTransaction
-  extends Omit<TransactionView, 'partitions' | 'startedAtMs' | 'processes' | 'epochHistory'> {
+  extends Omit<TransactionView, 'partitions' | 'startedAtMs' | 'processIds' | 'epochHistory'> {
   /** Excludes partitions whose marker is already written. */
   readonly partitions: readonly TopicPartition[];
   /** ms since the Unix epoch; −1 if no transaction was opened since the last InitProducerId. */

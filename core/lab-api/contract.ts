@@ -107,7 +107,7 @@ const PARTITIONS_MAX = 100_000;
 const noInput = null_();
 const replicaCount = integerBetween(1, 2 ** 15 - 1);
 const nodeId = integerBetween(0, 2 ** 31 - 1);
-/** The process ID of an external client contains its client.id, which can be long. */
+/** In every input, `process` is a process ID. That of an external client contains its client.id, which can be long. */
 const processRef = object({ process: pipe(string(), minLength(1)) });
 /** Selects one embedded broker, or all of them if null. */
 const brokerRef = nullable(object({ nodeId }));
@@ -382,7 +382,7 @@ export const labContract = {
       producers: pipe(array(producerSettings), readonly()),
     }),
   ).returns<readonly ProcessView[]>(),
-  /** Removes clients without narrating their deaths, and turns stepping off. Their topics stay. */
+  /** Removes the clients with these process IDs without narrating their deaths, and turns stepping off. Their topics stay. */
   'sandbox.unload': command(object({ processes: pipe(array(string()), readonly()) })).returns<null>(),
 
   /**

@@ -6,7 +6,7 @@ export const diagramScope = object({
   ...sourceRef,
   /** Empty selects every client. */
   clientIds: pipe(array(string()), maxLength(100), readonly()),
-  /** Selects one card's external instances, instead of all those that have these client IDs. */
+  /** A process ID. It selects one card's external instances, instead of all those that have these client IDs. */
   process: optional(string()),
   /** Empty selects every topic that the clients use. */
   topics: pipe(array(topic), maxLength(100), readonly()),

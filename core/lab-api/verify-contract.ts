@@ -163,7 +163,7 @@ export const verifyContract = {
   'verify.open': command(object({ snapshot: field })).returns<string>(),
   /** Returns the last lines that a source's processes printed. */
   'verify.output': query(object(sourceRef)).returns<
-    readonly { readonly process: string; readonly text: string }[]
+    readonly { readonly processId: string; readonly text: string }[]
   >(),
   /** Writes the report and all log snapshots to a ZIP file, or to a download if `path` is null. Cancellable. */
   'verify.save': command(object({ path: nullable(field) })).returns<ExportedFileView>(),

@@ -274,8 +274,8 @@ export class LabWindow {
   }
 
   /** Runs a command from a process card. */
-  async runProcessAction(process: string, action: ProcessAction): Promise<void> {
-    await this.attempt(() => this.labStore.runCommand(process, action));
+  async runProcessAction(processId: string, action: ProcessAction): Promise<void> {
+    await this.attempt(() => this.labStore.runCommand(processId, action));
   }
 
   /** Opens the selection in its own area: a batch in the hex view, or a transaction in Transactions. */

@@ -26,9 +26,9 @@
     target.kind === 'batch' ? describeBatch(target.batch, target.offset) : describeWrite(target.write),
   );
 
-  function describeWriter({ process, producerId, producerEpoch }: BatchView | RejectedWriteView) {
+  function describeWriter({ processId, producerId, producerEpoch }: BatchView | RejectedWriteView) {
     return [
-      process !== null && createMonoRow(t('inspector.from'), toProcessLabel(process)),
+      processId !== null && createMonoRow(t('inspector.from'), toProcessLabel(processId)),
       producerId >= 0 && createProducerRow(producerId, producerEpoch, text),
     ];
   }
@@ -51,7 +51,7 @@
       ...(contents ?? []),
       batch.marker !== null && createMarkerCauseRow(batch.marker.cause, text),
       // A marker is sent by the coordinator.
-      ...describeWriter(batch.marker ? { ...batch, process: null } : batch),
+      ...describeWriter(batch.marker ? { ...batch, processId: null } : batch),
       batch.transactionalId !== null && createMonoRow('transactional.id', batch.transactionalId),
     ];
   }

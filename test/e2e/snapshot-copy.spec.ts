@@ -14,7 +14,7 @@ const test = base.extend({
     const [windowEnd, labEnd] = createTransportPair();
     running.serveWindow(labEnd);
     const client = new LabClient(windowEnd);
-    const { id: process } = await client.call('producers.start', {
+    const { id: processId } = await client.call('producers.start', {
       name: 'till',
       topic: 'orders',
       transactionalId: 'till-1',
@@ -23,9 +23,9 @@ const test = base.extend({
       transactionTimeoutMs: 600_000,
       config: {},
     });
-    await expect(() => client.call('producers.begin', { process })).toPass();
-    await client.call('producers.send', { process, count: 3 });
-    await client.call('producers.flush', { process });
+    await expect(() => client.call('producers.begin', { process: processId })).toPass();
+    await client.call('producers.send', { process: processId, count: 3 });
+    await client.call('producers.flush', { process: processId });
     const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
     const story = { title: 'Blocked LSO', description: 'Why does the consumer wait?', notes: [] };
     await client.call('snapshots.export', { ...selection, path, scenario: null, story });

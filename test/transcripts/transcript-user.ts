@@ -126,23 +126,25 @@ export class TranscriptUser {
     timeOut: async () => this.#call('faults.timeOut', await this.#findWaiting()),
   };
 
-  #listButtons(process: string): Verbs {
+  #listButtons(processId: string): Verbs {
     const createRecords = (key: string, value: string | null, count = '1') => ({
-      process,
+      process: processId,
       count: Number(count),
       template: { key, value, headers: [] },
     });
     const plain = ['kill', 'pause', 'resume', 'restart', 'startSecondInstance', 'stopAuto'] as const;
     return {
-      ...Object.fromEntries(plain.map((name) => [name, () => this.#call(`producers.${name}`, { process })])),
+      ...Object.fromEntries(
+        plain.map((name) => [name, () => this.#call(`producers.${name}`, { process: processId })]),
+      ),
       send: ([key = 'dave', count]) =>
         ignoreResult(this.#call('producers.send', createRecords(key, this.#takeValue(), count))),
       tombstone: ([key = 'dave']) => this.#call('producers.send', createRecords(key, null)),
       startAuto: ([rate]) =>
         this.#call('producers.startAuto', { ...createRecords('dave', 'auto'), perSecond: Number(rate) }),
-      commit: () => ignoreResult(this.#call('producers.commit', { process })),
-      abort: () => ignoreResult(this.#call('producers.abort', { process })),
-      step: () => this.#call('faults.startStepping', { process }),
+      commit: () => ignoreResult(this.#call('producers.commit', { process: processId })),
+      abort: () => ignoreResult(this.#call('producers.abort', { process: processId })),
+      step: () => this.#call('faults.startStepping', { process: processId }),
     };
   }
 

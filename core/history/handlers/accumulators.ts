@@ -33,8 +33,8 @@ export class Accumulators {
   }
 
   /** Returns a batch of a process's latest instance. */
-  findBatch({ process, batch }: BatchEvent['data']): ProducerBatch | undefined {
-    return this.#getOrCreate(process)?.batches.findLast(({ number }) => number === batch);
+  findBatch({ process: processId, batch }: BatchEvent['data']): ProducerBatch | undefined {
+    return this.#getOrCreate(processId)?.batches.findLast(({ number }) => number === batch);
   }
 
   handle(event: AnyEvent): void {
@@ -89,8 +89,8 @@ export class Accumulators {
     }
   }
 
-  #onEnded({ seq, atMs }: Stamp, process: string): void {
-    const accumulator = this.#byInstance.get(this.#clients.findInstance(process));
+  #onEnded({ seq, atMs }: Stamp, processId: string): void {
+    const accumulator = this.#byInstance.get(this.#clients.findInstance(processId));
     if (accumulator === undefined) return;
     const { totals, blockedSend, batches } = accumulator;
     accumulator.ended = { seq, atMs };
@@ -103,8 +103,8 @@ export class Accumulators {
     }
   }
 
-  #getOrCreate(process: string): Accumulator | undefined {
-    const instance = this.#clients.findInstance(process);
+  #getOrCreate(processId: string): Accumulator | undefined {
+    const instance = this.#clients.findInstance(processId);
     if (instance !== undefined && !this.#byInstance.has(instance)) {
       this.#byInstance.set(instance, {
         instance,

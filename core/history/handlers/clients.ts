@@ -45,20 +45,20 @@ export class Clients {
 
   /** Returns the lab process or external client that sent the request which an event is about. */
   findSender({
-    process,
+    process: processId,
     data,
   }: Pick<LabEvent, 'process'> & { readonly data: Pick<RequestKey, 'clientId'> }): string | null {
-    return process ?? this.findProcessId(data.clientId);
+    return processId ?? this.findProcessId(data.clientId);
   }
 
   /** Returns the latest instance of a lab process, or undefined for any other client. */
-  findInstance(process: string | null): ProcessInstance | undefined {
-    return this.#processes.get(process)?.instance;
+  findInstance(processId: string | null): ProcessInstance | undefined {
+    return this.#processes.get(processId)?.instance;
   }
 
   /** Returns true if a lab process was dead at a position, also if it had been removed by then. */
-  hasEnded(process: string, at: Seq): boolean {
-    return this.#ended.get(process, at) ?? false;
+  hasEnded(processId: string, at: Seq): boolean {
+    return this.#ended.get(processId, at) ?? false;
   }
 
   trim(firstSeq: Seq): void {
@@ -87,7 +87,8 @@ export class Clients {
     else if (type === 'process.removed' || (type === 'process.configured' && data.isLaunch))
       this.#onReplaced(event);
     else if (type === 'process.belief') this.#onReported(event);
-    else if (type === 'process.output') this.#add({ kind: 'processPrinted', seq, atMs, ...data });
+    else if (type === 'process.output')
+      this.#add({ kind: 'processPrinted', seq, atMs, processId: data.process, text: data.text });
     else if (type === 'command.observed')
       this.#add({ kind: 'commandObserved', seq, atMs, observation: data });
     else if (type === 'database.changed') this.#add({ kind: 'databaseChanged', seq, atMs, ...data });
@@ -103,9 +104,9 @@ export class Clients {
     { seq, atMs, data }: LabEvent<'producer.recordRejected' | 'producer.batchCompleted'>,
     exception: string,
   ): void {
-    const { process, clientId } = data;
+    const { process: processId, clientId } = data;
     const topic = 'topic' in data ? data.topic : undefined;
-    this.#add({ kind: 'sendFailed', seq, atMs, process, clientId, topic, exception });
+    this.#add({ kind: 'sendFailed', seq, atMs, processId, clientId, topic, exception });
   }
 
   #onExchanged({ data }: LabEvent<'frame.exchanged'>): void {
@@ -114,44 +115,48 @@ export class Clients {
       this.#lastFrames.set(`${data.api} ${errorCode} ${data.clientId}`, data.frame);
   }
 
-  #onStarted({ seq, atMs, data: { process, clientId, osPid } }: LabEvent<'process.started'>): void {
-    const instance = { seq, atMs, process, clientId, osPid };
-    const change = this.#processes.delete(process) ? 'restarted' : undefined;
+  #onStarted({
+    seq,
+    atMs,
+    data: { process: processId, clientId, osPid },
+  }: LabEvent<'process.started'>): void {
+    const instance = { seq, atMs, processId, clientId, osPid };
+    const change = this.#processes.delete(processId) ? 'restarted' : undefined;
     const state = 'starting';
-    this.#ended.set(process, seq, undefined);
-    this.#processes.set(process, { instance, state });
-    this.#add({ kind: 'processChanged', seq, atMs, process, change, state, instance, signal: null });
+    this.#ended.set(processId, seq, undefined);
+    this.#processes.set(processId, { instance, state });
+    this.#add({ kind: 'processChanged', seq, atMs, processId, change, state, instance, signal: null });
   }
 
   #onReplaced({
     seq,
     atMs,
     type,
-    data: { process },
+    data: { process: processId },
   }: LabEvent<'process.removed'> | LabEvent<'process.configured'>): void {
-    const latest = this.#processes.get(process);
+    const latest = this.#processes.get(processId);
     if (latest) latest.isRemoved = type === 'process.removed';
-    this.#add({ kind: 'processReplaced', seq, atMs, process });
+    this.#add({ kind: 'processReplaced', seq, atMs, processId });
   }
 
   #onStateChanged({ seq, atMs, data }: LabEvent<'process.stateChanged'>): void {
-    const { process, state, signal } = data;
+    const { process: processId, state, signal } = data;
     // A log snapshot may begin after the process did.
-    const latest: LatestState = this.#processes.get(process) ?? {
-      instance: { seq, atMs, process, clientId: '', osPid: -1 },
+    const latest: LatestState = this.#processes.get(processId) ?? {
+      instance: { seq, atMs, processId, clientId: '', osPid: -1 },
       state,
     };
     // A restored client is dead without ever having been launched.
     const isOnlyListed = latest.state === 'dead' && signal === null && data.exitCode === null;
     const change = isOnlyListed || latest.isRemoved ? undefined : toChange(data, latest.state);
     latest.state = state;
-    if (state === 'dead') this.#ended.set(process, seq, true);
-    this.#processes.set(process, latest);
+    if (state === 'dead') this.#ended.set(processId, seq, true);
+    this.#processes.set(processId, latest);
     this.#add({
       kind: 'processChanged',
       seq,
       atMs,
-      process,
+      processId,
       change,
       state,
       instance: latest.instance,
@@ -159,11 +164,11 @@ export class Clients {
     });
   }
 
-  #onReported({ seq, atMs, data: { process, state } }: LabEvent<'process.belief'>): void {
-    const latest = this.#processes.get(process);
+  #onReported({ seq, atMs, data: { process: processId, state } }: LabEvent<'process.belief'>): void {
+    const latest = this.#processes.get(processId);
     if (latest === undefined || latest.transactionState === state) return;
     latest.transactionState = state;
-    if (state === 'IN_TRANSACTION') this.#add({ kind: 'transactionBegun', seq, atMs, process });
+    if (state === 'IN_TRANSACTION') this.#add({ kind: 'transactionBegun', seq, atMs, processId });
   }
 
   #onBatchSent({ seq, data }: LabEvent<'producer.batchSent'>): void {
@@ -181,8 +186,8 @@ export class Clients {
     if (report !== undefined) report.endedSeq ??= seq;
   }
 
-  #toBatchKey({ process, batch }: { readonly process: string; readonly batch: number }): string {
-    return `${this.findInstance(process)?.seq} ${batch}`;
+  #toBatchKey({ process: processId, batch }: { readonly process: string; readonly batch: number }): string {
+    return `${this.findInstance(processId)?.seq} ${batch}`;
   }
 }
 

@@ -95,8 +95,8 @@ export class Epochs {
     const isOverdue = startedAtMs >= 0 && atMs >= startedAtMs + timeoutMs;
     const isTimeout = isOverdue && state.endsWith('Abort') && epoch === latest.epoch + 1;
     const cause = isTimeout ? 'timeout' : 'unknown';
-    this.#put(transactionalId, { seq, atMs, producerId, epoch, cause, process: null });
-    if (isTimeout) this.#add({ kind: 'timeoutPolled', seq, atMs, process: latest.process, epoch });
+    this.#put(transactionalId, { seq, atMs, producerId, epoch, cause, processId: null });
+    if (isTimeout) this.#add({ kind: 'timeoutPolled', seq, atMs, processId: latest.processId, epoch });
   }
 
   trim(firstSeq: Seq): void {
@@ -131,22 +131,30 @@ export class Epochs {
     const cause = hasRotated ? 'producerIdRotated' : isUnknown ? 'unknown' : toEpochCause(data);
     const request = cause === 'unknown' ? undefined : this.#requests.findOpen(data.frame);
     const origin = request?.arrival && { isNewInstance: this.#isFromNewInstance(request, latest) };
-    const process = request?.process ?? null;
-    this.#put(transactionalId, { seq, atMs, producerId, epoch, cause, process, ...origin });
+    const processId = request?.processId ?? null;
+    this.#put(transactionalId, { seq, atMs, producerId, epoch, cause, processId, ...origin });
   }
 
-  #isFromNewInstance({ api, arrival, process }: Request, latest: Epoch | undefined): boolean {
+  #isFromNewInstance({ api, arrival, processId }: Request, latest: Epoch | undefined): boolean {
     // A producer that sends an epoch is recovering from an error (KIP-360).
     if (api !== 'InitProducerId' || (arrival?.producerEpoch ?? -1) >= 0) return false;
-    if (process === null || latest?.process !== process || latest.cause !== 'initTransactions') return true;
+    if (processId === null || latest?.processId !== processId || latest.cause !== 'initTransactions')
+      return true;
     // The same instance repeats its request if the response was lost.
     return (
-      !isExternalInstance(process) && (this.#clients.findInstance(process)?.seq ?? PRESENT) >= latest.seq
+      !isExternalInstance(processId) && (this.#clients.findInstance(processId)?.seq ?? PRESENT) >= latest.seq
     );
   }
 
   #onAssigned({ seq, atMs, data }: LabEvent<'process.epochAssigned'>): void {
-    const { transactionalId, producerId, producerEpoch: epoch, process, cause, isNewInstance } = data;
+    const {
+      transactionalId,
+      producerId,
+      producerEpoch: epoch,
+      process: processId,
+      cause,
+      isNewInstance,
+    } = data;
     const find = (wanted: number) =>
       this.#byId
         .get(transactionalId)
@@ -160,16 +168,16 @@ export class Epochs {
         producerId,
         epoch: epoch - 1,
         cause: 'fence',
-        process,
+        processId,
         isNewInstance,
       });
     if (find(epoch)?.cause !== 'timeout')
-      this.#put(transactionalId, { seq, atMs, producerId, epoch, cause, process, isNewInstance });
+      this.#put(transactionalId, { seq, atMs, producerId, epoch, cause, processId, isNewInstance });
   }
 
   /** Inserts or replaces an epoch, and records what it ended. A poll can return an epoch before the producer reports it. */
   #put(transactionalId: string, added: Epoch): void {
-    const { seq, atMs, cause, isNewInstance, process } = added;
+    const { seq, atMs, cause, isNewInstance, processId } = added;
     const epochs = this.#byId.get(transactionalId) ?? [];
     this.#byId.set(transactionalId, seq, epochs);
     const index =
@@ -185,12 +193,12 @@ export class Epochs {
     if (cause !== 'initTransactions' && !(cause === 'producerIdRotated' && isNewInstance)) return;
     this.#takeovers.set(transactionalId, seq, epochs.slice(-3));
     const latest = previous && this.#endings.get(previous.producerId)?.findLast(isTakeover);
-    const takeover = isNewInstance && latest?.by === process ? latest : undefined;
-    const hasAborted = previous?.cause === 'fence' && previous.process === process;
+    const takeover = isNewInstance && latest?.by === processId ? latest : undefined;
+    const hasAborted = previous?.cause === 'fence' && previous.processId === processId;
     this.#add({ kind: 'epochAssigned', seq, atMs, transactionalId, epoch: added, takeover, hasAborted });
   }
 
-  #recordEnding(earlier: readonly Epoch[], { seq, cause, process }: Epoch): void {
+  #recordEnding(earlier: readonly Epoch[], { seq, cause, processId }: Epoch): void {
     const previous = earlier.at(-1);
     if (previous === undefined) return;
     const { producerId, epoch: lastEpoch } = previous;
@@ -203,9 +211,9 @@ export class Epochs {
       cause: cause === 'timeout' ? cause : 'newInstance',
       firstEpoch: cause === 'timeout' ? lastEpoch : untakenEpoch,
       lastEpoch,
-      fenced: held.process ?? this.#producerIds.findOwner(producerId, held.epoch),
+      fenced: held.processId ?? this.#producerIds.findOwner(producerId, held.epoch),
       heldSeq: held.seq,
-      by: process,
+      by: processId,
     };
     this.#endings.set(producerId, [...endings.slice(1 - EPOCHS_MAX), ending]);
   }

@@ -193,11 +193,11 @@ export class ExternalClients {
   }
 
   #onObserved(event: LabEvent<'client.observed'>): void {
-    const { process, clientId, ...changes } = event.data;
+    const { process: processId, clientId, ...changes } = event.data;
     // Only a baseline has the role. Any other event can concern a client whose requests a filtered export has omitted.
     const client =
-      this.find(process) ??
-      (changes.role === undefined ? undefined : this.#create(event.seq, process, clientId));
+      this.find(processId) ??
+      (changes.role === undefined ? undefined : this.#create(event.seq, processId, clientId));
     if (client !== undefined) this.#update(event, client, changes);
   }
 
@@ -238,9 +238,9 @@ export class ExternalClients {
 
   /** Stores only actual changes, because idle requests arrive without causing a trim. */
   #update({ seq, atMs }: Stamp, client: ExternalClient, changes: Changes): void {
-    const { id: process } = client;
+    const { id: processId } = client;
     if (changes.memberId && !this.#members.has(changes.memberId))
-      this.#members.set(changes.memberId, { seq, id: process });
+      this.#members.set(changes.memberId, { seq, id: processId });
     let updated = client;
     for (const key of Object.keys(changes) as (keyof Changes)[])
       if (changes[key] !== undefined && changes[key] !== client[key])
@@ -248,7 +248,7 @@ export class ExternalClients {
     if (updated === client) return;
     this.#store(seq, updated);
     if (updated.hasLeft !== client.hasLeft && isEstablished(client))
-      this.#add({ kind: updated.hasLeft ? 'clientDisconnected' : 'clientReconnected', seq, atMs, process });
+      this.#add({ kind: updated.hasLeft ? 'clientDisconnected' : 'clientReconnected', seq, atMs, processId });
   }
 }
 

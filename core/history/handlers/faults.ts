@@ -59,12 +59,13 @@ export class Faults {
     else if (type === 'fault.steppingChanged') {
       this.stepping.set(seq, data);
       this.#lastSent.clear();
-      for (const [process] of this.lastCompleted.entries()) this.lastCompleted.set(process, seq, undefined);
+      for (const [processId] of this.lastCompleted.entries())
+        this.lastCompleted.set(processId, seq, undefined);
       this.#add({ kind: 'steppingChanged', seq, atMs, ...data });
     } else if (type === 'frame.exchanged') {
       const request = this.#sources.requests.findOpen(data.frame);
       if (request?.faults[0]?.isStep && !request.abandoned)
-        this.lastCompleted.set(request.process, seq, request);
+        this.lastCompleted.set(request.processId, seq, request);
     }
   }
 
@@ -94,7 +95,7 @@ export class Faults {
     const {
       seq,
       api,
-      process,
+      processId,
       arrival,
       attempts: [attempt],
     } = request;
@@ -103,8 +104,8 @@ export class Faults {
       return attempt.evidence === 'sameContent' ? undefined : attempt.batch.attempts.at(-2)?.request;
     const sender =
       this.markerTransactions.get(request)?.seq ??
-      this.#sources.clients.findInstance(process)?.seq ??
-      process;
+      this.#sources.clients.findInstance(processId)?.seq ??
+      processId;
     const key = [sender, api, arrival?.producerEpoch, arrival?.isCommit, arrival?.partitions].join();
     const previous = this.#lastSent.get(key);
     this.#lastSent.set(key, request);

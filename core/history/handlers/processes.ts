@@ -118,14 +118,14 @@ export class Processes {
     };
     const recordsPerSecond = toRecordRate(settings);
     if (!isLaunch && recordsPerSecond !== toRecordRate(this.find(id)?.settings ?? settings))
-      this.#add({ kind: 'autoSendChanged', seq, atMs, process: id, recordsPerSecond });
+      this.#add({ kind: 'autoSendChanged', seq, atMs, processId: id, recordsPerSecond });
     const identity = { id, workspace, clientId, pauseMethod, settings };
     this.#processes.set(id, seq, { ...earlier, ...identity, ...(isLaunch && launching) });
   }
 
   #onPolled(event: LabEvent<'process.polled'>): void {
-    const { process, status, recordCount, records = [], runs = [] } = event.data;
-    const earlier = this.find(process)?.consumption;
+    const { process: processId, status, recordCount, records = [], runs = [] } = event.data;
+    const earlier = this.find(processId)?.consumption;
     if (earlier === undefined) return;
     const { offsets } = earlier;
     const added = records.map((record) => ({ isRedelivered: offsets.has(record), ...record }));

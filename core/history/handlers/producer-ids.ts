@@ -9,7 +9,7 @@ const RANGES_MAX = 1_000;
 interface ProducerId {
   transactionalId: string | null;
   /** Ranges of epochs, because transaction.version 2 uses an epoch per transaction. */
-  readonly owners: { readonly process: string; readonly first: number; last: number }[];
+  readonly owners: { readonly processId: string; readonly first: number; last: number }[];
   /** The highest epoch whose owner was known. A marker can be written before its producer receives that epoch. */
   readonly highestOwned: Timeline<number>;
 }
@@ -33,7 +33,7 @@ export class ProducerIds {
   findOwner(producerId: number, epoch: number, at: Seq = PRESENT): string | null {
     const known = this.#byId.get(producerId);
     if (known === undefined || epoch > (known.highestOwned.at(at) ?? -1)) return null;
-    return known.owners.findLast(({ first, last }) => first <= epoch && epoch <= last)?.process ?? null;
+    return known.owners.findLast(({ first, last }) => first <= epoch && epoch <= last)?.processId ?? null;
   }
 
   findTransactionalId(producerId: number): string | null {
@@ -47,9 +47,9 @@ export class ProducerIds {
       this.#setOwner(seq, data.producer.producerId, data.producer.epoch, data.process);
     else if (type === 'txn.stateChanged') this.#setTransactionalId(data.producerId, data.transactionalId);
     else if ((type === 'frame.received' || type === 'frame.exchanged') && data.producerId >= 0) {
-      const process = this.#clients.findSender(event);
-      if (process === null) return;
-      this.#setOwner(seq, data.producerId, data.producerEpoch, process);
+      const processId = this.#clients.findSender(event);
+      if (processId === null) return;
+      this.#setOwner(seq, data.producerId, data.producerEpoch, processId);
       if (data.transactionalId !== null) this.#setTransactionalId(data.producerId, data.transactionalId);
     }
   }
@@ -59,13 +59,13 @@ export class ProducerIds {
   }
 
   /** Attributes an epoch to the first process seen using it. A zombie that uses it later is that same process. */
-  #setOwner(seq: Seq, producerId: number, epoch: number, process: string): void {
+  #setOwner(seq: Seq, producerId: number, epoch: number, processId: string): void {
     if (producerId < 0 || epoch < 0 || this.findOwner(producerId, epoch) !== null) return;
     const { owners, highestOwned } = this.#getOrCreate(producerId);
     highestOwned.set(seq, Math.max(epoch, highestOwned.latest ?? 0));
     const latest = owners.at(-1);
-    if (latest?.process === process && latest.last === epoch - 1) latest.last = epoch;
-    else if (owners.push({ process, first: epoch, last: epoch }) > RANGES_MAX) owners.shift();
+    if (latest?.processId === processId && latest.last === epoch - 1) latest.last = epoch;
+    else if (owners.push({ processId, first: epoch, last: epoch }) > RANGES_MAX) owners.shift();
     this.#revision++;
   }
 

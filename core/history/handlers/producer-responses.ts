@@ -66,7 +66,7 @@ export class ProducerResponses {
       const { api, version, producerEpoch } = data;
       const fields = { api, version, producerEpoch, errorCode: findErrorCode(data) };
       if (request !== undefined)
-        this.#add(event, data.transactionalId, request.process, fields, this.#checkedEpochs.get(request));
+        this.#add(event, data.transactionalId, request.processId, fields, this.#checkedEpochs.get(request));
     } else if (type === 'process.responseReceived' && data.transactionalId)
       this.#add(event, data.transactionalId, data.process, data);
   }
@@ -86,7 +86,7 @@ export class ProducerResponses {
   #add(
     { seq, atMs }: Stamp,
     transactionalId: string,
-    process: string | null,
+    processId: string | null,
     fields: ResponseFields,
     checkedEpoch?: number | null,
   ): void {
@@ -96,7 +96,7 @@ export class ProducerResponses {
       ? (checkedEpoch ?? this.#epochs.list(transactionalId).at(-1)?.epoch)
       : undefined;
     const responses = this.#byId.get(transactionalId) ?? [];
-    const instance = this.#clients.findInstance(process);
+    const instance = this.#clients.findInstance(processId);
     const isPartitionEpoch = isRejected && typeof checkedEpoch === 'number';
     responses.push({ ...fields, seq, atMs, instance, requiredEpoch, isPartitionEpoch });
     this.#byId.set(transactionalId, responses);

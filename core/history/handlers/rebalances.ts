@@ -52,9 +52,9 @@ export class Rebalances {
       this.#settled.set(groupId, state.members);
       if (Object.values(changes).every(({ length }) => length === 0)) return;
       const rebalance = { seq, ...changes };
-      const process = changes.joined[0] ?? changes.left[0] ?? null;
+      const processId = changes.joined[0] ?? changes.left[0] ?? null;
       this.latest.set(groupId, seq, rebalance);
-      this.#add({ kind: 'groupRebalanced', seq, atMs, groupId, rebalance, process });
+      this.#add({ kind: 'groupRebalanced', seq, atMs, groupId, rebalance, processId });
     }
   }
 
@@ -67,24 +67,26 @@ export class Rebalances {
 function compareMembers(
   before: Members,
   after: Members,
-  findProcess: (member: Members[number]) => string,
+  findProcessId: (member: Members[number]) => string,
 ): Omit<Rebalance, 'seq'> {
   const subtract = (members: Members, others: Members) => {
     // A client that returns with another member ID, as a restarted static member does, has neither left nor joined.
-    const otherIds = new Set(others.flatMap((member) => [member.memberId, findProcess(member)]));
+    const otherIds = new Set(others.flatMap((member) => [member.memberId, findProcessId(member)]));
     return members
       .filter(({ memberId }) => !otherIds.has(memberId))
-      .map(findProcess)
-      .filter((process) => !otherIds.has(process));
+      .map(findProcessId)
+      .filter((processId) => !otherIds.has(processId));
   };
   const owners = new Map(
     before.flatMap((member) =>
-      (member.assignment ?? []).map((partition) => [partitionName(partition), findProcess(member)] as const),
+      (member.assignment ?? []).map(
+        (partition) => [partitionName(partition), findProcessId(member)] as const,
+      ),
     ),
   );
   const moves = after.flatMap((member) =>
     (member.assignment ?? []).flatMap((partition) => {
-      const to = findProcess(member);
+      const to = findProcessId(member);
       const from = owners.get(partitionName(partition)) ?? to;
       return from === to ? [] : { ...partition, from, to };
     }),

@@ -104,7 +104,7 @@ export class Rejections {
       ...data,
       seq,
       atMs,
-      process: clients.findSender(event),
+      processId: clients.findSender(event),
       ordinal: previous === undefined || this.#endSeqs.has(previous) ? 1 : previous.ordinal + 1,
       logEndOffset:
         partitions.find(data)?.leader.latest?.getOffsets(seq).logEndOffset ??

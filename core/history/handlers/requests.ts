@@ -138,14 +138,14 @@ export class Requests {
   ): Request {
     const { seq, atMs, nodeId } = event;
     const { frame, clientId, api } = event.data;
-    const process = this.#clients.findSender(event);
+    const processId = this.#clients.findSender(event);
     const request = {
       seq,
       atMs,
       frame,
       nodeId,
       clientId,
-      process,
+      processId,
       api,
       arrival,
       isLate,

@@ -92,7 +92,7 @@ export class Transactions {
 
   trim(firstSeq: Seq): void {
     for (const { states, transactions } of this.#byId.trim(firstSeq)) {
-      const isLabProcess = this.#clients.findInstance(transactions.at(-1)?.process ?? null) !== undefined;
+      const isLabProcess = this.#clients.findInstance(transactions.at(-1)?.processId ?? null) !== undefined;
       states.trim(firstSeq);
       trimList(transactions, firstSeq, isLabProcess ? KEPT_TRANSACTIONS : 1);
       for (const { copies } of transactions) trimList(copies, firstSeq, isLabProcess ? KEPT_COPIES : 0);
@@ -163,8 +163,8 @@ export class Transactions {
     // A coordinator can load a prepared transaction whose beginning was not recorded.
     const isLoaded = isPrepared && transaction === undefined && data.partitions.length > 0;
     if (isLoaded || (to === 'Ongoing' && (transaction === undefined || transaction.decision !== undefined))) {
-      const process = this.#producerIds.findOwner(producerId, epoch);
-      transaction = { seq, atMs, transactionalId, producerId, epoch, process, epochSeq, copies: [] };
+      const processId = this.#producerIds.findOwner(producerId, epoch);
+      transaction = { seq, atMs, transactionalId, producerId, epoch, processId, epochSeq, copies: [] };
       transactions.push(transaction);
       this.#current.set(producerId, transaction);
     }

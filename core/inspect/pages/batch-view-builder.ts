@@ -102,7 +102,7 @@ function toView(head: MutableBatchHeader, segment: number, marker: Marker | unde
     verdict: 'plain',
     markerOffset: null,
     transactionFirstOffset: null,
-    process: null,
+    processId: null,
     transactionalId: null,
     recordCount: head.count,
     records: [],

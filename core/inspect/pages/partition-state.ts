@@ -187,7 +187,7 @@ async function findOpenTransactions(
     }
   }
   return [...tracker.open.values()]
-    .map(({ producerId, epoch, firstOffset }) => ({ producerId, epoch, firstOffset, process: null }))
+    .map(({ producerId, epoch, firstOffset }) => ({ producerId, epoch, firstOffset, processId: null }))
     .sort((a, b) => a.firstOffset - b.firstOffset);
 }
 
@@ -210,7 +210,7 @@ function loadLatestProducerSnapshot(
         producerId: Number(producer.producerId),
         epoch: producer.producerEpoch,
         firstOffset: Number(producer.currentTxnFirstOffset),
-        process: null,
+        processId: null,
       }));
     return { offset, producers: open };
   }

@@ -57,7 +57,7 @@ export type BatchView = {
   /** First offset of its transaction in this partition. */
   readonly transactionFirstOffset: number | null;
   /** The lab process that wrote it, if one did. */
-  readonly process: string | null;
+  readonly processId: string | null;
   readonly transactionalId: string | null;
   /** The count in the batch header. 0 if compaction removed all records. */
   readonly recordCount: number;
@@ -118,7 +118,7 @@ export type PartitionView = {
     readonly producerId: number;
     readonly epoch: number;
     readonly firstOffset: number;
-    readonly process: string | null;
+    readonly processId: string | null;
   }[];
 };
 

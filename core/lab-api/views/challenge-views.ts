@@ -120,6 +120,7 @@ export type WaitingRequestView = {
 
 /** The state of one instance of the program. */
 export type InstanceView = {
+  /** The label of its process, such as `A`. */
   readonly process: string;
   readonly state: 'running' | 'paused' | 'finished' | 'failed';
   /** The statement that it is executing, if any. */

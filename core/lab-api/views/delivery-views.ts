@@ -56,9 +56,10 @@ export function toDeliveryView(
 }
 
 function findOutcome({ id, status }: ProcessView, lane: LaneView): DeliveryProducer['outcome'] {
-  if (lane.rejectedWrites.some(({ process, fencing }) => process === id && fencing)) return 'writeRejected';
+  if (lane.rejectedWrites.some(({ processId, fencing }) => processId === id && fencing))
+    return 'writeRejected';
   if (status === 'fenced') return status;
-  const verdict = lane.batches.findLast(({ process, marker }) => process === id && !marker)?.verdict;
+  const verdict = lane.batches.findLast(({ processId, marker }) => processId === id && !marker)?.verdict;
   return verdict === 'open' || verdict === 'committed' || verdict === 'aborted' ? verdict : null;
 }
 

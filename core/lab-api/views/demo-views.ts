@@ -105,7 +105,7 @@ export type DemoView = DemoNarration & {
   /** Null before the first run, when the topic does not exist yet. */
   readonly startedAtMs: number | null;
   /** Process ID by role; null before the producer is started. */
-  readonly processes: { readonly [Role in DemoRole]: string | null };
+  readonly processIds: { readonly [Role in DemoRole]: string | null };
   /** Keys of the records that the `send` action would write; empty unless it is offered. */
   readonly pendingKeys: readonly string[];
   /** In the situation `compared`: the topic of the run without fencing, and the first offset of its zombie's transaction. */

@@ -308,7 +308,7 @@ export type RejectedWriteView = Pick<
   readonly fencing?: FencingView | undefined;
   /** Whether fault injection returned the error instead of the broker. */
   readonly isInjected: boolean;
-  readonly process: string | null;
+  readonly processId: string | null;
 };
 
 /** A rejected write with its request and the checks that the broker ran. */
@@ -363,7 +363,7 @@ export type EpochHistoryEntry = {
     | 'timeout'
     | 'producerIdRotated'
     | 'unknown';
-  readonly process: string | null;
+  readonly processId: string | null;
   /** Set if this epoch bump fenced the producer that held the previous epoch. */
   readonly fencing?: FencingView | undefined;
   /** The processes that hold this epoch. */
@@ -385,7 +385,7 @@ export type TransactionView = {
   readonly coordinatorPartition: number;
   readonly coordinatorEpoch: number;
   readonly clientTransactionVersion: number;
-  readonly processes: readonly string[];
+  readonly processIds: readonly string[];
   readonly epochHistory: readonly EpochHistoryEntry[];
 };
 
@@ -396,7 +396,7 @@ export type FrameView = {
   readonly tookMs: number;
   readonly connection: number;
   readonly clientId: string | null;
-  readonly process: string | null;
+  readonly processId: string | null;
   readonly apiKey: number;
   readonly api: string;
   readonly version: number;
@@ -412,7 +412,7 @@ export type FrameView = {
 
 /** A change of a process, a request, a batch or a rejected write, with its position, by which the inspector follows the cursor. */
 export type TimelineItem = { readonly atMs: number; readonly seq: number } & (
-  | { readonly kind: 'process'; readonly process: string; readonly state: ProcessState }
+  | { readonly kind: 'process'; readonly processId: string; readonly state: ProcessState }
   | { readonly kind: 'frame'; readonly frame: FrameView }
   | {
       readonly kind: 'append';

@@ -70,7 +70,7 @@ export type Excerpt = (PastedCode | QuotedCode) & {
 export type LessonAction =
   | readonly [
       kind: 'kill' | 'pause' | 'resume' | 'restart' | 'startSecondInstance' | 'addConsumer',
-      process: string,
+      processId: string,
     ]
   | readonly [kind: 'deliver' | 'skipToTimeout'];
 
@@ -91,7 +91,7 @@ export type LessonView = {
   /** The action that is the first event of a step of a system view. The page before that step has its button. */
   readonly actions?: { readonly [step: string]: LessonAction } | undefined;
   /** The steps at which the learner can kill a process instead of going on, which starts another run. */
-  readonly killPoints?: { readonly process: string; readonly steps: readonly string[] } | undefined;
+  readonly killPoints?: { readonly processId: string; readonly steps: readonly string[] } | undefined;
   /** The values on which the text of the steps relies. A run that records others fails instead of being narrated. */
   readonly expected: NarrationValues;
   readonly text: Bilingual<LessonText>;

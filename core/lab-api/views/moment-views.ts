@@ -46,7 +46,7 @@ export type MomentView = MomentText & {
   readonly seq: number;
   readonly atMs: number;
   /** The process ID of the client that it is about. */
-  readonly process: string | null;
+  readonly processId: string | null;
   readonly isFault: boolean;
   readonly isOfDemo: boolean;
 };
@@ -55,7 +55,7 @@ export type MomentView = MomentText & {
 export type HeadlineView = {
   /** Null if the recording has no moment yet. */
   readonly moment:
-    | (MomentText & Pick<MomentView, 'startSeq' | 'process'> & { readonly topic: string | null })
+    | (MomentText & Pick<MomentView, 'startSeq' | 'processId'> & { readonly topic: string | null })
     | null;
   /** The time (epoch ms) at which a moment that is waiting takes a live headline, without any further event. */
   readonly untilMs?: number;

@@ -44,7 +44,7 @@ export type StateRecord = {
   /** The partitions that it added to the transaction. */
   readonly added: readonly string[];
   /** The process that InitProducerId gave the epoch to. Null for any other record. */
-  readonly process: string | null;
+  readonly processId: string | null;
   /** True for a PrepareCommit or PrepareAbort that a failover can still undo. */
   readonly isUnreplicated?: boolean;
   /** Its position in `__transaction_state`. */
@@ -65,7 +65,7 @@ export type PartitionProducerState = {
 
 /** The latest call of a lab producer, named as in Java. `send` is pending until its ACK. `interrupted`: the process died in it. */
 export type ProducerCall = {
-  readonly process: string;
+  readonly processId: string;
   readonly name:
     | 'initTransactions'
     | 'send'

@@ -71,6 +71,7 @@ export type CheckLink =
       readonly baseOffset: number;
     }
   | { readonly kind: 'frame'; readonly frame: number; readonly side: 'request' | 'response' }
+  /** `process` is a process ID. */
   | { readonly kind: 'process'; readonly process: string }
   | { readonly kind: 'transaction'; readonly transactionalId: string };
 

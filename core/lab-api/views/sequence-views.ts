@@ -218,7 +218,7 @@ export type PartitionLogTail = PartitionNote & {
 export type SequenceClient = {
   readonly clientId: string;
   /** The ID of its lab process, or null if it has none. */
-  readonly process: string | null;
+  readonly processId: string | null;
   /** `instance` is a challenge's program, whatever it has done so far. */
   readonly role: 'producer' | 'consumer' | 'processor' | 'client' | 'instance';
   /** The latest PID that it sent or received: −1 if it produces without one, null if unknown. */

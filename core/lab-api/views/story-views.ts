@@ -82,7 +82,7 @@ export type FigurePanel = {
   readonly title?: Bilingual<string> | undefined;
   /** Empty selects every client. `system` also draws the other clients of the topics. */
   readonly clientIds: readonly string[];
-  /** The process whose card or lifeline the panel is about. By default, it is that of the first client ID. */
+  /** The ID of the process whose card or lifeline the panel is about. By default, it is that of the first client ID. */
   readonly process?: string | undefined;
   /** Empty selects every topic. `replicas` draws the first. */
   readonly topics: readonly string[];
@@ -233,7 +233,7 @@ export type Scene = {
       readonly system: SystemView;
       readonly lanes: readonly LaneView[];
       /** The process ID of the open card. */
-      readonly process: string | undefined;
+      readonly processId: string | undefined;
       readonly script?: FigureScript | undefined;
     }
   | (SceneEpochs & {

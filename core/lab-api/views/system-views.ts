@@ -24,7 +24,7 @@ export type SystemClient = ClientSummary & {
 };
 
 /** An epoch bump. Its cause is `initTransactions` instead of `newInstance` if a producer may have renewed its own epoch (KIP-360). */
-export type EpochRise = Pick<EpochHistoryEntry, 'epoch' | 'process'> & {
+export type EpochRise = Pick<EpochHistoryEntry, 'epoch' | 'processId'> & {
   readonly cause: EpochHistoryEntry['cause'] | 'newInstance';
 };
 
@@ -47,7 +47,7 @@ export type SystemGroup = {
   readonly generation: number | null;
   /** The coordinator's broker; null if it is unknown or there is none. */
   readonly nodeId: number | null;
-  readonly members: readonly { readonly process: string; readonly partitions: readonly string[] }[];
+  readonly members: readonly { readonly processId: string; readonly partitions: readonly string[] }[];
   /** The changes of the latest completed rebalance. Null during a rebalance, and if none was recorded. */
   readonly rebalance: {
     readonly joined: readonly string[];

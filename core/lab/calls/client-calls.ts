@@ -49,8 +49,8 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers'> {
       };
       return startProcess(lab, settings, 'sandbox');
     },
-    'consumers.setCommitMode': ({ process, commitMode }) =>
-      lab.processes.get(process).setCommitMode(commitMode),
+    'consumers.setCommitMode': ({ process: processId, commitMode }) =>
+      lab.processes.get(processId).setCommitMode(commitMode),
   };
 }
 

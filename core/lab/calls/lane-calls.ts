@@ -23,10 +23,10 @@ export const LANE_QUERIES: SourceQueries<'lanes' | 'rejectedWrites'> = {
     const { lab: owner, state } = await getSource();
     if (owner === undefined || state === undefined) return [];
     const { history, metadata, at } = state;
-    const isUsers = ({ process, clientId }: RejectedWrite): boolean =>
-      process === null || isExternalProcess(process)
+    const isUsers = ({ processId, clientId }: RejectedWrite): boolean =>
+      processId === null || isExternalProcess(processId)
         ? !owner.workspaces.isTemporaryClient(clientId)
-        : history.processes.find(process, at)?.workspace === 'sandbox';
+        : history.processes.find(processId, at)?.workspace === 'sandbox';
     return history.rejections
       .listLatest(at)
       .filter(

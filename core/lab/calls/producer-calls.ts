@@ -39,8 +39,8 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
       return { ...(await validateProducer(lab, settings)), warnings: lab.workspaces.listWarnings(settings) };
     },
     'producers.start': (settings) => startProcess(lab, settings, 'sandbox'),
-    'producers.startSecondInstance': ({ process }) => {
-      const { settings, workspace } = processes.get(process);
+    'producers.startSecondInstance': ({ process: processId }) => {
+      const { settings, workspace } = processes.get(processId);
       return startProcess(lab, settings, workspace);
     },
     'producers.restart': async ({ process: id }) =>
@@ -55,11 +55,12 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     'producers.send': ({ process: id, count, template }) =>
       act(id, 'send', (process) => process.command({ kind: 'sendAsync', count, template })),
     'producers.flush': ({ process: id }) => act(id, 'send', (process) => process.command({ kind: 'flush' })),
-    'producers.startAuto': ({ process, perSecond, count, template }) =>
+    'producers.startAuto': ({ process: processId, perSecond, count, template }) =>
       processes
-        .get(process)
+        .get(processId)
         .setAuto({ transactionsPerSecond: perSecond, recordsPerTransaction: count, template }),
-    'producers.stopAuto': ({ process }) => processes.get(process).setAuto({ transactionsPerSecond: 0 }),
+    'producers.stopAuto': ({ process: processId }) =>
+      processes.get(processId).setAuto({ transactionsPerSecond: 0 }),
     'producers.killInTransaction': ({ process: id }) =>
       act(id, 'kill', async (process) => {
         await process.command({ kind: 'haltInTransaction' });
@@ -73,9 +74,9 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
       await processes.restart(process);
       return toView(process);
     },
-    'producers.dismiss': ({ process }) => {
-      processes.dismiss(process);
-      lab.stepper.forget(process);
+    'producers.dismiss': ({ process: processId }) => {
+      processes.dismiss(processId);
+      lab.stepper.forget(processId);
     },
   };
 }

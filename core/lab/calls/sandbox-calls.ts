@@ -42,10 +42,10 @@ export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'top
     'topics.cleanLog': (input) => cleanSandboxLog(lab, input),
     'topics.delete': ({ topic }) => deleteSandboxTopic(lab, topic),
     'sandbox.load': (setup) => loadSetup(lab, setup),
-    'sandbox.unload': async ({ processes }) => {
+    'sandbox.unload': async ({ processes: processIds }) => {
       const clients = lab.processes
         .all()
-        .filter(({ id, workspace }) => workspace === 'sandbox' && processes.includes(id));
+        .filter(({ id, workspace }) => workspace === 'sandbox' && processIds.includes(id));
       await Promise.all(clients.map((client) => lab.processes.discard(client)));
       lab.stepper.stop('released');
     },

@@ -30,17 +30,17 @@ export const STORY_QUERIES: SourceQueries<'story'> = {
       return { ...found, isRestored: true, condition: findCondition(history, at, null) };
     return { ...found, condition: findCondition(history, at, found.moment) };
   },
-  'story.moments': async ({ sinceSeq, process }, { readRecording }) => {
+  'story.moments': async ({ sinceSeq, process: processId }, { readRecording }) => {
     const recording = await readRecording();
     const moments = (recording ? listHistories(recording) : [])
       .flatMap((history) => listMoments(history, sinceSeq))
-      .filter((moment) => process === undefined || moment.process === process);
+      .filter((moment) => processId === undefined || moment.processId === processId);
     return { seq: recording?.history.last ?? 0, value: moments.map(toMomentView) };
   },
 };
 
 function toMomentView(moment: Moment): MomentView {
-  const { name, values, startSeq, seq, entry, process = null, weight, isOfDemo } = moment;
+  const { name, values, startSeq, seq, entry, processId = null, weight, isOfDemo } = moment;
   const { seq: changedSeq, atMs } = entry;
-  return { name, values, startSeq, seq, changedSeq, atMs, process, isFault: weight === 'fault', isOfDemo };
+  return { name, values, startSeq, seq, changedSeq, atMs, processId, isFault: weight === 'fault', isOfDemo };
 }

@@ -17,7 +17,7 @@ export const VERIFY_QUERIES: SourceQueries<'verify'> = {
     const entries = (await readRecording())?.history.listEntries(at) ?? [];
     return entries
       .flatMap((entry) =>
-        entry.kind === 'processPrinted' ? { process: entry.process, text: entry.text } : [],
+        entry.kind === 'processPrinted' ? { processId: entry.processId, text: entry.text } : [],
       )
       .slice(-OUTPUT_LINES_MAX);
   },

@@ -56,7 +56,7 @@ export function readRequestHistory(
       topic,
       isCommit: request.isCommit,
       error: errorName(code),
-      client: formatClient(request.process) ?? clientId,
+      client: formatClient(request.processId) ?? clientId,
       isInjected,
       fencing: fencing && {
         cause: fencing.cause === 'timeout' ? 'timeout' : 'new-instance',
@@ -95,7 +95,7 @@ function toProducerRequest(entry: Entry | RejectionEntry, { rejections }: Histor
     ...completion,
     topic: undefined,
     fencing: undefined,
-    process: request.process,
+    processId: request.processId,
     isCommit: request.arrival?.isCommit,
     codes: [completion, ...completion.partitionErrors].map(({ errorCode }) => errorCode),
     isInjected: request.faults.some(({ action }) => action === 'error'),
@@ -133,7 +133,7 @@ function findSequenceGap(write: RejectedWrite, { partitions }: History): Sequenc
 }
 
 /** Names an external instance by its client.id, which the application's own log has, and by its label in the sandbox. */
-function formatClient(process: string | null): string | null {
-  const label = toProcessLabel(process);
-  return process && isExternalInstance(process) ? `${toExternalClientId(process)} (${label})` : label;
+function formatClient(processId: string | null): string | null {
+  const label = toProcessLabel(processId);
+  return processId && isExternalInstance(processId) ? `${toExternalClientId(processId)} (${label})` : label;
 }

@@ -102,11 +102,14 @@ function findSandboxScope(lab: LabContext): RunScope {
 function listUsedTopics(lab: LabContext, events: readonly AnyEvent[]): ReadonlySet<string> {
   const { externalClients } = lab.history;
   const listed = externalClients.list();
-  const toCard = ({ process }: AnyEvent) => process && externalClients.findCard(process, PRESENT, listed);
+  const toCard = ({ process: processId }: AnyEvent) =>
+    processId && externalClients.findCard(processId, PRESENT, listed);
   const hits = events.filter(isHit);
   const cards = new Set(hits.flatMap((event) => toCard(event) ?? []));
   // Unrelated programs share a default client.id, so it counts only where the instance is unknown.
-  const clientIds = new Set(hits.flatMap(({ process, data }) => (process ? [] : [data.clientId])));
+  const clientIds = new Set(
+    hits.flatMap(({ process: processId, data }) => (processId ? [] : [data.clientId])),
+  );
   const uses = events.filter((event) => {
     const { type, data } = event;
     if (type === 'process.configured') return data.workspace === 'sandbox';
@@ -153,18 +156,18 @@ function listTopicOwners(
 
 /** Returns the position at which a client or a fault first acted outside the demo, or Infinity. */
 function findSandboxStart(history: History, includesTopic: (topic: string) => boolean): Seq {
-  const isOutsideDemo = (process: string | null | undefined, at: Seq) =>
-    history.processes.find(process ?? '', at)?.workspace !== 'demo';
+  const isOutsideDemo = (processId: string | null | undefined, at: Seq) =>
+    history.processes.find(processId ?? '', at)?.workspace !== 'demo';
   const request = history
     .listEntries()
     .find(
       (entry) =>
         entry.kind === 'requestReceived' &&
-        entry.request.process !== null &&
-        isOutsideDemo(entry.request.process, entry.seq),
+        entry.request.processId !== null &&
+        isOutsideDemo(entry.request.processId, entry.seq),
     );
-  const moment = listMoments(history).find(({ entry, process, partition }) =>
-    partition ? includesTopic(partition.topic) : isOutsideDemo(process, entry.seq),
+  const moment = listMoments(history).find(({ entry, processId, partition }) =>
+    partition ? includesTopic(partition.topic) : isOutsideDemo(processId, entry.seq),
   );
   return Math.min(request?.seq ?? Infinity, moment?.startSeq ?? Infinity);
 }

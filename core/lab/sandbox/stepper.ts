@@ -49,7 +49,7 @@ export class Stepper {
    * @param process Unless this is a producer or a processor of which an instance remains, the next one that sends is stepped.
    * @throws {LabError} On a remote cluster.
    */
-  start(process = ''): void {
+  start(processId = ''): void {
     const { bus, cluster, faults, history } = this.#lab;
     const interceptor = requireCapability(cluster, 'faults');
     if (this.#scope === undefined) {
@@ -67,7 +67,7 @@ export class Stepper {
       );
       this.#scope.add(bus.subscribe(({ type }) => WAIT_EVENTS.test(type) && this.#updateClocks()));
     }
-    const target = this.#findTarget(process);
+    const target = this.#findTarget(processId);
     this.#chosenSeq = history.last;
     this.#bystanders.clear();
     if (target === null || history.faults.stepping.latest?.target?.process !== target.process)
@@ -76,10 +76,10 @@ export class Stepper {
 
   /** Returns a producer or, if it has left, the latest instance of its transactional ID that has not. */
   #findTarget(wanted: string) {
-    const toTarget = (process: string) => {
+    const toTarget = (processId: string) => {
       const { clientId = null, transactionalId = null } =
-        findClient(this.#lab.history, process, PRESENT) ?? {};
-      return { process, clientId, transactionalId };
+        findClient(this.#lab.history, processId, PRESENT) ?? {};
+      return { process: processId, clientId, transactionalId };
     };
     const [selected, present] = [toTarget(wanted), this.#listProducers()];
     if (present.includes(wanted)) return selected;
@@ -110,8 +110,8 @@ export class Stepper {
   timeOut(frame: number): void {
     const { history, processes } = this.#lab;
     const hold = history.faults.held.get(frame);
-    if (hold?.request.process && canTimeOut(history, hold, PRESENT))
-      processes.get(hold.request.process).skipRequestTimeout();
+    if (hold?.request.processId && canTimeOut(history, hold, PRESENT))
+      processes.get(hold.request.processId).skipRequestTimeout();
   }
 
   /**
@@ -125,26 +125,29 @@ export class Stepper {
     const request = history.requests.findOpen(frame);
     if (!request?.arrival || !WRITE_APIS.includes(request.api)) return false;
     if (history.brokers.states.get(request.nodeId) === 'stopping' || !this.#selects(request)) return false;
-    if (response === undefined) return !isBlocked(history, request.process, PRESENT);
+    if (response === undefined) return !isBlocked(history, request.processId, PRESENT);
     return (
       isAwaited(history, request, PRESENT) && collectResponseErrors(response, () => undefined).length === 0
     );
   }
 
   /** Returns true for a request of the stepped producers. Its sender can become the target. */
-  #selects({ api, process, clientId, arrival }: Request): boolean {
+  #selects({ api, processId, clientId, arrival }: Request): boolean {
     const { bus, history } = this.#lab;
     const { producerId = -1, transactionalId = null } = arrival ?? {};
-    if (process === null || api === 'WriteTxnMarkers')
-      return process === null && api === 'WriteTxnMarkers' && hasSteppedMarkers(history, producerId, PRESENT);
-    const sender = { process, clientId, transactionalId };
+    if (processId === null || api === 'WriteTxnMarkers')
+      return (
+        processId === null && api === 'WriteTxnMarkers' && hasSteppedMarkers(history, producerId, PRESENT)
+      );
+    const sender = { process: processId, clientId, transactionalId };
     const target = history.faults.stepping.latest?.target;
     // A lab producer can be restarted with other settings, and kafkajs first requests a PID without its transactional ID.
-    const isOwn = target?.process === process && (transactionalId !== null || !isExternalProcess(process));
+    const isOwn =
+      target?.process === processId && (transactionalId !== null || !isExternalProcess(processId));
     if (isInScope(history, sender, PRESENT)) return true;
-    const isNext = !target || isOwn || this.#succeedsTarget(process);
+    const isNext = !target || isOwn || this.#succeedsTarget(processId);
     if (isNext) bus.publish('fault.steppingChanged', { isOn: true, target: sender });
-    else this.#bystanders.set(process, true);
+    else this.#bystanders.set(processId, true);
     return isNext;
   }
 
@@ -152,12 +155,12 @@ export class Stepper {
    * Returns true if stepping turns to a sender by itself, while no message waits: from a producer that has left, because the next run
    * of a program can have another ID, or from a lab producer to a program that the user has started since.
    */
-  #succeedsTarget(process: string): boolean {
+  #succeedsTarget(processId: string): boolean {
     const { history } = this.#lab;
-    if (this.#bystanders.has(process) || hasWaitingStep(history, PRESENT)) return false;
+    if (this.#bystanders.has(processId) || hasWaitingStep(history, PRESENT)) return false;
     const stepped = this.#listProducers().filter((id) => isStepped(history, id, PRESENT));
     const isNewProgram =
-      isExternalProcess(process) && !history.externalClients.find(process, this.#chosenSeq);
+      isExternalProcess(processId) && !history.externalClients.find(processId, this.#chosenSeq);
     return isNewProgram ? !stepped.some(isExternalProcess) : stepped.length === 0;
   }
 
@@ -179,7 +182,8 @@ export class Stepper {
       .flatMap(({ request, fault }) => (fault.isStep && isAwaited(history, request, PRESENT) ? request : []));
     for (const process of processes.all())
       process.setWaiting(
-        awaited.some((request) => request.process === process.id) || isBlocked(history, process.id, PRESENT),
+        awaited.some((request) => request.processId === process.id) ||
+          isBlocked(history, process.id, PRESENT),
       );
   }
 }

@@ -341,10 +341,10 @@ export class Workspaces {
     const entry = history.epochs
       .list(transactionalId)
       .findLast(
-        ({ producerId, epoch, process }) =>
-          process !== null && producerId === current?.producerId && epoch === current.producerEpoch,
+        ({ producerId, epoch, processId }) =>
+          processId !== null && producerId === current?.producerId && epoch === current.producerEpoch,
       );
-    return entry?.process ?? null;
+    return entry?.processId ?? null;
   }
 
   /**

@@ -128,7 +128,7 @@ function toPartitionView(
     isInternal: isInternalTopic(topic),
     replication: isReplicated ? { leader, replicas, isr } : undefined,
     segments: segments.map((segment) => ({ isActive: segment === segments.at(-1), files: [], ...segment })),
-    openTransactions: openTransactions.map((open) => ({ process: null, ...open })),
+    openTransactions: openTransactions.map((open) => ({ processId: null, ...open })),
     ...state,
   };
 }

@@ -10,7 +10,7 @@ const FENCING_EXCEPTIONS = ['ProducerFencedException', 'InvalidProducerEpochExce
  * @param process The client's process ID.
  */
 export function compareEpoch(
-  process: string,
+  processId: string,
   transactionalId: string,
   { producerId, epoch }: Pick<HeldEpoch, 'producerId' | 'epoch'>,
   { history, metadata, at }: LabState,
@@ -24,7 +24,7 @@ export function compareEpoch(
   if (isSamePid && coordinator.producerEpoch === epoch) return { ...held, standing: 'current' };
   const { takeover, timeout } = history.epochs.findEndings(producerId, epoch, at);
   if (takeover) return { ...held, standing: 'replaced', replacedBy: takeover.by };
-  if (history.epochs.list(transactionalId, at).at(-1)?.process === process)
+  if (history.epochs.list(transactionalId, at).at(-1)?.processId === processId)
     return { ...held, standing: 'renewing' };
   return { ...held, standing: timeout ? 'timedOut' : 'old' };
 }

@@ -35,8 +35,8 @@ function drawGame(
       ? { ...item, delivery: 'waiting' }
       : item;
   const items = view.items.filter(isEssential).map(markWaiting);
-  for (const { seq, atMs, process, value } of pipelinedSends) {
-    const client = view.clients.findIndex((each) => each.process === process);
+  for (const { seq, atMs, process: processId, value } of pipelinedSends) {
+    const client = view.clients.findIndex((each) => each.processId === processId);
     const index = items.findLastIndex((item) => item.seq < seq) + 1;
     items.splice(index, 0, { kind: 'pipelined', seq, atMs, client, record: { key: null, value } });
   }

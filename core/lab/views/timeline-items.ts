@@ -11,9 +11,9 @@ export function toTimelineItem(entry: Entry): TimelineItem | undefined {
     case 'processChanged':
       // A restored client is dead without ever having run.
       if (entry.state === 'dead' && entry.change === undefined) return undefined;
-      return { kind: 'process', ...stamp, process: entry.process, state: entry.state };
+      return { kind: 'process', ...stamp, processId: entry.processId, state: entry.state };
     case 'requestCompleted': {
-      const frame = toFrameView(entry.completion, entry.request.process);
+      const frame = toFrameView(entry.completion, entry.request.processId);
       return { kind: 'frame', ...stamp, atMs: frame.atMs, frame };
     }
     case 'appended': {
@@ -33,14 +33,14 @@ export function toGapView({ id, clientId, fromMs, atMs, produceRequests, fetchRe
 }
 
 /** Converts an exchange to a row of the request list. */
-export function toFrameView(data: Completion, process: string | null): FrameView {
+export function toFrameView(data: Completion, processId: string | null): FrameView {
   return {
     frame: data.frame,
     atMs: data.receivedAtMs,
     tookMs: data.tookMs,
     connection: data.connection,
     clientId: data.clientId,
-    process,
+    processId,
     apiKey: data.apiKey,
     api: data.api,
     version: data.version,

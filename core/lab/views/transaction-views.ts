@@ -32,7 +32,7 @@ export function toTransactionView(
     coordinatorPartition: transaction.coordinatorPartition,
     coordinatorEpoch: transaction.coordinatorEpoch,
     clientTransactionVersion: transaction.clientTransactionVersion,
-    processes: instances.map((process) => process.id),
+    processIds: instances.map((process) => process.id),
     epochHistory: listEpochEntries(transaction, history, instances, at),
   };
 }
@@ -50,7 +50,7 @@ function listEpochEntries(
     epoch: producerEpoch,
     atMs: lastUpdateMs,
     cause: 'unknown',
-    process: null,
+    processId: null,
   } as const;
   return (recorded.length > 0 ? recorded : [fallback]).map((entry) => ({
     fencing: history?.epochs.findFencingByBump(entry.producerId, entry.epoch, at),
@@ -68,11 +68,11 @@ function listEpochEntries(
 export function findLastMarker(
   { transactions, partitions }: History,
   transactionalId: string,
-  process: string,
+  processId: string,
   at: Seq,
 ): ProducerStatusView['lastMarker'] {
   for (const transaction of transactions.list(transactionalId, at).toReversed()) {
-    if (transaction.process !== process) continue;
+    if (transaction.processId !== processId) continue;
     const copies = sliceBy(transaction.copies, at).filter(
       ({ partition }) => !isInternalTopic(partition.topic) && partitions.find(partition, at) === partition,
     );

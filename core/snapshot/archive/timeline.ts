@@ -75,12 +75,12 @@ export function formatTimelineLine(
     readonly findPackets: (frame: number) => FramePackets | undefined;
   },
 ): string {
-  const { seq, atMs, nodeId, process } = event;
+  const { seq, atMs, nodeId, process: processId } = event;
   const links = event.type === 'frame.exchanged' && {
-    process: process ?? lookups.findProcessId(event.data.clientId),
+    process: processId ?? lookups.findProcessId(event.data.clientId),
     packets: lookups.findPackets(event.data.frame) ?? null,
   };
-  return `${JSON.stringify({ seq, atMs, nodeId, ...EVENT_BODY.toExported(event, scope), process, ...links })}\n`;
+  return `${JSON.stringify({ seq, atMs, nodeId, ...EVENT_BODY.toExported(event, scope), process: processId, ...links })}\n`;
 }
 
 /** Validates a parsed line and drops its unknown fields. Returns undefined if it is invalid, contradictory or of an unknown type. */

@@ -105,8 +105,14 @@ async function redactHistory(
   const redact = async (original: readonly AnyEvent[]) => {
     const events: AnyEvent[] = [];
     for (const event of original) {
-      const { seq, atMs, nodeId, process } = event;
-      events.push({ seq, atMs, nodeId, process, ...EVENT_BODY.toExported(event, scope) } as AnyEvent);
+      const { seq, atMs, nodeId, process: processId } = event;
+      events.push({
+        seq,
+        atMs,
+        nodeId,
+        process: processId,
+        ...EVENT_BODY.toExported(event, scope),
+      } as AnyEvent);
       await task.yieldIfDue();
     }
     return events;

@@ -133,7 +133,7 @@ function findFix({ instances, traffic }: Trial, cause: Cause): Message {
 function listLinesAround({ entries, trial }: RecordTrail, faultSeq: number): readonly ApplicationLine[] {
   const lines = entries.flatMap((entry) => {
     if (entry.kind !== 'processPrinted' || !/^\S/.test(entry.text)) return [];
-    const instance = trial.instances.find(({ clientId }) => clientId === toProcessLabel(entry.process));
+    const instance = trial.instances.find(({ clientId }) => clientId === toProcessLabel(entry.processId));
     return instance ? { seq: entry.seq, instance: instance.number, text: entry.text } : [];
   });
   return [

@@ -61,7 +61,7 @@ export async function collectTrail(
   const entries = trial.lab.history.listEntries();
   const copies = entries.flatMap((entry) => (entry.kind === 'appended' ? entry.copy : []));
   const requests = entries.flatMap((entry) =>
-    entry.kind === 'requestReceived' && entry.request.process !== null ? entry.request : [],
+    entry.kind === 'requestReceived' && entry.request.processId !== null ? entry.request : [],
   );
   const transactions = new Set(
     entries.flatMap((entry) => (entry.kind === 'transactionChanged' && entry.transaction) || []),
@@ -77,7 +77,7 @@ export async function collectTrail(
     entries,
     requests,
     aborts: [...transactions].flatMap(({ decision, ...rest }) =>
-      decision?.isCommit === false && rest.process !== null ? { ...rest, decision } : [],
+      decision?.isCommit === false && rest.processId !== null ? { ...rest, decision } : [],
     ),
     input,
     reads: record ? traffic.listDeliveries(record) : [],

@@ -79,12 +79,12 @@ function* listErrorLines({ requests, aborts }: RecordTrail, fromSeq: number): It
           count: group.length,
         }),
       };
-  for (const { decision, process } of aborts)
+  for (const { decision, processId } of aborts)
     if (decision.cause === 'timeout' || decision.cause === 'fence')
       yield {
         seq: decision.seq,
         text: violationMessage(`verify.story.aborted.${decision.cause}`, {
-          instance: toProcessLabel(process) ?? '?',
+          instance: toProcessLabel(processId) ?? '?',
         }),
       };
 }

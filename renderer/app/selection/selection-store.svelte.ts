@@ -3,7 +3,7 @@ import type { FrameView } from '#core/lab-api/views/lab-views.ts';
 import type { RecordTarget } from '../../drawings/record-target.ts';
 
 export type SelectedItem =
-  | { readonly kind: 'process'; readonly process: string }
+  | { readonly kind: 'process'; readonly processId: string }
   | { readonly kind: 'frame'; readonly frame: FrameView }
   | { readonly kind: 'transaction'; readonly transactionalId: string }
   | RecordTarget
@@ -21,7 +21,7 @@ const HISTORY_MAX = 100;
 export function getSelectionKey(selected: SelectedItem): string {
   switch (selected.kind) {
     case 'process':
-      return `process ${selected.process}`;
+      return `process ${selected.processId}`;
     case 'frame':
       return `frame ${selected.frame.frame}`;
     case 'transaction':

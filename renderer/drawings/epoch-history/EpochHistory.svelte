@@ -26,7 +26,7 @@
         : formatFencing(text.t, fencing);
     }
     return text.t(`epochHistory.${entry.cause}`, {
-      process: toProcessLabel(entry.process) ?? text.t('epochHistory.unknownClient'),
+      process: toProcessLabel(entry.processId) ?? text.t('epochHistory.unknownClient'),
     });
   }
 
@@ -44,7 +44,7 @@
 
 {#snippet holderList(holders: readonly EpochHolder[])}
   {#each holders as holder}
-    <span class={['holder', { stale: holder.isStale }]}>{toProcessLabel(holder.process)}</span>
+    <span class={['holder', { stale: holder.isStale }]}>{toProcessLabel(holder.processId)}</span>
   {/each}
 {/snippet}
 

@@ -3,7 +3,7 @@ import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
 
 /** A process that holds an epoch. It is stale if a newer epoch exists. */
 export interface EpochHolder {
-  readonly process: string;
+  readonly processId: string;
   readonly isStale: boolean;
 }
 
@@ -60,7 +60,7 @@ function collapseEntries(entries: readonly EpochHistoryEntry[]): EpochHistoryRow
         key: `${entry.producerId}:${entry.epoch}:${index}`,
         entry,
         isCurrent: index === top,
-        holders: entry.holders.map((process) => ({ process, isStale: index !== top })),
+        holders: entry.holders.map((processId) => ({ processId, isStale: index !== top })),
       });
     } else if (last?.kind === 'fold') {
       rows[rows.length - 1] = { ...last, count: last.count + 1 };
@@ -78,7 +78,7 @@ function collapseEarlierProducerIds(
   const earlier = new Set(entries.map(({ producerId }) => producerId).filter((id) => id !== current));
   return [...earlier].reverse().map((producerId) => {
     const list = entries.filter((entry) => entry.producerId === producerId);
-    const holders = list.flatMap((entry) => entry.holders.map((process) => ({ process, isStale: true })));
+    const holders = list.flatMap((entry) => entry.holders.map((processId) => ({ processId, isStale: true })));
     return { kind: 'earlier', key: `earlier${producerId}`, producerId, count: list.length, holders };
   });
 }

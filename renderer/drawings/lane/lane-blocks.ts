@@ -176,7 +176,7 @@ export function drawWriterLabels(context: LaneContext): MarkGroup[] {
     const { batch } = column;
     const id = batch
       ? [
-          batch.process,
+          batch.processId,
           batch.producerId,
           batch.producerEpoch,
           batch.verdict,
@@ -235,7 +235,7 @@ function drawMarker({ lane, columns, geometry, draws }: LaneContext, batch: Lane
   const epoch = draws('markerEpochs') && draws('producerIds') ? `e${batch.producerEpoch}` : '';
   const ended =
     lane.namesMarkers && lane.batches.find(({ markerOffset }) => markerOffset === batch.baseOffset);
-  const label = ended ? (toProcessLabel(ended.process) ?? '') : epoch;
+  const label = ended ? (toProcessLabel(ended.processId) ?? '') : epoch;
   const half = Math.max(8, measureText(label, style) / 2 + 3);
   return [
     {

@@ -12,10 +12,10 @@ import type { LaneContext } from './lane-scene.ts';
 
 /** Returns the label of the client that wrote a batch, or its PID if the client is unknown. */
 function formatProducer(
-  batch: { readonly process: string | null; readonly producerId: number },
+  batch: { readonly processId: string | null; readonly producerId: number },
   t: Translate,
 ): string {
-  return toProcessLabel(batch.process) ?? t('lane.writer', { pid: batch.producerId });
+  return toProcessLabel(batch.processId) ?? t('lane.writer', { pid: batch.producerId });
 }
 
 /**
@@ -33,18 +33,18 @@ export function formatWriterLabels(
   if (batch.verdict === 'gap') return [];
   const writer = formatProducer(batch, t);
   if (!batch.isTransactional)
-    return showsValues && batch.process !== null ? [t('lane.fromProducer', { writer }), writer] : [];
+    return showsValues && batch.processId !== null ? [t('lane.fromProducer', { writer }), writer] : [];
   if (!draws('producerIds')) return [writer];
   const epoch = batch.producerEpoch;
   const addEpoch = (name: string) => t('lane.writerEpochShort', { writer: name, epoch });
   // Any digit can be the one in which two PIDs differ.
-  const short = batch.process === null ? String(batch.producerId) : shorten(writer, addEpoch('')) || writer;
+  const short = batch.processId === null ? String(batch.producerId) : shorten(writer, addEpoch('')) || writer;
   return [t('lane.writerEpoch', { writer, epoch }), addEpoch(writer), addEpoch(short), short];
 }
 
 /** Returns the lab process that sent a rejected write, or else its client ID or PID. */
 function formatSender(write: RejectedWriteView, t: Translate): string {
-  if (write.process !== null) return toProcessLabel(write.process);
+  if (write.processId !== null) return toProcessLabel(write.processId);
   return (
     write.clientId || (write.producerId < 0 ? t('epochHistory.unknownClient') : formatProducer(write, t))
   );

@@ -140,7 +140,7 @@
         class="head"
         class:client={index < view.clients.length}
         style:grid-column={index + FIRST_LIFELINE_COLUMN}
-        data-names={joinNames(toProcessLabel(view.clients[index]?.process ?? null), detail)}
+        data-names={joinNames(toProcessLabel(view.clients[index]?.processId ?? null), detail)}
         title="{title} {detail}"
       >
         <b>{title}</b>

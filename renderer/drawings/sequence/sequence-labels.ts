@@ -68,8 +68,8 @@ export function formatRecords(first: LogCell['record'] | undefined, count: numbe
 /** Returns the header labels of the lifelines, from left to right. */
 export function describeLifelines({ clients, roles }: SequenceView, t: Translate): readonly SequenceLabel[] {
   return [
-    ...clients.map(({ clientId, process, role, producerId }) => {
-      const label = toProcessLabel(process) ?? clientId;
+    ...clients.map(({ clientId, processId, role, producerId }) => {
+      const label = toProcessLabel(processId) ?? clientId;
       const pid = producerId !== null && (producerId < 0 ? t('sequence.noPid') : `PID ${producerId}`);
       const name = t(`sequence.role.${role}`);
       return label === clientId

@@ -52,7 +52,7 @@
   const selectedId = $derived(selected?.id);
   const getSize = ({ id }: SystemClient): CardSize =>
     id === selectedId ? 'open' : (pinned?.sizes.get(id) ?? sizes.get(id) ?? 'line');
-  const findCall = ({ id }: SystemClient) => view.protocol?.calls.find(({ process }) => process === id);
+  const findCall = ({ id }: SystemClient) => view.protocol?.calls.find(({ processId }) => processId === id);
 
   $effect(() => {
     if (!onSelect || selectedId === untrack(() => pinned?.pressedId)) return;
@@ -75,7 +75,7 @@
 
   function formatAssignment({ id, groupId, member }: SystemClient): string {
     const group = view.groups.find((each) => each.groupId === groupId);
-    const members = group?.members.filter(({ process }) => process === id) ?? [];
+    const members = group?.members.filter(({ processId }) => processId === id) ?? [];
     if (member !== null && member !== id)
       return t('client.assignment.commitsFor', { client: toProcessLabel(member) });
     if (members.length === 0)

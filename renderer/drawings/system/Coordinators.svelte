@@ -145,7 +145,7 @@
       {group
         ? t('system.members', {
             count: group.members.length,
-            members: formatMembers(group.members.map(({ process }) => process).sort()),
+            members: formatMembers(group.members.map(({ processId }) => processId).sort()),
           })
         : t('system.noState')}
     </span>

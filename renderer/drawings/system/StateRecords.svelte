@@ -17,12 +17,12 @@
   const { records, onSelect }: Props = $props();
   const { t } = useText();
 
-  function formatDetail({ state, epoch, added, process, isUnreplicated }: StateRecord): string {
+  function formatDetail({ state, epoch, added, processId, isUnreplicated }: StateRecord): string {
     if (isUnreplicated) return t('system.unreplicated');
     if (state.startsWith('Prepare')) return t('system.decided', { epoch });
     if (added.length > 0) return `+ ${joinFirst(added, 1)}`;
-    return process
-      ? t('system.epochFor', { epoch, client: toProcessLabel(process) })
+    return processId
+      ? t('system.epochFor', { epoch, client: toProcessLabel(processId) })
       : t('process.epoch', { epoch });
   }
 </script>

@@ -45,7 +45,7 @@
     readonly view: SystemView;
     readonly lanes: readonly LaneView[];
     /** The process ID of the client whose card, coordinators and topics are open. */
-    readonly process: string | undefined;
+    readonly processId: string | undefined;
     /** Topics that are open in addition to that client's. */
     readonly openTopics: readonly string[];
     /** The time of the view (epoch ms). It is read only while a countdown or a rate is shown. */
@@ -83,7 +83,7 @@
   const {
     view,
     lanes,
-    process,
+    processId,
     openTopics,
     nowMs,
     blockingId,
@@ -116,7 +116,7 @@
     isStacked || script ? [] : cards.filter(({ sender }) => !sender.startsWith('client:')),
   );
   const isPlain = $derived(isSlide || script !== undefined);
-  const selected = $derived(view.clients.find(({ id }) => id === process));
+  const selected = $derived(view.clients.find(({ id }) => id === processId));
   const selectedId = $derived(selected?.id);
   /** The topics that the user opened or closed and the partitions that they chose, until another client is selected. */
   let choices = $derived.by(() => {

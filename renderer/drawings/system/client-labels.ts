@@ -74,6 +74,6 @@ export function formatEpochComparison(client: ClientSummary, t: Translate): stri
 }
 
 /** Returns the reason for an epoch bump, such as `B started as a new instance`. */
-export function formatRiseReason({ cause, process }: EpochRise, t: Translate): string {
-  return t(`system.rise.${cause}`, { client: toProcessLabel(process) ?? '?' });
+export function formatRiseReason({ cause, processId }: EpochRise, t: Translate): string {
+  return t(`system.rise.${cause}`, { client: toProcessLabel(processId) ?? '?' });
 }

@@ -28,7 +28,7 @@
           <Button
             kind="quiet"
             size="small"
-            onclick={() => selection.select({ kind: 'process', process: process.id })}
+            onclick={() => selection.select({ kind: 'process', processId: process.id })}
           >
             {t('process.osProcess', { osPid: process.osPid ?? t('process.noValue') })}
           </Button>

@@ -22,7 +22,7 @@
   const { t } = useText();
   let isOpen = $state(false);
   const producers = $derived(
-    Object.values(demo.view?.processes ?? {}).flatMap((id) => labStore.findProcess(id ?? '') ?? []),
+    Object.values(demo.view?.processIds ?? {}).flatMap((id) => labStore.findProcess(id ?? '') ?? []),
   );
   const openTransaction = $derived(producers.find((process) => process.openTransaction)?.openTransaction);
 </script>

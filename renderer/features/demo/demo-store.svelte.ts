@@ -230,11 +230,11 @@ export class DemoStore {
   /** The rejected write of a finished run or, if there is none, its ABORT marker. */
   get outcome(): SelectedItem | undefined {
     if (this.view === null) return undefined;
-    const { situation, values, processes } = this.view;
+    const { situation, values, processIds } = this.view;
     if (!['rejected', 'compared', 'recovered'].includes(situation)) return undefined;
     const { topic, producer, abortOffset: offset } = values;
     const lane = this.#dependencies.labStore.lanes.value.find((each) => each.topic === topic);
-    const write = lane?.rejectedWrites.findLast(({ process }) => process === processes[producer]);
+    const write = lane?.rejectedWrites.findLast(({ processId }) => processId === processIds[producer]);
     if (situation !== 'recovered' && write !== undefined)
       return { kind: 'rejectedWrite', topic, partition: 0, id: write.id };
     return offset === undefined

@@ -17,14 +17,14 @@ export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
   let killPressedAtMs = 0;
 
   function findSelected(): string | undefined {
-    if (selection.current?.kind === 'process') return selection.current.process;
+    if (selection.current?.kind === 'process') return selection.current.processId;
     if (labWindow.area !== 'sandbox') return undefined;
     return labStore.sandboxProcesses.find(({ id }) => id === labStore.selectedProcessId)?.id;
   }
 
   function runOnSelected(action: 'pause' | 'resume' | 'kill'): void {
-    const process = findSelected();
-    if (process !== undefined) void labWindow.runProcessAction(process, action);
+    const processId = findSelected();
+    if (processId !== undefined) void labWindow.runProcessAction(processId, action);
   }
 
   function killOnDoublePress(): void {
@@ -39,7 +39,7 @@ export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
       title: `${toProcessLabel(process.id)}  ${process.name}`,
       hint: `${t(`workspace.${process.workspace}`)}, ${describeStatus(process, t).label}`,
       icon: User,
-      run: () => selection.select({ kind: 'process', process: process.id }),
+      run: () => selection.select({ kind: 'process', processId: process.id }),
     }));
 
   return {
@@ -72,8 +72,8 @@ export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
       { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },
     ],
     inspector: {
-      process: ({ process }) =>
-        withProps(source.openedId === undefined ? ProcessDetails : RecordedProcess, { id: process }),
+      process: ({ processId }) =>
+        withProps(source.openedId === undefined ? ProcessDetails : RecordedProcess, { id: processId }),
       rejectedWrite: (selected) => withProps(RejectedWritePanel, { selected }),
     },
     paletteGroups: () => [

@@ -77,8 +77,8 @@ export class LabStore {
     ),
   );
 
-  findProcess(process: string): ProcessView | null {
-    return this.processes.value.find((view) => view.id === process) ?? null;
+  findProcess(processId: string): ProcessView | null {
+    return this.processes.value.find((view) => view.id === processId) ?? null;
   }
 
   /** Returns a name to suggest for a topic, group or transactional ID. On a remote cluster it gets the lab's prefix. */
@@ -105,11 +105,13 @@ export class LabStore {
   }
 
   /** Runs a process command. @throws {LabError} If it fails, unless the process's card shows that error. */
-  async runCommand(process: string, action: ProcessAction): Promise<void> {
-    const [result] = await Promise.allSettled([this.#session.call(`producers.${action}`, { process })]);
+  async runCommand(processId: string, action: ProcessAction): Promise<void> {
+    const [result] = await Promise.allSettled([
+      this.#session.call(`producers.${action}`, { process: processId }),
+    ]);
     await this.reloadClients();
     if (result.status === 'fulfilled') return;
-    const { workspace, timedOutCall, fatalException } = this.findProcess(process) ?? {};
+    const { workspace, timedOutCall, fatalException } = this.findProcess(processId) ?? {};
     const { code, exception } = toLabFailure(result.reason);
     const isShown = code === 'PROCESS_ENDED' || timedOutCall === action || fatalException === exception;
     if (workspace !== 'sandbox' || !isShown) throw result.reason;

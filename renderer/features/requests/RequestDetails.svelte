@@ -43,7 +43,7 @@
     details?.summary.outcome === 'pending' && timeline.findFrame(frame) !== undefined,
   );
   const errorDescription = $derived(formatErrorCode(request.errorCode, text));
-  const sender = $derived(toProcessLabel(request.process));
+  const sender = $derived(toProcessLabel(request.processId));
   let selectedSide = $state<'request' | 'response'>('request');
   let format = $state<'fields' | 'hex'>('fields');
   const side = $derived(details?.response ? selectedSide : 'request');

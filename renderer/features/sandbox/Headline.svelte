@@ -22,7 +22,7 @@
   /** Null once the user has removed every client that it could be about. */
   const moment = $derived.by(() => {
     const { moment } = sandbox.headline.value;
-    return moment?.process && !hasClients && !sandbox.stepping.isActive ? null : moment;
+    return moment?.processId && !hasClients && !sandbox.stepping.isActive ? null : moment;
   });
   const { isRestored } = $derived(sandbox.headline.value);
   /** The ID of a transaction that a restored client left open. Its sentence replaces the condition. */
@@ -42,11 +42,11 @@
     moment?.name === 'rejected' && !endedBy ? formatErrorCode(Number(errorCode), translator) : undefined,
   );
   const nodes = $derived({
-    client: `client:${moment?.process}`,
+    client: `client:${moment?.processId}`,
     broker: checker === 'partition' ? `partition:${partition}` : `transaction:${transactionalId}`,
   });
 
-  const identity = $derived(`${moment?.startSeq} ${moment?.process}`);
+  const identity = $derived(`${moment?.startSeq} ${moment?.processId}`);
 
   $effect(() => {
     void identity;

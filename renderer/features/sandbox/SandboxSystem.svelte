@@ -134,7 +134,7 @@
       view={keepControls(labStore.system.value, player.keyframe?.picture.system)}
       lanes={player.keyframe?.picture.lanes ?? labStore.lanes.value}
       travelling={player.keyframe?.messages}
-      process={sandbox.selectedId}
+      processId={sandbox.selectedId}
       openTopics={sandbox.topic ? [sandbox.topic.name] : []}
       nowMs={ticker.nowMs}
       {blockingId}

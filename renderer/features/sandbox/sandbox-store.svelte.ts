@@ -83,7 +83,7 @@ export class SandboxStore {
   /** The process ID of the card to open. An earlier position follows its headline without changing the selection. */
   readonly #wantedId = $derived.by(() => {
     const { cursor, labStore } = this.#labWindow;
-    const followed = cursor.isPast && !this.#isPinned ? this.headline.value.moment?.process : null;
+    const followed = cursor.isPast && !this.#isPinned ? this.headline.value.moment?.processId : null;
     return followed ?? labStore.selectedProcessId;
   });
 
@@ -154,8 +154,8 @@ export class SandboxStore {
   followHeadline(): void {
     const { cursor, labStore } = this.#labWindow;
     const { moment } = this.headline.value;
-    if (!moment?.process || cursor.isPast) return;
-    const { process: id, name } = moment;
+    if (!moment?.processId || cursor.isPast) return;
+    const { processId: id, name } = moment;
     const names = isExternalProcess(id) ? (this.#announced.get(id) ?? new Set<MomentName>()) : undefined;
     const takesOver = this.#isPinned
       ? this.process !== undefined && names?.size === 0

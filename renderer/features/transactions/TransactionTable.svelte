@@ -36,11 +36,11 @@
   }
 
   function formatProducers(transaction: TransactionView): string {
-    const known = transaction.processes
+    const known = transaction.processIds
       .flatMap((id) => labStore.findProcess(id) ?? [])
       .map(({ id, workspace }) => `${toProcessLabel(id)} (${text.t(`workspace.${workspace}`)})`);
-    const external = transaction.epochHistory.flatMap(({ process }) =>
-      process !== null && isExternalProcess(process) ? toProcessLabel(process) : [],
+    const external = transaction.epochHistory.flatMap(({ processId }) =>
+      processId !== null && isExternalProcess(processId) ? toProcessLabel(processId) : [],
     );
     return [...known, ...new Set(external)].join(', ') || text.t('transactions.noLabProcess');
   }

@@ -38,7 +38,7 @@ export function formatTransactionNote(
     });
   }
   const isPaused = processes.some(
-    (process) => process.state === 'paused' && transaction.processes.includes(process.id),
+    (process) => process.state === 'paused' && transaction.processIds.includes(process.id),
   );
   if (isPaused) return text.t('transactions.note.paused');
   const cause = transaction.epochHistory.at(-1)?.cause;

@@ -6,7 +6,9 @@
 
   const { lines }: { readonly lines: OutputOf<'verify.output'> } = $props();
   const { t } = useText();
-  const value = $derived(lines.map(({ process, text }) => `${toProcessLabel(process)}  ${text}`).join('\n'));
+  const value = $derived(
+    lines.map(({ processId, text }) => `${toProcessLabel(processId)}  ${text}`).join('\n'),
+  );
 </script>
 
 <textarea readonly aria-label={t('verify.tab.output')} placeholder={t('verify.noOutput')} {value}></textarea>

@@ -85,7 +85,7 @@
   <Panel title={t('verify.lastLines')} isFilled>
     <ApplicationOutput
       lines={(report?.applicationOutput ?? []).map(({ instance, text }) => ({
-        process: `instance-${instance}`,
+        processId: `instance-${instance}`,
         text,
       }))}
     />

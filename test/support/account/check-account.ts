@@ -59,17 +59,17 @@ export async function checkAccount(
 }
 
 async function press(calls: LabHandlers, action: Action): Promise<unknown> {
-  const [process, button] = action.split(' ') as [string, Button | 'crash' | 'start'];
+  const [processId, button] = action.split(' ') as [string, Button | 'crash' | 'start'];
   if (button === 'crash' || button === 'start') return calls[`broker.${button}`](null);
   const { clientId = '', settings } =
-    (await calls['producers.list']({})).value.find(({ id }) => id === process) ?? {};
+    (await calls['producers.list']({})).value.find(({ id }) => id === processId) ?? {};
   if (button === 'skip')
     return calls['transactions.skipToTimeout']({ transactionalId: settings?.transactionalId ?? '' });
   if (button === 'loseAck')
     await calls['faults.add']({ match: { api: 'Produce', clientId }, action: { kind: 'loseResponse' } });
   if (button === 'send' || button === 'loseAck')
-    return calls['producers.send']({ process, count: 1, template: TEMPLATE });
-  return calls[`producers.${button === 'second' ? 'startSecondInstance' : button}`]({ process });
+    return calls['producers.send']({ process: processId, count: 1, template: TEMPLATE });
+  return calls[`producers.${button === 'second' ? 'startSecondInstance' : button}`]({ process: processId });
 }
 
 function toHeadline(moment: MomentText | null): string | null {

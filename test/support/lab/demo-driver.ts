@@ -85,9 +85,9 @@ function checkNarration(lab: Lab, view: DemoView): void {
   ).toEqual([]);
 }
 
-function evaluateHeadlines(lab: Lab, { values, processes }: DemoView): { [S in DemoSituation]?: boolean } {
+function evaluateHeadlines(lab: Lab, { values, processIds }: DemoView): { [S in DemoSituation]?: boolean } {
   const coordinator = lab.cluster.metadata.transaction(values.transactionalId);
-  const process = lab.processes.all().find(({ id }) => id === processes[values.producer]);
+  const process = lab.processes.all().find(({ id }) => id === processIds[values.producer]);
   const { markers, open, committedKeys } = scanLog(lab, values.topic, coordinator?.producerId);
   const state = process?.state;
   const isOpen = coordinator?.state === 'Ongoing';
@@ -123,9 +123,9 @@ function evaluateHeadlines(lab: Lab, { values, processes }: DemoView): { [S in D
   };
 }
 
-function evaluateSentences(lab: Lab, { values: v, processes }: DemoView): { [S in DemoSentence]?: boolean } {
+function evaluateSentences(lab: Lab, { values: v, processIds }: DemoView): { [S in DemoSentence]?: boolean } {
   const coordinator = lab.cluster.metadata.transaction(v.transactionalId);
-  const process = lab.processes.all().find(({ id }) => id === processes[v.producer]);
+  const process = lab.processes.all().find(({ id }) => id === processIds[v.producer]);
   const { marker, open } = scanLog(lab, v.topic, coordinator?.producerId);
   const log = getPartitionLog(lab, v.topic, 0);
   const position = lab.history.deliveries.find({ topic: v.topic, partition: 0 }, 'read_committed')?.position;

@@ -82,31 +82,31 @@ export class LabUser {
   }
 
   /** Kills a producer in a transaction, which its restart aborts. */
-  async killAndRestart(process: string): Promise<void> {
-    await this.#beginAndSend(process, KEYS.short, 2);
-    await this.#lab.call('producers.kill', { process });
-    await this.#lab.call('producers.restart', { process });
-    await this.#waitForCommand(process, 'begin');
+  async killAndRestart(processId: string): Promise<void> {
+    await this.#beginAndSend(processId, KEYS.short, 2);
+    await this.#lab.call('producers.kill', { process: processId });
+    await this.#lab.call('producers.restart', { process: processId });
+    await this.#waitForCommand(processId, 'begin');
   }
 
   /** Turns a producer into a zombie whose next write is rejected, and returns the process ID of its replacement. */
-  async fence(process: string): Promise<string> {
-    await this.#beginAndSend(process, KEYS.long, 1);
-    await this.#lab.call('producers.pause', { process });
-    const { id } = await this.#lab.call('producers.startSecondInstance', { process });
+  async fence(processId: string): Promise<string> {
+    await this.#beginAndSend(processId, KEYS.long, 1);
+    await this.#lab.call('producers.pause', { process: processId });
+    const { id } = await this.#lab.call('producers.startSecondInstance', { process: processId });
     await this.#waitForCommand(id, 'begin');
-    await this.#lab.call('producers.resume', { process });
-    await this.#send(process, KEYS.long, 1);
-    await this.#waitForProcess(process, ({ clientState }) => /ERROR/.test(clientState?.transaction ?? ''));
+    await this.#lab.call('producers.resume', { process: processId });
+    await this.#send(processId, KEYS.long, 1);
+    await this.#waitForProcess(processId, ({ clientState }) => /ERROR/.test(clientState?.transaction ?? ''));
     return id;
   }
 
   /** Commits transactions of one to three records each. */
-  async commitRoutinely(process: string, transactions: number, seed = 1): Promise<void> {
+  async commitRoutinely(processId: string, transactions: number, seed = 1): Promise<void> {
     const random = new SeededRandom(seed);
     for (let count = 0; count < transactions; count++) {
-      await this.#beginAndSend(process, KEYS.long, 1 + random.nextInt(3));
-      await this.#lab.call('producers.commit', { process });
+      await this.#beginAndSend(processId, KEYS.long, 1 + random.nextInt(3));
+      await this.#lab.call('producers.commit', { process: processId });
     }
   }
 
@@ -136,28 +136,28 @@ export class LabUser {
     await this.#lab.settle(run());
   }
 
-  async #beginAndSend(process: string, key: string, count: number): Promise<void> {
-    await this.#lab.call('producers.begin', { process });
-    await this.#send(process, key, count);
-    await this.#lab.call('producers.flush', { process });
+  async #beginAndSend(processId: string, key: string, count: number): Promise<void> {
+    await this.#lab.call('producers.begin', { process: processId });
+    await this.#send(processId, key, count);
+    await this.#lab.call('producers.flush', { process: processId });
   }
 
-  async #send(process: string, key: string, count: number): Promise<void> {
+  async #send(processId: string, key: string, count: number): Promise<void> {
     await this.#lab.call('producers.send', {
-      process,
+      process: processId,
       count,
       template: { key, value: 'p-{n}', headers: [] },
     });
   }
 
-  #waitForCommand(process: string, command: ProcessView['availableCommands'][number]): Promise<void> {
-    return this.#waitForProcess(process, ({ availableCommands }) => availableCommands.includes(command));
+  #waitForCommand(processId: string, command: ProcessView['availableCommands'][number]): Promise<void> {
+    return this.#waitForProcess(processId, ({ availableCommands }) => availableCommands.includes(command));
   }
 
-  #waitForProcess(process: string, isWanted: (view: ProcessView) => boolean): Promise<void> {
+  #waitForProcess(processId: string, isWanted: (view: ProcessView) => boolean): Promise<void> {
     return this.#lab.waitFor(async () => {
-      const view = (await this.#lab.call('producers.list', {})).value.find(({ id }) => id === process);
-      assert(view && isWanted(view), `Process ${process} is still ${view?.state}`);
+      const view = (await this.#lab.call('producers.list', {})).value.find(({ id }) => id === processId);
+      assert(view && isWanted(view), `Process ${processId} is still ${view?.state}`);
     });
   }
 }

@@ -39,8 +39,8 @@ function createActions(sim: SimLab, random: SeededRandom): { readonly [name: str
       availableCommands.filter((command) => wanted.includes(command)).map((command) => ({ id, command })),
     );
     if (offered.length === 0) return;
-    const { id: process, command } = pick(offered);
-    await calls[`producers.${command}`]({ process, count: 1 + random.nextInt(4) });
+    const { id: processId, command } = pick(offered);
+    await calls[`producers.${command}`]({ process: processId, count: 1 + random.nextInt(4) });
   };
   const work = () => runCommand(['begin', 'send', 'commit', 'abort']);
   return {

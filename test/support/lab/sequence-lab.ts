@@ -99,8 +99,9 @@ export class SequenceLab {
   }
 
   /** Returns the name and values of a client's latest moment. */
-  async readLatest({ id: process }: Pick<LabProcess, 'id'>) {
-    const { name, values } = (await this.calls['story.moments']({ sinceSeq: 0, process })).value.at(-1) ?? {};
+  async readLatest({ id: processId }: Pick<LabProcess, 'id'>) {
+    const { name, values } =
+      (await this.calls['story.moments']({ sinceSeq: 0, process: processId })).value.at(-1) ?? {};
     return { ...values, name };
   }
 

@@ -72,9 +72,9 @@ export class StepLab {
     return this.sim.settle(sleep(this.sim.lab.clock, durationMs));
   }
 
-  send(partition = 0, process = 'A'): Promise<void> {
+  send(partition = 0, processId = 'A'): Promise<void> {
     const template = { key: KEYS[partition] ?? null, value: `p-${partition + 1}`, headers: [] };
-    return this.press('producers.send', { process, count: 1, template });
+    return this.press('producers.send', { process: processId, count: 1, template });
   }
 
   async readProtocol(at?: number): Promise<ProtocolView> {

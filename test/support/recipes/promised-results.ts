@@ -74,7 +74,7 @@ function collectEvidence(lab: Lab, directories: readonly string[], { process, si
   const batches = replicas[0] ?? [];
   return {
     list,
-    process: process.id,
+    processId: process.id,
     replicas,
     batches,
     appends,
@@ -136,8 +136,8 @@ const PROMISES: Record<RecipeRun['recipe']['id'], (evidence: Evidence) => boolea
   },
   duplicate: ({ hasRepetition }) => hasRepetition,
   idempotence: ({ list, hasRepetition }) => list('log.duplicate').length > 0 && !hasRepetition,
-  loss: ({ list, process, requests, appends }) =>
-    list('producer.batchCompleted').filter((each) => each.process === process).length >
+  loss: ({ list, processId, requests, appends }) =>
+    list('producer.batchCompleted').filter((each) => each.process === processId).length >
     appends.filter(({ frame }) => requests.some((each) => each.frame === frame)).length,
   failover: ({ appends, requests, replicas }) =>
     appends.some(
@@ -145,8 +145,8 @@ const PROMISES: Record<RecipeRun['recipe']['id'], (evidence: Evidence) => boolea
         requests.some((each) => each.frame === frame && each.errorCode === 0) &&
         replicas.flat().every((batch) => batch.seq !== seq),
     ),
-  batch({ list, process }) {
-    const records = list('producer.recordAppended').filter((each) => each.process === process);
+  batch({ list, processId }) {
+    const records = list('producer.recordAppended').filter((each) => each.process === processId);
     return records.some(
       ({ partition }, index) =>
         partition === records[index + 1]?.partition && partition !== records.at(-1)?.partition,

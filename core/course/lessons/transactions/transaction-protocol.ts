@@ -168,7 +168,7 @@ export const transactionProtocol: Lesson = {
       ['deliver'],
     ]),
   ),
-  killPoints: { process: 'A', steps: ['add', 'write', 'prediction', 'prepare'] },
+  killPoints: { processId: 'A', steps: ['add', 'write', 'prediction', 'prepare'] },
   expected: { states: 'Empty Ongoing PrepareCommit CompleteCommit' },
   text: { en, ko },
   code: [

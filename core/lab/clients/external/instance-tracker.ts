@@ -72,7 +72,7 @@ export class InstanceTracker implements SenderTracker {
     const isRequest = type === 'frame.received' || type === 'frame.exchanged';
     if (!isRequest && type !== 'fault.applied' && type !== 'produce.rejected') return undefined;
     const { requests, producerIds } = this.#history;
-    let id: string | null | undefined = requests.findOpen(data.frame)?.process;
+    let id: string | null | undefined = requests.findOpen(data.frame)?.processId;
     if (isRequest) id ??= this.#match(data);
     else if (type === 'fault.applied') id ??= this.#open.get(data.connection)?.sender;
     else id ??= producerIds.findOwner(data.producerId, data.producerEpoch);
@@ -244,8 +244,8 @@ export class InstanceTracker implements SenderTracker {
       this.#report(id, { isConnected: false, hasLeft });
   }
 
-  #report(process: string | undefined, changes: Omit<Observation, 'process' | 'clientId'>): void {
-    const client = this.#history.externalClients.find(process ?? '');
+  #report(processId: string | undefined, changes: Omit<Observation, 'process' | 'clientId'>): void {
+    const client = this.#history.externalClients.find(processId ?? '');
     const keys = Object.keys(changes) as (keyof typeof changes)[];
     if (client && keys.some((key) => changes[key] !== undefined && changes[key] !== client[key]))
       this.#publish({ process: client.id, clientId: client.clientId, ...changes });

@@ -248,12 +248,12 @@ export class LabProcess implements ProcessListener {
   }
 
   #publishSettings({ isLaunch }: { readonly isLaunch: boolean }): void {
-    const { id: process, workspace, clientId } = this;
+    const { id: processId, workspace, clientId } = this;
     // A process that is restored from a recording has no script.
     const { scriptedConfig: _, ...settings } = this.settings;
     const pauseMethod = this.#pauseMethod;
     this.#options.bus.publish('process.configured', {
-      process,
+      process: processId,
       workspace,
       clientId,
       pauseMethod,
@@ -442,13 +442,17 @@ export class LabProcess implements ProcessListener {
 }
 
 /** Creates the error for a command sent to a process that has exited. */
-function createProcessEndedError(process: string): LabError {
-  return labError('PROCESS_ENDED', labMessage('lab.processExited', { process }), 'hint.restartProcess');
+function createProcessEndedError(label: string): LabError {
+  return labError(
+    'PROCESS_ENDED',
+    labMessage('lab.processExited', { process: label }),
+    'hint.restartProcess',
+  );
 }
 
 /** Converts a command failure to a `LabError`, prefixing its message with the process label. */
-export function createCommandError(process: string, failure: LabFailure): LabError {
-  const message = labMessage('lab.commandFailed', { process, reason: failure.localizable.message });
+export function createCommandError(label: string, failure: LabFailure): LabError {
+  const message = labMessage('lab.commandFailed', { process: label, reason: failure.localizable.message });
   return new LabError({
     ...failure,
     message: message.text,

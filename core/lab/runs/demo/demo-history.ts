@@ -34,7 +34,7 @@ export function observeRun(
     rejection: findRejection(responses, scope),
     isIdTaken: responses.some(
       (response) =>
-        (isInit(response) || isInitRetry(response)) && !scope.roles.has(response.instance?.process),
+        (isInit(response) || isInitRetry(response)) && !scope.roles.has(response.instance?.processId),
     ),
   };
 }
@@ -43,10 +43,10 @@ export function observeRun(
 export function observeResponses(
   history: History,
   scope: DemoScope,
-  process: string,
+  processId: string,
   at: Seq,
 ): Pick<ObservedProducer, 'isRestarted' | 'initRetries' | 'wasRejected'> {
-  const all = listResponses(history, scope, at).filter(({ instance }) => instance?.process === process);
+  const all = listResponses(history, scope, at).filter(({ instance }) => instance?.processId === processId);
   const latest = all.filter(({ instance }) => instance === all.at(-1)?.instance);
   return {
     isRestarted: all.filter(isInit).length > 1,
@@ -71,8 +71,8 @@ function listResponses(
 
 function listTransactions(history: History, scope: DemoScope, at: Seq): ObservedTransaction[] {
   return history.transactions.list(scope.transactionalId, at).flatMap((transaction) => {
-    const { seq, epoch, process, decision, copies } = transaction;
-    const writer = scope.roles.get(process);
+    const { seq, epoch, processId, decision, copies } = transaction;
+    const writer = scope.roles.get(processId);
     if (writer === undefined || seq <= scope.startSeq) return [];
     const appends = sliceBy(copies, at)
       .map(({ append }) => append)
@@ -97,9 +97,9 @@ function findRejection(
   { roles }: DemoScope,
 ): ObservedRejection | undefined {
   const rejected = responses.findLast(
-    (response) => isRejectedWrite(response) && roles.has(response.instance?.process),
+    (response) => isRejectedWrite(response) && roles.has(response.instance?.processId),
   );
-  const producer = roles.get(rejected?.instance?.process);
+  const producer = roles.get(rejected?.instance?.processId);
   if (rejected?.requiredEpoch === undefined || producer === undefined) return undefined;
   const { seq, instance, api, errorCode, producerEpoch: epoch, requiredEpoch, isPartitionEpoch } = rejected;
   const later = responses.filter((response) => response.seq > seq);

@@ -106,7 +106,7 @@ export class DemoPoller {
   #findAcknowledgedOffset(): number {
     return this.#lab.history.accumulators
       .list()
-      .flatMap(({ instance, batches }) => (this.#scope.roles.has(instance.process) ? batches : []))
+      .flatMap(({ instance, batches }) => (this.#scope.roles.has(instance.processId) ? batches : []))
       .filter(({ partition }) => partition === 0)
       .reduce((highest, { progress }) => Math.max(highest, progress.latest?.baseOffset ?? -1), -1);
   }

@@ -131,7 +131,7 @@ export class Demo {
         transactionalId: workspaces.chooseDemoTransactionalId(formatTransactionalId(this.#runNumber)),
       }),
       startedAtMs: null,
-      processes: { A: null, B: null },
+      processIds: { A: null, B: null },
       pendingKeys: [],
       steps: [{ situation: 'ready', producer: 'A', seq: bus.seq }],
     };
@@ -199,7 +199,7 @@ function toView(demoRun: DemoRun, at: Seq, steps: readonly DemoStep[]): DemoView
   return {
     ...narration,
     startedAtMs: demoRun.startedAtMs,
-    processes: { A: demoRun.findProcess('A')?.id ?? null, B: demoRun.findProcess('B')?.id ?? null },
+    processIds: { A: demoRun.findProcess('A')?.id ?? null, B: demoRun.findProcess('B')?.id ?? null },
     pendingKeys: narration.situation === 'zombie' ? ZOMBIE_ORDERS.map(({ key }) => key) : [],
     ...(narration.situation === 'compared' && { unfenced: observed.comparison?.log }),
     steps,

@@ -55,7 +55,7 @@ export function listOpenTransactions(log: PartitionLog): PartitionView['openTran
       producerId,
       epoch,
       firstOffset,
-      process: null,
+      processId: null,
     }))
     .sort((a, b) => a.firstOffset - b.firstOffset);
 }

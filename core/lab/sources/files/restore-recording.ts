@@ -81,8 +81,8 @@ export async function restoreRecording(
 }
 
 /** Returns the process ID that stands for a request's client.id. */
-function findClientProcess({ process, data }: TimelineLine & { type: 'frame.exchanged' }) {
-  return isExternalInstance(process ?? '') ? createExternalProcessId(data.clientId ?? '') : process;
+function findClientProcess({ process: processId, data }: TimelineLine & { type: 'frame.exchanged' }) {
+  return isExternalInstance(processId ?? '') ? createExternalProcessId(data.clientId ?? '') : processId;
 }
 
 /** Divides a timeline at each position that a baseline describes, other than the one before its first event. */

@@ -119,7 +119,10 @@ export function createUpgradeTracker(
   history: History,
 ): InstanceTracker | undefined {
   if (
-    lines.some(({ type, process }) => type === 'client.observed' || (process && isExternalInstance(process)))
+    lines.some(
+      ({ type, process: processId }) =>
+        type === 'client.observed' || (processId && isExternalInstance(processId)),
+    )
   )
     return undefined;
   return new InstanceTracker(

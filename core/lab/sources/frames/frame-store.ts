@@ -54,7 +54,7 @@ export interface StoredFrame {
   /** The position of `completion`. */
   completedSeq: Seq;
   /** The external instance that sent it. */
-  process?: string | null | undefined;
+  processId?: string | null | undefined;
 }
 
 /** A bounded store of recent requests and responses. Idle ones have their own limits, so they never evict the others. */
@@ -129,11 +129,11 @@ export class FrameStore {
   }
 
   /** Attaches a fault or completion event to its stored exchange, so that it remains available after the journal evicts it. */
-  record({ seq, process, type, data }: AnyEvent): void {
+  record({ seq, process: processId, type, data }: AnyEvent): void {
     if (type !== 'frame.exchanged' && type !== 'fault.applied') return;
     const stored = this.get(data.frame);
     if (stored === undefined) return;
-    stored.process = process;
+    stored.processId = processId;
     if (type === 'frame.exchanged') {
       stored.completion = data;
       stored.completedSeq = seq;

@@ -78,7 +78,7 @@ export function toRequestView(stored: StoredFrame, findProcessId: ProcessLookup)
     partitions: [],
   };
   return {
-    ...toFrameView(summary, stored.process ?? findProcessId(stored.clientId)),
+    ...toFrameView(summary, stored.processId ?? findProcessId(stored.clientId)),
     nodeId: stored.nodeId,
     topics,
     faults: faults.map(({ action, phase }) => ({ action, phase })),

@@ -88,7 +88,7 @@ export function withHistory(
     ...view,
     openTransactions: view.openTransactions.map((open) => ({
       ...open,
-      process: producerIds.findOwner(open.producerId, open.epoch, at),
+      processId: producerIds.findOwner(open.producerId, open.epoch, at),
     })),
   });
   return {
@@ -104,8 +104,8 @@ export function withHistory(
           const { producerId, producerEpoch, marker } = batch;
           const copy = partitions.find(partition, at)?.findCopy(batch.baseOffset, at);
           batch.marker = marker && { ...marker, cause: copy?.markerCause ?? marker.cause };
-          batch.process =
-            producerIds.findOwner(producerId, producerEpoch, at) ?? copy?.attempt?.request.process ?? null;
+          batch.processId =
+            producerIds.findOwner(producerId, producerEpoch, at) ?? copy?.attempt?.request.processId ?? null;
           batch.transactionalId =
             producerIds.findTransactionalId(producerId) ?? metadata.findTransactionalId(producerId) ?? null;
         },

@@ -66,7 +66,7 @@ export function toOpenTransactions(producers: readonly ProducerState[]): Partiti
       producerId,
       epoch,
       firstOffset,
-      process: null,
+      processId: null,
     }))
     .filter(({ firstOffset }) => firstOffset >= 0)
     .sort((a, b) => a.firstOffset - b.firstOffset);

@@ -39,7 +39,7 @@ class ClientActivity {
   readonly apis = new Set<string>();
   readonly requests: Request[] = [];
   clientId = '';
-  process: string | null = null;
+  processId: string | null = null;
 
   get role(): SequenceClient['role'] {
     const consumes = this.apis.has('Fetch') || this.groupIds.size > 0;
@@ -75,8 +75,8 @@ export function findSender(participants: Participants, request: Request): number
   return (
     participants.senders.get(request) ??
     participants.clients.findIndex(
-      ({ clientId, process }) =>
-        clientId === (request.clientId ?? '') && (process === null || process === request.process),
+      ({ clientId, processId }) =>
+        clientId === (request.clientId ?? '') && (processId === null || processId === request.processId),
     )
   );
 }
@@ -93,7 +93,7 @@ function selectParticipants(
   clientsMax: number,
 ): Participants {
   const listed = externalClients.list(scope.at);
-  const toCard = (process: string) => externalClients.findCard(process, scope.at, listed);
+  const toCard = (processId: string) => externalClients.findCard(processId, scope.at, listed);
   const card = scope.process && isExternalInstance(scope.process) && toCard(scope.process);
   const selected = all.filter(([id, { clientId, apis }]) => {
     if (card) return toCard(id) === card;
@@ -108,7 +108,7 @@ function selectParticipants(
     kept.flatMap(([, activity]) => [...activity[field]]);
   const drawn = all.filter((entry) => kept.includes(entry)).map(([, activity]) => activity);
   return {
-    clients: drawn.map(({ clientId, process, role }) => ({ clientId, role, process })),
+    clients: drawn.map(({ clientId, processId, role }) => ({ clientId, role, processId })),
     senders: new Map(drawn.flatMap(({ requests }, index) => requests.map((request) => [request, index]))),
     omittedClients: selected.length + otherInstances.length - kept.length,
     partitions: new Set(collect('partitions').filter((name) => isPartitionInScope(scope, name))),
@@ -135,7 +135,7 @@ function collectActivity(
     const key = instance ?? clientId ?? '';
     const activity =
       activities.get(key) ??
-      Object.assign(new ClientActivity(), { clientId: clientId ?? '', process: instance ?? null });
+      Object.assign(new ClientActivity(), { clientId: clientId ?? '', processId: instance ?? null });
     activities.set(key, activity);
     return activity;
   };
@@ -144,12 +144,12 @@ function collectActivity(
     entries.flatMap((entry) => (entry.kind === 'requestReceived' ? entry.request : [])),
   );
   for (const entry of entries) {
-    if (entry.kind === 'processChanged') getActivity(entry.instance.clientId).process = entry.process;
+    if (entry.kind === 'processChanged') getActivity(entry.instance.clientId).processId = entry.processId;
     if (entry.kind !== 'requestReceived' || isBrokerClientId(entry.request.clientId)) continue;
-    const { clientId, process, api, arrival, completed } = entry.request;
+    const { clientId, processId, api, arrival, completed } = entry.request;
     const activity = getActivity(clientId, instances.get(entry.request));
     activity.requests.push(entry.request);
-    if (process !== null && !isExternalProcess(process)) activity.process = process;
+    if (processId !== null && !isExternalProcess(processId)) activity.processId = processId;
     const details = arrival ?? (api === 'Fetch' ? completed?.data : undefined);
     if (details === undefined) continue;
     activity.apis.add(api);
@@ -182,12 +182,12 @@ function findInstances(requests: readonly Request[]): ReadonlyMap<Request, strin
   const instances = new Map<Request, string | undefined>();
   const next = new Map<number | string | undefined, string>();
   for (const request of requests.toReversed()) {
-    const { process, clientId, api, arrival, completed } = request;
-    if (process === null || !isExternalProcess(process)) continue;
+    const { processId, clientId, api, arrival, completed } = request;
+    if (processId === null || !isExternalProcess(processId)) continue;
     const { connection, transactionalId } = arrival ?? completed?.data ?? {};
     const key = `${transactionalId} ${clientId}`;
     const later = next.get(connection) ?? (api === 'FindCoordinator' ? next.get(key) : undefined);
-    const instance = isExternalInstance(process) ? process : later;
+    const instance = isExternalInstance(processId) ? processId : later;
     instances.set(request, instance);
     if (instance === undefined || connection === undefined) continue;
     next.set(connection, instance);

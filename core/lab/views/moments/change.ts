@@ -34,7 +34,7 @@ export interface Change {
   /** True if a timeout caused it, and the user did not skip to that. */
   readonly isTimed?: boolean;
   /** The process ID of the client that it is about. Null if that client is unknown. */
-  readonly process?: string | null | undefined;
+  readonly processId?: string | null | undefined;
   /** The position at which that client acted. If A sends at 10 and restarts at 15, the write that arrives at 20 is "the earlier A"'s. */
   readonly actedSeq?: Seq | undefined;
   readonly partition?: TopicPartition | undefined;
@@ -69,41 +69,41 @@ export type Position = Pick<Context, 'history' | 'at'>;
 /** Returns the values that name a client. An export filters them by `process`. */
 export function nameClient(
   { history, at }: Position,
-  process: string | null,
+  processId: string | null,
   actedSeq = at,
 ): NarrationValues {
-  if (process === null) return { client: '?', role: 'producer', instance: 'unknown' };
+  if (processId === null) return { client: '?', role: 'producer', instance: 'unknown' };
   const role =
-    history.processes.find(process, at)?.settings.consumer?.role ??
-    history.externalClients.find(process, at)?.role;
+    history.processes.find(processId, at)?.settings.consumer?.role ??
+    history.externalClients.find(processId, at)?.role;
   return {
-    process,
-    client: toProcessLabel(process),
-    role: role ?? (isExternalProcess(process) ? 'unknown' : 'producer'),
-    instance: history.processes.hasRestarted(process, actedSeq, at) ? 'earlier' : 'current',
+    process: processId,
+    client: toProcessLabel(processId),
+    role: role ?? (isExternalProcess(processId) ? 'unknown' : 'producer'),
+    instance: history.processes.hasRestarted(processId, actedSeq, at) ? 'earlier' : 'current',
   };
 }
 
 /** Returns true if the instance that acted at `actedSeq` is known to be able to send requests, now or once it resumes. */
-export function isAlive({ history, at }: Position, process: string | null, actedSeq = at): boolean {
-  if (process === null) return false;
-  if (isExternalProcess(process)) return history.externalClients.find(process, at)?.isConnected === true;
-  if (history.clients.hasEnded(process, at) || history.processes.hasRestarted(process, actedSeq, at))
+export function isAlive({ history, at }: Position, processId: string | null, actedSeq = at): boolean {
+  if (processId === null) return false;
+  if (isExternalProcess(processId)) return history.externalClients.find(processId, at)?.isConnected === true;
+  if (history.clients.hasEnded(processId, at) || history.processes.hasRestarted(processId, actedSeq, at))
     return false;
-  return history.processes.find(process, at)?.failedSeq === undefined;
+  return history.processes.find(processId, at)?.failedSeq === undefined;
 }
 
 /** Returns true for a paused lab process. */
-export function isPaused({ history, at }: Position, process: string | null): boolean {
-  return history.processes.find(process ?? '', at)?.change?.state === 'paused';
+export function isPaused({ history, at }: Position, processId: string | null): boolean {
+  return history.processes.find(processId ?? '', at)?.change?.state === 'paused';
 }
 
 /** Returns true if a client is at work without the user: an external program, or a lab process in auto mode, unless it is stepped. */
-export function isUnattended({ history, at }: Position, process: string | null): boolean {
-  if (process === null) return true;
-  if (isStepped(history, process, at)) return false;
-  if (isExternalProcess(process)) return !history.externalClients.find(process, at)?.hasLeft;
-  const found = history.processes.find(process, at);
+export function isUnattended({ history, at }: Position, processId: string | null): boolean {
+  if (processId === null) return true;
+  if (isStepped(history, processId, at)) return false;
+  if (isExternalProcess(processId)) return !history.externalClients.find(processId, at)?.hasLeft;
+  const found = history.processes.find(processId, at);
   if (found?.change?.state !== 'running') return false;
   return found.settings.transactionsPerSecond > 0 || found.settings.consumer?.commitMode === 'auto';
 }

@@ -18,7 +18,7 @@ import { describeMessage } from './narrate-steps.ts';
 type Found = NonNullable<HeadlineView['condition']> | undefined;
 
 /** The client and the topic that a headline is about. */
-type Subject = Pick<NonNullable<HeadlineView['moment']>, 'process' | 'topic'>;
+type Subject = Pick<NonNullable<HeadlineView['moment']>, 'processId' | 'topic'>;
 
 interface Sandbox {
   readonly subject: Subject | null;
@@ -81,8 +81,8 @@ function findHeldMessage(sandbox: Sandbox): Found {
       decision?.request?.api === api &&
       decision.request.seq > seq;
     if (fault.isStep && !isOvertaken) continue;
-    const { process = null, actedSeq } = describeMessage(request, sandbox);
-    const values = { ...nameClient(sandbox, process, actedSeq), api, phase: fault.phase };
+    const { processId = null, actedSeq } = describeMessage(request, sandbox);
+    const values = { ...nameClient(sandbox, processId, actedSeq), api, phase: fault.phase };
     return { name: isOvertaken ? 'overtaken' : 'held', values };
   }
   return undefined;
@@ -128,22 +128,22 @@ function findBlockedLso(sandbox: Sandbox): Found {
   const blocked = partitions.flatMap((partition) => {
     const open = findLsoBlocker(partition);
     if (open === undefined || (topics.length > 0 && !topics.includes(partition.topic))) return [];
-    const process = history.producerIds.findOwner(open.producerId, open.epoch, at);
+    const processId = history.producerIds.findOwner(open.producerId, open.epoch, at);
     const transactionalId = history.producerIds.findTransactionalId(open.producerId) ?? '';
     const { epochSeq } = history.transactions.findLatest(transactionalId, at) ?? {};
-    const isHealthy = isAlive(sandbox, process, epochSeq) && !isPaused(sandbox, process);
+    const isHealthy = isAlive(sandbox, processId, epochSeq) && !isPaused(sandbox, processId);
     if (isHealthy && !hidesRecords(sandbox, partition)) return [];
     const { startedAtMs = 0, isCompleting = false } =
       history.cluster.transactionalIds.get(transactionalId, at) ?? {};
     const values = {
-      ...nameClient(sandbox, process, epochSeq),
+      ...nameClient(sandbox, processId, epochSeq),
       transactionalId,
       topic: partition.topic,
       partition: partitionName(partition),
       offset: partition.lastStableOffset,
       isDecided: String(isCompleting),
     };
-    const fromMs = isUnattended(sandbox, process) ? startedAtMs + UNATTENDED_AGE_MIN_MS : 0;
+    const fromMs = isUnattended(sandbox, processId) ? startedAtMs + UNATTENDED_AGE_MIN_MS : 0;
     return { name: 'blocked' as const, values, fromMs };
   });
   return blocked.sort((a, b) => a.fromMs - b.fromMs)[0];
@@ -173,7 +173,7 @@ function listSubjectTopics({ subject, history, at }: Sandbox): readonly string[]
       .map(({ id, settings: { topic, consumer } }) => ({ id, topics: [topic, consumer?.topic ?? topic] })),
     ...history.externalClients.list(at),
   ];
-  const own = [subject.topic ?? [], clients.find(({ id }) => id === subject.process)?.topics ?? []].flat();
+  const own = [subject.topic ?? [], clients.find(({ id }) => id === subject.processId)?.topics ?? []].flat();
   return own.length > 0 ? own : clients.flatMap(({ topics }) => topics);
 }
 

@@ -57,9 +57,9 @@ export class Headlines {
     moment: Change & MomentText & { readonly weight: Weight; readonly startSeq: Seq },
     { seq, atMs }: Stamp,
   ): void {
-    const { name, values, weight, startSeq, process = null, isTimed = false } = moment;
-    const headline = { name, values, startSeq, process, topic: moment.partition?.topic ?? null };
-    const added = { headline, weight, isTimed, series: `${name} ${process}`, fromMs: atMs };
+    const { name, values, weight, startSeq, processId = null, isTimed = false } = moment;
+    const headline = { name, values, startSeq, processId, topic: moment.partition?.topic ?? null };
+    const added = { headline, weight, isTimed, series: `${name} ${processId}`, fromMs: atMs };
     const pauseMs = Math.abs(atMs - (this.#seriesMs.get(added.series) ?? -Infinity));
     this.#seriesMs.set(added.series, atMs);
     this.latest.set(seq, headline);
@@ -89,8 +89,8 @@ export class Headlines {
 }
 
 /** Returns true for the work of brokers that have started on existing logs: elections, pending markers, timeouts and retention. */
-function isUnprompted({ name, values, process, weight, isTimed }: Change & MomentText): boolean {
-  return isTimed || (!process && weight !== 'action' && name !== 'broker' && values['cause'] !== 'timeout');
+function isUnprompted({ name, values, processId, weight, isTimed }: Change & MomentText): boolean {
+  return isTimed || (!processId && weight !== 'action' && name !== 'broker' && values['cause'] !== 'timeout');
 }
 
 function show(shown: Candidate): State {
@@ -156,7 +156,7 @@ function rank(candidate: Candidate, shown: Candidate): number {
 }
 
 function isSameClient(a: Candidate, b: Candidate): boolean {
-  return a.headline.process === b.headline.process;
+  return a.headline.processId === b.headline.processId;
 }
 
 function isResult(candidate: Candidate | undefined): boolean {

@@ -100,7 +100,7 @@ export class InputReads {
   }
 
   #findKey(request: Request | undefined): string | undefined {
-    const process = request && this.#history.processes.find(request.process ?? '', request.seq);
+    const process = request && this.#history.processes.find(request.processId ?? '', request.seq);
     return process?.settings.consumer?.role === 'processor'
       ? (process.settings.transactionalId ?? process.id)
       : undefined;

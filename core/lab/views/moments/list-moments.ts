@@ -116,20 +116,20 @@ class MomentList {
     if (change === undefined) return;
     const { name, key, partition } = change;
     // An application's consumer has the name of the card that it shares with its producer.
-    const process = change.process && history.externalClients.findCard(change.process, entry.seq);
-    const isStep = isStepped(history, process, entry.seq);
-    const weight = weigh({ ...change, process }, context);
+    const processId = change.processId && history.externalClients.findCard(change.processId, entry.seq);
+    const isStep = isStepped(history, processId, entry.seq);
+    const weight = weigh({ ...change, processId }, context);
     const replaced =
-      last && continues(last, entry, { key, process }, isStep) ? this.moments.pop() : undefined;
+      last && continues(last, entry, { key, processId }, isStep) ? this.moments.pop() : undefined;
     const values = {
-      ...(process !== undefined && nameClient(context, process, change.actedSeq)),
-      ...(process !== change.process && { role: 'processor' }),
+      ...(processId !== undefined && nameClient(context, processId, change.actedSeq)),
+      ...(processId !== change.processId && { role: 'processor' }),
       ...change.values,
     };
     const moment = {
       ...change,
       ...(isStep && { isRoutine: false }),
-      process,
+      processId,
       history,
       entry,
       values,
@@ -140,7 +140,7 @@ class MomentList {
     };
     this.moments.push(moment);
     this.#open = moment;
-    this.#bySubject.set(change.process ?? (partition ? partitionName(partition) : ''), {
+    this.#bySubject.set(change.processId ?? (partition ? partitionName(partition) : ''), {
       name,
       values,
       weight,
@@ -153,12 +153,12 @@ class MomentList {
 }
 
 /** The user has requested every message of a stepped client, and other programs must not take the headline from one that waits. */
-function weigh({ process = null, weight, isProgress }: Change, position: Position): Weight {
+function weigh({ processId = null, weight, isProgress }: Change, position: Position): Weight {
   const { history, at } = position;
   if (weight === 'fault' || weight === 'action') return weight;
-  if (isStepped(history, process, at)) return weight ?? 'action';
-  const isProgram = process === null || isExternalProcess(process);
-  if (weight === undefined && !isProgram) return isUnattended(position, process) ? 'background' : 'action';
+  if (isStepped(history, processId, at)) return weight ?? 'action';
+  const isProgram = processId === null || isExternalProcess(processId);
+  if (weight === undefined && !isProgram) return isUnattended(position, processId) ? 'background' : 'action';
   return hasWaitingStep(history, at) ? 'background' : (weight ?? (isProgress ? 'progress' : 'outcome'));
 }
 
@@ -169,28 +169,28 @@ function weigh({ process = null, weight, isProgress }: Change, position: Positio
 function continues(
   last: Moment,
   { kind, seq }: Entry,
-  { key, process }: Pick<Change, 'key' | 'process'>,
+  { key, processId }: Pick<Change, 'key' | 'processId'>,
   isStep: boolean,
 ): boolean {
   if (kind === 'faultReleased') return false;
   const isEffect =
-    (isStep || process === last.process) &&
+    (isStep || processId === last.processId) &&
     kind !== 'processChanged' &&
     last.awaits &&
     getBrokerOutcome(last.awaits, seq - 1) === 'handling';
   return isEffect || last.entry.seq === seq || (key !== undefined && key === last.key);
 }
 
-function isOfDemo(history: History, { process, partition }: Change, at: Seq): boolean {
+function isOfDemo(history: History, { processId, partition }: Change, at: Seq): boolean {
   const owner =
-    history.processes.find(process ?? '', at) ?? history.cluster.findTopic(partition?.topic ?? '', at);
+    history.processes.find(processId ?? '', at) ?? history.cluster.findTopic(partition?.topic ?? '', at);
   return owner?.workspace === 'demo';
 }
 
 function isOpening(entry: Entry): boolean {
   switch (entry.kind) {
     case 'requestReceived':
-      return entry.request.process !== null && OPENING_APIS.includes(entry.request.api);
+      return entry.request.processId !== null && OPENING_APIS.includes(entry.request.api);
     case 'faultReleased':
     case 'requestAbandoned':
       return entry.request.faults.some(({ isStep }) => isStep);

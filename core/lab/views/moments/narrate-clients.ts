@@ -18,10 +18,10 @@ import { narrateOutlived } from './narrate-steps.ts';
 
 /** Narrates a change of a lab process. */
 export function narrateProcess(entry: Entry<'processChanged'>, context: Context): Change | undefined {
-  const { process, state, change = state } = entry;
-  const previous = context.findPrevious(process);
-  const settings = context.history.processes.find(process, context.at)?.settings;
-  const start = { process, weight: 'action', key: toStartKey(process) } as const;
+  const { processId, state, change = state } = entry;
+  const previous = context.findPrevious(processId);
+  const settings = context.history.processes.find(processId, context.at)?.settings;
+  const start = { processId, weight: 'action', key: toStartKey(processId) } as const;
   switch (change) {
     case 'starting':
     case 'restarted':
@@ -34,16 +34,16 @@ export function narrateProcess(entry: Entry<'processChanged'>, context: Context)
         : undefined;
     }
     case 'resumed':
-      return { name: 'process', process, weight: 'action', values: { change, isOpen: 'false' } };
+      return { name: 'process', processId, weight: 'action', values: { change, isOpen: 'false' } };
     case 'failed':
     case 'paused':
     case 'killed':
     case 'exited': {
       if (change === 'failed' && isFailure(previous)) return undefined;
-      const outlived = change === 'killed' && narrateOutlived(process, context);
+      const outlived = change === 'killed' && narrateOutlived(processId, context);
       if (outlived) return outlived;
-      const isOpen = hasOpenTransaction(context, process, settings?.transactionalId);
-      return { name: 'process', process, weight: 'fault', values: { change, isOpen: String(isOpen) } };
+      const isOpen = hasOpenTransaction(context, processId, settings?.transactionalId);
+      return { name: 'process', processId, weight: 'fault', values: { change, isOpen: String(isOpen) } };
     }
     default:
       return undefined;
@@ -51,18 +51,18 @@ export function narrateProcess(entry: Entry<'processChanged'>, context: Context)
 }
 
 /** Narrates the start, the end or a new rate of auto-send. */
-export function narrateAutoSend({ process, recordsPerSecond: rate }: Entry<'autoSendChanged'>): Change {
-  return { name: 'autoSend', process, weight: 'action', values: { rate } };
+export function narrateAutoSend({ processId, recordsPerSecond: rate }: Entry<'autoSendChanged'>): Change {
+  return { name: 'autoSend', processId, weight: 'action', values: { rate } };
 }
 
 /** Narrates the departure or return of an external client, if it has an undecided transaction or is a zombie. Its card shows the others. */
 export function narrateConnection(
-  { kind, process }: Entry<'clientReconnected' | 'clientDisconnected'>,
+  { kind, processId }: Entry<'clientReconnected' | 'clientDisconnected'>,
   context: Context,
 ): Change | undefined {
   const { history, at } = context;
-  const previous = context.findPrevious(process);
-  const base = { name: 'connection', process, weight: 'fault' } as const;
+  const previous = context.findPrevious(processId);
+  const base = { name: 'connection', processId, weight: 'fault' } as const;
   if (kind === 'clientReconnected') {
     const values = { change: 'reconnected', isOpen: 'false' };
     return previous?.name === 'connection' ? { ...base, values, weight: 'action' } : undefined;
@@ -70,8 +70,8 @@ export function narrateConnection(
   // The headline must stop calling it a zombie, and still tell of the takeover.
   if (previous?.name === 'zombie')
     return { ...base, values: { change: 'fenced', by: previous.values?.['by'] ?? '?', isOpen: 'false' } };
-  const { transactionalId } = history.externalClients.find(process, at) ?? {};
-  const isOpen = hasOpenTransaction(context, process, transactionalId);
+  const { transactionalId } = history.externalClients.find(processId, at) ?? {};
+  const isOpen = hasOpenTransaction(context, processId, transactionalId);
   if (!isOpen && previous?.name !== 'prepared') return undefined;
   // Of several blocked topics, the line below the headline then names this one.
   const partition = findFirstPartition(history.transactions.findLatest(transactionalId, at), at);
@@ -92,25 +92,30 @@ export function narrateConnection(
  */
 export function narrateInitialization(entry: Entry<'epochAssigned'>, context: Context): Change | undefined {
   const { transactionalId, takeover, hasAborted } = entry;
-  const { process, epoch, isNewInstance } = entry.epoch;
-  if (process === null) return undefined;
+  const { processId, epoch, isNewInstance } = entry.epoch;
+  if (processId === null) return undefined;
   const values = { transactionalId, epoch, abortEpoch: hasAborted ? epoch - 1 : 'none' };
   // The new instance is not ready until the response is delivered.
-  if (isStepped(context.history, process, context.at)) {
+  if (isStepped(context.history, processId, context.at)) {
     const previous =
-      isNewInstance && takeover?.fenced !== process && toProcessLabel(takeover?.fenced ?? null);
-    return { name: 'assigned', process, values: { ...values, previous: previous || 'none' } };
+      isNewInstance && takeover?.fenced !== processId && toProcessLabel(takeover?.fenced ?? null);
+    return { name: 'assigned', processId, values: { ...values, previous: previous || 'none' } };
   }
-  if (!isNewInstance) return { name: 'renewed', process, values, weight: 'background' };
-  const usual: Weight = isExternalProcess(process) ? 'progress' : 'action';
-  const base = { process, values, key: toStartKey(process), weight: hasAborted ? 'fault' : usual } as const;
+  if (!isNewInstance) return { name: 'renewed', processId, values, weight: 'background' };
+  const usual: Weight = isExternalProcess(processId) ? 'progress' : 'action';
+  const base = {
+    processId,
+    values,
+    key: toStartKey(processId),
+    weight: hasAborted ? 'fault' : usual,
+  } as const;
   // The clients of an old log snapshot are known only by a client.id, which several instances can share.
-  const isShared = takeover?.fenced === process && isExternalProcess(process);
+  const isShared = takeover?.fenced === processId && isExternalProcess(processId);
   const holder = isShared ? null : (takeover?.fenced ?? null);
-  if (holder === process) return { ...base, name: 'restarted' };
+  if (holder === processId) return { ...base, name: 'restarted' };
   if (isAlive(context, holder, takeover?.heldSeq)) {
-    const by = toProcessLabel(process);
-    return { ...base, name: 'zombie', process: holder, weight: 'fault', values: { ...values, by } };
+    const by = toProcessLabel(processId);
+    return { ...base, name: 'zombie', processId: holder, weight: 'fault', values: { ...values, by } };
   }
   if (holder === null && !hasAborted && !isShared) return { ...base, name: 'readyToBegin' };
   return { ...base, name: 'replaced', values: { ...values, previous: toProcessLabel(holder) ?? 'unknown' } };
@@ -121,11 +126,11 @@ export function narrateRebalance(
   entry: Entry<'groupRebalanced'>,
   { history, at, last, findPrevious }: Context,
 ): Change | undefined {
-  const { process, groupId, rebalance } = entry;
-  if (process === null) return undefined;
+  const { processId, groupId, rebalance } = entry;
+  if (processId === null) return undefined;
   const { joined, left, expired, moves } = rebalance;
   const [move] = moves;
-  const isRemoved = history.clients.hasEnded(process, at) && !history.processes.find(process, at);
+  const isRemoved = history.clients.hasEnded(processId, at) && !history.processes.find(processId, at);
   if (isRemoved && move === undefined) return undefined;
   const toLabel = (member: string) => toProcessLabel(history.externalClients.findCard(member, at));
   const values = {
@@ -134,22 +139,22 @@ export function narrateRebalance(
     ...(left[0] && { previous: toLabel(left[0]) }),
     ...(expired[0] && { expired: toLabel(expired[0]) }),
     count: moves.length,
-    ...(isRemoved && { role: findPrevious(process)?.values?.['role'] ?? 'unknown' }),
+    ...(isRemoved && { role: findPrevious(processId)?.values?.['role'] ?? 'unknown' }),
     ...(move && { partition: partitionName(move), from: toLabel(move.from), to: toLabel(move.to) }),
   };
-  const key = last?.values?.['change'] === 'starting' && toStartKey(process);
+  const key = last?.values?.['change'] === 'starting' && toStartKey(processId);
   return {
     name: 'rebalance',
-    process,
+    processId,
     values,
     ...(key && { key }),
-    weight: weighRebalance(process, rebalance, { history, at }),
+    weight: weighRebalance(processId, rebalance, { history, at }),
     isTimed: expired.length > 0,
   };
 }
 
-function weighRebalance(process: string, { left, moves }: Rebalance, position: Position): Weight {
-  if (position.history.processes.find(process, position.at)?.settings.transactionalId === null)
+function weighRebalance(processId: string, { left, moves }: Rebalance, position: Position): Weight {
+  if (position.history.processes.find(processId, position.at)?.settings.transactionalId === null)
     return 'action';
   if (left.length === 0) return 'progress';
   // The end of a program's last transaction, or its takeover, matters more than the departure of its consumer.
@@ -168,16 +173,17 @@ function isFenced({ history, at }: Position, member: string): boolean {
   return epochs.findEndings(producerId, epoch, at).takeover !== undefined;
 }
 
-function toStartKey(process: string): string {
-  return `start ${process}`;
+function toStartKey(processId: string): string {
+  return `start ${processId}`;
 }
 
 function hasOpenTransaction(
   { history, at }: Context,
-  process: string,
+  processId: string,
   transactionalId: string | null | undefined,
 ): boolean {
   const last = history.transactions.findLatest(transactionalId, at);
-  if (last?.process !== process || history.processes.hasRestarted(process, last.epochSeq, at)) return false;
+  if (last?.processId !== processId || history.processes.hasRestarted(processId, last.epochSeq, at))
+    return false;
   return history.transactions.findState(last.transactionalId, at)?.to === 'Ongoing';
 }

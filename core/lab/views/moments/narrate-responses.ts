@@ -33,7 +33,7 @@ const PASSING_ERRORS = ['REBALANCE_IN_PROGRESS', 'STALE_MEMBER_EPOCH', 'OPERATIO
 
 /** A request that returned an error. */
 interface Failure {
-  readonly process: string | null;
+  readonly processId: string | null;
   readonly call: string;
   readonly errorCode: number;
   readonly transactionalId: string | null;
@@ -59,12 +59,12 @@ export function narrateRejectedWrite(
   { write, attempt }: Entry<'rejected'>,
   context: Context,
 ): Change | undefined {
-  const { process, recordCount, acks, currentEpoch } = write;
+  const { processId, recordCount, acks, currentEpoch } = write;
   // A broker that resumes rejects the requests that their clients have long retried elsewhere.
-  if (process === null || (attempt?.request.isLate && isPassing(write.errorCode))) return undefined;
+  if (processId === null || (attempt?.request.isLate && isPassing(write.errorCode))) return undefined;
   if (attempt && isStepBlocked(attempt.request, write.errorCode, context))
     return narrateBlocked(attempt.request, context);
-  const base = { ...(attempt && describeRequest(attempt.request, attempt)), process, partition: write };
+  const base = { ...(attempt && describeRequest(attempt.request, attempt)), processId, partition: write };
   if (acks === 0 && recordCount !== null)
     return {
       ...base,
@@ -92,16 +92,16 @@ export function narrateRejectedWrite(
  */
 export function narrateResponse(entry: Entry<'requestCompleted'>, context: Context): Change | undefined {
   const { request, completion } = entry;
-  const { api, process, arrival, faults } = request;
+  const { api, processId, arrival, faults } = request;
   const call = findCall(api, arrival?.isCommit);
   const errorCode = findErrorCode(completion);
   const isStep = faults[0]?.isStep === true;
   if (!wasHandled(request, context)) return undefined;
-  if (isStep && process === null && errorCode !== 0) {
+  if (isStep && processId === null && errorCode !== 0) {
     const markers = describeMessage(request, context);
     return { ...markers, name: 'markersRejected', values: { ...markers.values, errorCode } };
   }
-  if (call === undefined || process === null) return undefined;
+  if (call === undefined || processId === null) return undefined;
   if (isStepBlocked(request, errorCode, context)) return narrateBlocked(request, context);
   const base = describeRequest(request);
   const hold = faults.find(({ action, phase }) => action === 'hold' && phase === 'request');
@@ -113,10 +113,13 @@ export function narrateResponse(entry: Entry<'requestCompleted'>, context: Conte
     if (isPassing(errorCode) && !isStep) return undefined;
     const isInjected = faults.some(({ action }) => action === 'error');
     const heldSeq = isLate ? request.seq : undefined;
-    const failure = narrateFailure({ ...completion, process, call, errorCode, isInjected, heldSeq }, context);
+    const failure = narrateFailure(
+      { ...completion, processId, call, errorCode, isInjected, heldSeq },
+      context,
+    );
     return failure && { ...base, ...failure };
   }
-  if (api === 'OffsetCommit' && !isUnattended(context, process))
+  if (api === 'OffsetCommit' && !isUnattended(context, processId))
     return { ...base, name: 'offsetsCommitted', values: { groupId: completion.groupId ?? '' } };
   if (api !== 'EndTxn' || arrival === null || request.hasDecided) return undefined;
   if (isStep && !isLate && getCallerOutcome(request, context.at) !== 'ok') return undefined;
@@ -130,41 +133,48 @@ export function narrateReportedResponse(
   entry: Entry<'responseReported'>,
   context: Context,
 ): Change | undefined {
-  const { process, api, errorCode, transactionalId = null } = entry;
-  const { reported, settings } = context.history.processes.find(process, context.at) ?? {};
+  const { process: processId, api, errorCode, transactionalId = null } = entry;
+  const { reported, settings } = context.history.processes.find(processId, context.at) ?? {};
   const { state, producerId = -1 } = reported ?? {};
   const call = findCall(api, state === 'COMMITTING_TRANSACTION');
   if (call === undefined || isPassing(errorCode)) return undefined;
-  if (errorCode !== 0) return narrateFailure({ ...entry, call, transactionalId, producerId }, context);
+  if (errorCode !== 0)
+    return narrateFailure({ ...entry, processId, call, transactionalId, producerId }, context);
   if (api !== 'EndTxn' || settings === undefined) return undefined;
   const partition = { topic: settings.topic, partition: 0 };
-  return { name: 'endReported', process, partition, values: { cause: call }, isRoutine: call === 'commit' };
+  return { name: 'endReported', processId, partition, values: { cause: call }, isRoutine: call === 'commit' };
 }
 
 /** Narrates a failed `send()`, unless it only reports the rejection before it. */
 export function narrateSendFailure(entry: Entry<'sendFailed'>, context: Context): Change | undefined {
-  const { process, exception: error, topic } = entry;
+  const { processId, exception: error, topic } = entry;
   // A batch that got no response has not failed because of an earlier rejection.
   const isUnanswered = error === 'TimeoutException' || error === 'NetworkException';
-  const mayRepeat = (topic !== undefined && !isUnanswered) || isUnattended(context, process);
-  if (mayRepeat && isFailure(context.findPrevious(process))) return undefined;
-  return { name: 'sendFailed', process, weight: 'fault', values: { error }, key: toKey(process, 'write') };
+  const mayRepeat = (topic !== undefined && !isUnanswered) || isUnattended(context, processId);
+  if (mayRepeat && isFailure(context.findPrevious(processId))) return undefined;
+  return {
+    name: 'sendFailed',
+    processId,
+    weight: 'fault',
+    values: { error },
+    key: toKey(processId, 'write'),
+  };
 }
 
 /** Narrates an error, unless its client only repeats what has just failed. */
 function narrateFailure(failure: Failure, context: Context): Change | undefined {
-  const { process, call, errorCode, isRetry } = failure;
+  const { processId, call, errorCode, isRetry } = failure;
   const { name, values } = explainFailure(failure, context);
-  const previous = context.findPrevious(process);
+  const previous = context.findPrevious(processId);
   const isSame =
     previous?.name === name && (name !== 'rejected' || previous.values?.['errorCode'] === errorCode);
-  if (isSame && (isRetry || isUnattended(context, process))) return undefined;
+  if (isSame && (isRetry || isUnattended(context, processId))) return undefined;
   return {
     name,
-    process,
+    processId,
     values: { ...values, call, errorCode },
     weight: isPassing(errorCode) ? undefined : 'fault',
-    key: toKey(process, call),
+    key: toKey(processId, call),
   };
 }
 
@@ -231,7 +241,7 @@ function describeOwnBump(failure: Failure, { history, at }: Context): NarrationV
 function isStepBlocked(request: Request, errorCode: number, { history, at }: Context): boolean {
   return (
     errorCode === ERRORS.CONCURRENT_TRANSACTIONS.code &&
-    isStepped(history, request.process, at) &&
+    isStepped(history, request.processId, at) &&
     !isAbandoned(history, request, at)
   );
 }
@@ -250,6 +260,6 @@ function isPassing(errorCode: number): boolean {
   return ERRORS[error].retriable || PASSING_ERRORS.includes(error);
 }
 
-function toKey(process: string | null, call: string): string {
-  return `failed ${process} ${call}`;
+function toKey(processId: string | null, call: string): string {
+  return `failed ${processId} ${call}`;
 }

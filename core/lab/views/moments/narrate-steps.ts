@@ -19,13 +19,13 @@ export function narrateStepping(
   { isOn, target }: Entry<'steppingChanged'>,
   { history, at }: Context,
 ): Change | undefined {
-  const process = (isOn ? target : history.faults.stepping.at(at - 1)?.target)?.process;
-  if (!isOn && process && !isExternalProcess(process) && !history.processes.find(process, at))
+  const processId = (isOn ? target : history.faults.stepping.at(at - 1)?.target)?.process;
+  if (!isOn && processId && !isExternalProcess(processId) && !history.processes.find(processId, at))
     return undefined;
   const scope = !isOn ? 'off' : target === null ? 'next' : target.transactionalId === null ? 'client' : 'id';
   return {
     name: 'stepping',
-    process,
+    processId,
     values: { scope },
     key: 'stepping',
     weight: 'action',
@@ -39,7 +39,7 @@ export function narrateHold({ request, fault }: Entry<'faultApplied'>, context: 
   if (hold === undefined || fault.phase === 'response') return undefined;
   const { repeats } = hold;
   const base = describeMessage(request, context);
-  if (request.process === null) {
+  if (request.processId === null) {
     const isLoaded = isFromNewCoordinator(request, context, repeats);
     const cause = isLoaded ? 'loaded' : repeats && findRetryCause(repeats, context);
     if (cause === undefined) return undefined;
@@ -68,7 +68,7 @@ export function narrateRelease(
 ): Change | undefined {
   const { history, at } = context;
   // Switching stepping off, or removing a rule for brokers, releases many messages at once.
-  const isSingle = fault.isStep ? history.faults.stepping.at(at)?.isOn : request.process !== null;
+  const isSingle = fault.isStep ? history.faults.stepping.at(at)?.isOn : request.processId !== null;
   if (!isSingle || isLostWithBroker(request, context)) return undefined;
   const base = describeMessage(request, context);
   const { phase, release } = fault;
@@ -81,7 +81,7 @@ export function narrateRelease(
   if (late) {
     const overtaken = describeMessage(late, context);
     const values = {
-      by: toProcessLabel(request.process) ?? '?',
+      by: toProcessLabel(request.processId) ?? '?',
       isDead: String(hasSenderDied(history, late, at)),
     };
     return { ...overtaken, name: 'overtook', values: { ...overtaken.values, ...values } };
@@ -93,22 +93,22 @@ export function narrateRelease(
 }
 
 function narrateSurvivedCommit(
-  { process: by, arrival }: Request,
+  { processId: by, arrival }: Request,
   { history, at }: Context,
 ): Change | undefined {
   const transaction = history.transactions.findLatest(arrival?.transactionalId, at);
   if (
-    !transaction?.process ||
+    !transaction?.processId ||
     !transaction.completed ||
     getTransactionStatus(transaction, at) !== 'committed'
   )
     return undefined;
-  const { process, epochSeq, transactionalId, completed } = transaction;
+  const { processId, epochSeq, transactionalId, completed } = transaction;
   const isFirstSuccessor =
     history.epochs.list(transactionalId, at).filter(({ seq }) => seq > completed.seq).length === 1;
-  if (!isFirstSuccessor || isAlive({ history, at: completed.seq }, process, epochSeq)) return undefined;
+  if (!isFirstSuccessor || isAlive({ history, at: completed.seq }, processId, epochSeq)) return undefined;
   const values = { transactionalId, by: toProcessLabel(by) ?? '?' };
-  return { name: 'commitSurvived', process, actedSeq: epochSeq, weight: 'action', values };
+  return { name: 'commitSurvived', processId, actedSeq: epochSeq, weight: 'action', values };
 }
 
 /** Narrates an external client that stops waiting. For a lab process, its retry or its death gives the reason. */
@@ -117,7 +117,7 @@ export function narrateAbandonment(
   context: Context,
 ): Change | undefined {
   const { fault } = context.history.faults.held.get(request.frame, context.at) ?? {};
-  if (!fault?.isStep || !isExternalProcess(request.process ?? '') || isBy(request.interrupted, context.at))
+  if (!fault?.isStep || !isExternalProcess(request.processId ?? '') || isBy(request.interrupted, context.at))
     return undefined;
   const base = describeMessage(request, context);
   // The response to an EndTxn that has decided is sent once the decision is replicated.
@@ -156,35 +156,37 @@ export function narrateBlocked(request: Request, context: Context): Change | und
   const { history, at } = context;
   if (!request.faults[0]?.isStep || request.hasDecided) return undefined;
   const {
-    process = null,
+    processId = null,
     epochSeq: seq,
     decision,
   } = history.transactions.findLatest(request.arrival?.transactionalId, at) ?? {};
   if (!isBy(decision?.replicated, at)) return undefined;
   const isOwn =
-    process === request.process && !history.processes.hasRestarted(process ?? '', seq ?? at, request.seq);
-  const isDead = process !== null && !isExternalProcess(process) && !isAlive(context, process, seq);
+    processId === request.processId &&
+    !history.processes.hasRestarted(processId ?? '', seq ?? at, request.seq);
+  const isDead = processId !== null && !isExternalProcess(processId) && !isAlive(context, processId, seq);
   const values = {
     api: request.api,
     transactionalId: request.arrival?.transactionalId ?? '',
     marker: decision?.isCommit ? 'COMMIT' : 'ABORT',
     owner: isOwn ? 'caller' : isDead ? 'dead' : 'other',
-    ...(!isOwn && { by: toProcessLabel(request.process) ?? '?' }),
+    ...(!isOwn && { by: toProcessLabel(request.processId) ?? '?' }),
   };
-  return { name: 'concurrent', process, actedSeq: seq, key: request, weight: 'action', values };
+  return { name: 'concurrent', processId, actedSeq: seq, key: request, weight: 'action', values };
 }
 
 /** Narrates the kill of a lab process whose request, or whose transaction's markers, are still on their way. */
-export function narrateOutlived(process: string, context: Context): Change | undefined {
+export function narrateOutlived(processId: string, context: Context): Change | undefined {
   const { history, at } = context;
   const own = listHolds(history, at)
     .filter(
       ({ request, fault }) =>
-        fault.isStep && fault.phase === 'request' && (request.process !== null || !request.abandoned),
+        fault.isStep && fault.phase === 'request' && (request.processId !== null || !request.abandoned),
     )
     .map(({ request }) => describeMessage(request, context))
     .find(
-      (each) => each.process === process && !history.processes.hasRestarted(process, each.actedSeq ?? at, at),
+      (each) =>
+        each.processId === processId && !history.processes.hasRestarted(processId, each.actedSeq ?? at, at),
     );
   return own && { ...own, name: 'outlived', weight: 'fault' };
 }
@@ -196,13 +198,13 @@ export function describeMessage(
 ): Omit<Change, 'name'> & { values: NarrationValues } {
   const { api, arrival } = request;
   const transaction = history.faults.markerTransactions.get(request);
-  const { process } = transaction ?? request;
+  const { processId } = transaction ?? request;
   const { partitions = [], isCommit, producerEpoch = -1 } = arrival ?? {};
   const transactionalId = transaction?.transactionalId ?? arrival?.transactionalId ?? '';
   const written =
     api === 'TxnOffsetCommit' ? [] : partitions.flatMap((name) => parsePartitionName(name) ?? []);
   return {
-    process,
+    processId,
     actedSeq: transaction?.epochSeq ?? request.seq,
     originSeq: request.seq,
     partition: written.find(({ topic }) => !isInternalTopic(topic)),
@@ -224,8 +226,8 @@ function classifyReceiver(
   { history, at }: Context,
 ): 'gone' | 'coordinator' | 'paused' | 'delayed' | 'client' {
   if (isAbandoned(history, request, at)) return 'gone';
-  if (request.process === null) return 'coordinator';
-  if (isPaused({ history, at }, request.process)) return 'paused';
+  if (request.processId === null) return 'coordinator';
+  if (isPaused({ history, at }, request.processId)) return 'paused';
   return fault.isStep ? 'client' : 'delayed';
 }
 
@@ -258,9 +260,11 @@ function isFromNewCoordinator(request: Request, { history, at }: Context, earlie
 }
 
 /** Returns a waiting request whose epoch the sender of an InitProducerId has fenced. */
-function findOvertaken({ process }: Request, { history, at }: Context): Request | undefined {
-  return listHolds(history, at).find(({ request: { arrival, process: sender }, fault }) => {
+function findOvertaken({ processId }: Request, { history, at }: Context): Request | undefined {
+  return listHolds(history, at).find(({ request: { arrival, processId: sender }, fault }) => {
     if (fault.phase !== 'request' || sender === null || arrival === null) return false;
-    return history.epochs.findEndings(arrival.producerId, arrival.producerEpoch, at).takeover?.by === process;
+    return (
+      history.epochs.findEndings(arrival.producerId, arrival.producerEpoch, at).takeover?.by === processId
+    );
   })?.request;
 }

@@ -26,7 +26,7 @@ import { type Change, type Context, findFirstPartition, isAlive, locate, type Po
 export function narrateState(entry: Entry<'transactionChanged'>, context: Context): Change | undefined {
   const { transaction, change, seq, decision = entry.lostDecision } = entry;
   if (transaction === undefined || decision === undefined) return undefined;
-  const { completed, process } = transaction;
+  const { completed, processId } = transaction;
   const base = describeTransaction(transaction, context, decision);
   if (change.to === 'Ongoing')
     return {
@@ -44,7 +44,7 @@ export function narrateState(entry: Entry<'transactionChanged'>, context: Contex
     ...(change.producerEpoch > transaction.epoch && { newEpoch: change.producerEpoch }),
   };
   if (completed?.seq !== seq || !change.to.startsWith('Complete')) return undefined;
-  const isOwnerAlive = isAlive(context, process, transaction.epochSeq);
+  const isOwnerAlive = isAlive(context, processId, transaction.epochSeq);
   const result = { ...values, ...describeResult(transaction, context), isAlive: String(isOwnerAlive) };
   if (values['cause'] === 'late') return { ...base, name: 'lateApplied', values: result };
   if (isInScope(context.history, { ...change, clientId: null }, seq)) return { ...base, name: 'completed' };
@@ -86,7 +86,7 @@ export function narrateMarker({ copy }: Entry<'appended'>, context: Context): Ch
   return {
     ...base,
     name: 'marker',
-    process: transaction?.process ?? null,
+    processId: transaction?.processId ?? null,
     partition: append,
     values,
     isProgress: true,
@@ -138,11 +138,15 @@ function narrateExtraMarker(copy: Copy, values: NarrationValues, { history, at }
     (each) => each.seq < copy.seq && each.append.producerId === append.producerId,
   );
   const hasEnded = String(previous?.append.marker === '');
-  const process = history.producerIds.findOwner(append.producerId, previous?.append.producerEpoch ?? -1, at);
+  const processId = history.producerIds.findOwner(
+    append.producerId,
+    previous?.append.producerEpoch ?? -1,
+    at,
+  );
   const partition = isInternalTopic(append.topic) ? undefined : append;
   return {
     name: 'markerRepeated',
-    process: transaction?.process ?? process,
+    processId: transaction?.processId ?? processId,
     partition,
     key: transaction ?? append.producerId,
     weight: 'action',
@@ -151,10 +155,10 @@ function narrateExtraMarker(copy: Copy, values: NarrationValues, { history, at }
 }
 
 /** Narrates a timeout on a remote cluster. */
-export function narratePolledTimeout({ process, epoch }: Entry<'timeoutPolled'>): Change {
+export function narratePolledTimeout({ processId, epoch }: Entry<'timeoutPolled'>): Change {
   return {
     name: 'endReported',
-    process,
+    processId,
     weight: 'fault',
     isTimed: true,
     values: { cause: 'timeout', newEpoch: epoch },
@@ -166,12 +170,12 @@ function describeTransaction(
   { history, at, skipped }: Context,
   decision = transaction.decision,
 ): Omit<Change, 'name'> & { values: NarrationValues } {
-  const { seq, process, transactionalId, epochSeq } = transaction;
+  const { seq, processId, transactionalId, epochSeq } = transaction;
   const cause = findCause(transaction, decision);
   const isSkipped = skipped?.transactionalId === transactionalId && skipped.seq > seq;
   const isRequested = cause === 'commit' || cause === 'abort';
   return {
-    process,
+    processId,
     actedSeq: epochSeq,
     partition: findFirstPartition(transaction, at),
     key: transaction,
@@ -183,7 +187,7 @@ function describeTransaction(
       cause,
       transactionalId,
       marker: decision?.isCommit ? 'COMMIT' : 'ABORT',
-      ...(cause === 'fence' && { by: toProcessLabel(decision?.request?.process ?? null) ?? '?' }),
+      ...(cause === 'fence' && { by: toProcessLabel(decision?.request?.processId ?? null) ?? '?' }),
     },
   };
 }
@@ -205,7 +209,7 @@ function describeResult(transaction: Transaction, { history, at }: Context): Nar
   const findState = ({ append }: Copy) => history.cluster.findPartition(append, at);
   const isCounted =
     transaction.seq > history.first &&
-    transaction.process !== null &&
+    transaction.processId !== null &&
     markers.every(
       ({ append }) => (history.partitions.find(append, at)?.skippedSeq.at(at) ?? 0) < transaction.seq,
     );

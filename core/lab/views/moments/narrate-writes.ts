@@ -39,10 +39,10 @@ type StoredBatch = TopicPartition & { readonly baseOffset: number; readonly reco
  */
 export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Change | undefined {
   const { append, attempt } = copy;
-  if (attempt === undefined || attempt.request.process === null || isInternalTopic(append.topic))
+  if (attempt === undefined || attempt.request.processId === null || isInternalTopic(append.topic))
     return undefined;
   const { request } = attempt;
-  const { process } = attempt.request;
+  const { processId } = attempt.request;
   const base = { ...describeRequest(request, attempt), values: locate(append) };
   const evidence = toConfidence(findDuplicateEvidence(copy, context.at));
   if (evidence) return { ...base, name: 'duplicated', weight: 'fault', values: { ...base.values, evidence } };
@@ -51,7 +51,7 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
   // The other batches of a request that repeats input belong to its moment.
   if (!reads && context.last?.key === request && context.last.name === 'reprocessing') return undefined;
   if (!reads && findRetryEvidence(request) !== null) {
-    const cause = context.findPrevious(process);
+    const cause = context.findPrevious(processId);
     // An earlier copy that is no duplicate was lost with its leader.
     const wasLost = attempt.batch.attempts.some((each) => each.copy && each.copy.seq < copy.seq);
     return {
@@ -59,11 +59,15 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
       name: 'retried',
       isProgress: append.isTransactional,
       weight:
-        wasLost || RETRY_CAUSES.includes(cause?.name) ? cause?.weight : weighUnrequested(process, context),
+        wasLost || RETRY_CAUSES.includes(cause?.name) ? cause?.weight : weighUnrequested(processId, context),
     };
   }
   if (reads === undefined)
-    return { ...base, ...narrateStored({ ...append, process }, context), isProgress: append.isTransactional };
+    return {
+      ...base,
+      ...narrateStored({ ...append, processId }, context),
+      isProgress: append.isTransactional,
+    };
   return {
     ...base,
     name: append.isTransactional ? 'reprocessing' : 'outputDuplicated',
@@ -74,29 +78,31 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
 
 /** Narrates an ordinary write, together with those that directly precede it. */
 export function narrateStored(
-  batch: StoredBatch & { readonly process: string },
+  batch: StoredBatch & { readonly processId: string },
   { history, at, last, sinceLastMs }: Context,
 ): Change {
-  const { process, topic, partition, recordCount } = batch;
-  const isSameWriter = last?.name === 'stored' && last.process === process && last.partition?.topic === topic;
+  const { processId, topic, partition, recordCount } = batch;
+  const isSameWriter =
+    last?.name === 'stored' && last.processId === processId && last.partition?.topic === topic;
   const continued = isSameWriter && sinceLastMs < WRITE_GAP_MS_MAX ? last : undefined;
   const count = Number(continued?.values?.['count'] ?? 0) + recordCount;
   return {
     name: 'stored',
-    process,
+    processId,
     partition: { topic, partition },
     values: { ...locate(batch), count, isWhole: String(continued === undefined) },
     key: continued?.key ?? at,
     isRoutine: true,
     // A processor writes whenever it has input, also if the user commits for it.
     weight:
-      history.processes.find(process, at)?.settings.consumer && weighUnrequested(process, { history, at }),
+      history.processes.find(processId, at)?.settings.consumer &&
+      weighUnrequested(processId, { history, at }),
   };
 }
 
 /** Returns `background` for a write that a lab client makes by itself, unless the user has delivered it. */
-function weighUnrequested(process: string, { history, at }: Position): Weight | undefined {
-  return isExternalProcess(process) || isStepped(history, process, at) ? undefined : 'background';
+function weighUnrequested(processId: string, { history, at }: Position): Weight | undefined {
+  return isExternalProcess(processId) || isStepped(history, processId, at) ? undefined : 'background';
 }
 
 /** Narrates a retry that the leader recognised. */
@@ -105,7 +111,7 @@ export function narrateDeduplication({
   duplicate,
   producers,
 }: Entry<'deduplicated'>): Change | undefined {
-  if (!attempt?.request.process) return undefined;
+  if (!attempt?.request.processId) return undefined;
   const [state] = producers.producers;
   const values = {
     ...locate(duplicate),
@@ -124,10 +130,10 @@ export function narrateRemoval(entry: Entry<'copiesRemoved'>, { history, at }: C
     .filter((copy) => copy.append.lastOffset >= missingFromOffset && partition.isOnLeader(copy, at - 1))
     .filter(({ attempt }) => attempt && getFate(attempt.batch, at).outcome === 'lost');
   const [first] = lost;
-  if (!first?.attempt?.request.process) return undefined;
+  if (!first?.attempt?.request.processId) return undefined;
   const { request } = first.attempt;
   const count = lost
-    .filter(({ attempt }) => attempt?.request.process === request.process)
+    .filter(({ attempt }) => attempt?.request.processId === request.processId)
     .reduce((sum, { append }) => sum + append.recordCount, 0);
   return {
     ...describeRequest(request, first.attempt),
@@ -161,7 +167,7 @@ export function narrateFault(
   { request, fault }: Entry<'faultApplied'>,
   context: Context,
 ): Change | undefined {
-  if (request.process === null || fault.isStep) return undefined;
+  if (request.processId === null || fault.isStep) return undefined;
   const { api, attempts } = request;
   const { action, phase } = fault;
   const base = { ...describeRequest(request), weight: 'fault' } as const;
@@ -181,7 +187,13 @@ export function describeRequest(
   attempt: Attempt | undefined = request.attempts[0],
 ): Omit<Change, 'name'> {
   const { seq: originSeq } = attempt?.batch.attempts[0]?.request ?? request;
-  return { process: request.process, actedSeq: originSeq, partition: attempt?.sent, key: request, originSeq };
+  return {
+    processId: request.processId,
+    actedSeq: originSeq,
+    partition: attempt?.sent,
+    key: request,
+    originSeq,
+  };
 }
 
 /** Narrates a write with acks=0 that a fault has discarded. */

@@ -22,7 +22,7 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
 
   appended: (entry, context) =>
     (entry.copy.append.marker === '' ? writes.narrateAppend : transactions.narrateMarker)(entry, context),
-  ackReported: writes.narrateStored,
+  ackReported: (entry, context) => writes.narrateStored({ ...entry, processId: entry.process }, context),
   deduplicated: writes.narrateDeduplication,
   copiesRemoved: writes.narrateRemoval,
   requestsSkipped: writes.narrateGap,

@@ -31,11 +31,11 @@ export function chooseMoments(
   const noted = new Set(pinned.map((position) => all.find(({ seq }) => seq >= position)));
   // A program's first result is kept too, or that of a short one would vanish among the commits of a busy one.
   const outcomes = groupBy(
-    all.filter(({ weight, process }) => weight === 'outcome' && process),
-    ({ process }) => process,
+    all.filter(({ weight, processId }) => weight === 'outcome' && processId),
+    ({ processId }) => processId,
   );
   const incidents = all.filter(
-    (moment) => !moment.isRoutine || noted.has(moment) || outcomes.get(moment.process)?.[0] === moment,
+    (moment) => !moment.isRoutine || noted.has(moment) || outcomes.get(moment.processId)?.[0] === moment,
   );
   const kept = new Set(
     rankIncidents(incidents, classifyMoment).slice(0, STORY_LIMITS.steps - ROUTINE_STEPS_MIN),

@@ -46,8 +46,8 @@ export async function projectStory(
   for (const moment of chosen) {
     await task.yieldIfDue();
     topic = findTopic(moment, topic);
-    const { history, seq, name, values, partition, process = null } = moment;
-    const found = findCondition(history, seq, { process, topic: partition?.topic ?? null });
+    const { history, seq, name, values, partition, processId = null } = moment;
+    const found = findCondition(history, seq, { processId, topic: partition?.topic ?? null });
     const condition = found && { name: found.name, values: found.values };
     steps.push({
       seq,
@@ -69,20 +69,20 @@ function findTopic(moment: Moment, previous: string | undefined): string | undef
 }
 
 /** Returns the client.id, transactional ID and topic of the client that a moment is about. */
-function findClient({ history, process, seq }: Moment) {
-  const own = history.processes.find(process ?? '', seq);
+function findClient({ history, processId, seq }: Moment) {
+  const own = history.processes.find(processId ?? '', seq);
   if (own !== undefined) return { clientId: own.clientId, ...own.settings };
-  const external = history.externalClients.find(process ?? '', seq);
+  const external = history.externalClients.find(processId ?? '', seq);
   return {
-    clientId: (external ?? history.clients.findInstance(process ?? null))?.clientId,
+    clientId: (external ?? history.clients.findInstance(processId ?? null))?.clientId,
     transactionalId: external?.transactionalId,
     // A program initializes before it names a topic.
-    topic: external?.topics[0] ?? history.externalClients.find(process ?? '', history.last)?.topics[0],
+    topic: external?.topics[0] ?? history.externalClients.find(processId ?? '', history.last)?.topics[0],
   };
 }
 
 function chooseFigure(moment: Moment, topicName: string | undefined): FigureSpec {
-  const { history, name, process, partition, seq } = moment;
+  const { history, name, processId, partition, seq } = moment;
   const topic = history.cluster.findTopic(topicName ?? '', seq);
   const { clientId, transactionalId } = findClient(moment);
   const clientIds = clientId ? [clientId] : [];
@@ -96,7 +96,7 @@ function chooseFigure(moment: Moment, topicName: string | undefined): FigureSpec
   if (topic === undefined || (SEQUENCE_MOMENTS.includes(name) && !isStepping))
     return {
       diagram: 'sequence',
-      panels: [{ clientIds, process: process ?? undefined, topics: listTopics(written) }],
+      panels: [{ clientIds, process: processId ?? undefined, topics: listTopics(written) }],
     };
   if (topic.minIsr !== null && REPLICA_MOMENTS.includes(name) && !isStepping)
     return {
@@ -118,7 +118,7 @@ function chooseFigure(moment: Moment, topicName: string | undefined): FigureSpec
     panels: [
       {
         clientIds,
-        process: process ?? undefined,
+        process: processId ?? undefined,
         topics,
         partitions: partitions.slice(0, FIGURE_NAMES_MAX).map(partitionName),
       },
@@ -128,17 +128,17 @@ function chooseFigure(moment: Moment, topicName: string | undefined): FigureSpec
 
 /** Returns the partitions of user topics in the latest transaction of a moment's client or, if it has none, of its ID. */
 function listTransactionPartitions(
-  { history, process, seq }: Moment,
+  { history, processId, seq }: Moment,
   transactionalId: string | null | undefined,
 ): readonly TopicPartition[] {
   const all = history.transactions.list(transactionalId ?? '', seq);
-  const { copies = [] } = all.findLast((each) => each.process === process) ?? all.at(-1) ?? {};
+  const { copies = [] } = all.findLast((each) => each.processId === processId) ?? all.at(-1) ?? {};
   return sliceBy(copies, seq).flatMap(({ append }) => (isInternalTopic(append.topic) ? [] : append));
 }
 
 /** Returns the first partitions with records of the topic that a consumer or processor reads. */
-function listInputPartitions({ history, entry, process, seq }: Moment): readonly TopicPartition[] {
-  const topic = history.processes.find(process ?? '', entry.seq)?.settings.consumer?.topic;
+function listInputPartitions({ history, entry, processId, seq }: Moment): readonly TopicPartition[] {
+  const topic = history.processes.find(processId ?? '', entry.seq)?.settings.consumer?.topic;
   if (topic === undefined) return [];
   return history.cluster
     .listPartitions(topic, seq)

@@ -46,10 +46,10 @@ export async function readScene(
   const history = (await source.readRecording())?.history;
   if (history === undefined) throw labError('NO_HISTORY', labMessage('lab.noDiagram'));
   const atMs = figure.atMs ?? history.timeAt(source.at) ?? 0;
-  const toScope = ({ clientIds, process, topics, at = source.at }: FigurePanel): DiagramScope => ({
+  const toScope = ({ clientIds, process: processId, topics, at = source.at }: FigurePanel): DiagramScope => ({
     source: RECORDED_SOURCE,
     clientIds,
-    process,
+    process: processId,
     topics,
     at: at === PRESENT ? undefined : at,
   });
@@ -83,7 +83,7 @@ export async function readScene(
         script,
         system,
         lanes: await readLanes(panel),
-        process: panel.process
+        processId: panel.process
           ? history.externalClients.findCard(panel.process, source.at)
           : view.clients.find(({ clientId }) => clientId === panel.clientIds[0])?.id,
       };

@@ -36,7 +36,7 @@ export function listReportedRequests({ history, at }: LabState, client: SystemCl
   const from = `client:${id}` as const;
   const accumulator = history.accumulators
     .list()
-    .findLast(({ instance }) => instance.process === id && instance.seq <= at);
+    .findLast(({ instance }) => instance.processId === id && instance.seq <= at);
   const writes = sliceBy(accumulator?.sends ?? [], at)
     .slice(-REPORTS_MAX)
     .map(({ seq, atMs, sent, batch }): SystemMessage => {
@@ -47,7 +47,8 @@ export function listReportedRequests({ history, at }: LabState, client: SystemCl
           ? history.rejections
               .list(sent, at)
               .findLast(
-                (write) => write.process === id && ERRORS[errorName(write.errorCode)].exception === exception,
+                (write) =>
+                  write.processId === id && ERRORS[errorName(write.errorCode)].exception === exception,
               )
           : undefined;
       return {
@@ -65,7 +66,7 @@ export function listReportedRequests({ history, at }: LabState, client: SystemCl
     });
   const responses = history.responses
     .list(transactionalId ?? '', at)
-    .filter(({ instance, api }) => instance?.process === id && api !== 'Produce')
+    .filter(({ instance, api }) => instance?.processId === id && api !== 'Produce')
     .filter(({ errorCode }) => errorCode === 0 || isEpochError(errorCode))
     .slice(-REPORTS_MAX)
     .map(

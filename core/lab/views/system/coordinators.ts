@@ -57,7 +57,8 @@ export function listGroups(labState: LabState, clients: readonly SystemClient[])
   const { history, metadata, at } = labState;
   const { generations, latest } = history.rebalances;
   const partitionCount = history.cluster.findTopic(CONSUMER_OFFSETS, at)?.partitionCount;
-  const toCard = (process: string) => clients.find(({ consumer }) => consumer?.id === process)?.id ?? process;
+  const toCard = (processId: string) =>
+    clients.find(({ consumer }) => consumer?.id === processId)?.id ?? processId;
   return metadata
     .groups()
     .filter(({ groupId }) => clients.some((client) => client.groupId === groupId))
@@ -70,7 +71,7 @@ export function listGroups(labState: LabState, clients: readonly SystemClient[])
         generation: type === 'classic' ? (generations.get(groupId, at) ?? null) : null,
         nodeId: findLeader(labState, { topic: CONSUMER_OFFSETS, partition }),
         members: members.map((member) => ({
-          process: toCard(history.externalClients.findMember(member, at)),
+          processId: toCard(history.externalClients.findMember(member, at)),
           partitions: (member.assignment ?? []).map(partitionName),
         })),
         rebalance: rebalance
@@ -98,8 +99,8 @@ function selectRises(epochs: readonly Epoch[], instances: readonly SystemClient[
   const takeovers = instances.map(({ heldEpoch: held }) =>
     held?.standing === 'replaced'
       ? epochs.find(
-          ({ epoch, cause, process }) =>
-            epoch > held.epoch && cause === 'initTransactions' && process === held.replacedBy,
+          ({ epoch, cause, processId }) =>
+            epoch > held.epoch && cause === 'initTransactions' && processId === held.replacedBy,
         )
       : undefined,
   );
@@ -116,6 +117,6 @@ function selectRises(epochs: readonly Epoch[], instances: readonly SystemClient[
   });
 }
 
-function toRise({ epoch, cause, process, isNewInstance }: Epoch): EpochRise {
-  return { epoch, cause: cause === 'initTransactions' && isNewInstance ? 'newInstance' : cause, process };
+function toRise({ epoch, cause, processId, isNewInstance }: Epoch): EpochRise {
+  return { epoch, cause: cause === 'initTransactions' && isNewInstance ? 'newInstance' : cause, processId };
 }

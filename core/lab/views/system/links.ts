@@ -134,7 +134,7 @@ function listInputs(
   if (history.externalClients.find(consumer?.id ?? id, at)?.isConnected && !group?.members.length)
     return messages.flatMap((message) => (message.to === to ? { from: message.from, to, kind: 'read' } : []));
   const assigned = (group?.members ?? []).flatMap((member) =>
-    member.process === id ? member.partitions : [],
+    member.processId === id ? member.partitions : [],
   );
   const { seq = 0, moves = [] } =
     (group?.rebalance && history.rebalances.latest.get(group.groupId, at)) ?? {};

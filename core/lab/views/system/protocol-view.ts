@@ -103,7 +103,7 @@ export function buildProtocolView(
 
 function toRoute(
   { history, at }: LabState,
-  { api, process, arrival }: Request,
+  { api, processId, arrival }: Request,
 ): ProtocolView['retries'][number] {
   const { producerId = -1, partitions = [], transactionalId = null, groupId = null } = arrival ?? {};
   const coordinated = api === 'WriteTxnMarkers' && history.producerIds.findTransactionalId(producerId);
@@ -111,7 +111,7 @@ function toRoute(
   const receiver = findReceiver(api, { transactionalId, groupId });
   return {
     api,
-    from: process === null ? broker : `client:${history.externalClients.findCard(process, at)}`,
+    from: processId === null ? broker : `client:${history.externalClients.findCard(processId, at)}`,
     to:
       receiver === 'broker:' && partitions.length > 0
         ? partitions.map((name) => `partition:${name}` as const)
@@ -125,7 +125,7 @@ function toWaitingMessage(state: LabState, hold: Hold): WaitingMessage {
     request,
     fault: { phase },
   } = hold;
-  const { frame, nodeId, arrival, attempts, process, seq } = request;
+  const { frame, nodeId, arrival, attempts, processId, seq } = request;
   const [first] = attempts;
   const omitNone = (value = -1) => (value < 0 ? undefined : value);
   return {
@@ -142,7 +142,7 @@ function toWaitingMessage(state: LabState, hold: Hold): WaitingMessage {
     offset: phase === 'response' && attempts.length === 1 ? first?.baseOffset : undefined,
     isRetry: hold.repeats !== undefined,
     isAbandoned: isAbandoned(history, request, at),
-    hasSenderRestarted: process !== null && history.processes.hasRestarted(process, seq, at),
+    hasSenderRestarted: processId !== null && history.processes.hasRestarted(processId, seq, at),
     canTimeOut: canTimeOut(history, hold, at),
   };
 }
@@ -166,8 +166,8 @@ function listStateRecords({ history, at }: LabState, transactionalId: string): r
         state,
         epoch,
         added: state === 'Ongoing' ? partitions.filter((name) => !before.includes(name)) : [],
-        process:
-          (cause === 'initProducerId' && epochs.findLast((each) => each.epoch === epoch)?.process) || null,
+        processId:
+          (cause === 'initProducerId' && epochs.findLast((each) => each.epoch === epoch)?.processId) || null,
         ...(change === changes.at(-1) &&
           state.startsWith('Prepare') &&
           isUndecided && { isUnreplicated: true }),
@@ -180,39 +180,39 @@ function listStateRecords({ history, at }: LabState, transactionalId: string): r
 /** Derives a lab producer's latest call from the state that it reported, or else from its latest request. */
 function findCall(
   state: LabState,
-  { id: process, transactionalId }: SystemClient,
+  { id: processId, transactionalId }: SystemClient,
   waiting: readonly WaitingMessage[],
 ): ProducerCall | undefined {
   const { history, at } = state;
-  const own = history.processes.find(process, at);
+  const own = history.processes.find(processId, at);
   if (own === undefined) return undefined;
   const pending = own.change?.state === 'dead' ? 'interrupted' : 'pending';
   const { state: reported, timedOutCall } = own.reported ?? {};
-  if (timedOutCall) return { process, name: `${timedOutCall}Transaction`, status: 'failed' };
+  if (timedOutCall) return { processId, name: `${timedOutCall}Transaction`, status: 'failed' };
   const current =
     (transactionalId !== null && CALLS_BY_STATE.get(reported)) || (own.pendingRecords > 0 && 'send');
-  const awaited = waiting.filter(({ from, isAbandoned }) => from === `client:${process}` && !isAbandoned);
+  const awaited = waiting.filter(({ from, isAbandoned }) => from === `client:${processId}` && !isAbandoned);
   const queuedRecords = awaited.reduce((rest, { recordCount = 0 }) => rest - recordCount, own.pendingRecords);
   const isQueued = awaited.length > 0 && queuedRecords > 0;
-  if (current) return { process, name: current, status: pending, ...(isQueued && { queuedRecords }) };
+  if (current) return { processId, name: current, status: pending, ...(isQueued && { queuedRecords }) };
   const entry = history
     .listEntries(at)
     .findLast((each) =>
       each.kind === 'requestReceived'
-        ? each.request.process === process && !each.request.isLate && CALLS_BY_API.has(each.request.api)
-        : (each.kind === 'processReplaced' || each.kind === 'sendFailed') && each.process === process,
+        ? each.request.processId === processId && !each.request.isLate && CALLS_BY_API.has(each.request.api)
+        : (each.kind === 'processReplaced' || each.kind === 'sendFailed') && each.processId === processId,
     );
-  if (entry?.kind === 'sendFailed') return { process, name: 'send', status: 'failed' };
+  if (entry?.kind === 'sendFailed') return { processId, name: 'send', status: 'failed' };
   if (entry?.kind !== 'requestReceived') return undefined;
   const { api, arrival, completed } = entry.request;
   const name = arrival?.isCommit === false ? 'abortTransaction' : CALLS_BY_API.get(api);
   // An idempotent producer requests its PID in the background.
   if (name === undefined || (name === 'initTransactions' && transactionalId === null)) return undefined;
   const outcome = getCallerOutcome(entry.request, at);
-  if (outcome === 'ok' && !api.startsWith('Add')) return { process, name, status: 'returned' };
+  if (outcome === 'ok' && !api.startsWith('Add')) return { processId, name, status: 'returned' };
   const hasFailed =
     outcome === 'failed' && completed && !ERRORS[errorName(findErrorCode(completed.data))].retriable;
-  return { process, name, status: hasFailed ? 'failed' : pending };
+  return { processId, name, status: hasFailed ? 'failed' : pending };
 }
 
 /** Reads the headline's own values, so that the sentence and the picture cannot differ. */

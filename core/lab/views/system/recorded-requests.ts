@@ -38,10 +38,11 @@ export function listRequests(
   const messages: SystemMessage[] = [];
   for (const entry of history.listEntries(at, apis.includes('Heartbeat')).toReversed()) {
     if (entry.kind === 'processReplaced')
-      for (const sender of senders.values()) if (sender.client.id === entry.process) sender.requestsLeft = 0;
+      for (const sender of senders.values())
+        if (sender.client.id === entry.processId) sender.requestsLeft = 0;
     if (entry.kind !== 'requestReceived') continue;
     const { request } = entry;
-    const sender = senders.get(request.process);
+    const sender = senders.get(request.processId);
     if (sender === undefined) continue;
     const isHeld = getBrokerOutcome(request, at) === 'held';
     // Later traffic does not displace a held request.

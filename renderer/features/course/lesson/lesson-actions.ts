@@ -20,8 +20,8 @@ export function formatAction([kind]: LessonAction, t: Translate): string {
 }
 
 /** Returns the part of the figure that has an action's button. */
-export function findSite([kind, process]: LessonAction): ActionSite {
-  if (process !== undefined) return `client:${process}`;
+export function findSite([kind, processId]: LessonAction): ActionSite {
+  if (processId !== undefined) return `client:${processId}`;
   return kind === 'deliver' ? 'message' : 'coordinator';
 }
 

@@ -71,8 +71,8 @@ export class LessonStore {
 
   /** The process that the learner can kill on this page, instead of going on. */
   get killable(): string | undefined {
-    const { process, steps } = this.view.killPoints ?? {};
-    return steps?.includes(this.page?.id ?? '') ? process : undefined;
+    const { processId, steps } = this.view.killPoints ?? {};
+    return steps?.includes(this.page?.id ?? '') ? processId : undefined;
   }
 
   get page(): LessonPage | undefined {

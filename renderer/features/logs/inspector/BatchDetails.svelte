@@ -48,7 +48,7 @@
     batch?.transactionalId != null ? transactions.find(batch.transactionalId) : null,
   );
   const isOpen = $derived(batch?.verdict === 'open');
-  const producerProcess = $derived(batch?.process == null ? null : labStore.findProcess(batch.process));
+  const producerProcess = $derived(batch?.processId == null ? null : labStore.findProcess(batch.processId));
   /** Formats a time relative to the run, or as a date for other sources and earlier records. */
   const formatTime = (ms: number) => formatRelativeTime(ms, labWindow.timestampOriginMs);
   /** Maximum number of records listed around the selected one. */

@@ -54,7 +54,7 @@
   }
 
   function describeRequest(write: RejectedWriteDetails): readonly KeyValueRow[] {
-    const { version, acks, recordCount, process, producerId, baseSequence } = write;
+    const { version, acks, recordCount, processId, producerId, baseSequence } = write;
     return [
       {
         ...createRow('Produce', `v${version}, ${partition}, acks=${acks}`),
@@ -62,7 +62,7 @@
       },
       createRow('client.id', write.clientId),
       createRow('transactional.id', write.transactionalId),
-      ...(process === null ? [] : [createRow(text.t('inspector.from'), toProcessLabel(process))]),
+      ...(processId === null ? [] : [createRow(text.t('inspector.from'), toProcessLabel(processId))]),
       ...(producerId < 0 ? [] : [createProducerRow(producerId, write.producerEpoch, text)]),
       ...(baseSequence < 0
         ? []

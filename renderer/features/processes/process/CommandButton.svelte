@@ -26,7 +26,7 @@
   const isStepped = $derived(
     ['commit', 'abort'].includes(action) &&
       labWindow.labStore.system.value?.protocol?.calls.some(
-        (call) => call.process === process.id && call.status === 'pending',
+        (call) => call.processId === process.id && call.status === 'pending',
       ),
   );
 

@@ -34,7 +34,7 @@
     ) !== process,
   );
   const latestCall = $derived(
-    labStore.system.value?.protocol?.calls.find((each) => each.process === client.id),
+    labStore.system.value?.protocol?.calls.find((each) => each.processId === client.id),
   );
   const hint = $derived(process && session.lab && findCardHint(process, session.lab, latestCall));
   let focused: HTMLElement | undefined;

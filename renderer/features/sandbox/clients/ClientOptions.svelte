@@ -61,7 +61,7 @@
           >{t('producer.configure')}</Button
         >
       {/if}
-      <Button size="small" onclick={() => selection.select({ kind: 'process', process: id })}
+      <Button size="small" onclick={() => selection.select({ kind: 'process', processId: id })}
         >{t('sandbox.details')}</Button
       >
       {#if process.state === 'dead'}

@@ -27,7 +27,7 @@
    */
   function selectRequest(frame: number | null): void {
     if (frame !== null) labWindow.selectFrame(frame);
-    else if (view) labWindow.selection.select({ kind: 'process', process: view.accumulator.process });
+    else if (view) labWindow.selection.select({ kind: 'process', processId: view.accumulator.process });
   }
 
   function selectBatch({ partition, baseOffset, frame }: ProducerBatchView, recordIndex = 0): void {

@@ -91,8 +91,8 @@
     else if ('transactionalId' in item)
       selection.select({ kind: 'transaction', transactionalId: item.transactionalId });
     else if ('client' in item) {
-      const process = view.clients[item.client]?.process;
-      if (process) selection.select({ kind: 'process', process });
+      const processId = view.clients[item.client]?.processId;
+      if (processId) selection.select({ kind: 'process', processId });
     }
   }
 </script>

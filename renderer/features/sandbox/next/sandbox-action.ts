@@ -55,22 +55,22 @@ export function performAction(
   if ('faultId' in action) return call('faults.remove', { id: action.faultId });
   if (!('process' in action))
     return action.name === 'startBrokers' ? call('broker.start', null) : call('faults.add', HOLD_REPLICATION);
-  const { id: process, clientId, settings } = action.process;
+  const { id: processId, clientId, settings } = action.process;
   switch (action.name) {
     case 'send':
-      return call('producers.send', { process, ...getRecords(action.process) });
+      return call('producers.send', { process: processId, ...getRecords(action.process) });
     case 'sendTombstone':
-      return sendTombstone(call, process, getRecords(action.process).template.key);
+      return sendTombstone(call, processId, getRecords(action.process).template.key);
     case 'loseResponse':
     case 'loseRequest':
       return call('faults.add', { match: { api: 'Produce', clientId }, action: { kind: action.name } });
     case 'startStepping':
-      return call('faults.startStepping', { process });
+      return call('faults.startStepping', { process: processId });
     case 'rollSegment':
     case 'cleanLog':
       return call(`topics.${action.name}`, { topic: settings.topic, partition: 0, isConfirmed: false });
     default:
-      return call(`producers.${action.name}`, { process });
+      return call(`producers.${action.name}`, { process: processId });
   }
 }
 

@@ -162,6 +162,6 @@ function findRejection({ moments }: RecipeState) {
 
 function findAborted(state: RecipeState) {
   return listBatches(state).findLast(
-    ({ verdict, process }) => verdict === 'aborted' && process === state.process.id,
+    ({ verdict, processId }) => verdict === 'aborted' && processId === state.process.id,
   );
 }

@@ -79,7 +79,7 @@ export function listBatches({ lanes, instances }: RecipeState, untilMs = Infinit
   return lanes
     .flatMap(({ topic, partition, batches }) => batches.map((batch) => ({ ...batch, topic, partition })))
     .filter((batch) => batch.marker === null && getTime(batch) <= untilMs)
-    .filter(({ process }) => instances.some(({ id }) => id === process))
+    .filter(({ processId }) => instances.some(({ id }) => id === processId))
     .sort((a, b) => getTime(a) - getTime(b));
 }
 

@@ -52,7 +52,7 @@ export function followCompaction({ process, lanes: [lane] }: RecipeState): Recip
   const isDeleted = last !== undefined && isTombstone(last) && last.offset > 0;
   if (isDeleted && lane.isCompacted && records.length === 1) return reach({ key, offset: last.offset });
   // The Next key must not compact another client's records.
-  if (lane.batches.some((batch) => batch.process !== process.id)) return miss('shared');
+  if (lane.batches.some((batch) => batch.processId !== process.id)) return miss('shared');
   if (!isDeleted) {
     const [reason, name] =
       records.length < 2 ? (['overwrite', 'send'] as const) : (['tombstone', 'sendTombstone'] as const);

@@ -51,16 +51,16 @@ export class SteppingStore {
   }
 
   /** Turns to a producer with another ID that the user has selected, unless a message waits or it writes the stepped processor's input. */
-  follow(process: string): void {
+  follow(processId: string): void {
     const { isOn, target } = this.state;
     const { clients = [] } = this.#labWindow.labStore.system.value ?? {};
-    const [client, stepped] = [process, target?.process].map((wanted) =>
+    const [client, stepped] = [processId, target?.process].map((wanted) =>
       clients.find(({ id }) => id === wanted),
     );
     if (stepped?.role === 'processor' && client?.topics.at(-1) === stepped.topics[0]) return;
     if (!isOn || !this.isEnabled || this.waiting.length > 0 || !client?.role || client.role === 'consumer')
       return;
-    if (!this.#isStepped(client)) void this.#start(process);
+    if (!this.#isStepped(client)) void this.#start(processId);
   }
 
   /** Acts on a message, and shows the result. */
@@ -79,8 +79,8 @@ export class SteppingStore {
     return client !== undefined && client.role !== 'consumer' && isSameProducer(client, this.state.target);
   }
 
-  #start(process: string | undefined): Promise<void> {
-    return this.show(this.#labWindow.session.call('faults.startStepping', { process }));
+  #start(processId: string | undefined): Promise<void> {
+    return this.show(this.#labWindow.session.call('faults.startStepping', { process: processId }));
   }
 
   /** Shows the result of a call without waiting for its events. */

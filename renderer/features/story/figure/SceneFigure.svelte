@@ -115,7 +115,7 @@
       <SystemDiagram
         view={scene.system}
         lanes={scene.lanes}
-        process={scene.process}
+        processId={scene.processId}
         openTopics={scene.system.topics.map(({ name }) => name)}
         nowMs={scene.atMs}
         script={scene.script}

@@ -15,7 +15,7 @@
   const changes = $derived(
     labWindow.timeline.items
       .filter((item) => item.kind === 'process')
-      .filter((item) => item.process === id && item.seq <= (labWindow.cursor.shown ?? Infinity)),
+      .filter((item) => item.processId === id && item.seq <= (labWindow.cursor.shown ?? Infinity)),
   );
 </script>
 

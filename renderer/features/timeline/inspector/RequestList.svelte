@@ -19,7 +19,7 @@
   {#each frames as frame}
     <li>
       <button type="button" onclick={() => selection.select({ kind: 'frame', frame })}>
-        <span class="faint">{toProcessLabel(frame.process) ?? '–'}</span>
+        <span class="faint">{toProcessLabel(frame.processId) ?? '–'}</span>
         <span class="truncate">{frame.api}</span>
         <span class="faint">v{frame.version}</span>
         <span style:color="var(--{getErrorColour(frame.errorCode)})">

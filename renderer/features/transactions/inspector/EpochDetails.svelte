@@ -44,7 +44,7 @@
     <p class="prose">
       <TermText
         text={text.t(`inspector.epoch.${entry.cause}`, {
-          process: toProcessLabel(entry.process) ?? text.t('epochHistory.unknownClient'),
+          process: toProcessLabel(entry.processId) ?? text.t('epochHistory.unknownClient'),
         })}
       />
     </p>

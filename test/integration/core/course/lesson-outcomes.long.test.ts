@@ -289,10 +289,10 @@ function toAction(entry: Entry, { clients, transactions }: SystemView): string |
   if (entry.kind === 'faultReleased' || entry.kind === 'steppingChanged') return 'deliver';
   if (entry.kind === 'timeSkipped') return transactions[0]?.state === 'Ongoing' ? 'skipToTimeout' : undefined;
   if (entry.kind === 'processReplaced') {
-    if (clients.some(({ id }) => id === entry.process)) return `restart ${toProcessLabel(entry.process)}`;
+    if (clients.some(({ id }) => id === entry.processId)) return `restart ${toProcessLabel(entry.processId)}`;
     return clients[0]?.role === 'consumer' ? 'addConsumer A' : 'startSecondInstance A';
   }
   if (entry.kind !== 'processChanged') return undefined;
   const kind = ['kill', 'pause', 'resume'].find((verb) => entry.change?.startsWith(verb));
-  return kind && `${kind} ${toProcessLabel(entry.process)}`;
+  return kind && `${kind} ${toProcessLabel(entry.processId)}`;
 }

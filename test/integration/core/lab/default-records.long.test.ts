@@ -14,10 +14,10 @@ async function start(options: { readonly directory?: string } = {}) {
   const sim = await SimLab.start(1, options);
   const call = <N extends CallName>(name: N, input: InputOf<N>) =>
     sim.settle(Promise.resolve(createLabHandlers(sim.lab)[name](input as never))) as Promise<OutputOf<N>>;
-  const send = async ({ id: process }: { readonly id: string }, count = 1) => {
-    await sim.waitFor(() => expect(sim.lab.processes.get(process).state).toBe('running'));
-    await call('producers.send', { process, ...records, count });
-    await call('producers.flush', { process });
+  const send = async ({ id: processId }: { readonly id: string }, count = 1) => {
+    await sim.waitFor(() => expect(sim.lab.processes.get(processId).state).toBe('running'));
+    await call('producers.send', { process: processId, ...records, count });
+    await call('producers.flush', { process: processId });
   };
   const add = (transactionalId: string | null, topic = 'payments') =>
     call('producers.start', { ...DEFAULT_SETTINGS, transactionalId, topic });

@@ -28,8 +28,8 @@ async function setUp(brokerCount: BrokerCount = 1) {
       lab.history
         .listEntries()
         .flatMap((entry) =>
-          entry.kind.startsWith('client') && 'process' in entry
-            ? `${entry.kind} ${toProcessLabel(entry.process)}`
+          entry.kind.startsWith('client') && 'processId' in entry
+            ? `${entry.kind} ${toProcessLabel(entry.processId)}`
             : [],
         ),
     async join(...consumers: KafkaConsumer[]) {
@@ -66,15 +66,15 @@ describe.each([
     await sim.settle(zombie.close(0));
     await expectCards('producer A fencedAndLeft', 'producer B inTransaction');
     expect(await listCards({ at })).toEqual(['producer A zombie', 'producer B inTransaction']);
-    expect(await readHeadline(at)).toMatchObject({ name: 'zombie', process: A, values: { by: 'B' } });
-    expect(await readHeadline()).toMatchObject({ name: 'fenced', process: A, values: { by: 'B' } });
+    expect(await readHeadline(at)).toMatchObject({ name: 'zombie', processId: A, values: { by: 'B' } });
+    expect(await readHeadline()).toMatchObject({ name: 'fenced', processId: A, values: { by: 'B' } });
     expect(lab.history.rejections.listLatest()).toMatchObject([
-      { process: A, fencing: { fenced: A, by: B } },
+      { processId: A, fencing: { fenced: A, by: B } },
     ]);
-    expect(lab.history.transactions.list('till')).toMatchObject([{ process: A }, { process: B }]);
+    expect(lab.history.transactions.list('till')).toMatchObject([{ processId: A }, { processId: B }]);
     expect(listChanges()).toEqual(['clientDisconnected A']);
     const { clients } = await calls['diagrams.sequence']({ clientIds: ['app'], process: A, topics: [] });
-    expect(clients).toMatchObject([{ process: A }, { process: B }]);
+    expect(clients).toMatchObject([{ processId: A }, { processId: B }]);
     await driver.expectSameWhenReopened();
   });
 
@@ -244,7 +244,7 @@ it("draws an application's only producer and consumer as one card", async () => 
   await program.openTransaction('till', 'out');
   await expectCards('processor B inTransaction');
   expect(lab.history.externalClients.findCard(A)).toBe(B);
-  expect((await read()).groups).toMatchObject([{ members: [{ process: B }] }]);
+  expect((await read()).groups).toMatchObject([{ members: [{ processId: B }] }]);
 });
 
 it('does not take a producer and the consumer of its topic for a processor', async () => {
@@ -262,7 +262,7 @@ it('returns its own card to a consumer that outlives its producer', async () => 
   await join(program.createConsumer());
   expect(await readHeadline()).toMatchObject({
     name: 'rebalance',
-    process: A,
+    processId: A,
     values: { role: 'processor' },
   });
   await sim.settle(producer.close(0));
@@ -277,7 +277,10 @@ it.each(['zombie', 'member'] as const)('follows the loss of a %s just after a fe
   await programs.zombie.openTransaction();
   await launch().openTransaction();
   programs[lost].kill();
-  const expected = { zombie: { name: 'connection', process: C }, member: { name: 'rebalance', process: A } };
+  const expected = {
+    zombie: { name: 'connection', processId: C },
+    member: { name: 'rebalance', processId: A },
+  };
   await sim.waitFor(async () => {
     await survivor.poll(1_000);
     expect(await readHeadline()).toMatchObject(expected[lost]);
@@ -361,7 +364,7 @@ it('keeps a stop in the headline when another program starts', async () => {
     .catch(() => undefined);
   await wait(500);
   await launch().openTransaction();
-  expect(await readHeadline()).toMatchObject({ name: 'sent', process: A });
+  expect(await readHeadline()).toMatchObject({ name: 'sent', processId: A });
 });
 
 describe.each(['till', 'another-id', null])('a program that starts with the transactional ID %s', (id) => {
@@ -388,7 +391,7 @@ describe.each(['till', 'another-id', null])('a program that starts with the tran
       const producer = launch().createProducer(id ? { 'transactional.id': id } : {});
       (id ? producer.initTransactions() : producer.send(RECORD)).catch(() => undefined);
       await wait(500);
-      expect(lab.history.faults.held.values()).toMatchObject([{ request: { process: 'D@0@app' } }]);
+      expect(lab.history.faults.held.values()).toMatchObject([{ request: { processId: 'D@0@app' } }]);
     },
   );
 });

@@ -31,7 +31,7 @@ async function readState(lab: StepLab) {
 
 function listErrors({ sim }: StepLab): readonly string[] {
   return sim.lab.history.listEntries().flatMap((entry) => {
-    if (entry.kind !== 'requestCompleted' || entry.request.process === null) return [];
+    if (entry.kind !== 'requestCompleted' || entry.request.processId === null) return [];
     const error = errorName(findErrorCode(entry.completion));
     const isListed = error === 'CONCURRENT_TRANSACTIONS' || (error !== 'NONE' && !ERRORS[error].retriable);
     return isListed ? `${entry.request.api} ${error}` : [];

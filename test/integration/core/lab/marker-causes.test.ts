@@ -43,9 +43,9 @@ describe.each([1, 2] as const)('marker causes under TV%i', (version) => {
 
 it('attributes a marker without a coordinator decision to an administrator', async () => {
   const sandbox = await SandboxLab.start(1);
-  const { reportedState: belief } = await sandbox.openTransaction('sandbox', 'payments', 'mine');
+  const { reportedState } = await sandbox.openTransaction('sandbox', 'payments', 'mine');
   const marker = buildMarkerBatch({
-    producerId: Number(belief?.producerId),
+    producerId: Number(reportedState?.producerId),
     producerEpoch: 0,
     type: 'ABORT',
     coordinatorEpoch: 0,

@@ -16,9 +16,9 @@ async function start(transactionVersion: 1 | 2) {
   const sim = await SimLab.start();
   const call = <N extends CallName>(name: N, input: InputOf<N>) =>
     sim.settle(Promise.resolve(createLabHandlers(sim.lab)[name](input as never))) as Promise<OutputOf<N>>;
-  const expectCard = ({ process }: typeof A, expected: object) =>
+  const expectCard = ({ process: processId }: typeof A, expected: object) =>
     sim.waitFor(async () => {
-      const view = (await call('producers.list', {})).value.find(({ id }) => id === process) as ProcessView;
+      const view = (await call('producers.list', {})).value.find(({ id }) => id === processId) as ProcessView;
       const hint = findCardHint(view, await call('lab.describe', null))?.name;
       const calls = view.availableCommands.filter((each) => /send|commit|abort/.test(each));
       expect({ ...view, hint, calls, next: suggestCommand(view) }).toMatchObject(expected);

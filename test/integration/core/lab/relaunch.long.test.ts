@@ -40,7 +40,7 @@ async function expectRunToSurvive(driver: ReplayLab) {
 function expectRejectedWrite({ steps }: Awaited<ReturnType<ReplayLab['read']>>): void {
   expect(listLanes(steps.find(({ en }) => en.headline.includes('rejected'))?.scene)[1]).toMatchObject({
     batches: [{ verdict: 'aborted', records: [{ key: 'dave' }] }, { marker: { type: 'ABORT' } }],
-    rejectedWrites: [{ process: 'A', errorCode: 47 }],
+    rejectedWrites: [{ processId: 'A', errorCode: 47 }],
   });
 }
 

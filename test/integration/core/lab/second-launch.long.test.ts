@@ -73,9 +73,9 @@ test.each(sample(CASES, { long: 7 }))(
       await lab.press(way === 'restart' ? 'producers.restart' : 'producers.startSecondInstance', {
         process: 'A',
       });
-    const process = sim.lab.processes.all().at(-1)?.id ?? '';
-    await lab.send(1, process);
-    await lab.press('producers.commit', { process });
+    const processId = sim.lab.processes.all().at(-1)?.id ?? '';
+    await lab.send(1, processId);
+    await lab.press('producers.commit', { process: processId });
     expect((await lab.readLogs()).reads).toEqual(
       state === 'decided' && way !== 'afresh' ? ['p-1', 'p-2'] : ['p-2'],
     );

@@ -78,13 +78,13 @@ beforeAll(async () => {
   });
   const replication = { replicationFactor: 3, minIsr: 2 };
   await client.call('topics.create', { topic: 'orders', partitions: 1, replication });
-  const { id: process } = await client.call('producers.start', PRODUCER);
+  const { id: processId } = await client.call('producers.start', PRODUCER);
   for (const aborts of [true, false]) {
     await waitForCommand('begin');
-    await client.call('producers.begin', { process });
-    await client.call('producers.send', { process, count: 1 });
-    await client.call('producers.flush', { process });
-    if (aborts) await client.call('producers.abort', { process });
+    await client.call('producers.begin', { process: processId });
+    await client.call('producers.send', { process: processId, count: 1 });
+    await client.call('producers.flush', { process: processId });
+    if (aborts) await client.call('producers.abort', { process: processId });
   }
   expect(await listStatuses()).toEqual(['aborted', 'ABORT', 'open']);
   await client.call('snapshots.export', { ...EVERYTHING, path: exercise });
@@ -126,12 +126,12 @@ test('continues on a copy with stopped clients, and returns to the unchanged lab
 
   await client.call('broker.crash', null);
   await client.call('broker.start', null);
-  const process = clients[0]?.id ?? '';
-  await client.call('producers.restart', { process });
+  const processId = clients[0]?.id ?? '';
+  await client.call('producers.restart', { process: processId });
   await waitForCommand('begin');
-  await client.call('producers.begin', { process });
-  await client.call('producers.send', { process, count: 1 });
-  await client.call('producers.commit', { process });
+  await client.call('producers.begin', { process: processId });
+  await client.call('producers.send', { process: processId, count: 1 });
+  await client.call('producers.commit', { process: processId });
   await expect
     .poll(listStatuses, WAIT)
     .toEqual(['aborted', 'ABORT', 'aborted', 'ABORT', 'committed', 'COMMIT']);

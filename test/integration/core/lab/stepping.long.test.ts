@@ -66,7 +66,7 @@ it('lets the user think while a response, the markers and a new instance wait', 
   expect(before[1]).toMatchObject({
     retries: [{ api: 'InitProducerId', from: 'client:B', to: ['transaction:shop'] }],
     records: [
-      { state: 'Empty', process: 'A' },
+      { state: 'Empty', processId: 'A' },
       { added: ['payments-0'] },
       { added: ['payments-1'] },
       { state: 'PrepareCommit' },

@@ -34,5 +34,5 @@ test('the demo starts over after a reset that failed on a full disk', async () =
   const free = fillDisk(sim);
   await expect(sim.settle(sim.lab.reset({ includeProgress: false }))).rejects.toThrow();
   free();
-  expect(await sim.settle(demo.describe())).toMatchObject({ situation: 'ready', processes: { A: null } });
+  expect(await sim.settle(demo.describe())).toMatchObject({ situation: 'ready', processIds: { A: null } });
 });

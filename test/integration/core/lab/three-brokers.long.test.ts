@@ -138,7 +138,7 @@ describe('a lab with three brokers', () => {
     await settle(sleep(lab.clock, FETCH_WAIT_MS));
     expect((await calls['timeline.read']({ sinceSeq })).value).toEqual([]);
     const moments = (await calls['story.moments']({ sinceSeq: 0 })).value;
-    expect(moments.filter(({ process }) => process === null)).toMatchObject([
+    expect(moments.filter(({ processId }) => processId === null)).toMatchObject([
       { name: 'broker', values: { nodeId: 1, change: 'crashed' } },
       { values: { partition: 'orders-0', isr: '2, 3' } },
     ]);

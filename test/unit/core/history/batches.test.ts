@@ -104,7 +104,7 @@ describe('a batch without a PID', () => {
     const frame = script.produce('a', 100, { nodeId: 1 });
     script.add('broker.stopped', { clean: true }, 3);
     script.append(0, { frame });
-    expect(findAttempt(0).request.process).toBe('A');
+    expect(findAttempt(0).request.processId).toBe('A');
   });
 
   // Only a real socket retains queued requests after its client has closed it.

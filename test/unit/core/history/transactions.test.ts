@@ -11,8 +11,13 @@ beforeEach(() => {
   script = new EventScript();
 });
 
-function report(process: string, producerEpoch: number): void {
-  script.add('process.belief', { process, producerId: PRODUCER_ID, producerEpoch, state: 'READY' });
+function report(processId: string, producerEpoch: number): void {
+  script.add('process.belief', {
+    process: processId,
+    producerId: PRODUCER_ID,
+    producerEpoch,
+    state: 'READY',
+  });
 }
 
 function append(
@@ -26,13 +31,13 @@ function append(
 
 /** Runs a transaction from its first state change to its last. `writeMarkers` runs after the decision. */
 function transact(
-  process: string,
+  processId: string,
   epoch: number,
   end: [string, string],
   write: () => void,
   writeMarkers: () => void,
 ): void {
-  report(process, epoch);
+  report(processId, epoch);
   script.changeState('Ongoing', epoch, 'addPartitions');
   write();
   script.changeState(`Prepare${end[0]}`, epoch + 1, end[1]);
@@ -56,7 +61,7 @@ describe('the epochs of a transactional ID', () => {
     script.changeState('PrepareAbort', 4, 'timeout');
     script.respond(script.receive('EndTxn', { clientId: 'C', transactionalId: 'tx' }));
     const { epochs } = script.history;
-    expect(epochs.list('tx').map(({ epoch, cause, process }) => `${epoch} ${cause} ${process}`)).toEqual([
+    expect(epochs.list('tx').map(({ epoch, cause, processId }) => `${epoch} ${cause} ${processId}`)).toEqual([
       '0 initTransactions A',
       '1 endTxnCommit A',
       '2 fence B',
@@ -77,7 +82,7 @@ describe('the epochs of a transactional ID', () => {
     script.changeState('Empty', 4, 'loaded');
     const request = { clientId: 'A', transactionalId: 'tx', producerEpoch: sentEpoch };
     script.changeState('Empty', 5, 'initProducerId', { frame: script.receive('InitProducerId', request) });
-    expect(script.history.epochs.list('tx').at(-1)).toMatchObject({ process: 'A', isNewInstance });
+    expect(script.history.epochs.list('tx').at(-1)).toMatchObject({ processId: 'A', isNewInstance });
   });
 
   it('record no fencing when a renewal rotates the producer ID', () => {
@@ -112,7 +117,7 @@ describe('the epochs of a transactional ID', () => {
 });
 
 describe('a transaction', () => {
-  const findMarker = (process: string) => findLastMarker(script.history, 'tx', process, PRESENT);
+  const findMarker = (processId: string) => findLastMarker(script.history, 'tx', processId, PRESENT);
 
   it('has the status that it had at each position', () => {
     const positions = [

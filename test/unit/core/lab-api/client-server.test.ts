@@ -31,7 +31,7 @@ describe('lab API calls (INV-15)', () => {
   it("returns the handler's result with the contract's type", async () => {
     const { client } = setUp({
       'topics.create': () => undefined,
-      'producers.send': async ({ process }) => createProcessView(process),
+      'producers.send': async ({ process: processId }) => createProcessView(processId),
     });
     await expect(client.call('topics.create', { topic: 'orders', partitions: 2 })).resolves.toBeNull();
     const sent = await client.call('producers.send', { process: 'A', count: 3 });

@@ -8,7 +8,7 @@ function createEntry(epoch: number, options: Partial<EpochHistoryEntry> = {}): E
     epoch,
     atMs: 0,
     cause: 'endTxnCommit',
-    process: 'A',
+    processId: 'A',
     holders: [],
     ...options,
   };
@@ -23,8 +23,8 @@ describe('the epoch history layout', () => {
   it('marks a process that holds an older epoch as stale', () => {
     const rows = layoutEpochHistory([createEntry(0, { holders: ['A'] }), createEntry(1, { holders: ['B'] })]);
     expect(rows.flatMap((row) => (row.kind === 'epochEntry' ? row.holders : []))).toEqual([
-      { process: 'B', isStale: false },
-      { process: 'A', isStale: true },
+      { processId: 'B', isStale: false },
+      { processId: 'A', isStale: true },
     ]);
   });
 
@@ -65,7 +65,7 @@ describe('the epoch history layout', () => {
       key: 'earlier1000',
       producerId: 1000,
       count: 2,
-      holders: [{ process: 'A', isStale: true }],
+      holders: [{ processId: 'A', isStale: true }],
     });
   });
 

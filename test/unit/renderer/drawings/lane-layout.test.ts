@@ -147,7 +147,7 @@ it("keeps a marker's label clear of the LSO line after it", () => {
 });
 
 describe('a sandbox lane', () => {
-  const batches = [batch(0, { records: [{ ...record(0, null), value: 'paid' }], process: '@pay' })];
+  const batches = [batch(0, { records: [{ ...record(0, null), value: 'paid' }], processId: '@pay' })];
   const member = {
     role: 'consumer',
     name: 'D',
@@ -314,7 +314,7 @@ describe('accessible cell names', () => {
 
   it('identify an external producer by its producer ID and indicate a null key', () => {
     const { cells } = layoutLane(
-      lane([transactionalBatch(0, { verdict: 'open', process: null, keys: [null] })], {
+      lane([transactionalBatch(0, { verdict: 'open', processId: null, keys: [null] })], {
         lastStableOffset: 0,
       }),
       OPTIONS,

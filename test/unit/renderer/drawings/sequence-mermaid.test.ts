@@ -33,7 +33,7 @@ it('draws requests, a lost ACK and notes, and keeps untrusted names inside their
   expect(formatMermaid({ ...view, items }, t)).toContain('NOT_LEADER_OR_FOLLOWER<br/>Response lost');
 
   for (const clientId of HOSTILE) {
-    const clients = [{ clientId, process: null, role: 'client', producerId: 0 } as const];
+    const clients = [{ clientId, processId: null, role: 'client', producerId: 0 } as const];
     const [, participant = '', ...rest] = formatMermaid({ ...view, clients }, t).split('\n  ');
     expect(rest).toEqual(lines.slice(2));
     const label = /^participant P0 as (.+)<br\/>PID 0$/.exec(participant)?.[1] ?? '';

@@ -48,7 +48,7 @@ export function batch(baseOffset: number, options: BatchOptions = {}): BatchView
     verdict: 'plain',
     markerOffset: null,
     transactionFirstOffset: null,
-    process: null,
+    processId: null,
     transactionalId: null,
     recordCount: records.length,
     ...rest,
@@ -66,7 +66,7 @@ export function transactionalBatch(
     producerEpoch: 1,
     isTransactional: true,
     transactionFirstOffset: baseOffset,
-    process: 'A',
+    processId: 'A',
     ...options,
   });
 }
@@ -86,7 +86,7 @@ export function marker(
     transactionFirstOffset: options.firstOffset,
     marker: { type, coordinatorEpoch: 0, cause: null },
     verdict: type === 'COMMIT' ? 'marker-commit' : 'marker-abort',
-    process: 'A',
+    processId: 'A',
   });
 }
 
@@ -129,7 +129,7 @@ export function rejectedWrite(options: Partial<RejectedWriteView> = {}): Rejecte
     currentEpoch: 4,
     checker: 'partition',
     errorCode: 47,
-    process: 'A',
+    processId: 'A',
     keys: ['o-23', 'o-24'],
     recordCount: 2,
     ...options,

@@ -144,16 +144,16 @@ export class SequenceItems {
   }
 
   /** Omits a report that arrived after the transaction's first request, because it would be shown out of order. */
-  #addBegin({ seq, atMs, process }: Entry<'transactionBegun'>): void {
-    const client = this.#findProcess(process);
+  #addBegin({ seq, atMs, processId }: Entry<'transactionBegun'>): void {
+    const client = this.#findProcess(processId);
     if (client < 0) return;
     const last = this.all.findLast((item) => item.kind === 'request' && item.from === client);
     if (last?.kind === 'request' && (last.api === 'Produce' || last.api === 'AddPartitionsToTxn')) return;
     this.all.push({ kind: 'process', seq, atMs, client, change: 'began' });
   }
 
-  #addProcessChange({ seq, atMs, process, change, instance }: Entry<'processChanged'>): void {
-    const client = this.#findProcess(process);
+  #addProcessChange({ seq, atMs, processId, change, instance }: Entry<'processChanged'>): void {
+    const client = this.#findProcess(processId);
     if (client < 0 || change === undefined) return;
     const hasEnded = change === 'exited' || change === 'killed';
     const lastProducerIdAndEpoch = hasEnded ? this.#findAssigned(client, instance.seq) : undefined;
@@ -209,8 +209,8 @@ export class SequenceItems {
     return transactionalId !== null && this.#scope.participants.transactionalIds.has(transactionalId);
   }
 
-  #findProcess(process: string): number {
-    return this.#scope.participants.clients.findIndex((client) => client.process === process);
+  #findProcess(processId: string): number {
+    return this.#scope.participants.clients.findIndex((client) => client.processId === processId);
   }
 }
 

@@ -53,10 +53,10 @@ function createRecord(topic: string) {
 /** Writes a record with a lab producer, which reports previews of its records in events. */
 async function writeWithLabProducer(topic: string): Promise<void> {
   const settings = createProducerSettings({ name: topic, topic, transactionalId: null });
-  const { id: process } = await client.call('producers.start', settings);
-  await waitForProcess(client, process, ({ state }) => state === 'running');
-  await client.call('producers.send', { process, count: 1, template: createRecord(topic) });
-  await client.call('producers.flush', { process });
+  const { id: processId } = await client.call('producers.start', settings);
+  await waitForProcess(client, processId, ({ state }) => state === 'running');
+  await client.call('producers.send', { process: processId, count: 1, template: createRecord(topic) });
+  await client.call('producers.flush', { process: processId });
   const isPreview = ({ type, data }: AnyEvent) =>
     type === 'producer.recordAppended' && data.value === createRecord(topic).value;
   await vi.waitUntil(() => running.lab.journal.since(0).some(isPreview), { timeout: 60_000 });

@@ -120,10 +120,10 @@ describe('a reopened log snapshot', () => {
               ...lane,
               batches: lane.batches.map((batch) => ({ ...batch, marker: batch.marker?.type })),
             })),
-            epochs: scene.transaction?.epochHistory.map(({ epoch, cause, process, holders }) => [
+            epochs: scene.transaction?.epochHistory.map(({ epoch, cause, processId, holders }) => [
               epoch,
               cause,
-              process,
+              processId,
               holders,
             ]),
             producers: scene.producers.map(({ id, state, fencing, clientState }) => ({

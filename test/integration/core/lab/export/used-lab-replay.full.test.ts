@@ -91,8 +91,8 @@ test('keeps the faults that precede the retained events, also when the snapshot 
     expectStatesOfTheirTime(replay);
     const rejection = replay.steps.find(({ en }) => en.headline === EARLY_FAULTS.at(-1));
     expect(listLanes(rejection?.scene)[1]).toMatchObject({
-      batches: [{ verdict: 'aborted', process: 'A' }, { marker: { type: 'ABORT' } }],
-      rejectedWrites: [{ process: 'A', fencing: { by: 'B' } }],
+      batches: [{ verdict: 'aborted', processId: 'A' }, { marker: { type: 'ABORT' } }],
+      rejectedWrites: [{ processId: 'A', fencing: { by: 'B' } }],
     });
     expect(replay.steps.filter(({ en }) => en.headline === 'The writes to payments continued.')).toHaveLength(
       3,

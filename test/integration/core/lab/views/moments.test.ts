@@ -121,8 +121,8 @@ it('calls a commit decided only once it is replicated, also in the picture and i
 it('does not let a paused broker handle a request that a rule had held', async () => {
   const { sandbox, press } = await start({ brokers: 3 });
   await sandbox.addFault('Produce', { kind: 'hold' });
-  const { id: process } = await sandbox.startProducer({ config: { 'request.timeout.ms': '30000' } });
-  await press('producers.send', { process, count: 1, template });
+  const { id: processId } = await sandbox.startProducer({ config: { 'request.timeout.ms': '30000' } });
+  await press('producers.send', { process: processId, count: 1, template });
   const { frame = 0, nodeId = 0 } = (await sandbox.calls['diagrams.system']({}))?.protocol?.waiting[0] ?? {};
   await press('broker.pause', { nodeId });
   await press('faults.release', { frame, outcome: 'released' });
@@ -162,10 +162,10 @@ it('does not take an injected epoch error for fencing', async () => {
 it('keeps a fault in the headline during routine traffic, also when its events are evicted', async () => {
   const { sandbox, press, read, wait } = await start();
   const { history } = sandbox.sim.lab;
-  const { id: process } = await sandbox.startProducer({ transactionalId: 'refund' });
-  await press('producers.startAuto', { process, count: 1, perSecond: 2, template });
+  const { id: processId } = await sandbox.startProducer({ transactionalId: 'refund' });
+  await press('producers.startAuto', { process: processId, count: 1, perSecond: 2, template });
   await press('producers.kill', A);
-  expect((await sandbox.calls['story.headline']({})).moment?.process).toBe('B');
+  expect((await sandbox.calls['story.headline']({})).moment?.processId).toBe('B');
   history.trim(history.last);
   await wait(1_000);
   expect(await read()).toMatch(/^Producer A was killed\./);
@@ -204,8 +204,8 @@ it('keeps the clients of a fenced write for Doctor when its events are evicted',
 it('forgets the evicted states of a moment that never ends', async () => {
   const { sandbox, press, wait } = await start();
   const { history } = sandbox.sim.lab;
-  const { id: process } = await sandbox.startProducer({});
-  await press('producers.startAuto', { process, count: 1, perSecond: 10, template });
+  const { id: processId } = await sandbox.startProducer({});
+  await press('producers.startAuto', { process: processId, count: 1, perSecond: 10, template });
   for (let round = 0; round < 2; round++) {
     const at = history.last;
     await wait(500);
@@ -218,8 +218,8 @@ it('forgets the evicted states of a moment that never ends', async () => {
 
 it('reports a blocked LSO only for an absent owner or hidden records, and only in the topic of the headline', async () => {
   const { sandbox, press } = await start();
-  const isReported = async (button: 'send' | 'pause' | 'resume' | 'commit' | 'abort', process: string) => {
-    await press(`producers.${button}`, { process, count: 1, template });
+  const isReported = async (button: 'send' | 'pause' | 'resume' | 'commit' | 'abort', processId: string) => {
+    await press(`producers.${button}`, { process: processId, count: 1, template });
     return (await sandbox.readHeadline()).condition === 'blocked';
   };
   await sandbox.sim.settle(sandbox.sim.lab.createTopic('other', 1));
@@ -251,8 +251,8 @@ it('exports a rejected commit although its successor wrote to an excluded topic'
   const { sandbox, press, replay } = await start();
   await sandbox.sim.settle(sandbox.sim.lab.createTopic('hidden', 1));
   await press('producers.send', { ...A, count: 1, template });
-  const { id: process } = await sandbox.startProducer({ transactionalId: 'pay', topic: 'hidden' });
-  await press('producers.send', { process, count: 1, template });
+  const { id: processId } = await sandbox.startProducer({ transactionalId: 'pay', topic: 'hidden' });
+  await press('producers.send', { process: processId, count: 1, template });
   await press('producers.commit', A);
   const { steps } = await replay.read(await replay.open(await replay.export({ topics: ['payments'] })));
   expect(steps.at(-1)?.en.headline).toBe(

@@ -246,9 +246,9 @@ it('explains a zombie by the instance that replaced it, not by a later one', asy
 it('narrates a commit that an earlier transaction still blocks, and each rebalance', async () => {
   const lab = await openTransaction(2);
   const { driver } = lab;
-  const process = await driver.user.startProducer('other');
-  await lab.call('producers.send', { process, count: 1, template });
-  await lab.call('producers.commit', { process });
+  const processId = await driver.user.startProducer('other');
+  await lab.call('producers.send', { process: processId, count: 1, template });
+  await lab.call('producers.commit', { process: processId });
   for (const label of ['C', 'D']) {
     await lab.call('consumers.start', member);
     await lab.expectLink(`payments-1 → Consumer ${label}`);

@@ -12,8 +12,8 @@ async function start(): Promise<Lab> {
 
 test("reports the epoch of the failed check when the partition's epoch lags the coordinator's", async () => {
   const lab = await start();
-  const { processes } = await playDemo(lab, 'pause', 3);
-  await lab.processes.get(String(processes.A)).resume();
+  const { processIds } = await playDemo(lab, 'pause', 3);
+  await lab.processes.get(String(processIds.A)).resume();
   expect((await playDemo(lab, 'pause')).values).toMatchObject({
     rejectedEpoch: 1,
     requiredEpoch: 2,
@@ -23,12 +23,12 @@ test("reports the epoch of the failed check when the partition's epoch lags the 
 
 test("expects no zombie after A is killed, and does not attribute B's abort to A's restart", async () => {
   const lab = await start();
-  const { processes, values } = await playDemo(lab, 'pause', 3);
+  const { processIds, values } = await playDemo(lab, 'pause', 3);
   expect.soft(values.staleProducer).toBe('A');
-  const first = lab.processes.get(String(processes.A));
+  const first = lab.processes.get(String(processIds.A));
   await first.kill();
   expect((await settleDemo(lab)).values.staleProducer).toBeUndefined();
-  await lab.processes.get(String(processes.B)).kill();
+  await lab.processes.get(String(processIds.B)).kill();
   await (await lab.processes.restart(first)).ready;
   const { situation, sentences } = await settleDemo(lab);
   expect(situation).toBe('restarted');
@@ -42,14 +42,14 @@ test('narrates a run whose events were trimmed, at any of its positions', async 
     await playDemo(lab, 'pause', 1);
     history.trim(history.last);
   }
-  const { situation, sentences, values, processes, steps } = await settleDemo(lab);
+  const { situation, sentences, values, processIds, steps } = await settleDemo(lab);
   expect([situation, sentences[0], values.endTxnVersion]).toEqual([
     'rejected',
     'partitionRejection',
     expect.any(Number),
   ]);
 
-  const roles = new Map((['A', 'B'] as const).map((role) => [processes[role], role]));
+  const roles = new Map((['A', 'B'] as const).map((role) => [processIds[role], role]));
   const pausedSeq = steps.find((step) => step.situation === 'paused')?.seq ?? 0;
   expect(observeRun(history, { ...values, startSeq: 0, roles }, pausedSeq)).toMatchObject({
     transactions: [

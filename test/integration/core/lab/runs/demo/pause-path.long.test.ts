@@ -70,8 +70,8 @@ describe.each<TransactionVersion>([1, 2])(
     it('shows transaction statuses, the rejected write and both consumers', async () => {
       const { value: lanes } = await client.call('lanes.list', { topics: ['demo-orders'], recordsMax: 100 });
       const [first] = lanes as readonly [LaneView, LaneView];
-      const row = ({ baseOffset, verdict, process }: BatchView): string =>
-        `${baseOffset} ${verdict} ${toProcessLabel(process) ?? '-'}`;
+      const row = ({ baseOffset, verdict, processId }: BatchView): string =>
+        `${baseOffset} ${verdict} ${toProcessLabel(processId) ?? '-'}`;
       expect(first.batches.map(row)).toEqual([
         '0 plain -',
         '2 committed A',
@@ -84,7 +84,7 @@ describe.each<TransactionVersion>([1, 2])(
       expect(first.rejectedWrites).toMatchObject([
         {
           errorCode: 47,
-          process: view.processes.A,
+          processId: view.processIds.A,
           keys: ['o-22'],
           recordCount: 1,
           producerEpoch: view.values.rejectedEpoch,
@@ -100,7 +100,7 @@ describe.each<TransactionVersion>([1, 2])(
     it('explains the rejected write with the checks that the broker recorded', async () => {
       const { value: lanes } = await client.call('lanes.list', { topics: ['demo-orders'], recordsMax: 1 });
       const write = await client.call('rejectedWrites.find', { id: lanes[0]?.rejectedWrites[0]?.id ?? 0 });
-      expect(write).toMatchObject({ recordCount: 1, process: view.processes.A, returnedErrorCode: 47 });
+      expect(write).toMatchObject({ recordCount: 1, processId: view.processIds.A, returnedErrorCode: 47 });
       expect(write?.checks.at(-1)).toMatchObject({ check: 'epochBeforeVerification', outcome: 'failed' });
       const bytes = await client.call('requests.frameBytes', { frame: write?.frame ?? 0, side: 'request' });
       expect(bytes.fields.length).toBeGreaterThan(4);
@@ -111,7 +111,7 @@ describe.each<TransactionVersion>([1, 2])(
       const { value: processes } = await client.call('producers.list', {});
       const [a, b] = processes;
       expect(a).toMatchObject({
-        id: view.processes.A,
+        id: view.processIds.A,
         state: 'fenced',
         clientState: { epoch: view.values.rejectedEpoch },
       });
@@ -126,7 +126,7 @@ describe.each<TransactionVersion>([1, 2])(
       );
       const rejectionLine = a?.output.find((line) => line.text.startsWith('Produce: 47'));
       expect(rejectionLine).toMatchObject({ tone: 'rejected', frame: expect.any(Number) });
-      expect(b).toMatchObject({ id: view.processes.B, state: 'running' });
+      expect(b).toMatchObject({ id: view.processIds.B, state: 'running' });
       const first = { topic: 'demo-orders', partition: 0 };
       expect(a?.coordinatorState?.lastMarker).toEqual({ type: 'ABORT', cause: 'fence', ...first, offset: 7 });
       expect(b?.coordinatorState?.lastMarker).toEqual({
@@ -140,7 +140,7 @@ describe.each<TransactionVersion>([1, 2])(
     it('records the cause of each epoch', async () => {
       const transactions = (await client.call('transactions.list', {})).value ?? [];
       const epochEntries = transactions[0]?.epochHistory.map(
-        ({ epoch, cause, process }) => `${epoch} ${cause} ${toProcessLabel(process)}`,
+        ({ epoch, cause, processId }) => `${epoch} ${cause} ${toProcessLabel(processId)}`,
       );
       expect(epochEntries).toEqual(
         transactionVersion === 2
@@ -181,8 +181,8 @@ describe.each<TransactionVersion>([1, 2])(
       const epochHistory = transactions.find(
         (transaction) => transaction.transactionalId === 'demo-order-service-2',
       )?.epochHistory;
-      expect(new Set(epochHistory?.map(({ process }) => process))).toEqual(
-        new Set(Object.values((await running.lab.demo.describe()).processes)),
+      expect(new Set(epochHistory?.map(({ processId }) => processId))).toEqual(
+        new Set(Object.values((await running.lab.demo.describe()).processIds)),
       );
       const { startedAtMs } = (await client.call('demo.describe', {})).value;
       const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
@@ -212,7 +212,7 @@ describe('a system without SIGSTOP', () => {
     try {
       const view = await playDemo(lab, 'pause');
       expect(view).toMatchObject({ situation: 'rejected', values: { rejectedCode: 47 } });
-      const lines = lab.history.processes.find(view.processes.A ?? '')?.lines.map((line) => line.text);
+      const lines = lab.history.processes.find(view.processIds.A ?? '')?.lines.map((line) => line.text);
       expect(lines).toEqual(
         expect.arrayContaining([
           'pause: stopped, transaction open',

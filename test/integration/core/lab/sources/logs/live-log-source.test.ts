@@ -224,13 +224,13 @@ describe('reading a range of batches from a live log', () => {
     expect(plain).toMatchObject({
       segment: 0,
       position: 0,
-      process: null,
+      processId: null,
       transactionalId: null,
       producerId: -1,
     });
     expect(aborted).toMatchObject({
       position: plain?.size,
-      process: 'A',
+      processId: 'A',
       transactionalId: 'first',
       codec: 'none',
       isTransactional: true,

@@ -27,7 +27,7 @@ async function play(lab: Lab, path: DemoPath) {
     steps,
     epochs: lab.history.epochs
       .list(view.values.transactionalId)
-      .map(({ producerId, epoch, cause, process }) => ({ producerId, epoch, cause, process })),
+      .map(({ producerId, epoch, cause, processId }) => ({ producerId, epoch, cause, processId })),
     rejected: lab.history.rejections
       .list({ topic: view.values.topic, partition: 0 })
       .map(({ keys, errorCode, producerEpoch, fencing }) => ({ keys, errorCode, producerEpoch, fencing })),

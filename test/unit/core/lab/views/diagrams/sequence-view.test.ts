@@ -278,7 +278,7 @@ describe('sequence view', () => {
     expect(items.flatMap((item) => (item.kind === 'state' && item.fencing) || [])).toMatchObject([
       { fenced: zombie.id, by: successor.id },
     ]);
-    expect(clients.map(({ process }) => process)).toEqual([zombie.id, successor.id]);
+    expect(clients.map(({ processId }) => processId)).toEqual([zombie.id, successor.id]);
     expect(logs[0]?.cells.map(({ status }) => status)).toEqual(['aborted', 'marker-abort']);
     expect(items.find((item) => item.kind === 'rejected')?.producers).toMatchObject([
       { producerEpoch: 1, lastSequence: -1 },

@@ -13,9 +13,9 @@ const KINDS = {
 } as const;
 
 function add(headlines: Headlines, moment: string, seq: number): void {
-  const [second, process, kind] = moment.split(' ') as [string, string, keyof typeof KINDS];
+  const [second, processId, kind] = moment.split(' ') as [string, string, keyof typeof KINDS];
   headlines.add(
-    { ...KINDS[kind], values: { kind }, process, startSeq: seq },
+    { ...KINDS[kind], values: { kind }, processId, startSeq: seq },
     { seq, atMs: Number(second) * 1_000 },
   );
 }
@@ -30,7 +30,7 @@ function watch(moments: string): string {
     const added = moments.split(', ').filter((each) => each.startsWith(`${second} `));
     for (const each of added) add(headlines, each, ++seq);
     const { moment, untilMs } = headlines.findLive(PRESENT, second * 1_000);
-    const text = `${moment?.process} ${moment?.values['kind']}`;
+    const text = `${moment?.processId} ${moment?.values['kind']}`;
     if (!changes.at(-1)?.endsWith(text)) {
       changes.push(`${second} ${text}`);
       // Without an event, the window reloads only at the announced time.
@@ -41,10 +41,10 @@ function watch(moments: string): string {
   return changes.join(', ');
 }
 
-const busy = (process: string, seconds = 60) =>
+const busy = (processId: string, seconds = 60) =>
   Array.from(
     { length: seconds / 2 },
-    (_, index) => `${2 * index} ${process} write, ${2 * index + 1} ${process} commit`,
+    (_, index) => `${2 * index} ${processId} write, ${2 * index + 1} ${processId} commit`,
   ).join(', ');
 
 it.each([
@@ -101,5 +101,5 @@ it.each([
 it('does not wait for a system clock that was set back', () => {
   const headlines = new Headlines();
   for (const [seq, moment] of ['3600 A click', '0 B commit'].entries()) add(headlines, moment, seq);
-  expect(headlines.findLive(PRESENT, 0).moment?.process).toBe('B');
+  expect(headlines.findLive(PRESENT, 0).moment?.processId).toBe('B');
 });
