@@ -32,6 +32,8 @@ export class Transactions {
   readonly #byId = new TimelineMap<string, TransactionalId>();
   /** The transactions that are not completed, by PID. */
   readonly #current = new Map<number, Transaction>();
+  /** The decisions that wait for the high watermark, by transactional ID. */
+  readonly #unreplicated = new Map<string, { transaction: Transaction; decision: Decision }>();
 
   constructor(
     add: AddEntry,
@@ -103,6 +105,7 @@ export class Transactions {
   clear(): void {
     this.#byId.clear();
     this.#current.clear();
+    this.#unreplicated.clear();
   }
 
   #onStateChanged(event: LabEvent<'txn.stateChanged'>): void {
@@ -120,6 +123,9 @@ export class Transactions {
     const transaction = this.#advance(id, event, request);
     const decision = transaction?.decision;
     if (decision && this.#isReplicated(event)) decision.replicated ??= { seq };
+    if (decision && !decision.replicated)
+      this.#unreplicated.set(change.transactionalId, { transaction, decision });
+    else this.#unreplicated.delete(change.transactionalId);
     this.#add({
       kind: 'transactionChanged',
       seq,
@@ -141,12 +147,11 @@ export class Transactions {
 
   #onHighWatermarkChanged({ seq, atMs, data }: LabEvent<'replica.highWatermarkChanged'>): void {
     if (data.topic !== TRANSACTION_STATE || !data.isLeader) return;
-    for (const transaction of this.#current.values()) {
-      const { decision, transactionalId } = transaction;
-      if (decision === undefined || decision.replicated) continue;
+    for (const [transactionalId, { transaction, decision }] of this.#unreplicated) {
       const state = this.findState(transactionalId);
       if (state?.logPartition !== data.partition || state.logOffset >= data.highWatermark) continue;
       decision.replicated = { seq };
+      this.#unreplicated.delete(transactionalId);
       this.#add({ kind: 'decisionReplicated', seq, atMs, transaction, decision });
     }
   }
