@@ -7,6 +7,7 @@ import { CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
 import type { Bilingual } from '#core/lab-api/views/story-views.ts';
 import { findTerms } from '../../ui/terms/terms.ts';
 import { readLines } from '../course/code/excerpts.ts';
+import { getLabLink } from '../course/lesson/lab-links.ts';
 import { type Definition, findNamed, searchDefinitions } from './definitions.ts';
 import { keepBest, type Passage, searchTexts } from './text-search.ts';
 
@@ -32,6 +33,8 @@ const TERM_SCORE_MIN = 3;
 const INTRODUCTION = /[^.]*(?:\bcalled\b|라고 합니다)[^.]*/g;
 /** An annotation or a file extension. Without its first character, `@Transactional` or `.log` is a word on another subject. */
 const PREFIXED_NAME = /(?<!\S)[@.][a-z]\w*/g;
+/** Finds the lessons that offer the starter project, whose own text does not name its tools. */
+const STARTER_WORDS: Passage = { weight: 1, text: 'kafka-starter Maven mvn JDK project 메이븐 프로젝트' };
 
 /** Returns every claim and misconception for `searchTexts`. A claim also has the title of its scenario. */
 export function indexStatements({ en, ko }: CourseText): readonly IndexedStatement[] {
@@ -87,6 +90,7 @@ export function indexLesson(lesson: LessonView, statements: readonly IndexedStat
     passages: [
       ...prose,
       ...lesson.code.map((excerpt) => ({ weight: 0.5, text: formatLines(readLines(excerpt, 'en')) })),
+      ...(getLabLink(lesson.id).program ? [STARTER_WORDS] : []),
     ],
     mentions: prose.map(({ weight, text }) => ({
       weight,

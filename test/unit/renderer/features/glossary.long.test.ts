@@ -104,6 +104,8 @@ test.each([
   ['My program ends and nothing is sent?', 'full-buffer'],
   ['프로그램이 종료되면 전송되지 않아요', 'full-buffer'],
   ['close()', 'full-buffer'],
+  ['Maven', 'partitions-and-offsets'],
+  ['메이븐 프로젝트', 'partitions-and-offsets'],
   ['org.apache.kafka.common.errors.OutOfOrderSequenceException', 'ordering'],
 ])('a search for "%s" finds the lesson %s first', (query, id) => {
   expect(findLessonIds(query)[0]).toBe(id);
