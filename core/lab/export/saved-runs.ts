@@ -113,15 +113,8 @@ export class SavedRuns {
     const listRuns = (run: ExportedRun) =>
       this.#listOffered(run).flatMap(({ path, name, stat, isCorrupt }) => {
         const ending = DEMO_ENDINGS.find((each) => name.includes(each));
-        return isCorrupt
-          ? []
-          : {
-              path,
-              name,
-              savedAtMs: stat.modifiedMs,
-              ending,
-              isOfLastVisit: path === `${this.#directory}/${lastName}`,
-            };
+        const isOfLastVisit = path === `${this.#directory}/${lastName}`;
+        return isCorrupt ? [] : { path, name, savedAtMs: stat.modifiedMs, ending, isOfLastVisit };
       });
     return { files: listRuns('sandbox'), demos: listRuns('demo'), problems: [...this.#problems] };
   }
@@ -357,7 +350,7 @@ export class SavedRuns {
   }
 }
 
-/** Returns true for a sandbox client, a fault, stepping, or the fencing of an external client. The ordinary traffic of an application is none. */
+/** Returns true for a sandbox client, a fault, stepping, or the fencing of an external client. An application's ordinary traffic does not count. */
 function isExperiment({ type, data }: AnyEvent, { workspaces }: LabContext): boolean {
   switch (type) {
     case 'process.configured':

@@ -1,4 +1,4 @@
-/** Remembers which topics the user created in the sandbox and which external applications changed. Exports and resets tell them apart. */
+/** Remembers which topics the user created in the sandbox and which external applications changed. Exports and resets need both. */
 import * as v from 'valibot';
 import type { Scope } from '#core/base/scope.ts';
 import type { Exchange } from '#core/protocol/interceptor.ts';

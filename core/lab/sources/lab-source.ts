@@ -28,7 +28,7 @@ interface Narrator {
 
 /**
  * Returns the source of a lab's cluster, whether embedded, remote or a lesson's, at a position or by default in the present.
- * @throws {LabError} EVICTED if the position is before the first position.
+ * @throws {LabError} EVICTED if the position is no longer recorded.
  */
 export function createLabSource(
   lab: LabContext,

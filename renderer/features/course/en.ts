@@ -90,7 +90,6 @@ export const courseEn = {
   'lesson.java': 'Run it in Java',
   'lesson.java.about': 'Optional: a small project to run and change.',
   'lesson.excerpt': '{file}, from the example {project}',
-  'lesson.copy': 'Copy',
   'lesson.keys': 'Try your own keys',
   'lesson.deeper': 'Go deeper',
   'lesson.inspect': 'Open in Inspect',

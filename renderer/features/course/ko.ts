@@ -91,7 +91,6 @@ export const courseKo: typeof courseEn = {
   'lesson.java': 'Java로 실행하기',
   'lesson.java.about': '원하면 작은 프로젝트를 저장해 직접 실행해 보세요.',
   'lesson.excerpt': '{project} 예제의 {file}',
-  'lesson.copy': '복사',
   'lesson.keys': '내 키로 파티션 계산해 보기',
   'lesson.deeper': '더 알아보기',
   'lesson.inspect': '분석에서 열기',

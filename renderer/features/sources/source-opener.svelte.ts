@@ -3,7 +3,7 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
-import type { SavedRunsView } from '#core/lab-api/views/snapshot-views.ts';
+import type { SavedRunsView, SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
 import type { Area } from '../../app/areas.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
@@ -125,9 +125,8 @@ export class SourceOpener {
     });
   }
 
-  /** Shows a saved run, by default the latest, opening it if necessary. Returns true if it is shown. */
-  async showSavedRun(file = this.savedRuns.value?.files[0]): Promise<boolean> {
-    if (!file) return false;
+  /** Shows a saved run, opening it if necessary. Returns true if it is shown. */
+  async showSavedRun(file: SavedRunView): Promise<boolean> {
     const { source } = this.#window;
     const opened = source.opened.value.find(({ filePath }) => filePath === file.path);
     await (opened ? this.show(opened.id) : this.open(file.path));

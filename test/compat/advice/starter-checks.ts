@@ -79,6 +79,13 @@ function loseProduce(phase: 'request' | 'response', ...edits: Edit[]): Pick<Star
   };
 }
 
+/** Runs a consumer to the end of the topic, and compares the records that it receives with `orders`. */
+async function consumeAll(trial: Parameters<Run>[0], start: StartProgram, orders: readonly string[]) {
+  await trial.write(trial.id, ['last']);
+  const consumer = await consumeUntil(start('consumer'), 'last');
+  return findHarm(listPrinted(consumer, 'Received'), [...orders, 'last']);
+}
+
 const loseFiveAcks: Run = async (trial, start) => {
   const orders = ['o-1', 'o-2', 'o-3', 'o-4', 'o-5'];
   trial.proxy.inject({ api: 'Produce', phase: 'response', action: 'hold', times: 1 });
@@ -249,11 +256,7 @@ export const STARTER_CHECKS: readonly StarterCheck[] = [
     async run(trial, start) {
       const orders = listPrinted(await complete(start('transaction')), 'Stored');
       assertEqual(orders.pop(), 'mistake', 'the last stored record');
-      await trial.write(trial.id, ['last']);
-      return findHarm(listPrinted(await consumeUntil(start('consumer'), 'last'), 'Received'), [
-        ...orders,
-        'last',
-      ]);
+      return consumeAll(trial, start, orders);
     },
   },
   {
@@ -282,12 +285,7 @@ export const STARTER_CHECKS: readonly StarterCheck[] = [
     async run(trial, start) {
       await trial.write(trial.id, ['o-1', 'o-2']);
       await complete(start('consumer', 'fails=true'));
-      await trial.write(trial.id, ['last']);
-      return findHarm(listPrinted(await consumeUntil(start('consumer'), 'last'), 'Received'), [
-        'o-1',
-        'o-2',
-        'last',
-      ]);
+      return consumeAll(trial, start, ['o-1', 'o-2']);
     },
   },
   ...['max.poll.records', 'max.poll.interval.ms'].map(

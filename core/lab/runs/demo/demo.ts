@@ -173,7 +173,7 @@ export class Demo {
     for (const topic of demoRun.topics) this.#lab.watch(topic);
     const current = toView(demoRun, PRESENT, this.#stepViews.at(-1)?.steps ?? []);
     const { situation, values, steps } = current;
-    // The shutdown is no step of the run that is saved after it.
+    // The run is saved after the shutdown, which must not become one of its steps.
     if (isInProgress(situation) || this.#lab.isStopped) return current;
     const view = {
       ...current,

@@ -68,7 +68,7 @@ function findOutage({ brokers }: Sandbox): Found {
   return isDown ? { name: 'brokerDown', values: {} } : undefined;
 }
 
-/** An ordinary step is no condition, because the user asked for it to wait. */
+/** A stepped message is a condition only if it is overtaken, because the user chose to stop it. */
 function findHeldMessage(sandbox: Sandbox): Found {
   const { history, at } = sandbox;
   for (const { request, fault } of listHolds(history, at)) {

@@ -166,10 +166,8 @@ function isFenced({ history, at }: Position, member: string): boolean {
   const { externalClients, processes, epochs } = history;
   const external = externalClients.find(externalClients.findCard(member, at), at)?.producer;
   const own = processes.find(member, at)?.reported;
-  const [producerId = -1, epoch = -1] = [
-    (external ?? own)?.producerId,
-    external?.epoch ?? own?.producerEpoch,
-  ];
+  const producerId = (external ?? own)?.producerId ?? -1;
+  const epoch = external?.epoch ?? own?.producerEpoch ?? -1;
   return epochs.findEndings(producerId, epoch, at).takeover !== undefined;
 }
 

@@ -1,3 +1,4 @@
+/** The moments of a message that is stepped or held by a fault rule, and of what the user does with it. */
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { Request } from '#core/history/entities.ts';

@@ -39,11 +39,8 @@ export function narrateState(entry: Entry<'transactionChanged'>, context: Contex
     };
   if (change.to.startsWith('Prepare') && (decision.seq === seq || decision.replicated?.seq === seq))
     return narrateDecision({ transaction, decision }, context);
-  const values: NarrationValues = {
-    ...base.values,
-    ...(change.producerEpoch > transaction.epoch && { newEpoch: change.producerEpoch }),
-  };
   if (completed?.seq !== seq || !change.to.startsWith('Complete')) return undefined;
+  const values = { ...base.values, ...describeBump(transaction, change.producerEpoch) };
   const isOwnerAlive = isAlive(context, processId, transaction.epochSeq);
   const result = { ...values, ...describeResult(transaction, context), isAlive: String(isOwnerAlive) };
   if (values['cause'] === 'late') return { ...base, name: 'lateApplied', values: result };
@@ -68,8 +65,15 @@ export function narrateDecision(
     isProgress: true,
   };
   if (!isBy(decision.replicated, context.at)) return { ...base, name: 'prepared' };
-  const bump = decision.epoch > transaction.epoch && { newEpoch: decision.epoch };
-  return { ...base, name: 'decided', values: { ...base.values, ...bump } };
+  return {
+    ...base,
+    name: 'decided',
+    values: { ...base.values, ...describeBump(transaction, decision.epoch) },
+  };
+}
+
+function describeBump({ epoch }: Transaction, newEpoch: number): NarrationValues {
+  return newEpoch > epoch ? { newEpoch } : {};
 }
 
 /** Narrates a marker. The next marker or the completion of its transaction replaces it. */

@@ -29,7 +29,7 @@
   {#snippet tools()}
     <Button size="small" onclick={() => (isOpen = true)}>{t('program.open')}</Button>
     <Button size="small" onclick={() => copier.copy(formatLines(lines), 'code')}
-      >{t(copier.isCopied('code') ? 'ui.copied' : 'lesson.copy')}</Button
+      >{t(copier.isCopied('code') ? 'ui.copied' : 'ui.copy')}</Button
     >
   {/snippet}
   <CodeLines {lines} />

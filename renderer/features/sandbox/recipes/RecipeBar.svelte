@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The recipe in progress: its next step and the reason for it or, at its end, the result and the ways on. */
+  /** The recipe in progress: its next step and the reason for it or, at its end, the result with its buttons. */
   import Check from '@lucide/svelte/icons/check';
   import X from '@lucide/svelte/icons/x';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';

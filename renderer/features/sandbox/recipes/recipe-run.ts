@@ -106,7 +106,7 @@ export async function readProgress(call: CallLab, run: RecipeRun): Promise<Recip
   });
 }
 
-/** Returns the recipe's own progress, after the steps that undo whatever the user has put in its way. */
+/** Returns the recipe's own progress, after the steps that start brokers, clear other faults and resume clients. */
 function findProgress(recipe: Recipe, state: RecipeState): RecipeProgress {
   const { process, instances, brokers, rules, waiting } = state;
   if (recipe.tab !== 'replicas' && brokers.some((each) => each.state !== 'running'))
