@@ -5,6 +5,7 @@ import { expect, type Page } from '@playwright/test';
 import { test } from '../e2e/lab-fixture.ts';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { LessonPage } from '../e2e/pages/lesson-page.ts';
+import { RecipePage } from '../e2e/pages/recipe-page.ts';
 import { SEARCH_TIMEOUT_MS } from '../e2e/pages/verify-page.ts';
 import { type GuideLanguage, GuidePage, SUFFIXES } from './guide-page.ts';
 import { isUpdatingPictures, savePicture, saveRecording } from './pictures.ts';
@@ -37,7 +38,7 @@ async function study({ page, guide, choose, draw }: Part): Promise<void> {
   await main.getByText(guide.label('Go deeper')).click();
   await expect(page.getByRole('article', { name: 'C17' })).toBeVisible();
   await guide.press('Open in Sandbox');
-  await expect(main).toContainText(choose('Press “Lose next ACK”', '“다음 ACK 유실”'));
+  await expect(new RecipePage(page).next).toContainText(choose('Lose the next ACK', '다음 ACK 유실'));
   await guide.press('Back to the lesson', 'Open in Inspect');
   await expect(main).toContainText('order-1');
   await guide.press('Back to the lesson');
@@ -97,6 +98,12 @@ async function giveDemo({ page, guide, choose, draw }: Part): Promise<void> {
   expect(await guide.runCommand()).toContain('committed exactly once');
 }
 
+async function startRecipe(page: Page, guide: GuidePage, name: string): Promise<RecipePage> {
+  await guide.press('Things to try');
+  await guide.find('button', name, page.getByRole('dialog')).click();
+  return new RecipePage(page);
+}
+
 async function killAndFence({ page, guide, choose, draw }: Part): Promise<void> {
   const producers = guide.find('region', 'Producers');
   const a = producers.getByRole('region', { name: / A,/ });
@@ -120,6 +127,8 @@ async function killAndFence({ page, guide, choose, draw }: Part): Promise<void> 
   await draw('sandbox');
   await guide.press('More');
   await expect(a.getByRole('button', { name: 'ACK' })).toBeEnabled();
+  await (await startRecipe(page, guide, 'Fence a zombie')).finish();
+  for (const label of ['Export this run', 'Again']) await expect(guide.find('button', label)).toBeEnabled();
 }
 
 async function stepThroughCommit({ page, guide }: Part): Promise<void> {
@@ -144,17 +153,27 @@ async function stepThroughCommit({ page, guide }: Part): Promise<void> {
   await expect(main).toContainText('CompleteCommit');
 }
 
+/** Checks only the window's part, because the program needs Java. */
+async function runOwnProducer({ page, guide }: Part): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await guide.goTo('Course');
+  for (const name of ['Transactions', 'All or nothing'])
+    await page.getByRole('main').getByText(guide.label(name), { exact: true }).click();
+  await new LessonPage(page).waitForPage();
+  await guide.press('Summary', 'Run it in Java');
+  await expect(dialog.getByRole('textbox')).not.toHaveValue('');
+  await dialog.getByRole('textbox').fill(test.info().outputPath());
+  await guide.press('Save project');
+  await expect(dialog).toContainText('exec:java@transaction');
+  await guide.press('Go to the sandbox');
+  await guide.find('switch', 'Step by step').click();
+  await expect(guide.find('button', 'Deliver next')).toBeVisible();
+}
+
 async function inspectSegments({ page, guide, choose, draw }: Part): Promise<void> {
-  const cells = page.getByRole('gridcell', { name: /(offset|오프셋) \d/ });
   await guide.goTo('Sandbox');
-  await guide.press('Things to try');
-  await guide.find('button', 'Abort across two segments', page.getByRole('dialog')).click();
-  await guide.press('Send', 'Roll segment');
-  await expect(page.getByRole('main')).toContainText('…001.log');
-  await guide.press('Send');
-  await expect(cells).toHaveCount(2);
-  await guide.press('Abort');
-  await page.getByRole('gridcell', { name: /ABORT/ }).click();
+  await (await startRecipe(page, guide, 'Abort across two segments')).finish();
+  await guide.press('Show the marker');
   await page.getByRole('complementary').getByRole('button', { name: '0..2, LSO 3' }).click();
   await expect(page.getByRole('option', { name: /lastOffset int64 2$/ })).toBeVisible();
   await expect(page.getByRole('main')).toContainText(choose('across 2 files', '파일 2개에 걸친'));
@@ -172,19 +191,13 @@ async function inspectSegments({ page, guide, choose, draw }: Part): Promise<voi
 async function killLeader({ page, guide, choose, draw }: Part): Promise<void> {
   const diagram = page.getByRole('figure');
   await guide.goTo('Sandbox');
-  await guide.press('Things to try');
-  await guide.find('button', 'Lose an acknowledged record', page.getByRole('dialog')).click();
+  const recipe = await startRecipe(page, guide, 'Lose an acknowledged record');
   await expect(guide.find('tab', 'Replicas')).toHaveAttribute('aria-selected', 'true');
   await guide.press('Send');
   await expect(diagram.getByText('HW = LEO 1')).toHaveCount(3);
-  await guide.press('Hold replication');
-  await expect(guide.find('button', 'Hold replication')).toHaveAttribute('aria-pressed', 'true');
-  await guide.press('Send');
+  await recipe.press(choose('Hold', '보류'), choose('Send', '전송'));
   await expect(diagram).toContainText(choose('2 records acknowledged', 'ACK를 받은 레코드 2개'));
-  const leader = diagram.getByRole('listitem').filter({ has: page.getByText('LEO 2') });
-  await guide.find('button', 'Kill', leader).click();
-  await guide.press('Hold replication');
-  await guide.find('button', 'Start', leader).click();
+  await recipe.finish();
   await expect(diagram.getByText('HW = LEO 1')).toHaveCount(3);
   await expect(diagram).toContainText(choose('acknowledged, then lost', '유실'));
   await draw('replicas');
@@ -292,6 +305,7 @@ const PARTS = {
   'Give the demo': giveDemo,
   'Use the sandbox': killAndFence,
   'Step through a commit': stepThroughCommit,
+  'Run your own producer': runOwnProducer,
   'Inspect segments and markers': inspectSegments,
   'Kill a leader': killLeader,
   'Test your application': testApplication,
