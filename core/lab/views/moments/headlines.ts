@@ -129,7 +129,10 @@ function delayRepetition(added: Candidate, shown: Candidate, pauseMs: number): n
   return isBusy ? added.fromMs + READING_MS : Math.max(added.fromMs, shown.fromMs + READING_MS);
 }
 
-/** Shows the moments that are due by a time. Only later outcomes keep waiting, so the headline never goes back. */
+/**
+ * Shows the moments that are due by a time. Only later outcomes keep waiting, so the headline never goes back: if B committed and
+ * then C aborted, showing C's abort discards B's commit.
+ */
 function advance(state: State, nowMs: number): State {
   const next = findNext(state);
   if (next === undefined || next.dueMs > nowMs) return state;
@@ -148,7 +151,7 @@ function findNext({ shown, waiting }: State) {
     .at(-1);
 }
 
-/** A moment need not wait for a headline that it completes, such as a kill's "still open" or the release of its own request. */
+/** A moment need not wait for a headline that it completes. After A is killed, A's timeout shows at once, but B's waits. */
 function rank(candidate: Candidate, shown: Candidate): number {
   const isOwn = isSameClient(candidate, shown);
   if (candidate.isTimed) return isOwn ? RANKS.action : RANKS.outcome;

@@ -34,7 +34,7 @@ export class InputReads {
     this.#history = history;
   }
 
-  /** Returns the reads before a batch, if it is the first to repeat earlier output. */
+  /** Returns the reads before the first batch that repeats output: 2 if a processor wrote, died before its commit and writes again. */
   findRepeat(copy: Copy): Reads | undefined {
     return this.#results.get(copy);
   }

@@ -67,7 +67,7 @@ export function narrateConnection(
     const values = { change: 'reconnected', isOpen: 'false' };
     return previous?.name === 'connection' ? { ...base, values, weight: 'action' } : undefined;
   }
-  // The headline must stop calling it a zombie, and still tell of the takeover.
+  // If B has fenced A and A then disconnects, A is no longer a zombie, but the headline must still name B.
   if (previous?.name === 'zombie')
     return { ...base, values: { change: 'fenced', by: previous.values?.['by'] ?? '?', isOpen: 'false' } };
   const { transactionalId } = history.externalClients.find(processId, at) ?? {};

@@ -34,7 +34,7 @@ export function narrateLeadership(entry: Entry<'leadershipChanged'>, { last }: C
   const isr = leadership.isr.join(', ');
   const name = leader === previous.leader ? 'isr' : 'leader';
   const key = `leadership ${partition.topic} ${leadership.cause}`;
-  // One failure changes many partitions, and an election matters more than the ISR of the next one.
+  // One failure changes many partitions. The new leader of orders-0 matters more than the smaller ISR of orders-1, which follows it.
   const followsElection = last?.key === key && last.name === 'leader';
   if (name === 'isr' && (isr === previous.isr.join(', ') || followsElection)) return undefined;
   const values = {

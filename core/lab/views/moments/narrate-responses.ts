@@ -227,7 +227,10 @@ function describeComparison(failure: Failure, { history, at }: Context): Narrati
   return { checker: currentEpoch > producerEpoch ? 'coordinator' : 'unknown', currentEpoch };
 }
 
-/** Returns the call with which a producer itself ended the epoch of its rejected request, as every EndTxn does under TV2. */
+/**
+ * Returns the call with which a producer itself ended the epoch of its rejected request. Under TV2, for example, A's abort raises its
+ * epoch to 1, so its delayed write with epoch 0 is rejected.
+ */
 function describeOwnBump(failure: Failure, { history, at }: Context): NarrationValues | undefined {
   const { call, errorCode, transactionalId, producerId, producerEpoch } = failure;
   const { cause } =

@@ -152,7 +152,10 @@ export function narrateAddition(
   return { ...describeMessage(request, context), name: 'partitionAdded' };
 }
 
-/** Narrates CONCURRENT_TRANSACTIONS for a stepped request. Its retries, which are no stops, add nothing. */
+/**
+ * Narrates CONCURRENT_TRANSACTIONS for a stepped request. For example, A's next write meets the waiting markers of its commit.
+ * The client's retries are not held, and get no moment.
+ */
 export function narrateBlocked(request: Request, context: Context): Change | undefined {
   const { history, at } = context;
   if (!request.faults[0]?.isStep || request.hasDecided) return undefined;
@@ -260,7 +263,7 @@ function isFromNewCoordinator(request: Request, { history, at }: Context, earlie
   );
 }
 
-/** Returns a waiting request whose epoch the sender of an InitProducerId has fenced. */
+/** Returns a waiting request that an InitProducerId has fenced, such as A's Produce with epoch 0 once B has epoch 1. */
 function findOvertaken({ processId }: Request, { history, at }: Context): Request | undefined {
   return listHolds(history, at).find(({ request: { arrival, processId: sender }, fault }) => {
     if (fault.phase !== 'request' || sender === null || arrival === null) return false;

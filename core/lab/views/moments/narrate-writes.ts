@@ -48,7 +48,7 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
   if (evidence) return { ...base, name: 'duplicated', weight: 'fault', values: { ...base.values, evidence } };
   if (isBy(request.abandoned, context.at)) return { ...base, name: 'storedLate' };
   const reads = context.inputs.findRepeat(copy);
-  // The other batches of a request that repeats input belong to its moment.
+  // A request that repeats input is one moment: after its batch for partition 0, that for partition 1 adds none.
   if (!reads && context.last?.key === request && context.last.name === 'reprocessing') return undefined;
   if (!reads && findRetryEvidence(request) !== null) {
     const cause = context.findPrevious(processId);

@@ -59,7 +59,7 @@ export function chooseMoments(
 
 /**
  * Orders incidents by importance: the latest of each kind, then the second latest of each kind, and so on. A fault that repeats
- * therefore displaces only its own earlier occurrences.
+ * therefore displaces only its own earlier occurrences: after one kill and 100 lost ACKs, the kill is among the first two.
  * @param incidents Oldest first.
  */
 export function rankIncidents<T>(incidents: readonly T[], getKind: (incident: T) => string): readonly T[] {
