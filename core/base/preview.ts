@@ -6,20 +6,29 @@ import { decodeText, isUtf8 } from './utf8.ts';
 
 const CODE_POINTS_MAX = 64;
 const HEX_BYTES_MAX = 32;
-/** Number of leading bytes that `reportPreview` scans for whitespace. This exceeds the number that it displays. */
+/** Number of leading bytes that are searched for tabs and line breaks. */
 const WHITESPACE_BYTES_MAX = 512;
 /** Bytes sampled to distinguish text from binary data, so that large values are not scanned in full. */
 const SAMPLE_BYTES_MAX = 16 * 1024;
 const CONTINUATION_MASK = 0xc0;
 const CONTINUATION = 0x80;
+/** C0 control characters and DEL. */
+const CONTROL_CHARACTER = /[^ -~\u0080-\uffff]/;
+const WHITESPACE = /[\t\n\r]/g;
+/** Start of the Unicode Control Pictures block. */
+const CONTROL_PICTURES_BASE = 0x2400;
 
-function hasControlCharacter(bytes: Buffer): boolean {
-  for (const byte of bytes) if (byte < 0x20 || byte === 0x7f) return true;
-  return false;
+interface PreviewOptions {
+  /** The number of leading bytes that are examined. */
+  readonly sampleBytes?: number;
+  /** Shortens the result further, to this many code points and `…`. It must be even, to keep hexadecimal bytes whole. */
+  readonly lengthMax?: number;
+  /** Keeps text with tabs and line breaks as text, such as `a␊b`. */
+  readonly showsWhitespace?: boolean;
 }
 
 /** Returns the prefix used to detect text, without splitting a UTF-8 character. */
-function samplePrefix(bytes: Buffer, sampleBytes = SAMPLE_BYTES_MAX): Buffer {
+function samplePrefix(bytes: Buffer, sampleBytes: number): Buffer {
   let end = sampleBytes;
   if (bytes.length <= end) return bytes;
   while (end > sampleBytes - 4 && ((bytes[end] as number) & CONTINUATION_MASK) === CONTINUATION) end--;
@@ -29,22 +38,36 @@ function samplePrefix(bytes: Buffer, sampleBytes = SAMPLE_BYTES_MAX): Buffer {
 /**
  * Returns the start of the bytes; null stays null. Valid UTF-8 that has no control characters and does not start with `0x`
  * becomes up to 64 code points of text. Anything else becomes `0x` and up to 32 bytes of lower-case hexadecimal. `…`
- * marks truncation. Only the first `sampleBytes` are examined.
+ * marks truncation.
  */
-export function preview(bytes: Buffer | null, sampleBytes = SAMPLE_BYTES_MAX): string | null {
-  if (bytes === null) return null;
+export function preview(content: Uint8Array | null, options: PreviewOptions = {}): string | null {
+  if (content === null) return null;
+  const bytes = Buffer.from(content.buffer, content.byteOffset, content.length);
+  const start =
+    previewText(bytes, options) ??
+    `0x${bytes.toString('hex', 0, HEX_BYTES_MAX)}${bytes.length > HEX_BYTES_MAX ? '…' : ''}`;
+  return truncate(start, options.lengthMax ?? Infinity);
+}
+
+function previewText(
+  bytes: Buffer,
+  { sampleBytes = SAMPLE_BYTES_MAX, showsWhitespace }: PreviewOptions,
+): string | undefined {
   const sample = samplePrefix(bytes, sampleBytes);
-  if (isUtf8(sample) && !hasControlCharacter(sample)) {
-    const text = sample.toString('utf8');
-    if (!text.startsWith('0x')) {
-      if (text.length <= CODE_POINTS_MAX) return text;
-      // A code point takes at most two UTF-16 code units.
-      const codePoints = [...text.slice(0, 2 * CODE_POINTS_MAX + 2)];
-      return codePoints.length > CODE_POINTS_MAX ? `${codePoints.slice(0, CODE_POINTS_MAX).join('')}…` : text;
-    }
-  }
-  const hex = bytes.toString('hex', 0, HEX_BYTES_MAX);
-  return `0x${hex}${bytes.length > HEX_BYTES_MAX ? '…' : ''}`;
+  if (!isUtf8(sample)) return undefined;
+  let text = sample.toString('utf8');
+  if (showsWhitespace && sample.toString('latin1', 0, WHITESPACE_BYTES_MAX).match(WHITESPACE))
+    text = truncate(text, CODE_POINTS_MAX).replace(WHITESPACE, (character) =>
+      String.fromCharCode(CONTROL_PICTURES_BASE + character.charCodeAt(0)),
+    );
+  return CONTROL_CHARACTER.test(text) || text.startsWith('0x') ? undefined : truncate(text, CODE_POINTS_MAX);
+}
+
+function truncate(text: string, codePointsMax: number): string {
+  if (text.length <= codePointsMax) return text;
+  // A code point takes at most two UTF-16 code units.
+  const codePoints = [...text.slice(0, 2 * codePointsMax + 2)];
+  return codePoints.length > codePointsMax ? `${codePoints.slice(0, codePointsMax).join('')}…` : text;
 }
 
 /** The numbers of bytes that `previewEnds` keeps. */
@@ -62,30 +85,4 @@ export function previewEnds(bytes: Buffer | null): string | null {
 
 function sliceEnds(bytes: Buffer, { start, end }: typeof TEXT_ENDS): [Buffer, Buffer?] {
   return bytes.length > start + end ? [bytes.subarray(0, start), bytes.subarray(-end)] : [bytes];
-}
-
-const WHITESPACE = /[\t\n\r]/g;
-/** Start of the Unicode Control Pictures block. */
-const CONTROL_PICTURES_BASE = 0x2400;
-
-/** Like `preview`, but treats tabs and line breaks as text and shows them as Unicode control pictures. Only `inspect` prints it. */
-export function reportPreview(bytes: Buffer | null): string | null {
-  const start = bytes?.subarray(0, WHITESPACE_BYTES_MAX);
-  if (
-    bytes === null ||
-    start === undefined ||
-    !start.some((byte) => byte === 0x09 || byte === 0x0a || byte === 0x0d)
-  )
-    return preview(bytes);
-  if (!isUtf8(samplePrefix(bytes))) return preview(bytes);
-  const text = start
-    .toString('utf8')
-    .replaceAll(WHITESPACE, (character) =>
-      String.fromCharCode(CONTROL_PICTURES_BASE + character.charCodeAt(0)),
-    );
-  const codePoints = [...text];
-  const formatted = preview(Buffer.from(codePoints.slice(0, CODE_POINTS_MAX).join('')));
-  const isTruncated = codePoints.length > CODE_POINTS_MAX || bytes.length > start.length;
-  if (formatted === null || formatted.startsWith('0x')) return preview(bytes);
-  return isTruncated && !formatted.endsWith('…') ? `${formatted}…` : formatted;
 }

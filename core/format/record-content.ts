@@ -1,5 +1,5 @@
 /**
- * The notation for a record's key, value or header value in the window and on exported pages.
+ * The notation for a record's key, value or header value in the window, on exported pages and in the text of `inspect`.
  *
  * | Content                                 | Written as                    |
  * | --------------------------------------- | ----------------------------- |

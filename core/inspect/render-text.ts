@@ -3,6 +3,7 @@
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
+import { formatContent } from '#core/format/record-content.ts';
 import type { AuxiliaryEntry } from './auxiliary/auxiliary-entries.ts';
 import type { AuxiliaryFileCorruption } from './auxiliary/auxiliary-file.ts';
 import type { PartitionReport, RecordReport } from './transactions/partition-report.ts';
@@ -19,7 +20,7 @@ function renderRecord(record: RecordReport): string {
     record.coordinatorEpoch === undefined ? '' : ` coordinator epoch ${record.coordinatorEpoch}`;
   const { key, value } = record.decoded ?? record;
   const content =
-    record.kind === 'control' ? coordinatorEpoch : ` key ${key ?? 'null'} value ${value ?? 'null'}`;
+    record.kind === 'control' ? coordinatorEpoch : ` key ${formatContent(key)} value ${formatContent(value)}`;
   return `  ${String(record.offset).padStart(8)}  ${record.verdict.padEnd(13)}${producer}${sequence}${transaction}${marker}${content}`;
 }
 
@@ -86,7 +87,7 @@ export function renderSearch({ matches, failures, isTruncated, notes = [] }: Sea
     ...notes.map(({ text }) => `note: ${text}`),
     ...matches.map(
       (match) =>
-        `${partitionName(match)} offset ${match.offset} ${match.verdict} key ${match.key}, in ${match.field}: ${match.excerpt}`,
+        `${partitionName(match)} offset ${match.offset} ${match.verdict} key ${formatContent(match.key)}, in ${match.field}: ${match.excerpt}`,
     ),
     ...failures.map(
       (failure) => `${partitionName(failure)} was not searched completely: ${failure.reason.text}`,

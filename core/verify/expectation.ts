@@ -189,7 +189,7 @@ function hasUpdatedKey(output: Output): boolean {
 }
 
 function toTopicKey({ topic, key }: OutputRecord): string {
-  return `${topic} ${key}`;
+  return JSON.stringify([topic, key]);
 }
 
 function countByTopic(records: Output): Map<string, number> {

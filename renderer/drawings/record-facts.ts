@@ -18,7 +18,7 @@ export function labelRecord(record: Pick<RecordView, 'key' | 'value'> | null): s
   return record === null || (record.key ?? record.value) === null ? '' : formatRecordName(record);
 }
 
-/** Leaves only the label of a value that a lesson has padded to fill a batch. `formatContent` would show the padding. */
+/** Replaces the spaces with which a lesson fills a batch: `record1…`. `formatContent` would show those of a short preview. */
 export function stripPadding(value: string | null): string | null {
-  return value?.replace(/(?<=[^ ]) {8,}…?$/, '') ?? null;
+  return value?.replace(/(?<=[^ ]) {8,}…?$/, '…') ?? null;
 }

@@ -30,6 +30,9 @@ test('the config doctor reports disabled idempotence, misspelled keys and an inv
     page.getByText(/ConfigException: Must set acks to all in order to use the idempotent producer/),
   ).toBeVisible();
 
+  await properties.fill('bootstrap.servers=localhost:9092\ntransactional.id=null\n');
+  await expect(page.getByRole('row', { name: /^transactional\.id/ })).toContainText('"null"');
+
   await properties.fill('spring.kafka.producer.acks=all\n');
   await expect(page.getByRole('row', { name: /^bootstrap\.servers/ })).toContainText('Spring default');
   await expect(page.getByRole('row', { name: /^acks/ })).toContainText('set in your config');

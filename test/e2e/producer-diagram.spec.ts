@@ -11,7 +11,7 @@ test('the producer diagram opens requests and stored batches', async ({ page, la
   await lesson.start('batch-size');
   await lesson.skipToExperiment();
   const diagram = page.getByRole('figure', { name: 'Producer diagram' });
-  const request = diagram.getByRole('button', { name: /did not fit record1 record2 record3/ });
+  const request = diagram.getByRole('button', { name: /did not fit record1… record2… record3…/ });
   await expect(request).toBeVisible();
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
@@ -20,7 +20,7 @@ test('the producer diagram opens requests and stored batches', async ({ page, la
 
   await request.click();
   await expect(ui.inspector).toContainText(/Produce\b/);
-  await diagram.getByRole('button', { name: 'record4', exact: true }).click();
+  await diagram.getByRole('button', { name: 'record4…', exact: true }).click();
   await expect(ui.inspector).toContainText('record4');
 });
 

@@ -125,7 +125,7 @@ function previewRecords(batch: RecordBatch, count: number): readonly RecordPrevi
     if (batch.size > batch.bytes.length || !canReadSync(batch)) return records;
     const cursor = openRecords(batch, DECOMPRESSED_BYTES_MAX);
     while (records.length < count && cursor.next()) {
-      records.push({ key: preview(cursor.key), value: preview(cursor.value, SAMPLE_BYTES) });
+      records.push({ key: preview(cursor.key), value: preview(cursor.value, { sampleBytes: SAMPLE_BYTES }) });
     }
   } catch (error) {
     // Decoding can fail here, because the records have not been validated.

@@ -1,4 +1,4 @@
-import { previewEnds, reportPreview } from '#core/base/preview.ts';
+import { preview, previewEnds } from '#core/base/preview.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CLUSTER_METADATA, isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { decodeMetadataRecord, readMetadataRecordName } from '#core/protocol/stored/metadata-records.ts';
@@ -49,8 +49,9 @@ export function previewPayloadEnds(bytes: Buffer | null, context: PayloadContext
 /** Returns the start of a key or value for a report of `inspect`, decoded if possible. */
 export function previewPayload(bytes: Buffer | null, context: PayloadContext): string | null {
   const decoded = decodePayload(bytes, context);
-  if (decoded === undefined) return reportPreview(bytes);
-  const text = `${decoded.label}: ${decoded.json ?? reportPreview(bytes)}`;
+  const raw = preview(bytes, { showsWhitespace: true });
+  if (decoded === undefined) return raw;
+  const text = `${decoded.label}: ${decoded.json ?? raw}`;
   return text.length > PREVIEW_LENGTH_MAX ? `${text.slice(0, PREVIEW_LENGTH_MAX)}…` : text;
 }
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The effective configuration, with each value's source and its default in each client version. */
   import type { AnalyzedSetting, ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
+  import { formatText } from '#core/format/record-content.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Panel from '../../ui/Panel.svelte';
@@ -34,7 +35,7 @@
   ]);
 
   function formatValue(value: string | null): string {
-    return value === null ? 'null' : value === '' ? '""' : value;
+    return value === null ? 'null' : formatText(value);
   }
   function formatSource({ source, given }: AnalyzedSetting): string {
     if (source !== 'changed' || given === null) return text.t(`doctor.source.${source}`);

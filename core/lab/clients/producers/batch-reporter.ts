@@ -22,7 +22,7 @@ const NEW_BATCHES_MAX = 48;
 /** The number of records reported individually: this many from the start of each batch, and this many of the latest. */
 const DETAILED_RECORDS = 6;
 const PENDING_NOTICES_MAX = 4_096;
-const PREVIEW_CHARACTERS_MAX = 32;
+const SHORT_PREVIEW = { lengthMax: 32 };
 
 /**
  * Reports a producer's accumulator activity to the lab, in one message per event loop tick.
@@ -159,7 +159,13 @@ export class BatchReporter {
     const monotonicMs = notice.recordIndex === 0 && batch ? batch.createdMs : this.#clock.monotonicMs();
     this.#add({
       type: 'producer.recordAppended',
-      data: { ...notice, record, monotonicMs, key: previewStart(key), value: previewStart(value) },
+      data: {
+        ...notice,
+        record,
+        monotonicMs,
+        key: preview(key, SHORT_PREVIEW),
+        value: preview(value, SHORT_PREVIEW),
+      },
     });
   }
 
@@ -214,11 +220,4 @@ export class BatchReporter {
     });
     this.#compactAtLength = this.#pending.length + PENDING_NOTICES_MAX;
   }
-}
-
-function previewStart(bytes: Uint8Array | null): string | null {
-  const text = preview(bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
-  if (text === null || text.length <= PREVIEW_CHARACTERS_MAX) return text;
-  const start = [...text].slice(0, PREVIEW_CHARACTERS_MAX).join('');
-  return start === text ? text : `${start}…`;
 }

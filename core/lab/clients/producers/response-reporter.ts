@@ -36,7 +36,7 @@ export class ResponseReporter {
       ...inner,
       onRecordAppended: (notice) => {
         const { keys } = this.#getBatch(notice.batch);
-        if (keys.length < KEYS_MAX) keys.push(preview(notice.key && Buffer.from(notice.key)));
+        if (keys.length < KEYS_MAX) keys.push(preview(notice.key));
         inner.onRecordAppended?.(notice);
       },
       onBatchSent: (notice) => {

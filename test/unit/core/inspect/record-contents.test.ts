@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { reportPreview } from '#core/base/preview.ts';
+import { preview } from '#core/base/preview.ts';
 import { findRecord } from '#core/inspect/pages/find-record.ts';
 import { toRecordContentsView } from '#core/inspect/record-contents.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
@@ -65,16 +65,18 @@ describe('record contents', () => {
 });
 
 describe('record previews in a report', () => {
+  const previewLines = (bytes: Buffer | null) => preview(bytes, { showsWhitespace: true });
+
   test('shows tabs and newlines as symbols, and uses hex for other control characters', () => {
-    expect(reportPreview(Buffer.from('{\n\t"eur": 12\n}'))).toBe('{␊␉"eur": 12␊}');
-    expect(reportPreview(Buffer.from('a\u0007\n'))).toBe('0x61070a');
-    expect(reportPreview(Buffer.from([0xff, 0x0a]))).toBe('0xff0a');
-    expect(reportPreview(Buffer.from('plain'))).toBe('plain');
-    expect(reportPreview(null)).toBeNull();
+    expect(previewLines(Buffer.from('{\n\t"eur": 12\n}'))).toBe('{␊␉"eur": 12␊}');
+    expect(previewLines(Buffer.from('a\u0007\n'))).toBe('0x61070a');
+    expect(previewLines(Buffer.from([0xff, 0x0a]))).toBe('0xff0a');
+    expect(previewLines(Buffer.from('plain'))).toBe('plain');
+    expect(previewLines(null)).toBeNull();
   });
 
   test('truncates a large value to 64 code points', () => {
-    const truncated = reportPreview(Buffer.from('한🙂\n'.repeat(300_000)));
+    const truncated = previewLines(Buffer.from('한🙂\n'.repeat(300_000)));
     expect([...(truncated ?? '')]).toHaveLength(65);
     expect(truncated?.endsWith('…')).toBe(true);
   });

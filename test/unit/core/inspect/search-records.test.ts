@@ -4,7 +4,7 @@ import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { inspect, searchFiles } from '#core/inspect/inspect.ts';
 import { createAvroDecoder } from '#core/inspect/payload/avro-decoder.ts';
 import { decodePayload } from '#core/inspect/payload/decode-payload.ts';
-import { renderPartition } from '#core/inspect/render-text.ts';
+import { renderPartition, renderSearch } from '#core/inspect/render-text.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { fixturePath } from '../../../support/system/files.ts';
 
@@ -71,6 +71,22 @@ test.each([
   ['kraft-metadata/bootstrap.checkpoint', 'FeatureLevelRecord: {"name":"metadata.version"'],
 ])('inspect %s prints %s', async (fixture, expected) => {
   expect(await render(fixture)).toContain(expected);
+});
+
+test.each([
+  [null, 'null'],
+  ['null', '"null"'],
+  ['', '""'],
+])('inspect prints the content %j as %s', async (key, printed) => {
+  const fixture = 'log-dirs/txn-basic/data/orders-0';
+  expect.assertions(2);
+  for await (const report of inspect(disk, fixturePath(fixture))) {
+    const records = report.records.map((record) => ({ ...record, key, value: key }));
+    expect(renderPartition({ ...report, records })).toContain(` key ${printed} value ${printed}\n`);
+  }
+  const found = await search(fixture, 'abort');
+  const matches = found.matches.map((match) => ({ ...match, key }));
+  expect(renderSearch({ ...found, matches })).toContain(` key ${printed}, in `);
 });
 
 test('does not mistake a serialised long for schema registry framing', () => {

@@ -127,3 +127,11 @@ test('checks the order of records, but not that of rows', () => {
   expect(check('invoices')).toMatchObject([{ anomaly: 'reordered' }]);
   expect(check(ROWS)).toEqual([]);
 });
+
+test('does not accept a null key in place of the key "null"', () => {
+  const output = parseOutput('null=x b=y c=z').map((record, i) =>
+    i === 0 ? { ...record, key: null } : record,
+  );
+  const expectation = learn(['null=x b=y c=z'], 'null=x b=y b=y c=z');
+  expect(expectation?.check(toRun('', { output }), 'exactly-once')).toBeNull();
+});
