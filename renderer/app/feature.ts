@@ -15,7 +15,7 @@ import type { Icon } from '../ui/icon.ts';
 import { AREAS, type Area } from './areas.ts';
 import type { CursorFollower } from './connection/cursor.svelte.ts';
 import { hasClusterChange, type LabEventBatch } from './connection/event-batch.ts';
-import { type LiveView, SourceView } from './connection/live-view.svelte.ts';
+import { type LiveView, SourceView, startLoading } from './connection/live-view.svelte.ts';
 import { retryFailedRefreshes } from './connection/refresh-failures.ts';
 import type { Shortcut } from './keyboard-shortcuts.ts';
 import type { LabWindow } from './lab-window.svelte.ts';
@@ -60,7 +60,7 @@ export interface Feature {
   readonly overlays?: readonly Component[];
   /** The inspector panel for each kind of selected item. */
   readonly inspector?: InspectorPanels;
-  /** Views that are loaded after every connection and invalidated by events. A `SourceView` also follows the cursor. */
+  /** Views that are invalidated by events and by every new connection. A `SourceView` also follows the cursor. */
   readonly views?: readonly {
     readonly view: LiveView<unknown>;
     /**
@@ -68,13 +68,9 @@ export interface Feature {
      * when the source's files change.
      */
     readonly followsSource?: boolean;
-    /**
-     * If set, the view loads only while this area is shown. The area's screen must reload the view when it is mounted.
-     */
-    readonly area?: Area | undefined;
     readonly invalidatedBy?: readonly EventCategory[];
   }[];
-  /** Called after every connection, once the views of all features have loaded. */
+  /** Called after every connection, before any event. */
   readonly onLoaded?: (isFirstLoad: boolean) => Promise<void> | void;
   /** Called when another source is selected, before the views that follow it are reloaded. */
   readonly onSourceChanged?: () => void;
@@ -110,33 +106,31 @@ export function findInspectorPanel<Kind extends keyof SelectedByKind>(
 /** Connects to the lab and keeps the features' views up to date. */
 export function connectFeatures(labWindow: LabWindow, features: readonly Feature[]): void {
   const views = features.flatMap((feature) => feature.views ?? []);
-  const { session, settings, timeline, source, selection, cursor } = labWindow;
-  const listActiveViews = () => views.filter(({ area }) => area === undefined || area === labWindow.area);
+  const { session, settings, source, selection, cursor } = labWindow;
   const readsPosition = ({ view, followsSource }: (typeof views)[number]) =>
     followsSource || view instanceof SourceView;
+  const listMovingViews = () =>
+    views.flatMap(({ view, followsSource }) =>
+      view instanceof SourceView && (followsSource || source.isLive) ? view : [],
+    );
   let loadCount = 0;
   source.onChange = () => {
     selection.removeWhere(() => true);
     for (const { view, followsSource } of views) if (followsSource) view.clear();
     for (const feature of features) feature.onSourceChanged?.();
-    for (const { view, followsSource } of listActiveViews())
-      if (followsSource || view instanceof SourceView) void view.reload();
+    for (const { view, followsSource } of views)
+      if (!followsSource && view instanceof SourceView) void view.reload();
   };
   cursor.start({
     toRef: (position) => source.toRef(position),
     listFollowers: () => [
-      ...listActiveViews().flatMap(({ view, followsSource }) =>
-        view instanceof SourceView && (followsSource || source.isLive) ? view : [],
-      ),
+      ...listMovingViews().filter(({ isShown }) => isShown),
       ...features.flatMap((feature) => feature.cursorFollowers?.() ?? []),
     ],
-    onMoved() {
-      const active = listActiveViews();
-      for (const entry of views) {
-        if (!active.includes(entry)) entry.view.clear();
-        // Events that arrived while the present was loading were ignored.
-        else if (cursor.shown === null && readsPosition(entry)) entry.view.invalidate();
-      }
+    onMoved(followers) {
+      for (const view of listMovingViews()) if (!followers.includes(view)) view.clear();
+      // Events that arrived while the present was loading were ignored.
+      if (cursor.shown === null) for (const { view } of views.filter(readsPosition)) view.invalidate();
       for (const feature of features) feature.onMoved?.();
     },
   });
@@ -144,12 +138,12 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
     async load() {
       settings.restore(session.lab?.windowSettings ?? {});
       labWindow.resume();
-      await timeline.reload();
-      await Promise.all(listActiveViews().map(({ view }) => view.reload()));
+      const isFirstLoad = loadCount++ === 0;
+      if (isFirstLoad) startLoading();
+      else await Promise.all(views.map(({ view }) => view.reload()));
       // Also retry the views that no feature registered, which may have failed to refresh while the connection was
       // down.
       await retryFailedRefreshes();
-      const isFirstLoad = loadCount++ === 0;
       await Promise.all(features.map((feature) => feature.onLoaded?.(isFirstLoad)));
     },
     onEvents(batch) {
@@ -164,7 +158,7 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
       const affectsAll = hasClusterChange(batch);
       if (affectsAll) void retryFailedRefreshes();
       for (const feature of features) feature.onEvents?.(batch);
-      for (const entry of listActiveViews()) {
+      for (const entry of views) {
         const { view, invalidatedBy, followsSource } = entry;
         if (cursor.shown !== null && readsPosition(entry)) continue;
         const isStale =

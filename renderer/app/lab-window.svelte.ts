@@ -21,6 +21,7 @@ import type { MessageKey } from '../i18n/en.ts';
 import { type Area, type InspectTab, isInspectTab, parseArea, type RailEntry } from './areas.ts';
 import { Cursor } from './connection/cursor.svelte.ts';
 import { LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
+import { loadViews } from './connection/live-view.svelte.ts';
 import { Ticker } from './connection/ticker.svelte.ts';
 import type { DiagnosticsStore } from './errors/diagnostics-store.svelte.ts';
 import { loadView, saveView } from './saved-view.ts';
@@ -55,7 +56,7 @@ export class LabWindow {
   readonly labStore = new LabStore(this.session, this.source);
   readonly timeline = new TimelineStore(this.session, this.source);
   readonly transactions = new TransactionsStore(this.session, this.source);
-  readonly logs = new LogsStore(this.session, this.source);
+  readonly logs: LogsStore = new LogsStore(this.session, this.source, () => this.area === 'logs');
   readonly offsetSummary = new OffsetSummaryStore(this.session, this.source);
   readonly snapshots: SnapshotsStore = new SnapshotsStore(this);
   readonly opener: SourceOpener = new SourceOpener(this);
@@ -142,10 +143,10 @@ export class LabWindow {
         Number.POSITIVE_INFINITY
       );
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
-    const demoStartMs = this.demo.live.value?.startedAtMs ?? null;
+    const demoStartMs = this.isDemoShown ? (this.demo.run.value?.startedAtMs ?? null) : null;
     const run = this.course.lesson?.run;
     if (this.source.capabilities.isScripted && run) return run.startedAtMs - RUN_LEAD_MS;
-    if (this.area !== 'demo' || demoStartMs === null) return labStartMs;
+    if (demoStartMs === null) return labStartMs;
     return Math.max(labStartMs, demoStartMs - RUN_LEAD_MS);
   });
 
@@ -182,6 +183,7 @@ export class LabWindow {
 
   /** Switches the broker's protocol. On the demo's screen this restarts a run in progress, after confirmation. */
   async setTransactionVersion(transactionVersion: TransactionVersion): Promise<void> {
+    if (this.isDemoShown) await loadViews(this.demo.run);
     if (this.isDemoShown && this.demo.hasStarted) this.panels.protocolToConfirm = transactionVersion;
     else await this.#switchProtocol(transactionVersion);
   }
@@ -254,7 +256,9 @@ export class LabWindow {
   }
 
   /** Opens the Export dialog. The demo and the sandbox export their own run, and the other areas the whole source. */
-  openExport(topics?: readonly string[]): void {
+  async openExport(topics?: readonly string[]): Promise<void> {
+    // An edit before the existing text has loaded would replace it.
+    await loadViews(...this.snapshots.draft.views);
     const { workspace, demo } = this;
     const isRun = workspace === 'sandbox' || (workspace === 'demo' && demo.hasStarted);
     this.snapshots.openDialog(
@@ -282,8 +286,8 @@ export class LabWindow {
   async openSelection(): Promise<void> {
     const selected = this.selection.current;
     if (selected?.kind === 'batch') await this.openBytes(selected);
-    if (selected?.kind === 'transaction') await this.openTransaction(selected.transactionalId);
-    if (selected?.kind === 'epochEntry') await this.openTransaction(selected.transactionalId);
+    if (selected?.kind === 'transaction') this.openTransaction(selected.transactionalId);
+    if (selected?.kind === 'epochEntry') this.openTransaction(selected.transactionalId);
   }
 
   /** Selects a batch in the table of Logs. */
@@ -335,7 +339,7 @@ export class LabWindow {
   openChallenge(id: ChallengeId): void {
     if (this.source.openedId !== undefined) this.source.select(undefined);
     this.goTo('course');
-    this.course.openChallenge(id);
+    void this.course.openChallenge(id);
   }
 
   /** Leaves any opened files and shows a claim in the table of claims. */
@@ -345,10 +349,10 @@ export class LabWindow {
     this.course.showClaims(id);
   }
 
-  async openTransaction(transactionalId: string): Promise<void> {
+  openTransaction(transactionalId: string): void {
     this.goTo('transactions');
     this.selection.select({ kind: 'transaction', transactionalId });
-    await this.attempt(() => this.transactions.show(transactionalId));
+    this.transactions.show(transactionalId);
   }
 
   /** Shows the state records of the selected batch's transaction, if the source has them. The batch stays selected. */
@@ -356,13 +360,13 @@ export class LabWindow {
     const selected = this.selection.current;
     const { batch, transaction } = this.inspected;
     const id = batch?.batch.transactionalId;
-    if (selected === null || !id || !this.transactions.find(id)) return;
-    if (!transaction.isLoaded) await transaction.reload();
-    if (this.selection.current !== selected) return;
+    if (selected === null || !id) return;
+    await loadViews(transaction, this.transactions.list);
+    if (this.selection.current !== selected || !this.transactions.find(id)) return;
     // A copy, because leaving an area clears its default selection.
     this.selection.select({ ...selected });
     this.goTo('transactions');
-    await this.attempt(() => this.transactions.show(id, transaction.value?.coordinator));
+    this.transactions.show(id, transaction.value?.coordinator);
   }
 
   /** Opens the record table of a partition. */

@@ -1,6 +1,7 @@
 /**
  * Measures a built checkout in Electron with the sandbox shown: the CPU use of every OS process with six idle clients and at one
- * transaction per second, and the response time of Kill while `kafka-producer-perf-test` runs. Linux only.
+ * transaction per second, and the response time of Kill while `kafka-producer-perf-test` runs. At that rate it also measures the CPU use
+ * on the Course, and the time to open each area from there. Linux only.
  *
  *   npx tsx test/bench/sandbox-cpu.ts [--checkout DIR] [--kafka-libs DIR] [--seconds 20]
  *
@@ -28,6 +29,11 @@ const LOAD_TOPIC = 'perf-test';
 /** Short, so that the idle measurement ends before the single burst of CPU use that each Node process has after about 30 s. */
 const SETTLE_MS = 3_000;
 const KILLS = 5;
+const OPENINGS = 3;
+/** Long enough for a transaction to outdate the area's views. */
+const AWAY_MS = 1_500;
+/** Each area's key, and an element of its loaded screen. */
+const AREA_CONTENT = { Course: ['1', 'h1'], Demo: ['2', 'figure'], Logs: ['4', '[role=grid] [role=gridcell], main td'], Verify: ['5', 'h1'], Sandbox: ['3', '[role=gridcell]'] } as const;
 /** A button ignores the second click of a double click. */
 const CLICK_INTERVAL_MS = 600;
 const WAIT = { timeout: 60_000, intervals: [250] };
@@ -104,24 +110,41 @@ async function measureCpu(label: string, root: number, callLab: CallLab): Promis
     if (percent !== 0) print(`${percent.toFixed(2).padStart(8)} %  ${getName(pid)}`);
 }
 
-/** Clicks Kill, and returns the time in ms from the input event to the end of the first frame that shows Restart. */
-async function timeKill(page: Page): Promise<number> {
+/** Returns the time in ms from an input event to the end of the first frame in which the expression `condition` is true. */
+async function timeInput(page: Page, event: string, condition: string, input: () => Promise<void>): Promise<number> {
   // A string, because tsx adds a helper to named functions that the page lacks.
-  await page.evaluate(`void (globalThis.killMs = new Promise((resolve) => addEventListener('click', ({ timeStamp }) => {
+  await page.evaluate(`void (globalThis.inputMs = new Promise((resolve) => addEventListener('${event}', ({ timeStamp }) => {
     requestAnimationFrame(function poll() {
-      const names = [...document.querySelectorAll('button')].map((button) => button.ariaLabel ?? button.textContent.trim());
-      if (names.includes('Restart')) setTimeout(() => resolve(performance.now() - timeStamp));
+      if (${condition}) setTimeout(() => resolve(performance.now() - timeStamp));
       else if (performance.now() - timeStamp > ${WAIT.timeout}) resolve(NaN);
       else requestAnimationFrame(poll);
     });
   }, { capture: true, once: true })))`);
+  await input();
+  return page.evaluate('inputMs');
+}
+
+/** Clicks Kill, and returns the time in ms until Restart is shown. */
+async function timeKill(page: Page): Promise<number> {
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toHaveCount(0, WAIT);
   // The selected producer's consumers can also have a Kill button.
-  await page
-    .getByRole('region', { name: /^Producer [A-Z]+,/ })
-    .getByRole('button', { name: 'Kill', exact: true })
-    .click();
-  return page.evaluate('killMs');
+  const kill = page.getByRole('region', { name: /^Producer [A-Z]+,/ }).getByRole('button', { name: 'Kill', exact: true });
+  const hasRestart = `[...document.querySelectorAll('button')].some((button) => (button.ariaLabel ?? button.textContent.trim()) === 'Restart')`;
+  return timeInput(page, 'click', hasRestart, () => kill.click());
+}
+
+/** Prints the time from an area's key to the end of the first frame with its content. It ends in the sandbox. */
+async function measureOpening(page: Page): Promise<void> {
+  for (const [area, [key, selector]] of Object.entries(AREA_CONTENT)) {
+    const timesMs: number[] = [];
+    for (let i = 0; i < OPENINGS; i++) {
+      await new LabPage(page).goTo(area === 'Course' ? 'Demo' : 'Course');
+      await sleep(AWAY_MS);
+      const isOpen = `document.querySelector('main ${selector}') && !document.querySelector('main .loading')`;
+      timesMs.push(await timeInput(page, 'keydown', isOpen, () => page.keyboard.press(key)));
+    }
+    print(`${area} opens in: median ${formatMs(quantile(timesMs, 0.5))} (${timesMs.map(Math.round).join(', ')})`);
+  }
 }
 
 async function measureKill(page: Page, callLab: CallLab, process: string, kafkaLibs: string): Promise<void> {
@@ -169,6 +192,10 @@ try {
   await measureCpu('Six idle clients', root, callLab);
   await callLab('producers.startAuto', { process, count: 3, perSecond: 1 });
   await measureCpu('One transaction per second', root, callLab);
+  await new LabPage(page).goTo('Course');
+  await sleep(SETTLE_MS);
+  await measureCpu('The same on the Course', root, callLab);
+  await measureOpening(page);
   await callLab('producers.stopAuto', { process });
   if (args['kafka-libs'] !== undefined) await measureKill(page, callLab, process, args['kafka-libs']);
   print(`load average ${formatLoadAverage()}`);

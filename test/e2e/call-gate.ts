@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { Page, WebSocketRoute } from '@playwright/test';
 
 /** Delays a page's calls to the lab, so that a test can act while a response is outstanding. */
 export class CallGate {
@@ -6,11 +6,15 @@ export class CallGate {
   readonly sent: string[] = [];
   readonly #held: (() => void)[] = [];
   #heldPrefix: string | undefined;
+  #socket: WebSocketRoute | undefined;
+  #isDisconnected = false;
 
   /** Routes the page's WebSocket through a new gate. Call it before the page loads. */
   static async install(page: Page): Promise<CallGate> {
     const gate = new CallGate();
     await page.routeWebSocket(/\/socket/, (socket) => {
+      if (gate.#isDisconnected) return void socket.close();
+      gate.#socket = socket;
       const server = socket.connectToServer();
       socket.onMessage((message) => {
         gate.sent.push(String(message));
@@ -21,6 +25,21 @@ export class CallGate {
       });
     });
     return gate;
+  }
+
+  /** The names of the calls in `sent`. */
+  get calls(): readonly string[] {
+    return this.sent.flatMap((message) => JSON.parse(message).name ?? []);
+  }
+
+  /** Closes the connection, and rejects new ones until `reconnect`. */
+  async disconnect(): Promise<void> {
+    this.#isDisconnected = true;
+    await this.#socket?.close();
+  }
+
+  reconnect(): void {
+    this.#isDisconnected = false;
   }
 
   get heldCount(): number {

@@ -14,8 +14,8 @@ export interface CursorFollower {
 export interface CursorOptions {
   readonly toRef: (position: Position) => SourceRef;
   readonly listFollowers: () => readonly CursorFollower[];
-  /** Called after the followers have changed, before the page is redrawn. */
-  readonly onMoved: () => void;
+  /** Called with the followers after they have changed, before the page is redrawn. */
+  readonly onMoved: (followers: readonly CursorFollower[]) => void;
 }
 
 /**
@@ -72,8 +72,8 @@ export class Cursor {
       const shows = await prepareFollowers(options, target);
       if (generation !== this.#generation) continue;
       this.#shown = target;
-      for (const show of shows) show();
-      options.onMoved();
+      for (const show of shows.values()) show();
+      options.onMoved([...shows.keys()]);
       // Draw this position before loading the next.
       if (this.#target !== target) await nextFrame();
     }
@@ -85,12 +85,12 @@ export class Cursor {
 async function prepareFollowers(
   { toRef, listFollowers }: CursorOptions,
   position: Position,
-): Promise<readonly (() => void)[]> {
+): Promise<ReadonlyMap<CursorFollower, () => void>> {
   const ref = toRef(position);
   const shows = new Map<CursorFollower, () => void>();
   for (;;) {
-    const pending = listFollowers().filter((follower) => !shows.has(follower));
-    if (pending.length === 0) return [...shows.values()];
+    const pending = [...new Set(listFollowers())].filter((follower) => !shows.has(follower));
+    if (pending.length === 0) return shows;
     await Promise.all(pending.map(async (follower) => shows.set(follower, await follower.prepare(ref))));
   }
 }

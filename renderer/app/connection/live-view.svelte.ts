@@ -1,3 +1,5 @@
+import { untrack } from 'svelte';
+import { createSubscriber } from 'svelte/reactivity';
 import type { Known, UnknownReason } from '#core/base/known.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { CursorFollower } from './cursor.svelte.ts';
@@ -25,18 +27,36 @@ export function toKnown<T>(result: PromiseSettledResult<T>): Known<T> {
   return { is: 'unknown', why: UNKNOWN_REASONS[toLabFailure(result.reason).code] ?? 'failed' };
 }
 
+/** The views that are on screen, each with the function that loads it if that is due. */
+const shownViews = new Map<object, () => void>();
+let hasStarted = false;
+
+/** Lets views load from now on, whenever the window is visible. Call it once the lab is connected. */
+export function startLoading(): void {
+  hasStarted = true;
+  document.addEventListener('visibilitychange', loadDueViews);
+  loadDueViews();
+}
+
+function loadDueViews(): void {
+  for (const loadIfDue of shownViews.values()) loadIfDue();
+}
+
 /**
- * A value loaded from the lab and reloaded when invalidated, at most once per `intervalMs`. Loads never overlap, and an
- * invalidation during a load schedules another. A view that is invalidated continuously, as in auto mode, slows down to
- * one reload per `busyIntervalMs`.
+ * A value from the lab that loads only while it is shown, that is, while a template or an effect reads it. Other code must first call
+ * `loadViews`.
+ *
+ * When invalidated, a shown view reloads at most once per `intervalMs`, or per `busyIntervalMs` if that goes on, as in auto mode. In a
+ * hidden window it waits. Any other view discards its value, so its next reader finds it loading instead of outdated. Loads never overlap.
  */
 export class LiveView<T> {
-  /** Null until the first load has ended. */
-  known: Known<T> | null = $state.raw(null);
   intervalMs: number;
+  /** Whether the value can change without an invalidation, and is therefore discarded as soon as it is not shown. */
+  changesSilently = false;
   /** The number of calls of `reload` and `invalidate` so far. */
   protected requestCount = 0;
 
+  #known: Known<T> | null = $state.raw(null);
   readonly #load: () => Promise<T>;
   readonly #initial: T;
   /** Incremented by `clear`. */
@@ -49,8 +69,22 @@ export class LiveView<T> {
   #busyUntilMs = 0;
   #loadedAtMs = 0;
   #isStale = false;
+  /**
+   * Whether the current value has had a reader. Svelte never unsubscribes a `$derived` that only an event handler has read, but neither
+   * does it evaluate it again.
+   */
+  #wasRead = false;
+  /** The number of commands that wait for the value. */
+  #holdCount = 0;
   #reading: Promise<void> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #subscribe = createSubscriber(() => {
+    shownViews.set(this, () => this.#loadIfDue());
+    return () => {
+      shownViews.delete(this);
+      if (!this.#isNeeded && this.#mayBeOutdated) this.clear();
+    };
+  });
 
   constructor(initial: T, load: () => Promise<T>, intervalMs = 80, busyIntervalMs = 400) {
     this.#initial = initial;
@@ -59,35 +93,73 @@ export class LiveView<T> {
     this.#busyIntervalMs = busyIntervalMs;
   }
 
+  /** Null until a load has ended. */
+  get known(): Known<T> | null {
+    if ($effect.tracking()) {
+      this.#subscribe();
+      this.#wasRead = true;
+      if (this.#known === null) queueMicrotask(() => this.#loadIfDue());
+    }
+    return this.#known;
+  }
+
   /** The loaded value, or the initial one if there is none. */
   get value(): T {
-    return this.known === null || this.known.is === 'unknown' ? this.#initial : this.known.value;
+    const { known } = this;
+    return known === null || known.is === 'unknown' ? this.#initial : known.value;
   }
 
   get isLoaded(): boolean {
-    return this.known !== null && this.known.is !== 'unknown';
+    return (this.known?.is ?? 'unknown') !== 'unknown';
   }
 
-  /** Marks the value as stale and schedules a reload. */
+  /** Whether a template or an effect reads the view. It is not reactive. */
+  get isShown(): boolean {
+    return shownViews.has(this);
+  }
+
+  get #isNeeded(): boolean {
+    return this.isShown || this.#holdCount > 0;
+  }
+
+  get #mayBeOutdated(): boolean {
+    return this.#isStale || refreshFailures.has(this) || (this.changesSilently && !this.isShown);
+  }
+
+  /** Marks the value as outdated. */
   invalidate(): void {
     this.requestCount++;
     this.#isStale = true;
-    if (this.#timer !== undefined || this.#reading !== undefined) return;
-    const nowMs = performance.now();
-    this.#busyUntilMs = Math.max(this.#busyUntilMs, nowMs) + this.#busyIntervalMs;
-    const delayMs = Math.max(this.intervalMs, this.#busyUntilMs - nowMs - BURST_LOADS * this.#busyIntervalMs);
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      void this.reload();
-    }, delayMs);
+    if (this.#isNeeded) this.#schedule();
+    else this.clear();
   }
 
-  /** Restores the initial value and abandons a load in progress. */
+  /** Like `invalidate`, but without the delay. For a shown view, it resolves when a load that began after this call is done. */
+  async reload(): Promise<void> {
+    this.requestCount++;
+    while (this.#isNeeded && this.#reading !== undefined) await this.#reading;
+    if (this.#isNeeded) await this.#startReading();
+    else this.clear();
+  }
+
+  /** Brings the value up to date, and keeps it until the returned function is called. Never rejects. Use `loadViews`. */
+  async hold(): Promise<() => void> {
+    this.#holdCount++;
+    if (this.#mayBeOutdated) await this.reload();
+    else await this.#reading;
+    while (this.#known === null) await (this.#reading ?? this.#startReading());
+    return () => this.#holdCount--;
+  }
+
+  /** Restores the initial value and abandons a load in progress. A shown view then loads again. */
   clear(): void {
     this.#generation++;
     this.#reading = undefined;
-    this.known = null;
+    this.#isStale = false;
     refreshFailures.delete(this);
+    // Readers rerun only if the value changes.
+    if (untrack(() => this.#known) !== null) this.#set(null);
+    else if (this.isShown) queueMicrotask(() => this.#loadIfDue());
   }
 
   /** Discards the value and any load in progress, and shows the result of another load. */
@@ -96,37 +168,64 @@ export class LiveView<T> {
     this.#show(result);
   }
 
-  /** Resolves when a read that began after this call is done. */
-  async reload(): Promise<void> {
-    this.requestCount++;
-    while (this.#reading !== undefined) await this.#reading;
-    const reading = this.#read();
-    this.#reading = reading;
-    await reading;
-    if (this.#reading !== reading) return;
-    this.#reading = undefined;
-    if (this.#isStale) this.invalidate();
+  #schedule(): void {
+    if (this.#timer !== undefined || this.#reading !== undefined) return;
+    const nowMs = performance.now();
+    this.#busyUntilMs = Math.max(this.#busyUntilMs, nowMs) + this.#busyIntervalMs;
+    const delayMs = Math.max(this.intervalMs, this.#busyUntilMs - nowMs - BURST_LOADS * this.#busyIntervalMs);
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      this.#loadIfDue();
+    }, delayMs);
   }
 
-  async #read(): Promise<void> {
+  #loadIfDue(): void {
+    if (this.#reading !== undefined || (this.#known !== null && !this.#isStale)) return;
+    if (this.#holdCount > 0) void this.#startReading();
+    else if (!this.isShown || !this.#wasRead) this.#set(null);
+    else if (hasStarted && document.visibilityState === 'visible') void this.#startReading();
+  }
+
+  #startReading(): Promise<void> {
     this.#isStale = false;
     const generation = this.#generation;
-    const [result] = await Promise.allSettled([this.#load()]);
-    if (generation === this.#generation) this.#show(result);
+    this.#reading = Promise.allSettled([untrack(this.#load)]).then(([result]) => {
+      if (generation !== this.#generation) return;
+      this.#reading = undefined;
+      this.#show(result);
+      if (this.#isStale) this.#schedule();
+    });
+    return this.#reading;
   }
 
-  /** Reports an unexpected failure, and keeps any previous value as stale. */
+  /** Reports an unexpected failure unless the view's readers are gone, and keeps any previous value as stale. */
   #show(result: PromiseSettledResult<T>): void {
-    let known = toKnown(result);
-    if (result.status === 'rejected' && known.is === 'unknown' && known.why === 'failed') {
-      refreshFailures.set(this, { error: result.reason, retry: () => this.reload() });
-      if (this.isLoaded) known = { is: 'stale', value: this.value, asOfMs: this.#loadedAtMs };
-    } else {
+    const known = toKnown(result);
+    if (result.status === 'fulfilled' || known.is !== 'unknown' || known.why !== 'failed') {
       refreshFailures.delete(this);
       this.#loadedAtMs = Date.now();
-    }
-    this.known = known;
+      this.#set(known);
+    } else if (this.#isNeeded) {
+      refreshFailures.set(this, { error: result.reason, retry: () => this.reload() });
+      this.#set(this.isLoaded ? { is: 'stale', value: this.value, asOfMs: this.#loadedAtMs } : known);
+    } else this.clear();
   }
+
+  #set(known: Known<T> | null): void {
+    this.#wasRead = false;
+    this.#known = known;
+  }
+}
+
+/** Brings views up to date for a command, which can then read them until it awaits anything else. A failed view has its initial or stale value. */
+export async function loadViews(...views: readonly LiveView<unknown>[]): Promise<void> {
+  for (const release of await Promise.all(views.map((view) => view.hold()))) release();
+}
+
+/** Returns the state of the first view, or null while any of them loads. Their readers then appear together, without initial values. */
+export function combineKnown(...views: readonly LiveView<unknown>[]): Known<unknown> | null {
+  const states = views.map(({ known }) => known);
+  return states.includes(null) ? null : (states[0] ?? null);
 }
 
 /** A `LiveView` that is a function of the source and the position. */

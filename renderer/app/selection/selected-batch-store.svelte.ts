@@ -3,7 +3,6 @@ import { isSamePartition, type TopicPartition } from '#core/base/topic-partition
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { BatchTransactionView } from '#core/inspect/views/transaction-views.ts';
 import type { OffsetSpan } from '#core/lab-api/views/disk-views.ts';
-import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { LogsStore } from '../../features/logs/logs-store.svelte.ts';
 import { isLoadedAround } from '../../features/logs/paging/batch-slices.ts';
 import type { LabStore } from '../../features/processes/lab-store.svelte.ts';
@@ -78,7 +77,6 @@ export class SelectedBatchStore {
           this.transaction.clear();
           search.abort();
           search = new AbortController();
-          void this.transaction.reload();
         });
       });
     });
@@ -195,9 +193,8 @@ export class SelectedBatchStore {
   }
 
   #findBatch(ref: BatchRef): BatchView | null {
-    const lane: LaneView | undefined = this.#labStore.lanes.value.find(
-      (candidate) => this.#source.isLive && isSamePartition(candidate, ref),
-    );
+    const lanes = this.#source.isLive ? this.#labStore.lanes.value : [];
+    const lane = lanes.find((candidate) => isSamePartition(candidate, ref));
     const { open } = this.#logs;
     const isOpen = open !== null && isSamePartition(open, ref);
     const known = [...(lane?.batches ?? []), ...(isOpen ? this.#logs.batches : [])];

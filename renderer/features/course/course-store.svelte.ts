@@ -14,7 +14,7 @@ import type { CourseProgress, LessonProgress, LessonView } from '#core/lab-api/v
 import type { CourseText } from '#core/lab-api/views/scenario-text.ts';
 import type { ClaimId, ScenariosView } from '#core/lab-api/views/scenario-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, loadViews } from '../../app/connection/live-view.svelte.ts';
 import { ChallengeStore } from '../challenge/challenge-store.svelte.ts';
 import { LessonStore } from './lesson/lesson-store.svelte.ts';
 
@@ -65,6 +65,7 @@ export class CourseStore {
     this.lessons = new LiveView<readonly LessonView[]>([], () => session.call('lessons.list', null));
     this.challenges = new LiveView<readonly ChallengeView[]>([], () => session.call('challenges.list', null));
     this.progress = new LiveView<CourseProgress>({}, () => session.call('lessons.progress', null));
+    this.progress.changesSilently = true;
     this.claimText = new LiveView<CourseText | null>(null, () => session.call('scenarios.text', null));
     this.scenarios = new LiveView<ScenariosView | null>(
       null,
@@ -115,7 +116,7 @@ export class CourseStore {
   }
 
   /** Leaves any other page for a chapter's, and cancels a lesson that is still running. */
-  showChapter(chapter = this.chapter): void {
+  showChapter(chapter = this.#chapter): void {
     this.lesson?.cancel();
     this.lesson = null;
     this.challenge = null;
@@ -125,6 +126,7 @@ export class CourseStore {
 
   /** Opens and runs a lesson. Does nothing if this version has none with that ID. */
   async open(id: string): Promise<void> {
+    await loadViews(this.lessons);
     const view = this.findLesson(id);
     if (view === undefined) return;
     this.showChapter(findChapter(view.id));
@@ -146,7 +148,8 @@ export class CourseStore {
   }
 
   /** Opens a challenge where the learner left it. Does nothing if this version has none with that ID. */
-  openChallenge(id: string): void {
+  async openChallenge(id: string): Promise<void> {
+    await loadViews(this.challenges, this.progress);
     const view = this.challenges.value.find((challenge) => challenge.id === id);
     if (view === undefined) return;
     this.showChapter(view.chapter);
@@ -183,7 +186,7 @@ export class CourseStore {
   /** Opens the chapter's next unsolved challenge or, if there is none, the next chapter or the last page. */
   continueChapter(): void {
     const next = CHAPTER_IDS[CHAPTER_IDS.indexOf(this.chapter) + 1];
-    if (this.nextChallenge) this.openChallenge(this.nextChallenge.id);
+    if (this.nextChallenge) void this.openChallenge(this.nextChallenge.id);
     else if (next) this.showChapter(next);
     else this.showEnding();
   }

@@ -21,7 +21,7 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
   });
   const predict = (option: number) => () => course.lesson?.predict(option);
   const restore = async (): Promise<void> => {
-    if (savedView?.challenge !== undefined) course.openChallenge(savedView.challenge);
+    if (savedView?.challenge !== undefined) await course.openChallenge(savedView.challenge);
     if (savedView?.lesson === undefined || !source.capabilities.isBuiltIn) return;
     await course.restore(savedView.lesson);
   };
@@ -58,12 +58,11 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
 };
 
 function searchChallenges(labWindow: LabWindow, text: Translator, query: string) {
-  if (query === '') return [];
   const entries = labWindow.course.challenges.value.map((challenge) => ({
     title: `${text.t('challenge.name')}: ${challenge.text[text.language].title}`,
     hint: text.t(`chapter.${challenge.chapter}`),
     icon: Flag,
     run: () => labWindow.openChallenge(challenge.id),
   }));
-  return findMatches(query, entries);
+  return query === '' ? [] : findMatches(query, entries);
 }

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { toDemoNarration } from '#core/lab-api/views/story-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
@@ -25,11 +24,6 @@
   const { demo, panels, selection } = useLabWindow();
   const text = useText();
   const view = $derived(demo.view);
-
-  onMount(() => {
-    void demo.live.reload();
-    void demo.past.reload();
-  });
 </script>
 
 {#if view}

@@ -10,7 +10,7 @@ import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { type Scene, toDemoFigure } from '#core/lab-api/views/story-views.ts';
 import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView, SourceView, toKnown } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, loadViews, SourceView, toKnown } from '../../app/connection/live-view.svelte.ts';
 import type { SelectedItem, SelectionStore } from '../../app/selection/selection-store.svelte.ts';
 import type { LabStore } from '../processes/lab-store.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
@@ -24,8 +24,8 @@ export type DemoPrimaryAction =
   | { readonly kind: 'act'; readonly action: DemoAction }
   | { readonly kind: 'forward' | 'inspect' | 'wait' | 'end' | 'startOver' };
 
-/** The figure comes from one query, so that no card shows an effect before the log shows its cause. It is null on other screens. */
-type DrawnDemo = DemoView & { readonly scene: Known<Scene> | null };
+/** The figure comes from one query, so that no card shows an effect before the log shows its cause. */
+type DrawnDemo = DemoView & { readonly scene: Known<Scene> };
 
 interface DemoDependencies {
   readonly isDemoShown: boolean;
@@ -40,7 +40,9 @@ interface DemoDependencies {
 /** Holds the demo's state in the present and at the cursor, and the user's prediction. */
 export class DemoStore {
   readonly live: LiveView<DrawnDemo | null>;
-  /** The demo at an earlier position. Null in the present and on other screens. */
+  /** The present for other screens, which need no figure. */
+  readonly summary: LiveView<DemoView | null>;
+  /** The demo at an earlier position. Null in the present. */
   readonly past: SourceView<DrawnDemo | null>;
   /** The error of the last call, such as a process that could not be spawned. */
   failure: LabFailure | null = $state.raw(null);
@@ -54,18 +56,21 @@ export class DemoStore {
 
   constructor(dependencies: DemoDependencies) {
     this.#dependencies = dependencies;
+    // `demo.describe` reads the broker's settings, so on a remote cluster it waits until the demo is shown.
+    this.summary = new LiveView(null, async () => (dependencies.session.isRemote ? null : this.#describe()));
+    let startedAtMs: number | null | undefined;
     this.live = new LiveView<DrawnDemo | null>(null, async () => {
-      const { isRemote, isReadOnly } = dependencies.session;
-      // `demo.describe` reads the broker's settings, so on a remote cluster it is deferred until the demo is shown.
-      if (isReadOnly || (isRemote && !dependencies.isDemoShown)) return null;
+      if (dependencies.session.isReadOnly) return null;
       const value = await this.#describe();
       // Detect a new run by its start time, because another window may have started it.
-      if (value?.startedAtMs !== this.live.value?.startedAtMs) this.prediction = null;
+      if (value?.startedAtMs !== startedAtMs) this.prediction = null;
+      startedAtMs = value?.startedAtMs;
       return value && this.#addScene(value);
     });
     this.past = new SourceView<DrawnDemo | null>(dependencies.source.cluster, null, async ({ at }) => {
-      const isInRun = at !== undefined && at >= (this.live.value?.steps[0]?.seq ?? Infinity);
-      if (!isInRun || !dependencies.isDemoShown) return null;
+      if (at === undefined) return null;
+      await loadViews(this.live);
+      if (at < (this.live.value?.steps[0]?.seq ?? Infinity)) return null;
       return this.#addScene((await dependencies.session.call('demo.describe', { at })).value, at);
     });
   }
@@ -84,8 +89,7 @@ export class DemoStore {
   }
 
   async #addScene(view: DemoView, at?: number): Promise<DrawnDemo> {
-    const { session, isDemoShown } = this.#dependencies;
-    if (!isDemoShown) return { ...view, scene: null };
+    const { session } = this.#dependencies;
     const [result] = await Promise.allSettled([
       session.call('story.scene', { figure: toDemoFigure(view), at }),
     ]);
@@ -94,7 +98,14 @@ export class DemoStore {
 
   /** The view on screen; null until it has loaded. */
   get view(): DrawnDemo | null {
-    return this.#dependencies.cursor.shown === null ? this.live.value : this.past.value;
+    // Read both, so that the cursor loads either before it moves.
+    const [live, past] = [this.live.value, this.past.value];
+    return this.#dependencies.cursor.shown === null ? live : past;
+  }
+
+  /** The view that identifies the latest run. */
+  get run(): LiveView<Pick<DemoView, 'startedAtMs' | 'situation'> | null> {
+    return this.#dependencies.isDemoShown ? this.live : this.summary;
   }
 
   /** The figure of `view`, if it is known. */
@@ -124,7 +135,7 @@ export class DemoStore {
 
   /** True once there is a run that starting over would discard. */
   get hasStarted(): boolean {
-    return this.live.value !== null && this.live.value.situation !== 'ready';
+    return (this.run.value?.situation ?? 'ready') !== 'ready';
   }
 
   get isBusy(): boolean {
@@ -138,6 +149,7 @@ export class DemoStore {
     const action = chooseAction(view, 'pause') ?? view.actions.find(({ kind }) => kind === 'compare');
     if (action !== undefined) return { kind: 'act', action };
     if (view.situation === 'compared') return { kind: 'end' };
+    if (this.#dependencies.labStore.lanes.known === null) return { kind: 'wait' };
     return { kind: this.outcome ? 'inspect' : 'startOver' };
   }
 
@@ -233,7 +245,9 @@ export class DemoStore {
     const { situation, values, processIds } = this.view;
     if (!['rejected', 'compared', 'recovered'].includes(situation)) return undefined;
     const { topic, producer, abortOffset: offset } = values;
-    const lane = this.#dependencies.labStore.lanes.value.find((each) => each.topic === topic);
+    const { lanes } = this.#dependencies.labStore;
+    if (lanes.known === null) return undefined;
+    const lane = lanes.value.find((each) => each.topic === topic);
     const write = lane?.rejectedWrites.findLast(({ processId }) => processId === processIds[producer]);
     if (situation !== 'recovered' && write !== undefined)
       return { kind: 'rejectedWrite', topic, partition: 0, id: write.id };

@@ -25,6 +25,7 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
     },
     views: [
       { view: demo.live, invalidatedBy: ['demo', 'process', 'txn', 'group', 'produce', 'log', 'topic'] },
+      { view: demo.summary, invalidatedBy: ['demo', 'topic'] },
       { view: demo.past },
     ],
     commands: () =>

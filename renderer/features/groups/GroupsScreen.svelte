@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The Groups area: the consumer groups, and the members and offsets of one of them. */
 
-  import { onMount } from 'svelte';
   import type { GroupMemberView, GroupView } from '#core/lab-api/views/group-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -48,8 +47,6 @@
       createMonoColumn(t('groups.memberId'), ({ memberId }: GroupMemberView) => memberId, { isDim: true }),
     ];
   });
-
-  onMount(() => void store.live.reload());
 </script>
 
 <ScreenHeader title={t('area.groups')} />

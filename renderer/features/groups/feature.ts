@@ -12,23 +12,14 @@ export const createGroupsFeature: FeatureFactory = ({ session, source }, { t }) 
       icon: Users,
       screen: withProps(GroupsScreen, { store }),
       whyUnavailable: () =>
-        store.live.value.isOffsetsTopicMissing
+        store.wasOffsetsTopicMissing && store.live.value.isOffsetsTopicMissing
           ? t('source.lacksTopic', { topic: '__consumer_offsets', kind: source.kind })
           : undefined,
     },
     // A heartbeat can change an assignment without changing the group's state.
     views: [
-      {
-        view: store.live,
-
-        // Keep loading the view while the Groups area is unavailable, to detect when it becomes available.
-        get area() {
-          return store.live.value.isOffsetsTopicMissing ? undefined : 'groups';
-        },
-
-        followsSource: true,
-        invalidatedBy: ['group', 'log', 'topic', 'frame', 'idle'],
-      },
+      { view: store.live, followsSource: true, invalidatedBy: ['group', 'log', 'topic', 'frame', 'idle'] },
     ],
+    onSourceChanged: () => (store.wasOffsetsTopicMissing = false),
   };
 };

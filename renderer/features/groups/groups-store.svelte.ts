@@ -18,6 +18,8 @@ interface Groups {
 /** Holds the consumer groups and the lag of one of them. */
 export class GroupsStore {
   readonly live: SourceView<Groups>;
+  /** The result of the last load. The area's tab reads `live` only if this is set, because a load can scan the whole topic. */
+  wasOffsetsTopicMissing = $state(false);
   #groupId: string | undefined;
 
   constructor(session: LabSession, source: SourceStore) {
@@ -36,6 +38,7 @@ export class GroupsStore {
 
   async #load(session: LabSession, ref: SourceRef): Promise<Groups> {
     const groups = await session.call('groups.list', ref);
+    this.wasOffsetsTopicMissing = groups === null;
     if (groups === null) return { groups: [], lag: [], isOffsetsTopicMissing: true };
     const shown = groups.find(({ groupId }) => groupId === this.#groupId) ?? groups[0];
     this.#groupId = ref.at === undefined ? shown?.groupId : this.#groupId;

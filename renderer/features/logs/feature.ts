@@ -3,6 +3,7 @@ import Logs from '@lucide/svelte/icons/logs';
 import TextSearch from '@lucide/svelte/icons/text-search';
 import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
 import { type LabEventBatch, listCleanedLogs, listDeletedTopics } from '../../app/connection/event-batch.ts';
+import { loadViews } from '../../app/connection/live-view.svelte.ts';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import BatchDetails from './inspector/BatchDetails.svelte';
@@ -40,9 +41,10 @@ export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
   }
 
   /** Opens the record table of the selected lane, or of the first lane. */
-  function openLane(): void {
+  async function openLane(): Promise<void> {
+    if (selection.current?.kind !== 'batch') await loadViews(labStore.lanes);
     const lane = selection.current?.kind === 'batch' ? selection.current : labStore.lanes.value[0];
-    if (lane !== undefined) void labWindow.openTable(lane);
+    if (lane !== undefined) await labWindow.openTable(lane);
   }
 
   function forgetTopic(topic: string): void {

@@ -4,9 +4,10 @@ import { isSamePartition, type TopicPartition } from '#core/base/topic-partition
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { CursorFollower } from '../../app/connection/cursor.svelte.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView, toKnown } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, loadViews, toKnown } from '../../app/connection/live-view.svelte.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { FilteredLog } from './paging/filtered-log.svelte.ts';
@@ -58,8 +59,10 @@ export class LogsStore implements CursorFollower {
 
   readonly #session: LabSession;
   readonly #source: SourceStore;
+  readonly #isTableShown: () => boolean;
 
-  constructor(session: LabSession, source: SourceStore) {
+  constructor(session: LabSession, source: SourceStore, isTableShown: () => boolean) {
+    this.#isTableShown = isTableShown;
     this.#session = session;
     this.#source = source;
     this.partitions = new LiveView<readonly SourcePartitionView[]>(
@@ -124,12 +127,14 @@ export class LogsStore implements CursorFollower {
     void this.scroll.reloadInPlace();
   }
 
+  /** `partition`, or null in other areas, where the table keeps its position but has no rows. */
+  readonly #shown = $derived.by(() => (this.#isTableShown() ? this.partition : null));
   /** A refresh trigger, because compaction changes a log's size but not its offset range. */
-  readonly #sizeBytes = $derived(this.partition?.sizeBytes);
+  readonly #sizeBytes = $derived(this.#shown?.sizeBytes);
   /** A refresh trigger, because a directory's transactional IDs can load after its first page of records. */
   readonly #knownProducerCount = $derived.by(() => this.#source.view?.knownProducerCount);
-  readonly #logStart = $derived(this.partition?.logStartOffset ?? 0);
-  readonly #logEnd = $derived(this.partition?.logEndOffset ?? 0);
+  readonly #logStart = $derived(this.#shown?.logStartOffset ?? 0);
+  readonly #logEnd = $derived(this.#shown?.logEndOffset ?? 0);
   /**
    * Derived from the two offsets so that it changes only when they do. The partition object is replaced after an append
    * to any partition.
@@ -138,14 +143,14 @@ export class LogsStore implements CursorFollower {
 
   /** The last stable offset if it is below the log end, otherwise null. */
   readonly #blockingLso: number | null = $derived.by(() => {
-    const { partition } = this;
+    const partition = this.#shown;
     if (partition === null || partition.lastStableOffset >= partition.logEndOffset) return null;
     return partition.lastStableOffset;
   });
 
   /** Batches of the open partition that are in memory, newest first; with the unit `batches`, without their records. */
   readonly batches = $derived.by(() =>
-    this.isFiltering ? this.filtered.batches.value : this.scroll.batches,
+    this.isFiltering && this.#shown ? this.filtered.batches.value : this.scroll.batches,
   );
 
   /** Rows that pass the filter, in the order of the table. */
@@ -169,21 +174,24 @@ export class LogsStore implements CursorFollower {
   /** Makes Logs open on a topic, instead of another topic that is open. An internal topic stays, because it concerns them all. */
   preferTopic(topic: string | undefined): void {
     this.preferredTopic = topic;
-    if (topic !== undefined && this.open && this.open.topic !== topic && !this.partition?.isInternal)
+    if (topic !== undefined && this.open && this.open.topic !== topic && !isInternalTopic(this.open.topic))
       void this.#show(null);
   }
 
-  /** Opens a partition. Does nothing if it is already open. */
+  /** Opens a partition. Keeps the position if it is already open. */
   async openPartition(ref: TopicPartition): Promise<void> {
-    if (this.open !== null && isSamePartition(this.open, ref)) return;
+    if (this.open !== null && isSamePartition(this.open, ref)) {
+      if (this.partition === null) await loadViews(this.partitions);
+      return;
+    }
     const { topic, partition } = ref;
     const reading = this.#show({ topic, partition });
     if (this.partition === null) {
-      await this.partitions.reload();
+      // The partition may have been created just now.
+      if (this.partitions.isLoaded) this.partitions.invalidate();
+      await loadViews(this.partitions);
       await this.#reload();
-      return;
-    }
-    await Promise.all([reading, this.isFiltering ? this.filtered.batches.reload() : null]);
+    } else await reading;
   }
 
   /** Shows the bytes of a file that belongs to no partition. */
@@ -206,8 +214,8 @@ export class LogsStore implements CursorFollower {
 
   /** Loads the partitions, and the visible rows of the open one. */
   async prepare(ref: SourceRef): Promise<() => void> {
-    const [result] = await Promise.allSettled([this.#readPartitions(ref)]);
-    const partitions = result.status === 'fulfilled' ? result.value : [];
+    const [result] = await Promise.allSettled(this.partitions.isShown ? [this.#readPartitions(ref)] : []);
+    const partitions = result?.status === 'fulfilled' && this.#isTableShown() ? result.value : [];
     const { open } = this;
     const partition = partitions.find(
       (view) => open !== null && isSamePartition(view, open) && !view.isOffline,
@@ -219,11 +227,13 @@ export class LogsStore implements CursorFollower {
       .catch(() => undefined);
     return () => {
       const before = this.#findHexBatch();
-      this.partitions.replace(result);
+      if (result) this.partitions.replace(result);
+      else this.partitions.clear();
       if (showRows !== undefined && this.open === open) showRows();
       else void this.scroll.restart();
+      // The user may have opened Logs during the move.
+      if (partition === undefined) void this.scroll.refresh();
       this.filtered.clear();
-      if (this.isFiltering) void this.filtered.batches.reload();
       // Files and the offset summary can be read only in the present, and after a truncation an offset has another batch.
       const after = this.#findHexBatch();
       if (after === undefined || after.leaderEpoch !== before?.leaderEpoch) this.#clearBytes();

@@ -16,6 +16,7 @@
   const demoTopic = $derived(demo.hasStarted ? demo.view?.values.topic : undefined);
 
   $effect(() => {
+    if (labWindow.area === 'sandbox' && sandbox.known === null) return;
     const topic = labWindow.area === 'demo' ? demoTopic : sandbox.topic?.name;
     untrack(() => logs.preferTopic(topic));
   });

@@ -7,7 +7,7 @@ import type {
 import type { SystemView } from '#core/lab-api/views/system-views.ts';
 import type { OwnershipView } from '#core/lab-api/workspace.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
-import { SourceView } from '../../app/connection/live-view.svelte.ts';
+import { loadViews, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 /** A process command that takes no arguments. */
@@ -58,7 +58,7 @@ export class LabStore {
     this.lanes = new SourceView(cluster, [], async (ref) => {
       const recordsMax = this.autoProducers.length > 0 ? AUTO_LANE_RECORDS : LANE_RECORDS;
       const { seq, value } = await session.call('lanes.list', { ...ref, topics: [], recordsMax });
-      const system = this.system.value;
+      const system = this.system.isShown ? this.system.value : null;
       // A record must not be drawn before the message that carried it is known. Under load, links have rates and nothing travels.
       if (ref.at === undefined && system && seq > system.seq && !system.links.some(({ rate }) => rate))
         await this.system.reload();
@@ -87,7 +87,7 @@ export class LabStore {
     return name.startsWith(prefix) ? name : prefix + name;
   }
 
-  /** Returns the first unused ID among `name-1`, `name-2`, …, so that a new producer fences no other by accident. */
+  /** Returns the first unused ID among `name-1`, `name-2`, …, so that a new producer fences no other by accident. Load `ownership` first. */
   suggestTransactionalId(service: string): string {
     const name = this.suggestName(service);
     const used = new Set([
@@ -111,6 +111,7 @@ export class LabStore {
     ]);
     await this.reloadClients();
     if (result.status === 'fulfilled') return;
+    await loadViews(this.processes);
     const { workspace, timedOutCall, fatalException } = this.findProcess(processId) ?? {};
     const { code, exception } = toLabFailure(result.reason);
     const isShown = code === 'PROCESS_ENDED' || timedOutCall === action || fatalException === exception;

@@ -26,7 +26,6 @@ export const createRequestsFeature: FeatureFactory = ({ session, source }, { t }
     views: [
       {
         view: store.list,
-        area: 'requests',
         followsSource: true,
         get invalidatedBy() {
           return store.isChanging ? (['frame', 'idle', 'fault'] as const) : [];

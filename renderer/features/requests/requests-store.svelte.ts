@@ -61,8 +61,9 @@ export class RequestsStore {
   }
 
   follow(): void {
+    if (!this.isPaused) return;
     this.filter = { ...this.filter, untilFrame: null };
-    void this.list.reload();
+    this.list.clear();
   }
 
   /** Shows the matches that precede the listed ones. */

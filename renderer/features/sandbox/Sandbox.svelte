@@ -23,7 +23,7 @@
 </script>
 
 <h1 class="sr-only">{text.t('area.sandbox')}</h1>
-<KnownContent known={(labStore.processes.isLoaded ? labStore.system : labStore.processes).known}>
+<KnownContent known={sandbox.known}>
   <Headline>
     <BackToLesson />
     <Button disabled={cursor.isPast} onclick={() => (recipes.isListOpen = true)}

@@ -22,7 +22,6 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
     labWindow.openLab('sandbox');
     // The suggested names must be unused in the present.
     await labWindow.cursor.moveTo(null);
-    await labWindow.labStore.reloadClients();
     if (!labWindow.session.isReadOnly) await sandbox.addProducer();
   }
 

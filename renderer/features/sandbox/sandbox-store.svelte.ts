@@ -3,11 +3,12 @@ import { SvelteSet } from 'svelte/reactivity';
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import { EXTERNAL_CLIENTS_MAX, isExternalProcess } from '#core/base/external-process.ts';
 import { findFreeName } from '#core/base/free-name.ts';
+import type { Known } from '#core/base/known.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type { ConsumerSettings, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { HeadlineView, MomentName } from '#core/lab-api/views/moment-views.ts';
-import { SourceView } from '../../app/connection/live-view.svelte.ts';
+import { combineKnown, loadViews, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { Guarantee } from '../../drawings/system/guarantee.ts';
 import { sendTombstone } from './next/sandbox-action.ts';
@@ -57,13 +58,30 @@ export class SandboxStore {
       [],
       async (ref) => (await session.call('clients.external', ref)).value,
     );
-    this.headline = new SourceView<HeadlineView>(source.cluster, { moment: null, condition: null }, (ref) =>
-      session.call('story.headline', { ...ref, isLive: ref.at === undefined }),
+    let expiresAtMs: number | undefined = $state();
+    this.headline = new SourceView<HeadlineView>(
+      source.cluster,
+      { moment: null, condition: null },
+      async (ref) => {
+        const headline = await session.call('story.headline', { ...ref, isLive: ref.at === undefined });
+        expiresAtMs = headline.untilMs;
+        return headline;
+      },
     );
     $effect(() => {
-      const { untilMs } = this.headline.value;
-      if (untilMs !== undefined && labWindow.ticker.nowMs >= untilMs) this.headline.invalidate();
+      if (expiresAtMs === undefined || labWindow.ticker.nowMs < expiresAtMs) return;
+      expiresAtMs = undefined;
+      this.headline.invalidate();
     });
+  }
+
+  /** The state of the screen's views. */
+  get known(): Known<unknown> | null {
+    const { processes, system, lanes, sandboxTopics } = this.#labWindow.labStore;
+    // The lanes load at the same time, but on a remote cluster they can take much longer.
+    void lanes.known;
+    const known = combineKnown(system, processes, sandboxTopics, this.externalClients, this.headline);
+    return processes.isLoaded ? known : processes.known;
   }
 
   /** The headline's second line. */
@@ -122,7 +140,7 @@ export class SandboxStore {
     const clientTopic = this.process?.settings.topic ?? this.external?.topics.at(-1);
     const topic =
       find(this.selectedTopicName) ?? find(clientTopic) ?? find(this.#lastShownTopic) ?? topics[0];
-    this.#lastShownTopic = topic?.name;
+    this.#lastShownTopic = topic?.name ?? this.#lastShownTopic;
     return topic;
   });
 
@@ -206,6 +224,20 @@ export class SandboxStore {
     );
   }
 
+  /** Loads the names that are in use. Call it before a method that suggests a name. */
+  loadNames(): Promise<void> {
+    const { processes, sandboxTopics, ownership } = this.#labWindow.labStore;
+    return loadViews(processes, sandboxTopics, ownership, this.externalClients);
+  }
+
+  /** Opens the dialog that configures a process or, without one, starts a producer. */
+  async openProducerDialog(process?: Pick<ProcessView, 'id' | 'settings'>): Promise<void> {
+    await this.loadNames();
+    this.producerDialog = process
+      ? { settings: process.settings, processId: process.id }
+      : { settings: this.suggestSettings() };
+  }
+
   /** Returns the settings of a new producer: an unused name, and the topic on screen or the selected processor's input. */
   suggestSettings(guarantee: Guarantee = 'transactional'): ProducerSettings {
     const { labStore } = this.#labWindow;
@@ -250,6 +282,7 @@ export class SandboxStore {
     if (this.isAdding) return;
     this.isAdding = true;
     await this.#labWindow.attempt(async () => {
+      await this.loadNames();
       const process = await start();
       await this.#labWindow.labStore.reloadClients();
       this.selectClient(process);

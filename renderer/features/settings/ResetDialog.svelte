@@ -44,7 +44,13 @@
     <Button disabled={isResetting} onclick={() => (panels.isResetOpen = false)}
       >{text.t('action.cancel')}</Button
     >
-    <Button kind="danger" isBusy={isResetting} onclick={() => void reset()}>{text.t('reset.confirm')}</Button>
+    <Button
+      kind="danger"
+      disabled={labStore.sandboxTopics.known === null}
+      isBusy={isResetting}
+      onclick={() => void reset()}
+      >{text.t('reset.confirm')}</Button
+    >
   {/snippet}
 </Dialog>
 

@@ -19,6 +19,7 @@ export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => {
       { view: draft.topics, invalidatedBy: ['topic'] },
       { view: draft.original, followsSource: true },
     ],
+    onLoaded: () => draft.retrySaving(),
     onSourceChanged: () => snapshots.clear(),
     inspector: { archive: () => ({ component: ArchiveDetails }) },
     commands() {

@@ -13,7 +13,7 @@ import {
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, loadViews } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { downloadFile } from './file-transfer.ts';
 import { type DraftDependencies, DraftStore } from './notes/draft-store.svelte.ts';
@@ -45,7 +45,6 @@ export interface TimeRangeInputs {
 
 /** The state of the Export dialog, and the saving of parts of a log. */
 export class SnapshotsStore {
-  /** Like `names`, it is null while the dialog is closed. */
   readonly plan: LiveView<SnapshotPlanView | null>;
   readonly names: LiveView<ExportedNamesView | null>;
   readonly draft: DraftStore;
@@ -185,7 +184,6 @@ export class SnapshotsStore {
     this.exportJob.clearResult();
     void this.plan.reload();
     this.clearNames();
-    void this.names.reload();
   }
 
   /** Discards the listed names, and cancels the scan for them. */
@@ -202,9 +200,11 @@ export class SnapshotsStore {
   async export(name: string): Promise<ExportedFileView | null> {
     this.draft.finishEditing();
     const { current, text } = this.draft;
+    // Files count their times from the first recorded event.
+    if (this.#source.openedId !== undefined) await loadViews(this.#dependencies.timeline.view);
     const { runStartMs } = this.#dependencies;
     const input = {
-      ...this.#buildSelection(),
+      ...(await this.#buildSelection()),
       format: this.format,
       redact: this.isRedacted,
       originMs: Number.isSafeInteger(runStartMs) && runStartMs >= 0 ? runStartMs : undefined,
@@ -219,7 +219,8 @@ export class SnapshotsStore {
       (control) => this.#session.call('snapshots.export', { ...input, path }, control),
       name,
     );
-    if (written?.checks.every(({ check }) => check !== 'notesOmitted')) this.draft.markExported(current);
+    if (written?.checks.every(({ check }) => check !== 'notesOmitted'))
+      await this.draft.markExported(current);
     if (input.source === this.#source.id) this.exportedFile = written;
     return written;
   }
@@ -266,11 +267,14 @@ export class SnapshotsStore {
     return (await desktop.chooseTarget(name)) ?? undefined;
   }
 
-  #buildSelection(): SnapshotSelection & {
-    readonly source: string | undefined;
-    readonly run: ExportedRun | undefined;
-  } {
+  async #buildSelection(): Promise<
+    SnapshotSelection & {
+      readonly source: string | undefined;
+      readonly run: ExportedRun | undefined;
+    }
+  > {
     const { timeRange } = this;
+    if (timeRange.kind === 'last') await loadViews(this.#source.time);
     const bounds = timeRange.kind === 'between' ? timeRange : { fromMs: null, toMs: null };
     return {
       source: this.#source.id,
@@ -286,21 +290,17 @@ export class SnapshotsStore {
     };
   }
 
-  get #isPlanning(): boolean {
-    return this.isDialogOpen && this.whyUnavailable === null;
-  }
-
   async #readNames(): Promise<ExportedNamesView | null> {
-    if (!this.#isPlanning) return null;
+    // Closing the dialog cancels the scan, and must not start another.
+    if (!this.isDialogOpen) return null;
+    const { signal } = this.#namesRead;
     const startMs = performance.now();
-    const names = await this.#session.call('snapshots.listNames', this.#buildSelection(), {
-      signal: this.#namesRead.signal,
-    });
+    const names = await this.#session.call('snapshots.listNames', await this.#buildSelection(), { signal });
     this.names.intervalMs = Math.max(PLAN_INTERVAL_MS, (performance.now() - startMs) * NAMES_IDLE_FACTOR);
     return names;
   }
 
-  async #readPlan(): Promise<SnapshotPlanView | null> {
-    return this.#isPlanning ? this.#session.call('snapshots.plan', this.#buildSelection()) : null;
+  async #readPlan(): Promise<SnapshotPlanView> {
+    return this.#session.call('snapshots.plan', await this.#buildSelection());
   }
 }

@@ -4,19 +4,14 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import X from '@lucide/svelte/icons/x';
   import { DropdownMenu } from 'bits-ui';
-  import { untrack } from 'svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { listOpenActions, listRecent, listSources, type SourceChoice } from './source-choices.ts';
 
   const labWindow = useLabWindow();
-  const { source, panels, opener } = labWindow;
+  const { source, panels } = labWindow;
   const { t } = useText();
   const recent = $derived(listRecent(labWindow, t));
-
-  $effect(() => {
-    if (panels.isSourceMenuOpen) untrack(() => void opener.recent.reload());
-  });
 </script>
 
 {#snippet row({ title, hint, icon: ChoiceIcon, run, isSelected, close }: SourceChoice)}

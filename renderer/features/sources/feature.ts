@@ -25,6 +25,8 @@ export const createSourcesFeature: FeatureFactory = (labWindow, { t }) => {
       { view: source.time, followsSource: true },
       { view: source.state, followsSource: true, invalidatedBy: ['log'] },
     ],
+    // The time and the brokers of an earlier position come from a view that the present may not read.
+    cursorFollowers: () => [source.state],
     onEvents: (batch) => source.handleEvents(batch),
     async onLoaded(isFirstLoad) {
       const given = session.lab?.launchSourceId;

@@ -8,7 +8,7 @@ import type { Area } from '../../app/areas.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, loadViews } from '../../app/connection/live-view.svelte.ts';
 import { uploadFile } from '../snapshots/file-transfer.ts';
 import type { SourceStore } from './source-store.svelte.ts';
 import { unquotePath } from './unquote-path.ts';
@@ -55,6 +55,7 @@ export class SourceOpener {
 
   constructor(labWindow: OpenerContext) {
     this.#window = labWindow;
+    this.recent.changesSilently = true;
     this.#queue = new Promise((resolve) => {
       this.#startQueue = resolve;
     });
@@ -69,7 +70,8 @@ export class SourceOpener {
   /** Selects a newly opened source and shows it, unless it has been closed. */
   async show(id: string): Promise<void> {
     const { source } = this.#window;
-    await source.opened.reload();
+    source.opened.invalidate();
+    await loadViews(source.opened);
     if (!source.names.has(id)) return;
     source.select(id);
     this.navigateToSource();
@@ -96,7 +98,6 @@ export class SourceOpener {
     this.isDialogOpen = true;
     this.failure = null;
     this.droppedName = droppedName;
-    void this.recent.reload();
     if (droppedName !== null) this.path = '';
   }
 
@@ -128,6 +129,7 @@ export class SourceOpener {
   /** Shows a saved run, opening it if necessary. Returns true if it is shown. */
   async showSavedRun(file: SavedRunView): Promise<boolean> {
     const { source } = this.#window;
+    await loadViews(source.opened);
     const opened = source.opened.value.find(({ filePath }) => filePath === file.path);
     await (opened ? this.show(opened.id) : this.open(file.path));
     return source.view?.filePath === file.path;

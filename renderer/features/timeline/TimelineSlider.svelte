@@ -32,6 +32,7 @@
     return t('slider.past', { time, endKind });
   });
   const description = $derived.by(() => {
+    if (!labWindow.timeline.isLoaded) return '';
     if (!slider.hasHistory) return t('slider.noHistory');
     if (cursor.shown === null) return moments.length === 0 ? t('timeline.empty') : '';
     const moment = slider.findMoment(cursor.shown);

@@ -27,13 +27,14 @@ const NOTHING: Omit<Loaded, 'source'> = { seq: 0, items: [], moments: [] };
 export class TimelineStore {
   readonly #session: LabSession;
   readonly #source: SourceStore;
-  readonly #view: LiveView<Loaded | null> = new LiveView<Loaded | null>(
+  readonly view: LiveView<Loaded | null> = new LiveView<Loaded | null>(
     null,
     () => this.#load(),
     REFRESH_INTERVAL_MS,
     BUSY_REFRESH_INTERVAL_MS,
   );
-  #isResetDue = false;
+  /** The last load, from which the next one continues even if the view has discarded it. A load that precedes `reload` has another object. */
+  #cache: { loaded?: Loaded } = {};
 
   constructor(session: LabSession, source: SourceStore) {
     this.#source = source;
@@ -49,7 +50,7 @@ export class TimelineStore {
   }
 
   get #loaded(): Loaded | null {
-    const { value } = this.#view;
+    const { value } = this.view;
     return value?.source === this.#source.id ? value : null;
   }
 
@@ -75,21 +76,17 @@ export class TimelineStore {
     return frames;
   }
 
-  invalidate(): void {
-    if (this.#source.isLive) this.#view.invalidate();
-  }
-
   /** Reloads all items. */
   async reload(): Promise<void> {
-    this.#isResetDue = true;
-    await this.#view.reload();
+    this.#cache = {};
+    await this.view.reload();
   }
 
   async #load(): Promise<Loaded> {
     const source = this.#source.id;
-    const earlier = (this.#isResetDue ? null : this.#loaded) ?? NOTHING;
+    const cache = this.#cache;
+    const earlier = cache.loaded ?? NOTHING;
     let { seq, items } = earlier;
-    this.#isResetDue = false;
     for (let hasMore = true; hasMore; ) {
       const page = await this.#session.call('timeline.read', { source, sinceSeq: seq });
       if (page.value.length > 0) items = evictItems(items.concat(page.value), ITEMS_MAX);
@@ -98,6 +95,7 @@ export class TimelineStore {
     }
     const { value: changed } = await this.#session.call('story.moments', { source, sinceSeq: earlier.seq });
     const kept = earlier.moments.filter(({ startSeq }) => startSeq < (changed[0]?.startSeq ?? Infinity));
-    return { source, seq, items, moments: kept.concat(changed).slice(-MOMENTS_MAX) };
+    cache.loaded = { source, seq, items, moments: kept.concat(changed).slice(-MOMENTS_MAX) };
+    return cache.loaded;
   }
 }

@@ -107,7 +107,7 @@
         selection.current.transactionalId === transaction.transactionalId}
       onSelect={(transaction) =>
         selection.select({ kind: 'transaction', transactionalId: transaction.transactionalId })}
-      onOpen={(transaction) => void labWindow.openTransaction(transaction.transactionalId)}
+      onOpen={(transaction) => labWindow.openTransaction(transaction.transactionalId)}
     />
   </div>
 </Panel>

@@ -27,7 +27,7 @@
     const selected = selection.current;
     if (selected?.kind === 'transaction') {
       const { transactionalId } = selected;
-      untrack(() => void labWindow.attempt(() => transactions.show(transactionalId)));
+      untrack(() => transactions.show(transactionalId));
     } else if (!hasSelectedDefault && list.length > 0) {
       const newest = [...list].sort(
         (a, b) => Number(isOpen(b)) - Number(isOpen(a)) || b.lastUpdateMs - a.lastUpdateMs,

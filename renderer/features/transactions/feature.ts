@@ -22,7 +22,7 @@ export const createTransactionsFeature: FeatureFactory = (labWindow, { t }) => {
       icon: Merge,
       screen: { component: TransactionsScreen },
       whyUnavailable: () =>
-        transactions.isLogMissing
+        !labWindow.source.isLive && transactions.list.isLoaded && transactions.isLogMissing
           ? t('source.lacksTopic', { topic: '__transaction_state', kind: labWindow.source.kind })
           : undefined,
     },
@@ -32,7 +32,6 @@ export const createTransactionsFeature: FeatureFactory = (labWindow, { t }) => {
     ],
     onSourceChanged() {
       transactions.shownId = null;
-      transactions.isLogMissing = false;
     },
     inspector: {
       transaction: ({ transactionalId }) => withProps(TransactionDetails, { transactionalId }),

@@ -54,17 +54,16 @@ export class TransactionsStore {
       .find((entry) => entry.producerId === producerId && entry.epoch === epoch)?.fencing;
   }
 
-  /** Stops following the selected ID's records, because every reload scans its state partition. */
+  /** Deselects the ID, so that the screen next opens on the most recently updated one. */
   hide(): void {
     this.shownId = null;
   }
 
-  /** Selects a transactional ID and loads its records. */
-  async show(transactionalId: string, focus: CoordinatorRecordsView | null = null): Promise<void> {
+  /** Selects a transactional ID, whose records then load. */
+  show(transactionalId: string, focus: CoordinatorRecordsView | null = null): void {
     this.focus = focus;
     if (this.shownId === transactionalId) return;
     this.shownId = transactionalId;
     this.records.clear();
-    await this.records.reload();
   }
 }

@@ -10,10 +10,10 @@ export const createVerifyFeature: FeatureFactory = (labWindow) => {
     area: { id: 'verify', icon: ShieldCheck, screen: { component: VerifyScreen } },
     views: [
       { view: verify.search, invalidatedBy: ['opened'] },
-      { view: verify.details, area: 'verify', followsSource: true },
+      { view: verify.details, followsSource: true },
     ],
-    onLoaded(isFirstLoad) {
-      if (isFirstLoad) verify.restore();
+    async onLoaded(isFirstLoad) {
+      if (isFirstLoad) await verify.restore();
     },
   };
 };

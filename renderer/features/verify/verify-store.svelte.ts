@@ -13,7 +13,7 @@ import type { Scene } from '#core/lab-api/views/story-views.ts';
 import type { Area } from '../../app/areas.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { toLabFailure } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, loadViews, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import { FormStore } from './form-store.svelte.ts';
 
@@ -49,13 +49,11 @@ export class VerifyStore {
     const { session, source } = labWindow;
     this.#labWindow = labWindow;
     this.form = new FormStore(session);
-    this.search = new LiveView<SearchView | null>(null, () => session.call('verify.describe', null));
+    this.search = new LiveView(null, () => this.#readSearch(), POLL_INTERVAL_MS);
+    this.search.changesSilently = true;
     this.details = new SourceView(source, null, (ref) => this.#readDetails(ref));
-    $effect(() => {
-      if (!this.isRunning || !session.isOpen) return;
-      const timer = setInterval(() => this.search.invalidate(), POLL_INTERVAL_MS);
-      return () => clearInterval(timer);
-    });
+    // Any area can show a trial, and the next effect needs to recognise it.
+    $effect(() => void this.#sourceSnapshot);
     // The window selected the trial, so it also leaves it for an area that needs the lab. A source that the user has just chosen stays.
     let previousId = source.id;
     $effect.pre(() => {
@@ -93,8 +91,10 @@ export class VerifyStore {
   }
 
   /** Restores the form and the selected trial after the page has reloaded. */
-  restore(): void {
+  async restore(): Promise<void> {
     void this.#labWindow.attempt(() => this.form.restore());
+    if (this.#labWindow.source.openedId === undefined) return;
+    await loadViews(this.search);
     this.#chosenId = this.trials.find(({ snapshot }) => snapshot === this.#sourceSnapshot)?.id;
   }
 
@@ -158,8 +158,7 @@ export class VerifyStore {
   async #open(): Promise<void> {
     const { session, source } = this.#labWindow;
     const { snapshot } = this;
-    if (snapshot === null) return;
-    if (this.isTrialOpen) return this.details.reload();
+    if (snapshot === null || this.isTrialOpen) return;
     const id = await session.call('verify.open', { snapshot });
     await Promise.all([source.opened.reload(), this.search.reload()]);
     if (this.#labWindow.area !== 'verify') return;
@@ -170,7 +169,15 @@ export class VerifyStore {
 
   /** The name of the search's log snapshot that is the window's source, if any. */
   get #sourceSnapshot(): string | undefined {
-    return this.search.value?.opened.find(({ source }) => source === this.#labWindow.source.id)?.snapshot;
+    const { openedId } = this.#labWindow.source;
+    return openedId && this.search.value?.opened.find(({ source }) => source === openedId)?.snapshot;
+  }
+
+  /** A running search has no events, so its description is outdated at once. */
+  async #readSearch(): Promise<SearchView | null> {
+    const search = await this.#labWindow.session.call('verify.describe', null);
+    if (search !== null && search.state !== 'ended') this.search.invalidate();
+    return search;
   }
 
   async #readDetails(ref: SourceRef): Promise<TrialDetails | null> {

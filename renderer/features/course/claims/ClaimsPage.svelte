@@ -3,9 +3,11 @@
 
   import type { ClaimStatus } from '#core/lab-api/views/scenario-text.ts';
   import { CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
+  import { combineKnown } from '../../../app/connection/live-view.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
   import ScreenHeader from '../../../ui/ScreenHeader.svelte';
   import ClaimItem from './ClaimItem.svelte';
 
@@ -46,15 +48,17 @@
 </ScreenHeader>
 <div>
   <p>{t('claims.about')}</p>
-  {@render list(course.foundClaim ? [course.foundClaim] : [])}
-  <h2>{t('claims.outdated')}</h2>
-  {@render list(outdated)}
-  <h2>{t('claims.false')}</h2>
-  {@render list(falseClaims)}
-  <details>
-    <summary>{t('claims.others', { count: others.length })}</summary>
-    {@render list(others)}
-  </details>
+  <KnownContent known={combineKnown(course.claimText, course.scenarios)}>
+    {@render list(course.foundClaim ? [course.foundClaim] : [])}
+    <h2>{t('claims.outdated')}</h2>
+    {@render list(outdated)}
+    <h2>{t('claims.false')}</h2>
+    {@render list(falseClaims)}
+    <details>
+      <summary>{t('claims.others', { count: others.length })}</summary>
+      {@render list(others)}
+    </details>
+  </KnownContent>
 </div>
 
 <style>

@@ -73,7 +73,7 @@
     {/each}
     <!-- Transactions does not list an expired ID. -->
     {#if transactionalId !== undefined && finding.cause !== 'expired'}
-      <button type="button" class="link" onclick={() => void labWindow.openTransaction(transactionalId)}>
+      <button type="button" class="link" onclick={() => labWindow.openTransaction(transactionalId)}>
         {text.t('findings.openTransaction', { transactionalId })}
       </button>
     {/if}

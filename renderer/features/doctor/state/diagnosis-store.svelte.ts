@@ -9,6 +9,7 @@ import {
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { BackgroundJob } from '../../../app/connection/background-job.svelte.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import { nextFrame } from '../../../ui/next-frame.ts';
 import { isPartitionProblem } from './partition-problems.ts';
 
 const LOCAL_INTERVAL_MS = 2_000;
@@ -82,7 +83,10 @@ export class DiagnosisStore {
     // results.
     if (verifiesFiles && source.isLive) return;
     const intervalMs = source.capabilities.isPolled ? REMOTE_INTERVAL_MS : LOCAL_INTERVAL_MS;
-    const update = (): void => {
+    const update = async (): Promise<void> => {
+      // A hidden window has no frames.
+      await nextFrame();
+      if (this.#active !== job) return;
       if (source.isLive || version !== this.#filesVersion) void this.run({ isAutoRefresh: true });
       else this.#timer = setTimeout(update, intervalMs);
     };

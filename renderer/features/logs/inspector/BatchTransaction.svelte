@@ -104,7 +104,7 @@
         rows={[
           id !== null &&
             createMonoRow('transactional.id', id, {
-              onOpen: transactions.find(id) ? () => void labWindow.openTransaction(id) : undefined,
+              onOpen: transactions.find(id) ? () => labWindow.openTransaction(id) : undefined,
             }),
           segments.length > 1 && {
             label: t('batchTransaction.records'),

@@ -28,7 +28,10 @@
 </script>
 
 {#if process === null}
-  <MissingDetails title={text.t('inspector.process', { process: toProcessLabel(id) })} />
+  <MissingDetails
+    known={labStore.processes.known}
+    title={text.t('inspector.process', { process: toProcessLabel(id) })}
+  />
 {:else}
   <InspectorHeader
     glyph={describeStatus(process, text.t).glyph}

@@ -65,10 +65,7 @@
           t(`guarantee.${guarantee}.about`),
         )}
       {/each}
-      {@render item(
-        t('sandbox.add.custom'),
-        () => (sandbox.producerDialog = { settings: sandbox.suggestSettings() }),
-      )}
+      {@render item(t('sandbox.add.custom'), () => void sandbox.openProducerDialog())}
     {:else}
       {@render item(t('sandbox.add.custom'), () => (dialog = 'consumer'))}
     {/if}

@@ -55,6 +55,7 @@
     event.preventDefault();
     if (isBusy) return;
     isBusy = true;
+    await sandbox.loadNames();
     const transactionalId = guarantee === 'exactlyOnce' ? labStore.suggestTransactionalId(groupId) : null;
     await labWindow.attempt(async () => {
       const process = await session.call('consumers.start', {

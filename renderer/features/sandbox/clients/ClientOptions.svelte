@@ -57,7 +57,7 @@
         <Button
           size="small"
           disabled={cursor.isPast}
-          onclick={() => (sandbox.producerDialog = { settings, processId: id })}
+          onclick={() => void sandbox.openProducerDialog({ id, settings })}
           >{t('producer.configure')}</Button
         >
       {/if}

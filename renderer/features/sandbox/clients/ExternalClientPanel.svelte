@@ -14,7 +14,7 @@
   const { clientId, software, producer, transactionalId, groupId, topics, fencing } = $derived(client);
 
   function openTransaction(): void {
-    if (transactionalId !== null) void labWindow.openTransaction(transactionalId);
+    if (transactionalId !== null) labWindow.openTransaction(transactionalId);
   }
 </script>
 

@@ -1,8 +1,7 @@
-import { createContext, onDestroy, untrack } from 'svelte';
+import { createContext, untrack } from 'svelte';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import { createAdaptiveView, type SourceView } from '../../../app/connection/live-view.svelte.ts';
-import { refreshFailures } from '../../../app/connection/refresh-failures.ts';
 
 /** Keeps the mounted diagrams up to date. Diagrams that are not on screen cost nothing. */
 export class DiagramsStore {
@@ -32,21 +31,13 @@ export class DiagramsStore {
     // Parents create equal scope objects on every update, so scopes are compared by value.
     const key = $derived(JSON.stringify(getScope()));
     let scope: DiagramScope;
-    // A reload can start after its diagram is gone, and with it the values that `load` reads.
-    const view: SourceView<T | null> = createAdaptiveView(this.#source, async ({ at }) =>
-      this.#mounted.has(view) ? load({ ...scope, at: scope.at ?? at }) : null,
-    );
+    const view = createAdaptiveView(this.#source, ({ at }) => load({ ...scope, at: scope.at ?? at }));
     $effect(() => {
       scope = JSON.parse(key);
       this.#mounted.set(view, scope);
       untrack(() => void view.reload());
-      return () => {
-        this.#mounted.delete(view);
-        refreshFailures.delete(view);
-      };
+      return () => this.#mounted.delete(view);
     });
-    // A load that is still pending must not report a failure for a diagram that is gone.
-    onDestroy(() => view.clear());
     return view;
   }
 

@@ -26,6 +26,8 @@ export class NextStore {
   readonly choice: NextAction = $derived.by(() => {
     const { workspace, cursor, session } = this.#labWindow;
     if (workspace !== 'sandbox' || cursor.isPast || this.#recipes.starting) return {};
+    if (this.#sandbox.known === null || (this.#recipes.run && this.#recipes.progress.known === null))
+      return {};
     const { stepping, selectedId, process } = this.#sandbox;
     return chooseNextAction({
       progress: this.#recipes.progress.value,

@@ -1,6 +1,6 @@
 import { createContext, untrack } from 'svelte';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
-import { LiveView } from '../../../app/connection/live-view.svelte.ts';
+import { LiveView, loadViews } from '../../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import type { Bookmark } from '../../course/course-store.svelte.ts';
 import type { CallLab } from '../next/sandbox-action.ts';
@@ -27,6 +27,8 @@ export class RecipeStore {
   readonly progress: LiveView<RecipeProgress | null> = new LiveView(null, () => this.#loadProgress());
   /** The latest run, whose clients outlast its bar. */
   #latest: RecipeRun | undefined;
+  /** The last progress of each run, which outlasts the view's value. */
+  readonly #verdicts = new WeakMap<RecipeRun, RecipeProgress>();
   readonly #labWindow: LabWindow;
   readonly #sandbox: SandboxStore;
   readonly #call: CallLab = (name, input) => this.#labWindow.session.call(name, input);
@@ -37,6 +39,7 @@ export class RecipeStore {
     let followedId: string | undefined;
     // Follow the steps from one client to another, but keep the user's selection otherwise.
     $effect(() => {
+      if (labWindow.workspace !== 'sandbox') return;
       const id = this.#actor?.id ?? followedId;
       if (id !== followedId) untrack(() => this.showClient());
       followedId = id;
@@ -68,10 +71,8 @@ export class RecipeStore {
 
   /** Opens the sandbox on a recipe. If that recipe is in progress, it continues. */
   async open(recipe: Recipe): Promise<void> {
-    const { labStore } = this.#labWindow;
     this.#labWindow.openLab('sandbox');
-    // Until now the processes were those of another source, such as a lesson's run.
-    await Promise.all([labStore.reloadClients(), this.progress.reload()]);
+    await loadViews(this.progress);
     if (this.run?.recipe === recipe && this.isRunning) this.#show(recipe);
     else await this.start(recipe);
   }
@@ -83,7 +84,7 @@ export class RecipeStore {
       this.starting = recipe;
       await this.#labWindow.attempt(() => this.#startClients(recipe));
       this.starting = null;
-    } else if (this.#isLabInUse()) this.unconfirmed = recipe;
+    } else if (await this.#isLabInUse()) this.unconfirmed = recipe;
     else await this.restartWith(recipe);
   }
 
@@ -140,15 +141,17 @@ export class RecipeStore {
     if (expandsCard && this.run) this.#sandbox.expanded.add(this.run.process.id);
   }
 
-  #isLabInUse(): boolean {
+  async #isLabInUse(): Promise<boolean> {
     const { labStore, source, session } = this.#labWindow;
     const views = [labStore.processes, labStore.sandboxTopics, this.#sandbox.externalClients, source.opened];
-    return views.some(({ value }) => value.length > 0) || Boolean(session.lab?.remote);
+    await loadViews(...views);
+    return views.some(({ isLoaded, value }) => !isLoaded || value.length > 0) || Boolean(session.lab?.remote);
   }
 
   async #startClients(recipe: Recipe): Promise<void> {
     const { labStore, selection, session } = this.#labWindow;
     if (session.isClusterDown) await session.call('broker.start', null);
+    await this.#sandbox.loadNames();
     const defaults = this.#sandbox.suggestSettings(recipe.isTransactional ? 'transactional' : 'idempotent');
     const topic = this.#sandbox.topic ? labStore.suggestName(recipe.topic) : defaults.topic;
     this.close();
@@ -164,10 +167,14 @@ export class RecipeStore {
 
   /** An ended run keeps its verdict, whose evidence later actions can remove. Only the result itself replaces a miss. */
   async #loadProgress(): Promise<RecipeProgress | null> {
-    const before = this.progress.value;
-    if (this.run === null || before?.status === 'reached') return before;
-    const progress = await readProgress(this.#call, this.run);
-    return before?.status === 'missed' && progress.status !== 'reached' ? before : progress;
+    const { run } = this;
+    if (run === null) return null;
+    const before = this.#verdicts.get(run);
+    if (before?.status === 'reached') return before;
+    const progress = await readProgress(this.#call, run);
+    if (before?.status === 'missed' && progress.status !== 'reached') return before;
+    this.#verdicts.set(run, progress);
+    return progress;
   }
 }
 

@@ -41,7 +41,10 @@
     toFileName([draft.text.title, defaultName], snapshots.isRedacted ? `redacted.${format}` : format),
   );
   const hasOnlyEarlierSteps = $derived(
-    source.isLive && snapshots.plan.value?.stepCount === 0 && listSavedRuns(labWindow, t).length > 0,
+    source.isLive &&
+      !whyUnavailable &&
+      snapshots.plan.value?.stepCount === 0 &&
+      listSavedRuns(labWindow, t).length > 0,
   );
   const canExport = $derived(
     whyUnavailable === null && snapshots.includedParts.length > 0 && !isTimeRangeInvalid(snapshots),

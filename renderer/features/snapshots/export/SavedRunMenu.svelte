@@ -16,7 +16,7 @@
 
   async function choose(saved: SavedRunView): Promise<void> {
     snapshots.isDialogOpen = false;
-    if (await opener.showSavedRun(saved)) labWindow.openExport();
+    if (await opener.showSavedRun(saved)) await labWindow.openExport();
   }
 </script>
 

@@ -1,4 +1,4 @@
-import { SvelteSet } from 'svelte/reactivity';
+import { SvelteMap } from 'svelte/reactivity';
 import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import {
   type Draft,
@@ -14,11 +14,12 @@ import {
 } from '#core/lab-api/views/story-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { LabSession } from '../../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../../app/connection/live-view.svelte.ts';
+import { LiveView, loadViews } from '../../../app/connection/live-view.svelte.ts';
 import type { SettingsStore } from '../../../app/settings-store.svelte.ts';
 import type { CourseStore } from '../../course/course-store.svelte.ts';
 import type { DemoStore } from '../../demo/demo-store.svelte.ts';
 import type { SourceStore } from '../../sources/source-store.svelte.ts';
+import type { TimelineStore } from '../../timeline/timeline-store.svelte.ts';
 import { getPinKey, type NotePin, putNote } from './note-pin.ts';
 
 const NO_TEXT: StoryText = { title: '', description: '', notes: [] };
@@ -30,6 +31,7 @@ export interface DraftDependencies {
   readonly course: CourseStore;
   readonly settings: SettingsStore;
   readonly demo: DemoStore;
+  readonly timeline: TimelineStore;
   readonly workspace: Workspace | null;
   readonly runStartMs: number;
 }
@@ -49,8 +51,8 @@ export class DraftStore {
   readonly topics: LiveView<readonly NoteTopic[]>;
   /** The note that the note dialog edits, or null while it is closed. */
   editedPin: NotePin | null = $state.raw(null);
-  /** The keys of the drafts whose last change could not be stored. */
-  readonly #unsavedKeys = new SvelteSet<string>();
+  /** The drafts whose last change could not be stored, by key. */
+  readonly #unsaved = new SvelteMap<string, Draft>();
   readonly #dependencies: DraftDependencies;
   readonly #getRun: () => ExportedRun | undefined;
 
@@ -63,9 +65,9 @@ export class DraftStore {
       session.call('snapshots.listNoteTopics', null),
     );
     this.all = new LiveView<readonly Draft[]>([], async () => {
-      const unsaved = this.all.value.filter(({ key }) => this.#unsavedKeys.has(key));
-      await Promise.all(unsaved.map((draft) => this.#save(draft)));
-      return this.isUnsaved ? this.all.value : session.call('snapshots.listDrafts', null);
+      await this.retrySaving();
+      const stored = await session.call('snapshots.listDrafts', null);
+      return [...this.#unsaved.values(), ...stored.filter(({ key }) => !this.#unsaved.has(key))];
     });
     this.original = new LiveView(NO_TEXT, async () => {
       const story =
@@ -76,9 +78,20 @@ export class DraftStore {
     addEventListener('focus', () => session.isOpen && this.all.reload());
   }
 
+  /** The views from which `text` is read. */
+  get views(): readonly LiveView<unknown>[] {
+    const { source, demo } = this.#dependencies;
+    return source.isLive ? [this.all, this.topics, demo.run] : [this.all, this.original];
+  }
+
+  /** Stores the changes that could not be stored before. Never rejects. */
+  async retrySaving(): Promise<void> {
+    await Promise.all(Array.from(this.#unsaved.values(), (draft) => this.#save(draft)));
+  }
+
   /** True if a change would be lost in a reload. */
   get isUnsaved(): boolean {
-    return this.#unsavedKeys.size > 0;
+    return this.#unsaved.size > 0;
   }
 
   /** The text of the selected source. A note that is being edited can be blank. */
@@ -102,7 +115,7 @@ export class DraftStore {
   /** Whether a note can be added. Before the existing notes are loaded, a new draft would hide them. */
   get canAddNote(): boolean {
     return (
-      [this.all, this.original, this.topics].every(({ isLoaded }) => isLoaded) &&
+      !this.views.map(({ isLoaded }) => isLoaded).includes(false) &&
       this.text.notes.length < STORY_LIMITS.notes
     );
   }
@@ -151,6 +164,7 @@ export class DraftStore {
   async editNoteAtPosition(): Promise<void> {
     const { source, at } = this.#dependencies.source.ref;
     const seq = at ?? (await this.#dependencies.session.call('source.describe', { source })).range?.last;
+    await loadViews(...this.views);
     if (seq !== undefined) this.editedPin = { seq };
   }
 
@@ -161,7 +175,8 @@ export class DraftStore {
   }
 
   /** Records that a file holds these drafts, except those that have been edited since. */
-  markExported(drafts: readonly Draft[]): void {
+  async markExported(drafts: readonly Draft[]): Promise<void> {
+    await loadViews(this.all);
     for (const draft of drafts)
       if (this.#find(draft.key)?.editedAtMs === draft.editedAtMs) this.#store({ ...draft, isExported: true });
   }
@@ -169,7 +184,7 @@ export class DraftStore {
   /** Deletes a draft. A log snapshot then has its own text again. */
   async discard(key: string): Promise<void> {
     await this.#dependencies.session.call('snapshots.deleteDraft', { key });
-    this.#unsavedKeys.delete(key);
+    this.#unsaved.delete(key);
     await this.all.reload();
   }
 
@@ -182,7 +197,7 @@ export class DraftStore {
 
   /** Each run of the demo has its own text. */
   get #demoKey(): string {
-    return toDemoDraftKey(this.#sourceKey, this.#dependencies.demo.live.value?.startedAtMs);
+    return toDemoDraftKey(this.#sourceKey, this.#dependencies.demo.run.value?.startedAtMs);
   }
 
   get #titleKey(): string {
@@ -247,8 +262,8 @@ export class DraftStore {
 
   async #save(draft: Draft): Promise<void> {
     await this.#dependencies.session.call('snapshots.saveDraft', draft).then(
-      () => this.#unsavedKeys.delete(draft.key),
-      () => this.#unsavedKeys.add(draft.key),
+      () => this.#unsaved.delete(draft.key),
+      () => this.#unsaved.set(draft.key, draft),
     );
   }
 }

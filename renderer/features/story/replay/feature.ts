@@ -17,10 +17,10 @@ export const createReplayFeature: FeatureFactory = (labWindow) => {
   return {
     screenOverride: () => (replay.isScreenShown ? { component: ReplayScreen } : undefined),
     cursorFollowers: () => (replay.isActive ? [replay.shown] : []),
+    onLoaded: (isFirstLoad) => (isFirstLoad ? undefined : replay.story.reload()),
     onSourceChanged: () => replay.clear(),
     onEvents({ isIdle }) {
-      if (isIdle) return;
-      if (replay.isActive && labWindow.source.isLive) replay.story.invalidate();
+      if (!isIdle && labWindow.source.isLive) replay.story.invalidate();
     },
     shortcuts: [stepKeys],
   };

@@ -31,21 +31,14 @@ export class ReplayStore {
   constructor(labWindow: LabWindow) {
     const { session, source } = labWindow;
     this.#labWindow = labWindow;
-    this.story = createAdaptiveView(source, async (ref) =>
-      this.isActive
-        ? session.call('story.read', { source: ref.source, subject: source.isLive ? 'sandbox' : undefined })
-        : null,
+    this.story = createAdaptiveView(source, (ref) =>
+      session.call('story.read', { source: ref.source, subject: source.isLive ? 'sandbox' : undefined }),
     );
     this.shown = new SourceView(source, null, (ref) => this.#readStep(ref));
+    // The step on screen depends on the steps.
     $effect(() => {
-      if (!this.isActive || !session.isOpen) return;
-      void source.id;
-      untrack(() => void this.story.reload());
-      return () => this.clear();
-    });
-    $effect(() => {
-      void this.steps;
-      if (this.story.isLoaded) untrack(() => void this.shown.reload());
+      if (this.isActive) void this.steps;
+      untrack(() => (this.isActive ? void this.shown.reload() : this.clear()));
     });
   }
 

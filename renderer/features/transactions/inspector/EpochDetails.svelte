@@ -33,7 +33,10 @@
 </script>
 
 {#if entry === null}
-  <MissingDetails title={text.t('inspector.epoch', { epoch: selected.epoch })} />
+  <MissingDetails
+    known={transactions.list.known}
+    title={text.t('inspector.epoch', { epoch: selected.epoch })}
+  />
 {:else}
   <InspectorHeader
     glyph={entry.cause === 'fence' || entry.cause === 'timeout' ? 'fenced' : 'holds'}

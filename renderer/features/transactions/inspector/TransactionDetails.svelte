@@ -31,7 +31,7 @@
 </script>
 
 {#if transaction === null}
-  <MissingDetails title={transactionalId} />
+  <MissingDetails known={transactions.list.known} title={transactionalId} />
 {:else}
   <InspectorHeader glyph={getStateGlyph(transaction.state)} title={transactionalId} isMono />
   <InspectorSection>
