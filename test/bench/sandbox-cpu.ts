@@ -33,7 +33,13 @@ const OPENINGS = 3;
 /** Long enough for a transaction to outdate the area's views. */
 const AWAY_MS = 1_500;
 /** Each area's key, and an element of its loaded screen. */
-const AREA_CONTENT = { Course: ['1', 'h1'], Demo: ['2', 'figure'], Logs: ['4', '[role=grid] [role=gridcell], main td'], Verify: ['5', 'h1'], Sandbox: ['3', '[role=gridcell]'] } as const;
+const AREA_CONTENT = {
+  Course: ['1', 'h1'],
+  Demo: ['2', 'figure'],
+  Logs: ['4', '[role=grid] [role=gridcell], main td'],
+  Verify: ['5', 'h1'],
+  Sandbox: ['3', '[role=gridcell]'],
+} as const;
 /** A button ignores the second click of a double click. */
 const CLICK_INTERVAL_MS = 600;
 const WAIT = { timeout: 60_000, intervals: [250] };
@@ -111,7 +117,12 @@ async function measureCpu(label: string, root: number, callLab: CallLab): Promis
 }
 
 /** Returns the time in ms from an input event to the end of the first frame in which the expression `condition` is true. */
-async function timeInput(page: Page, event: string, condition: string, input: () => Promise<void>): Promise<number> {
+async function timeInput(
+  page: Page,
+  event: string,
+  condition: string,
+  input: () => Promise<void>,
+): Promise<number> {
   // A string, because tsx adds a helper to named functions that the page lacks.
   await page.evaluate(`void (globalThis.inputMs = new Promise((resolve) => addEventListener('${event}', ({ timeStamp }) => {
     requestAnimationFrame(function poll() {
@@ -128,7 +139,9 @@ async function timeInput(page: Page, event: string, condition: string, input: ()
 async function timeKill(page: Page): Promise<number> {
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toHaveCount(0, WAIT);
   // The selected producer's consumers can also have a Kill button.
-  const kill = page.getByRole('region', { name: /^Producer [A-Z]+,/ }).getByRole('button', { name: 'Kill', exact: true });
+  const kill = page
+    .getByRole('region', { name: /^Producer [A-Z]+,/ })
+    .getByRole('button', { name: 'Kill', exact: true });
   const hasRestart = `[...document.querySelectorAll('button')].some((button) => (button.ariaLabel ?? button.textContent.trim()) === 'Restart')`;
   return timeInput(page, 'click', hasRestart, () => kill.click());
 }
@@ -143,7 +156,9 @@ async function measureOpening(page: Page): Promise<void> {
       const isOpen = `document.querySelector('main ${selector}') && !document.querySelector('main .loading')`;
       timesMs.push(await timeInput(page, 'keydown', isOpen, () => page.keyboard.press(key)));
     }
-    print(`${area} opens in: median ${formatMs(quantile(timesMs, 0.5))} (${timesMs.map(Math.round).join(', ')})`);
+    print(
+      `${area} opens in: median ${formatMs(quantile(timesMs, 0.5))} (${timesMs.map(Math.round).join(', ')})`,
+    );
   }
 }
 

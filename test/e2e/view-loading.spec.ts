@@ -4,7 +4,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { LESSON_IDS } from '#core/lab-api/course-outline.ts';
 import { USED_TOPIC } from '../support/lab/lab-user.ts';
 import { CallGate } from './call-gate.ts';
-import { type LabFixture, test as base } from './lab-fixture.ts';
+import { test as base, type LabFixture } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
 const AREAS = ['Course', 'Demo', 'Verify', 'Sandbox', 'Transactions', 'Groups', 'Requests', 'Doctor', 'Logs'];
@@ -27,7 +27,10 @@ const test = base.extend<{ gate: CallGate; producer: string; ui: LabPage }>({
 
 /** Waits until the page has received every event so far. The banner of a fault rule is on every screen. */
 async function catchUp(page: Page, lab: LabFixture): Promise<void> {
-  await lab.call('faults.add', { match: { api: 'Produce', clientId: 'absent' }, action: { kind: 'loseRequest' } });
+  await lab.call('faults.add', {
+    match: { api: 'Produce', clientId: 'absent' },
+    action: { kind: 'loseRequest' },
+  });
   await expect(page.getByRole('main')).toContainText('absent');
 }
 
@@ -56,7 +59,12 @@ function listEntrances(ui: LabPage, areas: readonly string[]): [string, () => Pr
     ['palette', search('service')],
     ['offsets', search('@')],
     ['export', openExport],
-    ...areas.map((area): [string, () => Promise<Locator>] => [area, () => ui.goTo(area).then(() => main)]),
+    ...areas.map((area): [string, () => Promise<Locator>] => [area, async () => {
+await ui.goTo(area);
+// Only the older page remembers a selection.
+if (area === 'Sandbox') await ui.selectClient('A');
+return main;
+}]),
   ];
 }
 
@@ -67,7 +75,9 @@ async function readText(element: Locator): Promise<string> {
 }
 
 for (const situation of ['live', 'rewound', 'disconnected', 'hidden'] as const)
-  test(`shows the same as a new page after the lab changed elsewhere: ${situation}`, { tag: situation === 'live' ? [] : '@full' }, async ({ page, context, lab, gate, producer, ui }) => {
+  test(`shows the same as a new page after the lab changed elsewhere: ${situation}`, {
+    tag: situation === 'live' ? [] : '@full',
+  }, async ({ page, context, lab, gate, producer, ui }) => {
     for (const [, enter] of listEntrances(ui, AREAS)) {
       await readText(await enter());
       await page.keyboard.press('Escape');
@@ -77,7 +87,10 @@ for (const situation of ['live', 'rewound', 'disconnected', 'hidden'] as const)
     if (situation === 'hidden') await setVisibility(page, 'hidden');
     await lab.user.runExternalApp();
     await lab.user.playDemo('kill');
-    await lab.call('lessons.updateProgress', { lesson: requireNonNull(LESSON_IDS[0], 'a lesson'), isFinished: true });
+    await lab.call('lessons.updateProgress', {
+      lesson: requireNonNull(LESSON_IDS[0], 'a lesson'),
+      isFinished: true,
+    });
     const successor = await lab.user.fence(producer);
     const { seq } = await lab.call('lab.describe', null);
     await lab.user.commitRoutinely(successor, 3);
@@ -95,12 +108,20 @@ for (const situation of ['live', 'rewound', 'disconnected', 'hidden'] as const)
     const references = listEntrances(fresh, areas);
     for (const [index, [name, enter]] of listEntrances(ui, areas).entries()) {
       const [shown, reference] = await Promise.all([enter(), requireNonNull(references[index], name)[1]()]);
-      await expect(async () => expect(await readText(shown), name).toBe(await readText(reference))).toPass({ timeout: 30_000 });
+      await expect(async () => expect(await readText(shown), name).toBe(await readText(reference))).toPass({
+        timeout: 30_000,
+      });
       for (const each of [ui, fresh]) await each.page.keyboard.press('Escape');
     }
   });
 
-test('loads nothing for screens that were left, and then shows them as loading rather than outdated', async ({ page, lab, gate, producer, ui }) => {
+test('loads nothing for screens that were left, and then shows them as loading rather than outdated', async ({
+  page,
+  lab,
+  gate,
+  producer,
+  ui,
+}) => {
   const main = page.getByRole('main');
   await lab.user.runExternalApp();
   for (const area of [...AREAS, 'Course']) await ui.goTo(area).then(() => readText(main));
@@ -117,7 +138,13 @@ test('loads nothing for screens that were left, and then shows them as loading r
   }
 });
 
-test('loads nothing in a hidden window, and keeps what the user has typed', async ({ page, lab, gate, producer, ui }) => {
+test('loads nothing in a hidden window, and keeps what the user has typed', async ({
+  page,
+  lab,
+  gate,
+  producer,
+  ui,
+}) => {
   await ui.openSandbox();
   const field = (await ui.openClientDialog('consumer')).getByRole('textbox').first();
   await field.fill('unfinished');
@@ -148,4 +175,22 @@ test('gives commands and shortcuts the present of screens that are not shown', a
   await readText(page.getByRole('main').filter({ hasText: 'absent' }));
   await page.keyboard.press('l');
   await expect(page.getByRole('main').getByRole('grid')).toContainText('dave');
+});
+
+test('keeps a chosen card open when the headline about an earlier program arrives late', async ({
+  lab,
+  gate,
+  ui,
+}) => {
+  await lab.user.startProducer('order-service');
+  await ui.openSandbox();
+  await expect(ui.client('B')).toBeVisible();
+  gate.hold('story.headline');
+  await lab.user.runExternalApp();
+  await expect(ui.client('C')).toBeVisible();
+  const title = ui.client('A').getByRole('button').first();
+  await title.click();
+  gate.release();
+  await expect(ui.status).toContainText('Processor C');
+  await expect(title).toHaveAttribute('aria-pressed', 'true');
 });

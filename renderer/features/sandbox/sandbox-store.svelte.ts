@@ -43,6 +43,8 @@ export class SandboxStore {
   readonly stepping: SteppingStore;
   /** Whether the user has chosen the selected card, so that the view no longer follows the headline. */
   #isPinned = $state(false);
+  /** The clients that had a card when the user chose one. */
+  #idsWhenPinned: readonly string[] = [];
   /** The external clients that a live headline has named, each with the kinds of its moments. */
   readonly #announced = new BoundedMap<string, Set<MomentName>>(EXTERNAL_CLIENTS_MAX);
   readonly #drafts = new Map<string, RecordDraft>();
@@ -159,10 +161,11 @@ export class SandboxStore {
     this.#labWindow.labStore.selectedProcessId = id;
   }
 
-  /** Selects a card, which then stays open. A lab process gives way only to an external program that has just started. */
+  /** Selects a card, which then stays open. A lab process gives way only to an external program that appears later. */
   pinClient(client: { readonly id: string }): void {
     this.selectClient(client);
     this.#isPinned = true;
+    this.#idsWhenPinned = this.#labWindow.labStore.system.value?.clients.map(({ id }) => id) ?? [];
   }
 
   /**
@@ -176,7 +179,7 @@ export class SandboxStore {
     const { processId: id, name } = moment;
     const names = isExternalProcess(id) ? (this.#announced.get(id) ?? new Set<MomentName>()) : undefined;
     const takesOver = this.#isPinned
-      ? this.process !== undefined && names?.size === 0
+      ? this.process !== undefined && names?.size === 0 && !this.#idsWhenPinned.includes(id)
       : this.process === undefined || names?.has(name) === false;
     if (names) this.#announced.set(id, names.add(name));
     if (takesOver || labStore.selectedProcessId !== this.selectedId) this.#select(id);
