@@ -81,7 +81,7 @@ test('shows a failed refresh with a retry button, and a lost connection', async 
   await page.routeWebSocket(/./, (socket) => {
     const server = socket.connectToServer();
     socket.onMessage((message) =>
-      server.send(isFailing ? String(message).replace('"lanes.list"', '"log.unknown"') : message),
+      server.send(isFailing ? String(message).replace('"demo.describe"', '"log.unknown"') : message),
     );
   });
   await lab.call('demo.reset', null);

@@ -69,7 +69,7 @@ test('changes no view until all have loaded, and skips positions that were passe
   const gate = await CallGate.install(page);
   const ui = await commitAndPause(page, lab.url);
   const start = Number(await ui.slider.getAttribute('min'));
-  gate.hold('transactions.list');
+  gate.hold('clients.external');
   const [first, ...later] = (await lab.call('story.moments', { sinceSeq: 0 })).value.map(
     ({ changedSeq }) => changedSeq,
   );

@@ -7,7 +7,8 @@ import { CallGate } from './call-gate.ts';
 import { test as base, type LabFixture } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-const AREAS = ['Course', 'Demo', 'Verify', 'Sandbox', 'Transactions', 'Groups', 'Requests', 'Doctor', 'Logs'];
+const REWINDABLE_AREAS = ['Sandbox', 'Transactions', 'Groups', 'Requests', 'Logs'];
+const AREAS = ['Course', 'Demo', 'Verify', 'Doctor', ...REWINDABLE_AREAS];
 
 const test = base.extend<{ gate: CallGate; producer: string; ui: LabPage }>({
   gate: async ({ page }, use) => use(await CallGate.install(page)),
@@ -59,19 +60,22 @@ function listEntrances(ui: LabPage, areas: readonly string[]): [string, () => Pr
     ['palette', search('service')],
     ['offsets', search('@')],
     ['export', openExport],
-    ...areas.map((area): [string, () => Promise<Locator>] => [area, async () => {
-await ui.goTo(area);
-// Only the older page remembers a selection.
-if (area === 'Sandbox') await ui.selectClient('A');
-return main;
-}]),
+    ...areas.map((area): [string, () => Promise<Locator>] => [
+      area,
+      async () => {
+        await ui.goTo(area);
+        // Only the older page remembers a selection.
+        if (area === 'Sandbox') await ui.selectClient('A');
+        return main;
+      },
+    ]),
   ];
 }
 
 /** Returns an element's text without the ages, which differ between two readings. */
 async function readText(element: Locator): Promise<string> {
   await expect(element.getByRole('status', { name: 'Loading' })).toHaveCount(0);
-  return (await element.innerText()).replace(/\d+:\d\d(:\d\d)?|[\d.]+ (ms|s|min)\b/g, '…');
+  return (await element.innerText()).replace(/\d+:\d\d(:[\d.]+)?|[\d.]+ (ms|s|min)\b/g, '…');
 }
 
 for (const situation of ['live', 'rewound', 'disconnected', 'hidden'] as const)
@@ -102,8 +106,8 @@ for (const situation of ['live', 'rewound', 'disconnected', 'hidden'] as const)
     await fresh.page.emulateMedia({ reducedMotion: 'reduce' });
     await fresh.page.goto(lab.url);
     if (situation === 'rewound') for (const each of [ui, fresh]) await each.rewindTo(seq);
-    // The first three areas return to the present.
-    const areas = situation === 'rewound' ? [...AREAS.slice(3), ...AREAS.slice(0, 4)] : AREAS;
+    // The other areas return to the present.
+    const areas = situation === 'rewound' ? [...REWINDABLE_AREAS, ...AREAS] : AREAS;
     await fresh.goTo('Requests');
     const references = listEntrances(fresh, areas);
     for (const [index, [name, enter]] of listEntrances(ui, areas).entries()) {
@@ -131,7 +135,7 @@ test('loads nothing for screens that were left, and then shows them as loading r
   expect(new Set(gate.calls)).toEqual(new Set(['faults.list']));
 
   gate.hold('');
-  for (const area of ['Sandbox', 'Transactions', 'Groups', 'Requests', 'Logs']) {
+  for (const area of REWINDABLE_AREAS) {
     await ui.goTo(area);
     await expect(main.getByRole('status', { name: 'Loading' }).first(), area).toBeVisible();
     await expect(main, area).not.toContainText(/payment|PRIVATE/);
