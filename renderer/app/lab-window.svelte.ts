@@ -257,7 +257,7 @@ export class LabWindow {
 
   /** Opens the Export dialog. The demo and the sandbox export their own run, and the other areas the whole source. */
   async openExport(topics?: readonly string[]): Promise<void> {
-    // An edit before the existing text has loaded would replace it.
+    // The dialog focuses the title, which it shows only once that has loaded.
     await loadViews(...this.snapshots.draft.views);
     const { workspace, demo } = this;
     const isRun = workspace === 'sandbox' || (workspace === 'demo' && demo.hasStarted);

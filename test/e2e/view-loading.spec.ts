@@ -198,3 +198,49 @@ test('keeps a chosen card open when the headline about an earlier program arrive
   await expect(ui.status).toContainText('Processor C');
   await expect(title).toHaveAttribute('aria-pressed', 'true');
 });
+
+test('neither shows nor edits an initial value in place of one that failed to load', async ({
+  page,
+  gate,
+  ui,
+}) => {
+  await ui.goTo('Course');
+  await expect(page.getByText('lessons finished')).toBeVisible();
+  await ui.goTo('Verify');
+  await gate.disconnect();
+  await ui.goTo('Course');
+  await expect.soft(page.getByRole('main')).toContainText('Unknown');
+  await page.getByRole('banner').getByRole('button', { name: 'Export' }).click();
+  const title = page.getByRole('dialog').getByRole('textbox', { name: 'Title' });
+  await expect(page.getByRole('dialog')).toContainText('Unknown');
+  await expect.soft(title).toBeHidden();
+  gate.reconnect();
+  await expect(title).toBeVisible();
+});
+
+test('keeps the position of Logs through a rewind elsewhere, and counts no rows before they load', async ({
+  page,
+  lab,
+  gate,
+  producer,
+  ui,
+}) => {
+  await lab.user.commitRoutinely(producer, 60);
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox').fill('@payments-0:20');
+  await page.getByRole('option', { name: /^payments-0/ }).click();
+  const row = page.getByRole('main').getByRole('gridcell', { name: '20', exact: true }).first();
+  await expect(row).toBeInViewport();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(ui.inspector).toBeHidden();
+  await ui.goTo('Transactions');
+  await ui.rewindTo(Number(await ui.slider.getAttribute('max')) - 10);
+  await ui.goTo('Logs');
+  await expect(page.getByText(/\d+ records, \d+ markers/)).toBeVisible();
+  await expect.soft(row).toBeInViewport();
+
+  gate.hold('logs.batches');
+  await page.getByRole('searchbox', { name: 'filter' }).fill('status:committed');
+  await expect(page.getByText(/records, \d+ markers/)).toBeHidden();
+});

@@ -222,10 +222,11 @@ export async function loadViews(...views: readonly LiveView<unknown>[]): Promise
   for (const release of await Promise.all(views.map((view) => view.hold()))) release();
 }
 
-/** Returns the state of the first view, or null while any of them loads. Their readers then appear together, without initial values. */
+/** Returns null while any view loads, and then the state of one that failed, or else of the first. Their readers then appear together, without initial values. */
 export function combineKnown(...views: readonly LiveView<unknown>[]): Known<unknown> | null {
   const states = views.map(({ known }) => known);
-  return states.includes(null) ? null : (states[0] ?? null);
+  if (states.includes(null)) return null;
+  return states.find((known) => known?.is === 'unknown' && known.why === 'failed') ?? states[0] ?? null;
 }
 
 /** A `LiveView` that is a function of the source and the position. */

@@ -151,7 +151,7 @@ export class CourseStore {
   async openChallenge(id: string): Promise<void> {
     await loadViews(this.challenges, this.progress);
     const view = this.challenges.value.find((challenge) => challenge.id === id);
-    if (view === undefined) return;
+    if (view === undefined || !this.progress.isLoaded) return;
     this.showChapter(view.chapter);
     this.challenge =
       this.#attempts.get(view.id) ??

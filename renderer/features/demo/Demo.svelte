@@ -24,6 +24,7 @@
   const { demo, panels, selection } = useLabWindow();
   const text = useText();
   const view = $derived(demo.view);
+  const unknown = $derived([demo.live.known, demo.past.known].find((known) => known?.is === 'unknown'));
 </script>
 
 {#if view}
@@ -75,9 +76,9 @@
 {:else if demo.clusterFailure}
   <h1 class="sr-only">{text.t('demo.title')}</h1>
   <ErrorBlock isBar {...formatFailure(demo.clusterFailure, text)} />
-{:else if demo.past.known?.is === 'unknown'}
+{:else if unknown}
   <h1 class="sr-only">{text.t('demo.title')}</h1>
-  <KnownContent known={demo.past.known} />
+  <KnownContent known={unknown} />
 {:else}
   <div class="loading">
     <h1 class="sr-only">{text.t('demo.title')}</h1>

@@ -63,6 +63,7 @@
     if (!isEndKnown || logEndOffset <= logStartOffset) return undefined;
     if (!logs.isFiltering && !logs.scroll.isFullyLoaded)
       return text.t('logs.summaryOffsets', { offsets: formatOffsets(logStartOffset, logEndOffset - 1) });
+    if (logs.isFiltering && !logs.filtered.batches.isLoaded) return undefined;
     const { batches } = logs;
     const markers = batches.filter((batch) => batch.marker !== null).length;
     const records = batches.reduce((sum, batch) => sum + (batch.marker ? 0 : batch.recordCount), 0);

@@ -53,7 +53,7 @@
     if (open === null || newest === undefined || logs.hexTarget !== null) return;
     const { baseOffset, lastOffset } = newest;
     untrack(() => {
-      if (selection.current?.kind !== 'batch') {
+      if (selection.current?.kind !== 'batch' && logs.scroll.isFollowing) {
         selection.selectDefault({ kind: 'batch', ...open, baseOffset, offset: lastOffset });
       }
     });

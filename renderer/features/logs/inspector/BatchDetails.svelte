@@ -122,7 +122,7 @@
       <Button
         size="small"
         icon={StickyNote}
-        disabled={note === undefined && !draft.canAddNote}
+        disabled={!draft.canAddNote && note === undefined}
         onclick={() => (draft.editedPin = pin)}
       >
         {text.t(note === undefined ? 'notes.add' : 'notes.edit')}

@@ -53,7 +53,7 @@
       {#if run && progress}
         {formatProgress(run, progress, t)}
       {:else}
-        {t(cursor.isPast ? 'recipe.rewound' : 'recipe.starting')}
+        {t(cursor.isPast ? 'recipe.rewound' : starting ? 'recipe.starting' : 'ui.loading')}
       {/if}
     </p>
     {#if progress?.status === 'running'}

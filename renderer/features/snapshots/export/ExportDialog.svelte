@@ -4,6 +4,7 @@
   import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
   import { desktop } from '../../../app/connection/desktop.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
+  import { combineKnown } from '../../../app/connection/live-view.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailureDetails } from '../../../i18n/format-errors.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
@@ -15,6 +16,7 @@
   import TextField from '../../../ui/controls/TextField.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
   import { listSavedRuns } from '../../sources/source-choices.ts';
   import NoteList from '../notes/NoteList.svelte';
@@ -97,21 +99,23 @@
           </div>
           <p>{t(`export.format.${format}.hint`)}</p>
         </div>
-        <TextField
-          label={t('export.storyTitle')}
-          value={draft.text.title}
-          maxLength={STORY_LIMITS.title}
-          hint={t('export.fileName', { name })}
-          onInput={(title) => draft.update({ title })}
-        />
-        <TextArea
-          label={t('export.description')}
-          value={draft.text.description}
-          rows={2}
-          maxLength={STORY_LIMITS.text}
-          onInput={(description) => draft.update({ description })}
-        />
-        <NoteList />
+        <KnownContent known={combineKnown(...draft.views)}>
+          <TextField
+            label={t('export.storyTitle')}
+            value={draft.text.title}
+            maxLength={STORY_LIMITS.title}
+            hint={t('export.fileName', { name })}
+            onInput={(title) => draft.update({ title })}
+          />
+          <TextArea
+            label={t('export.description')}
+            value={draft.text.description}
+            rows={2}
+            maxLength={STORY_LIMITS.text}
+            onInput={(description) => draft.update({ description })}
+          />
+          <NoteList />
+        </KnownContent>
         <div>
           <label for={id}>
             <Switch {id} isOn={snapshots.isRedacted} onToggle={() => snapshots.toggleRedaction()} />

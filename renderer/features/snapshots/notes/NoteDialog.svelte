@@ -1,11 +1,13 @@
 <script lang="ts">
   /** Edits the note of one position or record. Every change is stored at once, so closing the dialog loses nothing. */
   import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+  import { combineKnown } from '../../../app/connection/live-view.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import TextArea from '../../../ui/controls/TextArea.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
   import { createPinFormatter } from './format-pin.ts';
 
@@ -22,13 +24,15 @@
   onClose={() => draft.finishEditing()}
 >
   {#if pin !== null}
-    <TextArea
-      label={createPinFormatter(labWindow, t)(pin)}
-      value={draft.findNote(pin) ?? ''}
-      rows={4}
-      maxLength={STORY_LIMITS.text}
-      onInput={(text) => draft.setNote(pin, text)}
-    />
+    <KnownContent known={combineKnown(...draft.views)}>
+      <TextArea
+        label={createPinFormatter(labWindow, t)(pin)}
+        value={draft.findNote(pin) ?? ''}
+        rows={4}
+        maxLength={STORY_LIMITS.text}
+        onInput={(text) => draft.setNote(pin, text)}
+      />
+    </KnownContent>
   {/if}
   {#if draft.isUnsaved}
     <ErrorBlock isBar title={t('notes.unsaved')} />

@@ -112,12 +112,14 @@ export class DraftStore {
     return this.all.value.filter((draft) => !current.includes(draft) && hasUnexportedNotes(draft));
   }
 
-  /** Whether a note can be added. Before the existing notes are loaded, a new draft would hide them. */
+  /** Whether `text` is known. Until then it must not be edited, because a new draft would replace the stored one. */
+  get isLoaded(): boolean {
+    // Read every view, so that they load at the same time.
+    return !this.views.map(({ isLoaded }) => isLoaded).includes(false);
+  }
+
   get canAddNote(): boolean {
-    return (
-      !this.views.map(({ isLoaded }) => isLoaded).includes(false) &&
-      this.text.notes.length < STORY_LIMITS.notes
-    );
+    return this.isLoaded && this.text.notes.length < STORY_LIMITS.notes;
   }
 
   /** Whether a note can be added to the position on screen. */
@@ -130,8 +132,9 @@ export class DraftStore {
     return this.text.notes.find((note) => getPinKey(note) === getPinKey(pin))?.text;
   }
 
-  /** Changes a draft, by default the one with the title. */
+  /** Changes a draft, by default the one with the title. Does nothing unless `isLoaded`. */
   update(changes: Partial<StoryText>, key = this.#titleKey): void {
+    if (!this.isLoaded) return;
     const { title, description, notes } = { ...this.#read(key), ...changes };
     this.#store({ key, title, description, notes, editedAtMs: Date.now(), isExported: false });
   }

@@ -92,7 +92,7 @@ it.each([
   await lab.deliverAll();
   await lab.send(partition);
   await lab.press('producers.kill', A);
-  expect((await lab.readProtocol()).calls).toEqual([{ ...A, name: 'send', status: 'interrupted' }]);
+  expect((await lab.readProtocol()).calls).toEqual([{ processId: 'A', name: 'send', status: 'interrupted' }]);
   await lab.press('producers.restart', A);
   await lab.deliverAll('A Produce request');
   expect((await lab.read()).headline).toBe(
