@@ -225,7 +225,9 @@ test('keeps the position of Logs through a rewind elsewhere, and counts no rows 
   producer,
   ui,
 }) => {
-  await lab.user.commitRoutinely(producer, 60);
+  await lab.call('producers.send', { process: producer, count: 150 });
+  await lab.call('producers.commit', { process: producer });
+  await lab.user.commitRoutinely(producer, 3);
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox').fill('@payments-0:20');
   await page.getByRole('option', { name: /^payments-0/ }).click();
