@@ -56,7 +56,8 @@ export class LabStore {
       session.call('lab.ownership', ref),
     );
     this.lanes = new SourceView(cluster, [], async (ref) => {
-      const recordsMax = this.autoProducers.length > 0 ? AUTO_LANE_RECORDS : LANE_RECORDS;
+      // Reading the derived `autoProducers` here would count as showing the processes.
+      const recordsMax = this.processes.value.some(isAutoSending) ? AUTO_LANE_RECORDS : LANE_RECORDS;
       const { seq, value } = await session.call('lanes.list', { ...ref, topics: [], recordsMax });
       const system = this.system.isShown ? this.system.value : null;
       // A record must not be drawn before the message that carried it is known. Under load, links have rates and nothing travels.
@@ -71,11 +72,7 @@ export class LabStore {
   );
 
   /** The live producers that are auto-sending. */
-  readonly autoProducers = $derived.by(() =>
-    this.sandboxProcesses.filter(
-      ({ state, settings }) => settings.transactionsPerSecond > 0 && state !== 'dead' && state !== 'fenced',
-    ),
-  );
+  readonly autoProducers = $derived(this.sandboxProcesses.filter(isAutoSending));
 
   findProcess(processId: string): ProcessView | null {
     return this.processes.value.find((view) => view.id === processId) ?? null;
@@ -122,4 +119,8 @@ export class LabStore {
   async reloadClients(): Promise<void> {
     await Promise.all([this.processes.reload(), this.system.reload()]);
   }
+}
+
+function isAutoSending({ state, settings }: ProcessView): boolean {
+  return settings.transactionsPerSecond > 0 && state !== 'dead' && state !== 'fenced';
 }
