@@ -139,7 +139,7 @@ class EntryWriter {
     validateEntryName(name);
     if (type !== 'file')
       throw new InvalidSnapshotError(
-        zipMessage(type === 'link' ? 'zip.link' : 'zip.specialFile', { name: quoteName(name) }),
+        zipMessage(type === 'link' ? 'zip.link' : 'zip.specialTarEntry', { name: quoteName(name) }),
       );
     // A lock file names an OS process of another machine.
     if (baseName(name) === LOCK_FILE || baseName(name).startsWith(APPLE_DOUBLE_PREFIX)) return;

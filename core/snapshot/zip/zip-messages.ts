@@ -15,6 +15,8 @@ export const zipMessage = defineMessages({
   'zip.extraField': '{name} has a duplicate or malformed extra field',
   'zip.link': '{name} is a link',
   'zip.specialFile': '{name} is not a regular file',
+  'zip.specialTarEntry':
+    '{name} is stored as a sparse file, or is not a regular file; extract the archive and open its folder',
   'zip.encrypted': '{name} is encrypted',
   'zip.unsupportedMethod': '{name} uses compression method {method}; only store and deflate are supported',
   'zip.duplicate': '{name} appears twice',

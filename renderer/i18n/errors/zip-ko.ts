@@ -16,6 +16,8 @@ export const zipMessagesKo: Translation<typeof zipMessage> = {
   'zip.extraField': '{name} 항목의 확장 필드가 중복되었거나 잘못되었습니다.',
   'zip.link': '{name} 항목은 링크입니다.',
   'zip.specialFile': '{name} 항목은 일반 파일이 아닙니다.',
+  'zip.specialTarEntry':
+    '{name} 항목은 스파스 파일로 저장되었거나 일반 파일이 아닙니다. 압축을 푼 다음 그 폴더를 여세요.',
   'zip.encrypted': '{name} 항목이 암호화되어 있습니다.',
   'zip.unsupportedMethod':
     '{name} 항목의 압축 방식({method})은 지원하지 않습니다. store와 deflate만 지원합니다.',

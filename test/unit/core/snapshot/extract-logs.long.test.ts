@@ -79,7 +79,7 @@ it.each<[readonly TarEntry[], string]>([
   [[{ name: '..\\a' }], 'not valid on Windows'],
   [[{ name: 'a', type: 'symlink', linkname: '..' }, { name: 'a/b' }], 'is a link'],
   [[{ name: 'a', type: 'link', linkname: '/etc/passwd' }], 'is a link'],
-  [[{ name: 'a', type: 'fifo' }], 'not a regular file'],
+  [[{ name: 'a', type: 'fifo' }], 'not a regular file; extract the archive'],
   [[{ name: './a' }, { name: 'a' }], 'appears twice'],
   [[{ name: 'a', pax: { size: String(2 ** 52) } }], 'free'],
 ])('rejects a tar archive with %j', async (entries, reason) => {
