@@ -65,10 +65,10 @@ export async function withApplication<T>(
 }
 
 /**
- * Injects one fault and judges the result.
+ * Injects one fault and judges the result. As in a search, a trial is repeated if the application was too slow to reach the fault.
  * @throws {MessageError} If the trial is inconclusive.
  */
-export function runTrial(
+export async function runTrial(
   context: TestContext,
   command: readonly string[],
   shape: Shape,
@@ -76,15 +76,18 @@ export function runTrial(
   { step, onSuspect, ...options }: TrialOptions = {},
 ) {
   const schedule = [toFault(fault, step)];
-  return withBaseline(context, command, shape, { ...options, schedule }, async (trial, baseline) => {
-    const verdict = await runSchedule(trial, baseline, schedule, {
-      allowsRestart: false,
-      allowsWeakAcks: false,
-      isKnown: () => false,
-      onSuspicion: ({ anomaly }) => anomaly && onSuspect?.(trial),
+  const attempt = () =>
+    withBaseline(context, command, shape, { ...options, schedule }, async (trial, baseline) => {
+      const verdict = await runSchedule(trial, baseline, schedule, {
+        allowsRestart: false,
+        allowsWeakAcks: false,
+        isKnown: () => false,
+        onSuspicion: ({ anomaly }) => anomaly && onSuspect?.(trial),
+      });
+      return { ...verdict, baseline, trial };
     });
-    return { ...verdict, baseline, trial };
-  });
+  const first = await attempt();
+  return first.status === 'notReached' ? attempt() : first;
 }
 
 /** Runs `use` on a new cluster that suits a schedule. The first application of each shape also does the clean run. */
