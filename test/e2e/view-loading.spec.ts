@@ -35,6 +35,18 @@ async function catchUp(page: Page, lab: LabFixture): Promise<void> {
   await expect(page.getByRole('main')).toContainText('absent');
 }
 
+/** Goes to an offset through the palette, and returns its cell in Logs. */
+async function goToOffset(page: Page, offset: number): Promise<Locator> {
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('combobox').fill(`@payments-0:${offset}`);
+  await page.getByRole('option', { name: /^payments-0/ }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  return page
+    .getByRole('main')
+    .getByRole('gridcell', { name: String(offset), exact: true })
+    .first();
+}
+
 function setVisibility(page: Page, value: DocumentVisibilityState): Promise<unknown> {
   return page.evaluate((state) => {
     Object.defineProperty(document, 'visibilityState', { value: state, configurable: true });
@@ -218,6 +230,44 @@ test('neither shows nor edits an initial value in place of one that failed to lo
   await expect(title).toBeVisible();
 });
 
+test('scrolls to an offset whose partition or log end loads after it', async ({
+  page,
+  lab,
+  gate,
+  producer,
+  ui,
+}) => {
+  const append = async () => {
+    await lab.call('producers.send', { process: producer, count: 150 });
+    await lab.call('producers.commit', { process: producer });
+  };
+  await append();
+  gate.hold('logs.batches');
+  const row = await goToOffset(page, 20);
+  // This discards the partitions that the palette had loaded.
+  await lab.user.commitRoutinely(producer, 1);
+  await catchUp(page, lab);
+  gate.release();
+  await expect.soft(row).toBeInViewport();
+
+  gate.hold('logs.partitions');
+  await append();
+  const newRow = await goToOffset(page, 200);
+  await expect(ui.inspector).toContainText('200');
+  gate.release();
+  await expect(newRow).toBeInViewport();
+});
+
+test('suggests no transactional ID while those in use cannot be loaded', async ({ page, gate, ui }) => {
+  await ui.openSandbox();
+  await expect(ui.client('A')).toBeVisible();
+  gate.hold('lab.ownership');
+  const dialog = await ui.openClientDialog('producer');
+  await gate.disconnect();
+  await expect(page.getByRole('status').getByRole('button', { name: 'Close' })).toBeVisible();
+  await expect(dialog).toBeHidden();
+});
+
 test('keeps the position of Logs through a rewind elsewhere, and counts no rows before they load', async ({
   page,
   lab,
@@ -228,12 +278,8 @@ test('keeps the position of Logs through a rewind elsewhere, and counts no rows 
   await lab.call('producers.send', { process: producer, count: 150 });
   await lab.call('producers.commit', { process: producer });
   await lab.user.commitRoutinely(producer, 3);
-  await page.keyboard.press('ControlOrMeta+k');
-  await page.getByRole('combobox').fill('@payments-0:20');
-  await page.getByRole('option', { name: /^payments-0/ }).click();
-  const row = page.getByRole('main').getByRole('gridcell', { name: '20', exact: true }).first();
+  const row = await goToOffset(page, 20);
   await expect(row).toBeInViewport();
-  await expect(page.getByRole('dialog')).toBeHidden();
   await page.keyboard.press('Escape');
   await expect(ui.inspector).toBeHidden();
   await ui.goTo('Transactions');

@@ -186,12 +186,12 @@ export class LogsStore implements CursorFollower {
     }
     const { topic, partition } = ref;
     const reading = this.#show({ topic, partition });
-    if (this.partition === null) {
-      // The partition may have been created just now.
-      if (this.partitions.isLoaded) this.partitions.invalidate();
-      await loadViews(this.partitions);
-      await this.#reload();
-    } else await reading;
+    if (this.partition !== null) return reading;
+    // The partition may have been created just now.
+    if (this.partitions.isLoaded) this.partitions.invalidate();
+    await loadViews(this.partitions);
+    // The table has appeared with the partition, and may have scrolled to the selection.
+    await Promise.all([this.scroll.refresh(), this.isFiltering ? this.filtered.batches.reload() : null]);
   }
 
   /** Shows the bytes of a file that belongs to no partition. */
@@ -291,10 +291,6 @@ export class LogsStore implements CursorFollower {
     this.lastBatchOffset = null;
     this.bytes = null;
     this.loadedHexTarget = null;
-  }
-
-  async #reload(): Promise<void> {
-    await Promise.all([this.scroll.restart(), this.isFiltering ? this.filtered.batches.reload() : null]);
   }
 
   /** Refreshes the records when the partition's offsets, size or transactional IDs change. */

@@ -5,7 +5,6 @@ import type {
   SandboxTopicView,
 } from '#core/lab-api/views/lab-views.ts';
 import type { SystemView } from '#core/lab-api/views/system-views.ts';
-import type { OwnershipView } from '#core/lab-api/workspace.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { loadViews, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
@@ -33,10 +32,10 @@ export class LabStore {
   /** Rejected writes to partitions that are internal or do not exist. */
   readonly rejectedWithoutLane: SourceView<readonly RejectedWriteView[]>;
   readonly sandboxTopics: SourceView<readonly SandboxTopicView[]>;
-  readonly ownership: SourceView<OwnershipView>;
   /** The process ID of the client that the user chose in the sandbox. */
   selectedProcessId: string | null = $state(null);
 
+  #usedTransactionalIds: readonly string[] = [];
   readonly #session: LabSession;
 
   constructor(session: LabSession, source: Pick<SourceStore, 'ref' | 'cluster'>) {
@@ -52,9 +51,6 @@ export class LabStore {
       session.call('rejectedWrites.withoutLane', ref),
     );
     this.sandboxTopics = new SourceView(cluster, [], (ref) => session.call('topics.list', ref));
-    this.ownership = new SourceView(cluster, { topics: [], transactionalIds: [] }, (ref) =>
-      session.call('lab.ownership', ref),
-    );
     this.lanes = new SourceView(cluster, [], async (ref) => {
       // Reading the derived `autoProducers` here would count as showing the processes.
       const recordsMax = this.processes.value.some(isAutoSending) ? AUTO_LANE_RECORDS : LANE_RECORDS;
@@ -84,11 +80,17 @@ export class LabStore {
     return name.startsWith(prefix) ? name : prefix + name;
   }
 
-  /** Returns the first unused ID among `name-1`, `name-2`, …, so that a new producer fences no other by accident. Load `ownership` first. */
+  /** Loads the cluster's present transactional IDs. @throws {LabError} If the lab does not respond. */
+  async loadTransactionalIds(): Promise<void> {
+    const { transactionalIds } = await this.#session.call('lab.ownership', {});
+    this.#usedTransactionalIds = transactionalIds.map(({ name }) => name);
+  }
+
+  /** Returns the first unused ID among `name-1`, `name-2`, …, so that a new producer fences no other by accident. Call `loadTransactionalIds` first. */
   suggestTransactionalId(service: string): string {
     const name = this.suggestName(service);
     const used = new Set([
-      ...this.ownership.value.transactionalIds.map((id) => id.name),
+      ...this.#usedTransactionalIds,
       ...this.processes.value.map(({ settings }) => settings.transactionalId),
     ]);
     let number = 1;

@@ -227,15 +227,16 @@ export class SandboxStore {
     );
   }
 
-  /** Loads the names that are in use. Call it before a method that suggests a name. */
-  loadNames(): Promise<void> {
-    const { processes, sandboxTopics, ownership } = this.#labWindow.labStore;
-    return loadViews(processes, sandboxTopics, ownership, this.externalClients);
+  /** Loads the names that are in use. Call it before a method that suggests a name. @throws {LabError} If the lab does not respond. */
+  async loadNames(): Promise<void> {
+    const { labStore } = this.#labWindow;
+    await labStore.loadTransactionalIds();
+    await loadViews(labStore.processes, labStore.sandboxTopics, this.externalClients);
   }
 
   /** Opens the dialog that configures a process or, without one, starts a producer. */
   async openProducerDialog(process?: Pick<ProcessView, 'id' | 'settings'>): Promise<void> {
-    await this.loadNames();
+    if (!(await this.#labWindow.attempt(() => this.loadNames()))) return;
     this.producerDialog = process
       ? { settings: process.settings, processId: process.id }
       : { settings: this.suggestSettings() };

@@ -102,7 +102,8 @@
   let lastHandledOffset: number | null = null;
   $effect(() => {
     const offset = selectedOffset;
-    if (offset === null || offset === lastHandledOffset) return;
+    // Another view can show a record before this table has the new log end.
+    if (offset === null || offset === lastHandledOffset || offset >= scroll.range.end) return;
     untrack(() => {
       lastHandledOffset = offset;
       cursor = null;

@@ -55,9 +55,9 @@
     event.preventDefault();
     if (isBusy) return;
     isBusy = true;
-    await sandbox.loadNames();
-    const transactionalId = guarantee === 'exactlyOnce' ? labStore.suggestTransactionalId(groupId) : null;
     await labWindow.attempt(async () => {
+      await sandbox.loadNames();
+      const transactionalId = guarantee === 'exactlyOnce' ? labStore.suggestTransactionalId(groupId) : null;
       const process = await session.call('consumers.start', {
         topic: input,
         groupId,
