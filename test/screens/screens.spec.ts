@@ -47,6 +47,8 @@ async function study({ page, guide, choose, draw }: Part): Promise<void> {
 }
 
 async function solveChallenge({ page, guide, choose, draw }: Part): Promise<void> {
+  // The diagram's animation would reach the retry only after the picture is taken.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const main = page.getByRole('main');
   await guide.goTo('Course');
   await guide.press(
