@@ -45,7 +45,6 @@ export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
   return {
     overlays: [EnableWritesDialog],
     views: [
-      // Reload on log events too, because the demo's topic moves to the sandbox when an external client writes to it.
       { view: labStore.sandboxTopics, invalidatedBy: ['topic', 'partition', 'demo', 'scenario', 'process'] },
       {
         view: labStore.processes,
