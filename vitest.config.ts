@@ -31,13 +31,7 @@ export default defineConfig({
       },
       ...Object.entries(OTHER_PROJECTS).map(([name, files]) => ({
         extends: true as const,
-        test: {
-          name,
-          include: [files],
-          benchmark: { include: [] },
-          // Some of these compute for a minute, on cores that they share with real applications.
-          ...(name === 'full' && { testTimeout: 600_000 }),
-        },
+        test: { name, include: [files], benchmark: { include: [] } },
       })),
     ],
   },

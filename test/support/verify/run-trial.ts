@@ -65,10 +65,10 @@ export async function withApplication<T>(
 }
 
 /**
- * Injects one fault and judges the result. As in a search, a trial is repeated if the application was too slow to reach the fault.
+ * Injects one fault and judges the result.
  * @throws {MessageError} If the trial is inconclusive.
  */
-export async function runTrial(
+export function runTrial(
   context: TestContext,
   command: readonly string[],
   shape: Shape,
@@ -76,18 +76,15 @@ export async function runTrial(
   { step, onSuspect, ...options }: TrialOptions = {},
 ) {
   const schedule = [toFault(fault, step)];
-  const attempt = () =>
-    withBaseline(context, command, shape, { ...options, schedule }, async (trial, baseline) => {
-      const verdict = await runSchedule(trial, baseline, schedule, {
-        allowsRestart: false,
-        allowsWeakAcks: false,
-        isKnown: () => false,
-        onSuspicion: ({ anomaly }) => anomaly && onSuspect?.(trial),
-      });
-      return { ...verdict, baseline, trial };
+  return withBaseline(context, command, shape, { ...options, schedule }, async (trial, baseline) => {
+    const verdict = await runSchedule(trial, baseline, schedule, {
+      allowsRestart: false,
+      allowsWeakAcks: false,
+      isKnown: () => false,
+      onSuspicion: ({ anomaly }) => anomaly && onSuspect?.(trial),
     });
-  const first = await attempt();
-  return first.status === 'notReached' ? attempt() : first;
+    return { ...verdict, baseline, trial };
+  });
 }
 
 /** Runs `use` on a new cluster that suits a schedule. The first application of each shape also does the clean run. */
