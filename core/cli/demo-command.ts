@@ -90,7 +90,7 @@ async function saveRun(
   const topics = selectsCluster(args) ? (lab.demo.currentRun?.topics ?? []) : [];
   const exported = await requireSnapshots(lab).export(
     { topics, transactionalIds: [], fromMs: null, toMs: null },
-    { ...file, scenario: null },
+    { ...file, scenario: null, story: { subject: 'demo' } },
   );
   if (!args.json) printLine(`\n${formatExportedFile(out, exported)}`);
 }

@@ -18,6 +18,7 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
     `${pluralize(count, 'partition has', 'partitions have')} no reachable leader, starting with ${first}`,
   topicUnreadable: ({ topic }) =>
     `${topic} is omitted: you lack Read permission on the topic, or a partition is offline`,
+  logOmitted: ({ topic }) => `the log of ${topic} did not fit into this saved run`,
   topicTooLarge: ({ topic }) =>
     `${topic} is omitted because of its size; export it separately with --topic ${topic}`,
   closedInOrder: () => 'the broker shut down cleanly; segments are copied unchanged',

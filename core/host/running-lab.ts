@@ -23,8 +23,8 @@ import { DiskReserve } from './disk-reserve.ts';
 const LAUNCH_SETTINGS = 'fencepost-launch';
 const BROKER_COUNT_KEY = 'brokerCount';
 const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
-/** A save normally takes about a second. */
-const SAVE_TIMEOUT_MS = 10_000;
+/** A save normally takes about a second. Only quitting has this deadline, because no window shows that it is waiting. */
+const QUIT_SAVE_TIMEOUT_MS = 120_000;
 
 interface RunningLabOptions {
   readonly disk: Disk;
@@ -92,7 +92,9 @@ export class RunningLab {
   readonly stop = (): Promise<void> => {
     this.#stopped ??= this.#queue.enqueue(async () => {
       try {
-        await stopAndSave(this.lab);
+        await withTimeoutSignal(this.lab.platform.clock, QUIT_SAVE_TIMEOUT_MS, (signal) =>
+          stopAndSave(this.lab, signal),
+        );
       } finally {
         this.lab.copy?.remove();
         this.#windows.close();
@@ -127,7 +129,7 @@ export class RunningLab {
         brokerCount,
         copy,
         previous: this.#lab,
-        restart: (next) => this.#restart(next),
+        restart: (next, discardsRun) => this.#restart(next, discardsRun),
         diskReserve,
       });
     const lab = await start().catch((error: unknown) => {
@@ -140,7 +142,7 @@ export class RunningLab {
     return lab;
   }
 
-  #restart(target: BrokerCount | SnapshotCopy | null): Promise<void> {
+  #restart(target: BrokerCount | SnapshotCopy | null, discardsRun = false): Promise<void> {
     return this.#queue.enqueue(async () => {
       const previous = this.lab;
       const copy = typeof target === 'number' ? undefined : (target ?? undefined);
@@ -150,6 +152,11 @@ export class RunningLab {
       await this.#options.checkPorts(previous.brokerCount, brokerCount).catch((error: unknown) => {
         throw labError('FAILED', describeLaunchFailure(error));
       });
+      if (!discardsRun)
+        await previous.savedRuns?.saveBeforeRestart().catch((error: unknown) => {
+          copy?.remove();
+          throw error;
+        });
       const { bus } = previous.remote.selected;
       // After a failed shutdown, the next start of those brokers runs log recovery.
       await stopAndSave(previous).catch(() => undefined);
@@ -164,16 +171,16 @@ export class RunningLab {
 }
 
 /** The brokers shut down first, so that a slow or failed save cannot affect the logs. */
-function stopAndSave(lab: Lab): Promise<void> {
-  return lab.stop().finally(() => saveRun(lab).catch(() => undefined));
+function stopAndSave(lab: Lab, signal?: AbortSignal): Promise<void> {
+  return lab.stop().finally(() => saveRun(lab, signal).catch(() => undefined));
 }
 
 /** Locks the data directory again, so that no other lab starts on the logs while they are read. */
-async function saveRun({ savedRuns, platform, directory }: Lab): Promise<void> {
+async function saveRun({ savedRuns, platform, directory }: Lab, signal?: AbortSignal): Promise<void> {
   if (savedRuns === undefined) return;
   const lock = lockDirectory(platform.disk, directory);
   try {
-    await withTimeoutSignal(platform.clock, SAVE_TIMEOUT_MS, (signal) => savedRuns.save(signal));
+    await savedRuns.save(signal);
   } finally {
     lock.release();
   }

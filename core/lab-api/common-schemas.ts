@@ -1,6 +1,7 @@
 /** Input schemas shared by several calls. */
 
 import {
+  boolean,
   integer,
   maxLength,
   maxValue,
@@ -34,3 +35,6 @@ export const sourceRef = { ...presentSourceRef, at: optional(integerBetween(0, O
 
 /** The source and position that a call reads. */
 export type SourceRef = { readonly source?: string | undefined; readonly at?: number | undefined };
+
+/** The input of a call that restarts the lab. Unless it is set, the call fails with NOT_SAVED if the run cannot be saved first. */
+export const restartOptions = { discardsRun: optional(boolean()) };

@@ -44,6 +44,7 @@ import {
   OFFSET_MAX,
   partitionNumber,
   presentSourceRef,
+  restartOptions,
   sourceId,
   sourceRef,
   topic,
@@ -60,7 +61,7 @@ import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
 import { snapshotContract } from './snapshot-contract.ts';
-import { FIGURE } from './story-schema.ts';
+import { FIGURE, STORY_RECIPE } from './story-schema.ts';
 import { verifyContract } from './verify-contract.ts';
 import {
   type ForeignRecords,
@@ -189,8 +190,8 @@ export const labContract = {
    */
   'lab.reset': command(object({ includeProgress: boolean() })).returns<null>(),
   /**
-   * Stops auto-send, starts the brokers and saves the run. Then resets the lab, except for its saved runs and lessons, and returns an
-   * empty list. If that would lose anything that is not `confirmed`, it keeps the data and returns all the losses instead.
+   * Saves the run, resets the lab except for its saved runs and lessons, and returns an empty list. If that would delete anything that
+   * needs confirmation and is not `confirmed`, it leaves the lab as it is and returns all such items instead.
    */
   'lab.startAfresh': command(
     object({
@@ -202,7 +203,9 @@ export const labContract = {
    * recorded history end, so the caller must have obtained confirmation. Fails without a restart if a port is unavailable;
    * see `LabView.brokerFallback` for later failures.
    */
-  'lab.setBrokerCount': command(object({ brokerCount: picklist(BROKER_COUNTS) })).returns<null>(),
+  'lab.setBrokerCount': command(
+    object({ brokerCount: picklist(BROKER_COUNTS), ...restartOptions }),
+  ).returns<null>(),
   /** Stores the given settings and leaves the others unchanged. */
   'lab.updateWindowSettings': command(WINDOW_SETTINGS).returns<null>(),
   'lab.setTransactionVersion': command(transactionVersion).returns<LabView>(),
@@ -382,6 +385,8 @@ export const labContract = {
       producers: pipe(array(producerSettings), readonly()),
     }),
   ).returns<readonly ProcessView[]>(),
+  /** Records that a recipe has started on these topics. Exports and saved runs are named after it. */
+  'sandbox.recordRecipe': command(STORY_RECIPE).returns<null>(),
   /** Removes the clients with these process IDs without narrating their deaths, and turns stepping off. Their topics stay. */
   'sandbox.unload': command(object({ processes: pipe(array(string()), readonly()) })).returns<null>(),
 

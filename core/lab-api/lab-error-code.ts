@@ -27,6 +27,7 @@ export type LabErrorCode =
   | 'NOT_CONNECTED'
   | 'NOT_OPENED'
   | 'NOT_OWNED'
+  | 'NOT_SAVED'
   | 'NO_HISTORY'
   | 'NO_RESPONSE'
   | 'NO_SUCH_BATCH'

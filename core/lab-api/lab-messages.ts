@@ -166,6 +166,6 @@ export const labMessage = defineMessages({
   'hint.differentName': 'Enter a different name.',
   'hint.invalidSnapshot':
     'Nothing was imported. If the file is corrupt, export or copy it again from its source.',
-  'hint.demoNotSaved': 'The finished demo was not saved. Export it now, or try again to discard it.',
+  'hint.demoNotSaved': 'The demo was not saved. Export it now, or try again to discard it.',
   'hint.otherLocation': 'Choose another location.',
 });

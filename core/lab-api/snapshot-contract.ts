@@ -24,6 +24,7 @@ import {
   OFFSET_MAX,
   partitionNumber,
   presentSourceRef,
+  restartOptions,
   sourceId,
   topic,
   transactionalId,
@@ -35,6 +36,7 @@ import {
   EXPORTED_RUNS,
   type ExportedFileView,
   type ExportedNamesView,
+  type ExportTopicView,
   type SavedRunsView,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchiveView,
@@ -67,8 +69,12 @@ const json = unknown() as unknown as GenericSchema<unknown, Json>;
 
 /** The `snapshots.*` calls of `labContract`. */
 export const snapshotContract = {
-  /** Lists the runs that the sandbox saved when the lab stopped. `snapshots.open` opens one. */
+  /** Lists the saved runs of the sandbox and the demo. `snapshots.open` opens one. */
   'snapshots.listSavedRuns': query(null_()).returns<SavedRunsView>(),
+  /** Closes and deletes a saved run. The caller must have obtained confirmation. */
+  'snapshots.deleteSavedRun': command(object({ path })).returns<null>(),
+  /** Returns every topic of which an export can hold data, by name. */
+  'snapshots.listTopics': query(object(presentSourceRef)).returns<readonly ExportTopicView[]>(),
   /** Returns the text that the user has written for exports, of every source. */
   'snapshots.listDrafts': query(null_()).returns<readonly Draft[]>(),
   /** Returns the cluster's topics, by whose IDs the notes on records are stored. */
@@ -153,7 +159,7 @@ export const snapshotContract = {
    * Restarts the lab on a temporary copy of an opened snapshot, with its clients stopped. The lab is unchanged if the call
    * fails or is cancelled.
    */
-  'snapshots.startCopy': command(object({ source: sourceId })).returns<null>(),
-  /** Deletes the copy and restarts the lab on the user's data. */
-  'snapshots.discardCopy': command(null_()).returns<null>(),
+  'snapshots.startCopy': command(object({ source: sourceId, ...restartOptions })).returns<null>(),
+  /** Saves the work on the copy as a run, deletes the copy and restarts the lab on the user's data. */
+  'snapshots.discardCopy': command(object(restartOptions)).returns<null>(),
 } as const;

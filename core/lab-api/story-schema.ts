@@ -87,6 +87,8 @@ const demoKey = <Name extends string>(prefix: string) =>
   v.custom<Name>((key) => typeof key === 'string' && Object.hasOwn(DEMO_TEXT, `${prefix}.${key}`));
 /** Names and numbers, never record contents. */
 const values = v.pipe(v.record(v.string(), v.union([name, decimal])), v.maxEntries(VALUES_MAX));
+/** The fields of `MomentText`. */
+export const MOMENT_TEXT = { name: v.picklist(MOMENT_NAMES), values };
 const filledText = v.object({ headline: text, body: text });
 const narration = v.variant('kind', [
   v.object({
@@ -104,8 +106,7 @@ const narration = v.variant('kind', [
   }),
   v.object({
     kind: v.literal('moment'),
-    name: v.picklist(MOMENT_NAMES),
-    values,
+    ...MOMENT_TEXT,
     condition: v.nullable(v.object({ name: v.picklist(CONDITION_NAMES), values })),
   }),
   v.object({ kind: v.literal('text'), en: filledText, ko: filledText }),
@@ -136,10 +137,14 @@ export const STORY_TEXT = {
 /** The schema of `Draft`. */
 export const DRAFT = v.object({ ...STORY_TEXT, key: text, editedAtMs: integer, isExported: flag });
 
+/** The schema of `StoryRecipe`. */
+export const STORY_RECIPE = struct({ id: name, topics: list(name, FIGURE_NAMES_MAX) });
+
 /** The schema of `Story`. */
 export const STORY: Field<Story> = struct({
   ...STORY_TEXT,
   subject: oneOf(...STORY_SUBJECTS),
   steps: list(STORY_STEP, STORY_LIMITS.steps),
   isPartial: flag,
+  recipes: optional(list(STORY_RECIPE, STORY_LIMITS.steps)),
 });

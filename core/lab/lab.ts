@@ -23,6 +23,7 @@ import type {
   SnapshotCopyView,
   TransactionVersion,
 } from '#core/lab-api/views/lab-views.ts';
+import type { StoryRecipe } from '#core/lab-api/views/story-views.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
@@ -104,8 +105,11 @@ export interface LabOptions {
   readonly brokerCount?: BrokerCount | undefined;
   /** The logs to run on instead of those in `directory`. The host removes them. */
   readonly copy?: SnapshotCopy | undefined;
-  /** Replaces this lab with one that has another number of brokers, runs on a copy or, given null, on the user's data again. */
-  readonly restart?: (target: BrokerCount | SnapshotCopy | null) => Promise<void>;
+  /**
+   * Replaces this lab with one that has another number of brokers, runs on a copy or, given null, on the user's data again.
+   * @throws {LabError} NOT_SAVED, without a restart, if the run cannot be saved and `discardsRun` is not set.
+   */
+  readonly restart?: (target: BrokerCount | SnapshotCopy | null, discardsRun?: boolean) => Promise<void>;
   /** The stopped lab that this one replaces. */
   readonly previous?: Lab | undefined;
   /** Disk space that a reset may use, because deleting topics must first write to the disk. */
@@ -121,7 +125,7 @@ export interface LabOptions {
   readonly onRecovering?: ((recovering: EventPayload<'log.recovering'>) => void) | undefined;
   /** Host support for log snapshots, which are unavailable if this is omitted. */
   readonly snapshotPlatform?: SnapshotPlatform;
-  /** Whether the sandbox's clients and its latest runs are kept for the next launch. Requires `snapshotPlatform`. */
+  /** Whether the sandbox's clients and its runs are kept for the next launch. Requires `snapshotPlatform`. */
   readonly keepsSandbox?: boolean;
   /** The fault searches of the Verify area. The host closes it. */
   readonly searches?: SearchService;
@@ -198,7 +202,8 @@ export class Lab implements LabContext {
   brokerFallback: LabView['brokerFallback'] = null;
   /** Set by the host if a default port was unavailable. */
   portFallback: LabView['portFallback'] = null;
-  /** Set if `keepsSandbox` is, except on a copy. The host saves the run once the lab has stopped. */
+  recipes: readonly StoryRecipe[] = [];
+  /** Set if `keepsSandbox` is. The host saves the run once the lab has stopped. */
   savedRuns: SavedRuns | undefined;
   /** Orders the resets of all windows, because one saves files that another would delete. */
   readonly resets = new SerialQueue();
@@ -261,9 +266,12 @@ export class Lab implements LabContext {
     try {
       await lab.workspaces.clear('demo');
       for (const settings of copy?.clients ?? []) lab.processes.addStopped(settings);
-      if (options.keepsSandbox && options.snapshotPlatform && !copy) {
-        const sibling = getClusterDirectory(platform.disk, options.directory, brokerCount === 1 ? 3 : 1);
-        lab.savedRuns = new SavedRuns(lab, options.snapshotPlatform, { directory, sibling }, lab.#recording);
+      if (options.keepsSandbox && options.snapshotPlatform) {
+        // A copy's own directory is temporary, so its runs are saved in the user's.
+        const count = copy ? (readBrokerCount(platform.disk, options.directory) ?? 1) : brokerCount;
+        const sibling = getClusterDirectory(platform.disk, options.directory, count === 1 ? 3 : 1);
+        const directories = { directory: copy ? options.directory : directory, sibling };
+        lab.savedRuns = new SavedRuns(lab, options.snapshotPlatform, directories, lab.#recording);
       }
     } catch (error) {
       await lab.stop();
@@ -482,10 +490,10 @@ export class Lab implements LabContext {
     for (const store of [this.journal, this.#idleJournal, this.frames, this.history, this.#excerptKeeper])
       store.clear();
     this.processes.recordNumbers.clear();
-    this.savedRuns?.beginRun();
+    this.recipes = [];
     this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
-    await this.demo.clear();
+    await Promise.all([this.savedRuns?.beginRun(), this.demo.clear()]);
     this.bus.publish('lab.reset', { startedAtMs: this.startedAtMs });
   }
 

@@ -255,16 +255,13 @@ export class LabWindow {
     this.goTo(area);
   }
 
-  /** Opens the Export dialog. The demo and the sandbox export their own run, and the other areas the whole source. */
+  /** Opens the Export dialog. The demo and the sandbox tick their own topics, a recipe `topics`, and the other areas all. */
   async openExport(topics?: readonly string[]): Promise<void> {
     // The dialog focuses the title, which it shows only once that has loaded.
     await loadViews(...this.snapshots.draft.views);
     const { workspace, demo } = this;
     const isRun = workspace === 'sandbox' || (workspace === 'demo' && demo.hasStarted);
-    this.snapshots.openDialog(
-      isRun && this.source.capabilities.hasBrokerControl ? workspace : undefined,
-      topics,
-    );
+    this.snapshots.openDialog(isRun && !this.session.isReadOnly ? workspace : undefined, topics);
   }
 
   /** Selects a request by its number. */

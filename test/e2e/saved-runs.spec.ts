@@ -48,5 +48,5 @@ test('continues from the last visit, and starts afresh as on the first launch', 
   await card.press('Send');
   await expect(ui.lane('payments-0').getByRole('gridcell', { name: 'x-1' })).toBeVisible();
   await expect(page.getByText('Earlier: not kept')).toBeHidden();
-  expect((await lab.call('snapshots.listSavedRuns', null)).files).toHaveLength(2);
+  expect((await lab.call('snapshots.listSavedRuns', null)).runs).toHaveLength(2);
 });

@@ -1,4 +1,5 @@
 /** The settings of rolling, retention and compaction in the sandbox. */
+import type { Message } from '#core/base/message.ts';
 
 /** The numeric topic configs that the sandbox edits, by the `cleanup.policy` that uses them. For each, a lower value removes records sooner. */
 export const LOG_LIMITS = {
@@ -21,14 +22,22 @@ export type ForeignRecords = 'external' | 'unknown';
  * - `external`: a topic that an external program created, wrote to or committed offsets for.
  * - `transactionalId`: an ID that an external program initialized last.
  * - `topic`: a topic with records or committed offsets that the saved run lacks.
- * - `run`, `demo`: the sandbox's or the demo's run, if it was not saved. Its name is empty.
- * - `temporaryRun`: the run on a remote cluster or a copy, which is never saved. Its name is the cluster's address.
- * - `savedRun`: the file of an earlier run that the new one displaces.
+ * - `run`: the sandbox's run and the demo, if saving them failed. Its name is empty.
+ * - `demo`: a demo that is still in progress. Its name is empty.
+ * - `temporaryRun`: the run on a remote cluster or in a temporary lab, which is never saved. Its name is the cluster's address.
  */
 export const RESET_LOSS_KINDS = [
-  ...['external', 'transactionalId', 'topic'],
-  ...['run', 'demo', 'temporaryRun', 'savedRun'],
+  'external',
+  'transactionalId',
+  'topic',
+  'run',
+  'demo',
+  'temporaryRun',
 ] as const;
 
-/** One item to confirm. */
-export type ResetLoss = { readonly kind: (typeof RESET_LOSS_KINDS)[number]; readonly name: string };
+/** One item to confirm. A `run` has the reason why it was not saved. */
+export type ResetLoss = {
+  readonly kind: (typeof RESET_LOSS_KINDS)[number];
+  readonly name: string;
+  readonly reason?: Message;
+};

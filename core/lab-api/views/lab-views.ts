@@ -107,6 +107,8 @@ export type LabView = {
   readonly portFallback: Message | null;
   /** Set while the lab runs on a temporary copy of a log snapshot instead of the user's data. */
   readonly snapshotCopy: SnapshotCopyView | null;
+  /** False for a temporary lab and a remote cluster. */
+  readonly savesRuns: boolean;
   readonly corruptSettings: CorruptSettingsView | null;
   /** Set while the broker cannot write to a `directory`. `reason` includes a remedy. */
   readonly storageFailure: { readonly directory: string; readonly reason: Message } | null;

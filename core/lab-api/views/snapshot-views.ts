@@ -5,7 +5,7 @@
 
 import type { Message } from '#core/base/message.ts';
 import type { Json } from '#core/events/events.ts';
-import type { StorySubject } from './story-views.ts';
+import type { RunName } from '../run-name.ts';
 
 /**
  * The contents to include in a snapshot. Logs are included in full, because a record's status depends on earlier
@@ -57,6 +57,8 @@ export type SnapshotCheckName =
   | 'topicUnreadable'
   /** `topic`: a remote cluster's internal topic is omitted because of its size. */
   | 'topicTooLarge'
+  /** `topic`: a saved run lacks this topic's log, to stay within its size limit. */
+  | 'logOmitted'
   /** The broker shut down cleanly, so the directory's files are copied unchanged. */
   | 'closedInOrder'
   /** After an unclean shutdown, logs are copied up to their last valid batch. Kafka's recovery rebuilds the rest. */
@@ -118,7 +120,6 @@ export type SnapshotCheckName =
   | 'filesOmitted'
   /** A replay page shows only the logs, because the selection has no steps. */
   | 'noSteps'
-  /** `count`: the earliest steps exceed the size limit of a replay page. */
   /** `count`: selected partitions exceed the limits of a replay page, or are offline. */
   | 'partitionsOmitted'
   /** `files`: all checksums in the archive were verified. */
@@ -171,10 +172,23 @@ export type SnapshotPlanView = {
   readonly timelineEvents: number;
   readonly frameCount: number;
   readonly frameBytes: number;
-  /** The subject of the replay, and the number of its steps that the selection keeps. */
-  readonly subject: StorySubject;
+  /** The name of the selection, and the number of steps that it keeps. */
+  readonly name: RunName;
   readonly stepCount: number;
   readonly checks: readonly SnapshotCheck[];
+};
+
+/** A topic that an export can include. */
+export type ExportTopicView = {
+  readonly name: string;
+  /** The run that includes it by default. Null in a file, and for a topic of an earlier demo or of a remote cluster's applications. */
+  readonly run: ExportedRun | null;
+  /** The transactional ID, or else the client ID, of each recorded external program that used it. */
+  readonly programs: readonly string[];
+  /** The size of its logs, or −1 if unknown. Null if only its requests remain, as after its deletion. */
+  readonly sizeBytes: number | null;
+  /** Null if counting would be slow. */
+  readonly counts: { readonly records: number; readonly markers: number } | null;
 };
 
 /** The kinds of names that are listed before an export. */
@@ -277,25 +291,38 @@ export function isFromRunningCluster({ point }: Pick<SnapshotArchiveView, 'point
   return point === 'turn' || point === 'fetched';
 }
 
-/** A part of the sandbox that a launch could not restore: the last run was never saved, its file is unreadable, or a client's settings are. */
-export type SavedRunProblem = 'notSaved' | 'corrupt' | 'clients';
+/** The space for all saved runs. */
+export const SAVED_BYTES_MAX = 128 * 1024 * 1024;
 
-/** The last result of a finished demo: a commit after an abort, a zombie's rejected write, or the run without fencing after that. */
-export const DEMO_ENDINGS = ['recovered', 'rejected', 'compared'] as const;
+/** The first names of a list, and the number of the others. */
+export type NameSample = { readonly names: readonly string[]; readonly more: number };
 
-/** The log snapshot of an earlier run. `savedAtMs` is epoch ms, and only a demo has an `ending`. */
+/** The log snapshot of an earlier run. */
 export type SavedRunView = {
   readonly path: string;
-  readonly name: string;
+  readonly sizeBytes: number;
+  readonly name: RunName;
   readonly savedAtMs: number;
-  /** True for the run that left the logs on which the lab started. */
-  readonly isOfLastVisit: boolean;
-  readonly ending: (typeof DEMO_ENDINGS)[number] | undefined;
+  /** Those with steps come first. */
+  readonly topics: NameSample;
+  /** The topics whose logs did not fit. */
+  readonly omittedLogs: NameSample;
+  /** True if it has a title, a description or a note. Only the user deletes such a run. */
+  readonly hasText: boolean;
+  /** True if the file cannot be read, in which case its name and topics are empty. */
+  readonly isCorrupt: boolean;
 };
 
-/** The saved runs of the sandbox (`files`) and of the demo, each latest first. */
+/** A loss to report: the last run was not saved, a client's settings are unreadable, a run was deleted for space or is corrupt, or lacks logs. */
+export type SavedRunNotice =
+  | { readonly kind: 'notSaved' | 'clients' }
+  | { readonly kind: 'removed' | 'corrupt'; readonly run: SavedRunView }
+  | { readonly kind: 'logsOmitted'; readonly topics: NameSample };
+
+/** The saved runs, latest first. */
 export type SavedRunsView = {
-  readonly files: readonly SavedRunView[];
-  readonly demos: readonly SavedRunView[];
-  readonly problems: readonly SavedRunProblem[];
+  readonly runs: readonly SavedRunView[];
+  /** The run that left the logs on which the lab started, until the user or a client acts. */
+  readonly lastVisit: SavedRunView | null;
+  readonly notices: readonly SavedRunNotice[];
 };

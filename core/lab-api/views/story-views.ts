@@ -186,6 +186,9 @@ export type Draft = StoryText & {
 /** A topic of a running cluster. The notes on its records are one draft, whose key is derived from the topic ID. */
 export type NoteTopic = { readonly topic: string; readonly key: string; readonly isOfDemo: boolean };
 
+/** One run of a recipe, with the topics that were created for it. */
+export type StoryRecipe = { readonly id: string; readonly topics: readonly string[] };
+
 /** A narrated walk through a source's history. */
 export type Story = StoryText & {
   readonly subject: StorySubject;
@@ -193,6 +196,8 @@ export type Story = StoryText & {
   readonly steps: readonly StoryStep[];
   /** True if steps were left out: there were too many, their events are no longer recorded, or an export excluded them. */
   readonly isPartial: boolean;
+  /** Oldest first. */
+  readonly recipes?: readonly StoryRecipe[] | undefined;
 };
 
 type ScenePanels<View> = {
@@ -265,6 +270,16 @@ export function toRunDraftKey(sourceKind: string, startedAtMs: number | undefine
 /** Returns the key of the draft with the title and the notes of one run of the demo. `runKey` is from `toRunDraftKey`. */
 export function toDemoDraftKey(runKey: string, startedAtMs: number | null | undefined): string {
   return `${runKey} demo ${startedAtMs}`;
+}
+
+/** Returns the key of a log snapshot's draft, which is the same wherever the file is. */
+export function toArchiveDraftKey(createdAtMs: number, sizeBytes: number): string {
+  return `${createdAtMs} ${sizeBytes}`;
+}
+
+/** Returns true if the author has written anything. */
+export function hasText({ title, description, notes }: StoryText): boolean {
+  return title + description !== '' || notes.length > 0;
 }
 
 /** Returns true for a sandbox title that was exported before the lab started. It is not offered for the next day's work. */

@@ -35,10 +35,10 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
     'lab.describe': () => toLabView(lab),
     'lab.reset': (options) => lab.resets.enqueue(() => lab.reset(options)),
     'lab.startAfresh': ({ confirmed }) => lab.resets.enqueue(() => startAfresh(lab, confirmed)),
-    'lab.setBrokerCount': ({ brokerCount }) => {
+    'lab.setBrokerCount': ({ brokerCount, discardsRun }) => {
       if (lab.copy) throw labError('ILLEGAL_STATE', labMessage('lab.copy.oneBroker'), 'hint.discardCopy');
       requireControl();
-      return requireRestart(lab)(brokerCount);
+      return requireRestart(lab)(brokerCount, discardsRun);
     },
     'lab.updateWindowSettings': (changes) => {
       lab.state.write(WINDOW_SETTINGS_KEY, {
@@ -114,6 +114,7 @@ function toLabView(lab: Lab): LabView {
     dataFallback: lab.dataFallback,
     brokerFallback: lab.brokerFallback,
     portFallback: lab.portFallback,
+    savesRuns: lab.savedRuns !== undefined,
     snapshotCopy: lab.copy?.view ?? null,
     storageFailure: control?.storageFailure() ?? null,
     corruptSettings: lab.state.corruption,

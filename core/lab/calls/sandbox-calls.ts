@@ -1,6 +1,7 @@
 import { findFreeName } from '#core/base/free-name.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
 import { growTopic } from '../clients/lab-clients.ts';
 import type { Lab } from '../lab.ts';
 import {
@@ -42,6 +43,9 @@ export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'top
     'topics.cleanLog': (input) => cleanSandboxLog(lab, input),
     'topics.delete': ({ topic }) => deleteSandboxTopic(lab, topic),
     'sandbox.load': (setup) => loadSetup(lab, setup),
+    'sandbox.recordRecipe': (recipe) => {
+      lab.recipes = [...lab.recipes, recipe].slice(-STORY_LIMITS.steps);
+    },
     'sandbox.unload': async ({ processes: processIds }) => {
       const clients = lab.processes
         .all()

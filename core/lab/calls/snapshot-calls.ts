@@ -1,8 +1,9 @@
-import type { TaskControl } from '#core/base/task.ts';
+import { Task, type TaskControl } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { deleteDraft, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
+import { listExportTopics } from '../export/list-topics.ts';
 import { toSnapshotError } from '../export/snapshot-service.ts';
 import { Lab, type SnapshotCopy } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -18,7 +19,14 @@ export function requireSnapshots({ snapshots }: Lab): NonNullable<Lab['snapshots
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
-    'snapshots.listSavedRuns': () => lab.savedRuns?.list() ?? { files: [], demos: [], problems: [] },
+    'snapshots.listSavedRuns': () => lab.savedRuns?.list() ?? { runs: [], lastVisit: null, notices: [] },
+    'snapshots.deleteSavedRun': ({ path }) => lab.savedRuns?.remove(path),
+    'snapshots.listTopics': async ({ source }, control) =>
+      listExportTopics(
+        await lab.getSource({ source }),
+        (source === undefined && lab.demo.currentRun?.topics) || [],
+        new Task({ clock: lab.platform.clock, signal: control?.signal }),
+      ),
     'snapshots.listDrafts': () => listDrafts(lab.state),
     'snapshots.listNoteTopics': () => listNoteTopics(lab),
     'snapshots.saveDraft': (draft) => saveDraft(lab.state, draft),
@@ -56,11 +64,11 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
       const topics = state.topics.map(({ name }) => name).filter((name) => !isInternalTopic(name));
       return { topics, clients: clients.map(({ name }) => name), omittedClients };
     },
-    'snapshots.startCopy': async ({ source }, control) => {
+    'snapshots.startCopy': async ({ source, discardsRun }, control) => {
       const restart = requireRestart(lab);
-      await restart(await createCopy(lab, source, control));
+      await restart(await createCopy(lab, source, control), discardsRun);
     },
-    'snapshots.discardCopy': () => requireRestart(lab)(null),
+    'snapshots.discardCopy': ({ discardsRun }) => requireRestart(lab)(null, discardsRun),
     'snapshots.open': (input, control) => {
       const open = () => getService().open({ ...input, control });
       return input.path === null || lab.savedRuns?.has(input.path)

@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { DRAFT } from '#core/lab-api/story-schema.ts';
 import {
   type Draft,
+  hasText,
   hasUnexportedNotes,
   isSpentTitle,
   type NoteTopic,
@@ -25,6 +26,8 @@ export const RECENT_DRAFTS_MAX = 20;
 /** The notes on records are kept for longer, because the records may still exist in the cluster of either broker count. */
 const TOPIC_DRAFTS_MAX = 200;
 const TOPIC_KEY_PREFIX = 'topic ';
+/** Matches `toArchiveDraftKey`. Such a draft is kept, because it can be the title of a saved run. */
+const ARCHIVE_KEY = /^[\d.]+ \d+$/;
 
 /** Returns the recorded topics that have an ID, which is also possible while the brokers are down. */
 export function listNoteTopics({ history, stateReporter }: LabContext): readonly NoteTopic[] {
@@ -50,7 +53,7 @@ export function readRunText(lab: LabContext, demo?: { readonly startedAtMs: numb
   const demoKey = demo && toDemoDraftKey(runKey, demo.startedAtMs);
   const drafts = listDrafts(lab.state).filter((draft) => !isSpentTitle(draft, lab.startedAtMs));
   const { title = '', description = '' } =
-    drafts.find(({ key }) => key === (demoKey ?? SANDBOX_DRAFT_KEY)) ?? {};
+    drafts.find(({ key }) => key === (demoKey ?? (lab.copy ? runKey : SANDBOX_DRAFT_KEY))) ?? {};
   const topicKeys = listNoteTopics(lab).flatMap(({ key, isOfDemo }) =>
     isOfDemo === Boolean(demo) ? key : [],
   );
@@ -73,7 +76,8 @@ export function saveDraft(state: StateStore, draft: Draft): void {
     drafts.filter(
       (each, index) =>
         index < (each.key.startsWith(TOPIC_KEY_PREFIX) ? TOPIC_DRAFTS_MAX : RECENT_DRAFTS_MAX) ||
-        hasUnexportedNotes(each),
+        hasUnexportedNotes(each) ||
+        (ARCHIVE_KEY.test(each.key) && hasText(each)),
     ),
   );
 }

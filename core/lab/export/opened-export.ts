@@ -2,12 +2,14 @@ import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Task } from '#core/base/task.ts';
 import { isFromRunningCluster, type SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import { findTransactionTopics } from '#core/snapshot/source/resolve-selection.ts';
 import { isMetadataTopic, snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import type { DirectoryLogSource } from '../sources/files/directory-log-source.ts';
 import { listRecordedEvents } from '../sources/recording.ts';
 import { captureHistory } from './capture-history.ts';
 import { createLogScanner, type ExportSource } from './export-source.ts';
+import { listTopicOwners } from './run-scope.ts';
 
 /**
  * The broker port written to a re-exported packet capture. It is Kafka's default, because a snapshot's timeline does not
@@ -31,8 +33,16 @@ export async function createOpenedExport(
     outcome: 'note',
     params: {},
   };
+  const listOmissions = (isSelected: PartitionFilter) =>
+    archive?.checks.filter(
+      ({ check, params }) =>
+        check === 'logOmitted' && isSelected({ topic: String(params['topic']), partition: 0 }),
+    ) ?? [];
   return {
-    topics: new Set(partitionFiles.map(({ topic }) => topic)),
+    topics: new Set([
+      ...partitionFiles.map(({ topic }) => topic),
+      ...(history ? listTopicOwners(history).keys() : []),
+    ]),
     exportedSelection: archive?.selection,
     findTopics: (id) => findTransactionTopics(disk, partitionFiles, id, new Task({ clock, signal })),
     getHistory: ({ fromMs, toMs }) =>
@@ -58,10 +68,20 @@ export async function createOpenedExport(
       return {
         partitions,
         logBytes: partitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
-        checks: [],
+        checks: listOmissions(partitionFilter),
       };
     },
-    snapshot: (partitionFilter, task) =>
-      snapshotDirectory({ disk, codecs, directory, partitionFilter, nowMs: clock.nowMs(), task, origin }),
+    async snapshot(partitionFilter, task) {
+      const snapshot = await snapshotDirectory({
+        disk,
+        codecs,
+        directory,
+        partitionFilter,
+        nowMs: clock.nowMs(),
+        task,
+        origin,
+      });
+      return { ...snapshot, checks: [...snapshot.checks, ...listOmissions(partitionFilter)] };
+    },
   };
 }

@@ -2,18 +2,15 @@
 
 import { isExternalProcess } from '#core/base/external-process.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import type { History } from '#core/history/history.ts';
-import { findErrorCode } from '#core/history/request.ts';
-import { PRESENT, type Seq } from '#core/history/timeline.ts';
+import type { Seq } from '#core/history/timeline.ts';
 import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { listNames } from '#core/snapshot/scope/names.ts';
 import { listEventNames } from '#core/snapshot/scope/narrow-history.ts';
 import type { NameSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-import { listCreatedTopics } from '../sandbox/created-topics.ts';
-import { findHistory, listHistories, type Recording } from '../sources/recording.ts';
+import { findHistory, listHistories, listRecordedEvents, type Recording } from '../sources/recording.ts';
 import { listMoments } from '../views/moments/list-moments.ts';
 
 /** The part of a lab that belongs to one run. */
@@ -56,15 +53,12 @@ function findDemoScope(lab: LabContext, { topics, transactionalIds, startedAtMs 
   };
 }
 
-/**
- * The sandbox's run has the topics of the experiment, and omits applications that only share the broker. If it has none of its own, or
- * runs on a copy of a log snapshot, it has everything that the demo does not own.
- */
+/** The sandbox's run is what the sandbox shows: everything that the demo does not own, whoever wrote it. */
 function findSandboxScope(lab: LabContext): RunScope {
   const { cluster } = lab.history;
   const histories = listHistories(lab);
   const events = lab.listEvents();
-  const owners = listTopicOwners(histories, events);
+  const owners = listTopicOwners(lab);
   const includesTopic = (topic: string) => owners.get(topic) !== 'demo';
   const isOfDemo = (event: AnyEvent) =>
     findWorkspace(lab, event) === 'demo' ||
@@ -75,65 +69,16 @@ function findSandboxScope(lab: LabContext): RunScope {
           findHistory(lab, event.seq)?.cluster.transactionalIds.get(name, event.seq)?.workspace === 'demo',
     );
   const startSeq = Math.min(...histories.map((history) => findSandboxStart(history, includesTopic)));
-  const used = listUsedTopics(lab, events);
-  const isEverything = used.size === 0 || lab.copy !== undefined;
-  const all = new Set([...owners.keys(), ...lab.cluster.metadata.topics().map(({ name }) => name)]);
-  const clients = isEverything ? ['sandbox', 'external'] : ['sandbox'];
-  const scope = {
-    afterSeq: events.findLast((event) => event.seq < startSeq && isOfDemo(event))?.seq ?? 0,
-    topics: [...(isEverything ? all : used)].filter(
-      (topic) => includesTopic(topic) && !isInternalTopic(topic),
-    ),
-    transactionalIds: [],
-    ownsEvent: (event: AnyEvent) =>
-      (event.type === 'fault.added' || clients.includes(findWorkspace(lab, event) ?? '')) && !isOfDemo(event),
-  };
-  if (!isEverything) return scope;
   return {
-    ...scope,
+    afterSeq: events.findLast((event) => event.seq < startSeq && isOfDemo(event))?.seq ?? 0,
+    topics: [...owners.keys()].filter((topic) => includesTopic(topic) && !isInternalTopic(topic)),
+    ownsEvent: (event) =>
+      (event.type === 'fault.added' || findWorkspace(lab, event) !== undefined) && !isOfDemo(event),
     transactionalIds: cluster.transactionalIds
       .values()
       .flatMap(({ transactionalId, workspace }) => (workspace === 'demo' ? [] : transactionalId)),
     groupIds: cluster.groups.values().map(({ groupId }) => groupId),
   };
-}
-
-/** Returns the topics that the sandbox created or its clients use, and those of the external clients that a fault or a fencing hit. */
-function listUsedTopics(lab: LabContext, events: readonly AnyEvent[]): ReadonlySet<string> {
-  const { externalClients } = lab.history;
-  const listed = externalClients.list();
-  const toCard = ({ process: processId }: AnyEvent) =>
-    processId && externalClients.findCard(processId, PRESENT, listed);
-  const hits = events.filter(isHit);
-  const cards = new Set(hits.flatMap((event) => toCard(event) ?? []));
-  // Unrelated programs share a default client.id, so it counts only where the instance is unknown.
-  const clientIds = new Set(
-    hits.flatMap(({ process: processId, data }) => (processId ? [] : [data.clientId])),
-  );
-  const uses = events.filter((event) => {
-    const { type, data } = event;
-    if (type === 'process.configured') return data.workspace === 'sandbox';
-    if (type !== 'frame.exchanged' || !['Produce', 'Fetch'].includes(data.api)) return false;
-    const wasHit = cards.has(toCard(event) ?? '') || clientIds.has(data.clientId);
-    return wasHit && !lab.workspaces.isLabClient(data.clientId ?? '');
-  });
-  const earlier = listHistories(lab)
-    .flatMap(({ processes, first }) => processes.list(first))
-    .flatMap(({ workspace, settings }) => (workspace === 'sandbox' ? settings : []));
-  const named = listNames([uses.map(({ data }) => data), earlier]);
-  return new Set([
-    ...listCreatedTopics(lab),
-    ...named.flatMap(([kind, name]) => (kind === 'topic' ? name : [])),
-  ]);
-}
-
-/** Returns true if an event shows that a request met a fault or a newer epoch. */
-function isHit(
-  event: AnyEvent,
-): event is Extract<AnyEvent, { type: 'fault.applied' | 'produce.rejected' | 'frame.exchanged' }> {
-  const { type, data } = event;
-  if (type === 'frame.exchanged') return isEpochError(findErrorCode(data));
-  return type === 'fault.applied' || (type === 'produce.rejected' && isEpochError(data.errorCode));
 }
 
 /** Returns the workspace of the client that an event is about, or `external`. */
@@ -143,11 +88,13 @@ function findWorkspace(recording: Recording, { data, seq }: AnyEvent): string | 
   return isExternalProcess(id) ? 'external' : findHistory(recording, seq)?.processes.find(id, seq)?.workspace;
 }
 
-/** Returns the last workspace of each recorded topic. A topic of the demo that an external client wrote to has moved to the sandbox. */
-function listTopicOwners(
-  histories: readonly History[],
-  events: readonly AnyEvent[],
-): ReadonlyMap<string, string> {
+/**
+ * Returns the last workspace of each recorded topic, including the deleted ones. A topic of the demo that an external client wrote to
+ * moves to the sandbox when that demo ends.
+ */
+export function listTopicOwners(recording: Recording): ReadonlyMap<string, string> {
+  const histories = listHistories(recording);
+  const events = listRecordedEvents(recording);
   const initial = histories.flatMap(({ cluster, first }) => cluster.listTopics(first));
   const described = events.flatMap(({ type, data }) => (type === 'topic.described' && data.state) || []);
   const topics = [...initial, ...described, ...(histories.at(-1)?.cluster.listTopics() ?? [])];

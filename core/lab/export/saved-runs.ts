@@ -1,76 +1,64 @@
 /**
- * Keeps the sandbox's experiment and the finished demos over a relaunch. A rejected write is in no log, so without the recorded events
+ * Saves every visit that has steps, and every demo, as a log snapshot. A rejected write is in no log, so without the recorded events
  * the evidence of a fencing would be lost.
  */
 import * as v from 'valibot';
-import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
+import type { Cancel } from '#core/base/clock.ts';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
+import { describeError, type Message } from '#core/base/message.ts';
 import type { Scope } from '#core/base/scope.ts';
-import { Task } from '#core/base/task.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
-import { isEpochError } from '#core/history/handlers/producer-responses.ts';
-import { LabError, labError } from '#core/lab-api/lab-error.ts';
-import {
-  DEMO_ENDINGS,
-  type ExportedRun,
-  type SavedRunProblem,
-  type SavedRunsView,
-  type SnapshotSelection,
-} from '#core/lab-api/views/snapshot-views.ts';
-import { SANDBOX_DRAFT_KEY } from '#core/lab-api/views/story-views.ts';
-import { verifyArchive } from '#core/snapshot/archive/read-archive.ts';
-import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
-import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
-import { hasPart } from '#core/snapshot/source/resolve-selection.ts';
+import { SerialQueue } from '#core/base/serial-queue.ts';
+import { baseName } from '#core/inspect/read/partition-files.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import type { ExportedRun, SavedRunNotice, SavedRunsView } from '#core/lab-api/views/snapshot-views.ts';
+import { hasText, SANDBOX_DRAFT_KEY } from '#core/lab-api/views/story-views.ts';
 import type { Demo } from '../runs/demo/demo.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { trackExternalTopics } from '../sandbox/created-topics.ts';
-import { isRestored } from '../sandbox/is-restored.ts';
+import { listOversizedTopics } from '../sandbox/disk-limits.ts';
 import { restoreClients } from '../sandbox/saved-clients.ts';
 import { listTopicVersions } from '../sandbox/topic-versions.ts';
+import { StateStore } from '../state-store.ts';
+import { getHeadlines } from '../views/moments/list-moments.ts';
 import { deleteDraft, readRunText } from './drafts.ts';
 import type { SnapshotPlatform } from './export-source.ts';
-import { findRunScope } from './run-scope.ts';
+import { NAME_SAMPLE, RunFiles, SAVED_RUN, toNameSample } from './run-files.ts';
 import { SnapshotService, type SnapshotServiceContext, toSnapshotError } from './snapshot-service.ts';
 
-/** Matches a run's file, and one that was set aside as corrupt. The highest number is the latest. */
-const RUN_FILES = {
-  sandbox: /^fencepost-run-(\d{1,9})\.fence(\.corrupt)?$/,
-  demo: /^fencepost-demo-(\d{1,9})-(?:recovered|rejected|compared)\.fence$/,
-};
 /** Exists while a run is not saved. It is empty, so that it can also be created on a full disk. */
 const UNSAVED_FILE = 'fencepost-run.unsaved';
-/** Several runs are kept, so that a short visit does not replace a long experiment. The sandbox and the demo each have these limits. */
-export const SAVED_RUNS_MAX = 5;
-const TOTAL_BYTES_MAX = 128 * 1024 * 1024;
-/** Limits the logs of a saved run, and with them the time that quitting takes. The format limits its events and requests. */
-export const SAVED_LOG_BYTES_MAX = 32 * 1024 * 1024;
-const EVERYTHING: SnapshotSelection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 /** The file that the last visit saved, and the versions of the topics in it. The name is empty if that run is lost or was reset. */
 const LAST_VISIT = v.object({ name: v.string(), versions: v.array(v.string()) });
-
-/** The result of saving a running lab. */
-interface LiveSave {
-  /** The new files. */
-  readonly paths: readonly string[];
-  /** The saved versions of the sandbox's topics (see `listTopicVersions`); null if its run could not be saved. */
-  readonly versions: readonly string[] | null;
-  readonly isDemoSaved: boolean;
-}
+/** The notices that no window has received yet. */
+const NOTICES_KEY = 'savedRunNotices';
+const NOTICES = v.array(
+  v.union([
+    v.object({ kind: v.picklist(['notSaved', 'clients']) }),
+    v.object({ kind: v.picklist(['removed', 'corrupt']), run: SAVED_RUN }),
+    v.object({ kind: v.literal('logsOmitted'), topics: NAME_SAMPLE }),
+  ]),
+);
 
 type SavingLab = LabContext & SnapshotServiceContext & { readonly demo: Demo };
 
-/** The sandbox's clients and log snapshots of the latest runs, all stored in the cluster's directory. */
+/** Decides when the lab's runs are saved, and reports what was not. Saving the same run again replaces its file. */
 export class SavedRuns {
+  readonly files: RunFiles;
   /** See `trackExternalTopics`. */
   readonly externalTopicIds: ReadonlySet<string>;
-  readonly #lastVisitKey: string;
   readonly #lab: SavingLab;
   readonly #host: SnapshotPlatform;
-  readonly #directory: string;
-  readonly #sibling: string;
-  #problems: SavedRunProblem[] = [];
-  #verified: Promise<void> | undefined;
-  #hasRun = false;
+  /** A copy has the cluster ID and the topic IDs of its original, so it must not share what is stored under them. */
+  readonly #clusterState: StateStore;
+  readonly #lastVisitKey: string;
+  readonly #queue = new SerialQueue();
+  readonly #listing = new AbortController();
+  readonly #launchVersions: ReadonlySet<string>;
+  /** The files of the runs in progress. */
+  readonly #paths = new Map<ExportedRun, string>();
+  #notices: SavedRunNotice[];
+  #hasSteps = false;
   /** The run of the demo whose failed save has been reported. */
   #unsavedDemo: Demo['currentRun'];
 
@@ -81,285 +69,262 @@ export class SavedRuns {
     { directory, sibling }: Readonly<Record<'directory' | 'sibling', string>>,
     scope: Scope,
   ) {
+    const { disk, clock } = lab.platform;
     this.#lab = lab;
     this.#host = host;
-    // An opened log snapshot is identified by its real path.
-    this.#directory = lab.platform.disk.realPath(directory);
-    this.#sibling = ignoreDiskError(() => lab.platform.disk.realPath(sibling)) ?? sibling;
-    this.#lastVisitKey = `lastVisit:${lab.cluster.metadata.clusterId()}`;
-    this.externalTopicIds = trackExternalTopics(lab, scope);
-    if (lab.platform.disk.exists(`${directory}/${UNSAVED_FILE}`)) {
-      this.#problems.push('notSaved');
-      this.#setLastVisit('', []);
-    }
-    this.#setUnsaved(false);
-    const clients = restoreClients(lab, directory);
-    if (!clients.isComplete) this.#problems.push('clients');
-    scope.add(clients.stop);
-    scope.add(
-      lab.bus.subscribe((event) => {
-        if (this.#hasRun || !isExperiment(event, lab)) return;
-        this.#hasRun = true;
-        this.#setUnsaved(true);
-      }),
+    this.files = new RunFiles(lab, host.codecs, [directory, sibling], (run) =>
+      this.#notify({ kind: 'corrupt', run }),
     );
-  }
-
-  /** Returns the saved runs and what could not be restored. The first call verifies the latest, and sets it aside if it is corrupt. */
-  async list(): Promise<SavedRunsView> {
-    this.#verified ??= this.#verifyLatest();
-    await this.#verified;
-    const lastName = this.#findLastVisit()?.name;
-    const listRuns = (run: ExportedRun) =>
-      this.#listOffered(run).flatMap(({ path, name, stat, isCorrupt }) => {
-        const ending = DEMO_ENDINGS.find((each) => name.includes(each));
-        const isOfLastVisit = path === `${this.#directory}/${lastName}`;
-        return isCorrupt ? [] : { path, name, savedAtMs: stat.modifiedMs, ending, isOfLastVisit };
+    this.#clusterState = lab.copy ? new StateStore(disk, lab.copy.path) : lab.state;
+    this.#lastVisitKey = `lastVisit:${lab.cluster.metadata.clusterId()}`;
+    this.#launchVersions = new Set(listTopicVersions(lab).map(({ version }) => version));
+    this.#notices = lab.state.read(NOTICES_KEY, NOTICES) ?? [];
+    this.externalTopicIds = trackExternalTopics(lab, this.#clusterState, scope);
+    for (const marker of this.files.directories.map((each) => `${each}/${UNSAVED_FILE}`)) {
+      if (!disk.exists(marker)) continue;
+      this.#notify({ kind: 'notSaved' });
+      if (marker === this.#marker) this.#setLastVisit('', []);
+      ignoreDiskError(() => disk.remove(marker));
+    }
+    if (lab.copy === undefined) {
+      const clients = restoreClients(lab, directory);
+      if (!clients.isComplete) this.#notify({ kind: 'clients' });
+      scope.add(clients.stop);
+    }
+    let cancelCheck: Cancel | undefined;
+    const unsubscribe = lab.bus.subscribe(() => {
+      if (this.#hasSteps) return;
+      cancelCheck ??= clock.schedule(0, () => {
+        cancelCheck = undefined;
+        this.#checkSteps();
       });
-    return { files: listRuns('sandbox'), demos: listRuns('demo'), problems: [...this.#problems] };
-  }
-
-  /** Returns true for a path that `list` returns. */
-  has(path: string): boolean {
-    return [...this.#listOffered('sandbox'), ...this.#listOffered('demo')].some((file) => file.path === path);
-  }
-
-  /**
-   * Saves the stopped lab's experiment and finished demo, if it has any. It never rejects: after a failure or `signal`, the next launch
-   * reports that a run is missing.
-   */
-  async save(signal?: AbortSignal): Promise<void> {
-    const results = await Promise.allSettled([this.#hasRun && this.#write(signal), this.#writeDemo(signal)]);
-    this.#setUnsaved(results.some(({ status }) => status === 'rejected'));
-    this.#prune();
-  }
-
-  /** Saves the running lab, and never rejects. No earlier run is deleted until `beginRun`, so `discard` undoes it. */
-  async saveLive(): Promise<LiveSave> {
-    const demo = await this.#writeDemo().catch(() => undefined);
-    const run = await this.#writeLive().catch(() => undefined);
-    const paths = [demo, run?.name].flatMap((name) => (name ? `${this.#directory}/${name}` : []));
-    return { paths, versions: run?.versions ?? null, isDemoSaved: demo !== undefined };
-  }
-
-  /** Closes and deletes saved runs. */
-  discard(paths: readonly string[]): void {
-    for (const path of paths) this.#removeFile(path);
-  }
-
-  /** Returns the files beyond the limits. */
-  listExcess(): readonly { readonly name: string; readonly path: string }[] {
-    return [this.#listFiles(), this.#listFiles('demo')].flatMap((files) => {
-      let totalBytes = 0;
-      return files.filter(({ stat }, index) => {
-        totalBytes += stat.size;
-        return index >= SAVED_RUNS_MAX || (index > 0 && totalBytes > TOTAL_BYTES_MAX);
-      });
+    });
+    scope.add(() => {
+      unsubscribe();
+      cancelCheck?.();
+      this.#listing.abort();
     });
   }
 
-  /** Lets the next launch report the demo's run as missing, if it is finished and the lab is killed before saving it. */
-  trackDemo(): void {
-    if (this.#lab.demo.ending) this.#setUnsaved(true);
+  /** Returns the saved runs, and what was removed or could not be saved or restored. */
+  list(): Promise<SavedRunsView> {
+    return this.#queue.enqueue(async () => {
+      const { state, isStopped } = this.#lab;
+      const runs = await this.files.list(this.#listing.signal);
+      if (!isStopped && state.read(NOTICES_KEY, NOTICES)) state.tryWrite(NOTICES_KEY, null);
+      const { path } = this.#findLastVisit();
+      const lastVisit = runs.find((run) => run.path === path && !run.isCorrupt) ?? null;
+      return { runs, lastVisit, notices: [...this.#notices] };
+    });
+  }
+
+  /** Returns true for the path of a saved run. */
+  has(path: string): boolean {
+    return this.files.listFiles().some((file) => file.path === path);
+  }
+
+  /** Closes and deletes a saved run, and ignores any other path. @throws The disk's error. */
+  remove(path: string): void {
+    if (!this.has(path)) return;
+    // A later run can get the same file name.
+    if (path === this.#findLastVisit().path) this.#setLastVisit('', []);
+    this.files.remove(path);
+  }
+
+  /** Deletes the saved runs of this broker count. A reset of a copy keeps them. */
+  clear(): void {
+    if (this.#lab.copy) return;
+    for (const { path } of this.files.listFiles(this.files.directories.slice(0, 1)))
+      ignoreDiskError(() => this.files.remove(path));
+  }
+
+  /** Saves the stopped lab. It never rejects: after a failure or `signal`, the next launch reports that a run is missing. */
+  save(signal?: AbortSignal): Promise<void> {
+    return this.#queue.enqueue(async () => {
+      const results = await Promise.allSettled([this.#writeVisit(signal), this.#writeDemo(signal)]);
+      this.#setUnsaved(results.some(({ status }) => status === 'rejected'));
+      await this.#prune(signal).catch(() => undefined);
+    });
+  }
+
+  /** Saves the running lab before it is replaced, while a failure can still be undone. @throws {LabError} NOT_SAVED */
+  saveBeforeRestart(): Promise<void> {
+    return this.#saveLive(() => this.#writeVisit());
   }
 
   /**
-   * Saves the demo's run, if it is finished, before it is deleted.
+   * Saves the running lab before it is emptied, and returns the saved versions of its topics (see `listTopicVersions`). It writes no
+   * run of the sandbox if that is empty, or if the last visit's file has the same contents.
+   * @throws {LabError} NOT_SAVED
+   */
+  async saveBeforeReset(): Promise<readonly string[]> {
+    const { lastVisit } = await this.list();
+    const saved = new Set(lastVisit ? this.#findLastVisit().versions : []);
+    return this.#saveLive(async () => {
+      const omitted = listOversizedTopics(this.#lab);
+      const versions = this.#listVersions(omitted);
+      const isSaved =
+        !this.#checkSteps() &&
+        !hasText(readRunText(this.#lab)) &&
+        versions.every((version) => saved.has(version));
+      if (!isSaved) await this.#export('sandbox', omitted);
+      return versions;
+    });
+  }
+
+  /** Lets the next launch report the demo's run as missing, if the lab is killed before saving it. */
+  trackDemo(): void {
+    if (this.#lab.demo.findStory(undefined)) this.#setUnsaved(true);
+  }
+
+  /**
+   * Saves the demo's run before it is deleted.
    * @throws {LabError} Only at a run's first failure, so that a full disk cannot prevent starting over.
    */
-  async saveDemo(): Promise<void> {
+  saveDemo(): Promise<void> {
     const { currentRun } = this.#lab.demo;
-    try {
-      await this.#writeDemo();
-      this.#setUnsaved(this.#hasRun);
-      this.#prune();
-    } catch (cause) {
-      if (this.#unsavedDemo === currentRun) return;
-      this.#unsavedDemo = currentRun;
-      const error = toSnapshotError(cause, (reason) => reason);
-      if (!(error instanceof LabError)) throw error;
-      throw labError('FAILED', error.failure.localizable.message, 'hint.demoNotSaved');
-    }
-  }
-
-  /** Closes and deletes all saved runs. */
-  clear(): void {
-    for (const { path } of [...this.#listFiles(), ...this.#listFiles('demo')]) this.#removeFile(path);
-  }
-
-  /** Forgets the current run and its title, once the lab is empty, and deletes the files beyond the limits. */
-  beginRun(): void {
-    this.#prune();
-    this.#setLastVisit('', []);
-    ignoreDiskError(() => deleteDraft(this.#lab.state, SANDBOX_DRAFT_KEY));
-    this.#setUnsaved(false);
-    this.#hasRun = false;
-    this.#problems = [];
-  }
-
-  #prune(): void {
-    for (const { path } of this.listExcess()) this.#removeFile(path);
-  }
-
-  #findLastVisit(): v.InferOutput<typeof LAST_VISIT> | undefined {
-    const [latest] = this.#listFiles();
-    if (latest === undefined || latest.isCorrupt || this.#problems.some((each) => each !== 'clients'))
-      return undefined;
-    // Version 0.5.0 stored only the file.
-    const visit = this.#lab.state.read(this.#lastVisitKey, LAST_VISIT) ?? { name: latest.name, versions: [] };
-    return visit.name === latest.name ? visit : undefined;
-  }
-
-  #setLastVisit(name: string, versions: readonly string[]): void {
-    this.#lab.state.tryWrite(this.#lastVisitKey, { name, versions });
-  }
-
-  /** Adds the runs of the other broker count, because a recipe can switch it in the middle of a talk. They are only read. */
-  #listOffered(run: ExportedRun) {
-    return [...new Set([this.#directory, this.#sibling])].flatMap((directory) =>
-      this.#listFiles(run, directory),
-    );
-  }
-
-  /** Returns the latest first. */
-  #listFiles(run: ExportedRun = 'sandbox', directory = this.#directory) {
-    const { disk } = this.#lab.platform;
-    return (ignoreDiskError(() => disk.list(directory)) ?? [])
-      .flatMap(({ name }) => {
-        const path = `${directory}/${name}`;
-        const [, number, suffix] = RUN_FILES[run].exec(name) ?? [];
-        const stat = number && ignoreDiskError(() => disk.stat(path));
-        return stat
-          ? { name, path, stat, number: Number(number), isCorrupt: suffix !== undefined || !stat.isFile }
-          : [];
-      })
-      .sort((a, b) => b.number - a.number);
-  }
-
-  #removeFile(path: string): void {
-    const { opened, platform } = this.#lab;
-    ignoreDiskError(() => {
-      for (const { id } of opened.list()) if (opened.get(id).filePath === path) opened.close(id);
-      platform.disk.remove(path);
+    if (currentRun === undefined) return Promise.resolve();
+    return this.#queue.enqueue(async () => {
+      await this.#writeDemo().catch((cause: unknown) => {
+        if (this.#unsavedDemo === currentRun) return;
+        this.#unsavedDemo = currentRun;
+        throw labError('NOT_SAVED', describeFailure(cause), 'hint.demoNotSaved');
+      });
+      this.#paths.delete('demo');
+      this.#setUnsaved(this.#checkSteps());
+      await this.#prune();
     });
   }
 
-  async #verifyLatest(): Promise<void> {
-    const { disk, clock } = this.#lab.platform;
-    const path = this.#listFiles().find(({ isCorrupt }) => !isCorrupt)?.path;
-    if (path === undefined) return;
-    try {
-      await verifyArchive({ disk, codecs: this.#host.codecs, path, task: new Task({ clock }) });
-    } catch (error) {
-      if (error instanceof InvalidSnapshotError) ignoreDiskError(() => disk.rename(path, `${path}.corrupt`));
-      else if (!isDiskError(error)) throw error;
-      this.#problems.push('corrupt');
-    }
+  /** Forgets the current run and its title once the lab is empty, and deletes the runs beyond the limit. */
+  beginRun(): Promise<void> {
+    this.#endRun('', []);
+    this.#setUnsaved(false);
+    this.#hasSteps = false;
+    this.#paths.clear();
+    this.#notices = [];
+    return this.#queue.enqueue(() => this.#prune());
   }
 
-  async #write(signal: AbortSignal | undefined): Promise<void> {
-    const task = new Task({ clock: this.#lab.platform.clock, signal });
-    if (!(await this.#hasSteps(task))) return;
-    const selection = await this.#select(task);
-    this.#setLastVisit(await this.#export('sandbox', selection, signal), this.#listVersions(selection));
+  #saveLive<T>(writeSandbox: () => Promise<T>): Promise<T> {
+    return this.#queue
+      .enqueue(() => this.#writeDemo().then(writeSandbox))
+      .catch((cause: unknown) => {
+        throw labError('NOT_SAVED', describeFailure(cause));
+      });
   }
 
-  /** Writes no file if the sandbox is empty, or the last visit's file has the same contents. */
-  async #writeLive(): Promise<{ readonly name?: string; readonly versions: readonly string[] }> {
-    const task = new Task({ clock: this.#lab.platform.clock });
-    this.#verified ??= this.#verifyLatest();
-    await this.#verified;
-    const selection = await this.#select(task);
-    const hasActivity = !isRestored(this.#lab) && (await this.#hasSteps(task));
-    const hasText = Object.values(readRunText(this.#lab)).some(({ length }) => length > 0);
-    const versions = this.#listVersions(selection);
-    const saved = this.#findLastVisit()?.versions ?? [];
-    if (!hasActivity && !hasText && versions.every((version) => saved.includes(version))) return { versions };
-    return { name: await this.#export('sandbox', selection, undefined), versions };
+  /** Returns true once the user or a client has acted. The brokers' own work after a launch, such as an election, does not count. */
+  #checkSteps(): boolean {
+    if (this.#hasSteps || getHeadlines(this.#lab.history).firstActionSeq === undefined) return this.#hasSteps;
+    this.#hasSteps = true;
+    this.#setUnsaved(true);
+    // The last visit's file no longer describes the logs, even if this visit is never saved.
+    this.#setLastVisit('', []);
+    return true;
   }
 
-  async #hasSteps(task: Task): Promise<boolean> {
-    const story = await (await this.#lab.getSource({})).readStory('sandbox', task);
-    return Boolean(story?.steps.length);
-  }
-
-  /** Returns the present versions of the topics whose logs a selection of the sandbox's run has. */
-  #listVersions(selection: SnapshotSelection): readonly string[] {
-    if (!hasPart(selection, 'logs')) return [];
-    const scope = selection.topics.length > 0 ? selection : findRunScope(this.#lab, 'sandbox', undefined);
-    return listTopicVersions(this.#lab).flatMap(({ name, version }) =>
-      scope?.topics.includes(name) ? version : [],
+  async #writeVisit(signal?: AbortSignal): Promise<void> {
+    const lab = this.#lab;
+    const topics = listTopicVersions(lab);
+    const unchanged = new Set(
+      topics.flatMap(({ name, version }) => (this.#launchVersions.has(version) ? name : [])),
     );
+    // A copy's logs are deleted with it, so there even a new empty topic or a note is worth a run.
+    const isCopyChanged =
+      lab.copy &&
+      (topics.some(({ name, isOfDemo }) => !isOfDemo && !unchanged.has(name)) || hasText(readRunText(lab)));
+    if (!this.#checkSteps() && !isCopyChanged) return;
+    const omitted = listOversizedTopics(lab, unchanged);
+    const path = await this.#export('sandbox', omitted, signal);
+    if (!lab.isStopped) return;
+    this.#endRun(baseName(path), this.#listVersions(omitted));
+    const changed = omitted.filter((topic) => !unchanged.has(topic));
+    if (changed.length > 0) this.#notify({ kind: 'logsOmitted', topics: toNameSample(changed) });
   }
 
-  async #writeDemo(signal?: AbortSignal): Promise<string | undefined> {
-    return this.#lab.demo.ending && this.#export('demo', EVERYTHING, signal);
+  async #writeDemo(signal?: AbortSignal): Promise<void> {
+    if (this.#lab.demo.findStory(undefined)) await this.#export('demo', [], signal);
   }
 
-  /** Writes the next file of the sandbox or the demo, and returns its name. */
-  async #export(
-    run: ExportedRun,
-    selection: SnapshotSelection,
-    signal: AbortSignal | undefined,
-  ): Promise<string> {
-    const { disk } = this.#lab.platform;
-    const { currentRun, ending } = this.#lab.demo;
-    const demo = run === 'demo' ? currentRun : undefined;
-    const number = (this.#listFiles(run)[0]?.number ?? 0) + 1;
-    const name = demo ? `fencepost-demo-${number}-${ending}.fence` : `fencepost-run-${number}.fence`;
+  /** Writes the file of the sandbox or the demo, and returns its path. */
+  async #export(run: ExportedRun, omittedLogs: readonly string[], signal?: AbortSignal): Promise<string> {
+    const lab = this.#lab;
+    const { disk } = lab.platform;
+    const demo = run === 'demo' ? lab.demo.currentRun : undefined;
+    const target = this.#paths.get(run) ?? this.files.choosePath(demo ? 'demo' : lab.copy ? 'copy' : 'run');
     // An export cannot be written into a log directory.
     const folder = this.#host.createTempDirectory();
-    const path = `${folder}/${name}`;
+    const path = `${folder}/${baseName(target)}`;
     try {
       // The lab's own service closes with it.
-      await new SnapshotService(this.#lab, this.#host).export(selection, {
+      await new SnapshotService(lab, this.#host).export(EVERYTHING, {
         path,
         control: { signal },
         run,
+        omittedLogs,
         originMs: demo?.startedAtMs,
-        story: readRunText(this.#lab, demo),
+        story: readRunText(lab, demo),
         scenario: null,
       });
-      disk.replace(`${this.#directory}/${name}`, disk.readFile(path));
+      disk.replace(target, disk.readFile(path));
     } finally {
       await disk.removeAsync(folder);
     }
-    return name;
+    this.#paths.set(run, target);
+    return target;
   }
 
-  /** Selects every topic or, if those are too large, the ones of the sandbox's own clients, or else no logs. */
-  async #select(task: Task): Promise<SnapshotSelection> {
-    const partitions = await this.#lab.logs.listPartitions(task);
-    if (sumSizeBytes(partitions) <= SAVED_LOG_BYTES_MAX) return EVERYTHING;
-    const used = this.#lab.history.processes
-      .list()
-      .flatMap(({ workspace, settings }) =>
-        workspace === 'sandbox' ? [settings.topic, settings.consumer?.topic] : [],
-      );
-    const kept = partitions.filter(({ topic, isInternal }) => isInternal || used.includes(topic));
-    const topics = [...new Set(kept.flatMap(({ topic, isInternal }) => (isInternal ? [] : topic)))];
-    return topics.length > 0 && sumSizeBytes(kept) <= SAVED_LOG_BYTES_MAX
-      ? { ...EVERYTHING, topics }
-      : { ...EVERYTHING, parts: ['timeline', 'frames'] };
+  #listVersions(omitted: readonly string[]): readonly string[] {
+    return listTopicVersions(this.#lab).flatMap(({ name, version, isOfDemo }) =>
+      isOfDemo || omitted.includes(name) ? [] : version,
+    );
+  }
+
+  async #prune(signal?: AbortSignal): Promise<void> {
+    for (const run of await this.files.listExcess(signal))
+      ignoreDiskError(() => {
+        this.remove(run.path);
+        this.#notify({ kind: 'removed', run });
+      });
+  }
+
+  #notify(notice: SavedRunNotice): void {
+    const { state } = this.#lab;
+    this.#notices.push(notice);
+    state.tryWrite(NOTICES_KEY, [...(state.read(NOTICES_KEY, NOTICES) ?? []), notice]);
+  }
+
+  #findLastVisit() {
+    const directories = this.files.directories.slice(0, 1);
+    // Version 0.5.0 stored only the file.
+    const { name, versions } = this.#clusterState.read(this.#lastVisitKey, LAST_VISIT) ?? {
+      name: this.#lab.copy ? '' : this.files.listFiles(directories).find(({ kind }) => kind === 'run')?.name,
+      versions: [],
+    };
+    return { path: `${directories[0]}/${name}`, versions };
+  }
+
+  /** The title belongs to the run that has ended, and is not offered for the next one. */
+  #endRun(name: string, versions: readonly string[]): void {
+    this.#setLastVisit(name, versions);
+    ignoreDiskError(() => deleteDraft(this.#clusterState, SANDBOX_DRAFT_KEY));
+  }
+
+  #setLastVisit(name: string, versions: readonly string[]): void {
+    this.#clusterState.tryWrite(this.#lastVisitKey, { name, versions });
   }
 
   #setUnsaved(isUnsaved: boolean): void {
     const { disk } = this.#lab.platform;
-    const path = `${this.#directory}/${UNSAVED_FILE}`;
-    ignoreDiskError(() => (isUnsaved ? disk.open(path, 'write').close() : disk.remove(path)));
+    ignoreDiskError(() => (isUnsaved ? disk.open(this.#marker, 'write').close() : disk.remove(this.#marker)));
+  }
+
+  get #marker(): string {
+    return `${this.files.directories[0]}/${UNSAVED_FILE}`;
   }
 }
 
-/** Returns true for a sandbox client, a fault, stepping, or the fencing of an external client. An application's ordinary traffic does not count. */
-function isExperiment({ type, data }: AnyEvent, { workspaces }: LabContext): boolean {
-  switch (type) {
-    case 'process.configured':
-      return data.workspace === 'sandbox';
-    case 'broker.stateChanged':
-      return data.state === 'crashed' || data.state === 'paused' || data.state === 'stopped';
-    case 'produce.rejected':
-      return isEpochError(data.errorCode) && !workspaces.isLabClient(data.clientId ?? '');
-    default:
-      return type === 'fault.added' || type === 'fault.steppingChanged';
-  }
+function describeFailure(cause: unknown): Message {
+  return describeError(toSnapshotError(cause, (reason) => reason));
 }

@@ -7,6 +7,7 @@ import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName, NotALogError } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { nameRun } from '#core/lab-api/run-name.ts';
 import type { ReplayReport } from '#core/lab-api/views/replay-views.ts';
 import type {
   ExportedFileView,
@@ -71,8 +72,9 @@ interface OpenOptions {
 }
 
 /** The author's text for an export, and the part of the lab that it narrates. Any `steps` replace the source's own. */
-type AuthoredStory = StoryText &
-  Partial<Pick<Story, 'steps' | 'isPartial'>> & { readonly subject?: StorySubject | undefined };
+type AuthoredStory = Partial<StoryText & Pick<Story, 'steps' | 'isPartial'>> & {
+  readonly subject?: StorySubject | undefined;
+};
 
 /** The source to export, by default the lab's cluster, and the run to which it is limited. */
 interface ExportedSource {
@@ -86,6 +88,8 @@ interface ExportOptions extends ExportedSource {
   readonly control?: TaskControl | undefined;
   readonly originMs?: number | undefined;
   readonly format?: ExportFormat | undefined;
+  /** Topics whose steps are exported without their logs. */
+  readonly omittedLogs?: readonly string[];
   readonly redact?: boolean | undefined;
   readonly story?: AuthoredStory | undefined;
   /** Shown at the top of a replay page. It is not redacted. */
@@ -152,9 +156,10 @@ export class SnapshotService {
       history && scope ? await narrowHistory(history, scope, task) : history,
       selected.selection,
     );
-    const story = await this.#readStory(exported, task);
+    const story = await this.#readStory(exported, selected, task);
     const timelineEvents = hasPart(selected.selection, 'timeline') ? events : [];
     const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
+    const kept = selectStory(story, { ...selected, scope: scope ?? undefined }, range);
     const frameBytes = frames.reduce(
       (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
       0,
@@ -166,8 +171,8 @@ export class SnapshotService {
       timelineEvents: events.length,
       frameCount: frames.length,
       frameBytes,
-      subject: story.subject,
-      stepCount: selectStory(story, { ...selected, scope: scope ?? undefined }, range)?.steps.length ?? 0,
+      name: nameRun(kept),
+      stepCount: kept?.steps.length ?? 0,
       checks: [
         ...selected.checks,
         // The number of internal partitions that remain is not known yet.
@@ -217,7 +222,7 @@ export class SnapshotService {
       const selected = await resolveSelection({ ...selection, ...(parts && { parts }) }, source);
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
-      const story = await this.#readStory(options, task);
+      const story = await this.#readStory(options, selected, task);
       const prepared = { source, selected, story, options, task };
       return format === 'html' ? this.#writePage(prepared, path) : this.#writeSnapshot(prepared, path);
     });
@@ -227,7 +232,11 @@ export class SnapshotService {
     { source, selected, story, options, task }: PreparedExport,
     path: string,
   ): Promise<readonly SnapshotCheck[]> {
-    const snapshot = await source.snapshot(selected.partitionFilter, task);
+    const omitted = new Set(options.omittedLogs);
+    const snapshot = await source.snapshot(
+      (partition) => selected.partitionFilter(partition) && !omitted.has(partition.topic),
+      task,
+    );
     try {
       const { disk, clock, random } = this.#lab.platform;
       const { codecs, writtenBy, createTempDirectory } = this.#host;
@@ -242,7 +251,13 @@ export class SnapshotService {
           history: history && { ...history, originMs: options.originMs ?? history.originMs },
           story,
           scenario: options.scenario,
-          checks: source.checks,
+          checks: [
+            ...source.checks,
+            ...Array.from(
+              omitted,
+              (topic) => ({ check: 'logOmitted', outcome: 'note', params: { topic } }) as const,
+            ),
+          ],
           writtenBy,
         },
       );
@@ -396,10 +411,13 @@ export class SnapshotService {
   /** Returns a source's story with its author's text. A source without a history has only that text. */
   async #readStory(
     { source, run, story: authored }: Pick<ExportOptions, 'source' | 'run' | 'story'>,
+    { partitionFilter }: ResolvedSelection,
     task: Task,
   ): Promise<Story> {
     const { subject = run, ...text } = authored ?? {};
-    const story = await (await this.#lab.getSource({ source })).readStory(subject, task);
+    // A run also has the steps of clients whose topic was never created.
+    const includesTopic = (topic: string) => run !== undefined || partitionFilter({ topic, partition: 0 });
+    const story = await (await this.#lab.getSource({ source })).readStory(subject, task, includesTopic);
     return { ...(story ?? createStory('sandbox', [])), ...text };
   }
 

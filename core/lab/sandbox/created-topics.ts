@@ -1,4 +1,4 @@
-/** Remembers which topics the user created in the sandbox and which external applications changed. Exports and resets need both. */
+/** Remembers which topics the user created in the sandbox and which external applications changed. Start afresh asks about the latter. */
 import * as v from 'valibot';
 import type { Scope } from '#core/base/scope.ts';
 import type { Exchange } from '#core/protocol/interceptor.ts';
@@ -31,7 +31,8 @@ export function listCreatedTopics({ state, cluster }: LabContext): readonly stri
  * closed, a topic joins the set before the broker handles such a request.
  */
 export function trackExternalTopics(
-  { state, cluster, workspaces }: LabContext,
+  { cluster, workspaces }: LabContext,
+  state: StateStore,
   scope: Scope,
 ): ReadonlySet<string> {
   const ids = new Set(readTopicIds(state, EXTERNAL_KEY));

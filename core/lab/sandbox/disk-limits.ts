@@ -1,4 +1,6 @@
 /** The settings that bound the disk use of auto mode. */
+import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import type { LabContext } from '../runs/lab-context.ts';
 
 const MIB = 1024 * 1024;
 /** Retention and compaction work on whole inactive segments, so segments must be small. */
@@ -13,3 +15,38 @@ export const BROKER_DISK_LIMITS = {
   'offsets.topic.segment.bytes': SEGMENT_BYTES,
   'transaction.state.log.segment.bytes': SEGMENT_BYTES,
 };
+
+/** Limits the logs of a saved run, and with them the time that quitting takes. The format limits its events and requests. */
+export const SAVED_LOG_BYTES_MAX = 32 * MIB;
+/** Limits the logs that a visit did not change, so that one old load test does not fill every later run. */
+const UNCHANGED_LOG_BYTES_MAX = 4 * MIB;
+/** Counted for each partition besides its size, because even an empty one has several files to write. */
+const PARTITION_BYTES = 16 * 1024;
+
+/**
+ * Returns the topics whose logs do not fit into the sandbox's saved run, which are the largest. Their steps are still saved.
+ * @param unchanged The topics that this visit did not change, unless they are about to be deleted.
+ */
+export function listOversizedTopics(
+  { history: { cluster }, stateReporter }: LabContext,
+  unchanged: ReadonlySet<string> = new Set(),
+): readonly string[] {
+  stateReporter.flush();
+  const bytesLeft = { changed: SAVED_LOG_BYTES_MAX, unchanged: UNCHANGED_LOG_BYTES_MAX };
+  return cluster
+    .listTopics()
+    .filter(({ workspace }) => workspace !== 'demo')
+    .map(({ name, isInternal }) => {
+      const partitions = cluster.listPartitions(name);
+      return {
+        name,
+        bytes: sumSizeBytes(partitions) + (isInternal ? 0 : partitions.length * PARTITION_BYTES),
+      };
+    })
+    .sort((a, b) => a.bytes - b.bytes)
+    .flatMap(({ name, bytes }) => {
+      const budget = unchanged.has(name) ? 'unchanged' : 'changed';
+      bytesLeft[budget] -= bytes;
+      return bytesLeft[budget] < 0 ? name : [];
+    });
+}

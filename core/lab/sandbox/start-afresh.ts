@@ -1,12 +1,15 @@
 /** Empties the lab without deleting anything that is neither saved nor confirmed. */
+import { describeError } from '#core/base/message.ts';
+import { nameRun } from '#core/lab-api/run-name.ts';
 import type { ResetLoss } from '#core/lab-api/views/cleanup-views.ts';
 import type { SavedRuns } from '../export/saved-runs.ts';
 import type { Lab } from '../lab.ts';
 import { listCreatedTopics } from './created-topics.ts';
+import { listOversizedTopics } from './disk-limits.ts';
 import { listTopicVersions } from './topic-versions.ts';
 
 /** The last records of a producer that was auto-sending can arrive during a save, which is then repeated. */
-const SAVE_ATTEMPTS_MAX = 3;
+const SAVE_ATTEMPTS_MAX = 4;
 
 class UnconfirmedLossError extends Error {}
 
@@ -15,17 +18,15 @@ export async function startAfresh(lab: Lab, confirmed: readonly ResetLoss[]): Pr
   lab.requireWritable();
   await lab.cluster.refresh?.();
   const { savedRuns } = lab;
-  const isConfirmed = ({ kind, name }: ResetLoss) =>
-    confirmed.some((each) => each.kind === kind && each.name === name);
+  const accepted = new Set(confirmed.map(({ kind, name }) => `${kind} ${name}`));
+  const isConfirmed = ({ kind, name }: ResetLoss) => accepted.has(`${kind} ${name}`);
   const ownIds = listOwnTopicIds(lab);
-  const { paths, unsaved } = savedRuns
-    ? await saveRuns(lab, savedRuns, ownIds)
-    : { paths: [], unsaved: listTemporaryData(lab) };
-  const listLosses = () => [...listExternalData(lab, ownIds), ...unsaved];
-  if (!listLosses().every(isConfirmed)) {
-    savedRuns?.discard(paths);
-    return listLosses();
-  }
+  const isDemoUnfinished = nameRun(lab.demo.findStory(undefined) ?? null).ending === 'unfinished';
+  const demo = toLosses('demo', isDemoUnfinished && savedRuns ? [{ name: '' }] : []);
+  let unsaved = savedRuns ? listOversizedLogs(lab) : listTemporaryData(lab);
+  const listLosses = () => [...listExternalData(lab, ownIds), ...demo, ...unsaved];
+  if (savedRuns && listLosses().every(isConfirmed)) unsaved = await saveRuns(lab, savedRuns, ownIds);
+  if (!listLosses().every(isConfirmed)) return listLosses();
   try {
     // An external program can write while the lab's clients exit.
     await lab.empty(() => {
@@ -38,33 +39,35 @@ export async function startAfresh(lab: Lab, confirmed: readonly ResetLoss[]): Pr
   }
 }
 
-/** Saves the demo and the sandbox. Returns the new files, and the lab's own data that they lack or displace. */
-async function saveRuns(lab: Lab, savedRuns: SavedRuns, ownIds: ReadonlySet<string>) {
-  for (const process of lab.processes.all())
-    if (process.settings.transactionsPerSecond > 0) process.setAuto({ transactionsPerSecond: 0 });
-  // The logs are saved from running brokers. If none starts, the failed save is reported.
-  await lab.cluster.control?.start().catch(() => undefined);
-  const listOwn = () =>
-    listTopicVersions(lab).filter(({ id, isOfDemo }) => !isOfDemo && !isExternal(lab, ownIds, id));
-  for (let attempt = 1; ; attempt++) {
-    const before = JSON.stringify(listOwn());
-    const { paths, versions, isDemoSaved } = await savedRuns.saveLive();
-    const topics = listOwn();
-    if (attempt < SAVE_ATTEMPTS_MAX && JSON.stringify(topics) !== before) {
-      savedRuns.discard(paths);
-      continue;
+/** Saves the demo and the sandbox, and returns what the files lack. The lab is changed only after the first save has succeeded. */
+async function saveRuns(lab: Lab, savedRuns: SavedRuns, ownIds: ReadonlySet<string>): Promise<ResetLoss[]> {
+  const listTopics = () => listTopicVersions(lab).filter(({ isOfDemo }) => !isOfDemo);
+  try {
+    for (let attempt = 1; ; attempt++) {
+      const versions = new Set(await savedRuns.saveBeforeReset());
+      const senders = lab.processes.all().filter(({ settings }) => settings.transactionsPerSecond > 0);
+      for (const process of senders) process.setAuto({ transactionsPerSecond: 0 });
+      const oversized = listOversizedLogs(lab);
+      const outdated = listTopics().filter(
+        ({ name, version }) => !versions.has(version) && !oversized.some((each) => each.name === name),
+      );
+      // The user has confirmed that a program which keeps writing loses its last records.
+      if (attempt === SAVE_ATTEMPTS_MAX || senders.length + outdated.length === 0)
+        return [
+          ...oversized,
+          ...toLosses(
+            'topic',
+            outdated.filter(({ id }) => !isExternal(lab, ownIds, id)),
+          ),
+        ];
     }
-    const unsaved = [
-      ...toLosses(
-        'topic',
-        topics.filter(({ version }) => !versions?.includes(version)),
-      ),
-      ...toLosses('savedRun', savedRuns.listExcess()),
-    ];
-    if (versions === null) unsaved.push({ kind: 'run', name: '' });
-    if (!isDemoSaved && lab.demo.findStory(undefined)) unsaved.push({ kind: 'demo', name: '' });
-    return { paths, unsaved };
+  } catch (error) {
+    return [...toLosses('topic', listTopics()), { kind: 'run', name: '', reason: describeError(error) }];
   }
+}
+
+function listOversizedLogs(lab: Lab): ResetLoss[] {
+  return listOversizedTopics(lab).map((name) => ({ kind: 'topic', name }));
 }
 
 function listTemporaryData(lab: Lab): ResetLoss[] {
@@ -74,11 +77,11 @@ function listTemporaryData(lab: Lab): ResetLoss[] {
   ];
 }
 
-/** Includes the topics of the lab's clients, which the broker may have created for them. Without saved runs, the origin is irrelevant. */
+/** Includes the topics of the lab's clients, which the broker may have created for them. Without saved runs or on a copy, the origin is irrelevant. */
 function listOwnTopicIds(lab: Lab): ReadonlySet<string> {
   const names = [...listCreatedTopics(lab), ...lab.processes.all().map(({ settings }) => settings.topic)];
   const own = listTopicVersions(lab).filter(
-    ({ name, isOfDemo }) => !lab.savedRuns || isOfDemo || names.includes(name),
+    ({ name, isOfDemo }) => !lab.savedRuns || lab.copy || isOfDemo || names.includes(name),
   );
   return new Set(own.map(({ id }) => id));
 }
@@ -93,7 +96,7 @@ function listExternalData(lab: Lab, ownIds: ReadonlySet<string>): ResetLoss[] {
   const ids = history.cluster.transactionalIds
     .values()
     .flatMap(({ transactionalId: name, workspace }) =>
-      savedRuns && workspace !== 'demo' && !workspaces.isHeldBySandbox(name) ? { name } : [],
+      savedRuns && !lab.copy && workspace !== 'demo' && !workspaces.isHeldBySandbox(name) ? { name } : [],
     );
   return [...toLosses('external', topics), ...toLosses('transactionalId', ids)];
 }

@@ -7,7 +7,7 @@ import { listClusterTopics } from '../export/cluster-topics.ts';
 import { listNotedPositions } from '../export/drafts.ts';
 import { createLogScanner, type ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
-import { type DemoRunStart, findRunScope, type RunScope } from '../export/run-scope.ts';
+import { type DemoRunStart, findRunScope, listTopicOwners, type RunScope } from '../export/run-scope.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { projectStory } from '../views/story/project-story.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
@@ -53,12 +53,19 @@ export function createLabSource(
     lab,
     lanes: lab.lanes,
     isLesson,
-    async readStory(subject, task) {
+    async readStory(subject, task, includesTopic) {
       lab.stateReporter.flush();
       const histories = listHistories(lab);
-      const story =
-        findStory(subject) ??
-        (await projectStory(histories, { includesDemo: false, pinned: listNotedPositions(lab) }, task));
+      // Without a subject, a selection of topics has the steps of all of them, which the demo's own story would not.
+      const includesDemo = subject === undefined && includesTopic !== undefined;
+      const story = findStory(includesDemo ? 'sandbox' : subject) ?? {
+        ...(await projectStory(
+          histories,
+          { includesDemo, includesTopic, pinned: listNotedPositions(lab) },
+          task,
+        )),
+        ...(lab.recipes.length > 0 && { recipes: lab.recipes }),
+      };
       return selectSteps(story, (step) =>
         histories.some(({ first, last }) => isStepWithin(step, first, last)),
       );
@@ -86,6 +93,7 @@ function toRecordedCluster(lab: LabContext, history: History): RecordedCluster {
 
 function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): ExportSource {
   const { cluster, journal, clock } = lab;
+  const known = listClusterTopics(cluster, clock);
   const snapshot = (partitionFilter: PartitionFilter) =>
     requireCapability(cluster, 'files').snapshot(partitionFilter);
   return {
@@ -108,6 +116,7 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
       release();
       return { partitions, logBytes: sumSizeBytes(files), checks };
     },
-    ...listClusterTopics(cluster, clock),
+    ...known,
+    topics: new Set([...known.topics, ...listTopicOwners(lab).keys()]),
   };
 }

@@ -36,8 +36,15 @@ export interface Source {
   readonly lanes?: LaneViews;
   /** True for a lesson's run, live or reopened. */
   readonly isLesson?: boolean;
-  /** Returns the story of a subject, or by default of the most relevant one. Null if there are only logs. */
-  readStory(subject: StorySubject | undefined, task: Task): Promise<Story | null>;
+  /**
+   * Returns the story of a subject, or by default of the most relevant one. Null if there are only logs.
+   * @param includesTopic Set for an export, so that the steps of other topics do not use up `STORY_LIMITS.steps`.
+   */
+  readStory(
+    subject: StorySubject | undefined,
+    task: Task,
+    includesTopic?: (topic: string) => boolean,
+  ): Promise<Story | null>;
   /** Returns the recorded events and requests, or null if there are only logs. */
   readRecording(): Promise<Recording | null>;
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */

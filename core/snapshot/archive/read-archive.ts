@@ -21,7 +21,7 @@ import {
 import { parseManifest, type SnapshotManifest } from './manifest.ts';
 import { checkSkipped } from './stored-checks.ts';
 import { readScenario } from './stored-scenario.ts';
-import { readStory } from './stored-story.ts';
+import { parseStory, readStory } from './stored-story.ts';
 import { readLines } from './text-entry.ts';
 import { readTimeline } from './timeline.ts';
 import { type VerifiedLogs, verifyExtractedLogs } from './verify-logs.ts';
@@ -44,14 +44,34 @@ interface ArchiveSource extends ArchiveFile {
 export async function verifyArchive(archive: ArchiveSource): Promise<number> {
   return withArchive({ extractedBytesMax: Number.MAX_SAFE_INTEGER, ...archive }, async (reader, sums) => {
     await readManifest(reader);
-    for (const entry of reader.entries) {
-      for await (const chunk of reader.read(entry)) {
-        archive.task.advance(chunk.length);
-        await archive.task.yieldIfDue();
-      }
-    }
+    await verifyEntries(reader, archive.task);
     return sums.size;
   });
+}
+
+/**
+ * Verifies an archive like `verifyArchive`, and returns its manifest and story without extracting it.
+ * @throws {InvalidSnapshotError} If the archive is invalid.
+ */
+export function describeArchive(
+  archive: ArchiveSource,
+): Promise<Pick<VerifiedArchive, 'manifest' | 'story'>> {
+  return withArchive(archive, async (reader, sums) => {
+    await verifyEntries(reader, archive.task);
+    const story = sums.has(ARCHIVE_FILES.story)
+      ? parseStory(await readWhole(reader, ARCHIVE_FILES.story)).story
+      : null;
+    return { manifest: await readManifest(reader), story };
+  });
+}
+
+async function verifyEntries(reader: ZipReader, task: Task): Promise<void> {
+  for (const entry of reader.entries) {
+    for await (const chunk of reader.read(entry)) {
+      task.advance(chunk.length);
+      await task.yieldIfDue();
+    }
+  }
 }
 
 /** The contents of an extracted and verified archive. */
@@ -240,9 +260,13 @@ function readEntry(reader: ZipReader, name: string): AsyncIterable<Buffer> {
 }
 
 async function readManifest(reader: ZipReader): Promise<SnapshotManifest> {
+  return parseManifest(await readWhole(reader, ARCHIVE_FILES.manifest));
+}
+
+async function readWhole(reader: ZipReader, name: keyof typeof ENTRY_BYTES_MAX): Promise<Buffer> {
   const chunks: Buffer[] = [];
-  for await (const chunk of readEntry(reader, ARCHIVE_FILES.manifest)) chunks.push(Buffer.from(chunk));
-  return parseManifest(Buffer.concat(chunks));
+  for await (const chunk of readEntry(reader, name)) chunks.push(Buffer.from(chunk));
+  return Buffer.concat(chunks);
 }
 
 /**

@@ -19,6 +19,7 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   partitionsOffline: { count: number, first: text },
   topicUnreadable: { topic: text },
   topicTooLarge: { topic: text },
+  logOmitted: { topic: text },
   closedInOrder: {},
   notClosedInOrder: {},
   openTransactions: { count: number },

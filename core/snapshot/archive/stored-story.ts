@@ -66,7 +66,10 @@ export function selectStory(
   if (steps.length + notes.length === 0 && story.title + story.description === '') return null;
   const scope = createExportScope(selection);
   const exported = steps.map((step) => STORY_STEP.toExported(step, { ...scope, topic: listTopics(step)[0] }));
-  return { ...rest, notes, steps: exported };
+  const recipes = story.recipes
+    ?.map(({ id, topics }) => ({ id, topics: topics.filter(isSelected) }))
+    .filter(({ topics }) => topics.length > 0);
+  return { ...rest, notes, steps: exported, recipes };
 }
 
 /** Removes excluded names from a projected step's condition and, if it also draws a selected topic, from its figure. */
@@ -107,7 +110,12 @@ export function readStory(
 ): { readonly story: Story | null; readonly checks: readonly SnapshotCheck[] } {
   const path = `${folder}/${ARCHIVE_FILES.story}`;
   if (!disk.stat(path)?.isFile) return { story: null, checks: [] };
-  const stored = tryParseJson(disk.readFile(path));
+  return parseStory(disk.readFile(path));
+}
+
+/** Like `readStory`, for the contents of the entry. */
+export function parseStory(bytes: Buffer): ReturnType<typeof readStory> {
+  const stored = tryParseJson(bytes);
   const invalid = { story: null, checks: checkSkipped(ARCHIVE_FILES.story, 1) };
   if (!v.is(WITH_STEPS, stored)) return invalid;
   // A story without steps is derived again from its events.

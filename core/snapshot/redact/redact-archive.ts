@@ -31,6 +31,7 @@ const KEPT_CHECKS: ReadonlySet<SnapshotCheckName> = new Set([
   'fetchIncomplete',
   'topicUnreadable',
   'topicTooLarge',
+  'logOmitted',
   'openTransactions',
   'decidedTransactions',
   'topicIdMade',

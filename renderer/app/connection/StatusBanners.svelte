@@ -1,9 +1,10 @@
 <script lang="ts">
+  import CopyBanner from '../../features/sandbox/copy/CopyBanner.svelte';
   /**
    * Status banners: a lost connection, a failed refresh, an unfinished cleanup, an uncaught error, an unwritable disk, a fallback at
-   * start-up, corrupt settings or a sandbox that was not fully restored.
+   * start-up, corrupt settings or work that was not saved.
    */
-  import CopyBanner from '../../features/sandbox/copy/CopyBanner.svelte';
+  import { formatNotice } from '../../features/snapshots/format-run.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
@@ -19,8 +20,8 @@
   let isFallbackDismissed = $state(false);
   let isBrokerFallbackDismissed = $state(false);
   let isCorruptionDismissed = $state(false);
-  let isRestoreDismissed = $state(false);
-  const restoreProblems = $derived(opener.savedRuns.value?.problems ?? []);
+  let dismissedNotices = $state(0);
+  const notices = $derived(opener.savedRuns.value?.notices.slice(dismissedNotices) ?? []);
   const hasLeftovers = $derived(Boolean(session.lab?.remoteLeftovers));
   let areLeftoversShown = $derived(hasLeftovers);
   let dismissedKeptTopic = $state('');
@@ -125,13 +126,13 @@
     onClose={() => (isCorruptionDismissed = true)}
   />
 {/if}
-{#if restoreProblems.length > 0 && !isRestoreDismissed}
+{#if notices.length > 0}
   <ErrorBlock
     isBar
     glyph="waiting"
-    title={text.t('savedRun.problem')}
-    text={restoreProblems.map((problem) => text.t(`savedRun.problem.${problem}`)).join(' ')}
-    onClose={() => (isRestoreDismissed = true)}
+    title={text.t('savedRun.notice')}
+    text={[...new Set(notices.map((notice) => formatNotice(notice, text.t)))].join(' ')}
+    onClose={() => (dismissedNotices += notices.length)}
   />
 {/if}
 {#if diagnostics.hasNewError}

@@ -32,7 +32,7 @@
     const ids = labStore.sandboxProcesses.map(({ settings }) => settings.transactionalId);
     return ids.find((id) => id === values?.['transactionalId']);
   });
-  const lastRun = $derived(opener.savedRuns.value?.files.find(({ isOfLastVisit }) => isOfLastVisit));
+  const lastRun = $derived(opener.savedRuns.value?.lastVisit);
   const { headline, detail } = $derived(
     isRestored ? formatRestored() : moment ? formatMoment(moment, t) : formatInvitation(),
   );

@@ -9,7 +9,8 @@
 
   const labWindow = useLabWindow();
   const { session, cursor } = labWindow;
-  const { t } = useText();
+  const text = useText();
+  const { t } = text;
   let losses: readonly ResetLoss[] = $state.raw([]);
   let isOpen = $state(false);
   let isBusy = $state(false);
@@ -34,10 +35,15 @@
       {#each groupBy(losses, ({ kind }) => kind) as [kind, items] (kind)}
         <li>
           {t(`afresh.loss.${kind}`, { count: items.length })}
-          <p class="mono">{items.map(({ name }) => name).join(', ')}</p>
+          <p class="mono">
+            {items.map(({ name, reason }) => (reason ? text.format(reason) : name)).join(', ')}
+          </p>
         </li>
       {/each}
     </ul>
+    {#if losses.every(({ kind }) => kind !== 'run' && kind !== 'temporaryRun')}
+      <p>{t('afresh.saved')}</p>
+    {/if}
     {#snippet actions()}
       <Button disabled={isBusy} onclick={() => (isOpen = false)}>{t('action.cancel')}</Button>
       <Button kind="danger" {isBusy} onclick={() => void start(losses)}>{t('afresh.confirm')}</Button>
@@ -49,6 +55,7 @@
   ul {
     display: grid;
     gap: 10px;
+    margin-bottom: 10px;
     padding-left: 18px;
     list-style: disc;
     overflow-wrap: anywhere;

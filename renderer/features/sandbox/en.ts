@@ -172,16 +172,16 @@ export const sandboxEn = {
     'Saves this run in the Source menu and empties the lab. Asks first if anything would be lost.',
   'afresh.title': 'Start afresh?',
   'afresh.warning':
-    'This empties the lab, and permanently deletes the following. To keep a copy, cancel and export it.',
+    'This empties the lab, which includes the following. To keep a copy of your own, cancel and export it.',
+  'afresh.saved':
+    'The run is first saved in the Source menu. Records that a program writes after that are lost.',
   'afresh.loss.external': 'Topics that other programs created or used, with their committed offsets',
   'afresh.loss.transactionalId': 'The transactional IDs of other programs',
-  'afresh.loss.topic': 'Topics that could not be saved, with their committed offsets',
-  'afresh.loss.run': 'The clients and the timeline. Saving them failed; the disk may be full.',
+  'afresh.loss.topic': 'Topics whose logs cannot be saved. Their records are deleted permanently.',
+  'afresh.loss.run': 'The steps of the sandbox and the demo. Saving them failed:',
   'afresh.loss.temporaryRun':
-    'The lab’s clients, their groups and the timeline. A run on a remote cluster or on a copy is not saved.',
-  'afresh.loss.demo': 'The demo run, which has not been saved',
-  'afresh.loss.savedRun':
-    'The oldest saved {count, plural, one {run} other {runs}}, to make room for this one',
+    'The lab’s clients, their groups and the timeline. A run on a remote cluster or in a temporary lab is not saved.',
+  'afresh.loss.demo': 'The unfinished demo, which cannot be continued afterwards',
   'afresh.confirm': 'Delete and start afresh',
   'status.none': 'No action is recorded up to this point.',
 };

@@ -170,15 +170,16 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'afresh.hint':
     '이번 실행을 소스 메뉴에 저장하고 실습 환경을 비웁니다. 사라지는 항목이 있으면 먼저 확인합니다.',
   'afresh.title': '새로 시작할까요?',
-  'afresh.warning': '실습 환경을 비우면서 다음 항목을 영구 삭제합니다. 보관하려면 취소하고 먼저 내보내세요.',
+  'afresh.warning': '실습 환경을 비우면서 다음 항목도 삭제합니다. 따로 보관하려면 취소하고 먼저 내보내세요.',
+  'afresh.saved':
+    '비우기 전에 이번 실행을 소스 메뉴에 저장합니다. 그 뒤에 프로그램이 쓰는 레코드는 사라집니다.',
   'afresh.loss.external': '다른 프로그램이 만들거나 사용한 토픽과 커밋된 오프셋',
   'afresh.loss.transactionalId': '다른 프로그램의 transactional.id',
-  'afresh.loss.topic': '저장하지 못한 토픽과 커밋된 오프셋',
-  'afresh.loss.run': '클라이언트와 타임라인. 저장에 실패했으니 디스크 공간을 확인하세요.',
+  'afresh.loss.topic': '로그를 저장할 수 없는 토픽. 레코드가 영구 삭제됩니다.',
+  'afresh.loss.run': '샌드박스와 데모의 단계. 저장에 실패했습니다:',
   'afresh.loss.temporaryRun':
-    '실습 클라이언트와 그 컨슈머 그룹, 타임라인. 원격 클러스터나 복사본에서 한 실행은 저장되지 않습니다.',
-  'afresh.loss.demo': '아직 저장되지 않은 데모 실행',
-  'afresh.loss.savedRun': '보관 한도를 넘게 되는 가장 오래된 실행 {count}개',
+    '실습의 클라이언트와 그룹, 타임라인. 원격 클러스터나 임시 실습 환경의 실행은 저장하지 않습니다.',
+  'afresh.loss.demo': '진행 중인 데모. 이어서 진행할 수 없게 됩니다.',
   'afresh.confirm': '삭제하고 새로 시작',
   'status.none': '이 시점까지 기록된 동작이 없습니다.',
 };

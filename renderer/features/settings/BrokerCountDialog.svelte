@@ -22,7 +22,11 @@
     isSwitching = true;
     // On success the lab notifies every window, and each reloads.
     isSwitching = await (onRestart?.() ??
-      labWindow.attempt(() => session.call('lab.setBrokerCount', { brokerCount })));
+      labWindow.attempt(() =>
+        labWindow.snapshots.restartLab((options) =>
+          session.call('lab.setBrokerCount', { brokerCount, ...options }),
+        ),
+      ));
   }
 </script>
 

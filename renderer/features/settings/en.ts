@@ -43,7 +43,7 @@ export const settingsEn = {
     'Three brokers replicate every partition, so you can kill a leader and watch the ISR change. Each broker count has its own topics.',
   'brokerCount.title': 'Restart the lab with {count, plural, one {# broker} other {# brokers}}?',
   'brokerCount.warning':
-    'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline. The sandbox’s run and a finished demo are saved.',
+    'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline. The sandbox’s run and the demo are saved first.',
   'brokerCount.kept':
     'Your topics, offsets and client settings stay on disk and return when you switch back to {count, plural, one {# broker} other {# brokers}}.',
   'brokerCount.confirm': 'Restart',
@@ -54,7 +54,8 @@ export const settingsEn = {
   'reset.warning': 'Resetting stops everything that runs in the lab and permanently deletes:',
   'reset.topics': 'All topics and their records in {directory}, including those of external clients',
   'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
-  'reset.history': 'The timeline, the demo run and the saved sandbox runs',
+  'reset.history':
+    'The timeline, the demo run and the saved runs of this broker count, including those with a title',
   'reset.progress': 'Also delete my lesson progress',
   'reset.kept': 'Settings, exported files and logs opened from other folders are kept.',
   'reset.confirm': 'Delete and reset',

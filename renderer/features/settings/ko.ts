@@ -45,7 +45,7 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
     '브로커가 3대이면 모든 파티션이 복제되므로 리더를 강제 종료하고 ISR 변화를 관찰할 수 있습니다. 토픽은 브로커 수별로 따로 보관합니다.',
   'brokerCount.title': '브로커 {count}대로 실습을 다시 시작할까요?',
   'brokerCount.warning':
-    '실습의 프로듀서와 컨슈머가 종료되고 외부 클라이언트의 연결이 끊어집니다. 열어 둔 로그와 원격 클러스터는 닫히고, 타임라인은 지워집니다. 샌드박스 실행과 끝까지 진행한 데모는 저장됩니다.',
+    '실습의 프로듀서와 컨슈머가 종료되고 외부 클라이언트의 연결이 끊어집니다. 열어 둔 로그와 원격 클러스터는 닫히고, 타임라인은 지워집니다. 샌드박스 실행과 데모는 먼저 저장됩니다.',
   'brokerCount.kept':
     '토픽, 오프셋, 클라이언트 설정은 디스크에 남아 있으며 브로커 {count}대로 되돌리면 다시 나타납니다.',
   'brokerCount.confirm': '다시 시작',
@@ -56,7 +56,7 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'reset.warning': '실행 중인 작업을 모두 멈추고 다음 항목을 영구 삭제합니다.',
   'reset.topics': '{directory} 폴더의 모든 토픽과 레코드(외부 클라이언트가 쓴 것 포함)',
   'reset.clients': '모든 프로듀서 프로세스, transactional.id, 컨슈머 그룹, 커밋된 오프셋',
-  'reset.history': '타임라인, 데모 실행 기록, 저장된 샌드박스 실행',
+  'reset.history': '타임라인, 데모 실행 기록, 현재 브로커 수로 저장된 실행(제목이 있는 실행 포함)',
   'reset.progress': '학습 진도도 삭제',
   'reset.kept': '설정, 내보낸 파일, 다른 폴더에서 연 로그는 그대로 유지됩니다.',
   'reset.confirm': '삭제하고 초기화',

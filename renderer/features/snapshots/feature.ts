@@ -5,14 +5,16 @@ import type { FeatureFactory } from '../../app/feature.ts';
 import ExportDialog from './export/ExportDialog.svelte';
 import ArchiveDetails from './inspector/ArchiveDetails.svelte';
 import NoteDialog from './notes/NoteDialog.svelte';
+import UnsavedRunDialog from './UnsavedRunDialog.svelte';
 
 /** Registers the Export dialog, the author's notes and the details of an opened log snapshot. */
 export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => {
   const { snapshots, source, selection } = labWindow;
   const { draft } = snapshots;
   return {
-    overlays: [ExportDialog, NoteDialog],
+    overlays: [ExportDialog, NoteDialog, UnsavedRunDialog],
     views: [
+      { view: snapshots.topics, followsSource: true, invalidatedBy: ['topic', 'log', 'opened'] },
       { view: snapshots.plan, followsSource: true, invalidatedBy: ['topic', 'broker'] },
       { view: snapshots.names, followsSource: true, invalidatedBy: ['topic', 'connection', 'group'] },
       { view: draft.all },

@@ -1,20 +1,23 @@
+import { SvelteMap } from 'svelte/reactivity';
+import type { Message } from '#core/base/message.ts';
 import type { TaskControl } from '#core/base/task.ts';
 import {
   type ExportedFileView,
   type ExportedNamesView,
   type ExportedRun,
   type ExportScope,
+  type ExportTopicView,
   REDACTABLE_PARTS,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchivePart,
   type SnapshotPlanView,
-  type SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
-import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, loadViews } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
+import { selectTopics } from './export/select-topics.ts';
 import { downloadFile } from './file-transfer.ts';
 import { type DraftDependencies, DraftStore } from './notes/draft-store.svelte.ts';
 
@@ -45,6 +48,8 @@ export interface TimeRangeInputs {
 
 /** The state of the Export dialog, and the saving of parts of a log. */
 export class SnapshotsStore {
+  readonly topics: LiveView<readonly ExportTopicView[]>;
+  /** Null while no topic is ticked. */
   readonly plan: LiveView<SnapshotPlanView | null>;
   readonly names: LiveView<ExportedNamesView | null>;
   readonly draft: DraftStore;
@@ -53,16 +58,15 @@ export class SnapshotsStore {
   /** The job that saves a partition, a segment or records to a file. */
   readonly saving = new BackgroundJob();
   isDialogOpen = $state(false);
-  /** Whether the dialog shows the choice of topics, time range and parts. */
+  /** Whether the dialog shows the notes, the time range, the parts and the names. */
   isSelectionShown = $state(false);
   format: 'fence' | 'html' = $state('fence');
   isRedacted = $state(false);
-  /** The run to export and narrate. Undefined exports the whole source, and lets the lab choose the steps. */
-  run: ExportedRun | undefined = $state();
-  /** Topics to export. Empty means all topics. */
-  topics: readonly string[] = $state.raw([]);
-  /** Transactional IDs whose topics are also exported. */
-  transactionalIds: readonly string[] = $state.raw([]);
+  /** The topics of the recipe whose button opened the dialog. */
+  recipeTopics: readonly string[] | undefined = $state.raw();
+  /** Set while `restartLab` waits for the user's decision. */
+  failedSave: { readonly reason: Message; readonly answer: (discardsRun: boolean) => void } | null =
+    $state.raw(null);
   /** Limits the exported timeline events and requests. */
   timeRange: ExportTimeRange = $state.raw({ kind: 'all' });
   timeRangeInputs: TimeRangeInputs = $state.raw({ from: '', to: '' });
@@ -71,7 +75,10 @@ export class SnapshotsStore {
   exportedFile: ExportedFileView | null = $state.raw(null);
   /** Name of the file being saved. */
   savingName = $state('');
-  #isPreset = false;
+  /** The run that was on screen when the dialog opened. */
+  #place: ExportedRun | undefined = $state();
+  /** The user's changes to the default, by topic. */
+  readonly #ticks = new SvelteMap<string, boolean>();
   readonly #session: LabSession;
   readonly #source: SourceStore;
   readonly #dependencies: DraftDependencies;
@@ -82,19 +89,46 @@ export class SnapshotsStore {
     this.#session = session;
     this.#source = source;
     this.#dependencies = dependencies;
+    this.topics = new LiveView<readonly ExportTopicView[]>(
+      [],
+      () => session.call('snapshots.listTopics', { source: source.id }),
+      PLAN_INTERVAL_MS,
+    );
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
     this.names = new LiveView<ExportedNamesView | null>(null, () => this.#readNames(), PLAN_INTERVAL_MS);
-    this.draft = new DraftStore(dependencies, () => (this.isDialogOpen ? this.run : undefined));
+    this.draft = new DraftStore(dependencies, () => (this.isDialogOpen ? this.#textRun : undefined));
+  }
+
+  /** The names of the topics to export. */
+  readonly ticked: ReadonlySet<string> = $derived.by(
+    () =>
+      new Set(
+        this.topics.value
+          .filter((topic) => this.#ticks.get(topic.name) ?? this.isDefault(topic))
+          .map(({ name }) => name),
+      ),
+  );
+
+  /** The result of `selectTopics`. Null until the topics are known. */
+  get selection(): ReturnType<typeof selectTopics> {
+    const place = this.#source.capabilities.hasBrokerControl ? this.#place : null;
+    return this.topics.isLoaded ? selectTopics(this.topics.value, this.ticked, place) : null;
+  }
+
+  /** The run whose notes the export gets. Undefined if it has topics of both runs. */
+  get #textRun(): ExportedRun | undefined {
+    const runs = new Set(this.topics.value.flatMap(({ name, run }) => (this.ticked.has(name) && run) || []));
+    return runs.size > 1 ? undefined : ([...runs][0] ?? this.#place);
+  }
+
+  /** Returns true if a topic is ticked until the user decides otherwise. */
+  isDefault({ name, run }: ExportTopicView): boolean {
+    return this.recipeTopics?.includes(name) ?? (this.#place === undefined || run === this.#place);
   }
 
   /** Whether the source has recorded events that an export can include. */
   get hasHistory(): boolean {
     return this.#source.capabilities.isBuiltIn || (this.#source.view?.archive?.timeline.events ?? 0) > 0;
-  }
-
-  /** Whether topics or a time range are selected. */
-  get isNarrowed(): boolean {
-    return this.topics.length + this.transactionalIds.length > 0 || this.timeRange.kind !== 'all';
   }
 
   /** The selected parts that the format and redaction allow. */
@@ -103,17 +137,15 @@ export class SnapshotsStore {
     return parts.filter((part) => !this.isRedacted || REDACTABLE_PARTS.includes(part));
   }
 
-  /** The message that explains why the source cannot be exported, or null if it can. */
-  get whyUnavailable() {
-    const { isLive, view } = this.#source;
-    if (isLive) return this.#session.lab?.broker.state === 'running' ? null : 'snapshots.brokerDown';
-    return view?.kind === 'file' || view?.partitionCount === 0 ? 'source.cannotExport' : null;
+  /** False for a single file, and for a source that has no partitions. */
+  get isExportable(): boolean {
+    const { view } = this.#source;
+    return view?.kind !== 'file' && view?.partitionCount !== 0;
   }
 
   /** Discards the export selection and result of the previous source. */
   clear(): void {
-    this.topics = [];
-    this.transactionalIds = [];
+    this.#ticks.clear();
     this.timeRange = { kind: 'all' };
     this.parts = SNAPSHOT_ARCHIVE_PARTS;
     this.exportedFile = null;
@@ -123,25 +155,37 @@ export class SnapshotsStore {
     this.draft.editedPin = null;
   }
 
-  /**
-   * Opens the dialog. It shows an earlier selection, which would otherwise narrow the export unnoticed.
-   * @param topics Replaces that selection, for this export only.
-   */
-  openDialog(run: ExportedRun | undefined, topics?: readonly string[]): void {
-    if (topics !== undefined || this.#isPreset) this.clear();
-    this.#isPreset = topics !== undefined;
+  /** Opens the dialog on the topics of a recipe, of a run, or by default of the whole source. In the same place, earlier choices remain. */
+  openDialog(place: ExportedRun | undefined, recipeTopics?: readonly string[]): void {
+    if (place !== this.#place || String(recipeTopics) !== String(this.recipeTopics)) this.clear();
+    this.#place = place;
+    this.recipeTopics = recipeTopics;
     this.isDialogOpen = true;
-    this.isSelectionShown = this.isNarrowed || this.parts.length < SNAPSHOT_ARCHIVE_PARTS.length;
-    this.topics = topics ?? this.topics;
+    // An earlier choice would otherwise narrow the export unnoticed.
+    this.isSelectionShown =
+      this.timeRange.kind !== 'all' || this.parts.length < SNAPSHOT_ARCHIVE_PARTS.length;
+    this.topics.clear();
     this.plan.clear();
-    this.run = run;
     this.#replan();
   }
 
-  chooseRun(run: ExportedRun | undefined): void {
-    if (this.#isPreset) this.topics = [];
-    this.run = run;
-    this.#replan();
+  /**
+   * Makes a call that restarts the lab. If the run cannot be saved first, the user decides whether to restart without it.
+   * @throws {LabError} The call's error, also if the user cancels.
+   */
+  async restartLab<T>(call: (options: { readonly discardsRun: boolean }) => Promise<T>): Promise<T> {
+    try {
+      return await call({ discardsRun: false });
+    } catch (error) {
+      const { code, localizable } = toLabFailure(error);
+      if (code !== 'NOT_SAVED') throw error;
+      const discardsRun = await new Promise<boolean>((answer) => {
+        this.failedSave = { reason: localizable.message, answer };
+      });
+      this.failedSave = null;
+      if (!discardsRun) throw error;
+      return call({ discardsRun });
+    }
   }
 
   chooseFormat(format: SnapshotsStore['format']): void {
@@ -154,13 +198,22 @@ export class SnapshotsStore {
     this.#replan();
   }
 
-  chooseTopics(topics: readonly string[]): void {
-    this.topics = topics;
+  tick(topics: readonly ExportTopicView[], isTicked: boolean): void {
+    for (const { name } of topics) this.#ticks.set(name, isTicked);
     this.#replan();
   }
 
-  chooseTransactionalIds(ids: readonly string[]): void {
-    this.transactionalIds = ids;
+  /** Ticks only the topics that a transactional ID wrote to. */
+  async tickTopicsOf(transactionalId: string): Promise<void> {
+    const input = {
+      source: this.#source.id,
+      topics: [],
+      transactionalIds: [transactionalId],
+      fromMs: null,
+      toMs: null,
+    };
+    const { selection } = await this.#session.call('snapshots.plan', input);
+    for (const { name } of this.topics.value) this.#ticks.set(name, selection.topics.includes(name));
     this.#replan();
   }
 
@@ -197,18 +250,20 @@ export class SnapshotsStore {
    * Exports the selection to a path chosen by the user, or as a browser download. Includes the scenario results of an
    * opened snapshot. Returns null if cancelled or failed; see `exportJob.failure`.
    */
-  async export(name: string): Promise<ExportedFileView | null> {
+  async export(name: string, title: string): Promise<ExportedFileView | null> {
     this.draft.finishEditing();
     const { current, text } = this.draft;
     // Files count their times from the first recorded event.
     if (this.#source.openedId !== undefined) await loadViews(this.#dependencies.timeline.view);
     const { runStartMs } = this.#dependencies;
+    const selection = await this.#buildSelection();
+    if (selection === null) return null;
     const input = {
-      ...(await this.#buildSelection()),
+      ...selection,
       format: this.format,
       redact: this.isRedacted,
       originMs: Number.isSafeInteger(runStartMs) && runStartMs >= 0 ? runStartMs : undefined,
-      story: text,
+      story: { ...text, title },
       scenario: this.#source.view?.archive?.scenario ?? null,
     };
     const path = await this.#chooseTarget(name);
@@ -267,20 +322,15 @@ export class SnapshotsStore {
     return (await desktop.chooseTarget(name)) ?? undefined;
   }
 
-  async #buildSelection(): Promise<
-    SnapshotSelection & {
-      readonly source: string | undefined;
-      readonly run: ExportedRun | undefined;
-    }
-  > {
+  async #buildSelection() {
     const { timeRange } = this;
-    if (timeRange.kind === 'last') await loadViews(this.#source.time);
+    await loadViews(this.topics, ...(timeRange.kind === 'last' ? [this.#source.time] : []));
+    if (this.selection === null) return null;
     const bounds = timeRange.kind === 'between' ? timeRange : { fromMs: null, toMs: null };
     return {
       source: this.#source.id,
-      run: this.run,
-      topics: [...this.topics],
-      transactionalIds: [...this.transactionalIds],
+      ...this.selection,
+      transactionalIds: [],
       fromMs:
         timeRange.kind === 'last'
           ? (this.#source.nowMs ?? Date.now()) - timeRange.minutes * 60_000
@@ -295,12 +345,14 @@ export class SnapshotsStore {
     if (!this.isDialogOpen) return null;
     const { signal } = this.#namesRead;
     const startMs = performance.now();
-    const names = await this.#session.call('snapshots.listNames', await this.#buildSelection(), { signal });
+    const selection = await this.#buildSelection();
+    const names = selection ? await this.#session.call('snapshots.listNames', selection, { signal }) : [];
     this.names.intervalMs = Math.max(PLAN_INTERVAL_MS, (performance.now() - startMs) * NAMES_IDLE_FACTOR);
     return names;
   }
 
-  async #readPlan(): Promise<SnapshotPlanView> {
-    return this.#session.call('snapshots.plan', await this.#buildSelection());
+  async #readPlan(): Promise<SnapshotPlanView | null> {
+    const selection = await this.#buildSelection();
+    return selection && this.#session.call('snapshots.plan', selection);
   }
 }

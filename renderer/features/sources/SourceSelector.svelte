@@ -1,28 +1,68 @@
 <script lang="ts">
-  /** The title bar's menu that selects, opens and closes sources. */
   import Check from '@lucide/svelte/icons/check';
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import X from '@lucide/svelte/icons/x';
   import { DropdownMenu } from 'bits-ui';
+  import { untrack } from 'svelte';
+  /** The title bar's menu that selects, opens and closes sources. */
+  import { SAVED_BYTES_MAX } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatBytes } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import { listOpenActions, listRecent, listSources, type SourceChoice } from './source-choices.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/overlays/Dialog.svelte';
+  import {
+    formatSourceName,
+    listOpenActions,
+    listRecent,
+    listSavedRuns,
+    listSources,
+    type SourceChoice,
+  } from './source-choices.ts';
+
+  /** The saved runs are drawn this many at a time as the list scrolls, so that hundreds do not delay the menu. */
+  const PAGE_ROWS = 25;
 
   const labWindow = useLabWindow();
-  const { source, panels } = labWindow;
+  const { source, panels, opener } = labWindow;
   const { t } = useText();
   const recent = $derived(listRecent(labWindow, t));
+  const savedRuns = $derived(listSavedRuns(labWindow, t));
+  const savedBytes = $derived(opener.savedRuns.value?.runs.reduce((sum, run) => sum + run.sizeBytes, 0) ?? 0);
+  let rowCount = $state(PAGE_ROWS);
+  let toDelete: (typeof savedRuns)[number] | undefined = $state.raw();
+
+  // A run can get a title, or be deleted in another window, without an event.
+  $effect(() => {
+    if (panels.isSourceMenuOpen) untrack(() => opener.savedRuns.invalidate());
+    else rowCount = PAGE_ROWS;
+  });
+
+  function onScroll({ currentTarget: list }: { readonly currentTarget: HTMLElement }): void {
+    if (list.scrollTop + 2 * list.clientHeight >= list.scrollHeight) rowCount += PAGE_ROWS;
+  }
+
+  function deleteRun(path: string): void {
+    toDelete = undefined;
+    void labWindow.attempt(() => opener.deleteSavedRun(path));
+  }
 </script>
 
-{#snippet row({ title, hint, icon: ChoiceIcon, run, isSelected, close }: SourceChoice)}
+{#snippet row(
+  { title, hint, icon: ChoiceIcon, run, isSelected, close }: SourceChoice,
+  saved?: typeof toDelete,
+)}
   <div class={['row', { selected: isSelected }]}>
     <DropdownMenu.Item onSelect={run}>
       {#snippet child({ props })}
         <div {...props} class="item choice" aria-current={isSelected}>
           <ChoiceIcon size={16} strokeWidth={1.5} aria-hidden="true" />
           <span class="labels"
-            ><b class="truncate">{title}</b> <span class="truncate" title={hint}>{hint}</span></span
-          >
+            ><b class="truncate" {title}>{title}</b> <span class="truncate" title={hint}>{hint}</span>
+            {#if saved?.warning}
+              <span class="warning">{saved.warning}</span>
+            {/if}
+          </span>
           {#if isSelected}
             <Check size={16} strokeWidth={1.5} aria-hidden="true" />
           {/if}
@@ -33,6 +73,15 @@
       <DropdownMenu.Item onSelect={close.run} aria-label={close.label} title={close.label}>
         {#snippet child({ props })}
           <div {...props} class="item"><X size={14} strokeWidth={1.5} aria-hidden="true" /></div>
+        {/snippet}
+      </DropdownMenu.Item>
+    {:else if saved}
+      <DropdownMenu.Item
+        onSelect={() => (toDelete = saved)}
+        aria-label={t('savedRun.delete.label', { title })}
+      >
+        {#snippet child({ props })}
+          <div {...props} class="item delete">{t('savedRun.delete')}</div>
         {/snippet}
       </DropdownMenu.Item>
     {/if}
@@ -49,7 +98,7 @@
         title={source.view && !source.view.archive ? source.view.path : source.name}
       >
         <span>{t('source.label')}</span>
-        <b class="truncate">{source.name ?? t(`source.kind.${source.kind}`)}</b>
+        <b class="truncate">{formatSourceName(labWindow, t)}</b>
         <ChevronDown size={14} strokeWidth={1.5} aria-hidden="true" />
       </button>
     {/snippet}
@@ -68,6 +117,29 @@
             {#each listSources(labWindow, t) as choice (choice.id)}
               {@render row(choice)}
             {/each}
+            {#if opener.savedRuns.known === null || savedRuns.length > 0}
+              <DropdownMenu.Group>
+                <DropdownMenu.GroupHeading>
+                  <span class="heading">
+                    <b>{t('savedRun.list')}</b>
+                    <span title={t('savedRun.space.hint')}>
+                      {savedRuns.length === 0
+                        ? t('ui.loading')
+                        : t('savedRun.space', {
+                            count: savedRuns.length,
+                            size: formatBytes(savedBytes),
+                            max: formatBytes(SAVED_BYTES_MAX),
+                          })}
+                    </span>
+                  </span>
+                </DropdownMenu.GroupHeading>
+                <div class="saved" onscroll={onScroll}>
+                  {#each savedRuns.slice(0, rowCount) as saved (saved.id)}
+                    {@render row(saved, saved)}
+                  {/each}
+                </div>
+              </DropdownMenu.Group>
+            {/if}
             <hr>
             {#each listOpenActions(labWindow, t) as choice (choice.id)}
               {@render row(choice)}
@@ -89,6 +161,21 @@
     </DropdownMenu.Content>
   </DropdownMenu.Portal>
 </DropdownMenu.Root>
+{#if toDelete}
+  {@const { id, title, hint } = toDelete}
+  <Dialog
+    isOpen
+    title={t('savedRun.delete.title')}
+    description={t('savedRun.delete.warning')}
+    onClose={() => (toDelete = undefined)}
+  >
+    <p class="labels"><b>{title}</b> <span>{hint}</span></p>
+    {#snippet actions()}
+      <Button onclick={() => (toDelete = undefined)}>{t('action.cancel')}</Button>
+      <Button kind="danger" onclick={() => deleteRun(id)}>{t('savedRun.delete')}</Button>
+    {/snippet}
+  </Dialog>
+{/if}
 
 <style>
   button {
@@ -116,7 +203,7 @@
   }
   .menu {
     z-index: var(--z-popover);
-    width: 360px;
+    width: min(500px, 100vw - 16px);
     max-height: var(--bits-dropdown-menu-content-available-height);
     overflow-y: auto;
     padding: 4px;
@@ -154,7 +241,22 @@
     font-size: inherit;
   }
   .heading {
-    padding: 0 12px;
+    display: flex;
+    justify-content: space-between;
+    padding: 8px 12px 4px;
+  }
+  .saved {
+    max-height: min(290px, 40vh);
+    overflow-y: auto;
+  }
+  .warning {
+    color: var(--text-1);
+    font-weight: var(--fw-medium);
+    overflow-wrap: anywhere;
+  }
+  .delete {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
   }
   hr {
     margin: 4px 0;

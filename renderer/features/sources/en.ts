@@ -31,16 +31,28 @@ export const sourcesEn = {
   'source.snapshot.hint': 'A .fence file, read-only',
   'source.openSample': 'Open the sample logs',
   'source.sample.hint': 'From Apache Kafka; orders-2 has a blocked LSO',
-  'savedRun.title':
-    '{ending, select, recovered {Demo: recovery} rejected {Demo: zombie} compared {Demo: with and without fencing} other {Sandbox run}}, {time}',
   'savedRun.replay': 'Replay that run',
-  'savedRun.onlyLogs': 'This file would have no steps to replay. Your earlier runs have them.',
-  'savedRun.export': 'Export an earlier run',
-  'savedRun.problem': 'Part of the sandbox could not be restored. Its logs and notes are kept.',
-  'savedRun.problem.notSaved':
+  'savedRun.list': 'Saved runs',
+  'savedRun.open': 'Saved run: {title}',
+  'savedRun.space': '{count, plural, one {# run} other {# runs}}, {size} of {max}',
+  'savedRun.space.hint':
+    'At the limit, the largest run is deleted first. The latest run and those with a title or a note are kept.',
+  'savedRun.omitted': 'Without the logs of {topics}',
+  'savedRun.corrupt': 'The file is corrupt or unreadable',
+  'savedRun.delete': 'Delete',
+  'savedRun.delete.label': 'Delete “{title}”',
+  'savedRun.delete.title': 'Delete this saved run?',
+  'savedRun.delete.warning':
+    'Its steps and its copy of the logs are deleted permanently. The lab’s topics and your exported files are kept.',
+  'savedRun.notice': 'Not everything was saved.',
+  'savedRun.notice.notSaved':
     'The last run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving it. Earlier runs are kept. Clients that were added while the disk was full may be missing.',
-  'savedRun.problem.corrupt': 'The last run cannot be replayed, because its file is corrupt or unreadable.',
-  'savedRun.problem.clients': 'The saved settings of some clients are corrupt. Add those clients again.',
+  'savedRun.notice.corrupt':
+    'The saved run {title} ({time}) is corrupt or unreadable, and cannot be replayed.',
+  'savedRun.notice.removed': 'The saved run “{title}” ({time}, {size}) was deleted to make room.',
+  'savedRun.notice.logsOmitted':
+    'The last run was saved without the logs of {topics}, which did not fit. Its steps are saved, and no topic of your lab was deleted.',
+  'savedRun.notice.clients': 'The saved settings of some clients are corrupt. Add those clients again.',
   'source.disconnect': 'Disconnect from {name}',
   'source.readOnly': 'read-only',
   'source.writable': 'writable',

@@ -3,7 +3,7 @@ import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import EmptyState from '../../ui/EmptyState.svelte';
 import DropTarget from './DropTarget.svelte';
 import OpenDialog from './OpenDialog.svelte';
-import { listOpenActions, listSources } from './source-choices.ts';
+import { listOpenActions, listSavedRuns, listSources } from './source-choices.ts';
 
 /** Registers the selection and opening of sources. */
 export const createSourcesFeature: FeatureFactory = (labWindow, { t }) => {
@@ -39,6 +39,10 @@ export const createSourcesFeature: FeatureFactory = (labWindow, { t }) => {
         ...(isSelected ? [] : [{ ...entry, title: t('source.switchTo', { name: entry.title }) }]),
         ...(close ? [{ title: close.label, icon: entry.icon, run: close.run }] : []),
       ]),
+      ...listSavedRuns(labWindow, t).map((saved) => ({
+        ...saved,
+        title: t('savedRun.open', { title: saved.title }),
+      })),
     ],
     shortcuts: [{ description: 'source.choose', keys: { S: () => (panels.isSourceMenuOpen = true) } }],
   };

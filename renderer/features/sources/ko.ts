@@ -33,16 +33,28 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.snapshot.hint': '.fence 파일, 읽기 전용',
   'source.openSample': '예제 로그 열기',
   'source.sample.hint': '실제 Kafka 로그, orders-2의 LSO가 멈춘 상태',
-  'savedRun.title':
-    '{ending, select, recovered {데모: 복구} rejected {데모: 좀비} compared {데모: 펜싱 유무 비교} other {샌드박스 실행}}, {time}',
   'savedRun.replay': '이전 실행 다시 보기',
-  'savedRun.onlyLogs': '이 파일에는 재생할 단계가 없습니다. 단계는 이전 실행에 저장되어 있습니다.',
-  'savedRun.export': '이전 실행 내보내기',
-  'savedRun.problem': '샌드박스의 일부를 복원하지 못했습니다. 로그와 메모는 그대로 있습니다.',
-  'savedRun.problem.notSaved':
+  'savedRun.list': '저장된 실행',
+  'savedRun.open': '저장된 실행: {title}',
+  'savedRun.space': '{count, number}개, {max} 중 {size}',
+  'savedRun.space.hint':
+    '한도를 넘으면 가장 큰 실행부터 삭제합니다. 가장 최근 실행과 제목이나 메모가 있는 실행은 삭제하지 않습니다.',
+  'savedRun.omitted': '로그가 빠진 토픽: {topics}',
+  'savedRun.corrupt': '파일이 손상되었거나 읽을 수 없음',
+  'savedRun.delete': '삭제',
+  'savedRun.delete.label': '“{title}” 삭제',
+  'savedRun.delete.title': '저장된 실행을 삭제할까요?',
+  'savedRun.delete.warning':
+    '이 실행의 단계와 로그 사본을 영구 삭제합니다. 실습 환경의 토픽과 내보낸 파일은 그대로 남습니다.',
+  'savedRun.notice': '일부 내용이 보관되지 않았습니다.',
+  'savedRun.notice.notSaved':
     'Fencepost가 강제 종료되었거나 저장할 디스크 공간 또는 시간이 부족해 마지막 실행을 다시 볼 수 없습니다. 그보다 앞선 실행은 남아 있습니다. 디스크가 가득 찬 동안 추가한 클라이언트는 빠져 있을 수 있습니다.',
-  'savedRun.problem.corrupt': '파일이 손상되었거나 읽을 수 없어 마지막 실행을 다시 볼 수 없습니다.',
-  'savedRun.problem.clients':
+  'savedRun.notice.corrupt':
+    '저장된 실행 {title}({time}) 파일이 손상되었거나 읽을 수 없어 다시 볼 수 없습니다.',
+  'savedRun.notice.removed': '공간을 확보하려고 저장된 실행을 삭제했습니다: “{title}”({time}, {size}).',
+  'savedRun.notice.logsOmitted':
+    '용량 제한 때문에 마지막 실행에 다음 토픽의 로그를 저장하지 못했습니다: {topics}. 단계는 저장했고, 내 실습 환경의 토픽은 삭제하지 않았습니다.',
+  'savedRun.notice.clients':
     '일부 클라이언트의 저장된 설정이 손상되었습니다. 해당 클라이언트를 다시 추가하세요.',
   'source.disconnect': '{name} 연결 끊기',
   'source.readOnly': '읽기 전용',

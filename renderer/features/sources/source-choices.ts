@@ -9,11 +9,10 @@ import Package from '@lucide/svelte/icons/package';
 import PackageOpen from '@lucide/svelte/icons/package-open';
 import Plug from '@lucide/svelte/icons/plug';
 import Server from '@lucide/svelte/icons/server';
-import type { SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
-import { formatDateTime } from '../../i18n/format-units.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 import type { Icon } from '../../ui/icon.ts';
+import { describeSavedRun } from '../snapshots/format-run.ts';
 import { getDistinctNames } from './source-names.ts';
 
 /** An entry of the source selector and of the command palette. */
@@ -27,7 +26,7 @@ export interface SourceChoice {
   readonly close?: { readonly label: string; readonly run: () => void };
 }
 
-/** Returns the lab, the remote cluster if one is connected, the sandbox's saved runs, and the opened directories and snapshots. */
+/** Returns the lab, the remote cluster if one is connected, and the opened directories and snapshots. */
 export function listSources(labWindow: LabWindow, t: Translator['t']): readonly SourceChoice[] {
   const { source, session } = labWindow;
   const attempt = (action: () => Promise<unknown>) => () => void labWindow.attempt(action);
@@ -60,18 +59,8 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
       },
     });
   }
-  for (const saved of listSavedRuns(labWindow, t)) {
-    if (source.opened.value.some(({ filePath }) => filePath === saved.path)) continue;
-    choices.push({
-      id: saved.path,
-      title: saved.title,
-      hint: saved.name,
-      icon: History,
-      run: () => void labWindow.opener.showSavedRun(saved),
-    });
-  }
-  for (const { id, name, path, archive } of source.opened.value) {
-    const title = source.names.get(id) ?? name;
+  for (const { id, name, path, filePath, archive } of source.opened.value) {
+    const title = findRunTitle(labWindow, filePath, t) ?? source.names.get(id) ?? name;
     choices.push({
       id,
       title,
@@ -85,18 +74,25 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
   return choices;
 }
 
-/** Returns the saved runs of the demo and the sandbox with their titles, latest first. */
-export function listSavedRuns(
-  { opener }: LabWindow,
-  t: Translator['t'],
-): readonly (SavedRunView & { readonly title: string })[] {
-  const { demos = [], files = [] } = opener.savedRuns.value ?? {};
-  return [...demos, ...files]
-    .sort((a, b) => b.savedAtMs - a.savedAtMs)
-    .map((saved) => {
-      const time = formatDateTime(saved.savedAtMs).slice(0, 'YYYY-MM-DD hh:mm'.length);
-      return { ...saved, title: t('savedRun.title', { ending: saved.ending ?? 'none', time }) };
-    });
+/** Returns the saved runs of the demo and the sandbox, latest first. */
+export function listSavedRuns({ opener }: LabWindow, t: Translator['t']) {
+  return (opener.savedRuns.value?.runs ?? []).map((saved) => ({
+    ...describeSavedRun(saved, t),
+    id: saved.path,
+    icon: History,
+    run: () => void opener.showSavedRun(saved),
+  }));
+}
+
+/** Returns the name of the selected source. */
+export function formatSourceName(labWindow: LabWindow, t: Translator['t']): string {
+  const { view, name, kind } = labWindow.source;
+  return (view && findRunTitle(labWindow, view.filePath, t)) ?? name ?? t(`source.kind.${kind}`);
+}
+
+function findRunTitle({ opener }: LabWindow, filePath: string, t: Translator['t']): string | undefined {
+  const saved = opener.savedRuns.value?.runs.find(({ path }) => path === filePath);
+  return saved && describeSavedRun(saved, t).title;
 }
 
 /** Returns the ways to add a source. */

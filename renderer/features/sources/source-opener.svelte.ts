@@ -43,7 +43,7 @@ export class SourceOpener {
   readonly extraction = new BackgroundJob();
   /** The recently opened paths, newest first. The native menu and other windows change them without an event. */
   readonly recent = new LiveView<readonly string[]>([], () => this.#window.session.call('recent.list', null));
-  /** The sandbox's runs before this launch. */
+  /** The saved runs of the sandbox and the demo. */
   readonly savedRuns = new LiveView<SavedRunsView | null>(null, () =>
     this.#window.session.call('snapshots.listSavedRuns', null),
   );
@@ -126,13 +126,20 @@ export class SourceOpener {
     });
   }
 
-  /** Shows a saved run, opening it if necessary. Returns true if it is shown. */
-  async showSavedRun(file: SavedRunView): Promise<boolean> {
+  /** Shows a saved run, opening it if necessary. */
+  async showSavedRun(file: SavedRunView): Promise<void> {
     const { source } = this.#window;
     await loadViews(source.opened);
     const opened = source.opened.value.find(({ filePath }) => filePath === file.path);
     await (opened ? this.show(opened.id) : this.open(file.path));
-    return source.view?.filePath === file.path;
+  }
+
+  /** Deletes a saved run. The caller must have obtained confirmation. */
+  async deleteSavedRun(path: string): Promise<void> {
+    const { source, session } = this.#window;
+    if (source.view?.filePath === path) source.select(undefined);
+    await session.call('snapshots.deleteSavedRun', { path });
+    await this.savedRuns.reload();
   }
 
   /** Opens and shows the bundled sample log directory. */

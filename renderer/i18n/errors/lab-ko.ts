@@ -167,6 +167,6 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.differentName': '다른 이름을 입력하세요.',
   'hint.invalidSnapshot': '가져온 데이터는 없습니다. 파일이 손상되었다면 원본에서 다시 내보내세요.',
   'hint.demoNotSaved':
-    '끝난 데모를 보관하지 못했습니다. 필요하면 지금 내보내세요. 다시 시도하면 이 실행은 삭제됩니다.',
+    '데모를 저장하지 못했습니다. 필요하면 지금 내보내세요. 다시 시도하면 이 실행은 삭제됩니다.',
   'hint.otherLocation': '다른 위치를 선택하세요.',
 };

@@ -231,6 +231,7 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
   'snapshots.export': ({ source, exercise }) => [
     { ...selectAll(source), scenario: null, path: exercise.createOutputPath('fence') },
   ],
+  'snapshots.listTopics': ({ source }) => [{ source }],
   'snapshots.planCopy': ({ source }) => [{ source }],
   'snapshots.save': ({ exercise, partitions }) =>
     partitions.flatMap(({ ref, view }) => [

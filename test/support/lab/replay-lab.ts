@@ -51,6 +51,7 @@ export class ReplayLab {
     const driver = await ReplayLab.start();
     driver.sim.lab.cluster.control?.setTransactionVersion(transactionVersion);
     await driver.user.playDemo(path);
+    driver.live = { subject: 'demo' };
     return driver;
   }
 
@@ -83,8 +84,8 @@ export class ReplayLab {
   }
 
   /** Quits the lab and starts it again on the same data. */
-  async relaunch(): Promise<void> {
-    await this.sim.relaunch();
+  async relaunch(brokerCount?: BrokerCount, pauseMs = 0): Promise<void> {
+    await this.sim.relaunch(brokerCount, pauseMs);
     this.calls = createLabHandlers(this.sim.lab);
   }
 

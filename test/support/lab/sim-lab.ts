@@ -103,9 +103,10 @@ export class SimLab {
     this.#clock = clock;
   }
 
-  /** Stops the lab and saves its run, unless it has stopped, and starts another on the same data directory. */
-  async relaunch(brokerCount?: BrokerCount): Promise<void> {
+  /** Stops the lab and saves its run, unless it has stopped, and starts another on the same data directory `pauseMs` later. */
+  async relaunch(brokerCount?: BrokerCount, pauseMs = 0): Promise<void> {
     if (!this.lab.isStopped) await this.settle(this.lab.stop()).then(() => this.lab.savedRuns?.save());
+    this.#clock.stall(pauseMs);
     this.lab = await this.settle(this.#launch(brokerCount));
   }
 

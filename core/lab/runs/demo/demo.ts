@@ -8,7 +8,6 @@ import {
   type DemoView,
   isInProgress,
 } from '#core/lab-api/views/demo-views.ts';
-import { DEMO_ENDINGS, type SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
 import {
   createStory,
   type Story,
@@ -45,11 +44,6 @@ export class Demo {
   /** The run that is on screen, if there is one. */
   get currentRun(): Pick<DemoRun, 'topics' | 'transactionalIds' | 'startedAtMs'> | undefined {
     return this.#demoRun;
-  }
-
-  /** The last result that the current run has reached; undefined until it is finished. */
-  get ending(): SavedRunView['ending'] {
-    return DEMO_ENDINGS.findLast((ending) => this.#stepViews.some(({ situation }) => situation === ending));
   }
 
   /** Returns the current state. Creates nothing: a run begins with `act` or `reset`. @throws {LabError} READ_ONLY, CONFIG */

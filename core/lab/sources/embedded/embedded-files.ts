@@ -32,7 +32,8 @@ export function createEmbeddedFiles(
   return {
     capture: () => router.whenReadable().then(() => captureLiveLogs(toLeaderLogs(router, directory))),
     async snapshot(partitionFilter) {
-      if (!isClosed()) router.requireRunning();
+      // The logs of brokers that are down are readable, so that saving a run need not start them.
+      await router.whenReadable();
       const restartCount = countRestarts();
       const logs = toLeaderLogs(router, directory);
       const snapshot = await snapshotLiveLogs({
@@ -45,7 +46,6 @@ export function createEmbeddedFiles(
       if (isClosed()) return { ...snapshot, point: 'closed' };
       // Fail the export after a broker restart, because recovery may rebuild or delete the captured files.
       const assertUnchanged = (): void => {
-        router.requireRunning();
         if (countRestarts() !== restartCount || router.nodes.some(({ state }) => state === 'starting'))
           throw labError('SOURCE_CHANGED', labMessage('lab.brokerRestarted'), 'hint.exportAgain');
       };

@@ -28,24 +28,37 @@ const SEQUENCE_MOMENTS: readonly MomentName[] = [
 ];
 const REPLICA_MOMENTS: readonly MomentName[] = ['broker', 'leader', 'isr', 'truncated', 'lostInFailover'];
 
+/** The moments from which a story is chosen. */
+interface StoryOptions {
+  readonly includesDemo: boolean;
+  /** By default every topic is included. */
+  readonly includesTopic?: ((topic: string) => boolean) | undefined;
+  /** See `chooseMoments`. */
+  readonly pinned?: readonly Seq[];
+}
+
 /**
  * Returns a step for each moment that `chooseMoments` keeps.
  * @param histories The periods of one recording, oldest first.
  */
 export async function projectStory(
   histories: readonly History[],
-  { includesDemo, pinned = [] }: { readonly includesDemo: boolean; readonly pinned?: readonly Seq[] },
+  { includesDemo, includesTopic = () => true, pinned = [] }: StoryOptions,
   task: YieldingTask,
 ): Promise<Story> {
+  const isIncluded = (moment: Moment) => {
+    const topics = listMomentTopics(moment);
+    return (includesDemo || !moment.isOfDemo) && (topics.length === 0 || topics.some(includesTopic));
+  };
   const { chosen, isPartial } = chooseMoments(
-    histories.flatMap((history) => listMoments(history)).filter(({ isOfDemo }) => includesDemo || !isOfDemo),
+    histories.flatMap((history) => listMoments(history)).filter(isIncluded),
     pinned,
   );
   const steps: StoryStep[] = [];
   let topic: string | undefined;
   for (const moment of chosen) {
     await task.yieldIfDue();
-    topic = findTopic(moment, topic);
+    topic = findTopic(moment, topic, includesTopic);
     const { history, seq, name, values, partition, processId = null } = moment;
     const found = findCondition(history, seq, { processId, topic: partition?.topic ?? null });
     const condition = found && { name: found.name, values: found.values };
@@ -59,13 +72,30 @@ export async function projectStory(
 }
 
 /** A change of a broker is drawn on a topic of the sandbox's clients, so that it stays in an export without the other topics. */
-function findTopic(moment: Moment, previous: string | undefined): string | undefined {
-  const { history, entry, partition } = moment;
-  if (entry.kind !== 'brokerChanged') return partition?.topic ?? findClient(moment).topic ?? previous;
+function findTopic(
+  moment: Moment,
+  previous: string | undefined,
+  includesTopic: (topic: string) => boolean,
+): string | undefined {
+  const { history, entry } = moment;
+  if (entry.kind !== 'brokerChanged') return listMomentTopics(moment).find(includesTopic) ?? previous;
   const own = history.processes
     .list(entry.seq)
-    .flatMap(({ workspace, settings }) => (workspace === 'sandbox' ? settings.topic : []));
+    .flatMap(({ workspace, settings }) => (workspace === 'sandbox' ? settings.topic : []))
+    .filter(includesTopic);
   return own.find((topic) => topic === previous) ?? own.at(-1) ?? previous;
+}
+
+/** Returns the topics that a moment concerns: that of its partition or its client, and then the others that the client uses. */
+function listMomentTopics(moment: Moment): readonly string[] {
+  const { history, partition, processId, seq, values } = moment;
+  // A moment that names a partition says nothing about another topic.
+  if (partition && 'partition' in values) return [partition.topic];
+  const input = history.processes.find(processId ?? '', seq)?.settings.consumer?.topic;
+  const used = history.externalClients.find(processId ?? '', seq)?.topics ?? [];
+  return [partition?.topic ?? findClient(moment).topic, input, ...used].filter(
+    (topic) => topic !== undefined,
+  );
 }
 
 /** Returns the client.id, transactional ID and topic of the client that a moment is about. */

@@ -10,7 +10,7 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
 
-  const { panels, session, source } = useLabWindow();
+  const { panels, session, source, snapshots } = useLabWindow();
   const text = useText();
   const { t } = text;
   const getInput = () => ({ source: source.openedId ?? '' });
@@ -30,7 +30,12 @@
   });
 
   /** On success the lab notifies every window, and each reloads. */
-  const start = () => job.run((control) => session.call('snapshots.startCopy', getInput(), control));
+  const start = () =>
+    job.run((control) =>
+      snapshots.restartLab((options) =>
+        session.call('snapshots.startCopy', { ...getInput(), ...options }, control),
+      ),
+    );
 </script>
 
 <Dialog
@@ -55,7 +60,13 @@
         {/if}
       </li>
       <li>{t('copy.transactions')}</li>
-      <li><b>{current ? t('copy.replaces', { name: current.name }) : t('copy.lab')}</b></li>
+      <li>
+        <b
+          >{current
+            ? t(session.lab?.savesRuns ? 'copy.replaces' : 'copy.notSaved', { name: current.name })
+            : t('copy.lab')}</b
+        >
+      </li>
     </ul>
     <JobProgressBar {job} label={t('copy.copying')} />
   {:else}

@@ -8,6 +8,7 @@
 
   const { copy }: { readonly copy: SnapshotCopyView } = $props();
   const labWindow = useLabWindow();
+  const { session, snapshots } = labWindow;
   const { t } = useText();
   let isDescribing = $state(false);
   let isConfirming = $state(false);
@@ -16,13 +17,17 @@
   async function leave(): Promise<void> {
     isLeaving = true;
     // On success the lab notifies every window, and each reloads.
-    isLeaving = await labWindow.attempt(() => labWindow.session.call('snapshots.discardCopy', null));
+    isLeaving = await labWindow.attempt(() =>
+      snapshots.restartLab((options) => session.call('snapshots.discardCopy', options)),
+    );
   }
 </script>
 
 <section aria-label={t('copy.banner', { name: copy.name })}>
   <b class="truncate">{t('copy.banner', { name: copy.name })}</b>
-  <span class="space truncate">{t('copy.banner.hint')}</span>
+  <span class="space truncate"
+    >{t(session.lab?.savesRuns ? 'copy.banner.hint' : 'copy.notSaved', { name: copy.name })}</span
+  >
   {#if copy.description}
     <Button size="small" onclick={() => (isDescribing = true)}>{t('copy.showDescription')}</Button>
   {/if}
@@ -32,10 +37,10 @@
   <p class="prose">{copy.description}</p>
 </Dialog>
 <Dialog bind:isOpen={isConfirming} title={t('copy.leave')}>
-  <p>{t('copy.replaces', { name: copy.name })}</p>
+  <p>{t(session.lab?.savesRuns ? 'copy.replaces' : 'copy.notSaved', { name: copy.name })}</p>
   {#snippet actions()}
     <Button disabled={isLeaving} onclick={() => (isConfirming = false)}>{t('action.cancel')}</Button>
-    <Button kind="danger" isBusy={isLeaving} onclick={() => void leave()}>{t('copy.leave.confirm')}</Button>
+    <Button kind="primary" isBusy={isLeaving} onclick={() => void leave()}>{t('copy.leave.confirm')}</Button>
   {/snippet}
 </Dialog>
 

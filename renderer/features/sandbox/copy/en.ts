@@ -12,13 +12,15 @@ export const copyEn = {
     'An open transaction stays open until its timeout, which starts again, or until its producer restarts. Faults are not restored.',
   'copy.lab':
     'Your lab keeps its topics, and you can return to it. Its clients stop, its sandbox run is saved, and opened files close.',
-  'copy.replaces': 'Your changes to the current copy of {name} are discarded.',
+  'copy.replaces':
+    'The current copy of {name} is deleted. Your work on it is first saved as a run in the Source menu.',
   'copy.confirm': 'Continue on a copy',
   'copy.impossible': 'The sandbox cannot continue from this snapshot.',
   'copy.copying': 'Copying the logs',
   'copy.banner': 'Temporary copy of {name}',
-  'copy.banner.hint': 'To keep your changes, export a log snapshot before you quit.',
+  'copy.banner.hint': 'When you leave or quit, your work is saved as a run in the Source menu.',
   'copy.showDescription': 'Description',
   'copy.leave': 'Return to my lab',
-  'copy.leave.confirm': 'Discard and return',
+  'copy.leave.confirm': 'Return',
+  'copy.notSaved': 'This lab is temporary and saves no runs. To keep your work on {name}, export it first.',
 } as const;

@@ -14,13 +14,16 @@ export const copyKo: Record<keyof typeof copyEn, string> = {
     '진행 중인 트랜잭션의 타임아웃은 처음부터 다시 계산합니다. 트랜잭션은 타임아웃되거나 프로듀서를 재시작할 때까지 열려 있습니다. 주입한 장애는 복원하지 않습니다.',
   'copy.lab':
     '내 실습 환경의 토픽은 그대로 남고 언제든 돌아갈 수 있습니다. 실행 중인 클라이언트는 종료되고, 샌드박스 실행 기록은 저장되며, 열어 둔 파일은 닫힙니다.',
-  'copy.replaces': '지금 사용 중인 {name} 복사본에서 바꾼 내용은 사라집니다.',
+  'copy.replaces':
+    '지금 사용 중인 {name} 복사본을 삭제합니다. 복사본에서 작업한 내용은 먼저 소스 메뉴에 실행으로 저장합니다.',
   'copy.confirm': '복사본으로 이어 하기',
   'copy.impossible': '이 스냅샷은 샌드박스에서 이어 할 수 없습니다.',
   'copy.copying': '로그 복사 중',
   'copy.banner': '{name}의 임시 복사본',
-  'copy.banner.hint': '바꾼 내용을 남기려면 종료하기 전에 로그 스냅샷으로 내보내세요.',
+  'copy.banner.hint': '돌아가거나 종료할 때 작업한 내용을 소스 메뉴에 실행으로 저장합니다.',
   'copy.showDescription': '설명',
   'copy.leave': '내 실습 환경으로 돌아가기',
-  'copy.leave.confirm': '버리고 돌아가기',
+  'copy.leave.confirm': '돌아가기',
+  'copy.notSaved':
+    '임시 실습 환경이라 실행을 저장하지 않습니다. {name}에서 작업한 내용을 남기려면 먼저 내보내세요.',
 };

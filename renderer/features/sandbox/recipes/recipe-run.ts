@@ -34,7 +34,9 @@ export async function startRun(
   });
   if (producer === undefined) throw new Error('The lab started no producer for the recipe.');
   const process = recipe.hasProcessor ? await startProcessor(call, producer.settings.topic) : producer;
-  return { recipe, producer, process, sinceSeq };
+  const run = { recipe, producer, process, sinceSeq };
+  await call('sandbox.recordRecipe', { id: recipe.id, topics: listTopics(run) });
+  return run;
 }
 
 async function startProcessor(call: CallLab, topic: string): Promise<ProcessView> {

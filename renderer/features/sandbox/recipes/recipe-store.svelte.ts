@@ -97,7 +97,9 @@ export class RecipeStore {
         PENDING_KEY,
         JSON.stringify({ id: recipe.id, lesson: course.bookmark, isPresenting }),
       );
-      return this.#labWindow.session.call('lab.setBrokerCount', { brokerCount: 3 });
+      return this.#labWindow.snapshots.restartLab((options) =>
+        this.#call('lab.setBrokerCount', { brokerCount: 3, ...options }),
+      );
     });
     if (!isRestarting) {
       this.starting = null;

@@ -1,16 +1,15 @@
 <script lang="ts">
   /** Exports the selected source as a log snapshot or a web page. The export continues if the dialog is closed. */
-  import Download from '@lucide/svelte/icons/download';
+  import { EXPORT_FORMATS } from '#core/lab-api/views/snapshot-views.ts';
   import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
   import { desktop } from '../../../app/connection/desktop.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
-  import { combineKnown } from '../../../app/connection/live-view.svelte.ts';
+  import { combineKnown, loadViews } from '../../../app/connection/live-view.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailureDetails } from '../../../i18n/format-errors.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import Switch from '../../../ui/controls/Switch.svelte';
   import TextArea from '../../../ui/controls/TextArea.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
@@ -18,118 +17,170 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
-  import { listSavedRuns } from '../../sources/source-choices.ts';
+  import { formatSourceName } from '../../sources/source-choices.ts';
+  import CheckList from '../CheckList.svelte';
+  import { formatRunName } from '../format-run.ts';
   import NoteList from '../notes/NoteList.svelte';
   import { showSaveResult } from '../show-save-result.ts';
-  import ExportPreview from './ExportPreview.svelte';
+  import ExportedNames from './ExportedNames.svelte';
   import ExportSelection from './ExportSelection.svelte';
   import { toFileName } from './file-name.ts';
-  import SavedRunMenu from './SavedRunMenu.svelte';
+  import TopicList from './TopicList.svelte';
   import { isTimeRangeInvalid } from './time-range.ts';
 
+  /** The checks that report missing logs, steps or notes. The others are shown on request. */
+  const OMISSIONS = [
+    'logOmitted',
+    'topicTooLarge',
+    'topicUnreadable',
+    'partitionsOmitted',
+    'notesOmitted',
+    'timelineForgotten',
+  ];
+
   const labWindow = useLabWindow();
-  const { snapshots, source, demo, toasts } = labWindow;
+  const { snapshots, source, cursor, opener, panels, toasts } = labWindow;
   const { draft, exportJob: job } = snapshots;
   const text = useText();
   const { t } = text;
   const id = $props.id();
-  const { format, exportedFile, whyUnavailable } = $derived(snapshots);
-  const subject = $derived(snapshots.run ?? snapshots.plan.value?.subject);
-  const runs = $derived([...(demo.hasStarted ? (['demo'] as const) : []), 'sandbox', 'all'] as const);
-  const defaultName = $derived(
-    source.name?.replace(/\.fence$/i, '') ?? (subject === 'demo' ? 'fencing-demo' : (subject ?? 'sandbox')),
+  const { format, exportedFile, ticked } = $derived(snapshots);
+  const plan = $derived(snapshots.plan.value);
+  const defaultTitle = $derived(plan ? formatRunName({ ...plan.name, title: '' }, t) : '');
+  const checks = $derived(exportedFile?.checks ?? plan?.checks ?? []);
+  const omissions = $derived(
+    checks.filter(({ check, outcome }) => outcome === 'bad' || OMISSIONS.includes(check)),
   );
-  const name = $derived(
-    toFileName([draft.text.title, defaultName], snapshots.isRedacted ? `redacted.${format}` : format),
-  );
-  const hasOnlyEarlierSteps = $derived(
-    source.isLive &&
-      !whyUnavailable &&
-      snapshots.plan.value?.stepCount === 0 &&
-      listSavedRuns(labWindow, t).length > 0,
+  const lacksEarlierSteps = $derived(
+    source.capabilities.hasBrokerControl &&
+      snapshots.selection?.run !== 'demo' &&
+      !snapshots.recipeTopics &&
+      Boolean(opener.savedRuns.value?.runs.length),
   );
   const canExport = $derived(
-    whyUnavailable === null && snapshots.includedParts.length > 0 && !isTimeRangeInvalid(snapshots),
+    snapshots.isExportable &&
+      (snapshots.topics.known === null || snapshots.selection !== null) &&
+      snapshots.includedParts.length > 0 &&
+      !isTimeRangeInvalid(snapshots),
   );
+  let isSaving = false;
 
   async function save(): Promise<void> {
-    const fileName = name;
-    const written = await snapshots.export(fileName);
-    if (!snapshots.isDialogOpen) showSaveResult({ job, written, name: fileName }, toasts, text);
+    if (!canExport || isSaving) return;
+    isSaving = true;
+    await labWindow.attempt(async () => {
+      // The default title must describe the latest ticks.
+      await loadViews(snapshots.plan);
+      const title = draft.text.title.trim() || defaultTitle;
+      const fallback = snapshots.selection?.topics.length === 0 ? (source.name ?? 'sandbox') : '';
+      const name = toFileName(
+        [title, fallback.replace(/\.fence$/i, '')],
+        snapshots.isRedacted ? `redacted.${format}` : format,
+      );
+      const written = await snapshots.export(name, title);
+      if (!snapshots.isDialogOpen) showSaveResult({ job, written, name }, toasts, text);
+    });
+    isSaving = false;
+  }
+
+  function close(): void {
+    draft.finishEditing();
+    snapshots.clearNames();
+    snapshots.isDialogOpen = false;
+  }
+
+  function onSubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    // Enter in the filter would otherwise save the topics that it hides.
+    if (document.activeElement?.matches('[type="search"]')) return;
+    if (exportedFile) close();
+    else void save();
+  }
+
+  function showSavedRuns(): void {
+    close();
+    panels.isSourceMenuOpen = true;
   }
 </script>
 
 <Dialog
   bind:isOpen={snapshots.isDialogOpen}
-  title={t('export.title', { source: source.name ?? t(`source.kind.${source.kind}`) })}
-  width={880}
+  title={t('export.title', { source: formatSourceName(labWindow, t) })}
+  width={580}
   initialFocus="input[type='text']"
-  onClose={() => {
-    draft.finishEditing();
-    snapshots.clearNames();
-  }}
+  onClose={close}
 >
-  {#if whyUnavailable !== null}
-    <EmptyState title={t(whyUnavailable)} />
-  {:else}
-    <div class="columns">
-      <div class="form" inert={job.isRunning}>
-        <div>
-          <div class="row">
-            <SegmentedControl
-              label={t('export.format')}
-              options={(['fence', 'html'] as const).map((value) => ({
-                value,
-                label: t(`export.format.${value}`),
-              }))}
-              value={format}
-              onChange={(value) => snapshots.chooseFormat(value)}
-            />
-            {#if source.capabilities.hasBrokerControl}
-              <SegmentedControl
-                label={t('export.run')}
-                options={runs.map((value) => ({
-                  value,
-                  label: t(`export.run.${value}`),
-                }))}
-                value={snapshots.run ?? 'all'}
-                onChange={(value) => snapshots.chooseRun(value === 'all' ? undefined : value)}
-              />
-            {/if}
-          </div>
-          <p>{t(`export.format.${format}.hint`)}</p>
-        </div>
-        <KnownContent known={combineKnown(...draft.views)}>
-          <TextField
-            label={t('export.storyTitle')}
-            value={draft.text.title}
-            maxLength={STORY_LIMITS.title}
-            hint={t('export.fileName', { name })}
-            onInput={(title) => draft.update({ title })}
-          />
-          <TextArea
-            label={t('export.description')}
-            value={draft.text.description}
-            rows={2}
-            maxLength={STORY_LIMITS.text}
-            onInput={(description) => draft.update({ description })}
-          />
-          <NoteList />
-        </KnownContent>
-        <div>
-          <label for={id}>
-            <Switch {id} isOn={snapshots.isRedacted} onToggle={() => snapshots.toggleRedaction()} />
-            {t('export.redact')}
+  {#if snapshots.isExportable}
+    <form {id} inert={job.isRunning} onsubmit={onSubmit} oninput={() => (snapshots.exportedFile = null)}>
+      <div class="formats" role="radiogroup" aria-label={t('export.format')}>
+        {#each EXPORT_FORMATS as value (value)}
+          <label>
+            <input
+              type="radio"
+              name="format"
+              checked={format === value}
+              onchange={() => snapshots.chooseFormat(value)}
+            >
+            <b>{t(`export.format.${value}`)}</b>
+            <p>{t(`export.format.${value}.hint`)}</p>
           </label>
-          <p>{t(snapshots.isRedacted ? 'snapshots.check.redacted' : 'export.notRedacted')}</p>
-        </div>
-        <details bind:open={snapshots.isSelectionShown}>
-          <summary>{t('export.more')}</summary>
-          <ExportSelection />
-        </details>
+        {/each}
       </div>
-      <ExportPreview />
-    </div>
+      <KnownContent known={combineKnown(...draft.views)}>
+        <TextField
+          label={t('export.storyTitle')}
+          value={draft.text.title}
+          placeholder={defaultTitle}
+          maxLength={STORY_LIMITS.title}
+          onInput={(title) => draft.update({ title })}
+        />
+      </KnownContent>
+      <TopicList />
+      {#if cursor.isPast}
+        <ErrorBlock isBar glyph="depends" title={t(source.isLive ? 'export.rewound' : 'export.wholeRun')} />
+      {/if}
+      {#if lacksEarlierSteps}
+        <p>
+          {t('export.earlierSteps')}
+          <button type="button" class="link" onclick={showSavedRuns}>{t('export.showSavedRuns')}</button>
+        </p>
+      {/if}
+      <div>
+        <label class="switch" for="{id}-redact">
+          <Switch id="{id}-redact" isOn={snapshots.isRedacted} onToggle={() => snapshots.toggleRedaction()} />
+          {t('export.redact')}
+        </label>
+        {#if snapshots.isRedacted}
+          <p>{t('snapshots.check.redacted')}</p>
+        {/if}
+      </div>
+      <details bind:open={snapshots.isSelectionShown}>
+        <summary>{t('export.more')}</summary>
+        {#if snapshots.isSelectionShown}
+          <div class="more">
+            <KnownContent known={combineKnown(...draft.views)}>
+              <TextArea
+                label={t('export.description')}
+                value={draft.text.description}
+                rows={2}
+                maxLength={STORY_LIMITS.text}
+                onInput={(description) => draft.update({ description })}
+              />
+              <NoteList />
+            </KnownContent>
+            <ExportSelection />
+            <b>{t(`export.names.${format}`)}</b>
+            <ExportedNames />
+            <b>{t(exportedFile ? 'snapshots.verified' : 'snapshots.checks')}</b>
+          </div>
+        {/if}
+      </details>
+      {#if snapshots.isSelectionShown || omissions.length > 0}
+        <CheckList checks={snapshots.isSelectionShown ? checks : omissions} />
+      {/if}
+    </form>
+  {:else}
+    <EmptyState title={t('source.cannotExport')} />
   {/if}
   {#snippet actions()}
     <div class="result">
@@ -153,52 +204,53 @@
               : t('snapshots.writtenTo', { path: exportedFile.path })}
           </p>
         </div>
-      {:else if hasOnlyEarlierSteps}
-        <p>{t('savedRun.onlyLogs')}</p>
+      {:else if snapshots.isExportable && snapshots.topics.isLoaded}
+        <span role="status">
+          {t('export.summary', {
+            count: ticked.size,
+            total: snapshots.topics.value.length,
+            steps: plan?.stepCount ?? -1,
+            notes: draft.text.notes.length,
+          })}
+        </span>
       {/if}
     </div>
     {#if exportedFile?.path}
       {@const { path } = exportedFile}
       <Button onclick={() => desktop?.showInFolder(path)}>{t('snapshots.showInFolder')}</Button>
     {/if}
-    {#if !job.isRunning}
-      <SavedRunMenu />
-    {/if}
-    <Button
-      kind="primary"
-      icon={Download}
-      isBusy={job.isRunning}
-      disabled={!canExport}
-      onclick={() => void labWindow.attempt(save)}
-    >
-      {t('export.save')}
+    <Button kind="primary" type="submit" form={id} isBusy={job.isRunning} disabled={!canExport}>
+      {t(exportedFile ? 'notes.done' : 'export.save')}
     </Button>
   {/snippet}
 </Dialog>
 
 <style>
-  .columns {
-    display: grid;
-    grid-template-columns: minmax(0, 4fr) minmax(0, 3fr);
-    gap: 16px;
-  }
-  .form {
+  form,
+  .more {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    align-content: start;
     gap: 12px;
   }
-  .row {
+  .formats {
     display: flex;
-    flex-wrap: wrap;
-    justify-content: space-between;
-    gap: 8px;
+    gap: 12px;
   }
-  label {
+  .formats label {
+    flex: 1;
+    padding: 10px 12px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-3);
+    cursor: pointer;
+  }
+  .formats label:has(:checked) {
+    border-color: var(--accent);
+    background: var(--accent-tint);
+  }
+  .switch {
     display: flex;
     gap: 8px;
     align-items: center;
-    font-weight: var(--fw-medium);
     cursor: pointer;
   }
   p {

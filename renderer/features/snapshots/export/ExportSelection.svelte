@@ -1,22 +1,16 @@
 <script lang="ts">
-  /** Narrows an export to some topics, transactional IDs, a time range and parts of the archive. */
+  /** Narrows an export to the topics of a transactional ID, a time range and parts of the archive. */
   import { REDACTABLE_PARTS, type SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import MultiSelect from '../../../ui/controls/MultiSelect.svelte';
+  import Select from '../../../ui/controls/Select.svelte';
   import Switch from '../../../ui/controls/Switch.svelte';
   import TimeRangePicker from './TimeRangePicker.svelte';
 
-  const { snapshots, logs, transactions, source } = useLabWindow();
+  const labWindow = useLabWindow();
+  const { snapshots, transactions, source } = labWindow;
   const { t } = useText();
   const id = $props.id();
-  /** A selected topic stays listed after it is deleted, so that it can be deselected. */
-  const topics = $derived([
-    ...new Set([
-      ...logs.partitions.value.filter(({ isInternal }) => !isInternal).map(({ topic }) => topic),
-      ...snapshots.topics,
-    ]),
-  ]);
   const ids = $derived(transactions.list.value.map(({ transactionalId }) => transactionalId));
   const parts = $derived.by((): readonly SnapshotArchivePart[] => {
     const { hasHistory, isRedacted } = snapshots;
@@ -29,20 +23,13 @@
 </script>
 
 <div class="choices">
-  <MultiSelect
-    label={t('snapshots.topics')}
-    emptyLabel={t(snapshots.transactionalIds.length === 0 ? 'snapshots.everyTopic' : 'snapshots.topicsOfIds')}
-    names={topics}
-    selectedNames={snapshots.topics}
-    onChoose={(names) => snapshots.chooseTopics(names)}
-  />
-  <MultiSelect
-    label={t('snapshots.ids')}
-    emptyLabel={t('snapshots.anyId')}
-    names={ids}
-    selectedNames={snapshots.transactionalIds}
-    onChoose={(names) => snapshots.chooseTransactionalIds(names)}
-  />
+  {#if ids.length > 0}
+    <Select
+      label={t('export.topicsOfId')}
+      options={['', ...ids].map((value) => ({ value, label: value || t('export.chooseId') }))}
+      bind:value={() => '', (value) => value && void labWindow.attempt(() => snapshots.tickTopicsOf(value))}
+    />
+  {/if}
   {#if snapshots.hasHistory}
     <TimeRangePicker />
   {/if}
@@ -65,7 +52,6 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
     gap: 10px 12px;
-    padding-top: 8px;
   }
   label {
     display: flex;

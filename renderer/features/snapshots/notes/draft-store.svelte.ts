@@ -9,6 +9,7 @@ import {
   SANDBOX_DRAFT_KEY,
   STORY_LIMITS,
   type StoryText,
+  toArchiveDraftKey,
   toDemoDraftKey,
   toRunDraftKey,
 } from '#core/lab-api/views/story-views.ts';
@@ -56,7 +57,7 @@ export class DraftStore {
   readonly #dependencies: DraftDependencies;
   readonly #getRun: () => ExportedRun | undefined;
 
-  /** @param getRun Returns the run to which the text is limited, if any. */
+  /** @param getRun Returns the run to which the notes are limited, if any. */
   constructor(dependencies: DraftDependencies, getRun: () => ExportedRun | undefined) {
     const { session, source } = dependencies;
     this.#dependencies = dependencies;
@@ -194,7 +195,7 @@ export class DraftStore {
   /** Positions are valid for one run of the lab, whereas files can be opened again. */
   get #sourceKey(): string {
     const { view, kind, id } = this.#dependencies.source;
-    if (view?.archive) return `${view.archive.createdAtMs} ${view.archive.sizeBytes}`;
+    if (view?.archive) return toArchiveDraftKey(view.archive.createdAtMs, view.archive.sizeBytes);
     return view?.path ?? toRunDraftKey(kind, this.#dependencies.session.lab?.startedAtMs, id);
   }
 
@@ -204,9 +205,9 @@ export class DraftStore {
   }
 
   get #titleKey(): string {
-    const { source, demo, session } = this.#dependencies;
+    const { source, demo, session, workspace } = this.#dependencies;
     if (!source.isLive) return this.#sourceKey;
-    if ((this.#getRun() ?? (demo.hasStarted ? 'demo' : 'sandbox')) === 'demo') return this.#demoKey;
+    if (workspace === 'demo' && demo.hasStarted) return this.#demoKey;
     return session.isRemote || session.lab?.snapshotCopy ? this.#sourceKey : SANDBOX_DRAFT_KEY;
   }
 

@@ -1,10 +1,12 @@
 import { join } from 'pathe';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { claimDirectory } from '../../../support/lab/claim-directory.ts';
+import { failSavingRuns } from '../../../support/lab/fail-saving-runs.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 import { createTestDirectory } from '../../../support/system/files.ts';
 
@@ -42,6 +44,31 @@ test('each broker count keeps its topics, and the choice survives a restart', as
   expect(running.lab.topicNames()).toEqual(['on-three']);
   await client.call('lab.setBrokerCount', { brokerCount: 1 });
   expect(running.lab.topicNames()).toEqual(['on-one']);
+});
+
+test('does not switch without its saved run, unless the user agrees', async () => {
+  const { running, client } = await start({ data: join(createFolder(), 'data') });
+  const { lab } = running;
+  await client.call('broker.crash', null);
+  failSavingRuns(lab.platform.disk);
+  await expect(client.call('lab.setBrokerCount', { brokerCount: 3 })).rejects.toMatchObject({
+    failure: { code: 'NOT_SAVED', localizable: { message: { key: 'disk.full' } } },
+  });
+  expect(lab.isStopped).toBe(false);
+  await client.call('lab.setBrokerCount', { brokerCount: 3, discardsRun: true });
+  expect(await client.call('snapshots.listSavedRuns', null)).toMatchObject({
+    runs: [],
+    notices: [{ kind: 'notSaved' }],
+  });
+});
+
+test('sets no deadline for the save before a switch', async () => {
+  const { running, client } = await start({ data: join(createFolder(), 'data') });
+  await client.call('broker.crash', null);
+  const save = vi.spyOn(requireNonNull(running.lab.savedRuns, 'the saved runs'), 'save');
+  await client.call('lab.setBrokerCount', { brokerCount: 3 });
+  expect(save.mock.calls).toEqual([[undefined]]);
+  expect(await client.call('snapshots.listSavedRuns', null)).toMatchObject({ runs: [{}], notices: [] });
 });
 
 test('returns to one broker and reports the reason if a port is taken', async () => {

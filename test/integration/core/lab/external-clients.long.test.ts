@@ -439,5 +439,5 @@ it('saves a run in which the user only stepped an external producer', async () =
   await calls['faults.stopStepping'](null);
   await sim.settle(committed);
   await sim.relaunch();
-  expect((await sim.lab.savedRuns?.list())?.files).toHaveLength(1);
+  expect((await sim.lab.savedRuns?.list())?.runs).toHaveLength(1);
 });

@@ -2,10 +2,11 @@ import fs from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { SAVED_LOG_BYTES_MAX, SAVED_RUNS_MAX } from '#core/lab/export/saved-runs.ts';
+import { SAVED_LOG_BYTES_MAX } from '#core/lab/sandbox/disk-limits.ts';
 import { toDemoDraftKey, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { listLanes } from '../../../../renderer/features/story/step-notes.ts';
+import { failSavingRuns } from '../../../support/lab/fail-saving-runs.ts';
 import { USED_TOPIC } from '../../../support/lab/lab-user.ts';
 import { ReplayLab } from '../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
@@ -18,7 +19,10 @@ import { copyRecursively, createTestDirectory } from '../../../support/system/fi
 const SHORT = { transactions: 5 };
 const describeSaved = async ({ calls }: ReplayLab) => calls['snapshots.listSavedRuns'](null);
 const getSavedPath = async (driver: ReplayLab) =>
-  requireNonNull((await describeSaved(driver)).files[0], 'a saved run').path;
+  requireNonNull(
+    (await describeSaved(driver)).runs.find(({ name }) => name.ending === null),
+    'a saved run',
+  ).path;
 const listClients = async ({ calls }: ReplayLab) =>
   (await calls['producers.list']({})).value.map(({ id, state, settings }) => ({ id, state, settings }));
 const listHeadlines = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
@@ -26,10 +30,9 @@ const listHeadlines = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
 
 /** Relaunches, and checks that the saved run has the sandbox's steps and the rejected write. */
 async function expectRunToSurvive(driver: ReplayLab) {
-  // C is the external application, which is not saved.
-  const before = listHeadlines(await driver.read()).filter((headline) => !/\bC\b|PRIVATE/.test(headline));
+  const before = listHeadlines(await driver.read());
   await driver.relaunch();
-  expect((await describeSaved(driver)).problems).toEqual([]);
+  expect((await describeSaved(driver)).notices).toEqual([]);
   const saved = await driver.open(await getSavedPath(driver));
   const replay = await driver.read(saved);
   expect(listHeadlines(replay)).toEqual(before);
@@ -78,7 +81,6 @@ test.each([1, 3] as const)(
     expect(await listClients(driver)).toEqual([{ ...client, id: 'B', state: 'dead' }]);
 
     // A launch in which the sandbox is not used has no run of its own.
-    await driver.user.runExternalApp();
     await driver.relaunch();
     expect(await driver.read(await driver.open(await getSavedPath(driver)))).toEqual(replay);
     await sim.settle((await sim.lab.processes.restart(sim.lab.processes.get('B'))).ready);
@@ -109,7 +111,14 @@ test.each([
   const logs = [...entries].flatMap(([name, bytes]) => (name.startsWith('logs/') ? [bytes] : []));
   expect(Buffer.concat(logs).length).toBeLessThan(SAVED_LOG_BYTES_MAX);
   expect([...new Set(names.flatMap((name) => /^logs\/([a-z]+)-\d/.exec(name)?.[1] ?? []))]).toEqual(expected);
-  expectRejectedWrite(await driver.read(await driver.open(path)));
+  const replay = await driver.read(await driver.open(path));
+  expectRejectedWrite(replay);
+  expect(listHeadlines(replay)).toContain(`The writes to ${topic} continued.`);
+  const topics = { names: [topic], more: 0 };
+  expect(await describeSaved(driver)).toMatchObject({
+    lastVisit: { omittedLogs: topics },
+    notices: [{ kind: 'logsOmitted', topics }],
+  });
 });
 
 test.each(['a full disk', 'its deadline'])(
@@ -127,27 +136,13 @@ test.each(['a full disk', 'its deadline'])(
       });
     await lab.savedRuns?.save(cause === 'its deadline' ? AbortSignal.abort() : undefined);
     await driver.relaunch();
-    expect((await describeSaved(driver)).problems).toEqual(['notSaved']);
+    expect((await describeSaved(driver)).notices).toEqual([{ kind: 'notSaved' }]);
     expect(fs.readFileSync(await getSavedPath(driver))).toEqual(earlier);
     expect(await listClients(driver)).toHaveLength(3);
     await driver.relaunch();
-    expect((await describeSaved(driver)).problems).toEqual([]);
+    expect((await describeSaved(driver)).notices).toEqual([]);
   },
 );
-
-test('keeps an experiment until later runs exceed the limit', async () => {
-  const driver = await startUsedLab(SHORT);
-  await driver.relaunch();
-  const path = await getSavedPath(driver);
-  const experiment = fs.readFileSync(path);
-  for (let count = 0; count < SAVED_RUNS_MAX; count++) {
-    expect(fs.readFileSync(path).equals(experiment)).toBe(true);
-    await driver.user.commitRoutinely(await driver.user.startProducer(), 1);
-    await driver.relaunch();
-  }
-  expect((await describeSaved(driver)).files).toHaveLength(SAVED_RUNS_MAX);
-  expect(fs.existsSync(path)).toBe(false);
-});
 
 test('starts with its logs, and reports a corrupt run and corrupt clients', async () => {
   const driver = await startUsedLab(SHORT);
@@ -157,10 +152,10 @@ test('starts with its logs, and reports a corrupt run and corrupt clients', asyn
   fs.truncateSync(path, fs.statSync(path).size >> 1);
   fs.writeFileSync(`${driver.sim.lab.directory}/fencepost-clients.json`, '{"clients":[');
   await driver.relaunch();
-  expect(await describeSaved(driver)).toEqual({
-    files: [],
-    demos: [expect.anything()],
-    problems: ['clients', 'corrupt'],
+  expect(await describeSaved(driver)).toMatchObject({
+    runs: [{ path, isCorrupt: true }, { isCorrupt: false }, { isCorrupt: false }],
+    lastVisit: null,
+    notices: [{ kind: 'clients' }, { kind: 'corrupt', run: { path } }],
   });
   expect(driver.sim.lab.cluster.metadata.partition({ topic: USED_TOPIC, partition: 0 })?.logEndOffset).toBe(
     3,
@@ -179,7 +174,7 @@ test('keeps the saved run and the clients out of an export of the data directory
   await driver.sim.settle(lab.reset({ includeProgress: false }));
   expect(lab.opened.list().map(({ id }) => id)).toEqual([source]);
   await driver.relaunch();
-  expect(await describeSaved(driver)).toEqual({ files: [], demos: [], problems: [] });
+  expect(await describeSaved(driver)).toEqual({ runs: [], lastVisit: null, notices: [] });
   expect(await listClients(driver)).toEqual([]);
 });
 
@@ -197,8 +192,9 @@ test.each([
   const exportedAtOnce = await driver.read(await driver.open(await driver.export({ run: 'demo' })));
   await (way === 'a relaunch' ? driver.relaunch() : user.playDemo('kill'));
 
-  const { demos, problems } = await describeSaved(driver);
-  expect([demos.map(({ ending }) => ending), problems]).toEqual([['compared', 'recovered'], []]);
+  const { runs, notices } = await describeSaved(driver);
+  const demos = runs.filter(({ name }) => name.ending !== null);
+  expect([demos.map(({ name }) => name.ending), notices]).toEqual([['compared', 'recovered'], []]);
   const saved = await driver.open(demos[0]?.path ?? '');
   const path = await driver.export(saved);
   expect(await driver.read(await driver.open(path))).toEqual({ ...exportedAtOnce, ...text });
@@ -206,27 +202,23 @@ test.each([
   expect(readReplayPage(await driver.export({ ...saved, format: 'html' })).steps).toHaveLength(steps.length);
 });
 
-test("keeps the latest finished demos apart from the sandbox's runs", async () => {
-  const driver = await startUsedLab(SHORT);
-  await driver.relaunch();
-  const { files } = await describeSaved(driver);
-  for (let count = 0; count < SAVED_RUNS_MAX; count++) await driver.user.playDemo('pause');
-  await driver.sim.settle(driver.sim.lab.demo.reset());
+test('saves every demo that was started, and no sandbox run for them', async () => {
+  const driver = await ReplayLab.start();
+  await driver.user.playDemo('pause');
+  for (const _ of [1, 2]) await driver.sim.settle(driver.sim.lab.demo.reset());
   await driver.sim.settle(driver.sim.lab.demo.act({ kind: 'start', producer: 'A' }));
   await driver.relaunch();
-  const demos = Array(SAVED_RUNS_MAX).fill({ ending: 'rejected' });
-  expect(await describeSaved(driver)).toMatchObject({ files, demos });
+  expect((await describeSaved(driver)).runs.map(({ name }) => name.ending)).toEqual([
+    'unfinished',
+    'rejected',
+  ]);
 });
 
 test('replaces a demo that cannot be saved only at the second attempt', async () => {
   const { sim, user } = await startUsedLab(SHORT);
   const { demo, platform } = sim.lab;
   await user.playDemo('kill');
-  const replace = platform.disk.replace.bind(platform.disk);
-  vi.spyOn(platform.disk, 'replace').mockImplementation((path, bytes) => {
-    if (path.endsWith('.fence')) throw Object.assign(new Error('full'), { code: 'ENOSPC', syscall: 'write' });
-    replace(path, bytes);
-  });
+  failSavingRuns(platform.disk);
   await expect(sim.settle(demo.reset())).rejects.toMatchObject({
     failure: { localizable: { hint: { key: 'hint.demoNotSaved' } } },
   });
@@ -239,7 +231,7 @@ test('reports a finished demo that a kill has lost', async () => {
   await user.playDemo('kill');
   await sim.settle(sim.lab.stop());
   await sim.relaunch();
-  expect(await sim.lab.savedRuns?.list()).toMatchObject({ demos: [], problems: ['notSaved'] });
+  expect(await sim.lab.savedRuns?.list()).toMatchObject({ runs: [], notices: [{ kind: 'notSaved' }] });
 });
 
 test('offers the saved runs after a switch of the broker count', async () => {
@@ -248,5 +240,5 @@ test('offers the saved runs after a switch of the broker count', async () => {
   await lab.press('producers.start', DEFAULT_SETTINGS);
   await lab.send();
   await sim.relaunch(3);
-  expect(await sim.lab.savedRuns?.list()).toMatchObject({ files: [{ isOfLastVisit: false }] });
+  expect(await sim.lab.savedRuns?.list()).toMatchObject({ runs: [{}], lastVisit: null });
 });

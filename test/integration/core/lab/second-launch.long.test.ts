@@ -61,8 +61,9 @@ test.each(sample(CASES, { long: 7 }))(
     expect(system?.transactions[0]?.rises.map(({ cause }) => cause)).toEqual(
       state === 'expired' ? ['timeout'] : [],
     );
-    const listRuns = async () => (await calls['snapshots.listSavedRuns'](null)).files;
-    expect(await listRuns()).toMatchObject(exit === 'quit' ? [{ isOfLastVisit: true }] : []);
+    const listRuns = async () => (await calls['snapshots.listSavedRuns'](null)).runs;
+    const { lastVisit } = await calls['snapshots.listSavedRuns'](null);
+    expect(await listRuns()).toEqual(exit === 'quit' ? [lastVisit] : []);
 
     if (way === 'afresh') {
       expect(await sim.startAfresh()).toEqual([]);

@@ -104,6 +104,28 @@ test('starts afresh on a copy only after a confirmation', async () => {
   expect(running.lab.topicNames()).toEqual([]);
 });
 
+test.each(['quitting', 'returning', 'starting afresh'])('saves the work on a copy when %s', async (way) => {
+  const data = join(folder, way);
+  const { running, client, open, waitForCommand } = await start({ data });
+  // A copy that was only looked at is not saved.
+  for (const _ of [1, 2]) await client.call('snapshots.startCopy', await open(exercise));
+  await client.call('producers.restart', { process: 'A' });
+  await waitForCommand('begin');
+  if (way === 'returning') await client.call('snapshots.discardCopy', {});
+  if (way === 'starting afresh') {
+    expect(await client.call('lab.startAfresh', { confirmed: [] })).toEqual([]);
+    await client.call('lab.reset', { includeProgress: false });
+  }
+  await running.stop();
+  const next = await start({ data });
+  expect(await next.client.call('snapshots.listSavedRuns', null)).toMatchObject({
+    runs: [{ topics: { names: ['orders'] }, name: { moment: { values: { client: 'A' } } } }],
+    lastVisit: null,
+    notices: [],
+  });
+  expect(next.running.lab.processes.all()).toEqual([]);
+});
+
 test('continues on a copy with stopped clients, and returns to the unchanged lab', async () => {
   const bytes = readFileSync(exercise);
   const { running, client, open, listStatuses, waitForCommand } = await start({ brokerCount: 3 });
@@ -136,7 +158,7 @@ test('continues on a copy with stopped clients, and returns to the unchanged lab
     .poll(listStatuses, WAIT)
     .toEqual(['aborted', 'ABORT', 'aborted', 'ABORT', 'committed', 'COMMIT']);
 
-  await client.call('snapshots.discardCopy', null);
+  await client.call('snapshots.discardCopy', {});
   expect(await client.call('lab.describe', null)).toMatchObject({
     snapshotCopy: null,
     brokers: { length: 3 },

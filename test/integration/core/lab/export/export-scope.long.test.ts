@@ -90,8 +90,8 @@ test.each([1, 3] as const)(
     const inputs: Input[] = [
       { run: 'demo' },
       { run: 'demo', format: 'html' },
-      { run: 'sandbox' },
-      { run: 'sandbox', format: 'html' },
+      BY_TOPIC,
+      { ...BY_TOPIC, format: 'html' },
       { ...BY_TOPIC, story },
       { ...BY_TOPIC, story, format: 'html' },
       { ...BY_TOPIC, ...reopened },
@@ -125,7 +125,7 @@ test('the listed names are those in the file', async () => {
   }
 });
 
-test('the sandbox’s run has its unused topics and a crash, and an application only once a fault has hit it', async () => {
+test('the sandbox’s run has its unused topics, a crash and every application', async () => {
   const driver = await startUsedLab(USAGE);
   const { sim, calls, user } = driver;
   const listTopics = async () =>
@@ -136,20 +136,16 @@ test('the sandbox’s run has its unused topics and a crash, and an application 
   await user.runExternalApp();
   for (const call of ['broker.crash', 'broker.start'] as const)
     await sim.settle(Promise.resolve(calls[call](null)));
-  expect(await listTopics()).toEqual(['exercise', USED_TOPIC]);
-  const { steps } = await driver.read(await driver.open(await driver.export({ run: 'sandbox' })));
-  expect(steps.map(({ en }) => en.headline)).toContain('The broker was killed.');
-  await calls['faults.add']({
-    match: { api: 'EndTxn' },
-    action: { kind: 'delay', delayMs: 1 },
-    when: { kind: 'once' },
-  });
-  await user.runExternalApp();
   expect(await listTopics()).toEqual([EXTERNAL_APP.topic, 'exercise', USED_TOPIC]);
+  for (const input of [{ run: 'sandbox' } as const, BY_TOPIC]) {
+    const { steps } = await driver.read(await driver.open(await driver.export(input)));
+    expect(steps.map(({ en }) => en.headline)).toContain('The broker was killed.');
+  }
 });
 
-test('the sandbox’s run has a program whose commit was fenced, and not another one with its client.id', async () => {
-  const { sim, calls } = await startUsedLab(USAGE);
+test('a topic’s export has the program whose commit was fenced, and not another one with its client.id', async () => {
+  const driver = await startUsedLab(USAGE);
+  const { sim } = driver;
   const { platform, cluster } = sim.lab;
   const write = async (name: string) => {
     const config = {
@@ -165,8 +161,10 @@ test('the sandbox’s run has a program whose commit was fenced, and not another
   };
   const producers = [await write('till'), await write('till'), await write('bystander')] as const;
   await expect(sim.settle(producers[0].commitTransaction())).rejects.toThrow();
-  const lists = await calls['snapshots.listNames']({ ...EVERYTHING, run: 'sandbox' });
-  expect(lists?.find(({ kind }) => kind === 'topic')?.names).toEqual([USED_TOPIC, 'till']);
+  const path = await driver.export({ topics: ['till'] });
+  expect(await search(path, /bystander/g)).toEqual([]);
+  const { steps } = await driver.read(await driver.open(path));
+  expect(steps.map(({ en }) => en.headline).join()).toMatch(/rejected \w’s commit/);
   await sim.settle(Promise.all(producers.map((producer) => producer.close())));
 });
 

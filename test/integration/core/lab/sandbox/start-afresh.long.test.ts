@@ -1,10 +1,12 @@
 /** Starting afresh deletes nothing that was neither saved nor confirmed. */
+
 import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { SAVED_LOG_BYTES_MAX, SAVED_RUNS_MAX } from '#core/lab/export/saved-runs.ts';
+import { SAVED_LOG_BYTES_MAX } from '#core/lab/sandbox/disk-limits.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
+import { failSavingRuns } from '../../../../support/lab/fail-saving-runs.ts';
 import { EXTERNAL_APP, USED_TOPIC } from '../../../../support/lab/lab-user.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
@@ -36,7 +38,7 @@ async function readRecords({ calls }: ReplayLab, ref: { source?: string } = {}) 
 }
 
 async function openLatest(driver: ReplayLab) {
-  return driver.open(requireNonNull((await listSaved(driver)).files[0], 'a saved run').path);
+  return driver.open(requireNonNull((await listSaved(driver)).runs[0], 'a saved run').path);
 }
 
 /** Checks that exactly these losses are reported, that nothing is deleted until all are confirmed, and that the lab is then empty. */
@@ -79,7 +81,7 @@ test.each([1, 3] as const)(
     await sim.settle(Promise.resolve(driver.calls['broker.crash'](null)));
     expect([await sim.startAfresh(), await sim.startAfresh()]).toEqual([[], []]);
     await driver.relaunch();
-    expect(await listSaved(driver)).toMatchObject({ files: [{ isOfLastVisit: false }], problems: [] });
+    expect(await listSaved(driver)).toMatchObject({ runs: [{}], lastVisit: null, notices: [] });
     expect(await readRecords(driver, await openLatest(driver))).toEqual(records);
   },
 );
@@ -92,7 +94,7 @@ test('saves the logs of a visit that was killed, and does not take an older run 
   await sim.settle(sim.lab.stop());
   await driver.relaunch();
   await driver.relaunch();
-  expect((await listSaved(driver)).files).toMatchObject([{ isOfLastVisit: false }]);
+  expect(await listSaved(driver)).toMatchObject({ runs: [{}], lastVisit: null });
   const records = await readRecords(driver);
   expect(await sim.startAfresh()).toEqual([]);
   expect(await readRecords(driver, await openLatest(driver))).toEqual(records);
@@ -163,24 +165,29 @@ test('asks about logs that are too large to save', async () => {
 
 test('asks if the disk has no room for the run', async () => {
   const driver = await start();
-  const { disk } = driver.sim.lab.platform;
-  const replace = disk.replace.bind(disk);
-  vi.spyOn(disk, 'replace').mockImplementation((path, contents) => {
-    if (path.endsWith('.fence')) throw Object.assign(new Error('full'), { code: 'ENOSPC', syscall: 'write' });
-    replace(path, contents);
-  });
+  failSavingRuns(driver.sim.lab.platform.disk);
   await expectConfirmation(driver, [`topic ${USED_TOPIC}`, 'run']);
 });
 
-test('asks before it displaces the oldest saved run', async () => {
-  const driver = await start();
-  for (let count = 0; count < SAVED_RUNS_MAX; count++) {
-    expect(await driver.sim.startAfresh()).toEqual([]);
-    await commit(driver);
-  }
-  await expectConfirmation(driver, ['savedRun fencepost-run-1.fence']);
-  expect((await listSaved(driver)).files).toHaveLength(SAVED_RUNS_MAX);
-});
+test.each(['external', 'demo', 'run'])(
+  'leaves the broker down and auto-send on while it asks about: %s',
+  async (kind) => {
+    const driver = await start();
+    const { sim } = driver;
+    const { demo, platform, processes, cluster } = sim.lab;
+    if (kind === 'external') await driver.user.runExternalApp();
+    else if (kind === 'demo') await sim.settle(demo.act({ kind: 'start', producer: 'A' }));
+    else failSavingRuns(platform.disk);
+    processes.get('A').setAuto({ transactionsPerSecond: 1 });
+    await sim.settle(Promise.resolve(driver.calls['broker.crash'](null)));
+    expect((await sim.startAfresh()).map((loss) => loss.kind)).toContain(kind);
+    expect([cluster.control?.state(), processes.get('A').settings.transactionsPerSecond]).toEqual([
+      'crashed',
+      1,
+    ]);
+    expect((await listSaved(driver)).runs).toEqual([]);
+  },
+);
 
 test('keeps a lesson, saves a finished demo and asks about an unfinished one', async () => {
   const driver = await start();
@@ -188,7 +195,7 @@ test('keeps a lesson, saves a finished demo and asks about an unfinished one', a
   const { source } = await sim.runLesson('duplicates');
   await driver.user.playDemo('kill');
   expect(await sim.startAfresh()).toEqual([]);
-  expect(await listSaved(driver)).toMatchObject({ files: [{}], demos: [{}] });
+  expect(await listSaved(driver)).toMatchObject({ runs: [{}, {}] });
   expect(sim.lab.lessons.findRecording(source)).toBeDefined();
   await sim.settle(sim.lab.demo.act({ kind: 'start', producer: 'A' }));
   await expectConfirmation(driver, ['demo']);

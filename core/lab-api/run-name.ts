@@ -1,0 +1,58 @@
+/** The name that a run has without the user being asked. It is data, so that the window can show it in either language. */
+import type { MomentName, MomentText } from './views/moment-views.ts';
+import type { Story, StoryStep } from './views/story-views.ts';
+
+/** The last result of a demo: none yet, a commit after an abort, a zombie's rejected write, or the run without fencing after that. */
+export const DEMO_ENDINGS = ['unfinished', 'recovered', 'rejected', 'compared'] as const;
+
+/** A run is named by its title, otherwise by the demo's ending, otherwise by its recipes and the main moment outside them. */
+export type RunName = {
+  readonly title: string;
+  readonly ending: (typeof DEMO_ENDINGS)[number] | null;
+  /** Recipe IDs. */
+  readonly recipes: readonly string[];
+  readonly moment: MomentText | null;
+};
+
+/** The results of faults, then faults, then ordinary outcomes. Their headlines contain no record, topic or group. */
+const NAMING_MOMENTS: readonly (readonly MomentName[])[] = [
+  [
+    ...(['fenced', 'groupFenced', 'lateApplied', 'lateRejected', 'commitSurvived', 'decisionLost'] as const),
+    ...(['duplicated', 'deduplicated', 'outputDuplicated', 'recordsLost', 'lostInFailover'] as const),
+  ],
+  ['zombie', 'replaced', 'restarted', 'aborted', 'process', 'broker', 'ackLost', 'requestLost', 'rejected'],
+  ['committed', 'processed', 'stored', 'offsetsCommitted'],
+];
+const HARMLESS_CHANGES: readonly unknown[] = ['starting', 'started', 'restarted', 'resumed', 'exited'];
+
+/** Returns the name of a story, which must already be limited to the exported topics. */
+export function nameRun(story: Story | null): RunName {
+  const { title = '', steps = [], recipes = [] } = story ?? {};
+  const recipeTopics = new Set(recipes.flatMap(({ topics }) => topics));
+  const moments = steps
+    .filter((step) => !listDrawnTopics(step).some((topic) => recipeTopics.has(topic)))
+    .flatMap(({ narration }) => (narration.kind === 'moment' ? narration : []))
+    .filter(({ name, values }) => name === 'zombie' || values['abortEpoch'] !== 'none')
+    .filter(({ values }) => !HARMLESS_CHANGES.includes(values['change']));
+  const [main] = NAMING_MOMENTS.flatMap(
+    (names) => moments.findLast(({ name }) => names.includes(name)) ?? [],
+  );
+  const situations = steps.flatMap(({ narration }): string[] =>
+    narration.kind === 'demo' ? [narration.situation] : [],
+  );
+  return {
+    title: title.trim(),
+    ending:
+      situations.length === 0
+        ? null
+        : (DEMO_ENDINGS.findLast((each) => situations.includes(each)) ?? 'unfinished'),
+    recipes: [...new Set(recipes.map(({ id }) => id))],
+    // The effect on the LSO is a detail that a name does not need.
+    moment: main ? { name: main.name, values: { ...main.values, unblocks: 'false' } } : null,
+  };
+}
+
+/** Returns the topics in a step's figure. */
+export function listDrawnTopics({ figure }: StoryStep): readonly string[] {
+  return figure.panels.flatMap(({ topics }) => topics);
+}

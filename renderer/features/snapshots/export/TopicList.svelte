@@ -1,0 +1,110 @@
+<script lang="ts">
+  /** Every topic that an export can hold, each with a checkbox. */
+  import type { ExportTopicView } from '#core/lab-api/views/snapshot-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatBytes } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import TextField from '../../../ui/controls/TextField.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
+
+  /** More rows than these scroll. */
+  const VISIBLE_ROWS = 5;
+
+  const { snapshots, source } = useLabWindow();
+  const { t } = useText();
+  let filter = $state('');
+  const all = $derived(snapshots.topics.value);
+  // The order follows the default, so that a row does not move from under the pointer.
+  const shown = $derived(
+    all
+      .filter(({ name }) => name.toLowerCase().includes(filter.trim().toLowerCase()))
+      .sort((a, b) => Number(snapshots.isDefault(b)) - Number(snapshots.isDefault(a))),
+  );
+  const areAllTicked = $derived(shown.every(({ name }) => snapshots.ticked.has(name)));
+
+  function formatOrigin({ name, run, programs }: ExportTopicView): string {
+    const origin = snapshots.recipeTopics?.includes(name)
+      ? 'recipe'
+      : run !== 'demo' && programs.length > 0
+        ? 'external'
+        : run;
+    return origin ? t('export.origin', { origin, programs: programs.join(', ') }) : '';
+  }
+
+  function formatContents({ counts, sizeBytes }: ExportTopicView): string {
+    if (sizeBytes === null) return t(source.isLive ? 'export.deleted' : 'export.noLog');
+    if (counts !== null) return t('export.counts', counts);
+    return sizeBytes < 0 ? t('known.unknown') : formatBytes(sizeBytes);
+  }
+</script>
+
+<section aria-label={t('snapshots.topics')}>
+  <div class="head">
+    <span class="space">{t('snapshots.topics')}</span>
+    {#if all.length > VISIBLE_ROWS || filter}
+      <TextField
+        type="search"
+        size="header"
+        isLabelHidden
+        label={t('export.filter')}
+        placeholder={t('export.filter')}
+        bind:value={filter}
+      />
+    {/if}
+    {#if shown.length > 0}
+      <button type="button" class="link" onclick={() => snapshots.tick(shown, !areAllTicked)}>
+        {t(areAllTicked ? 'export.selectNone' : 'export.selectAll')}
+      </button>
+    {/if}
+  </div>
+  <KnownContent known={snapshots.topics.known}>
+    <div class="rows" style:--rows={VISIBLE_ROWS + 0.5}>
+      {#each shown as topic (topic.name)}
+        {@const isTicked = snapshots.ticked.has(topic.name)}
+        <label>
+          <input type="checkbox" checked={isTicked} onchange={() => snapshots.tick([topic], !isTicked)}>
+          <span class="mono truncate" title={topic.name}>{topic.name}</span>
+          <span class="truncate" title={formatOrigin(topic)}>{formatOrigin(topic)}</span>
+          <span class="contents">{formatContents(topic)}</span>
+        </label>
+      {:else}
+        <p>{t('word.none')}</p>
+      {/each}
+    </div>
+  </KnownContent>
+</section>
+
+<style>
+  section {
+    color: var(--text-2);
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    padding-bottom: 6px;
+    border-bottom: 1px solid var(--line);
+    font-size: var(--fs-dense);
+  }
+  .rows {
+    max-height: calc(var(--rows) * 32px);
+    overflow-y: auto;
+  }
+  label {
+    display: grid;
+    grid-template-columns: auto minmax(0, 4fr) minmax(0, 3fr) minmax(max-content, 4fr);
+    align-items: center;
+    gap: 8px;
+    height: 32px;
+    padding: 0 4px;
+    border-bottom: 1px solid var(--line);
+    cursor: pointer;
+  }
+  :checked + span {
+    color: var(--text-1);
+    font-weight: var(--fw-strong);
+  }
+  .contents {
+    text-align: end;
+  }
+</style>

@@ -1,0 +1,19 @@
+import type { ExportedRun, ExportTopicView } from '#core/lab-api/views/snapshot-views.ts';
+
+/**
+ * Returns the input that exports exactly the ticked topics, or null if none is ticked. If those are a whole run or the whole source,
+ * it selects that instead, which also has the clients that never used a topic.
+ * @param place The run on screen: undefined in Inspect, and null for a source that has no runs.
+ */
+export function selectTopics(
+  all: readonly ExportTopicView[],
+  ticked: ReadonlySet<string>,
+  place: ExportedRun | undefined | null,
+): { readonly run: ExportedRun | undefined; readonly topics: readonly string[] } | null {
+  const isRun = (run: ExportedRun) =>
+    place !== null && all.every((topic) => ticked.has(topic.name) === (topic.run === run));
+  if (ticked.size > 0 && isRun('demo')) return { run: 'demo', topics: [] };
+  if (place === 'sandbox' && isRun(place)) return { run: place, topics: [] };
+  if (ticked.size === all.length) return { run: undefined, topics: [] };
+  return ticked.size > 0 ? { run: undefined, topics: [...ticked] } : null;
+}

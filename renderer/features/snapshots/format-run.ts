@@ -1,0 +1,56 @@
+/** The names of exports and saved runs, in the window's language. */
+import type { RunName } from '#core/lab-api/run-name.ts';
+import type { SavedRunNotice, SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { formatBytes, formatDateTime } from '../../i18n/format-units.ts';
+import type { Translator } from '../../i18n/use-text.svelte.ts';
+import { RECIPES } from '../sandbox/recipes/recipes.ts';
+import { formatMoment } from '../story/moments/format-moment.ts';
+
+const NAMED_RECIPES_MAX = 2;
+
+/** Returns a run's name, or an empty text if nothing in it is worth naming. */
+export function formatRunName({ title, ending, recipes, moment }: RunName, t: Translator['t']): string {
+  if (title !== '') return title;
+  if (ending !== null) return t('runName.demo', { ending });
+  const names = recipes
+    .flatMap((id) => RECIPES.find((recipe) => recipe.id === id) ?? [])
+    .map(({ id }) => t(`recipe.${id}`));
+  const more = Math.max(0, names.length - NAMED_RECIPES_MAX);
+  return [
+    formatNames({ names: names.slice(0, NAMED_RECIPES_MAX), more }, t),
+    moment && formatMoment(moment, t).headline.replace(/\.$/, ''),
+  ]
+    .filter(Boolean)
+    .join('; ')
+    .slice(0, STORY_LIMITS.title);
+}
+
+/** Joins names, and adds the number of those that are left out. */
+export function formatNames({ names, more }: SavedRunView['topics'], t: Translator['t']): string {
+  return t('export.names.list', { names: names.join(', '), more });
+}
+
+/** Returns the texts that identify a saved run. `warning` is empty unless the run lacks something. */
+export function describeSavedRun(run: SavedRunView, t: Translator['t']) {
+  const { name, path, savedAtMs, topics, omittedLogs, isCorrupt } = run;
+  const time = formatDateTime(savedAtMs).slice(0, 'YYYY-MM-DD hh:mm'.length);
+  const omission =
+    omittedLogs.names.length > 0 ? t('savedRun.omitted', { topics: formatNames(omittedLogs, t) }) : '';
+  const size = formatBytes(run.sizeBytes);
+  return {
+    title: isCorrupt ? path.slice(path.lastIndexOf('/') + 1) : formatRunName(name, t) || t('runName.sandbox'),
+    time,
+    size,
+    hint: [time, size, formatNames(topics, t)].filter(Boolean).join(' · '),
+    warning: isCorrupt ? t('savedRun.corrupt') : omission,
+  };
+}
+
+/** Returns the sentences that report a loss. */
+export function formatNotice(notice: SavedRunNotice, t: Translator['t']): string {
+  return t(`savedRun.notice.${notice.kind}`, {
+    ...('run' in notice && describeSavedRun(notice.run, t)),
+    ...('topics' in notice && { topics: formatNames(notice.topics, t) }),
+  });
+}

@@ -1,0 +1,141 @@
+import { randomBytes } from 'node:crypto';
+import fs from 'node:fs';
+import { basename } from 'pathe';
+import { expect, test, vi } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { SAVED_BYTES_MAX } from '#core/lab-api/views/snapshot-views.ts';
+import { SANDBOX_DRAFT_KEY, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
+import { describeSavedRun } from '../../../../../renderer/features/snapshots/format-run.ts';
+import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { startProgramLab } from '../../../../support/lab/external-programs.ts';
+import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { SimLab } from '../../../../support/lab/sim-lab.ts';
+import { StepLab } from '../../../../support/lab/step-lab.ts';
+
+const { t } = createTranslator(() => 'en');
+const start = async () => new ReplayLab(await SimLab.start());
+const list = async ({ calls }: ReplayLab) => calls['snapshots.listSavedRuns'](null);
+const listTitles = async (driver: ReplayLab) =>
+  (await list(driver)).runs.map((run) => describeSavedRun(run, t).title);
+const setTitle = async ({ calls }: ReplayLab, title: string, key = SANDBOX_DRAFT_KEY) =>
+  calls['snapshots.saveDraft']({ key, title, description: '', notes: [], editedAtMs: 0, isExported: false });
+
+/** Writes to a topic from an external program, relaunches, and returns the saved run. */
+async function visit(driver: ReplayLab, topic = 'orders', megabytes = 0) {
+  const { platform, cluster } = driver.sim.lab;
+  const producer = new KafkaProducer({ platform, config: { 'bootstrap.servers': cluster.bootstrap } });
+  for (const value of ['small', ...Array.from({ length: megabytes }, () => randomBytes(1_000_000))])
+    await driver.sim.settle(producer.send({ topic, value }));
+  await driver.sim.settle(producer.close());
+  await driver.relaunch();
+  return requireNonNull((await list(driver)).lastVisit, 'a saved run');
+}
+
+test('names a visit with only an external program after its rejected commit', async () => {
+  const { driver, sim, launch } = await startProgramLab();
+  const [zombie, successor] = [await launch().openTransaction(), await launch().openTransaction()];
+  await expect(sim.settle(zombie.commitTransaction())).rejects.toThrow();
+  await sim.settle(successor.commitTransaction());
+  await driver.relaunch();
+  expect(await listTitles(driver)).toEqual(['The broker rejected A’s commit, because B has replaced A']);
+});
+
+test.each([1, 3] as const)(
+  'saves no run of a launch of %i brokers in which nothing was done',
+  async (count) => {
+    const driver = new ReplayLab(await SimLab.start(count));
+    await driver.user.playDemo('pause');
+    await driver.relaunch();
+    await new StepLab(driver.sim).think(20_000);
+    await driver.relaunch();
+    expect(await listTitles(driver)).toEqual(['Demo: zombie']);
+  },
+);
+
+test('gives a title to one run only, also afterwards, and keeps any number of small runs', async () => {
+  const driver = await start();
+  await setTitle(driver, 'Week 3 homework');
+  for (let count = 0; count < 6; count++) await visit(driver);
+  const { savedAtMs, sizeBytes } = await visit(driver);
+  await setTitle(driver, 'Week 9', toArchiveDraftKey(savedAtMs, sizeBytes));
+  for (let count = 0; count < 30; count++) await setTitle(driver, 'another source', `folder-${count}`);
+  expect(await listTitles(driver)).toEqual([
+    'Week 9',
+    ...Array(5).fill('The broker stored 1 record from A'),
+    'Week 3 homework',
+  ]);
+});
+
+test.each([
+  ['the largest run', [0.3, 0.1, 0.2, 0.5], [3]],
+  ['no small run for the sake of protected ones', [0.6, 0.001, 0.2, 0.6], [3]],
+  ['as many runs as necessary', [0.4, 0.25, 0.3, 0.5], [3, 2]],
+])('at the limit, deletes %s, but neither the titled nor the latest one', async (_, shares, removed) => {
+  const driver = await start();
+  const { disk } = driver.sim.lab.platform;
+  const stat = disk.stat.bind(disk);
+  vi.spyOn(disk, 'stat').mockImplementation((path, options) => {
+    const [real, share] = [stat(path, options), shares[Number(/run-(\d)\.fence$/.exec(path)?.[1]) - 1]];
+    return real && share ? { ...real, size: Math.round(share * SAVED_BYTES_MAX) } : real;
+  });
+  await setTitle(driver, 'Homework');
+  for (const _ of shares) await visit(driver);
+  const { runs, notices } = await list(driver);
+  const toName = (number: number) => `fencepost-run-${number}.fence`;
+  expect(runs.map(({ path }) => basename(path))).toEqual(
+    [4, 3, 2, 1].filter((each) => !removed.includes(each)).map(toName),
+  );
+  expect(notices).toMatchObject(
+    removed.map((number) => ({ kind: 'removed', run: { path: expect.stringContaining(toName(number)) } })),
+  );
+});
+
+test('keeps a notice until a window has received it', async () => {
+  const driver = await start();
+  await driver.user.runExternalApp();
+  await driver.sim.settle(driver.sim.lab.stop());
+  await driver.relaunch();
+  await driver.relaunch();
+  expect((await list(driver)).notices).toEqual([{ kind: 'notSaved' }]);
+  await driver.relaunch();
+  expect((await list(driver)).notices).toEqual([]);
+});
+
+test('saves a large log with the visit that wrote it, and again only before it is deleted', async () => {
+  const driver = await start();
+  expect((await visit(driver, 'load', 5)).omittedLogs.names).toEqual([]);
+  const later = await visit(driver);
+  expect(later.omittedLogs.names).toEqual(['load']);
+  const saved = await driver.open(later.path);
+  const listOmitted = async (topics: string[]) => {
+    const { checks } = await driver.calls['snapshots.open']({
+      path: await driver.export({ ...saved, topics }),
+      upload: null,
+    });
+    return checks.flatMap(({ check, params }) => (check === 'logOmitted' ? params['topic'] : []));
+  };
+  expect([await listOmitted([]), await listOmitted(['orders'])]).toEqual([['load'], []]);
+  await driver.sim.startAfresh(await driver.sim.startAfresh());
+  expect((await list(driver)).runs).toMatchObject([{ omittedLogs: { names: [] } }, later, {}]);
+});
+
+test('deletes only saved runs, and saves their logs again before starting afresh', async () => {
+  const driver = await start();
+  const { path } = await visit(driver);
+  const exported = await driver.export(await driver.open(path));
+  for (const each of [path, exported]) await driver.calls['snapshots.deleteSavedRun']({ path: each });
+  expect([path, exported].map(fs.existsSync)).toEqual([false, true]);
+  expect(driver.sim.lab.opened.list()).toEqual([]);
+  await driver.sim.startAfresh(await driver.sim.startAfresh());
+  expect((await list(driver)).runs).toMatchObject([{ topics: { names: ['orders'] } }]);
+});
+
+test('lists the same runs after their cache is corrupted', async () => {
+  const driver = await start();
+  await visit(driver);
+  const before = await list(driver);
+  fs.writeFileSync(`${driver.sim.lab.directory}/fencepost-runs.json`, '{"summaries":{"a":1}}');
+  await driver.relaunch();
+  expect(await list(driver)).toEqual(before);
+});

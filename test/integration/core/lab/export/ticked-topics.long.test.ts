@@ -1,0 +1,123 @@
+/** Every choice in the dialog's list of topics gives a file with exactly those topics and their steps. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
+import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
+import { selectTopics } from '../../../../../renderer/features/snapshots/export/select-topics.ts';
+import { formatRunName } from '../../../../../renderer/features/snapshots/format-run.ts';
+import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { EXTERNAL_APP } from '../../../../support/lab/lab-user.ts';
+import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { SimLab } from '../../../../support/lab/sim-lab.ts';
+import { StepLab } from '../../../../support/lab/step-lab.ts';
+import { RecipeUser } from '../../../../support/recipes/recipe-user.ts';
+import { sample } from '../../../../support/sample.ts';
+import { readEntries } from '../../../../support/snapshot/edit-archive.ts';
+
+const { t } = createTranslator(() => 'en');
+/** For each topic, the names that only its clients use, and a headline of its steps. */
+const TOPICS: Record<string, readonly [names: RegExp, headline: RegExp]> = {
+  [EXTERNAL_APP.topic]: [/PRIVATE/, /C committed/],
+  'REMOVED-topic': [/REMOVED/, /REMOVED-topic was deleted/],
+  'demo-orders': [/demo-orders|order-service/, /killed/],
+  payments: [/payments|shop/, /rejected A’s write/],
+};
+
+async function useLab(): Promise<ReplayLab> {
+  const driver = new ReplayLab(await SimLab.start());
+  const { sim, user } = driver;
+  const lab = new StepLab(sim);
+  await (await RecipeUser.start(lab, requireNonNull(RECIPES[0], 'the zombie recipe'))).pressNext();
+  await user.runExternalApp();
+  await user.playDemo('kill');
+  const config = { 'bootstrap.servers': sim.lab.cluster.bootstrap, 'client.id': 'REMOVED-client' };
+  const producer = new KafkaProducer({ platform: sim.lab.platform, config });
+  await sim.settle(
+    producer.send({ topic: 'REMOVED-topic', value: 'REMOVED-value' }).then(() => producer.close()),
+  );
+  await lab.press('topics.delete', { topic: 'REMOVED-topic' });
+  return driver;
+}
+
+async function plan(
+  { calls }: ReplayLab,
+  ticked: readonly string[],
+  place: ExportedRun | undefined | null,
+  source?: string,
+) {
+  const selection = selectTopics(await calls['snapshots.listTopics']({ source }), new Set(ticked), place);
+  const input = { ...EVERYTHING, source, ...requireNonNull(selection, 'a selection') };
+  const { name, stepCount } = await calls['snapshots.plan'](input);
+  return { input, stepCount, title: formatRunName(name, t) };
+}
+
+test('lists every topic with its origin and its contents, and names each selection', async () => {
+  const driver = await useLab();
+  expect(await driver.calls['snapshots.listTopics']({})).toMatchObject([
+    {
+      name: EXTERNAL_APP.topic,
+      run: 'sandbox',
+      programs: [EXTERNAL_APP.transactionalId],
+      counts: { records: 1, markers: 1 },
+    },
+    { name: 'REMOVED-topic', run: 'sandbox', sizeBytes: null },
+    { name: 'demo-orders', run: 'demo' },
+    { name: 'payments', run: 'sandbox', programs: [] },
+  ]);
+  const name = async (...ticked: string[]) => (await plan(driver, ticked, undefined)).title;
+  expect(await name('payments')).toBe('Fence a zombie');
+  expect(await name('demo-orders')).toBe('Demo: recovery');
+  expect(await name('payments', EXTERNAL_APP.topic)).toMatch(
+    /^Fence a zombie; \w+ C committed its transaction$/,
+  );
+  expect(await name('demo-orders', EXTERNAL_APP.topic)).not.toMatch(/demo/i);
+  await driver.relaunch();
+  expect(await driver.calls['snapshots.listTopics']({})).toMatchObject([
+    { name: EXTERNAL_APP.topic },
+    { name: 'payments' },
+  ]);
+});
+
+test.each([
+  ['the sandbox', 'sandbox'],
+  ['Inspect', undefined],
+  ['the next launch', 'sandbox'],
+  ['the saved run', null],
+] as const)('exports exactly the ticked topics from %s', async (where, place) => {
+  const driver = await useLab();
+  if (where === 'the next launch' || place === null) await driver.relaunch();
+  const { lastVisit } = await driver.calls['snapshots.listSavedRuns'](null);
+  const source = place === null ? (await driver.open(lastVisit?.path ?? '')).source : undefined;
+  const all = await driver.calls['snapshots.listTopics']({ source });
+  const choices = Array.from({ length: 2 ** all.length - 1 }, (_, index) =>
+    all.filter((_, bit) => (index + 1) & (1 << bit)),
+  );
+  for (const choice of sample(choices.toReversed(), { long: 4 })) {
+    const ticked = choice.map(({ name }) => name);
+    const { input, title, stepCount } = await plan(driver, ticked, place, source);
+    const story = { title, description: '', notes: [] };
+    const path = await driver.export({ ...input, story });
+    const entries = await readEntries(path);
+    const page = readFileSync(await driver.export({ ...input, story, format: 'html' }), 'utf8');
+    const logs = [...entries.keys()].flatMap((name) => /^logs\/([^_].*)-0\/partition/.exec(name)?.[1] ?? []);
+    expect
+      .soft(logs.sort())
+      .toEqual(choice.flatMap(({ name, sizeBytes }) => (sizeBytes === null ? [] : name)));
+    const opened = await driver.open(path);
+    const headlines = (await driver.read(opened)).steps.map(({ en }) => en.headline);
+    await driver.calls['opened.close']({ id: opened.source });
+    expect.soft(headlines, String(ticked)).toHaveLength(stepCount);
+    for (const { name } of all) {
+      const [names, headline] = requireNonNull(TOPICS[name], name);
+      const isTicked = ticked.includes(name);
+      expect
+        .soft(
+          [names.test([...entries].join()), names.test(page), headline.test(headlines.join())],
+          `${name} in ${ticked}`,
+        )
+        .toEqual([isTicked, isTicked, isTicked && where !== 'the next launch']);
+    }
+  }
+});
