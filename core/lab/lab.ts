@@ -52,7 +52,7 @@ import { ScenarioRunner } from './runs/scenarios/scenario-runner.ts';
 import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab.ts';
 import type { SearchService } from './runs/verify/search-service.ts';
 import { createFaultInjector } from './sandbox/create-fault-injector.ts';
-import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
+import { BROKER_DISK_LIMITS, NO_AGE_LIMIT } from './sandbox/disk-limits.ts';
 import { Stepper } from './sandbox/stepper.ts';
 import { Workspaces } from './sandbox/workspaces.ts';
 import { type Cluster, createTopicResolver } from './sources/cluster.ts';
@@ -125,7 +125,7 @@ export interface LabOptions {
   readonly onRecovering?: ((recovering: EventPayload<'log.recovering'>) => void) | undefined;
   /** Host support for log snapshots, which are unavailable if this is omitted. */
   readonly snapshotPlatform?: SnapshotPlatform;
-  /** Whether the sandbox's clients and its runs are kept for the next launch. Requires `snapshotPlatform`. */
+  /** Whether the sandbox's clients, runs and records of any age are kept for later launches. Requires `snapshotPlatform`. */
   readonly keepsSandbox?: boolean;
   /** The fault searches of the Verify area. The host closes it. */
   readonly searches?: SearchService;
@@ -252,7 +252,7 @@ export class Lab implements LabContext {
       port,
       brokerCount,
       profile: (copy ? undefined : options.profile) ?? '4.x',
-      config: { ...BROKER_DISK_LIMITS, ...options.brokerConfig },
+      config: { ...BROKER_DISK_LIMITS, ...(options.keepsSandbox && NO_AGE_LIMIT), ...options.brokerConfig },
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
     })
       .catch((error: unknown) => {

@@ -1,4 +1,4 @@
-/** The settings that bound the disk use of auto mode. */
+/** The settings that limit the lab's logs: by size, which auto mode needs, and not by age. */
 import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 
@@ -50,3 +50,8 @@ export function listOversizedTopics(
       return bytesLeft[budget] < 0 ? name : [];
     });
 }
+/**
+ * The additional broker configuration of the user's lab, whose records must outlast Kafka's seven days. `log.retention.hours` has the
+ * lowest precedence, so any retention time that the user sets overrides it.
+ */
+export const NO_AGE_LIMIT = { 'log.retention.hours': '-1' };
