@@ -82,7 +82,7 @@ export const snapshotContract = {
   /** Stores a draft durably, in place of the one with its key. */
   'snapshots.saveDraft': command(DRAFT).returns<null>(),
   'snapshots.deleteDraft': command(object({ key: DRAFT.entries.key })).returns<null>(),
-  /** Returns the contents, sizes and checks of a planned snapshot without writing it. */
+  /** Returns the name, contents and checks of a planned snapshot without writing it. */
   'snapshots.plan': query(object(selection)).returns<SnapshotPlanView>(),
   /** Returns the names in a planned snapshot, or null if that needs too large a download. Unlike the plan, it reads the logs. */
   'snapshots.listNames': query(object(selection)).returns<ExportedNamesView | null>(),

@@ -129,9 +129,8 @@ test.describe('in a used lab', () => {
     await pressThrough(ui, 'PageDown', DEMO_BUTTONS.slice(0, 2));
     await expect(narration).toContainText('A is paused.');
     const dialog = new ExportDialog(page);
-    await dialog.open();
-    await dialog.chooseSavedRun('Demo: with and without fencing');
-    await expect(dialog.preview).toContainText(/demo-orders, demo-unfenced.*8 steps/s);
+    await dialog.openSavedRun('Demo: with and without fencing');
+    await expect(dialog.root).toContainText(/demo-orders.*demo-unfenced.*8 steps/s);
   });
 });
 

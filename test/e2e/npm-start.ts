@@ -60,7 +60,7 @@ export async function expectCleanEnding(
 
 /** Checks that a data directory has its first run, and was shut down cleanly. */
 export function expectSavedRun(data: string): void {
-  const files = fs.readdirSync(data).filter((name) => /^fencepost-run|cleanshutdown/.test(name));
+  const files = fs.readdirSync(data).filter((name) => /^fencepost-run\b|cleanshutdown/.test(name));
   expect(files.sort()).toEqual(['.kafka_cleanshutdown', 'fencepost-run-1.fence']);
 }
 

@@ -1,4 +1,5 @@
 /** The recipes by the Next key. Their verdicts after other actions are enumerated on simulated time, in `lab/recipes`. */
+
 import { expect } from '@playwright/test';
 import { recipesEn } from '../../renderer/features/sandbox/recipes/en.ts';
 import { recipesKo } from '../../renderer/features/sandbox/recipes/ko.ts';
@@ -6,6 +7,7 @@ import { RECIPES } from '../../renderer/features/sandbox/recipes/recipes.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { CallGate } from './call-gate.ts';
 import { test as base } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { PresenterPage } from './pages/presenter-page.ts';
 import { RecipePage } from './pages/recipe-page.ts';
@@ -48,10 +50,12 @@ test('leads to a late write by one dark button, and on to its marker and its exp
   await expect(ui.inspector).toContainText('ABORT');
   await ui.button('Export this run').click();
   const dialog = page.getByRole('dialog');
+  await new ExportDialog(page).expand();
   await expect(dialog).toContainText('order-service');
   await expect(dialog).not.toContainText('payment-service');
   await page.keyboard.press('Escape');
   await page.getByRole('banner').getByRole('button', { name: 'Export' }).click();
+  await new ExportDialog(page).expand();
   await expect(dialog).toContainText('payment-service');
 });
 

@@ -26,7 +26,7 @@ test('browses and exports the logs of a remote cluster', async ({ page, lab }) =
   await ui.expectTransactionOneClickAway();
 
   const dialog = new ExportDialog(page);
-  await dialog.open();
+  await dialog.openExpanded();
   await dialog.download();
   await expect(page.getByText(/no transaction ended while/)).toBeVisible();
 });
@@ -44,12 +44,12 @@ test('follows what another application does on a remote cluster', { tag: '@full'
   await Promise.all([admin.connect(), producer.connect()]);
   const dialog = new ExportDialog(page);
   await dialog.open();
-  await expect(dialog.preview).toContainText('2 partitions');
+  await expect(dialog.root).toContainText(/\d of \d topic/);
   await admin.createTopics({ topics: [{ topic, numPartitions: 1 }] });
   await (await producer.transaction()).send({ topic, messages: [{ key: 'stuck', value: '' }] });
 
   await test.step('the export contents include a new topic', async () => {
-    await expect.soft(dialog.preview).toContainText(topic);
+    await expect.soft(dialog.topics).toContainText(topic);
     await dialog.close();
   });
 
@@ -91,12 +91,12 @@ test('updates the export contents when a topic is replaced by one with as many p
   await new SourceMenu(page).connectToLabBroker();
   const dialog = new ExportDialog(page);
   await dialog.open();
-  await expect(dialog.preview).toContainText(/51\d(\.\d+)? KiB/);
+  await expect(dialog.topics).toContainText(/51\d(\.\d+)? KiB/);
 
   await admin.deleteTopics({ topics: ['before'] });
   await admin.createTopics({ topics: [{ topic: 'after', numPartitions: 1 }] });
 
-  await expect(dialog.preview).not.toContainText(/51\d(\.\d+)? KiB/);
+  await expect(dialog.topics).not.toContainText(/51\d(\.\d+)? KiB/);
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 });
 
@@ -128,18 +128,13 @@ test('filters many topics by keyboard in the partition tree and the export picke
   await expect(filter).toBeInViewport();
 
   await ui.goTo('Groups');
-  await new ExportDialog(page).open();
-  await page.getByText('More options').click();
-  const picker = page.getByRole('button', { name: /^topics/i });
-  await picker.press('Enter');
-  await expect(filter).toBeFocused();
-  await page.keyboard.type('s.27');
-  await expect(page.getByRole('checkbox')).toHaveCount(2);
-  await page.getByRole('checkbox', { name: 'Events.27' }).click({ trial: true });
+  const dialog = new ExportDialog(page);
+  await dialog.open();
+  await ui.button('Select none').click();
+  await expect(dialog.saveButton).toBeDisabled();
+  await dialog.topics.getByRole('searchbox').fill('s.27');
+  await expect(page.getByRole('checkbox')).toHaveCount(1);
   for (const key of ['Tab', 'Tab', 'Space']) await page.keyboard.press(key);
-  await expect(picker).toContainText('Events.27');
-  await filter.fill('missing');
-  await expect(page.getByText('No name matches.')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(picker).toContainText('Events.27');
+  await dialog.topics.getByRole('searchbox').clear();
+  await dialog.expectTicked(['Events.27']);
 });

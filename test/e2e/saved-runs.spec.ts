@@ -1,8 +1,12 @@
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { EXTERNAL_APP } from '../support/lab/lab-user.ts';
+import { readEntries } from '../support/snapshot/edit-archive.ts';
+import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
+import { SourceMenu } from './pages/source-menu.ts';
 
 test('does not take another file of the same name for the previous run', async ({ page, lab }) => {
   await lab.user.commitRoutinely(await lab.user.startProducer('own-run'), 1);
@@ -49,4 +53,77 @@ test('continues from the last visit, and starts afresh as on the first launch', 
   await expect(ui.lane('payments-0').getByRole('gridcell', { name: 'x-1' })).toBeVisible();
   await expect(page.getByText('Earlier: not kept')).toBeHidden();
   expect((await lab.call('snapshots.listSavedRuns', null)).runs).toHaveLength(2);
+});
+
+test('ticks the topics of each place, saves on Enter, and keeps the run until it is deleted', async ({
+  page,
+  lab,
+}) => {
+  const [ui, dialog] = [new LabPage(page), new ExportDialog(page)];
+  await lab.user.fence(await lab.user.startProducer());
+  const { seq } = await lab.call('lab.describe', null);
+  await lab.user.runExternalApp();
+  await lab.user.playDemo('kill');
+  await ui.open(lab.url);
+  for (const [area, topics, fileName] of [
+    ['Demo', ['demo-orders'], 'demo-recovery'],
+    ['Logs', [EXTERNAL_APP.topic, 'demo-orders', 'payments'], 'the-broker-rejected'],
+    ['Sandbox', [EXTERNAL_APP.topic, 'payments'], 'the-broker-rejected'],
+  ] as const) {
+    await ui.goTo(area);
+    await dialog.open();
+    await dialog.expectTicked(topics);
+    const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
+    expect(download.suggestedFilename()).toContain(fileName);
+    const names = [...(await readEntries(await download.path())).keys()];
+    expect(names.flatMap((name) => /^logs\/([^_].*)-0\/partition/.exec(name)?.[1] ?? []).sort()).toEqual(
+      topics,
+    );
+    await expect(ui.button('Done')).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(dialog.root).toBeHidden();
+  }
+  await ui.rewindTo(seq);
+  await dialog.openExpanded();
+  await expect(dialog.root).toContainText('The file holds the present');
+  await dialog.root.getByLabel('Select the topics of a transactional ID').click();
+  await page.getByRole('option', { name: 'payment-service-1' }).click();
+  await dialog.expectTicked(['payments']);
+  await dialog.root.getByLabel('Title').fill('Week 3 homework');
+  await dialog.download();
+
+  await lab.quit();
+  await lab.launch();
+  await ui.open(lab.url);
+  await dialog.open();
+  await ui.button('Show saved runs').click();
+  await expect(page.getByRole('menu')).toContainText(/2 runs, .* of 128 MiB/);
+  await expectNoViolations(page, 'saved runs');
+  await page.getByRole('menuitem', { name: /^Week 3 homework/ }).click();
+  await expect(page.getByRole('main')).toContainText('The broker rejected A’s write');
+  for (const [answer, count] of [
+    ['Cancel', 2],
+    ['Delete', 1],
+  ] as const) {
+    await new SourceMenu(page).choose('Delete “Week 3 homework”');
+    await ui.button(answer).click();
+    await expect.poll(async () => (await lab.call('snapshots.listSavedRuns', null)).runs).toHaveLength(count);
+  }
+  await expect(new SourceMenu(page).selected('This lab')).toBeVisible();
+});
+
+test('asks before another broker count discards a run that cannot be saved', async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  const question = page.getByRole('dialog', { name: 'This run could not be saved' });
+  await lab.user.runExternalApp();
+  mkdirSync(`${lab.dataDirectory}/fencepost-run-1.fence.tmp`);
+  await ui.open(lab.url);
+  await ui.goTo('Sandbox');
+  await ui.button('1 broker').click();
+  for (const name of ['Cancel', 'Restart without saving']) {
+    await ui.button('Restart').click();
+    await question.getByRole('button', { name }).click();
+  }
+  await expect(ui.button('3 of 3 brokers running')).toBeVisible();
+  await expect(page.getByText('The last run cannot be replayed')).toBeVisible();
 });

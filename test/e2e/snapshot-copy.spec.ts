@@ -55,7 +55,10 @@ test('continues from a snapshot in the sandbox and returns to the lab', async ({
   await expect(page.getByRole('gridcell', { name: /ABORT/ }).first()).toBeVisible();
 
   await banner.getByRole('button', { name: 'Return to my lab' }).click();
-  await Promise.all([page.waitForEvent('load'), ui.button('Discard and return').click()]);
+  await Promise.all([
+    page.waitForEvent('load'),
+    page.getByRole('dialog').getByRole('button', { name: 'Return' }).click(),
+  ]);
   await ui.goTo('Sandbox');
   await expect(ui.button('Add producer')).toBeVisible();
   await expect(ui.clients).toHaveCount(0);

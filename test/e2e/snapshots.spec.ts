@@ -21,12 +21,12 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
   await expect(ui.step('Pause A')).toBeEnabled();
 
   await test.step('export while a transaction is open', async () => {
-    await dialog.open();
-    await expect(dialog.preview).toContainText(/transactions? (is|are) open at export time/);
-    await expect(dialog.preview).toContainText(/demo-orders.*Narration\s*\d+ steps?/s);
-    await expect(dialog.preview.getByText('demo-orders')).toHaveCount(1);
-    await expect(dialog.preview).toContainText(/Names in the file.*Transactional IDs\s*demo-order-service/s);
-    await expect(dialog.preview).not.toContainText('PRIVATE');
+    await dialog.openExpanded();
+    await expect(dialog.root).toContainText(/transactions? (is|are) open at export time/);
+    await expect(dialog.root).toContainText(/1 of 2 topics, \d+ steps/);
+    await dialog.expectTicked(['demo-orders']);
+    await expect(dialog.root).toContainText(/Names in the file.*Transactional IDs\s*demo-order-service/s);
+    await expect(dialog.root.locator('details')).not.toContainText('PRIVATE');
     await dialog.root.getByLabel('Title').fill('Who fenced A?');
     const download = await dialog.download();
     expect(download.suggestedFilename()).toBe('who-fenced-a.fence');
@@ -36,9 +36,8 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
   });
 
   await test.step('show the checks of a changed selection instead of the saved file', async () => {
-    await dialog.root.getByText('More options').click();
     await page.getByRole('switch', { name: /^Requests/ }).click();
-    await expect(page.getByRole('heading', { name: 'Checks before export' })).toBeVisible();
+    await expect(page.getByText('Checks before export')).toBeVisible();
   });
 
   await test.step('continue the demo after the export', async () => {
@@ -107,7 +106,7 @@ test('keeps notes until they are exported, and redacts the records around them',
     // Each launch in a browser has a new origin.
     await page.evaluate(() => localStorage.removeItem('fencepost.window'));
     await page.reload();
-    await dialog.open();
+    await dialog.openExpanded();
     await expectNotes(['A is mid-transaction', 'Not committed']);
   });
 
@@ -120,9 +119,9 @@ test('keeps notes until they are exported, and redacts the records around them',
   });
 
   await test.step('export with redaction', async () => {
-    await dialog.root.getByRole('switch', { name: 'Redact record contents' }).click();
+    await dialog.root.getByRole('switch', { name: 'Redact keys' }).click();
     await expect(dialog.root).toContainText('These remain: topics, client IDs');
-    await expect(dialog.preview).toContainText(/Requests\s*excluded/);
+    await expect(dialog.root.getByRole('switch', { name: 'Requests' })).toBeHidden();
     await expectNoViolations(page, 'export dialog');
     await (await dialog.download()).saveAs(file);
     const text = Buffer.concat([...(await readEntries(file)).values()]).toString();
@@ -136,7 +135,7 @@ test('keeps notes until they are exported, and redacts the records around them',
     await ui.addNote('Add note', 'Written later');
     await page.locator('input[type="file"]').setInputFiles(file);
     await expect(page.getByRole('banner')).toContainText('redacted');
-    await dialog.open();
+    await dialog.openExpanded();
     await expectNotes(['A is mid-transaction', 'Still open']);
     await notes.getByText(/^2 notes of another source/).click();
     await expect(notes.getByText('Written later')).toBeVisible();
@@ -156,24 +155,24 @@ test('does not pin the notes of one run of the demo to the next', async ({ page,
   await ui.addNote('Add a note at this position', 'About the first run');
   await ui.lane('demo-orders-0').getByRole('gridcell', { name: /open/ }).first().click();
   await ui.addNote('Add note', 'About its record');
-  await dialog.open();
+  await dialog.openExpanded();
   await dialog.root.getByLabel('Title').fill('First run');
   await dialog.close();
   await ui.button('Start over').click();
   await expect(ui.step('Start producer A')).toBeEnabled();
-  await dialog.open();
+  await dialog.openExpanded();
   await expect(notes.getByRole('textbox')).toHaveValue('About the sandbox');
   for (const text of ['About the first run', 'About its record']) await expect(notes).toContainText(text);
   await expect(dialog.root.getByLabel('Title')).toHaveValue('');
   await dialog.close();
   await ui.step('Start producer A').click();
   await expect(ui.step('Pause A')).toBeEnabled();
-  await dialog.open();
+  await dialog.openExpanded();
   await expect(dialog.root.getByLabel('Title')).toHaveValue('');
   await expect(notes.getByRole('textbox')).toHaveCount(0);
 });
 
-test('keeps a note with its record, and the title with the sandbox, when the lab restarts', async ({
+test('keeps a note with its record, and the title with its run, when the lab restarts', async ({
   page,
   lab,
 }, testInfo) => {
@@ -196,7 +195,7 @@ test('keeps a note with its record, and the title with the sandbox, when the lab
   await sendRecord();
   await selectRecord();
   await ui.addNote('Add note', 'Prepared in the evening');
-  await dialog.open();
+  await dialog.openExpanded();
   await dialog.root.getByLabel('Title').fill('Exercise 1');
   await dialog.close();
 
@@ -206,7 +205,7 @@ test('keeps a note with its record, and the title with the sandbox, when the lab
     await expect(ui.button('3 of 3 brokers running')).toBeVisible();
     await ui.openSandbox();
     await sendRecord();
-    await dialog.open();
+    await dialog.openExpanded();
     await notes.getByText(/^1 note of another source/).click();
     await expect(notes.getByRole('button', { name: /^Attach/ })).toBeVisible();
     await expect(notes.getByRole('textbox')).toHaveCount(0);
@@ -221,8 +220,13 @@ test('keeps a note with its record, and the title with the sandbox, when the lab
     await selectRecord();
     await expect(ui.inspector).toContainText('Prepared in the evening');
     await sendRecord();
-    await dialog.open();
-    await expect(dialog.root.getByLabel('Title')).toHaveValue('Exercise 1');
+    await dialog.openExpanded();
+    await expect(dialog.root.getByLabel('Title')).toHaveValue('');
+    expect((await lab.call('snapshots.listSavedRuns', null)).runs.map(({ name }) => name.title)).toEqual([
+      '',
+      'Exercise 1',
+    ]);
+    await dialog.root.getByLabel('Title').fill('Exercise 1');
     await (await dialog.download()).saveAs(file);
     expect(String((await readEntries(file)).get('story.json'))).toContain('Prepared in the evening');
     await dialog.close();

@@ -12,13 +12,19 @@ import { RecipePage } from './pages/recipe-page.ts';
 const FORMATS = { fence: 'Log snapshot', html: 'Web page' };
 /** Each export, with a headline that only it has. */
 const HANDOUTS = [
-  { run: 'Demo: with and without fencing', topic: null, headline: /^Without fencing/ },
   {
-    run: 'Sandbox run',
+    run: 'Demo: with and without fencing',
+    topic: null,
+    title: 'Demo: with and without fencing',
+    headline: /^Without fencing/,
+  },
+  {
+    run: 'Deliver a late write, Kill after the decision',
     topic: 'payments',
+    title: 'Deliver a late write',
     headline: toHeadline('fenced', { call: 'write', by: 'B', cause: 'newInstance' }),
   },
-  { run: null, topic: 'receipts', headline: /decided to commit/ },
+  { run: null, topic: 'receipts', title: 'Kill after the decision', headline: /decided to commit/ },
 ];
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -61,21 +67,16 @@ test('exports the demo and two recipes of a talk after a relaunch', { tag: '@ful
   await lab.launch();
   await page.goto(lab.url);
   await ui.goTo('Demo');
-  await dialog.open();
   for (const [index, { run, topic }] of HANDOUTS.entries()) {
-    if (run) await dialog.chooseSavedRun(run);
-    if (run && topic) await dialog.root.getByText('More options').click();
-    if (topic) {
-      await dialog.root.getByRole('button', { name: /^Topics/ }).click();
-      for (const name of ['all topics', topic]) await page.getByRole('checkbox', { name }).check();
-      await page.keyboard.press('Escape');
-    }
+    await (run ? dialog.openSavedRun(run) : dialog.open());
+    for (const name of topic ? ['payments', 'receipts'] : [])
+      await page.getByRole('checkbox', { name }).setChecked(name === topic);
     for (const [format, name] of Object.entries(FORMATS)) {
       await dialog.root.getByRole('radio', { name }).click();
       await (await dialog.download()).saveAs(test.info().outputPath(`${index}.${format}`));
     }
+    await dialog.close();
   }
-  await dialog.close();
 
   const viewer = await page.context().newPage();
   for (const [index, handout] of HANDOUTS.entries()) {
@@ -84,7 +85,7 @@ test('exports the demo and two recipes of a talk after a relaunch', { tag: '@ful
       handout,
     ]);
     await page.locator('input[type="file"]').setInputFiles(test.info().outputPath(`${index}.fence`));
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${index}.fence`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(handout.title);
     for (const headline of headlines) await expect(page.getByRole('main')).toContainText(headline);
   }
 });

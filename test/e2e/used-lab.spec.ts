@@ -42,13 +42,12 @@ test(
     await expect(ui.clients.getByText('stopped')).toHaveCount(2);
 
     const dialog = new ExportDialog(page);
-    await dialog.open();
-    await dialog.chooseSavedRun('Sandbox run');
-    await expect(dialog.root).toHaveAccessibleName(/fencepost-run-1/);
+    await dialog.openSavedRun('The broker rejected A’s write');
+    const summary = await dialog.root.getByText(/topics, \d+ steps/).textContent();
     await dialog.root.getByText('Web page', { exact: true }).click();
     const path = testInfo.outputPath('run.html');
     await (await dialog.download()).saveAs(path);
-    await expect(dialog.preview).toContainText(`${readReplayPage(path).steps.length} steps`);
+    expect(summary).toContain(`${readReplayPage(path).steps.length} steps`);
     for (const width of [390, 1366]) {
       await page.setViewportSize({ width, height: 1400 });
       expect(await readPage(page, path)).toEqual(
@@ -67,7 +66,7 @@ test(
     await expect(ui.clients.getByText('stopped')).toHaveCount(3);
     await expect(ui.button('Replay that run')).toBeHidden();
     await page.keyboard.press('s');
-    await page.getByText('fencepost-run-1.fence').click();
+    await page.getByRole('menuitem', { name: /^The broker rejected A’s write/ }).click();
     await expect(page.getByText(toHeadline('process', { change: 'killed', isOpen: 'false' }))).toBeVisible();
   },
 );

@@ -21,6 +21,8 @@ test('exports a snapshot to the chosen path and reopens it', async ({ desktop })
   const archivePath = desktop.path('zombie.fence');
   const dialog = new ExportDialog(page);
   const exportTo = async (file: string | null): Promise<void> => {
+    await dialog.close();
+    await dialog.open();
     await window.stubSaveDialog(file);
     await dialog.saveButton.click();
     await expect.poll(() => window.readDialogOptions()).not.toBeNull();

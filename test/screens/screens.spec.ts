@@ -294,8 +294,8 @@ async function investigate({ page, guide, draw }: Part): Promise<void> {
 
   await guide.find('button', 'Export', page.getByRole('banner')).click();
   await draw('export');
-  await guide.find('switch', 'Redact record contents').click();
-  const [download] = await Promise.all([page.waitForEvent('download'), guide.press('Save file')]);
+  await guide.find('switch', 'Redact keys, values and headers').click();
+  const [download] = await Promise.all([page.waitForEvent('download'), guide.press('Save')]);
   expect(download.suggestedFilename()).toMatch(/\.fence$/);
   expect(await guide.runCommand()).toContain('tx-open');
 }

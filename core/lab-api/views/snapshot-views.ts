@@ -165,13 +165,7 @@ export type PreparedTransactionView = {
 /** The contents of a planned snapshot and the results of the checks that precede writing it. */
 export type SnapshotPlanView = {
   readonly selection: SnapshotSelection;
-  readonly atMs: number;
   readonly partitions: readonly SnapshotPartitionView[];
-  /** Uncompressed size of the logs before the internal topics are filtered, or −1 if unknown. */
-  readonly logBytes: number;
-  readonly timelineEvents: number;
-  readonly frameCount: number;
-  readonly frameBytes: number;
   /** The name of the selection, and the number of steps that it keeps. */
   readonly name: RunName;
   readonly stepCount: number;

@@ -26,9 +26,7 @@ export interface ExportSource extends KnownTopics, Pick<ScannedLogs, 'scanLog'> 
   /** Checks that report missing events or requests. */
   readonly checks: readonly SnapshotCheck[];
   /** Describes the selected logs without reading their batches. */
-  estimate(
-    partitionFilter: PartitionFilter,
-  ): Promise<Pick<SnapshotPlanView, 'partitions' | 'logBytes' | 'checks'>>;
+  estimate(partitionFilter: PartitionFilter): Promise<Pick<SnapshotPlanView, 'partitions' | 'checks'>>;
   /** Returns false if these partitions are too large to scan for a preview. By default none are. */
   canPreview?(partitions: ScannedLogs['partitions']): boolean;
   /** Returns the files to write. The caller must release them. */

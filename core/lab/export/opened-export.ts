@@ -67,7 +67,6 @@ export async function createOpenedExport(
       );
       return {
         partitions,
-        logBytes: partitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
         checks: listOmissions(partitionFilter),
       };
     },

@@ -68,7 +68,6 @@ export function createRemoteExport(context: RemoteExportContext): ExportSource {
         partitions: views.filter(
           ({ topic, highWatermark }) => !isCoordinatorTopic(topic) || highWatermark !== 0,
         ),
-        logBytes: sumSizesIfAllKnown(views),
         checks: [{ check: 'fetched', outcome: 'note', params: {} }, ...checks, ...checkOffline(views)],
       };
     },

@@ -133,7 +133,7 @@ export class SnapshotService {
     this.transfers.close();
   }
 
-  /** Returns the contents and size of an export without writing it. */
+  /** Returns the name, the contents and the checks of an export without writing it. */
   plan(selection: SnapshotSelection, exported: ExportedSource = {}): Promise<SnapshotPlanView> {
     return this.#createPlan(selection, exported).catch((error: unknown) => {
       throw toSnapshotError(error, (reason) => reason);
@@ -152,7 +152,7 @@ export class SnapshotService {
       scope !== null &&
       logs.partitions.some(({ isInternal }) => isInternal) &&
       source.checks.every(({ check }) => check !== REWRITTEN_CHECK.check);
-    const { events, frames, checks } = selectHistory(
+    const { events, checks } = selectHistory(
       history && scope ? await narrowHistory(history, scope, task) : history,
       selected.selection,
     );
@@ -160,17 +160,9 @@ export class SnapshotService {
     const timelineEvents = hasPart(selected.selection, 'timeline') ? events : [];
     const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
     const kept = selectStory(story, { ...selected, scope: scope ?? undefined }, range);
-    const frameBytes = frames.reduce(
-      (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
-      0,
-    );
     return {
       selection: selected.selection,
-      atMs: this.#lab.clock.nowMs(),
-      ...logs,
-      timelineEvents: events.length,
-      frameCount: frames.length,
-      frameBytes,
+      partitions: logs.partitions,
       name: nameRun(kept),
       stepCount: kept?.steps.length ?? 0,
       checks: [

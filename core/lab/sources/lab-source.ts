@@ -1,7 +1,7 @@
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/lab-api/views/story-views.ts';
-import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import { captureHistory } from '../export/capture-history.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';
 import { listNotedPositions } from '../export/drafts.ts';
@@ -112,9 +112,9 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
       : [{ check: 'timelineForgotten', outcome: 'note', params: {} }],
     snapshot,
     async estimate(partitionFilter) {
-      const { partitions, files, checks, release } = await snapshot(partitionFilter);
+      const { partitions, checks, release } = await snapshot(partitionFilter);
       release();
-      return { partitions, logBytes: sumSizeBytes(files), checks };
+      return { partitions, checks };
     },
     ...known,
     topics: new Set([...known.topics, ...listTopicOwners(lab).keys()]),

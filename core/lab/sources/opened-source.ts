@@ -3,6 +3,7 @@ import type { History } from '#core/history/history.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { listDrawnTopics } from '#core/lab-api/run-name.ts';
 import { isStepWithin, selectSteps } from '#core/lab-api/views/story-views.ts';
 import { createOpenedExport } from '../export/opened-export.ts';
 import { LaneViews } from '../views/lane-views.ts';
@@ -43,13 +44,22 @@ export async function createOpenedSource(
     logs: past ? toLogSource(past) : opened,
     ...(state && { state, lanes: new LaneViews({ clock: platform.clock, getState: () => state }) }),
     isLesson: story?.subject === 'lesson',
-    async readStory(_, task) {
+    async readStory(_, task, includesTopic = () => true) {
       const histories = whole ? listHistories(whole) : [];
-      if (story === null) return whole && projectStory(histories, { includesDemo: true }, task);
-      if (story.subject !== 'sandbox' || story.steps.length > 0 || whole === null)
+      if (story === null)
+        return whole && projectStory(histories, { includesDemo: true, includesTopic }, task);
+      // The stored steps were chosen among those of all topics, so a selection of fewer topics chooses again.
+      const isNarrowed =
+        story.steps.every(({ narration }) => narration.kind === 'moment') &&
+        !story.steps.flatMap(listDrawnTopics).every(includesTopic);
+      if (story.subject !== 'sandbox' || (story.steps.length > 0 && !isNarrowed) || whole === null)
         return selectSteps(story, (step) => isStepWithin(step, histories[0]?.first ?? Infinity, PRESENT));
       const pinned = story.notes.flatMap((note) => ('seq' in note ? note.seq : []));
-      const { steps, isPartial } = await projectStory(histories, { includesDemo: false, pinned }, task);
+      const { steps, isPartial } = await projectStory(
+        histories,
+        { includesDemo: isNarrowed, includesTopic, pinned },
+        task,
+      );
       return { ...story, steps, isPartial: isPartial || story.isPartial };
     },
     readRecording: async () => recording,

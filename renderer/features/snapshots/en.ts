@@ -171,6 +171,8 @@ export const snapshotsEn = {
     '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}',
   'export.rewound': 'The file holds the present, including everything after the position on screen.',
   'export.wholeRun': 'The file also holds the steps after the one on screen.',
+  'export.stepLimit':
+    'A replay has at most {count} steps, so it omits the oldest repeated ones. Select fewer topics to keep more of their steps.',
   'export.earlierSteps': 'The steps of earlier runs are not in this file. To export one, open it first.',
   'export.showSavedRuns': 'Show saved runs',
   'runName.demo':

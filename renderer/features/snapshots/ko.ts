@@ -132,11 +132,11 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.format': '형식',
   'export.format.fence': '로그 스냅샷',
   'export.format.html': '웹 페이지',
-  'export.format.fence.hint': 'Kafka 로그 파일과 다시 보기를 담은 ZIP입니다. Fencepost에서 엽니다.',
-  'export.format.html.hint': '다시 보기만 담습니다. 어느 브라우저에서나 오프라인으로 열립니다.',
+  'export.format.fence.hint': 'Kafka 로그 파일과 리플레이를 담은 ZIP입니다. Fencepost에서 엽니다.',
+  'export.format.html.hint': '리플레이만 담습니다. 어느 브라우저에서나 오프라인으로 열립니다.',
   'export.storyTitle': '제목',
   'export.description': '설명',
-  'export.redact': '키, 값, 헤더 가리기',
+  'export.redact': '키, 값, 헤더 마스킹',
   'export.more': '추가 옵션, 메모, 파일에 담기는 이름',
   'export.names.fence': '파일에 담기는 이름',
   'export.names.html': '페이지에 담길 수 있는 이름',
@@ -164,6 +164,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}',
   'export.rewound': '파일에는 화면에 보이는 시점 이후의 일까지 포함한 현재 상태가 담깁니다.',
   'export.wholeRun': '파일에는 화면에 보이는 단계 이후의 단계도 담깁니다.',
+  'export.stepLimit':
+    '리플레이에는 최대 {count}단계만 담기므로 반복된 단계는 오래된 것부터 빠집니다. 토픽을 적게 선택하면 그 토픽의 단계가 더 많이 담깁니다.',
   'export.earlierSteps': '이전 실행의 단계는 이 파일에 담기지 않습니다. 그 실행을 연 다음 내보내세요.',
   'export.showSavedRuns': '저장된 실행 보기',
   'runName.demo':

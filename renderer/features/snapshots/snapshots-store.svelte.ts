@@ -115,8 +115,9 @@ export class SnapshotsStore {
     return this.topics.isLoaded ? selectTopics(this.topics.value, this.ticked, place) : null;
   }
 
-  /** The run whose notes the export gets. Undefined if it has topics of both runs. */
+  /** The run whose notes the export gets. Undefined if it has the whole source, or topics of both runs. */
   get #textRun(): ExportedRun | undefined {
+    if (this.#place === undefined && this.ticked.size === this.topics.value.length) return undefined;
     const runs = new Set(this.topics.value.flatMap(({ name, run }) => (this.ticked.has(name) && run) || []));
     return runs.size > 1 ? undefined : ([...runs][0] ?? this.#place);
   }
@@ -137,10 +138,10 @@ export class SnapshotsStore {
     return parts.filter((part) => !this.isRedacted || REDACTABLE_PARTS.includes(part));
   }
 
-  /** False for a single file, and for a source that has no partitions. */
+  /** False for a single file, and for a source that has neither partitions nor events. */
   get isExportable(): boolean {
     const { view } = this.#source;
-    return view?.kind !== 'file' && view?.partitionCount !== 0;
+    return view?.kind !== 'file' && (view?.partitionCount !== 0 || this.hasHistory);
   }
 
   /** Discards the export selection and result of the previous source. */
@@ -161,9 +162,11 @@ export class SnapshotsStore {
     this.#place = place;
     this.recipeTopics = recipeTopics;
     this.isDialogOpen = true;
-    // An earlier choice would otherwise narrow the export unnoticed.
+    // Notes that could not be stored, or an earlier choice that narrows the export, must not go unnoticed.
     this.isSelectionShown =
-      this.timeRange.kind !== 'all' || this.parts.length < SNAPSHOT_ARCHIVE_PARTS.length;
+      this.draft.isUnsaved ||
+      this.timeRange.kind !== 'all' ||
+      this.parts.length < SNAPSHOT_ARCHIVE_PARTS.length;
     this.topics.clear();
     this.plan.clear();
     this.#replan();

@@ -128,7 +128,7 @@
                         : t('savedRun.space', {
                             count: savedRuns.length,
                             size: formatBytes(savedBytes),
-                            max: formatBytes(SAVED_BYTES_MAX),
+                            max: SAVED_BYTES_MAX / 1024 ** 2,
                           })}
                     </span>
                   </span>

@@ -34,7 +34,7 @@ export const sourcesEn = {
   'savedRun.replay': 'Replay that run',
   'savedRun.list': 'Saved runs',
   'savedRun.open': 'Saved run: {title}',
-  'savedRun.space': '{count, plural, one {# run} other {# runs}}, {size} of {max}',
+  'savedRun.space': '{count, plural, one {# run} other {# runs}}, {size} of {max} MiB',
   'savedRun.space.hint':
     'At the limit, the largest run is deleted first. The latest run and those with a title or a note are kept.',
   'savedRun.omitted': 'Without the logs of {topics}',
@@ -44,7 +44,7 @@ export const sourcesEn = {
   'savedRun.delete.title': 'Delete this saved run?',
   'savedRun.delete.warning':
     'Its steps and its copy of the logs are deleted permanently. The lab’s topics and your exported files are kept.',
-  'savedRun.notice': 'Not everything was saved.',
+  'savedRun.notice': 'Not everything could be kept.',
   'savedRun.notice.notSaved':
     'The last run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving it. Earlier runs are kept. Clients that were added while the disk was full may be missing.',
   'savedRun.notice.corrupt':

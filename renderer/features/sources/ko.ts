@@ -36,7 +36,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'savedRun.replay': '이전 실행 다시 보기',
   'savedRun.list': '저장된 실행',
   'savedRun.open': '저장된 실행: {title}',
-  'savedRun.space': '{count, number}개, {max} 중 {size}',
+  'savedRun.space': '{count, number}개, {max} MiB 중 {size}',
   'savedRun.space.hint':
     '한도를 넘으면 가장 큰 실행부터 삭제합니다. 가장 최근 실행과 제목이나 메모가 있는 실행은 삭제하지 않습니다.',
   'savedRun.omitted': '로그가 빠진 토픽: {topics}',

@@ -1,18 +1,18 @@
 import { type Download, expect, type Locator, type Page } from '@playwright/test';
+import { SourceMenu } from './source-menu.ts';
 
 /** Page object for the Export dialog. */
 export class ExportDialog {
   readonly root: Locator;
-  /** The list of what the export includes, and its checks. */
-  readonly preview: Locator;
+  readonly topics: Locator;
   readonly saveButton: Locator;
   readonly #page: Page;
 
   constructor(page: Page) {
     this.#page = page;
     this.root = page.getByRole('dialog', { name: /^Export: / });
-    this.preview = this.root.getByRole('region', { name: 'Included' });
-    this.saveButton = this.root.getByRole('button', { name: 'Save file' });
+    this.topics = this.root.getByRole('region', { name: 'Topics' });
+    this.saveButton = this.root.getByRole('button', { name: 'Save', exact: true });
   }
 
   async open(): Promise<void> {
@@ -20,13 +20,25 @@ export class ExportDialog {
     await expect(this.root).toBeVisible();
   }
 
-  /** Switches to the latest saved run with this title. */
-  async chooseSavedRun(title: string): Promise<void> {
-    await this.root.getByRole('button', { name: 'Export an earlier run' }).click();
-    const run = this.#page.getByRole('button', { name: title }).first();
-    const fileName = await run.getAttribute('title');
-    await run.click();
-    await expect(this.root).toHaveAccessibleName(`Export: ${fileName}`);
+  /** Opens the dialog with its notes, options, names and checks. */
+  async openExpanded(): Promise<void> {
+    await this.open();
+    await this.expand();
+  }
+
+  async expand(): Promise<void> {
+    await this.root.getByText('More options').click();
+  }
+
+  /** Opens the dialog on the saved run whose name starts with `title`. */
+  async openSavedRun(title: string): Promise<void> {
+    await new SourceMenu(this.#page).choose(new RegExp(`^${title}`));
+    await expect(this.#page.getByRole('button', { name: `Source ${title}` })).toBeVisible();
+    await this.open();
+  }
+
+  async expectTicked(topics: readonly string[]): Promise<void> {
+    await expect(this.topics.locator(':checked + span')).toHaveText(topics);
   }
 
   /** Saves the file as a browser download. */

@@ -93,6 +93,8 @@
     event.preventDefault();
     // Enter in the filter would otherwise save the topics that it hides.
     if (document.activeElement?.matches('[type="search"]')) return;
+    // The form is inert while the file is written, and would lose the focus.
+    event.submitter?.focus();
     if (exportedFile) close();
     else void save();
   }
@@ -137,7 +139,10 @@
       </KnownContent>
       <TopicList />
       {#if cursor.isPast}
-        <ErrorBlock isBar glyph="depends" title={t(source.isLive ? 'export.rewound' : 'export.wholeRun')} />
+        <b>{t(source.isLive ? 'export.rewound' : 'export.wholeRun')}</b>
+      {/if}
+      {#if plan?.stepCount === STORY_LIMITS.steps}
+        <b>{t('export.stepLimit', { count: STORY_LIMITS.steps })}</b>
       {/if}
       {#if lacksEarlierSteps}
         <p>
@@ -231,6 +236,11 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 12px;
+    accent-color: var(--accent);
+  }
+  input {
+    margin: 0 4px 0 0;
+    vertical-align: -1px;
   }
   .formats {
     display: flex;

@@ -5,9 +5,11 @@ import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { SAVED_BYTES_MAX } from '#core/lab-api/views/snapshot-views.ts';
-import { SANDBOX_DRAFT_KEY, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
+import { SANDBOX_DRAFT_KEY, STORY_LIMITS, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { describeSavedRun } from '../../../../../renderer/features/snapshots/format-run.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { buildValueBatch, TestClient } from '../../../../support/broker/broker-harness.ts';
 import { startProgramLab } from '../../../../support/lab/external-programs.ts';
 import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
@@ -138,4 +140,42 @@ test('lists the same runs after their cache is corrupted', async () => {
   fs.writeFileSync(`${driver.sim.lab.directory}/fencepost-runs.json`, '{"summaries":{"a":1}}');
   await driver.relaunch();
   expect(await list(driver)).toEqual(before);
+});
+
+test('saves the visit of a program that sends no client.id', async () => {
+  const driver = await start();
+  const { lab } = driver.sim;
+  await driver.sim.settle(lab.createTopic('orders', 1));
+  const client = new TestClient(
+    await driver.sim.settle(lab.platform.network.connect('127.0.0.1', lab.cluster.port)),
+    '',
+  );
+  const topicData = [{ name: 'orders', partitionData: [{ index: 0, records: buildValueBatch(['v']) }] }];
+  await driver.sim.settle(
+    client.request(Produce, 7, { transactionalId: null, acks: 1, timeoutMs: 1_000, topicData }),
+  );
+  await driver.relaunch();
+  expect((await list(driver)).runs).toHaveLength(1);
+});
+
+test('saves and exports a run of which no log fits', async () => {
+  const driver = await start();
+  const saved = await driver.open((await visit(driver, 'load', 34)).path);
+  expect((await driver.read(await driver.open(await driver.export(saved)))).steps).not.toEqual([]);
+});
+
+test('exports every step of one topic from a saved run that has too many steps', async () => {
+  const { driver, launch } = await startProgramLab();
+  const readSteps = async (source = {}) =>
+    (await driver.read(await driver.open(await driver.export({ ...source, topics: ['pay'] })))).steps.map(
+      ({ en }) => en.headline,
+    );
+  for (const _ of [1, 2]) await launch().openTransaction();
+  const before = await readSteps();
+  const busy = await driver.user.startProducer();
+  for (let count = 0; count < 110; count++) await driver.user.killAndRestart(busy);
+  await driver.relaunch();
+  const saved = await driver.open((await list(driver)).lastVisit?.path ?? '');
+  expect((await driver.read(saved)).steps).toHaveLength(STORY_LIMITS.steps);
+  expect(await readSteps(saved)).toEqual(expect.arrayContaining(before));
 });
