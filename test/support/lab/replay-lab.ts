@@ -96,9 +96,9 @@ export class ReplayLab {
     await this.calls['snapshots.export']({
       ...EVERYTHING,
       source,
-      ...(subject && { story: { ...NO_TEXT, subject } }),
       path: toNativePath(path),
       ...input,
+      ...(subject && { story: { ...NO_TEXT, subject, ...input.story } }),
     });
     return path;
   }

@@ -181,5 +181,5 @@ test('exports a topic that is named like a Windows device, in both formats and a
   const lanes = await driver.calls['lanes.list']({ ...source, topics: ['aux.events'], recordsMax: 1 });
   expect(lanes.value).toMatchObject([lane]);
   await driver.relaunch();
-  expect(await driver.sim.lab.savedRuns?.list()).toMatchObject({ files: [{}], problems: [] });
+  expect(await driver.sim.lab.savedRuns?.list()).toMatchObject({ runs: [{}], notices: [] });
 });

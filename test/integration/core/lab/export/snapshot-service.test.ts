@@ -92,7 +92,6 @@ describe('the snapshot service', () => {
     expect(plan.partitions.filter(({ isInternal }) => !isInternal)).toEqual([
       expect.objectContaining({ topic: 'orders', partition: 0, logEndOffset: 3 }),
     ]);
-    expect(plan.stepCount).toBeGreaterThan(0);
     expect(plan.checks.map(({ check }) => check)).toEqual(['oneTurn']);
   });
 

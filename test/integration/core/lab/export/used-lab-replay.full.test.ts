@@ -81,11 +81,12 @@ test('keeps the faults that precede the retained events, also when the snapshot 
   while (driver.sim.lab.history.first <= seq) await driver.user.commitRoutinely(successor, 50);
   const expected = [...EARLY_FAULTS, ...listKill('B'), ...listFencing('B', successor)];
   const copy = await driver.open(await driver.export({ topics: [USED_TOPIC], redact: true }));
-  for (const replay of [
-    await driver.read(),
-    await exportAllWays(driver, { run: 'sandbox' }),
-    await driver.read(await driver.open(await driver.export(copy))),
-  ]) {
+  for (const [replay, summaries] of [
+    [await driver.read(), 3],
+    [await exportAllWays(driver, { run: 'sandbox' }), 3],
+    // Without the external application's steps, B's first write directly follows a period that is no longer recorded.
+    [await driver.read(await driver.open(await driver.export(copy))), 4],
+  ] as const) {
     expect(listFaults(replay)).toEqual(expected);
     expect(replay.steps.map(({ en }) => en.headline).join()).not.toMatch(/ {2}|unknown/);
     expectStatesOfTheirTime(replay);
@@ -95,7 +96,7 @@ test('keeps the faults that precede the retained events, also when the snapshot 
       rejectedWrites: [{ processId: 'A', fencing: { by: 'B' } }],
     });
     expect(replay.steps.filter(({ en }) => en.headline === 'The writes to payments continued.')).toHaveLength(
-      3,
+      summaries,
     );
   }
   const readRange = async (range: object) =>
