@@ -1,4 +1,4 @@
-/** The files of the saved runs. Their names and topics are cached, so that a launch reads only the files that are new or changed. */
+/** The files of the saved runs. Their names and topics are cached, so that a launch reads only the files that were changed or added by hand. */
 import * as v from 'valibot';
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
@@ -40,6 +40,7 @@ const SUMMARY = v.object({
 /** The schema of `SavedRunView`. */
 export const SAVED_RUN = v.object({ ...SUMMARY.entries, path: v.string(), sizeBytes: v.number() });
 
+type Contents = Awaited<ReturnType<typeof describeArchive>>;
 type Summary = Omit<SavedRunView, 'path' | 'sizeBytes'>;
 
 /** Returns the first distinct names, and the number of the others. */
@@ -53,6 +54,7 @@ export class RunFiles {
   /** The real paths of the clusters' directories, by which an opened log snapshot is identified. New runs go into the first. */
   readonly directories: readonly string[];
   readonly #lab: LabContext & SnapshotServiceContext;
+  readonly #cache: StateStore;
   readonly #codecs: ArchiveCodecs;
   readonly #onCorrupt: (run: SavedRunView) => void;
 
@@ -64,6 +66,7 @@ export class RunFiles {
     onCorrupt: (run: SavedRunView) => void,
   ) {
     this.#lab = lab;
+    this.#cache = new StateStore(lab.platform.disk, lab.directory, CACHE_FILE);
     this.#codecs = codecs;
     this.#onCorrupt = onCorrupt;
     this.directories = [
@@ -73,18 +76,17 @@ export class RunFiles {
 
   /** Returns the runs, latest first. A title that the user has since given to an opened run replaces its own. */
   async list(signal?: AbortSignal): Promise<readonly SavedRunView[]> {
-    const { platform, directory, state } = this.#lab;
-    const cache = new StateStore(platform.disk, directory, CACHE_FILE);
-    const cached = cache.read(CACHE_KEY, v.record(v.string(), SUMMARY)) ?? {};
+    const { platform, state } = this.#lab;
+    const cached = this.#readCache();
     const summaries: Record<string, Summary> = {};
     const drafts = listDrafts(state);
     const task = new Task({ clock: platform.clock, signal });
     const runs: SavedRunView[] = [];
-    for (const { name, path, sizeBytes, modifiedMs } of this.listFiles()) {
-      const key = `${name} ${sizeBytes} ${modifiedMs}`;
+    for (const { key, path, sizeBytes, modifiedMs } of this.listFiles()) {
       const known = cached[key];
       // A file that could not be read is tried again, because a virus scanner may only have locked it.
-      const summary = known?.isCorrupt === false ? known : await this.#summarize(path, modifiedMs, task);
+      const summary =
+        known?.isCorrupt === false ? known : summarize(await this.#read(path, task), modifiedMs);
       summaries[key] = summary;
       const run = { ...summary, path, sizeBytes };
       if (summary.isCorrupt && known === undefined) this.#onCorrupt(run);
@@ -95,7 +97,7 @@ export class RunFiles {
           : run,
       );
     }
-    if (JSON.stringify(summaries) !== JSON.stringify(cached)) cache.tryWrite(CACHE_KEY, summaries);
+    if (JSON.stringify(summaries) !== JSON.stringify(cached)) this.#cache.tryWrite(CACHE_KEY, summaries);
     return runs.sort((a, b) => b.savedAtMs - a.savedAtMs);
   }
 
@@ -109,7 +111,15 @@ export class RunFiles {
           const [, kind, number] = RUN_FILE.exec(name) ?? [];
           const stat = kind && ignoreDiskError(() => disk.stat(path));
           return stat
-            ? { name, path, kind, number: Number(number), sizeBytes: stat.size, modifiedMs: stat.modifiedMs }
+            ? {
+                name,
+                path,
+                key: `${name} ${stat.size} ${stat.modifiedMs}`,
+                kind,
+                number: Number(number),
+                sizeBytes: stat.size,
+                modifiedMs: stat.modifiedMs,
+              }
             : [];
         }),
       )
@@ -120,6 +130,17 @@ export class RunFiles {
   choosePath(kind: 'run' | 'demo' | 'copy'): string {
     const latest = this.listFiles().find((file) => file.kind === kind);
     return `${this.directories[0]}/fencepost-${kind}-${(latest?.number ?? 0) + 1}.fence`;
+  }
+
+  /** Writes a run atomically. @throws The disk's error. */
+  write(path: string, bytes: Buffer, contents: Contents): void {
+    this.#lab.platform.disk.replace(path, bytes);
+    const file = this.listFiles().find((each) => each.path === path);
+    if (file)
+      this.#cache.tryWrite(CACHE_KEY, {
+        ...this.#readCache(),
+        [file.key]: summarize(contents, file.modifiedMs),
+      });
   }
 
   /** Closes and deletes a run. @throws The disk's error. */
@@ -147,8 +168,13 @@ export class RunFiles {
     });
   }
 
-  async #summarize(path: string, modifiedMs: number, task: Task): Promise<Summary> {
-    const read = await describeArchive({
+  #readCache(): Readonly<Record<string, Summary>> {
+    return this.#cache.read(CACHE_KEY, v.record(v.string(), SUMMARY)) ?? {};
+  }
+
+  /** Returns undefined for a corrupt or unreadable file. */
+  #read(path: string, task: Task): Promise<Contents | undefined> {
+    return describeArchive({
       disk: this.#lab.platform.disk,
       codecs: this.#codecs,
       path,
@@ -157,20 +183,23 @@ export class RunFiles {
       if (error instanceof InvalidSnapshotError || isDiskError(error)) return undefined;
       throw error;
     });
-    const story = read?.story ?? null;
-    const { partitions = [], checks = [], createdAtMs = modifiedMs } = read?.manifest ?? {};
-    return {
-      name: nameRun(story),
-      savedAtMs: createdAtMs,
-      topics: toNameSample([
-        ...(story?.steps.flatMap(listDrawnTopics) ?? []),
-        ...partitions.flatMap(({ topic, isInternal }) => (isInternal ? [] : topic)),
-      ]),
-      omittedLogs: toNameSample(
-        checks.flatMap(({ check, params }) => (check === 'logOmitted' ? String(params['topic']) : [])),
-      ),
-      hasText: story !== null && hasText(story),
-      isCorrupt: read === undefined,
-    };
   }
+}
+
+function summarize(read: Contents | undefined, modifiedMs: number): Summary {
+  const story = read?.story ?? null;
+  const { partitions = [], checks = [], createdAtMs = modifiedMs } = read?.manifest ?? {};
+  return {
+    name: nameRun(story),
+    savedAtMs: createdAtMs,
+    topics: toNameSample([
+      ...(story?.steps.flatMap(listDrawnTopics) ?? []),
+      ...partitions.flatMap(({ topic, isInternal }) => (isInternal ? [] : topic)),
+    ]),
+    omittedLogs: toNameSample(
+      checks.flatMap(({ check, params }) => (check === 'logOmitted' ? String(params['topic']) : [])),
+    ),
+    hasText: story !== null && hasText(story),
+    isCorrupt: read === undefined,
+  };
 }

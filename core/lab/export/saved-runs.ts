@@ -266,8 +266,8 @@ export class SavedRuns {
         originMs: demo?.startedAtMs,
         story: readRunText(lab, demo),
         scenario: null,
+        onWritten: (written) => this.files.write(target, disk.readFile(path), written),
       });
-      disk.replace(target, disk.readFile(path));
     } finally {
       await disk.removeAsync(folder);
     }

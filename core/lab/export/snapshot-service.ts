@@ -29,7 +29,7 @@ import {
 import { extractLogs, nameArchiveIn } from '#core/snapshot/archive/extract-logs.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { selectStory } from '#core/snapshot/archive/stored-story.ts';
-import { findRange, selectHistory } from '#core/snapshot/archive/write-archive.ts';
+import { findRange, selectHistory, type WrittenArchive } from '#core/snapshot/archive/write-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { writeZip } from '#core/snapshot/save/write-file.ts';
@@ -90,6 +90,8 @@ interface ExportOptions extends ExportedSource {
   readonly format?: ExportFormat | undefined;
   /** Topics whose steps are exported without their logs. */
   readonly omittedLogs?: readonly string[];
+  /** Receives the contents of a log snapshot once it is verified. */
+  readonly onWritten?: (written: WrittenArchive) => void;
   readonly redact?: boolean | undefined;
   readonly story?: AuthoredStory | undefined;
   /** Shown at the top of a replay page. It is not redacted. */
@@ -253,6 +255,7 @@ export class SnapshotService {
           writtenBy,
         },
       );
+      options.onWritten?.(written);
       return [
         ...written.manifest.checks,
         { check: 'checksumsAgree', outcome: 'good', params: { files: written.files } },

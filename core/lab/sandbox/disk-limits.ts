@@ -21,7 +21,7 @@ export const SAVED_LOG_BYTES_MAX = 32 * MIB;
 /** Limits the logs that a visit did not change, so that one old load test does not fill every later run. */
 const UNCHANGED_LOG_BYTES_MAX = 4 * MIB;
 /** Counted for each partition besides its size, because even an empty one has several files to write. */
-const PARTITION_BYTES = 16 * 1024;
+const PARTITION_BYTES = 32 * 1024;
 
 /**
  * Returns the topics whose logs do not fit into the sandbox's saved run, which are the largest. Their steps are still saved.

@@ -81,6 +81,7 @@ export interface WrittenArchive {
   readonly sizeBytes: number;
   readonly files: number;
   readonly manifest: SnapshotManifest;
+  readonly story: Story | null;
 }
 
 /**
@@ -94,14 +95,14 @@ export async function writeArchive(
   contents: ArchiveContents,
 ): Promise<WrittenArchive> {
   return writeAtomically(target.disk, target.path, 'fence', async (file) => {
-    const manifest = await new ArchiveWriter(target, await ZipWriter.create(file, target.codecs)).write(
+    const written = await new ArchiveWriter(target, await ZipWriter.create(file, target.codecs)).write(
       contents,
     );
     const steps = [file.sync(), verifyArchive({ ...target, path: file.path })] as const;
     // Wait for both the sync and the verification before throwing, because a failure removes the file that they use.
     await Promise.allSettled(steps);
     const [, files] = await Promise.all(steps);
-    return { sizeBytes: file.size(), files, manifest };
+    return { sizeBytes: file.size(), files, ...written };
   });
 }
 
@@ -118,7 +119,7 @@ class ArchiveWriter {
     this.#nowMs = target.clock.nowMs();
   }
 
-  async write(contents: ArchiveContents): Promise<SnapshotManifest> {
+  async write(contents: ArchiveContents): Promise<Pick<WrittenArchive, 'manifest' | 'story'>> {
     if (hasPart(contents.selection, 'logs')) await this.#writeLogs(contents.snapshot);
     const { checks: historyChecks, range, ...history } = await this.#writeHistory(contents);
     const story = contents.story && selectStory(contents.story, contents, range);
@@ -165,7 +166,7 @@ class ArchiveWriter {
     ]);
     await this.#addText(ARCHIVE_FILES.checksums, [...this.#checksumLines]);
     await this.#zip.finish();
-    return manifest;
+    return { manifest, story: story ?? null };
   }
 
   async #writeLogs(snapshot: LogSnapshot): Promise<void> {

@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { SAVED_LOG_BYTES_MAX } from '#core/lab/sandbox/disk-limits.ts';
@@ -130,10 +130,7 @@ test.each(['a full disk', 'its deadline'])(
     const { lab } = driver.sim;
     const earlier = fs.readFileSync(await getSavedPath(driver));
     await driver.sim.settle(lab.stop());
-    if (cause === 'a full disk')
-      vi.spyOn(lab.platform.disk, 'replace').mockImplementationOnce(() => {
-        throw Object.assign(new Error('full'), { code: 'ENOSPC', syscall: 'write' });
-      });
+    if (cause === 'a full disk') failSavingRuns(lab.platform.disk);
     await lab.savedRuns?.save(cause === 'its deadline' ? AbortSignal.abort() : undefined);
     await driver.relaunch();
     expect((await describeSaved(driver)).notices).toEqual([{ kind: 'notSaved' }]);
