@@ -77,6 +77,7 @@ import type { FaultChoicesView, FaultsView } from './views/fault-views.ts';
 import type { GroupView, PartitionLagView } from './views/group-views.ts';
 import type {
   AboutView,
+  DiskUsageView,
   LabView,
   LaneView,
   ProcessView,
@@ -183,6 +184,8 @@ export const labContract = {
   'recent.clear': command(noInput).returns<null>(),
 
   'lab.describe': query(noInput).returns<LabView>(),
+  /** Measures the lab's files. Returns null on a remote cluster. */
+  'lab.diskUsage': query(noInput).returns<DiskUsageView | null>(),
   'lab.ownership': query(object(sourceRef)).returns<OwnershipView>(),
   /**
    * Deletes all of the lab's data, including the user's; on a remote cluster, only what the lab created. The caller must have

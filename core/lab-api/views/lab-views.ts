@@ -123,6 +123,15 @@ export type LabView = {
   readonly launchSourceId: string | null;
 };
 
+/** The sizes of the lab's files. */
+export type DiskUsageView = {
+  /** All files in the running brokers' directory, including the saved runs. */
+  readonly totalBytes: number;
+  readonly savedRunBytes: number;
+  /** The directory of the other broker count, which a reset keeps. */
+  readonly otherClusterBytes: number;
+};
+
 /** The brokers and the time of a source at one position. */
 export type SourceStateView = Pick<LabView, 'brokers'> & {
   /** Null if the source has only logs. */

@@ -6,6 +6,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { CAPABILITIES, type LabView, type SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
 import type { Lab } from '../lab.ts';
+import { measureDiskUsage } from '../sandbox/disk-usage.ts';
 import { startAfresh } from '../sandbox/start-afresh.ts';
 import { type BrokerControl, requireCapability } from '../sources/cluster.ts';
 import { listConnections } from './connection-calls.ts';
@@ -33,6 +34,7 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
     'broker.pause': ({ nodeId }) => requireControl().pause(nodeId),
     'broker.resume': ({ nodeId }) => requireControl().resume(nodeId),
     'lab.describe': () => toLabView(lab),
+    'lab.diskUsage': () => measureDiskUsage(lab),
     'lab.reset': (options) => lab.resets.enqueue(() => lab.reset(options)),
     'lab.startAfresh': ({ confirmed }) => lab.resets.enqueue(() => startAfresh(lab, confirmed)),
     'lab.setBrokerCount': ({ brokerCount, discardsRun }) => {

@@ -8,6 +8,7 @@
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  import DiskUsage from './DiskUsage.svelte';
   import LanguageControl from './LanguageControl.svelte';
   import SettingRow from './SettingRow.svelte';
 
@@ -53,6 +54,7 @@
       </SettingRow>
       <SettingRow name={t('reset.action')} help={t('settings.reset.help')}>
         <Button kind="danger" onclick={() => (panels.isResetOpen = true)}>{t('reset.action')}</Button>
+        <DiskUsage />
       </SettingRow>
     </Panel>
     <Panel title={t('settings.help')}>

@@ -49,6 +49,11 @@ export const settingsEn = {
   'brokerCount.confirm': 'Restart',
   'brokerCount.failed': 'The lab could not start with {count, plural, one {# broker} other {# brokers}}.',
 
+  'diskUsage.measuring': 'Measuring the lab’s size on disk…',
+  'diskUsage.total': 'The lab uses {size} on disk.',
+  'diskUsage.savedRuns': 'That includes {size} of saved runs.',
+  'diskUsage.otherCluster': 'The data for the other broker count uses another {size}, and is kept.',
+
   'reset.action': 'Reset lab',
   'reset.title': 'Reset the lab?',
   'reset.warning': 'Resetting stops everything that runs in the lab and permanently deletes:',

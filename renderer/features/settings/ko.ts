@@ -51,6 +51,11 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'brokerCount.confirm': '다시 시작',
   'brokerCount.failed': '브로커 {count}대로 실습을 시작하지 못했습니다.',
 
+  'diskUsage.measuring': '디스크 사용량 계산 중…',
+  'diskUsage.total': '실습 환경의 디스크 사용량은 {size}입니다.',
+  'diskUsage.savedRuns': '이 중 저장된 실행은 {size}입니다.',
+  'diskUsage.otherCluster': '다른 브로커 수로 만든 데이터({size})는 별도이며 삭제하지 않습니다.',
+
   'reset.action': '실습 초기화',
   'reset.title': '실습을 초기화할까요?',
   'reset.warning': '실행 중인 작업을 모두 멈추고 다음 항목을 영구 삭제합니다.',

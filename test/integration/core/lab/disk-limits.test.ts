@@ -1,5 +1,7 @@
+import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
+import { measureDiskUsage } from '#core/lab/sandbox/disk-usage.ts';
 import { readLogConfigs } from '#core/lab/sandbox/log-cleanup.ts';
 import { createSandboxTopic } from '#core/lab/sandbox/sandbox-topics.ts';
 import { SMALL_INTERNAL_TOPICS } from '../../../support/broker/replay-harness.ts';
@@ -45,4 +47,21 @@ test("offers a new topic no retention time, and keeps Kafka's default in a lesso
   const { source } = await sim.runLesson('log-cleanup');
   const { lab } = await sim.lab.getSource({ source });
   expect(lab?.cluster.control?.resolveTopicConfigs({})['retention.ms']).toBe(String(7 * DAY_MS));
+});
+
+test('measures every replica, the saved runs and the data of the other broker count', async () => {
+  const sim = await SimLab.start();
+  for (const brokerCount of [1, 3] as const) {
+    await sim.relaunch(brokerCount);
+    await sim.settle(createSandboxTopic(sim.lab, 'orders', 1));
+    await sim.settle(
+      sim.lab.writeSeedRecords('orders', [{ partition: 0, key: 'k', value: 'v'.repeat(MIB / 2) }]),
+    );
+  }
+  fs.writeFileSync(`${sim.lab.cluster.logs.path}/fencepost-run-1.fence`, Buffer.alloc(MIB));
+  expect(await sim.settle(measureDiskUsage(sim.lab))).toEqual({
+    totalBytes: expect.closeTo(2.5 * MIB, -5),
+    savedRunBytes: MIB,
+    otherClusterBytes: expect.closeTo(MIB / 2, -5),
+  });
 });
