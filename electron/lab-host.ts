@@ -7,6 +7,7 @@ import {
   type MessagePortMain,
   type WebContents,
 } from 'electron';
+import { formatTruncation } from '#core/host/format-truncation.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import {
   getChosenDataDirectory,
@@ -53,6 +54,9 @@ export class LabHost {
 
   private constructor(running: RunningLab) {
     this.#running = running;
+    const { truncations, cluster } = running.lab;
+    for (const { data, nodeId } of truncations)
+      process.stderr.write(`fencepost: warning: ${formatTruncation(data, cluster.logs.path, nodeId)}\n`);
     app.on('before-quit', (event) => {
       if (this.#isStopped) return;
       event.preventDefault();

@@ -5,6 +5,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { formatCommandLine } from '#core/host/command-line.ts';
 import { getRendererDirectory } from '#core/host/entries.ts';
+import { formatTruncation } from '#core/host/format-truncation.ts';
 import type { LabArguments } from '#core/host/lab-options.ts';
 import { type LoopbackHost, openLoopbackHost } from '#core/host/loopback-host.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
@@ -62,6 +63,8 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
 /** Prints the lab's warnings and addresses, and opens the browser. */
 function announce(lab: Lab, host: LoopbackHost, args: LabArguments): void {
   warnIfTemporary(lab);
+  for (const { data, nodeId } of lab.truncations)
+    printError('lab', `warning: ${formatTruncation(data, lab.cluster.logs.path, nodeId)}`);
   if (lab.portFallback !== null) printError('lab', `warning: ${lab.portFallback.text}`);
   if (lab.brokerFallback !== null)
     printError(

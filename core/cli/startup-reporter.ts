@@ -1,20 +1,11 @@
-import path from 'node:path';
-import { getBrokerDirectory } from '#core/base/broker-directory.ts';
 import type { Cancel } from '#core/base/clock.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import { formatTruncation } from '#core/host/format-truncation.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-
-/** Formats a log truncation as one line. */
-export function formatTruncation(event: EventPayload<'log.recovered'>, directory: string): string {
-  const { truncatedBytes, logEndOffset, reason } = event;
-  return escapeUnprintable(
-    `${path.join(directory, partitionName(event))} was truncated by ${truncatedBytes} bytes: ${reason}; the log end offset is ${logEndOffset}`,
-  );
-}
 
 /** Formats the progress of log recovery as one line. */
 export function formatRecoveryProgress(recovering: EventPayload<'log.recovering'>): string {
@@ -55,13 +46,7 @@ export class StartupReporter {
           show(formatRecoveryProgress(data));
           return;
         case 'log.recovered':
-          if (data.truncatedBytes > 0)
-            print(
-              formatTruncation(
-                data,
-                nodeId === undefined ? directory : getBrokerDirectory(directory, nodeId),
-              ),
-            );
+          if (data.truncatedBytes > 0) print(formatTruncation(data, directory, nodeId));
           return;
         case 'coordinator.loadFailed':
           print(formatLoadFailure(data));

@@ -685,6 +685,7 @@ const DIRECT_EVENTS = {
     { startedAtMs: time },
     'The lab was reset, or replaced by one with another number of brokers.',
   ),
+  'lab.dataRemoved': event({}, 'The list of data that retention, log recovery or expiry removed has grown.'),
   'remote.changed': event(
     {},
     'A remote cluster was connected, selected, deselected or disconnected, or writing was enabled or disabled.',

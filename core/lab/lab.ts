@@ -3,7 +3,7 @@ import { createExternalProcessId } from '#core/base/external-process.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
-import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
+import { type AnyEvent, EventBus, type LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
 import { RecordingLimiter } from '#core/events/recording-limiter.ts';
@@ -53,6 +53,7 @@ import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab
 import type { SearchService } from './runs/verify/search-service.ts';
 import { createFaultInjector } from './sandbox/create-fault-injector.ts';
 import { BROKER_DISK_LIMITS, NO_AGE_LIMIT } from './sandbox/disk-limits.ts';
+import { Removals } from './sandbox/removals.ts';
 import { Stepper } from './sandbox/stepper.ts';
 import { Workspaces } from './sandbox/workspaces.ts';
 import { type Cluster, createTopicResolver } from './sources/cluster.ts';
@@ -165,6 +166,7 @@ export class Lab implements LabContext {
   /** The user's faults. They apply to sandbox and external clients only. */
   readonly faults: FaultInjector;
   readonly stepper: Stepper = new Stepper(this);
+  readonly removals: Removals = new Removals(this);
   readonly snapshots: SnapshotService | undefined;
   readonly searches: LabOptions['searches'];
   readonly history: History;
@@ -203,6 +205,8 @@ export class Lab implements LabContext {
   /** Set by the host if a default port was unavailable. */
   portFallback: LabView['portFallback'] = null;
   recipes: readonly StoryRecipe[] = [];
+  /** The logs that recovery truncated while the lab started, for the host's warnings. */
+  truncations: readonly LabEvent<'log.recovered'>[] = [];
   /** Set if `keepsSandbox` is. The host saves the run once the lab has stopped. */
   savedRuns: SavedRuns | undefined;
   /** Orders the resets of all windows, because one saves files that another would delete. */
@@ -242,8 +246,10 @@ export class Lab implements LabContext {
     const journal = new Journal(bus, {
       accepts: (event) => isUserVisibleEvent(event) && !frames.isIdleEvent(event),
     });
-    const unsubscribe = bus.subscribe(({ type, data }) => {
-      if (type === 'log.recovering') options.onRecovering?.(data);
+    const truncations: LabEvent<'log.recovered'>[] = [];
+    const unsubscribe = bus.subscribe((event) => {
+      if (event.type === 'log.recovering') options.onRecovering?.(event.data);
+      if (event.type === 'log.recovered' && event.data.truncatedBytes > 0) truncations.push(event);
     });
     const cluster = await EmbeddedCluster.start({
       platform,
@@ -262,9 +268,14 @@ export class Lab implements LabContext {
       .finally(unsubscribe);
     const lab = new Lab(options, { bus, journal, frames, cluster });
     lab.scope.add(release);
+    lab.truncations = truncations;
     if (options.findSocketOwners) lab.scope.add(identifyClients(lab, options.findSocketOwners));
     try {
       await lab.workspaces.clear('demo');
+      for (const event of truncations) lab.removals.handle(event);
+      // The clusters of lessons and trials have no sandbox.
+      if (options.keepsSandbox || options.restart)
+        lab.#recording.add(bus.subscribe((event) => lab.removals.handle(event)));
       for (const settings of copy?.clients ?? []) lab.processes.addStopped(settings);
       if (options.keepsSandbox && options.snapshotPlatform) {
         // A copy's own directory is temporary, so its runs are saved in the user's.
@@ -419,6 +430,11 @@ export class Lab implements LabContext {
     return this.#excerptKeeper.excerpts;
   }
 
+  /** The directory of the other broker count, which need not exist. */
+  get siblingDirectory(): string {
+    return getClusterDirectory(this.platform.disk, this.directory, this.brokerCount === 1 ? 3 : 1);
+  }
+
   get isStopped(): boolean {
     return this.#stopped !== undefined;
   }
@@ -474,7 +490,9 @@ export class Lab implements LabContext {
     await this.processes.clear('sandbox');
     this.stepper.stop('dropped');
     this.#diskReserve?.release();
-    await this.#empty(beforeDeletion).finally(() => this.#diskReserve?.restore());
+    await this.removals
+      .ignoreDuring(() => this.#empty(beforeDeletion))
+      .finally(() => this.#diskReserve?.restore());
   }
 
   async #empty(beforeDeletion: () => void): Promise<void> {
@@ -489,6 +507,7 @@ export class Lab implements LabContext {
     this.stateReporter.flush();
     for (const store of [this.journal, this.#idleJournal, this.frames, this.history, this.#excerptKeeper])
       store.clear();
+    this.removals.clear();
     this.processes.recordNumbers.clear();
     this.recipes = [];
     this.launchTarget = null;

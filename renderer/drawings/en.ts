@@ -37,6 +37,7 @@ export const drawingsEn = {
   'lane.notAssigned': 'not assigned',
   'lane.noCommit': 'no committed offset',
   'lane.committed': 'committed offset {offset}',
+  'lane.beyondEnd': 'beyond the end of the log',
   'lane.lag': 'lag {lag}',
   'lane.fromProducer': 'from {writer}',
   'lane.bytesOnDisk': '{size} on disk',

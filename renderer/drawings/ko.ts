@@ -39,6 +39,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'lane.notAssigned': '미할당',
   'lane.noCommit': '커밋된 오프셋 없음',
   'lane.committed': '커밋된 오프셋 {offset}',
+  'lane.beyondEnd': '로그 끝을 벗어남',
   'lane.lag': '랙 {lag}',
   'lane.fromProducer': '{writer}에서 보냄',
   'lane.bytesOnDisk': '{size} 저장됨',

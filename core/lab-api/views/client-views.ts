@@ -74,7 +74,7 @@ export type PartitionProgress = {
   readonly position: number | null;
   /** The group's offset; null before its first commit. */
   readonly committedOffset: number | null;
-  /** The high watermark minus `committedOffset`; null before the first commit. */
+  /** The high watermark minus `committedOffset`; null before the first commit, and if it would be negative. */
   readonly lag: number | null;
   /** The last stable offset, if it is blocking the consumer. */
   readonly blockingLso: number | null;
@@ -100,7 +100,7 @@ export type ConsumptionView = {
   readonly hasJoined: boolean;
   /** Empty if the input topic does not exist. */
   readonly partitions: readonly PartitionProgress[];
-  /** The sum of the partitions' lags; null if none has a committed offset. */
+  /** The sum of the partitions' lags; null if none has one. */
   readonly lag: number | null;
   readonly receivedCount: number;
   /** The latest records, oldest first. `isRedelivered` marks one that this process had received before. */

@@ -109,6 +109,8 @@ export type LabView = {
   readonly snapshotCopy: SnapshotCopyView | null;
   /** False for a temporary lab and a remote cluster. */
   readonly savesRuns: boolean;
+  /** The removals since the lab started or was emptied. Empty on a remote cluster. */
+  readonly removals: readonly RemovalView[];
   readonly corruptSettings: CorruptSettingsView | null;
   /** Set while the broker cannot write to a `directory`. `reason` includes a remedy. */
   readonly storageFailure: { readonly directory: string; readonly reason: Message } | null;
@@ -121,6 +123,17 @@ export type LabView = {
   readonly exposedAddresses: readonly string[];
   /** The ID of the log source passed on the command line, which a new window shows first. Null if none. */
   readonly launchSourceId: string | null;
+};
+
+/** Data of the sandbox that a broker removed. */
+export type RemovalView = {
+  readonly id: string;
+  /** `recovery` truncated a partition's log, and `size` and `time` are its retention limits. `offsets` are a group's committed offsets. */
+  readonly kind: 'recovery' | 'size' | 'time' | 'transactionalId' | 'offsets';
+  /** The partition, the transactional ID or the group. */
+  readonly name: string;
+  /** Set if only the replica of one of several brokers is affected. */
+  readonly nodeId: number | null;
 };
 
 /** The sizes of the lab's files. */

@@ -119,6 +119,7 @@ function toLabView(lab: Lab): LabView {
     savesRuns: lab.savedRuns !== undefined,
     snapshotCopy: lab.copy?.view ?? null,
     storageFailure: control?.storageFailure() ?? null,
+    removals: lab.removals.list(),
     corruptSettings: lab.state.corruption,
     windowSettings,
     kafkaVersion: KAFKA_VERSION,

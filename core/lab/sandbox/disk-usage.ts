@@ -3,17 +3,15 @@ import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { Task } from '#core/base/task.ts';
 import type { DiskUsageView } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
-import { getClusterDirectory } from '../sources/embedded/cluster-directories.ts';
 
 /** Implements `lab.diskUsage`. Yields to the event loop, because each partition has several files. */
 export async function measureDiskUsage(lab: Lab): Promise<DiskUsageView | null> {
   if (lab.cluster.files === undefined) return null;
   const { disk, clock } = lab.platform;
   const task = new Task({ clock });
-  const other = getClusterDirectory(disk, lab.directory, lab.brokerCount === 1 ? 3 : 1);
   return {
     ...(await measureDirectory(disk, lab.cluster.logs.path, task)),
-    otherClusterBytes: lab.copy ? 0 : (await measureDirectory(disk, other, task)).totalBytes,
+    otherClusterBytes: lab.copy ? 0 : (await measureDirectory(disk, lab.siblingDirectory, task)).totalBytes,
   };
 }
 

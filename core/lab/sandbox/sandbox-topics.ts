@@ -83,7 +83,7 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
   const isStepping = writers.some(({ id }) => isStepped(lab.history, id, PRESENT));
   await Promise.all(writers.map((process) => lab.processes.remove(process)));
   if (isStepping) lab.stepper.stop('dropped');
-  await abortTransactions(lab, topic, writers);
+  await lab.removals.ignoreDuring(() => abortTransactions(lab, topic, writers));
   if (lab.cluster.metadata.topic(topic) !== undefined) await lab.cluster.admin.deleteTopics([topic]);
 }
 

@@ -94,7 +94,8 @@ export function listLaneMembers(
     if (offsets === undefined || own.some((member) => member.groupId === groupId)) return [];
     const owner = findOwner(group, log);
     const unobserved = { role: null, isolation: null, position: null, blockingLso: null, delivered: [] };
-    const { committedOffset, lag } = offsets;
+    const { committedOffset } = offsets;
+    const lag = findLag(offsets);
     const { externalClients } = history;
     const card = owner && externalClients.findCard(externalClients.findMember(owner, at), at);
     const name = toProcessLabel(card ?? null) || groupId;
@@ -103,6 +104,12 @@ export function listLaneMembers(
     ];
   });
   return [...own, ...others].slice(0, LANE_MEMBERS_MAX);
+}
+
+/** A truncation can leave the committed offset beyond the end of the log. */
+function findLag(offsets: GroupPartitionView | undefined): number | null {
+  const lag = offsets?.lag ?? -1;
+  return lag < 0 ? null : lag;
 }
 
 function toProgress(
@@ -122,7 +129,7 @@ function toProgress(
     isAssigned: assigned !== undefined,
     position,
     committedOffset: offsets?.committedOffset ?? null,
-    lag: offsets?.lag ?? null,
+    lag: findLag(offsets),
     blockingLso: isBlocked ? position : null,
   };
 }

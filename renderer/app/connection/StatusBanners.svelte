@@ -1,9 +1,10 @@
 <script lang="ts">
-  import CopyBanner from '../../features/sandbox/copy/CopyBanner.svelte';
   /**
    * Status banners: a lost connection, a failed refresh, an unfinished cleanup, an uncaught error, an unwritable disk, a fallback at
-   * start-up, corrupt settings or work that was not saved.
+   * start-up, removed data, corrupt settings or work that was not saved.
    */
+  import CopyBanner from '../../features/sandbox/copy/CopyBanner.svelte';
+  import RemovalBanner from '../../features/sandbox/RemovalBanner.svelte';
   import { formatNotice } from '../../features/snapshots/format-run.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -87,6 +88,7 @@
     text={text.t('storageFailure.text', { directory, reason: text.format(reason) })}
   />
 {/if}
+<RemovalBanner />
 {#if session.lab?.dataFallback && !isFallbackDismissed}
   {@const { directory, reason, detail } = session.lab.dataFallback}
   <ErrorBlock

@@ -14,6 +14,11 @@ export function hasReset({ events }: LabEventBatch): boolean {
   return events.some(({ type }) => type === 'lab.reset');
 }
 
+/** Returns whether `LabView.removals` has grown. */
+export function hasRemoval({ events }: LabEventBatch): boolean {
+  return events.some(({ type }) => type === 'lab.dataRemoved');
+}
+
 /** Returns the names of the topics that were deleted. */
 export function listDeletedTopics({ events }: LabEventBatch): readonly string[] {
   return events.flatMap(({ type, data }) => (type === 'topic.deleted' ? [data.topic] : []));

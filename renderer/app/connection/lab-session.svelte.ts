@@ -8,7 +8,7 @@ import type { LabFailure, LabView, SourceStateView } from '#core/lab-api/views/l
 import { nextFrame } from '../../ui/next-frame.ts';
 import { reloadPage, saveView } from '../saved-view.ts';
 import { createConnector } from './connect.ts';
-import { hasClusterChange, hasReset, type LabEventBatch } from './event-batch.ts';
+import { hasClusterChange, hasRemoval, hasReset, type LabEventBatch } from './event-batch.ts';
 import { trackRefresh } from './refresh-failures.ts';
 import type { Ticker } from './ticker.svelte.ts';
 
@@ -172,7 +172,8 @@ export class LabSession {
   /** Dispatches events and resolves after the next animation frame, which applies backpressure to the lab. */
   async #onBatch(client: LabClient, batch: LabEventBatch): Promise<void> {
     this.#listener?.onEvents(batch);
-    if (hasClusterChange(batch) || hasReset(batch)) void trackRefresh(this, () => this.describe());
+    if (hasClusterChange(batch) || hasReset(batch) || hasRemoval(batch))
+      void trackRefresh(this, () => this.describe());
     if (batch.resync && client === this.#client) await this.#loadEverything(client);
     await nextFrame();
   }

@@ -71,7 +71,9 @@
       }),
     ),
   );
-  const memberNames = $derived((lane.members ?? []).map((member) => formatMemberName(name, member, text.t)));
+  const memberNames = $derived(
+    (lane.members ?? []).map((member) => formatMemberName(name, member, lane.highWatermark, text.t)),
+  );
   const visibleWidth = $derived(Math.max(0, width - scene.labelWidth));
   const view = $derived({ from: scrollLeft, to: scrollLeft + visibleWidth });
   // An image shows the whole track, except in a card, which keeps its width.

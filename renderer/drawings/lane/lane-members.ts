@@ -21,9 +21,19 @@ export function getMemberY({ consumerY, consumerHeight }: LaneGeometry, row: num
 }
 
 /** Returns the accessible name of a member's row. */
-export function formatMemberName(partition: string, member: LaneMemberView, t: Translate): string {
+export function formatMemberName(
+  partition: string,
+  member: LaneMemberView,
+  highWatermark: number,
+  t: Translate,
+): string {
   const waiting = member.blockingLso === null ? [] : [t('lane.waitsAt', { offset: member.blockingLso })];
-  return [partition, ...formatLabels(member, t), ...formatProgress(member, t), ...waiting].join(', ');
+  return [
+    partition,
+    ...formatLabels(member, t),
+    ...formatProgress(member, highWatermark, t),
+    ...waiting,
+  ].join(', ');
 }
 
 function formatLabels(
@@ -34,9 +44,15 @@ function formatLabels(
   return [t('lane.member', { role: role ?? 'external', name }), isAssigned ? detail : t('lane.notAssigned')];
 }
 
-function formatProgress({ committedOffset, lag }: LaneMemberView, t: Translate): string[] {
-  if (committedOffset === null || lag === null) return [t('lane.noCommit')];
-  return [t('lane.committed', { offset: committedOffset }), t('lane.lag', { lag })];
+function formatProgress(
+  { committedOffset, lag }: LaneMemberView,
+  highWatermark: number,
+  t: Translate,
+): string[] {
+  if (committedOffset === null) return [t('lane.noCommit')];
+  const committed = t('lane.committed', { offset: committedOffset });
+  if (committedOffset > highWatermark) return [committed, t('lane.beyondEnd')];
+  return lag === null ? [committed] : [committed, t('lane.lag', { lag })];
 }
 
 /** Returns a pointer per consumer group: to the LSO while its assigned member waits there, or else to its committed offset. */
@@ -47,7 +63,7 @@ export function layoutPointers({ lane, columns, geometry, draws, t }: LaneContex
   return [...groups.values()].map((member) => {
     const { name, groupId, blockingLso, committedOffset } = member;
     const isWaiting = blockingLso !== null;
-    const progress = formatProgress(member, t).slice(0, draws('lag') ? 2 : 1);
+    const progress = formatProgress(member, lane.highWatermark, t).slice(0, draws('lag') ? 2 : 1);
     const text = isWaiting ? t('lane.memberWaits', { name }) : `${groupId}: ${progress.join(', ')}`;
     const offset = blockingLso ?? committedOffset;
     const x = offset === null ? null : offset < lane.fromOffset ? -1 : columns.getX(offset);
@@ -110,7 +126,7 @@ function drawLag({ lane, columns, t }: LaneContext, member: LaneMemberView, y: n
     drawRect([x, y - 8], [measure(text), 16], { fill: 'bg-2' }),
     drawText(text, [x + 4, y + 4], { ...NOTE_STYLE, fill: 'text-1' }),
   ];
-  const label = formatProgress(member, t).join(', ');
+  const label = formatProgress(member, lane.highWatermark, t).join(', ');
   const leftX = start - measure(label) - 4;
   const outerLabel = drawNote(label, leftX >= 0 ? leftX : Math.max(TRACK_START, end + 6));
   if (start === end) return outerLabel;

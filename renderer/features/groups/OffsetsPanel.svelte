@@ -26,7 +26,7 @@
     createNumberColumn(t('groups.committed'), () => '', { cell: committedCell }),
     createMonoColumn(t('groups.pending'), () => '', { cell: pendingCell }),
     createNumberColumn('HW', ({ highWatermark }) => highWatermark ?? '–'),
-    createNumberColumn(t('groups.lag'), ({ lag }) => lag ?? '–'),
+    createNumberColumn(t('groups.lag'), ({ lag }) => (lag === null || lag < 0 ? '–' : lag)),
     { title: t('groups.composition'), text: () => '', cell: lagCell, width: '50%' },
   ]);
   const notes = $derived(

@@ -162,6 +162,16 @@ export const sandboxEn = {
   'status.empty': 'Add a producer and send a record.',
   'status.empty.detail':
     'You can also connect your own application to {bootstrap}. Each of its producers and consumers gets a card.',
+  'removal.title': 'The broker removed data from the sandbox.',
+  'removal.recovery':
+    'Log recovery found corrupt data in {names}, and truncated {count, plural, one {that log} other {those logs}}. The records from that point on are lost, unless another replica has them.',
+  'removal.replica': '{name} on broker {nodeId}',
+  'removal.size': 'The oldest records of {names} were deleted to meet the size limit (retention.bytes).',
+  'removal.time': 'Records of {names} were deleted because they were older than retention.ms.',
+  'removal.transactionalId':
+    'The unused transactional {count, plural, one {ID} other {IDs}} {names} expired (transactional.id.expiration.ms). The records remain, and a restarted producer gets a new PID.',
+  'removal.offsets':
+    'Committed offsets of the {count, plural, one {group} other {groups}} {names} expired (offsets.retention.minutes) or were deleted by a client. Without them, auto.offset.reset decides where a consumer starts.',
   'status.restored': 'These are the logs of your last visit.',
   'status.restored.copy': 'These logs are a copy of the log snapshot.',
   'status.restored.clients': 'Its clients have stopped.',

@@ -161,6 +161,16 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.empty': '프로듀서를 추가하고 레코드를 보내 보세요.',
   'status.empty.detail':
     '직접 만든 애플리케이션도 {bootstrap}에 연결할 수 있습니다. 프로듀서와 컨슈머마다 카드가 생깁니다.',
+  'removal.title': '브로커가 샌드박스의 데이터 일부를 삭제했습니다.',
+  'removal.recovery':
+    '로그 복구 중 {names}에서 손상된 데이터를 발견해 로그 {count}개를 잘라 냈습니다. 손상 지점부터의 레코드는 다른 레플리카에 없으면 유실됩니다.',
+  'removal.replica': '브로커 {nodeId}의 {name}',
+  'removal.size': '크기 제한(retention.bytes)을 넘어 {names}의 오래된 레코드를 삭제했습니다.',
+  'removal.time': '{names}에서 보존 기간(retention.ms)이 지난 레코드를 삭제했습니다.',
+  'removal.transactionalId':
+    '트랜잭션 ID {count}개({names})가 transactional.id.expiration.ms 동안 쓰이지 않아 만료되었습니다. 레코드는 남아 있으며, 프로듀서를 재시작하면 새 PID를 받습니다.',
+  'removal.offsets':
+    '그룹 {count}개({names})의 커밋된 오프셋이 만료(offsets.retention.minutes)되었거나 클라이언트 요청으로 삭제되었습니다. 컨슈머는 auto.offset.reset에 따라 읽기 시작합니다.',
   'status.restored': '지난번에 남긴 로그입니다.',
   'status.restored.copy': '로그 스냅샷에서 복사한 로그입니다.',
   'status.restored.clients': '클라이언트는 모두 중지된 상태입니다.',

@@ -146,7 +146,8 @@ function predictLane(ledger: Ledger, partition: LedgerPartition) {
       const { label, group } = consumer;
       const { isolation, offsets } = group;
       const offset = offsets[partition.index] ?? 0;
-      const progress = `committed offset ${offset}, lag ${highWatermark - offset}`;
+      const lag = offset > highWatermark ? 'beyond the end of the log' : `lag ${highWatermark - offset}`;
+      const progress = `committed offset ${offset}, ${lag}`;
       if (
         consumer.state === 'dead' ||
         (ledger.isPolling(consumer) && !findAssignment(consumer)?.includes(name))

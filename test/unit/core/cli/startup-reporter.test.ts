@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { formatTruncation, StartupReporter } from '#core/cli/startup-reporter.ts';
+import { StartupReporter } from '#core/cli/startup-reporter.ts';
 import { EventBus } from '#core/events/event-bus.ts';
+import { formatTruncation } from '#core/host/format-truncation.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { toNativePath } from '../../../support/system/files.ts';
 
