@@ -279,9 +279,10 @@ export class Lab implements LabContext {
       for (const settings of copy?.clients ?? []) lab.processes.addStopped(settings);
       if (options.keepsSandbox && options.snapshotPlatform) {
         // A copy's own directory is temporary, so its runs are saved in the user's.
-        const count = copy ? (readBrokerCount(platform.disk, options.directory) ?? 1) : brokerCount;
-        const sibling = getClusterDirectory(platform.disk, options.directory, count === 1 ? 3 : 1);
-        const directories = { directory: copy ? options.directory : directory, sibling };
+        const directories = {
+          directory: copy ? options.directory : directory,
+          sibling: lab.siblingDirectory,
+        };
         lab.savedRuns = new SavedRuns(lab, options.snapshotPlatform, directories, lab.#recording);
       }
     } catch (error) {
@@ -430,9 +431,11 @@ export class Lab implements LabContext {
     return this.#excerptKeeper.excerpts;
   }
 
-  /** The directory of the other broker count, which need not exist. */
+  /** The directory of the other broker count, which need not exist. On a copy, it is the one beside the data directory. */
   get siblingDirectory(): string {
-    return getClusterDirectory(this.platform.disk, this.directory, this.brokerCount === 1 ? 3 : 1);
+    const { disk } = this.platform;
+    const count = this.copy ? readBrokerCount(disk, this.directory) : this.brokerCount;
+    return getClusterDirectory(disk, this.directory, count === 1 ? 3 : 1);
   }
 
   get isStopped(): boolean {

@@ -6,6 +6,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
+  import DiskUsage from '../settings/DiskUsage.svelte';
 
   const labWindow = useLabWindow();
   const { session, cursor } = labWindow;
@@ -44,6 +45,7 @@
     {#if losses.every(({ kind }) => kind !== 'run' && kind !== 'temporaryRun')}
       <p>{t('afresh.saved')}</p>
     {/if}
+    <DiskUsage />
     {#snippet actions()}
       <Button disabled={isBusy} onclick={() => (isOpen = false)}>{t('action.cancel')}</Button>
       <Button kind="danger" {isBusy} onclick={() => void start(losses)}>{t('afresh.confirm')}</Button>

@@ -1,10 +1,10 @@
 <script lang="ts">
+  /** The title bar's menu that selects, opens and closes sources. */
   import Check from '@lucide/svelte/icons/check';
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import X from '@lucide/svelte/icons/x';
   import { DropdownMenu } from 'bits-ui';
   import { untrack } from 'svelte';
-  /** The title bar's menu that selects, opens and closes sources. */
   import { SAVED_BYTES_MAX } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatBytes } from '../../i18n/format-units.ts';

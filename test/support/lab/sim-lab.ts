@@ -110,13 +110,6 @@ export class SimLab {
     this.lab = await this.settle(this.#launch(brokerCount));
   }
 
-  /** Like `relaunch`, but time passes while no lab runs. */
-  async relaunchAfter(pauseMs: number): Promise<void> {
-    if (!this.lab.isStopped) await this.settle(this.lab.stop()).then(() => this.lab.savedRuns?.save());
-    this.#clock.stall(pauseMs);
-    await this.relaunch();
-  }
-
   /** Advances simulated time until `assertion` no longer throws. Rethrows its error after two simulated minutes. */
   async waitFor(assertion: () => unknown): Promise<void> {
     const deadlineMs = this.#clock.monotonicMs() + 120_000;

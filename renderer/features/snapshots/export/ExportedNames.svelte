@@ -1,11 +1,11 @@
 <script lang="ts">
+  /** The topics, transactional IDs, groups and client IDs that an export will contain. */
   import type { ExportedNamesView } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import { createMonoRow, type KeyValueRow } from '../../../ui/key-value-row.ts';
-  /** The topics, transactional IDs, groups and client IDs that an export will contain. */
   import { formatNames } from '../format-run.ts';
 
   const COLLAPSED_NAMES_MAX = 5;

@@ -36,7 +36,7 @@ test.each([
   await sim.settle(sim.lab.createTopic('orders', 1));
   sim.lab.cluster.control?.configureTopic('orders', each.topic);
   await sim.settle(sim.lab.writeSeedRecords('orders', [{ partition: 0, key: 'k', value: 'v' }]));
-  await sim.relaunchAfter(40 * DAY_MS);
+  await sim.relaunch(sim.lab.brokerCount, 40 * DAY_MS);
   await sim.settle(sleep(sim.lab.clock, 35_000));
   expect(sim.lab.cluster.metadata.partitions('orders')[0]?.logStartOffset).toBe(each.logStartOffset);
 });

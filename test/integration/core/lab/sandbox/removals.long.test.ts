@@ -42,7 +42,7 @@ test.each([
   const { sim } = await start(brokerCount);
   await sim.settle(createSandboxTopic(sim.lab, 'orders', 1, { configs }));
   await sim.settle(sim.lab.writeSeedRecords('orders', [RECORD]));
-  await sim.relaunchAfter(8 * DAY_MS);
+  await sim.relaunch(sim.lab.brokerCount, 8 * DAY_MS);
   await awaitChecks(sim);
   expect(getClusterPartition(sim.lab, 'orders', 0).logStartOffset).toBe(1);
   expect(isRestored(sim.lab)).toBe(true);
@@ -59,7 +59,7 @@ test.each([
   async (brokerCount, days) => {
     const { sim, user } = await start(brokerCount);
     await user.runExternalApp();
-    await sim.relaunchAfter(days * DAY_MS);
+    await sim.relaunch(sim.lab.brokerCount, days * DAY_MS);
     expect(list(sim)).toEqual([]);
     await awaitChecks(sim);
     const { metadata } = sim.lab.cluster;
