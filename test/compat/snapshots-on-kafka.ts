@@ -1,31 +1,38 @@
 /**
  * Checks that Apache Kafka starts on exported log snapshots and that consumers of both isolation levels receive what
- * Fencepost's inspector reports. Kafka starts with and without log recovery. Exits with 1 if a check fails.
+ * Fencepost's inspector reports. Kafka starts with and without log recovery, and then by the commands in the snapshot's
+ * README. Exits with 1 if a check fails.
  *
  * Snapshots are taken while idle, while five producers write, with an open transaction, after compaction, after
- * SIGKILL, with a topic filter, and with prepared transactions whose markers Kafka must write.
+ * SIGKILL, with a topic filter, with redaction, on three brokers after failovers, and with
+ * prepared transactions whose markers Kafka must write.
  *
  *   npx tsx test/compat/snapshots-on-kafka.ts [--only NAME] [--port 22500] [--seed 1]
  *
  * The seed varies the number and size of records.
  */
 
+import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Task } from '#core/base/task.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
+import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { CLIENT_VERSIONS, WireProducer } from '../support/protocol/wire-producer.ts';
+import { followReadme } from './snapshots/follow-readme.ts';
 import { prepareOpenTransactions } from './snapshots/prepare-transactions.ts';
 import { verifyOnKafka } from './snapshots/verify-on-kafka.ts';
 import {
@@ -51,7 +58,8 @@ const SELECT_ALL = { topics: [], transactionalIds: [], fromMs: null, toMs: null 
 const COMPACTION_TIMEOUT_MS = 60_000;
 
 const folder = mkdtempSync(join(tmpdir(), 'fencepost-snapshots-'));
-const { disk, clock } = createNodePlatform();
+const platform = createNodePlatform();
+const { disk, clock } = platform;
 const codecs = new NodeArchiveCodecs();
 const port = Number(args.port);
 const seed = Number(args.seed);
@@ -71,10 +79,11 @@ async function exportLab({ lab }: RunningLab, path: string): Promise<void> {
 async function withLab(
   callback: (running: RunningLab, name: string) => Promise<void>,
   name: string,
+  brokerCount: BrokerCount = 1,
 ): Promise<void> {
   const data = join(folder, `${name}-data`);
   mkdirSync(data);
-  const running = await startLab({ port: 0, data });
+  const running = await startLab({ port: 0, data, brokerCount });
   try {
     await callback(running, name);
   } finally {
@@ -115,6 +124,43 @@ const CASES: { readonly [name: string]: SnapshotCase } = {
       }
       await lab.snapshots?.export({ ...SELECT_ALL, topics: ['orders'] }, { path, scenario: null });
     }, 'filtered'),
+  redacted: (path) =>
+    withLab(async ({ lab }) => {
+      await writeSampleData(attachToBroker(lab.cluster.port), 'orders');
+      await lab.snapshots?.export(SELECT_ALL, { path, scenario: null, redact: true });
+    }, 'redacted'),
+  'three-brokers': (path) =>
+    withLab(
+      async (running) => {
+        const { control, bootstrap } = running.lab.cluster;
+        assert(control);
+        const client = await attachToBroker(running.lab.cluster.port).connect();
+        const topics = [
+          { name: 'orders', numPartitions: 2, replicationFactor: 3, assignments: [], configs: [] },
+        ];
+        await client.request(CreateTopics, 4, { topics, timeoutMs: 10_000 });
+        client.close();
+        const config = { 'bootstrap.servers': bootstrap, 'transactional.id': 'orders-tx' };
+        const producer = new KafkaProducer({ platform, config });
+        await producer.initTransactions();
+        // Partition 0 stays empty, and the leader epochs exceed those of a new cluster.
+        for (let round = 0; round < 12; round++) {
+          await control.stop('clean', 1 + (round % 3));
+          await control.start(1 + (round % 3));
+          producer.beginTransaction();
+          await producer.send({ topic: 'orders', partition: 1, value: `round ${round}` });
+          await (round % 4 === 1 ? producer.abortTransaction() : producer.commitTransaction());
+        }
+        await producer.close();
+        // This waits until the last transaction is complete and replicated.
+        const successor = new KafkaProducer({ platform, config });
+        await successor.initTransactions();
+        await successor.close();
+        await exportLab(running, path);
+      },
+      'three',
+      3,
+    ),
   compacted: (path) =>
     withLab(async (running) => {
       const subject = attachToBroker(running.lab.cluster.port);
@@ -174,6 +220,17 @@ async function exportDirectory(data: string, path: string): Promise<void> {
   );
 }
 
+/** Checks the README's warning on a broker that was restored from `writeSampleData`, whose producers had the IDs 0 and 1. */
+async function checkReusedProducerIds(brokerPort: number): Promise<void> {
+  const subject = attachToBroker(brokerPort);
+  const first = await WireProducer.openAndInit(subject, null);
+  const second = await WireProducer.openAndInit(subject, null);
+  assert.equal(await first.produce('orders', ['rejected']), 'INVALID_PRODUCER_EPOCH');
+  const offsetOfFirstPlainRecord = 18;
+  assert.equal(await second.produce('orders', ['not stored']), offsetOfFirstPlainRecord);
+  await writeSampleData(subject, 'new-topic');
+}
+
 async function runCase(name: string, createSnapshot: SnapshotCase): Promise<number> {
   const archivePath = join(folder, `${name}.fence`);
   const out = join(folder, `${name}-out`);
@@ -198,9 +255,10 @@ async function runCase(name: string, createSnapshot: SnapshotCase): Promise<numb
   }
   // A snapshot taken after an unclean shutdown always needs recovery.
   const logs = { directory: `${out}/logs`, reports, decided: metadata.decided };
-  for (const start of metadata.point === 'crashed' ? ['unclean'] : ['clean', 'unclean']) {
+  for (const start of [...(metadata.point === 'crashed' ? [] : ['clean']), 'unclean', 'README']) {
     try {
-      await verifyOnKafka(logs, port, start === 'clean');
+      if (start === 'README') await followReadme(logs, name === 'idle' ? checkReusedProducerIds : undefined);
+      else await verifyOnKafka(logs, port, start === 'clean');
       print(`pass  ${name}, ${start} start: ${metadata.partitions.length} partitions, ${records} records`);
     } catch (error) {
       failures++;

@@ -52,10 +52,7 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
     await expect(new SourceMenu(page).selected('zombie.fence')).toBeVisible();
     await ui.button('Snapshot details').click();
     await expect(ui.inspector).toContainText('a running lab');
-    await expect(ui.inspector).toContainText('--files "$(ls logs/demo-orders-0/*.log | paste -sd, -)"');
-    await expect(ui.inspector).toContainText(
-      'Kafka renames the partition directories with a “-stray” suffix',
-    );
+    await expect(ui.inspector).toContainText('README.md');
   });
 
   await test.step('browse the logs in the snapshot', async () => {

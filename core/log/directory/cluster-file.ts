@@ -146,7 +146,11 @@ export function formatClusterState({ topics, ...rest }: ClusterState): string {
   return `${head},\n "topics": [\n${lines.join(',\n')}\n ]\n}\n`;
 }
 
-function parseClusterState(path: string, bytes: Buffer): ClusterState {
+/**
+ * Parses the contents of a cluster file.
+ * @throws {LogDirectoryError} If they are malformed.
+ */
+export function parseClusterState(path: string, bytes: Buffer): ClusterState {
   let value: Partial<ClusterState> & { readonly version?: number };
   try {
     value = JSON.parse(bytes.toString('utf8'));

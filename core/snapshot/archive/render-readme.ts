@@ -5,10 +5,12 @@
 
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
+import type { LogSnapshot } from '../source/log-snapshot.ts';
 import { hasPart } from '../source/resolve-selection.ts';
 import { formatCorruptionCheck } from '../summary/corruption-checks.ts';
 import { ARCHIVE_FILES } from './entries.ts';
 import type { SnapshotManifest } from './manifest.ts';
+import { renderKafkaSteps } from './render-kafka-steps.ts';
 
 const CONSISTENCY_DESCRIPTIONS: { readonly [point in SnapshotManifest['point']]: string } = {
   turn: 'The logs come from a running broker. The end offsets of all partitions were captured atomically, and later records are not included.',
@@ -30,19 +32,32 @@ const REPLAY_ENTRIES = [
   [ARCHIVE_FILES.story, "the author's title and notes, and the narrated steps"],
 ] as const;
 
+const FENCEPOST_COMMANDS = `Its command line can also list the records, and start a broker on a copy of the logs:
+
+\`\`\`sh
+fencepost inspect logs
+cp -R logs fencepost-data
+fencepost broker --data fencepost-data --port 0
+\`\`\`
+`;
+
 const PREPARED_ROWS_MAX = 100;
 
-/**
- * Renders the README. `createdAt` is in ISO 8601 format. A snapshot of a directory has no lab history, so its README
- * omits the timeline and the packet capture.
- */
+interface ReadmeContents {
+  /** In ISO 8601 format. */
+  readonly createdAt: string;
+  /** False for a snapshot of a directory, which has no timeline or packet capture. */
+  readonly hasHistory: boolean;
+  readonly entries: ReadonlySet<string>;
+  /** The story's title, which can be empty. */
+  readonly title: string;
+  readonly logs: LogSnapshot;
+}
+
+/** Renders the README. */
 export function renderReadme(
   manifest: SnapshotManifest,
-  {
-    createdAt,
-    hasHistory,
-    entries,
-  }: { readonly createdAt: string; readonly hasHistory: boolean; readonly entries: ReadonlySet<string> },
+  { createdAt, hasHistory, entries, title, logs }: ReadmeContents,
 ): string {
   const { frames, partitions, timeline, scenario, selection } = manifest;
   const isRedacted = manifest.checks.some(({ check }) => check === 'redacted');
@@ -54,11 +69,10 @@ export function renderReadme(
   const replayRows = REPLAY_ENTRIES.filter(([name]) => entries.has(name)).map(
     ([name, contents]) => `| \`${name}\` | ${contents} |\n`,
   );
-  const [first] = partitions.filter(({ isInternal }) => !isInternal);
-  const example = first === undefined ? 'TOPIC-0' : `${first.topic}-${first.partition}`;
-  return `# Log snapshot
+  const hasPartitions = partitions.length > 0;
+  return `# ${escapeMarkdown(title.trim()) || 'Log snapshot'}
 
-Written by ${manifest.writtenBy} at ${createdAt}. Cluster ${manifest.clusterId === '' ? 'unknown' : `\`${manifest.clusterId}\``}.
+A snapshot of Kafka logs, written by ${manifest.writtenBy} at ${createdAt}. Cluster ID: ${escapeMarkdown(manifest.clusterId) || 'unknown'}.
 
 ${isRedacted ? REDACTED_DESCRIPTION : CONSISTENCY_DESCRIPTIONS[manifest.point]}${isRewritten ? `\n\n${REWRITTEN_DESCRIPTION}` : ''}
 
@@ -68,17 +82,15 @@ ${partitions.map((entry) => `| ${entry.topic} | ${entry.partition} | ${entry.log
 
 ${renderExcludedFiles(manifest)}| file | contents |
 |---|---|
-${hasLogs ? `| \`logs/\` | a log directory in Apache Kafka's layout |\n` : ''}${hasTimeline ? `| \`timeline.ndjson\` | ${pluralize(timeline.events, 'event')} of the lab, one JSON object per line |\n` : ''}${replayRows.join('')}${hasFrames ? `| \`frames.pcap\` | ${pluralize(frames.count, 'request')} with ${frames.count === 1 ? 'its response' : 'their responses'}, as a packet capture |\n` : ''}${scenario === null ? '' : `| \`scenario.json\`, \`verdicts.ndjson\` | the scenario \`${scenario}\` and its results |\n`}| \`pack.json\` | machine-readable manifest |
+${hasLogs ? `| \`logs/\` | a log directory in Apache Kafka's layout |\n` : ''}${hasTimeline ? `| \`timeline.ndjson\` | ${pluralize(timeline.events, 'event')} of the lab, one JSON object per line |\n` : ''}${replayRows.join('')}${hasFrames ? `| \`frames.pcap\` | ${pluralize(frames.count, 'request')} with ${frames.count === 1 ? 'its response' : 'their responses'}, as a packet capture |\n` : ''}${scenario === null ? '' : `| \`scenario.json\`, \`verdicts.ndjson\` | the scenario ${escapeMarkdown(scenario)} and its results |\n`}| \`pack.json\` | machine-readable manifest |
 | \`SHA256SUMS\` | checksums of everything else: \`sha256sum -c SHA256SUMS\` |
 
-A log snapshot is a standard ZIP file; \`unzip\` opens it.
+A log snapshot is a standard ZIP file; \`unzip\` opens it. Run the commands in the extracted directory, in one POSIX shell such as bash.
 
-${renderCorruptionSection(manifest.checks)}${renderPreparedSection(manifest.decided)}${hasLogs ? renderKafkaSection(example) : ''}${hasFrames ? renderWiresharkSection(frames.brokerPort) : ''}## With Fencepost
+${renderCorruptionSection(manifest.checks)}${renderPreparedSection(manifest.decided)}${hasPartitions ? renderKafkaSteps(logs) : ''}${hasFrames ? renderWiresharkSection(frames.brokerPort) : ''}## With Fencepost
 
-\`\`\`
-fencepost open FILE.fence
-${hasLogs ? 'fencepost inspect logs\nfencepost broker --data COPY-OF-logs\n' : ''}\`\`\`
-`;
+Drop the \`.fence\` file on Fencepost's window.
+${hasPartitions ? FENCEPOST_COMMANDS : ''}`;
 }
 
 /** Renders the section that lists corruption and its effect on a broker. */
@@ -129,7 +141,7 @@ ${more > 0 ? `\n… and ${pluralize(more, 'more transaction')}: see \`decided\` 
 
 /** Escapes user-supplied text for use in Markdown, including table cells. */
 function escapeMarkdown(text: string): string {
-  return escapeUnprintable(text).replaceAll(/[\\|`<>*_[\]]/g, '\\$&');
+  return escapeUnprintable(text).replaceAll(/[\\|`<>*_#&~[\]]/g, '\\$&');
 }
 
 /** Lists the files of the source directory that were excluded from the snapshot. */
@@ -143,38 +155,10 @@ function renderExcludedFiles({ checks }: SnapshotManifest): string {
   return lines.length === 0 ? '' : `Excluded from this snapshot:\n\n${lines.join('')}\n`;
 }
 
-function renderKafkaSection(example: string): string {
-  return `## With Apache Kafka's tools
-
-\`\`\`
-kafka-dump-log.sh --deep-iteration --print-data-log --files "$(ls logs/${example}/*.log | paste -sd, -)"
-kafka-dump-log.sh --transaction-log-decoder --files "$(ls logs/__transaction_state-N/*.log | paste -sd, -)"
-kafka-dump-log.sh --offsets-decoder --files "$(ls logs/__consumer_offsets-N/*.log | paste -sd, -)"
-\`\`\`
-
-Empty partitions of the two internal topics are omitted.
-
-## With a real broker
-
-Kafka serves only the topics in its cluster metadata, which this snapshot does not include. Do not point it at \`logs/\`: it would rename
-the partition directories to \`…-stray\`. Copy the partitions into a new single-node cluster instead:
-
-1. Format an empty log directory and start Kafka with \`log.retention.ms=-1\`. By default it deletes records older than seven days.
-2. Create each topic with \`kafka-topics.sh --create\` and its original partition count (the internal topics are compacted and have 50 by
-   default). \`logs/fencepost.json\`, if present, lists each topic's settings and one leader epoch per partition.
-3. Stop Kafka. Copy the files of each partition directory in \`logs/\` into Kafka's directory of the same name, replacing everything
-   there except \`partition.metadata\`.
-4. Copy \`logs/log-start-offset-checkpoint\` into Kafka's log directory, delete \`.kafka_cleanshutdown\` there, and start Kafka.
-
-The broker aborts open transactions when they time out, and removes group members whose sessions expire.
-
-`;
-}
-
 function renderWiresharkSection(brokerPort: number): string {
   return `## With Wireshark
 
-\`\`\`
+\`\`\`sh
 tshark -r frames.pcap -d tcp.port==${brokerPort},kafka
 \`\`\`
 

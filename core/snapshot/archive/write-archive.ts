@@ -162,6 +162,8 @@ class ArchiveWriter {
         createdAt: formatIsoTime(this.#nowMs),
         hasHistory: contents.history !== null,
         entries: this.#names,
+        title: story?.title ?? '',
+        logs: contents.snapshot,
       }),
     ]);
     await this.#addText(ARCHIVE_FILES.checksums, [...this.#checksumLines]);

@@ -115,16 +115,8 @@ export const snapshotsEn = {
   'snapshots.details.selectedTopics': 'selected topics',
   'snapshots.details.cluster': 'cluster',
   'snapshots.details.tool': 'Read with Kafka’s tools',
-  'snapshots.details.boot': 'Start a Kafka broker on these logs',
-  'snapshots.details.bootHow': 'Unzip the snapshot and work on a copy of its logs/ folder:',
-  'snapshots.details.boot.format':
-    'Run kafka-storage.sh format with the cluster.id and node.id from meta.properties.',
-  'snapshots.details.boot.topics':
-    'Register the topics in the cluster metadata with the IDs from each partition.metadata. Otherwise Kafka renames the partition directories with a “-stray” suffix.',
-  'snapshots.details.boot.retention':
-    'Start the broker with log.retention.ms=-1, or it deletes records older than seven days.',
-  'snapshots.details.boot.more':
-    'Open transactions are aborted when they time out. See README.md in the snapshot for details.',
+  'snapshots.details.readme':
+    'Unzip the snapshot. Its README.md has the commands that dump these logs and start Apache Kafka on them.',
   'snapshots.notWritten': 'The file was not saved',
   'snapshots.details': 'Snapshot details',
   'snapshots.problems': '{count, plural, one {# problem} other {# problems}}',

@@ -110,16 +110,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.details.selectedTopics': '선택한 토픽',
   'snapshots.details.cluster': '클러스터',
   'snapshots.details.tool': 'Kafka 도구로 읽기',
-  'snapshots.details.boot': '이 로그로 Kafka 브로커 시작하기',
-  'snapshots.details.bootHow': '압축을 풀고, logs/ 폴더의 사본으로 작업하세요.',
-  'snapshots.details.boot.format':
-    'meta.properties의 cluster.id와 node.id로 kafka-storage.sh format을 실행합니다.',
-  'snapshots.details.boot.topics':
-    '각 partition.metadata의 ID로 토픽을 메타데이터에 먼저 등록합니다. 등록하지 않으면 Kafka가 폴더 이름을 …-stray로 바꿉니다.',
-  'snapshots.details.boot.retention':
-    'log.retention.ms=-1로 브로커를 시작합니다. 그러지 않으면 7일이 지난 레코드가 삭제됩니다.',
-  'snapshots.details.boot.more':
-    '열린 트랜잭션은 타임아웃되면 중단됩니다. 자세한 내용은 스냅샷의 README.md를 참고하세요.',
+  'snapshots.details.readme':
+    '스냅샷의 압축을 푸세요. 로그를 덤프하고 이 로그로 Apache Kafka를 시작하는 명령이 README.md에 있습니다.',
   'snapshots.notWritten': '파일을 저장하지 못했습니다',
   'snapshots.details': '스냅샷 정보',
   'snapshots.problems': '문제 {count, number}건',

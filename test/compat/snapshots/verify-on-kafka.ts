@@ -28,7 +28,7 @@ const MARKERS_SKIPPED_MESSAGE = 'these partitions are likely deleted already and
 const STARTS_MAX = 4;
 
 /** An extracted log directory, the inspector's reports on it, and the transactions that Kafka must complete. */
-interface ExportedLogs {
+export interface ExportedLogs {
   readonly directory: string;
   readonly reports: readonly PartitionReport[];
   readonly decided: SnapshotManifest['decided'];

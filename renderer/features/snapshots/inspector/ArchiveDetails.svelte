@@ -1,12 +1,11 @@
 <script lang="ts">
-  /** Inspector panel for an open snapshot archive: its contents, its checks, and how to read it with Kafka. */
+  /** Inspector panel for an open snapshot archive: its contents and its checks. */
   import { partitionName } from '#core/base/topic-partition.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import CommandBlock from '../../../ui/CommandBlock.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
   import CheckList from '../CheckList.svelte';
@@ -15,16 +14,6 @@
   const { source } = useLabWindow();
   const text = useText();
   const archive = $derived(source.view?.archive);
-  const hasLogs = $derived(archive?.selection.parts?.includes('logs') ?? true);
-  /** The partition for the example command, preferably a non-internal one that starts at offset 0. */
-  const examplePartition = $derived.by(() => {
-    const userPartitions = archive?.partitions.filter((partition) => !partition.isInternal) ?? [];
-    return (
-      userPartitions.find((partition) => partition.logStartOffset === 0) ??
-      userPartitions[0] ??
-      archive?.partitions[0]
-    );
-  });
 </script>
 
 {#if archive}
@@ -70,34 +59,15 @@
       )}
     />
   </InspectorSection>
-  {#if examplePartition && hasLogs}
+  {#if archive.partitions.some(({ sizeBytes }) => sizeBytes > 0)}
     <InspectorSection title={text.t('snapshots.details.tool')}>
-      <CommandBlock
-        command={`kafka-dump-log.sh --deep-iteration --print-data-log --files "$(ls logs/${partitionName(examplePartition)}/*.log | paste -sd, -)"`}
-      />
-    </InspectorSection>
-  {/if}
-  {#if hasLogs}
-    <InspectorSection title={text.t('snapshots.details.boot')}>
-      <p>{text.t('snapshots.details.bootHow')}</p>
-      <ol>
-        <li>{text.t('snapshots.details.boot.format')}</li>
-        <li>{text.t('snapshots.details.boot.topics')}</li>
-        <li>{text.t('snapshots.details.boot.retention')}</li>
-      </ol>
-      <p>{text.t('snapshots.details.boot.more')}</p>
+      <p>{text.t('snapshots.details.readme')}</p>
     </InspectorSection>
   {/if}
 {/if}
 
 <style>
-  ol {
-    margin: 6px 0;
-    padding-left: 18px;
-    list-style: decimal;
-  }
-  p,
-  li {
+  p {
     color: var(--text-2);
     font-size: var(--fs-read);
     line-height: var(--lh-read);

@@ -1,0 +1,84 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { CLUSTER_FILE, EMPTY_CLUSTER_STATE, formatClusterState } from '#core/log/directory/cluster-file.ts';
+import {
+  createMemoryFile,
+  isCoordinatorTopic,
+  type LogSnapshot,
+} from '#core/snapshot/source/log-snapshot.ts';
+import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+
+let harness: ArchiveHarness;
+beforeEach(() => {
+  harness = new ArchiveHarness();
+});
+afterEach(() => harness.close());
+
+function createPartition(topic: string, partition: number, sizeBytes: number) {
+  const offsets = { logStartOffset: 0, lastStableOffset: 1, highWatermark: 1, logEndOffset: 1 };
+  return { topic, partition, sizeBytes, isInternal: isCoordinatorTopic(topic), ...offsets };
+}
+
+async function render(logs: Partial<LogSnapshot>, title = ''): Promise<string> {
+  await harness.write('run.fence', {
+    snapshot: {
+      point: 'turn',
+      clusterId: '',
+      partitions: [],
+      files: [],
+      checks: [],
+      decided: [],
+      openProducers: new Map(),
+      assertUnchanged: () => undefined,
+      release: () => undefined,
+      ...logs,
+    },
+    story: { subject: 'sandbox', title, description: '', notes: [], steps: [], isPartial: false },
+  });
+  await harness.extract('run.fence');
+  return String(harness.readFiles('out').get('README.md'));
+}
+
+it.each([
+  ['Who fenced A? 펜싱', '# Who fenced A? 펜싱'],
+  ['', '# Log snapshot'],
+  [' \n', '# Log snapshot'],
+  ['<b>[a](b) &lt; #', String.raw`# \<b\>\[a\](b) \&lt; \#`],
+])('starts with the title %j', async (title, heading) => {
+  expect((await render({}, title)).split('\n')[0]).toBe(heading);
+});
+
+it('does not let a title or a cluster ID add a command', async () => {
+  const text = 'a\n```sh\nreboot\n```';
+  expect(await render({ clusterId: text }, text)).not.toMatch(/^reboot/m);
+});
+
+it('prints commands only for files that have data', async () => {
+  const readme = await render({
+    partitions: [
+      createPartition('orders', 0, 0),
+      createPartition('orders', 1, 80),
+      createPartition('__transaction_state', 7, 80),
+      createPartition('__consumer_offsets', 3, 0),
+    ],
+  });
+  expect(readme.match(/(?<=\$\(ls )\S+/g)).toEqual([
+    'logs/orders-1/*.log',
+    'logs/__transaction_state-*/*.log',
+  ]);
+  expect(readme).toContain('--topic orders --partitions 2\n');
+  expect(readme).toContain('--topic __transaction_state --partitions 50 ');
+  expect(readme).not.toMatch(/log-start-offset-checkpoint|fencepost\.json/);
+});
+
+it('prints no command for logs without partitions', async () => {
+  expect(await render({})).not.toContain('```');
+});
+
+it('creates a topic with its recorded partition count', async () => {
+  const topics = [{ name: '__consumer_offsets', id: '', leaderEpochs: [0, 0, 0], configs: {} }];
+  const readme = await render({
+    partitions: [createPartition('__consumer_offsets', 1, 80)],
+    files: [createMemoryFile(CLUSTER_FILE, formatClusterState({ ...EMPTY_CLUSTER_STATE, topics }), 0)],
+  });
+  expect(readme).toContain('--topic __consumer_offsets --partitions 3 ');
+});
