@@ -70,11 +70,12 @@
   });
   $effect(() => {
     const { area } = labWindow;
-    document.title = area === 'start' ? 'Fencepost' : `${text.t(labWindow.getAreaLabel(area))} – Fencepost`;
+    document.title = area === 'start' ? 'Fencepost' : `${text.t(`area.${area}`)} – Fencepost`;
   });
   $effect(() => labWindow.ticker.start());
   $effect(() => captureStepKeys(shortcuts, onKeyDown));
   $effect(() => labWindow.saveView());
+  $effect.pre(() => labWindow.leaveClosedReplay());
   $effect.pre(() => labWindow.followLessonSource());
   $effect(() => {
     const { batchToFetch } = inspected;

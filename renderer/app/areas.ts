@@ -1,5 +1,5 @@
 /** The areas that read the selected source. They are the tabs of the navigation rail's Inspect entry. */
-export const INSPECT_TABS = ['logs', 'transactions', 'groups', 'requests', 'doctor'] as const;
+export const INSPECT_TABS = ['logs', 'transactions', 'groups', 'requests', 'doctor', 'replay'] as const;
 
 /** The entries of the navigation rail, in the order of their number shortcuts. */
 export const RAIL_ENTRIES = ['course', 'demo', 'sandbox', 'inspect', 'verify'] as const;

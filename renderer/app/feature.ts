@@ -48,10 +48,9 @@ export interface Feature {
     readonly id: Area;
     readonly icon: Icon;
     readonly screen: Content;
-    /**
-     * Returns the reason why this area is unavailable for the selected source. The window shows the reason instead of
-     * the area's screen.
-     */
+    /** Returns true if the tabs and the palette omit the area. */
+    readonly isHidden?: () => boolean;
+    /** Returns the reason why the selected source has no data for a tab of Inspect, which is shown instead of the screen. */
     readonly whyUnavailable?: () => string | undefined;
   };
   /** Returns a screen that temporarily replaces the current area's. */
@@ -89,9 +88,11 @@ export interface Feature {
 /** Creates a feature and any stores that only it uses. Called once, when the window opens. */
 export type FeatureFactory = (labWindow: LabWindow, text: Translator) => Feature;
 
-/** Returns the features' areas in navigation order. */
+/** Returns the features' visible areas in navigation order. */
 export function listAreas(features: readonly Feature[]): readonly NonNullable<Feature['area']>[] {
-  return AREAS.flatMap((id) => features.find(({ area }) => area?.id === id)?.area ?? []);
+  return AREAS.flatMap(
+    (id) => features.find(({ area }) => area?.id === id && !area.isHidden?.())?.area ?? [],
+  );
 }
 
 /** Returns the inspector panel that a feature has registered for a selected item. */

@@ -17,14 +17,13 @@ import { SourceStore } from '../features/sources/source-store.svelte.ts';
 import { SliderStore } from '../features/timeline/slider-store.svelte.ts';
 import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
-import type { MessageKey } from '../i18n/en.ts';
 import { type Area, type InspectTab, isInspectTab, parseArea, type RailEntry } from './areas.ts';
 import { Cursor } from './connection/cursor.svelte.ts';
 import { LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
 import { loadViews } from './connection/live-view.svelte.ts';
 import { Ticker } from './connection/ticker.svelte.ts';
 import type { DiagnosticsStore } from './errors/diagnostics-store.svelte.ts';
-import { loadView, saveView } from './saved-view.ts';
+import { loadView, type SavedView, saveView } from './saved-view.ts';
 import { SelectedBatchStore } from './selection/selected-batch-store.svelte.ts';
 import { SelectionStore } from './selection/selection-store.svelte.ts';
 import { SettingsStore } from './settings-store.svelte.ts';
@@ -85,22 +84,27 @@ export class LabWindow {
     return this.#area ?? 'start';
   }
 
-  /** Returns the name of an area. A log snapshot's replay takes the place of the demo. */
-  getAreaLabel(area: Area | RailEntry): MessageKey {
-    return area === 'demo' && this.source.capabilities.hasReplay ? 'area.replay' : `area.${area}`;
-  }
-
   /** Opens a new window in the area that the user left last, or in Logs if a path was given. Call it once connected. */
   resume(): void {
     const { lab } = this.session;
     if (lab?.snapshotCopy) this.#area ??= 'sandbox';
     this.#area ??= lab?.launchSourceId ? 'logs' : (parseArea(lab?.windowSettings.area) ?? 'start');
+    // Selecting a remote cluster reloads the page, and the course cannot show that cluster.
+    if (this.#area === 'course' && this.session.isRemote) this.#area = 'logs';
   }
 
-  /** Switches to an area. `inspect` stands for the tab that was shown last. */
+  /** Switches to an area. `inspect` stands for the tab that was shown last. The course, the demo and the sandbox leave any opened files. */
   goTo(target: Area | RailEntry): void {
+    if (target === 'course' && this.#leaveRemoteForCourse()) return;
+    if (
+      target === 'demo' ||
+      target === 'sandbox' ||
+      (target === 'course' && this.source.openedId !== undefined)
+    )
+      this.source.select(undefined);
     const previous = this.area;
     if (isInspectTab(previous)) this.#inspectTab = previous;
+    if (this.#inspectTab === 'replay' && !this.source.capabilities.hasReplay) this.#inspectTab = 'logs';
     this.#area = target === 'inspect' ? this.#inspectTab : target;
     // Logs and Transactions select an item by default. Clear it in other areas, where the inspector would show an
     // unrelated item.
@@ -112,6 +116,25 @@ export class LabWindow {
     // A selection follows only into Inspect and back.
     const showsSelection = isInspectTab(this.#area) || target === 'demo' || target === 'sandbox';
     if (target !== previous && !showsSelection) this.selection.clear();
+  }
+
+  /** Lessons need the built-in broker. If a remote cluster is selected, returns true and reloads the page on the lab's course. */
+  #leaveRemoteForCourse(page?: Pick<SavedView, 'lesson' | 'challenge'>): boolean {
+    const { session } = this;
+    if (!session.isRemote) return false;
+    void this.attempt(() =>
+      session.switchCluster(async () => {
+        await session.call('remote.select', { isSelected: false });
+        saveView({ area: 'course', ...page });
+      }),
+    );
+    return true;
+  }
+
+  /** Leaves the replay when its log snapshot is no longer selected. Call it in an effect. */
+  leaveClosedReplay(): void {
+    if (this.area === 'replay' && this.source.openedId === undefined)
+      untrack(() => this.goTo(this.#labArea ?? 'logs'));
   }
 
   /**
@@ -226,15 +249,14 @@ export class LabWindow {
     if (!this.isPresenting) return;
     this.selection.clear();
     if (this.#findStorySubject() !== null) return;
-    if (this.source.capabilities.hasReplay && !this.lacksTimeline) this.goTo('demo');
-    else this.openLab('demo');
+    this.goTo(this.source.capabilities.hasReplay && !this.lacksTimeline ? 'replay' : 'demo');
   }
 
   #findStorySubject(): StorySubject | 'replay' | null {
     const { workspace, source, session } = this;
     if (session.lab === null) return null;
     if (source.capabilities.hasReplay)
-      return (this.area === 'demo' || this.area === 'verify') && !this.lacksTimeline ? 'replay' : null;
+      return (this.area === 'replay' || this.area === 'verify') && !this.lacksTimeline ? 'replay' : null;
     if (source.capabilities.isScripted) return this.isLessonShown ? 'lesson' : null;
     return (workspace === 'demo' || workspace === 'sandbox') && !session.isReadOnly ? workspace : null;
   }
@@ -247,12 +269,6 @@ export class LabWindow {
   /** Whether B opens the hex view. In a lesson's question it selects an answer, and in the demo it kills the producer. */
   get isHexKeyFree(): boolean {
     return !this.isQuestionShown && !this.isDemoShown;
-  }
-
-  /** Leaves any opened files and shows the demo or the sandbox. */
-  openLab(area: 'demo' | 'sandbox'): void {
-    this.source.select(undefined);
-    this.goTo(area);
   }
 
   /** Opens the Export dialog. The demo and the sandbox tick their own topics, a recipe `topics`, and the other areas all. */
@@ -326,22 +342,20 @@ export class LabWindow {
 
   /** Leaves any opened files and starts a lesson. */
   openLesson(id: LessonId): void {
-    if (this.source.openedId !== undefined) this.source.select(undefined);
+    if (this.#leaveRemoteForCourse({ lesson: { id, page: 0 } })) return;
     this.goTo('course');
-    if (!this.source.capabilities.isBuiltIn) return;
     void this.course.open(id);
   }
 
   /** Leaves any opened files and shows a challenge. */
   openChallenge(id: ChallengeId): void {
-    if (this.source.openedId !== undefined) this.source.select(undefined);
+    if (this.#leaveRemoteForCourse({ challenge: id })) return;
     this.goTo('course');
     void this.course.openChallenge(id);
   }
 
   /** Leaves any opened files and shows a claim in the table of claims. */
   openClaim(id: ClaimId): void {
-    if (this.source.openedId !== undefined) this.source.select(undefined);
     this.goTo('course');
     this.course.showClaims(id);
   }
@@ -383,7 +397,7 @@ export class LabWindow {
     const lesson = this.course.bookmark;
     const challenge = this.course.challenge?.challenge.id;
     saveView({ area, lesson, challenge, source: this.source.openedId, isPresenting: this.isPresenting });
-    if (area === 'start' || area === 'settings') return;
+    if (area === 'start' || area === 'settings' || area === 'replay') return;
     // If this fails, the next launch only opens an earlier area, which is not worth an error message.
     untrack(() => this.session.call('lab.updateWindowSettings', { area }).catch(() => undefined));
   }

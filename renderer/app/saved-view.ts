@@ -12,7 +12,8 @@ const STORED_VIEW = v.object({
   isSandbox: v.optional(v.boolean()),
 });
 
-interface SavedView {
+/** The view that the page opens after a reload. */
+export interface SavedView {
   readonly area: Area;
   readonly source?: string | undefined;
   readonly lesson?: { readonly id: string; readonly page: number } | undefined;

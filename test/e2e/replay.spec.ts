@@ -69,10 +69,11 @@ test('opens a log snapshot on its replay and steps through it', async ({ page, l
     await expect(page.getByRole('row', { name: /aborted/ }).first()).toBeVisible();
   });
 
-  await test.step('returns to the replay through its own entry', async () => {
-    await expect(ui.area('Replay')).not.toHaveAttribute('title');
+  await test.step('returns to the replay through its tab', async () => {
     await ui.goTo('Replay');
     await expect(headline).toContainText('rejected');
+    await page.keyboard.press('ArrowLeft');
+    await expect(headline).not.toContainText('rejected');
   });
 });
 

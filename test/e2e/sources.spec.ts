@@ -30,8 +30,52 @@ test('every area follows the selected source, also after a reload', async ({ pag
 
   await sources.choose(/^data /);
   await ui.goTo('Demo');
-  await page.getByRole('button', { name: 'Switch to this lab' }).click();
   await expect(ui.step('Start producer A')).toBeEnabled();
+});
+
+test('Course, Demo and Sandbox return to the lab, and the Source menu returns to the file', async ({
+  page,
+  lab,
+}) => {
+  const [ui, sources] = [new LabPage(page), new SourceMenu(page)];
+  await page.goto(lab.url);
+  await expect(sources.selected('data')).toBeVisible();
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles(fileURLToPath(new URL('../fixtures/snapshots/fencing-replay.fence', import.meta.url)));
+  const replay = page.getByRole('heading', { name: 'Who fenced A?' });
+  await expect(replay).toBeVisible();
+  await page.reload();
+  await expect(replay).toBeVisible();
+
+  async function search(area: string): Promise<void> {
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.getByRole('option', { name: new RegExp(`^${area} \\d`) }).click();
+  }
+  for (const [index, area] of ['Course', 'Demo', 'Sandbox'].entries()) {
+    for (const enter of [
+      () => ui.goTo(area),
+      () => page.keyboard.press(`${index + 1}`),
+      () => search(area),
+    ]) {
+      await enter();
+      await expect(sources.selected('This lab')).toBeVisible();
+      await expect(ui.area(area)).toHaveAttribute('aria-current', 'page');
+      await sources.choose(/^fencing-replay/);
+      await expect(replay).toBeVisible();
+    }
+  }
+
+  await test.step('only a log snapshot has the Replay tab', async () => {
+    await sources.choose('Close fencing-replay');
+    await expect(page).toHaveTitle(/^Sandbox/);
+    await ui.goTo('Inspect');
+    await expect(page).toHaveTitle(/^Logs/);
+    await expect(page.getByRole('tab', { name: 'Replay' })).toHaveCount(0);
+    await ui.goTo('Course');
+    await sources.choose(/^data /);
+    await expect(page).toHaveTitle(/^Logs/);
+  });
 });
 
 test('the connection dialog cancels, reports errors and saves no secret in a browser', async ({
@@ -79,6 +123,16 @@ test('the connection dialog cancels, reports errors and saves no secret in a bro
   expect(stored + (await page.evaluate(() => JSON.stringify([localStorage, history.state])))).not.toContain(
     'hunter2',
   );
+
+  await test.step('Course returns to the lab, and the cluster stays in the menu', async () => {
+    const ui = new LabPage(page);
+    await ui.goTo('Course');
+    await expect(sources.selected('This lab')).toBeVisible();
+    await expect(page).toHaveTitle(/^Course/);
+    await sources.choose(new RegExp(`^${bootstrap}`));
+    await expect(sources.selected(bootstrap)).toBeVisible();
+    await expect(page).toHaveTitle(/^Logs/);
+  });
 
   await sources.choose('Disconnect from');
   await expect(sources.selected('This lab')).toBeVisible();

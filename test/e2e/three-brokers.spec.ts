@@ -44,7 +44,6 @@ test('switches to three brokers and shows a failover in every area', async ({ pa
   await expect(page.getByRole('banner')).toContainText('broker-1');
 
   await ui.goTo('Sandbox');
-  await ui.button('Switch to this lab').click();
   await page.getByRole('tab', { name: 'Replicas' }).click();
   await ui.broker(2).getByRole('button', { name: 'Kill' }).click();
   const banner = page.getByRole('region', { name: 'Active faults' });

@@ -9,6 +9,9 @@ import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
 import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
 
+/** Only a log snapshot has a replay. */
+const LAB_AREAS = AREAS.filter((area) => area !== 'replay');
+
 /** Multi-word English messages that have no placeholders and differ from their Korean translation. */
 const ENGLISH = new Set(
   (Object.keys(en) as (keyof typeof en)[])
@@ -233,7 +236,7 @@ test('every area passes the axe WCAG checks in both themes and is fully translat
   await ui.playDemo();
   for (const theme of ['dark', 'light'] as const) {
     await look(page, theme, 'en');
-    for (const area of AREAS) {
+    for (const area of LAB_AREAS) {
       await goTo(page, area);
       await expectNoViolations(page, `${area}, ${theme}`);
     }
@@ -245,7 +248,7 @@ test('every area passes the axe WCAG checks in both themes and is fully translat
     }
   }
   await look(page, 'dark', 'ko');
-  for (const area of AREAS) {
+  for (const area of LAB_AREAS) {
     await goTo(page, area);
     const english = (await collectTexts(page)).filter((text) => ENGLISH.has(text));
     expect(english, area).toEqual([]);
@@ -262,7 +265,7 @@ test('nothing is clipped at 1280x800 in either language, and focus is always vis
   await ui.playDemo();
   for (const language of ['en', 'ko'] as const) {
     await look(page, 'dark', language);
-    for (const area of AREAS) {
+    for (const area of LAB_AREAS) {
       await goTo(page, area);
       expect(await findClippedElements(page), `${area}, ${language}`).toEqual([]);
       await page.keyboard.press('Tab');

@@ -25,7 +25,7 @@
 
   function listGroups(): readonly PaletteGroup[] {
     const areas = listAreas(features).map(({ id, icon }) => ({
-      title: text.t(labWindow.getAreaLabel(id)),
+      title: text.t(`area.${id}`),
       hint: getAreaKey(id) ?? (isInspectTab(id) ? text.t('area.inspect') : ''),
       icon,
       run: () => labWindow.goTo(id),

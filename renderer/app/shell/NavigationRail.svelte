@@ -10,8 +10,6 @@
   const labWindow = useLabWindow();
   const text = useText();
   const current = $derived(isInspectTab(labWindow.area) ? 'inspect' : labWindow.area);
-  /** Leaving a trial returns to the lab, so no area is unavailable. */
-  const showsTrial = $derived(current === 'verify' && labWindow.source.capabilities.hasReplay);
 </script>
 
 <nav class="rail" aria-label={text.t('areas.label')} data-region>
@@ -21,12 +19,11 @@
     <button
       type="button"
       aria-current={current === entry ? 'page' : undefined}
-      title={showsTrial ? undefined : area?.whyUnavailable?.()}
       aria-keyshortcuts={getAreaKey(entry)}
       onclick={() => labWindow.goTo(entry)}
     >
       <EntryIcon size={18} strokeWidth={1.5} aria-hidden="true" />
-      <span class={{ 'sr-only': labWindow.layout.isNarrow }}>{text.t(labWindow.getAreaLabel(entry))}</span>
+      <span class={{ 'sr-only': labWindow.layout.isNarrow }}>{text.t(`area.${entry}`)}</span>
     </button>
   {/each}
 </nav>
@@ -56,9 +53,6 @@
     color: var(--text-3);
     font-size: 0.6875rem;
     line-height: 1;
-  }
-  [title] :global(svg) {
-    opacity: 0.35;
   }
   button:hover {
     background: var(--bg-2);

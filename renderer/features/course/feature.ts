@@ -30,7 +30,6 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
       id: 'course',
       icon: GraduationCap,
       screen: { component: CourseScreen },
-      whyUnavailable: () => (source.capabilities.isBuiltIn ? undefined : text.t('source.needsLab')),
     },
     views: [
       { view: course.lessons },

@@ -6,7 +6,7 @@ import LabScreen from '../processes/LabScreen.svelte';
 
 /** Registers the Demo area. */
 export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
-  const { demo, source } = labWindow;
+  const { demo } = labWindow;
   const stepKeys = createStepKeys({
     description: 'keys.demo',
     isPresenting: () => labWindow.presented !== null,
@@ -20,8 +20,6 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
       id: 'demo',
       icon: Fence,
       screen: { component: LabScreen },
-      whyUnavailable: () =>
-        source.openedId === undefined || source.capabilities.hasReplay ? undefined : t('source.needsCluster'),
     },
     views: [
       { view: demo.live, invalidatedBy: ['demo', 'process', 'txn', 'group', 'produce', 'log', 'topic'] },
@@ -34,7 +32,7 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
         hint: t('area.demo'),
         icon: RotateCcw,
         run() {
-          labWindow.openLab('demo');
+          labWindow.goTo('demo');
           void labWindow.restartDemo(version);
         },
       })),

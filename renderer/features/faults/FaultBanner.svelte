@@ -26,7 +26,7 @@
 
   function showMessages(): void {
     sandbox.tab = 'system';
-    labWindow.openLab('sandbox');
+    labWindow.goTo('sandbox');
   }
 </script>
 

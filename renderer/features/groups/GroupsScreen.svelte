@@ -56,7 +56,7 @@
       <EmptyState
         title={t('groups.empty')}
         text={t('groups.empty.body', { bootstrap: labWindow.bootstrap })}
-        action={{ label: t('start.sandbox'), onSelect: () => labWindow.openLab('sandbox') }}
+        action={{ label: t('start.sandbox'), onSelect: () => labWindow.goTo('sandbox') }}
       />
     {:else}
       <EmptyState title={t('groups.empty')} text={t('source.noGroups', { kind: labWindow.source.kind })} />

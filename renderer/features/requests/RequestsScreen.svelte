@@ -104,7 +104,7 @@
         <EmptyState
           title={t('requests.empty')}
           text={t('requests.empty.body', { bootstrap: labWindow.bootstrap })}
-          action={{ label: t('start.sandbox'), onSelect: () => labWindow.openLab('sandbox') }}
+          action={{ label: t('start.sandbox'), onSelect: () => labWindow.goTo('sandbox') }}
         />
       {:else}
         <EmptyState title={t('requests.noMatch')} text={t('requests.noMatch.body')} />

@@ -19,7 +19,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
   const recipes = setRecipes(new RecipeStore(labWindow, sandbox));
 
   async function addProducer(): Promise<void> {
-    labWindow.openLab('sandbox');
+    labWindow.goTo('sandbox');
     // The suggested names must be unused in the present.
     await labWindow.cursor.moveTo(null);
     if (!labWindow.session.isReadOnly) await sandbox.addProducer();
@@ -30,7 +30,6 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
       id: 'sandbox',
       icon: FlaskConical,
       screen: { component: LabScreen },
-      whyUnavailable: () => (labWindow.source.openedId === undefined ? undefined : t('source.needsCluster')),
     },
     overlays: [ContinueDialog, RecipeDialogs],
     views: [

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Replaces an area that the selected source cannot provide. */
+  /** Explains why the selected source has no data for a tab of Inspect. */
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -14,12 +14,5 @@
 
 <ScreenHeader title={t(`area.${labWindow.area}`)} />
 <Panel title={t(`source.kind.${source.kind}`)} subtitle={source.name} isFilled>
-  <EmptyState
-    title={t('source.unavailable')}
-    text={reason}
-    action={{
-      label: t('source.useLab'),
-      onSelect: () => void labWindow.attempt(() => source.selectCluster('lab')),
-    }}
-  />
+  <EmptyState title={t('source.lacksData', { area: labWindow.area })} text={reason} />
 </Panel>

@@ -67,12 +67,8 @@ export const sourcesEn = {
   'source.asOf.hint':
     'Transaction ages are calculated as of this time: the end of a lesson, the export time for a snapshot of a running broker, or the newest record’s timestamp for other sources.',
   'source.openAt': 'The transaction was still open at {time}, when the recorded data ends.',
-  'source.unavailable': 'This view is not available for the selected source',
-  'source.useLab': 'Switch to this lab',
-  'source.needsCluster':
-    'The demo and the sandbox run producers, so they need the built-in broker or a remote cluster.',
-  'source.needsLab':
-    'Lessons inject faults and observe the broker from inside, so they run only on the built-in broker.',
+  'source.lacksData':
+    'No {area, select, requests {requests} groups {consumer groups} other {transaction states}} to show',
   'source.lacksTopic':
     '{kind, select, remote {A broker did not return its groups or transactions. Check that all brokers are reachable; listing transactions needs Kafka 3.0 or later.} snapshot {This snapshot has no {topic} partition. Either the cluster never wrote to that topic, or it was not exported.} other {These files include no {topic} partition. Open the whole log directory of the coordinator’s broker, or connect to the cluster.}}',
   'source.lacksRequests':

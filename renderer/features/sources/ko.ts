@@ -70,10 +70,8 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.asOf.hint':
     '트랜잭션 경과 시간은 이 시각을 기준으로 계산합니다. 임시 클러스터면 레슨이 끝난 시각을, 실행 중인 브로커의 스냅샷이면 스냅샷을 만든 시각을, 그 외에는 최신 레코드의 타임스탬프를 사용합니다.',
   'source.openAt': '로그의 마지막 시점({time})까지 트랜잭션이 열려 있었습니다.',
-  'source.unavailable': '선택한 소스에서는 이 화면을 사용할 수 없습니다',
-  'source.useLab': '내 실습 환경으로 전환',
-  'source.needsCluster': '데모와 샌드박스는 프로듀서를 실행하므로 내장 브로커나 원격 클러스터가 필요합니다.',
-  'source.needsLab': '레슨은 장애를 주입하고 브로커 내부를 관찰하므로 내장 브로커에서만 실행됩니다.',
+  'source.lacksData':
+    '표시할 {area, select, requests {요청이} groups {컨슈머 그룹이} other {트랜잭션 상태가}} 없습니다',
   'source.lacksTopic':
     '{kind, select, remote {그룹이나 트랜잭션 목록을 반환하지 않은 브로커가 있습니다. 모든 브로커에 접속할 수 있는지 확인하세요. 트랜잭션 조회에는 Kafka 3.0 이상이 필요합니다.} snapshot {이 스냅샷에는 {topic} 파티션이 없습니다. 클러스터가 이 토픽을 사용한 적이 없거나 내보낼 때 제외되었습니다.} other {{topic} 파티션이 없습니다. 코디네이터 브로커의 로그 디렉터리 전체를 열거나 클러스터에 연결하세요.}}',
   'source.lacksRequests':

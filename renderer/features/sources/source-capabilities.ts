@@ -11,7 +11,7 @@ export interface SourceCapabilities {
   readonly isScripted: boolean;
   /** The state is polled over the network, so it can be out of date and is expensive to read. */
   readonly isPolled: boolean;
-  /** A replay takes the place of the demo. */
+  /** Inspect has a Replay tab. */
   readonly hasReplay: boolean;
   /** The sandbox can continue from a copy of the logs. */
   readonly canContinue: boolean;

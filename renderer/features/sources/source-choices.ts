@@ -67,7 +67,7 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
       hint: archive ? t('source.kind.snapshot') : path,
       icon: archive ? Package : Folder,
       isSelected: source.id === id,
-      run: () => source.select(id),
+      run: () => labWindow.opener.select(id),
       close: { label: t('open.close', { name: title }), run: attempt(() => source.close(id)) },
     });
   }

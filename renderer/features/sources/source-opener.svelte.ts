@@ -72,8 +72,12 @@ export class SourceOpener {
     const { source } = this.#window;
     source.opened.invalidate();
     await loadViews(source.opened);
-    if (!source.names.has(id)) return;
-    source.select(id);
+    if (source.names.has(id)) this.select(id);
+  }
+
+  /** Selects a source that is already listed, and shows it. */
+  select(id: string): void {
+    this.#window.source.select(id);
     this.navigateToSource();
   }
 
@@ -83,7 +87,7 @@ export class SourceOpener {
    */
   navigateToSource(): void {
     const archive = this.#window.source.view?.archive;
-    if (archive) this.#window.goTo(archive.timeline.events > 0 ? 'demo' : 'doctor');
+    if (archive) this.#window.goTo(archive.timeline.events > 0 ? 'replay' : 'doctor');
     else if (!AREAS_KEPT_ON_OPEN.includes(this.#window.area)) this.#window.goTo('logs');
   }
 

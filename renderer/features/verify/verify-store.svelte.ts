@@ -1,4 +1,4 @@
-import { createContext, untrack } from 'svelte';
+import { createContext } from 'svelte';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { OutputOf } from '#core/lab-api/contract.ts';
 import { findBlockingTrial } from '#core/lab-api/trial-attempts.ts';
@@ -10,7 +10,6 @@ import type {
 } from '#core/lab-api/verify-contract.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type { Scene } from '#core/lab-api/views/story-views.ts';
-import type { Area } from '../../app/areas.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, loadViews, SourceView } from '../../app/connection/live-view.svelte.ts';
@@ -18,7 +17,6 @@ import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import { FormStore } from './form-store.svelte.ts';
 
 const POLL_INTERVAL_MS = 400;
-const LAB_AREAS: readonly Area[] = ['course', 'demo', 'sandbox'];
 
 /** The parts of a trial that its story does not draw. */
 interface TrialDetails {
@@ -52,17 +50,6 @@ export class VerifyStore {
     this.search = new LiveView(null, () => this.#readSearch(), POLL_INTERVAL_MS);
     this.search.changesSilently = true;
     this.details = new SourceView(source, null, (ref) => this.#readDetails(ref));
-    // Any area can show a trial, and the next effect needs to recognise it.
-    $effect(() => void this.#sourceSnapshot);
-    // The window selected the trial, so it also leaves it for an area that needs the lab. A source that the user has just chosen stays.
-    let previousId = source.id;
-    $effect.pre(() => {
-      const leavesTrial = LAB_AREAS.includes(labWindow.area) && source.id === previousId;
-      previousId = source.id;
-      untrack(() => {
-        if (leavesTrial && this.#sourceSnapshot !== undefined) source.select(undefined);
-      });
-    });
   }
 
   readonly isRunning = $derived.by(() => (this.search.value?.state ?? 'ended') !== 'ended');

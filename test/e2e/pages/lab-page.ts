@@ -12,7 +12,7 @@ export const DEMO_BUTTONS = [
   'Inspect the rejection',
 ] as const;
 
-const INSPECT_TABS = ['Logs', 'Transactions', 'Groups', 'Requests', 'Doctor'];
+const INSPECT_TABS = ['Logs', 'Transactions', 'Groups', 'Requests', 'Doctor', 'Replay'];
 
 /** Values for the producer dialog and for the card's record. Omitted fields keep their defaults. */
 export interface ProducerFormValues {

@@ -71,7 +71,7 @@ export class RecipeStore {
 
   /** Opens the sandbox on a recipe. If that recipe is in progress, it continues. */
   async open(recipe: Recipe): Promise<void> {
-    this.#labWindow.openLab('sandbox');
+    this.#labWindow.goTo('sandbox');
     await loadViews(this.progress);
     if (this.run?.recipe === recipe && this.isRunning) this.#show(recipe);
     else await this.start(recipe);

@@ -1,9 +1,10 @@
+import Play from '@lucide/svelte/icons/play';
 import type { FeatureFactory } from '../../../app/feature.ts';
 import { createStepKeys } from '../../../app/step-keys.ts';
 import ReplayScreen from './ReplayScreen.svelte';
 import { ReplayStore, setReplay } from './replay-store.svelte.ts';
 
-/** Registers the replay of a log snapshot, which takes the place of the demo, and the keys that step through any story. */
+/** Registers the Replay tab of a log snapshot, and the keys that step through any story. */
 export const createReplayFeature: FeatureFactory = (labWindow) => {
   const replay = setReplay(new ReplayStore(labWindow));
   const stepKeys = createStepKeys({
@@ -15,7 +16,12 @@ export const createReplayFeature: FeatureFactory = (labWindow) => {
   });
 
   return {
-    screenOverride: () => (replay.isScreenShown ? { component: ReplayScreen } : undefined),
+    area: {
+      id: 'replay',
+      icon: Play,
+      screen: { component: ReplayScreen },
+      isHidden: () => !labWindow.source.capabilities.hasReplay,
+    },
     cursorFollowers: () => (replay.isActive ? [replay.shown] : []),
     onLoaded: (isFirstLoad) => (isFirstLoad ? undefined : replay.story.reload()),
     onSourceChanged: () => replay.clear(),

@@ -45,20 +45,14 @@ export class ReplayStore {
   /** Whether the replay screen, Verify or the presenter view shows the story. The demo and lessons have their own steps. */
   readonly isActive: boolean = $derived.by(() => {
     const { presented, area, source } = this.#labWindow;
-    if (area === 'verify') return source.capabilities.hasReplay;
-    return this.isScreenShown || presented === 'sandbox' || presented === 'replay';
+    if (area === 'replay' || area === 'verify') return source.capabilities.hasReplay;
+    return presented === 'sandbox' || presented === 'replay';
   });
 
   readonly steps: readonly StoryStep[] = $derived.by(() => {
     const steps = this.story.value?.steps ?? [];
     return this.#labWindow.isPresenting ? listSlides(steps) : steps;
   });
-
-  /** Whether a log snapshot's replay takes the place of the demo. */
-  get isScreenShown(): boolean {
-    const { area, source } = this.#labWindow;
-    return area === 'demo' && source.capabilities.hasReplay;
-  }
 
   /** The index of the step that was requested last, or −1 if there are none. */
   get index(): number {
