@@ -10,7 +10,7 @@ import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { RECIPES } from '../../../renderer/features/sandbox/recipes/recipes.ts';
 import { RecipeUser } from '../recipes/recipe-user.ts';
 import { readEntries } from '../snapshot/edit-archive.ts';
-import { createTestDirectory } from '../system/files.ts';
+import { createTestDirectory, listRecursively } from '../system/files.ts';
 import { ReplayLab } from './replay-lab.ts';
 import { SimLab } from './sim-lab.ts';
 import { StepLab } from './step-lab.ts';
@@ -223,8 +223,7 @@ export class Semester {
     for (const notice of notices)
       for (const fact of (notice.kind === 'removed' && this.#saved.get(notice.run.path)) || [])
         if (!fact.startsWith('text')) this.excused.add(fact);
-    const paths = fs
-      .readdirSync(this.#root, { recursive: true, encoding: 'utf8' })
+    const paths = listRecursively(this.#root)
       .map((name) => join(this.#root, name))
       .filter((path) => /-\d+\/(\d+\.log|partition\.metadata)$/.test(path));
     const found = new Set([
