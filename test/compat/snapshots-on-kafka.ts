@@ -94,7 +94,9 @@ async function withLab(
 const CASES: { readonly [name: string]: SnapshotCase } = {
   idle: (path) =>
     withLab(async (running) => {
-      await writeSampleData(attachToBroker(running.lab.cluster.port), 'orders');
+      const subject = attachToBroker(running.lab.cluster.port);
+      await writeSampleData(subject, 'orders');
+      await produceWithRetry(await WireProducer.openAndInit(subject, null), 'orders', ['only batch']);
       await exportLab(running, path);
     }, 'idle'),
   'five-producers': (path) =>
@@ -220,14 +222,14 @@ async function exportDirectory(data: string, path: string): Promise<void> {
   );
 }
 
-/** Checks the README's warning on a broker that was restored from `writeSampleData`, whose producers had the IDs 0 and 1. */
+/** Checks the README's warning on a broker that was restored from the `idle` case, whose producers had the IDs 0 to 2. */
 async function checkReusedProducerIds(brokerPort: number): Promise<void> {
   const subject = attachToBroker(brokerPort);
-  const first = await WireProducer.openAndInit(subject, null);
-  const second = await WireProducer.openAndInit(subject, null);
-  assert.equal(await first.produce('orders', ['rejected']), 'INVALID_PRODUCER_EPOCH');
-  const offsetOfFirstPlainRecord = 18;
-  assert.equal(await second.produce('orders', ['not stored']), offsetOfFirstPlainRecord);
+  const offsetOfOnlyBatch = 22;
+  for (const expected of ['INVALID_PRODUCER_EPOCH', 'OUT_OF_ORDER_SEQUENCE_NUMBER', offsetOfOnlyBatch]) {
+    const producer = await WireProducer.openAndInit(subject, null);
+    assert.equal(await producer.produce('orders', ['not stored']), expected);
+  }
   await writeSampleData(subject, 'new-topic');
 }
 

@@ -121,7 +121,7 @@ kafka-console-consumer.sh ${BOOTSTRAP} --topic ${topic} --from-beginning --isola
 \`\`\`
 
 **Warning: the new cluster reuses producer IDs.** It assigns them from 0 again, so a new producer can get an ID that is already in these logs.
-Kafka can then reject its records with \`InvalidProducerEpochException\`, or acknowledge them as duplicates without storing them.
+Kafka can then reject its records, for example with \`InvalidProducerEpochException\`, or acknowledge them as duplicates without storing them.
 Use a new topic for an idempotent or transactional producer. To write to a restored topic, disable idempotence:
 
 \`\`\`sh
