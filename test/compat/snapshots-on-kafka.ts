@@ -4,7 +4,7 @@
  * README. Exits with 1 if a check fails.
  *
  * Snapshots are taken while idle, while five producers write, with an open transaction, after compaction, after
- * SIGKILL, with a topic filter, with redaction, on three brokers after failovers, and with
+ * SIGKILL, while the lab's broker is down, with a topic filter, with redaction, on three brokers after failovers, and with
  * prepared transactions whose markers Kafka must write.
  *
  *   npx tsx test/compat/snapshots-on-kafka.ts [--only NAME] [--port 22500] [--seed 1]
@@ -117,6 +117,16 @@ const CASES: { readonly [name: string]: SnapshotCase } = {
       await produceWithRetry(plain, 'orders', ['behind the open one']);
       await exportLab(running, path);
     }, 'open'),
+  crashed: (path) =>
+    withLab(async (running) => {
+      const subject = attachToBroker(running.lab.cluster.port);
+      await writeSampleData(subject, 'orders');
+      const producer = await WireProducer.openAndInit(subject, null);
+      // Each of these batches adds index entries, which the crash does not store.
+      for (const letter of 'abc') await produceWithRetry(producer, 'orders', [letter.repeat(5_000)]);
+      await running.lab.cluster.control?.stop('crash');
+      await exportLab(running, path);
+    }, 'crashed'),
   filtered: (path) =>
     withLab(async ({ lab }) => {
       const subject = attachToBroker(lab.cluster.port);

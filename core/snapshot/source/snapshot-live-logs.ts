@@ -219,10 +219,18 @@ function collectSegmentFiles(
     const sealed = (['index', 'timeindex', 'txnindex'] as const).flatMap((kind) => file(kind, undefined));
     return [...log, ...sealed];
   }
+  // A crashed broker or a full disk cannot store the latest entries. A broker rebuilds missing indexes, but would trust short ones.
+  const isStored = (kind: 'index' | 'timeindex', sizeBytes: number) =>
+    sizeBytes === 0 || sumSizeBytes(file(kind, undefined)) >= sizeBytes;
+  const hasIndexes = isStored('index', active.indexBytes) && isStored('timeindex', active.timeIndexBytes);
   return [
     ...log,
-    ...file('index', active.indexBytes),
-    ...file('timeindex', active.timeIndexBytes, active.finalTimeIndexEntry),
+    ...(hasIndexes
+      ? [
+          ...file('index', active.indexBytes),
+          ...file('timeindex', active.timeIndexBytes, active.finalTimeIndexEntry),
+        ]
+      : []),
     ...(active.transactionIndexBytes === 0 ? [] : file('txnindex', active.transactionIndexBytes)),
   ];
 }

@@ -90,8 +90,6 @@ export class Headlines {
 
 /** Returns true for the work of brokers that have started on existing logs: elections, pending markers, timeouts and retention. */
 function isUnprompted({ name, values, processId, weight, isTimed }: Change & MomentText): boolean {
-  // A program without a client.id has no process.
-  if (name === 'stored') return false;
   return isTimed || (!processId && weight !== 'action' && name !== 'broker' && values['cause'] !== 'timeout');
 }
 

@@ -113,7 +113,9 @@ describe('broker restarts', () => {
         (await settle(calls['lanes.list']({ topics: [topic], recordsMax: 9 }))).value[0]?.batches,
       ).toHaveLength(1);
       await expect(lab.createTopic('other', 1)).rejects.toThrow('not running');
-      await expect(lab.cluster.files?.snapshot(() => true)).rejects.toThrow('not running');
+      const snapshot = await lab.cluster.files?.snapshot(() => true);
+      snapshot?.release();
+      expect(snapshot?.checks).toContainEqual(expect.objectContaining({ check: 'openTransactions' }));
       const committed = producer.commitTransaction();
       await settle(Promise.all([calls['broker.start'](null), calls['broker.start'](null), committed]));
       expect(getBroker(lab).logs.wasCleanlyShutDown).toBe(call === 'broker.stop');
