@@ -37,7 +37,7 @@
   const { steps } = $derived(replay);
   const step = $derived(steps[index]);
   const subject = $derived.by(() => {
-    if (step?.narration?.kind !== 'demo') return step?.narration === null ? 'logs' : 'story';
+    if (step?.narration?.kind !== 'demo') return steps[0]?.narration === null ? 'logs' : 'story';
     const hasZombie = steps.some(
       ({ narration }) => narration?.kind === 'demo' && narration.situation === 'rejected',
     );

@@ -43,6 +43,7 @@
 
   function formatStep({ narration }: ReplayStep) {
     if (narration) return formatCaption(narration, text);
+    if (replay.steps.length > 1) return { headline: t('page.otherLogs.headline'), body: t('page.otherLogs') };
     return {
       headline: t('page.logs.headline'),
       body: t(replay.isPartial ? 'page.logs.noSteps' : 'page.logs.noHistory'),

@@ -16,6 +16,8 @@ export const replayPageEn = {
   'page.logs.headline': 'The partitions at the time of the export',
   'page.logs.noHistory': 'This source has no history, so there are no steps to replay.',
   'page.logs.noSteps': 'The steps of this run are not included.',
+  'page.otherLogs.headline': 'The other topics at the time of the export',
+  'page.otherLogs': 'These topics have records, but no steps in this replay.',
   'page.legend.epochs':
     'Each producer’s card compares its epoch with the coordinator’s; e1 is short for epoch 1.',
   'page.selectHint': 'Each record and marker shows its details when selected.',

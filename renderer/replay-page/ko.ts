@@ -18,6 +18,8 @@ export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string }
   'page.logs.headline': '내보낸 시점의 파티션',
   'page.logs.noHistory': '이 소스에는 실행 기록이 없어 재생할 단계가 없습니다.',
   'page.logs.noSteps': '이 실행의 단계는 파일에 들어 있지 않습니다.',
+  'page.otherLogs.headline': '내보낸 시점의 나머지 토픽',
+  'page.otherLogs': '레코드는 있지만 이 리플레이의 단계에는 나오지 않는 토픽입니다.',
   'page.legend.epochs':
     '프로듀서 카드는 프로듀서의 에포크를 코디네이터의 에포크와 비교해 보여 줍니다. e1은 에포크 1을 뜻합니다.',
   'page.reference': '상세 정보와 용어',

@@ -35,7 +35,7 @@ export interface ReplayContents extends Pick<Replay, 'writtenBy' | 'createdAtMs'
   readonly story: Story | null;
   /** The number of notes that the author wrote, some of which `story` may already lack. */
   readonly noteCount: number;
-  /** The logs to draw if the story has no steps. */
+  /** The logs to draw, if no step draws them. */
   readonly selected: ResolvedSelection;
 }
 
@@ -52,8 +52,12 @@ export async function writeReplay(
   const drawn = await drawSteps(steps, getSource, task);
   const source = await getSource();
   const partitions = await listSelected(source.logs, selected, task);
-  const logs = drawn.length > 0 ? null : await drawLogs(source.logs, partitions, selected, task);
-  const omittedPartitions = logs?.omittedPartitions ?? countUndrawn(partitions, steps);
+  const undrawn = drawn.length > 0 ? listUndrawn(partitions, steps) : partitions;
+  // A lesson, the demo and a report choose their own pictures.
+  const addsLogs =
+    drawn.length === 0 || (undrawn.length > 0 && story?.subject === 'sandbox' && !origin.report);
+  const logs = addsLogs ? await drawLogs(source.logs, undrawn, selected, task) : null;
+  const omittedPartitions = logs?.omittedPartitions ?? undrawn.length;
   const replay: Replay = {
     ...origin,
     title,
@@ -61,7 +65,7 @@ export async function writeReplay(
     notes: notes.filter((note) => 'seq' in note || selected.partitionFilter(note)),
     isPartial,
     omittedPartitions,
-    steps: logs === null ? drawn : [logs.step],
+    steps: logs === null ? drawn : [...drawn, { ...logs.step, seq: (drawn.at(-1)?.seq ?? -1) + 1 }],
   };
   await writeFile(disk, path, { chunks: fillPage(page, replay), kind: 'html', task });
   const omittedNotes = noteCount - replay.notes.length;
@@ -126,14 +130,14 @@ async function listSelected(logs: LogSource, { partitionFilter }: ResolvedSelect
   return (await logs.listPartitions(task)).filter((view) => isUserTopic(view.topic) && partitionFilter(view));
 }
 
-/** Counts the partitions that have records, but whose topic is in no step's figure. A panel without topics has them all. */
-function countUndrawn(partitions: readonly SourcePartitionView[], steps: Story['steps']): number {
+/** Returns the partitions that have records, but whose topic is in no step's figure. A panel without topics has them all. */
+function listUndrawn(partitions: readonly SourcePartitionView[], steps: Story['steps']) {
   const panels = steps.flatMap(({ figure }) => figure.panels);
   return partitions.filter(
     ({ topic, logStartOffset, logEndOffset }) =>
       logEndOffset > logStartOffset &&
       !panels.some(({ topics }) => topics.length === 0 || topics.includes(topic)),
-  ).length;
+  );
 }
 
 /** Returns one step that draws the selected partitions, beginning with those that have records. */
@@ -154,8 +158,7 @@ async function drawLogs(
     );
     if (lane !== undefined) lanes.push(lane);
   }
-  const step: ReplayStep = {
-    seq: 0,
+  const step: Omit<ReplayStep, 'seq'> = {
     narration: null,
     scene: { diagram: 'lanes', atMs: 0, panels: [{ view: lanes }] },
   };

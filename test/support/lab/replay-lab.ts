@@ -137,8 +137,10 @@ export class ReplayLab {
     // An export records events of its own, which extend the last step.
     const { steps } = await this.read();
     const page = readReplayPage(await this.export({ format: 'html' }));
+    // A page can end with the records of the topics that have no steps.
+    const narrated = page.steps.at(-1)?.narration ? page.steps : page.steps.slice(0, -1);
     expect(
-      page.steps.map(({ narration, ...step }) => ({
+      narrated.map(({ narration, ...step }) => ({
         ...step,
         // `read` requests no motion, which a page also shortens or omits to fit its size limit.
         scene: { ...step.scene, motion: undefined },

@@ -1,7 +1,13 @@
 /** Derives a story from a history, for the sandbox and for log snapshots that contain none. */
 
 import type { YieldingTask } from '#core/base/task.ts';
-import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import {
+  isSamePartition,
+  parsePartitionName,
+  partitionName,
+  type TopicPartition,
+} from '#core/base/topic-partition.ts';
+import type { Transaction } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
 import { type Seq, sliceBy } from '#core/history/timeline.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
@@ -46,12 +52,11 @@ export async function projectStory(
   { includesDemo, includesTopic = () => true, pinned = [] }: StoryOptions,
   task: YieldingTask,
 ): Promise<Story> {
-  const isIncluded = (moment: Moment) => {
-    const topics = listMomentTopics(moment);
-    return (includesDemo || !moment.isOfDemo) && (topics.length === 0 || topics.some(includesTopic));
-  };
   const { chosen, isPartial } = chooseMoments(
-    histories.flatMap((history) => listMoments(history)).filter(isIncluded),
+    histories
+      .flatMap((history) => listMoments(history))
+      .filter(({ isOfDemo }) => includesDemo || !isOfDemo)
+      .flatMap((moment) => narrowMoment(moment, includesTopic) ?? []),
     pinned,
   );
   const steps: StoryStep[] = [];
@@ -65,7 +70,7 @@ export async function projectStory(
     steps.push({
       seq,
       narration: { kind: 'moment', name, values, condition },
-      figure: { ...chooseFigure(moment, topic), atMs: history.timeAt(seq) },
+      figure: { ...chooseFigure(moment, topic, includesTopic), atMs: history.timeAt(seq) },
     });
   }
   return createStory('sandbox', steps, isPartial || histories.some(({ isComplete }) => !isComplete));
@@ -86,15 +91,59 @@ function findTopic(
   return own.find((topic) => topic === previous) ?? own.at(-1) ?? previous;
 }
 
-/** Returns the topics that a moment concerns: that of its partition or its client, and then the others that the client uses. */
+/** Returns a moment without the names of excluded topics, or undefined if it concerns only those. */
+function narrowMoment(moment: Moment, includesTopic: (topic: string) => boolean): Moment | undefined {
+  const topics = listMomentTopics(moment);
+  if (topics.length > 0 && !topics.some(includesTopic)) return undefined;
+  const isExcluded = (name: unknown) => typeof name === 'string' && !includesTopic(name);
+  let { values, partition } = moment;
+  if (isExcluded(partition?.topic)) partition = listWritten(moment).find(({ topic }) => includesTopic(topic));
+  if ('readCount' in values && isExcluded(values['topic'])) {
+    const { topic, ...others } = values;
+    values = { ...others, isInputOmitted: 'true' };
+  }
+  if (
+    concernsSeveralPartitions(moment) &&
+    isExcluded(parsePartitionName(String(values['partition']))?.topic)
+  ) {
+    const { partition: _, offset, indexFile, ...others } = values;
+    values = others;
+  }
+  return { ...moment, partition, values };
+}
+
+/** Returns the topics that a moment concerns, beginning with that of its partition or its client. */
 function listMomentTopics(moment: Moment): readonly string[] {
   const { history, partition, processId, seq, values } = moment;
-  // A moment that names a partition says nothing about another topic.
-  if (partition && 'partition' in values) return [partition.topic];
-  const input = history.processes.find(processId ?? '', seq)?.settings.consumer?.topic;
-  const used = history.externalClients.find(processId ?? '', seq)?.topics ?? [];
-  return [partition?.topic ?? findClient(moment).topic, input, ...used].filter(
-    (topic) => topic !== undefined,
+  if (partition && 'partition' in values && !concernsSeveralPartitions(moment)) return [partition.topic];
+  const written = listWritten(moment).map(({ topic }) => topic);
+  const used = [
+    history.processes.find(processId ?? '', seq)?.settings.consumer?.topic,
+    ...(history.externalClients.find(processId ?? '', history.last)?.topics ?? []),
+  ];
+  const others = written.length > 0 ? written : moment.isRoutine ? [] : used;
+  return [partition?.topic ?? findClient(moment).topic, ...others].filter((topic) => topic !== undefined);
+}
+
+/** Returns true for a rejected call and for the markers of several partitions. Their sentences do not use the value `partition`. */
+function concernsSeveralPartitions({ values }: Moment): boolean {
+  return 'call' in values || Number(values['markers'] ?? values['total']) > 1;
+}
+
+/** Returns the partitions of user topics in the transaction that a moment decides or ends. */
+function listWritten({ entry, seq }: Moment): readonly TopicPartition[] {
+  const transaction =
+    entry.kind === 'appended'
+      ? entry.copy.transaction
+      : 'transaction' in entry
+        ? entry.transaction
+        : undefined;
+  return listUserPartitions(transaction, seq);
+}
+
+function listUserPartitions(transaction: Transaction | undefined, at: Seq): readonly TopicPartition[] {
+  return sliceBy(transaction?.copies ?? [], at).flatMap(({ append }) =>
+    isInternalTopic(append.topic) ? [] : append,
   );
 }
 
@@ -111,14 +160,21 @@ function findClient({ history, processId, seq }: Moment) {
   };
 }
 
-function chooseFigure(moment: Moment, topicName: string | undefined): FigureSpec {
+function chooseFigure(
+  moment: Moment,
+  topicName: string | undefined,
+  includesTopic: (topic: string) => boolean,
+): FigureSpec {
   const { history, name, processId, partition, seq } = moment;
   const topic = history.cluster.findTopic(topicName ?? '', seq);
   const { clientId, transactionalId } = findClient(moment);
   const clientIds = clientId ? [clientId] : [];
   const own = topicName === undefined ? [] : [{ topic: topicName, partition: partition?.partition ?? 0 }];
   const ofTransaction = listTransactionPartitions(moment, transactionalId);
-  const written = partition || ofTransaction.length === 0 ? [...ofTransaction, ...own] : ofTransaction;
+  const written =
+    partition || !ofTransaction.some((each) => includesTopic(each.topic))
+      ? [...ofTransaction, ...own]
+      : ofTransaction;
   const isStepping = history.faults.stepping.at(seq)?.isOn;
   if (name === 'topicDeleted')
     return { diagram: 'system', panels: [{ clientIds, topics: listTopics(own), partitions: [] }] };
@@ -162,8 +218,7 @@ function listTransactionPartitions(
   transactionalId: string | null | undefined,
 ): readonly TopicPartition[] {
   const all = history.transactions.list(transactionalId ?? '', seq);
-  const { copies = [] } = all.findLast((each) => each.processId === processId) ?? all.at(-1) ?? {};
-  return sliceBy(copies, seq).flatMap(({ append }) => (isInternalTopic(append.topic) ? [] : append));
+  return listUserPartitions(all.findLast((each) => each.processId === processId) ?? all.at(-1), seq);
 }
 
 /** Returns the first partitions with records of the topic that a consumer or processor reads. */

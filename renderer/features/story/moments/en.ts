@@ -4,6 +4,7 @@ export const momentsEn = {
     '{instance, select, earlier {the earlier {client}} unknown {an unknown client} restarted {the new {client}} other {{client}}}',
   'moment.call':
     '{call, select, write {write} commit {commit} abort {abort} offsets {offset commit} init {InitProducerId request} other {request}}',
+  'moment.omittedInput': 'the input topic',
 
   'moment.process':
     '{subject} {change, select, starting {is starting} killed {was killed} exited {exited} failed {received a fatal error} paused {was paused} resumed {was resumed} other {restarted}}.{isOpen, select, true { Its transaction is still open.} other {}}',

@@ -61,6 +61,7 @@ function toParams(values: NarrationValues, t: Translate): NarrationValues {
   return {
     ...values,
     ...('client' in values && nameClients(values, t)),
+    ...('isInputOmitted' in values && { topic: t('moment.omittedInput') }),
     ...('call' in values && { call: t('moment.call', values) }),
     ...('api' in values && { request: t('moment.request', values), response: t('moment.response', values) }),
     ...(typeof deleteHorizonMs === 'number' && { horizon: formatZonedTime(deleteHorizonMs) }),

@@ -50,14 +50,18 @@ test('keeps markup as text, and omits what is redacted or not selected', async (
   expect(await driver.calls['opened.list'](null)).toMatchObject({ value: [] });
 });
 
-test('reports a partition with records that no step draws', async () => {
+test('ends with the records of the topics that no step draws', async () => {
   const { sandbox, driver } = await startSandbox();
   await sandbox.sim.settle(sandbox.sim.lab.createTopic('earlier', 1));
   await sandbox.send(await sandbox.startProducer({ topic: 'earlier' }), 'old');
   expect((await exportPage(driver)).omittedPartitions).toBe(0);
   await driver.relaunch();
   await sandbox.send(await sandbox.startProducer({}), 'new');
-  expect((await exportPage(driver)).omittedPartitions).toBe(1);
+  const { omittedPartitions, lanes } = await exportPage(driver);
+  expect([omittedPartitions, lanes.at(-1)]).toMatchObject([
+    0,
+    { topic: 'earlier', batches: [{ records: [{ value: 'old' }] }] },
+  ]);
 });
 
 test('reports the notes that it omits', async () => {
