@@ -98,7 +98,13 @@ export const snapshotContract = {
       /** The time from which the window counts. By default the start of the lab, or the origin of an opened log snapshot. */
       originMs: optional(integerBetween(0, OFFSET_MAX)),
       /** The author's text, and the subject as in `story.read`. Without it, the export keeps the text of an opened log snapshot. */
-      story: optional(object({ ...STORY_TEXT, subject: optional(picklist(STORY_SUBJECTS)) })),
+      story: optional(
+        object({
+          ...STORY_TEXT,
+          hasDefaultTitle: optional(boolean()),
+          subject: optional(picklist(STORY_SUBJECTS)),
+        }),
+      ),
       scenario: nullable(
         object({
           id: pipe(string(), maxLength(200)),

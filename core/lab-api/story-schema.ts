@@ -146,5 +146,6 @@ export const STORY: Field<Story> = struct({
   subject: oneOf(...STORY_SUBJECTS),
   steps: list(STORY_STEP, STORY_LIMITS.steps),
   isPartial: flag,
+  hasDefaultTitle: optional(flag),
   recipes: optional(list(STORY_RECIPE, STORY_LIMITS.steps)),
 });

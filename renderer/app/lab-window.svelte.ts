@@ -275,8 +275,8 @@ export class LabWindow {
   async openExport(topics?: readonly string[]): Promise<void> {
     // The dialog focuses the title, which it shows only once that has loaded.
     await loadViews(...this.snapshots.draft.views);
-    const { workspace, demo } = this;
-    const isRun = workspace === 'sandbox' || (workspace === 'demo' && demo.hasStarted);
+    const { workspace } = this;
+    const isRun = workspace === 'sandbox' || workspace === 'demo';
     this.snapshots.openDialog(isRun && !this.session.isReadOnly ? workspace : undefined, topics);
   }
 

@@ -61,6 +61,7 @@ test('ticks the topics of each place, saves on Enter, and keeps the run until it
 }) => {
   const [ui, dialog] = [new LabPage(page), new ExportDialog(page)];
   await lab.user.fence(await lab.user.startProducer());
+  const file = test.info().outputPath('sandbox.fence');
   const { seq } = await lab.call('lab.describe', null);
   await lab.user.runExternalApp();
   await lab.user.playDemo('kill');
@@ -79,10 +80,18 @@ test('ticks the topics of each place, saves on Enter, and keeps the run until it
     expect(names.flatMap((name) => /^logs\/([^_].*)-0\/partition/.exec(name)?.[1] ?? []).sort()).toEqual(
       topics,
     );
+    await download.saveAs(file);
     await expect(ui.button('Done')).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(dialog.root).toBeHidden();
   }
+  await page.locator('input[type="file"]').setInputFiles(file);
+  await expect(new SourceMenu(page).selected('sandbox.fence')).toBeVisible();
+  await dialog.open();
+  await page.getByRole('checkbox', { name: 'payments' }).uncheck();
+  expect((await dialog.download()).suggestedFilename()).toContain('c-committed-its-transaction');
+  await dialog.close();
+  await ui.goTo('Sandbox');
   await ui.rewindTo(seq);
   await dialog.openExpanded();
   await expect(dialog.root).toContainText('The file holds the present');
@@ -95,7 +104,9 @@ test('ticks the topics of each place, saves on Enter, and keeps the run until it
   await lab.quit();
   await lab.launch();
   await ui.open(lab.url);
+  await ui.goTo('Demo');
   await dialog.open();
+  await expect(dialog.root).toContainText('0 of 2 topics');
   await ui.button('Show saved runs').click();
   await expect(page.getByRole('menu')).toContainText(/2 runs, .* of 128 MiB/);
   await expectNoViolations(page, 'saved runs');

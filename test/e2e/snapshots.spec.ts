@@ -157,11 +157,13 @@ test('does not pin the notes of one run of the demo to the next', async ({ page,
   await dialog.close();
   await ui.button('Start over').click();
   await expect(ui.step('Start producer A')).toBeEnabled();
+  await ui.goTo('Logs');
   await dialog.openExpanded();
   await expect(notes.getByRole('textbox')).toHaveValue('About the sandbox');
   for (const text of ['About the first run', 'About its record']) await expect(notes).toContainText(text);
   await expect(dialog.root.getByLabel('Title')).toHaveValue('');
   await dialog.close();
+  await ui.goTo('Demo');
   await ui.step('Start producer A').click();
   await expect(ui.step('Pause A')).toBeEnabled();
   await dialog.openExpanded();

@@ -175,8 +175,10 @@ export type SnapshotPlanView = {
 /** A topic that an export can include. */
 export type ExportTopicView = {
   readonly name: string;
-  /** The run that includes it by default. Null in a file, and for a topic of an earlier demo or of a remote cluster's applications. */
+  /** The run that includes it by default. Null in a file or a lesson, and for a topic of an earlier demo or of a remote cluster's applications. */
   readonly run: ExportedRun | null;
+  /** True if an external program used it, also before this launch. */
+  readonly isExternal: boolean;
   /** The transactional ID, or else the client ID, of each recorded external program that used it. */
   readonly programs: readonly string[];
   /** The size of its logs, or −1 if unknown. Null if only its requests remain, as after its deletion. */

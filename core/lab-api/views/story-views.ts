@@ -196,6 +196,8 @@ export type Story = StoryText & {
   readonly steps: readonly StoryStep[];
   /** True if steps were left out: there were too many, their events are no longer recorded, or an export excluded them. */
   readonly isPartial: boolean;
+  /** True if the title is the default name of the exported topics, which does not describe a part of them. */
+  readonly hasDefaultTitle?: boolean | undefined;
   /** Oldest first. */
   readonly recipes?: readonly StoryRecipe[] | undefined;
 };
@@ -259,10 +261,7 @@ export type Scene = {
   | ({ readonly diagram: 'replicas' } & ScenePanels<ReplicaDiagramView | null>)
 );
 
-/** The key of the draft with the sandbox's title and description. */
-export const SANDBOX_DRAFT_KEY = 'sandbox';
-
-/** Returns the key of the draft with the notes on a cluster's positions, which are valid for one start of the lab. */
+/** Returns the key of the draft with the sandbox's title and the notes on its positions, which belong to one start of the lab. */
 export function toRunDraftKey(sourceKind: string, startedAtMs: number | undefined, source = ''): string {
   return `${sourceKind} ${startedAtMs} ${source}`;
 }
@@ -280,11 +279,6 @@ export function toArchiveDraftKey(createdAtMs: number, sizeBytes: number): strin
 /** Returns true if the author has written anything. */
 export function hasText({ title, description, notes }: StoryText): boolean {
   return title + description !== '' || notes.length > 0;
-}
-
-/** Returns true for a sandbox title that was exported before the lab started. It is not offered for the next day's work. */
-export function isSpentTitle({ key, isExported, editedAtMs }: Draft, startedAtMs: number): boolean {
-  return key === SANDBOX_DRAFT_KEY && isExported && editedAtMs < startedAtMs;
 }
 
 /** Returns true if deleting a draft would lose notes. */

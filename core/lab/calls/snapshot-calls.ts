@@ -24,7 +24,9 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     'snapshots.listTopics': async ({ source }, control) =>
       listExportTopics(
         await lab.getSource({ source }),
-        (source === undefined && lab.demo.currentRun?.topics) || [],
+        source === undefined
+          ? { demoTopics: lab.demo.currentRun?.topics, externalIds: lab.savedRuns?.externalTopicIds }
+          : undefined,
         new Task({ clock: lab.platform.clock, signal: control?.signal }),
       ),
     'snapshots.listDrafts': () => listDrafts(lab.state),

@@ -8,9 +8,7 @@ import {
   type Draft,
   hasText,
   hasUnexportedNotes,
-  isSpentTitle,
   type NoteTopic,
-  SANDBOX_DRAFT_KEY,
   STORY_LIMITS,
   type StoryText,
   toDemoDraftKey,
@@ -51,9 +49,8 @@ export function listDrafts(state: StateStore): readonly Draft[] {
 export function readRunText(lab: LabContext, demo?: { readonly startedAtMs: number }): StoryText {
   const runKey = toRunDraftKey('lab', lab.startedAtMs);
   const demoKey = demo && toDemoDraftKey(runKey, demo.startedAtMs);
-  const drafts = listDrafts(lab.state).filter((draft) => !isSpentTitle(draft, lab.startedAtMs));
-  const { title = '', description = '' } =
-    drafts.find(({ key }) => key === (demoKey ?? (lab.copy ? runKey : SANDBOX_DRAFT_KEY))) ?? {};
+  const drafts = listDrafts(lab.state);
+  const { title = '', description = '' } = drafts.find(({ key }) => key === (demoKey ?? runKey)) ?? {};
   const topicKeys = listNoteTopics(lab).flatMap(({ key, isOfDemo }) =>
     isOfDemo === Boolean(demo) ? key : [],
   );

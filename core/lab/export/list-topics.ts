@@ -11,13 +11,18 @@ import { listTopicOwners } from './run-scope.ts';
 /** Records are counted only in the first few small topics, because that reads their logs. */
 const COUNTED_MAX = { topics: 50, bytes: 64 * 1024 };
 
-/**
- * Implements `snapshots.listTopics`.
- * @param demoTopics The topics of the demo's current run, if the source is the lab's cluster.
- */
+/** The facts that only the user's own lab has about its topics. */
+interface LabTopics {
+  /** The topics of the demo's current run. */
+  readonly demoTopics: readonly string[] | undefined;
+  /** See `trackExternalTopics`. */
+  readonly externalIds: ReadonlySet<string> | undefined;
+}
+
+/** Implements `snapshots.listTopics`. */
 export async function listExportTopics(
   source: Source,
-  demoTopics: readonly string[],
+  known: LabTopics | undefined,
   task: Task,
 ): Promise<readonly ExportTopicView[]> {
   const { logs, lab, cluster } = source;
@@ -32,7 +37,7 @@ export async function listExportTopics(
   for (const name of [...names].filter(isUserTopic).sort()) {
     const own = partitions.get(name);
     const isOfDemo = owners?.get(name) === 'demo';
-    // Each launch deletes the topics of the last demo, which are then in no request.
+    // Each launch deletes the topics of the previous demo. The recording has their names, but none of their data.
     if (
       own === undefined &&
       isOfDemo &&
@@ -40,13 +45,19 @@ export async function listExportTopics(
     )
       continue;
     const sizeBytes = own?.some((each) => each.sizeBytes < 0) ? -1 : sumSizeBytes(own ?? []);
-    // The end offsets of an opened directory load later, and its batches can be corrupt.
+    // An opened directory, which has no recording, is not counted, because its end offsets load later.
     const isCheap =
       recording && logs.files && views.length < COUNTED_MAX.topics && sizeBytes <= COUNTED_MAX.bytes;
     const users = programs.filter(({ topics }) => topics.includes(name));
     views.push({
       name,
-      run: demoTopics.includes(name) ? 'demo' : lab && owners?.has(name) && !isOfDemo ? 'sandbox' : null,
+      run: known?.demoTopics?.includes(name)
+        ? 'demo'
+        : known && owners?.has(name) && !isOfDemo
+          ? 'sandbox'
+          : null,
+      isExternal:
+        users.length > 0 || known?.externalIds?.has(cluster?.metadata.topic(name)?.id ?? '') === true,
       programs: [...new Set(users.map(({ transactionalId, clientId }) => transactionalId ?? clientId))],
       sizeBytes: own ? sizeBytes : null,
       counts: own && isCheap ? await countRecords(source, own, task).catch(() => null) : null,

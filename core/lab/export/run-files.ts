@@ -150,7 +150,7 @@ export class RunFiles {
     platform.disk.remove(path);
   }
 
-  /** Returns the runs that must go to meet `SAVED_BYTES_MAX`: the largest, but never the latest of a kind or one with the user's text. */
+  /** Returns the runs to delete to stay within `SAVED_BYTES_MAX`: the largest, but never the latest of a kind or one with the user's text. */
   async listExcess(signal?: AbortSignal): Promise<readonly SavedRunView[]> {
     const files = this.listFiles();
     let totalBytes = sumSizeBytes(files);
@@ -159,7 +159,7 @@ export class RunFiles {
     const candidates = (await this.list(signal))
       .filter((run) => !run.hasText && !run.isCorrupt && !latest.includes(run.path))
       .sort((a, b) => b.sizeBytes - a.sizeBytes || a.savedAtMs - b.savedAtMs);
-    // If the protected runs alone exceed the limit, deleting the small ones would lose much and gain nothing.
+    // If the protected runs alone exceed the limit, no deletion can meet it, so the small runs are kept.
     const bytesMin = totalBytes - sumSizeBytes(candidates) > SAVED_BYTES_MAX ? SMALL_RUN_BYTES : 0;
     return candidates.filter(({ sizeBytes }) => {
       if (totalBytes <= SAVED_BYTES_MAX || sizeBytes < bytesMin) return false;

@@ -11,7 +11,7 @@ import { SerialQueue } from '#core/base/serial-queue.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { ExportedRun, SavedRunNotice, SavedRunsView } from '#core/lab-api/views/snapshot-views.ts';
-import { hasText, SANDBOX_DRAFT_KEY } from '#core/lab-api/views/story-views.ts';
+import { hasText } from '#core/lab-api/views/story-views.ts';
 import type { Demo } from '../runs/demo/demo.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { trackExternalTopics } from '../sandbox/created-topics.ts';
@@ -20,7 +20,7 @@ import { restoreClients } from '../sandbox/saved-clients.ts';
 import { listTopicVersions } from '../sandbox/topic-versions.ts';
 import { StateStore } from '../state-store.ts';
 import { getHeadlines } from '../views/moments/list-moments.ts';
-import { deleteDraft, readRunText } from './drafts.ts';
+import { readRunText } from './drafts.ts';
 import type { SnapshotPlatform } from './export-source.ts';
 import { NAME_SAMPLE, RunFiles, SAVED_RUN, toNameSample } from './run-files.ts';
 import { SnapshotService, type SnapshotServiceContext, toSnapshotError } from './snapshot-service.ts';
@@ -58,7 +58,7 @@ export class SavedRuns {
   /** The files of the runs in progress. */
   readonly #paths = new Map<ExportedRun, string>();
   #notices: SavedRunNotice[];
-  #hasSteps = false;
+  #isUsed = false;
   /** The run of the demo whose failed save has been reported. */
   #unsavedDemo: Demo['currentRun'];
 
@@ -92,11 +92,13 @@ export class SavedRuns {
       scope.add(clients.stop);
     }
     let cancelCheck: Cancel | undefined;
-    const unsubscribe = lab.bus.subscribe(() => {
-      if (this.#hasSteps) return;
+    const unsubscribe = lab.bus.subscribe(({ type, data }) => {
+      if (this.#isUsed) return;
+      // A program without a client.id is not narrated, but its requests are recorded.
+      if (type === 'frame.exchanged' && data.api === 'Produce' && !data.clientId) this.#markUsed();
       cancelCheck ??= clock.schedule(0, () => {
         cancelCheck = undefined;
-        this.#checkSteps();
+        this.#checkUsed();
       });
     });
     scope.add(() => {
@@ -164,7 +166,7 @@ export class SavedRuns {
       const omitted = listOversizedTopics(this.#lab);
       const versions = this.#listVersions(omitted);
       const isSaved =
-        !this.#checkSteps() &&
+        !this.#checkUsed() &&
         !hasText(readRunText(this.#lab)) &&
         versions.every((version) => saved.has(version));
       if (!isSaved) await this.#export('sandbox', omitted);
@@ -191,16 +193,16 @@ export class SavedRuns {
         throw labError('NOT_SAVED', describeFailure(cause), 'hint.demoNotSaved');
       });
       this.#paths.delete('demo');
-      this.#setUnsaved(this.#checkSteps());
+      this.#setUnsaved(this.#checkUsed());
       await this.#prune();
     });
   }
 
-  /** Forgets the current run and its title once the lab is empty, and deletes the runs beyond the limit. */
+  /** Forgets the current run once the lab is empty, and deletes the runs beyond the limit. */
   beginRun(): Promise<void> {
-    this.#endRun('', []);
+    this.#setLastVisit('', []);
     this.#setUnsaved(false);
-    this.#hasSteps = false;
+    this.#isUsed = false;
     this.#paths.clear();
     this.#notices = [];
     return this.#queue.enqueue(() => this.#prune());
@@ -215,13 +217,16 @@ export class SavedRuns {
   }
 
   /** Returns true once the user or a client has acted. The brokers' own work after a launch, such as an election, does not count. */
-  #checkSteps(): boolean {
-    if (this.#hasSteps || getHeadlines(this.#lab.history).firstActionSeq === undefined) return this.#hasSteps;
-    this.#hasSteps = true;
+  #checkUsed(): boolean {
+    if (!this.#isUsed && getHeadlines(this.#lab.history).firstActionSeq !== undefined) this.#markUsed();
+    return this.#isUsed;
+  }
+
+  #markUsed(): void {
+    this.#isUsed = true;
     this.#setUnsaved(true);
     // The last visit's file no longer describes the logs, even if this visit is never saved.
     this.#setLastVisit('', []);
-    return true;
   }
 
   async #writeVisit(signal?: AbortSignal): Promise<void> {
@@ -230,15 +235,15 @@ export class SavedRuns {
     const unchanged = new Set(
       topics.flatMap(({ name, version }) => (this.#launchVersions.has(version) ? name : [])),
     );
-    // A copy's logs are deleted with it, so there even a new empty topic or a note is worth a run.
-    const isCopyChanged =
-      lab.copy &&
-      (topics.some(({ name, isOfDemo }) => !isOfDemo && !unchanged.has(name)) || hasText(readRunText(lab)));
-    if (!this.#checkSteps() && !isCopyChanged) return;
+    // A copy's logs are deleted with it, so even a new empty topic is saved. The notes on records otherwise stay with their topics.
+    const isCopyChanged = lab.copy && topics.some(({ name, isOfDemo }) => !isOfDemo && !unchanged.has(name));
+    const text = readRunText(lab);
+    const notes = text.notes.filter((note) => lab.copy || 'seq' in note);
+    if (!this.#checkUsed() && !isCopyChanged && !hasText({ ...text, notes })) return;
     const omitted = listOversizedTopics(lab, unchanged);
     const path = await this.#export('sandbox', omitted, signal);
     if (!lab.isStopped) return;
-    this.#endRun(baseName(path), this.#listVersions(omitted));
+    if (this.#isUsed) this.#setLastVisit(baseName(path), this.#listVersions(omitted));
     const changed = omitted.filter((topic) => !unchanged.has(topic));
     if (changed.length > 0) this.#notify({ kind: 'logsOmitted', topics: toNameSample(changed) });
   }
@@ -303,12 +308,6 @@ export class SavedRuns {
       versions: [],
     };
     return { path: `${directories[0]}/${name}`, versions };
-  }
-
-  /** The title belongs to the run that has ended, and is not offered for the next one. */
-  #endRun(name: string, versions: readonly string[]): void {
-    this.#setLastVisit(name, versions);
-    ignoreDiskError(() => deleteDraft(this.#clusterState, SANDBOX_DRAFT_KEY));
   }
 
   #setLastVisit(name: string, versions: readonly string[]): void {

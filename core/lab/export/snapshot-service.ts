@@ -72,7 +72,7 @@ interface OpenOptions {
 }
 
 /** The author's text for an export, and the part of the lab that it narrates. Any `steps` replace the source's own. */
-type AuthoredStory = Partial<StoryText & Pick<Story, 'steps' | 'isPartial'>> & {
+type AuthoredStory = Partial<StoryText & Pick<Story, 'steps' | 'isPartial' | 'hasDefaultTitle'>> & {
   readonly subject?: StorySubject | undefined;
 };
 
@@ -406,14 +406,18 @@ export class SnapshotService {
   /** Returns a source's story with its author's text. A source without a history has only that text. */
   async #readStory(
     { source, run, story: authored }: Pick<ExportOptions, 'source' | 'run' | 'story'>,
-    { partitionFilter }: ResolvedSelection,
+    { partitionFilter, filter }: ResolvedSelection,
     task: Task,
   ): Promise<Story> {
     const { subject = run, ...text } = authored ?? {};
     // A run also has the steps of clients whose topic was never created.
     const includesTopic = (topic: string) => run !== undefined || partitionFilter({ topic, partition: 0 });
     const story = await (await this.#lab.getSource({ source })).readStory(subject, task, includesTopic);
-    return { ...(story ?? createStory('sandbox', [])), ...text };
+    return {
+      ...(story ?? createStory('sandbox', [])),
+      ...(filter && story?.hasDefaultTitle && { title: '' }),
+      ...text,
+    };
   }
 
   async #getSource({ source, run }: ExportedSource): Promise<ExportSource> {

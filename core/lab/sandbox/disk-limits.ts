@@ -50,6 +50,7 @@ export function listOversizedTopics(
       return bytesLeft[budget] < 0 ? name : [];
     });
 }
+
 /**
  * The additional broker configuration of the user's lab, whose records must outlast Kafka's seven days. `log.retention.hours` has the
  * lowest precedence, so any retention time that the user sets overrides it.

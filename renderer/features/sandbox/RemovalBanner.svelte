@@ -22,7 +22,7 @@
   }
 </script>
 
-{#if shown.length > 0 && !labWindow.presented}
+{#if shown.length > 0 && !labWindow.presented && labWindow.source.openedId === undefined}
   <div>
     <ErrorBlock
       isBar

@@ -154,7 +154,7 @@ export const snapshotsEn = {
   'export.topicsOfId': 'Select the topics of a transactional ID',
   'export.chooseId': 'choose an ID',
   'export.origin':
-    '{origin, select, recipe {this recipe} external {external: {programs}} demo {demo} other {sandbox}}',
+    '{origin, select, recipe {this recipe} external {external{count, plural, =0 { program} other {: {programs}}}} demo {demo} other {sandbox}}',
   'export.counts':
     '{records, plural, one {# record} other {# records}}{markers, plural, =0 {} one {, # marker} other {, # markers}}',
   'export.deleted': 'deleted; requests only',

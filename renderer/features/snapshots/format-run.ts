@@ -5,7 +5,7 @@ import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
 import { formatBytes, formatDateTime } from '../../i18n/format-units.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 import { RECIPES } from '../sandbox/recipes/recipes.ts';
-import { formatMoment } from '../story/moments/format-moment.ts';
+import { formatHeadline } from '../story/moments/format-moment.ts';
 
 const NAMED_RECIPES_MAX = 2;
 
@@ -19,7 +19,7 @@ export function formatRunName({ title, ending, recipes, moment }: RunName, t: Tr
   const more = Math.max(0, names.length - NAMED_RECIPES_MAX);
   return [
     formatNames({ names: names.slice(0, NAMED_RECIPES_MAX), more }, t),
-    moment && formatMoment(moment, t).headline.replace(/\.$/, ''),
+    moment && formatHeadline(moment, t).replace(/\.$/, ''),
   ]
     .filter(Boolean)
     .join('; ')

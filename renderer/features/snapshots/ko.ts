@@ -148,7 +148,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.topicsOfId': 'transactional.id로 토픽 선택',
   'export.chooseId': 'ID 선택',
   'export.origin':
-    '{origin, select, recipe {이 실습} external {외부: {programs}} demo {데모} other {샌드박스}}',
+    '{origin, select, recipe {이 실습} external {외부{count, plural, =0 { 프로그램} other {: {programs}}}} demo {데모} other {샌드박스}}',
   'export.counts': '레코드 {records, number}개{markers, plural, =0 {} other {, 마커 #개}}',
   'export.deleted': '삭제됨, 요청만 남음',
   'export.noLog': '이 파일에 로그 없음',

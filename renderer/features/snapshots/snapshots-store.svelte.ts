@@ -144,7 +144,7 @@ export class SnapshotsStore {
     return view?.kind !== 'file' && (view?.partitionCount !== 0 || this.hasHistory);
   }
 
-  /** Discards the export selection and result of the previous source. */
+  /** Discards the export selection and result. */
   clear(): void {
     this.#ticks.clear();
     this.timeRange = { kind: 'all' };
@@ -156,20 +156,16 @@ export class SnapshotsStore {
     this.draft.editedPin = null;
   }
 
-  /** Opens the dialog on the topics of a recipe, of a run, or by default of the whole source. In the same place, earlier choices remain. */
+  /** Opens the dialog on the topics of a recipe, of a run, or by default of the whole source. */
   openDialog(place: ExportedRun | undefined, recipeTopics?: readonly string[]): void {
-    if (place !== this.#place || String(recipeTopics) !== String(this.recipeTopics)) this.clear();
+    // An earlier choice would narrow this export unnoticed.
+    this.clear();
     this.#place = place;
     this.recipeTopics = recipeTopics;
     this.isDialogOpen = true;
-    // Notes that could not be stored, or an earlier choice that narrows the export, must not go unnoticed.
-    this.isSelectionShown =
-      this.draft.isUnsaved ||
-      this.timeRange.kind !== 'all' ||
-      this.parts.length < SNAPSHOT_ARCHIVE_PARTS.length;
+    this.isSelectionShown = this.draft.isUnsaved;
     this.topics.clear();
     this.plan.clear();
-    this.#replan();
   }
 
   /**
@@ -266,7 +262,7 @@ export class SnapshotsStore {
       format: this.format,
       redact: this.isRedacted,
       originMs: Number.isSafeInteger(runStartMs) && runStartMs >= 0 ? runStartMs : undefined,
-      story: { ...text, title },
+      story: { ...text, title, hasDefaultTitle: text.title.trim() === '' },
       scenario: this.#source.view?.archive?.scenario ?? null,
     };
     const path = await this.#chooseTarget(name);

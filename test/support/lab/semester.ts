@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'pathe';
 import { expect } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { SANDBOX_DRAFT_KEY, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
+import { toRunDraftKey } from '#core/lab-api/views/story-views.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { RECIPES } from '../../../renderer/features/sandbox/recipes/recipes.ts';
 import { RecipeUser } from '../recipes/recipe-user.ts';
@@ -15,6 +15,7 @@ import { ReplayLab } from './replay-lab.ts';
 import { SimLab } from './sim-lab.ts';
 import { StepLab } from './step-lab.ts';
 
+const WEEKS = 15;
 const WEEK_MS = (7 * 24 + 1) * 3_600_000;
 /** Exceeds the delay of the first retention check. */
 const ARRIVAL_MS = 35_000;
@@ -61,7 +62,7 @@ async function readSavedFacts(path: string): Promise<string[]> {
 /** One student, who remembers everything that a broker stored or rejected. */
 export class Semester {
   /** The facts that the window has named as lost. */
-  readonly excused = new Set<string>();
+  readonly #excused = new Set<string>();
   /** Each fact, with the week and the work that caused it. */
   readonly #facts = new Map<string, string>();
   /** The facts of each saved run that has ever existed, by path. */
@@ -72,9 +73,16 @@ export class Semester {
   #activity = '';
   #count = 0;
 
-  static async start(seed: number): Promise<Semester> {
+  /** Makes every visit, and returns the facts that the window named as lost. */
+  static async run(seed: number, { hasLargeTopic = false } = {}): Promise<readonly string[]> {
     const root = createTestDirectory();
-    return new Semester(new ReplayLab(await SimLab.start(1, { directory: join(root, 'data') })), root, seed);
+    const semester = new Semester(
+      new ReplayLab(await SimLab.start(1, { directory: join(root, 'data') })),
+      root,
+      seed,
+    );
+    for (let week = 1; week <= WEEKS; week++) await semester.#visit(week, hasLargeTopic);
+    return [...semester.#excused];
   }
 
   private constructor(driver: ReplayLab, root: string, seed: number) {
@@ -85,7 +93,7 @@ export class Semester {
   }
 
   /** Does random work, quits, and checks a week later that nothing is missing. */
-  async visit(week: number, hasLargeTopic: boolean): Promise<void> {
+  async #visit(week: number, hasLargeTopic: boolean): Promise<void> {
     const { sim, user } = this.#driver;
     const works = Object.entries({
       'lab clients': () => this.#useClients(),
@@ -174,11 +182,12 @@ export class Semester {
     const { startedAtMs, bus, clock } = this.#driver.sim.lab;
     const text = `Homework ${startedAtMs}`;
     const draft = this.#pick([
-      { key: SANDBOX_DRAFT_KEY, title: text, notes: [] },
-      { key: toRunDraftKey('lab', startedAtMs), title: '', notes: [{ seq: bus.seq, text }] },
+      { title: text, notes: [] },
+      { title: '', notes: [{ seq: bus.seq, text }] },
     ]);
     await this.#driver.calls['snapshots.saveDraft']({
       ...draft,
+      key: toRunDraftKey('lab', startedAtMs),
       description: '',
       editedAtMs: clock.nowMs(),
       isExported: false,
@@ -203,7 +212,7 @@ export class Semester {
     const losses = await sim.startAfresh();
     for (const { name } of losses.filter(({ kind }) => kind === 'topic')) {
       const topicId = sim.lab.cluster.metadata.topic(name)?.id;
-      for (const fact of this.#facts.keys()) if (fact.includes(` ${topicId} `)) this.excused.add(fact);
+      for (const fact of this.#facts.keys()) if (fact.includes(` ${topicId} `)) this.#excused.add(fact);
     }
     if (losses.length > 0) expect(await sim.startAfresh(losses)).toEqual([]);
     await this.#check();
@@ -222,7 +231,7 @@ export class Semester {
       if (!this.#saved.has(path)) this.#saved.set(path, await readSavedFacts(path));
     for (const notice of notices)
       for (const fact of (notice.kind === 'removed' && this.#saved.get(notice.run.path)) || [])
-        if (!fact.startsWith('text')) this.excused.add(fact);
+        if (!fact.startsWith('text')) this.#excused.add(fact);
     const paths = listRecursively(this.#root)
       .map((name) => join(this.#root, name))
       .filter((path) => /-\d+\/(\d+\.log|partition\.metadata)$/.test(path));
@@ -230,6 +239,6 @@ export class Semester {
       ...listBatches(new Map(paths.map((path) => [path, fs.readFileSync(path)]))),
       ...runs.flatMap(({ path }) => this.#saved.get(path) ?? []),
     ]);
-    expect([...this.#facts].filter(([fact]) => !found.has(fact) && !this.excused.has(fact))).toEqual([]);
+    expect([...this.#facts].filter(([fact]) => !found.has(fact) && !this.#excused.has(fact))).toEqual([]);
   }
 }

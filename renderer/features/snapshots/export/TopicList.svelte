@@ -22,13 +22,15 @@
   );
   const areAllTicked = $derived(shown.every(({ name }) => snapshots.ticked.has(name)));
 
-  function formatOrigin({ name, run, programs }: ExportTopicView): string {
+  function formatOrigin({ name, run, isExternal, programs }: ExportTopicView): string {
     const origin = snapshots.recipeTopics?.includes(name)
       ? 'recipe'
-      : run !== 'demo' && programs.length > 0
+      : run !== 'demo' && isExternal
         ? 'external'
         : run;
-    return origin ? t('export.origin', { origin, programs: programs.join(', ') }) : '';
+    return origin
+      ? t('export.origin', { origin, count: programs.length, programs: programs.join(', ') })
+      : '';
   }
 
   function formatContents({ counts, sizeBytes }: ExportTopicView): string {

@@ -3,10 +3,8 @@ import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import {
   type Draft,
   hasUnexportedNotes,
-  isSpentTitle,
   type Note,
   type NoteTopic,
-  SANDBOX_DRAFT_KEY,
   STORY_LIMITS,
   type StoryText,
   toArchiveDraftKey,
@@ -41,8 +39,8 @@ export interface DraftDependencies {
  * The title, description and notes that the user writes for each source, which the lab stores. A draft outlives its source, so that a
  * reset of the lab or a new run does not discard notes that were never exported.
  *
- * A file has one draft. A cluster's text is divided by what it lasts for: a note on a record follows the topic ID, a note on a position
- * belongs to one start of the lab or one run of the demo, and a title to the sandbox or one run of the demo.
+ * A file has one draft. A cluster's text is divided by what it lasts for: a note on a record follows the topic ID, and a title or a note
+ * on a position belongs to one start of the lab or one run of the demo.
  */
 export class DraftStore {
   /** The drafts of all sources. An edit appears here at once. */
@@ -73,7 +71,7 @@ export class DraftStore {
     this.original = new LiveView(NO_TEXT, async () => {
       const story =
         source.openedId === undefined ? null : await session.call('story.read', { source: source.id });
-      return story ?? NO_TEXT;
+      return story?.hasDefaultTitle ? { ...story, title: '' } : (story ?? NO_TEXT);
     });
     // Another window may have edited them.
     addEventListener('focus', () => session.isOpen && this.all.reload());
@@ -205,10 +203,8 @@ export class DraftStore {
   }
 
   get #titleKey(): string {
-    const { source, demo, session, workspace } = this.#dependencies;
-    if (!source.isLive) return this.#sourceKey;
-    if (workspace === 'demo' && demo.hasStarted) return this.#demoKey;
-    return session.isRemote || session.lab?.snapshotCopy ? this.#sourceKey : SANDBOX_DRAFT_KEY;
+    const { demo, workspace } = this.#dependencies;
+    return workspace === 'demo' && demo.hasStarted ? this.#demoKey : this.#sourceKey;
   }
 
   get #noteKeys(): readonly string[] {
@@ -246,9 +242,7 @@ export class DraftStore {
   }
 
   #read(key: string): StoryText {
-    const draft = this.#find(key);
-    if (draft && isSpentTitle(draft, this.#dependencies.session.lab?.startedAtMs ?? 0)) return NO_TEXT;
-    return draft ?? (key === this.#sourceKey ? this.#initialText : NO_TEXT);
+    return this.#find(key) ?? (key === this.#sourceKey ? this.#initialText : NO_TEXT);
   }
 
   /** A lesson's draft starts with its title and its question. */

@@ -11,6 +11,7 @@
   import Panel from '../../../ui/Panel.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
   import ImageMenu from '../../images/ImageMenu.svelte';
+  import { formatSourceName } from '../../sources/source-choices.ts';
   import SceneFigure from '../figure/SceneFigure.svelte';
   import { formatCaption } from '../format-caption.ts';
   import { useReplay } from './replay-store.svelte.ts';
@@ -32,7 +33,7 @@
 </script>
 
 <header>
-  <h1>{story?.title || source.name}</h1>
+  <h1>{story?.title || formatSourceName(labWindow, text.t)}</h1>
   {#if story?.description}
     <p class="description">{story.description}</p>
   {/if}

@@ -52,7 +52,7 @@ test('does not switch without its saved run, unless the user agrees', async () =
   await client.call('broker.crash', null);
   failSavingRuns(lab.platform.disk);
   await expect(client.call('lab.setBrokerCount', { brokerCount: 3 })).rejects.toMatchObject({
-    failure: { code: 'NOT_SAVED', localizable: { message: { key: 'disk.full' } } },
+    failure: { code: 'NOT_SAVED', message: expect.stringContaining('the disk is full') },
   });
   expect(lab.isStopped).toBe(false);
   await client.call('lab.setBrokerCount', { brokerCount: 3, discardsRun: true });

@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { SAVED_BYTES_MAX } from '#core/lab-api/views/snapshot-views.ts';
-import { SANDBOX_DRAFT_KEY, STORY_LIMITS, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS, toArchiveDraftKey, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { describeSavedRun } from '../../../../../renderer/features/snapshots/format-run.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
@@ -20,7 +20,11 @@ const start = async () => new ReplayLab(await SimLab.start());
 const list = async ({ calls }: ReplayLab) => calls['snapshots.listSavedRuns'](null);
 const listTitles = async (driver: ReplayLab) =>
   (await list(driver)).runs.map((run) => describeSavedRun(run, t).title);
-const setTitle = async ({ calls }: ReplayLab, title: string, key = SANDBOX_DRAFT_KEY) =>
+const setTitle = async (
+  { calls, sim }: ReplayLab,
+  title: string,
+  key = toRunDraftKey('lab', sim.lab.startedAtMs),
+) =>
   calls['snapshots.saveDraft']({ key, title, description: '', notes: [], editedAtMs: 0, isExported: false });
 
 /** Writes to a topic from an external program, relaunches, and returns the saved run. */
@@ -93,6 +97,33 @@ test.each([
   );
 });
 
+test('keeps the title of a visit without steps with that visit', async () => {
+  const driver = await start();
+  const first = await visit(driver);
+  await setTitle(driver, 'Exercise 1');
+  await driver.relaunch(1, 1_000);
+  expect((await list(driver)).lastVisit).toEqual(first);
+  await visit(driver);
+  expect((await list(driver)).runs.map(({ name }) => name.title)).toEqual(['', 'Exercise 1', '']);
+});
+
+test('exports the logs of a crashed broker whose indexes were not flushed', async () => {
+  const { driver, sim, calls, launch } = await startProgramLab();
+  const producer = await launch().openTransaction();
+  for (let count = 0; count < 9; count++)
+    await sim.settle(producer.send({ topic: 'pay', partition: 0, value: randomBytes(5_000) }));
+  for (const call of ['broker.crash', 'broker.start'] as const) {
+    await sim.settle(Promise.resolve(calls[call](null)));
+    const { partitions, checks, archiveId } = await calls['snapshots.open']({
+      path: await driver.export(),
+      upload: null,
+    });
+    expect(partitions.find(({ topic }) => topic === 'pay')).toMatchObject({ verdicts: { open: 10 } });
+    expect(checks.filter(({ outcome }) => outcome === 'bad')).toEqual([]);
+    expect(await calls['snapshots.planCopy']({ source: archiveId })).toMatchObject({ topics: ['pay'] });
+  }
+});
+
 test('keeps a notice until a window has received it', async () => {
   const driver = await start();
   await driver.user.runExternalApp();
@@ -142,7 +173,7 @@ test('lists the same runs after their cache is corrupted', async () => {
   expect(await list(driver)).toEqual(before);
 });
 
-test('saves the visit of a program that sends no client.id', async () => {
+test('saves the rejection of a program that sends no client.id', async () => {
   const driver = await start();
   const { lab } = driver.sim;
   await driver.sim.settle(lab.createTopic('orders', 1));
@@ -150,10 +181,22 @@ test('saves the visit of a program that sends no client.id', async () => {
     await driver.sim.settle(lab.platform.network.connect('127.0.0.1', lab.cluster.port)),
     '',
   );
-  const topicData = [{ name: 'orders', partitionData: [{ index: 0, records: buildValueBatch(['v']) }] }];
-  await driver.sim.settle(
-    client.request(Produce, 7, { transactionalId: null, acks: 1, timeoutMs: 1_000, topicData }),
-  );
+  for (const epoch of [1, 0]) {
+    const topicData = [
+      {
+        name: 'orders',
+        partitionData: [
+          {
+            index: 0,
+            records: buildValueBatch(['v'], { producerId: 7, producerEpoch: epoch, baseSequence: 0 }),
+          },
+        ],
+      },
+    ];
+    await driver.sim.settle(
+      client.request(Produce, 7, { transactionalId: null, acks: 1, timeoutMs: 1_000, topicData }),
+    );
+  }
   await driver.relaunch();
   expect((await list(driver)).runs).toHaveLength(1);
 });

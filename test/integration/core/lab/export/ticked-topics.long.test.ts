@@ -8,6 +8,7 @@ import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipe
 import { selectTopics } from '../../../../../renderer/features/snapshots/export/select-topics.ts';
 import { formatRunName } from '../../../../../renderer/features/snapshots/format-run.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { startProgramLab } from '../../../../support/lab/external-programs.ts';
 import { EXTERNAL_APP } from '../../../../support/lab/lab-user.ts';
 import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
@@ -75,7 +76,7 @@ test('lists every topic with its origin and its contents, and names each selecti
   expect(await name('demo-orders', EXTERNAL_APP.topic)).not.toMatch(/demo/i);
   await driver.relaunch();
   expect(await driver.calls['snapshots.listTopics']({})).toMatchObject([
-    { name: EXTERNAL_APP.topic },
+    { name: EXTERNAL_APP.topic, isExternal: true },
     { name: 'payments' },
   ]);
 });
@@ -120,4 +121,46 @@ test.each([
         .toEqual([isTicked, isTicked, isTicked && where !== 'the next launch']);
     }
   }
+});
+
+test.each([
+  ['first', 'second'],
+  ['second', 'first'],
+])('keeps the steps of transactions across two topics with only the %s', async (topic, other) => {
+  const { driver, sim, launch } = await startProgramLab();
+  const sendBoth = (producer: KafkaProducer) =>
+    sim.settle(
+      Promise.allSettled(
+        ['first', 'second'].map((name) => producer.send({ topic: `${name}-topic`, value: 'v' })),
+      ),
+    );
+  const zombie = await launch().openTransaction('till', 'first-topic');
+  await sendBoth(zombie);
+  const successor = await launch().openTransaction('till', 'first-topic');
+  await sendBoth(successor);
+  await sim.settle(successor.commitTransaction());
+  await sendBoth(zombie);
+  const whole = await driver.open(await driver.export());
+  const listHeadlines = async (source: object) =>
+    (await driver.read(source)).steps
+      .map(({ en }) => en.headline)
+      .filter((headline) => !/stored/.test(headline));
+  for (const source of [{}, whole]) {
+    const path = await driver.export({ ...source, topics: [`${topic}-topic`] });
+    expect(await listHeadlines(await driver.open(path))).toEqual(await listHeadlines(whole));
+    expect([...(await readEntries(path))].join()).not.toContain(`${other}-topic`);
+  }
+});
+
+test('keeps a processor’s commit with only its output', async () => {
+  const driver = new ReplayLab(await SimLab.start());
+  const recipe = requireNonNull(
+    RECIPES.find(({ hasProcessor }) => hasProcessor),
+    'a recipe',
+  );
+  await (await RecipeUser.start(new StepLab(driver.sim), recipe)).pressNext();
+  const { steps } = await driver.read(await driver.open(await driver.export({ topics: ['payments-out'] })));
+  expect(steps.map(({ en }) => en.headline).join()).toMatch(
+    /killed.*aborted.*read the input again.*committed once/,
+  );
 });
