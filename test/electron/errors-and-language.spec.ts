@@ -135,7 +135,7 @@ test("the menu and native dialogs follow the window's language", async ({ deskto
     .toBe('Kafka 파일이나 로그 스냅샷을 읽기 전용으로 열기');
   await page.getByRole('banner').getByRole('button', { name: '내보내기' }).click();
   await window.stubSaveDialog(null);
-  await page.getByRole('button', { name: '파일 저장' }).click();
+  await page.getByRole('button', { name: '저장', exact: true }).click();
   await expect
     .poll(() => window.readDialogOptions())
     .toMatchObject({

@@ -80,7 +80,7 @@ test('exports a snapshot to the chosen path and reopens it', async ({ desktop })
     await dialog.close();
     await page.getByRole('radio', { name: '한국어' }).click();
     await labPage.button('내보내기').click();
-    await labPage.button('파일 저장').click();
+    await labPage.button('저장').click();
     await expect(alert).toContainText('디렉터리입니다');
     await page.keyboard.press('Escape');
     await page.getByRole('radio', { name: 'EN' }).click();

@@ -53,7 +53,7 @@ function findDemoScope(lab: LabContext, { topics, transactionalIds, startedAtMs 
   };
 }
 
-/** The sandbox's run is what the sandbox shows: everything that the demo does not own, whoever wrote it. */
+/** The sandbox's run is what the sandbox shows: everything that the demo does not own, including external programs. */
 function findSandboxScope(lab: LabContext): RunScope {
   const { cluster } = lab.history;
   const histories = listHistories(lab);
