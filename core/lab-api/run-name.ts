@@ -14,14 +14,15 @@ export type RunName = {
   readonly moment: MomentText | null;
 };
 
-/** The results of faults, then faults, then ordinary outcomes. Their headlines contain no record, topic or group. */
+/** The results of faults, then faults, then commits, then ordinary work. Their headlines contain no record, topic or group. */
 const NAMING_MOMENTS: readonly (readonly MomentName[])[] = [
   [
     ...(['fenced', 'groupFenced', 'lateApplied', 'lateRejected', 'commitSurvived', 'decisionLost'] as const),
     ...(['duplicated', 'deduplicated', 'outputDuplicated', 'recordsLost', 'lostInFailover'] as const),
   ],
   ['zombie', 'replaced', 'restarted', 'aborted', 'process', 'broker', 'ackLost', 'requestLost', 'rejected'],
-  ['committed', 'processed', 'stored', 'offsetsCommitted'],
+  ['committed', 'processed'],
+  ['stored', 'offsetsCommitted'],
 ];
 const HARMLESS_CHANGES: readonly unknown[] = ['starting', 'started', 'restarted', 'resumed', 'exited'];
 

@@ -170,9 +170,10 @@ export const snapshotsEn = {
   'runName.demo':
     'Demo: {ending, select, recovered {recovery} rejected {zombie} compared {with and without fencing} other {unfinished}}',
   'runName.sandbox': 'Sandbox run',
+  'runName.stored': 'The broker stored records from {client}',
   'unsavedRun.title': 'This run could not be saved',
   'unsavedRun.warning':
-    'Restarting the lab discards the steps of this run, the demo and any changes to a temporary copy. To keep them, cancel and export them to another disk.',
+    'Restarting the lab discards the steps of this run, the demo and any changes to a temporary copy. To keep them, cancel, fix the cause and try again.',
   'unsavedRun.confirm': 'Restart without saving',
 
   'notes.title': 'Note',

@@ -1,5 +1,6 @@
 /** The names of exports and saved runs, in the window's language. */
 import type { RunName } from '#core/lab-api/run-name.ts';
+import type { MomentText } from '#core/lab-api/views/moment-views.ts';
 import type { SavedRunNotice, SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
 import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
 import { formatBytes, formatDateTime } from '../../i18n/format-units.ts';
@@ -19,11 +20,17 @@ export function formatRunName({ title, ending, recipes, moment }: RunName, t: Tr
   const more = Math.max(0, names.length - NAMED_RECIPES_MAX);
   return [
     formatNames({ names: names.slice(0, NAMED_RECIPES_MAX), more }, t),
-    moment && formatHeadline(moment, t).replace(/\.$/, ''),
+    moment && formatMomentName(moment, t),
   ]
     .filter(Boolean)
     .join('; ')
     .slice(0, STORY_LIMITS.title);
+}
+
+function formatMomentName(moment: MomentText, t: Translator['t']): string {
+  // The headline of a write counts only the latest records, which would read as the total of the run.
+  if (moment.name === 'stored') return t('runName.stored', moment.values);
+  return formatHeadline(moment, t).replace(/\.$/, '');
 }
 
 /** Joins names, and adds the number of those that are left out. */

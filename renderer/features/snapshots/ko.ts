@@ -163,9 +163,10 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'runName.demo':
     '데모: {ending, select, recovered {복구} rejected {좀비} compared {펜싱 유무 비교} other {중간까지 진행}}',
   'runName.sandbox': '샌드박스 실행',
+  'runName.stored': '브로커가 {client}의 레코드를 저장했습니다',
   'unsavedRun.title': '이번 실행을 저장하지 못했습니다',
   'unsavedRun.warning':
-    '실습 환경을 재시작하면 이번 실행의 단계와 데모, 임시 복사본에서 바꾼 내용이 사라집니다. 보관하려면 취소하고 다른 디스크로 내보내세요.',
+    '실습 환경을 재시작하면 이번 실행의 단계와 데모, 임시 복사본에서 바꾼 내용이 사라집니다. 보관하려면 취소하고 원인을 해결한 뒤 다시 시도하세요.',
   'unsavedRun.confirm': '저장하지 않고 재시작',
 
   'notes.title': '메모',

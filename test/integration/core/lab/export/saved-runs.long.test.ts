@@ -68,7 +68,7 @@ test('gives a title to one run only, also afterwards, and keeps any number of sm
   for (let count = 0; count < 30; count++) await setTitle(driver, 'another source', `folder-${count}`);
   expect(await listTitles(driver)).toEqual([
     'Week 9',
-    ...Array(5).fill('The broker stored 1 record from A'),
+    ...Array(5).fill('The broker stored records from A'),
     'Week 3 homework',
   ]);
 });
