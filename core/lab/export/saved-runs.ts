@@ -249,7 +249,12 @@ export class SavedRuns {
   }
 
   async #writeDemo(signal?: AbortSignal): Promise<void> {
-    if (this.#lab.demo.findStory(undefined)) await this.#export('demo', [], signal);
+    const { demo } = this.#lab;
+    if (demo.currentRun === undefined) return;
+    const hasExternalRecords = listTopicVersions(this.#lab).some(
+      ({ id, isOfDemo }) => isOfDemo && this.externalTopicIds.has(id),
+    );
+    if (hasExternalRecords || demo.findStory(undefined)) await this.#export('demo', [], signal);
   }
 
   /** Writes the file of the sandbox or the demo, and returns its path. */

@@ -122,7 +122,7 @@ export const snapshotsEn = {
   'snapshots.problems': '{count, plural, one {# problem} other {# problems}}',
   'snapshots.redacted': 'redacted',
   'snapshots.logsOmitted':
-    '{count, plural, one {lacks the log of {topic}} other {lacks the logs of # topics}}',
+    '{count, plural, one {The log of {topic}} other {The logs of # topics, listed in Snapshot details,}} did not fit into this saved run.',
 
   'export.action': 'Export',
   'export.hint': 'log snapshot (.fence) or web page (.html)',

@@ -116,7 +116,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.details': '스냅샷 정보',
   'snapshots.problems': '문제 {count, number}건',
   'snapshots.redacted': '마스킹됨',
-  'snapshots.logsOmitted': '{count, plural, =1 {{topic} 로그 없음} other {토픽 #개의 로그 없음}}',
+  'snapshots.logsOmitted':
+    '{count, plural, =1 {{topic}의 로그} other {토픽 #개의 로그(스냅샷 정보 참고)}}는 용량 제한 때문에 저장되지 않았습니다.',
 
   'export.action': '내보내기',
   'export.hint': '로그 스냅샷(.fence) 또는 웹 페이지(.html)',

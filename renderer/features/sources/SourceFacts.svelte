@@ -49,20 +49,12 @@
     {#if source.view?.archive}
       {@const { archiveId, checks } = source.view.archive}
       {@const count = checks.filter(({ outcome }) => outcome === 'bad').length}
-      {@const omitted = checks.filter(({ check }) => check === 'logOmitted')}
       <li>
         <button type="button" onclick={() => labWindow.selection.select({ kind: 'archive', archiveId })}>
           {text.t('snapshots.details')}
         </button>
         {#if count > 0}
           <Chip glyph="fails" isFlat label={text.t('snapshots.problems', { count })} />
-        {/if}
-        {#if omitted[0]}
-          <Chip
-            glyph="depends"
-            isFlat
-            label={text.t('snapshots.logsOmitted', { ...omitted[0].params, count: omitted.length })}
-          />
         {/if}
         {#if checks.some(({ check }) => check === 'redacted')}
           <Chip label={text.t('snapshots.redacted')} />

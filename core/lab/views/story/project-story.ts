@@ -49,16 +49,17 @@ interface StoryOptions {
  */
 export async function projectStory(
   histories: readonly History[],
-  { includesDemo, includesTopic = () => true, pinned = [] }: StoryOptions,
+  options: StoryOptions,
   task: YieldingTask,
 ): Promise<Story> {
-  const { chosen, isPartial } = chooseMoments(
-    histories
-      .flatMap((history) => listMoments(history))
-      .filter(({ isOfDemo }) => includesDemo || !isOfDemo)
-      .flatMap((moment) => narrowMoment(moment, includesTopic) ?? []),
-    pinned,
-  );
+  const { includesDemo, includesTopic = () => true, pinned = [] } = options;
+  const all = histories
+    .flatMap((history) => listMoments(history))
+    .filter(({ isOfDemo }) => includesDemo || !isOfDemo);
+  const included = options.includesTopic
+    ? all.flatMap((moment) => narrowMoment(moment, includesTopic) ?? [])
+    : all;
+  const { chosen, isPartial } = chooseMoments(included, pinned);
   const steps: StoryStep[] = [];
   let topic: string | undefined;
   for (const moment of chosen) {
@@ -73,7 +74,11 @@ export async function projectStory(
       figure: { ...chooseFigure(moment, topic, includesTopic), atMs: history.timeAt(seq) },
     });
   }
-  return createStory('sandbox', steps, isPartial || histories.some(({ isComplete }) => !isComplete));
+  return createStory(
+    'sandbox',
+    steps,
+    isPartial || included.length < all.length || histories.some(({ isComplete }) => !isComplete),
+  );
 }
 
 /** A change of a broker is drawn on a topic of the sandbox's clients, so that it stays in an export without the other topics. */
@@ -132,13 +137,8 @@ function concernsSeveralPartitions({ values }: Moment): boolean {
 
 /** Returns the partitions of user topics in the transaction that a moment decides or ends. */
 function listWritten({ entry, seq }: Moment): readonly TopicPartition[] {
-  const transaction =
-    entry.kind === 'appended'
-      ? entry.copy.transaction
-      : 'transaction' in entry
-        ? entry.transaction
-        : undefined;
-  return listUserPartitions(transaction, seq);
+  if (entry.kind === 'appended') return listUserPartitions(entry.copy.transaction, seq);
+  return 'transaction' in entry ? listUserPartitions(entry.transaction, seq) : [];
 }
 
 function listUserPartitions(transaction: Transaction | undefined, at: Seq): readonly TopicPartition[] {

@@ -29,11 +29,14 @@
   const shownIndex = $derived(shown?.index ?? index);
   const step = $derived(shown?.step ?? steps[index]);
   const isLast = $derived(replay.nextIndex === steps.length);
+  const omittedLogs = $derived(
+    source.view?.archive?.checks.filter(({ check }) => check === 'logOmitted') ?? [],
+  );
   let figure: HTMLElement | undefined = $state();
 </script>
 
 <header>
-  <h1>{story?.title || formatSourceName(labWindow, text.t)}</h1>
+  <h1>{story?.title || formatSourceName(labWindow, t)}</h1>
   {#if story?.description}
     <p class="description">{story.description}</p>
   {/if}
@@ -81,6 +84,8 @@
         subtitle={[
           story?.isPartial && t('replay.partial'),
           source.view?.partitionCount === 0 && t('replay.noLogs'),
+          omittedLogs[0] &&
+            t('snapshots.logsOmitted', { ...omittedLogs[0].params, count: omittedLogs.length }),
         ]
           .filter(Boolean)
           .join(' ')}

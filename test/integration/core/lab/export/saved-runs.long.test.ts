@@ -124,6 +124,14 @@ test('exports the logs of a crashed broker whose indexes were not flushed', asyn
   }
 });
 
+test('saves a program’s records in the topic of a demo that was not started', async () => {
+  const { driver, sim, launch } = await startProgramLab();
+  await sim.settle(sim.lab.demo.reset());
+  await launch().openTransaction('till', 'demo-orders');
+  await sim.startAfresh(await sim.startAfresh());
+  expect((await list(driver)).runs.flatMap(({ topics }) => topics.names)).toContain('demo-orders');
+});
+
 test('keeps a notice until a window has received it', async () => {
   const driver = await start();
   await driver.user.runExternalApp();

@@ -148,6 +148,7 @@ test.each([
   for (const source of [{}, whole]) {
     const path = await driver.export({ ...source, topics: [`${topic}-topic`] });
     expect(await listHeadlines(await driver.open(path))).toEqual(await listHeadlines(whole));
+    expect(await driver.read(await driver.open(path))).toMatchObject({ isPartial: true });
     expect([...(await readEntries(path))].join()).not.toContain(`${other}-topic`);
   }
 });
