@@ -100,7 +100,7 @@ test('keeps the faults that precede the retained events, also when the snapshot 
     );
   }
   const readRange = async (range: object) =>
-    listFaults(await driver.read(await driver.open(await driver.export(range))));
+    listFaults(await driver.read(await driver.open(await driver.export({ ...range, run: 'sandbox' }))));
   expect(await readRange({ fromMs })).toEqual(listFencing('B', successor));
   expect(await readRange({ toMs: fromMs })).toEqual([...EARLY_FAULTS, ...listKill('B')]);
 });
