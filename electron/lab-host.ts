@@ -21,6 +21,9 @@ import { getCurrentLabels } from './language.ts';
 import { exitAfterDialog, monitorStartup, showStartFailure } from './startup.ts';
 import { terminationSignal } from './termination.ts';
 
+/** Work that quitting would delete, by the label of its question. */
+type UnsavedWork = 'unsavedSearch' | 'unsavedCopy';
+
 export class LabHost {
   readonly #running: RunningLab;
   #isQuitting = false;
@@ -93,22 +96,26 @@ export class LabHost {
   /** Keeps the window open while the user decides about unsaved results, because closing it quits the application. */
   guardClosing(window: BrowserWindow): void {
     window.on('close', (event) => {
-      if (this.#isStopped || !this.#hasUnsavedSearch) return;
+      if (this.#isStopped || this.#listUnsaved().length === 0) return;
       event.preventDefault();
       app.quit();
     });
   }
 
-  /** The results of a bundled example need no confirmation. */
-  get #hasUnsavedSearch(): boolean {
+  #listUnsaved(): readonly UnsavedWork[] {
+    const unsaved: UnsavedWork[] = [];
     const search = this.lab.searches?.view();
-    return typeof search?.target === 'object' && search.hasUnsavedResults;
+    // The results of a bundled example need no confirmation.
+    if (typeof search?.target === 'object' && search.hasUnsavedResults) unsaved.push('unsavedSearch');
+    if (this.lab.savedRuns?.listLostTopics().length) unsaved.push('unsavedCopy');
+    return unsaved;
   }
 
   async #quit(): Promise<void> {
     if (this.#isQuitting) return;
     this.#isQuitting = true;
-    if (this.#hasUnsavedSearch && !(await confirmDiscardingSearch())) {
+    for (const work of this.#listUnsaved()) {
+      if (await confirmDiscarding(work)) continue;
       this.#isQuitting = false;
       return;
     }
@@ -119,13 +126,13 @@ export class LabHost {
   }
 }
 
-async function confirmDiscardingSearch(): Promise<boolean> {
+async function confirmDiscarding(work: UnsavedWork): Promise<boolean> {
   if (terminationSignal.aborted) return true;
   const labels = getCurrentLabels();
   const { response } = await showMessageBox({
     type: 'warning',
-    message: labels.unsavedSearch,
-    detail: labels.unsavedSearchDetail,
+    message: labels[work],
+    detail: labels[`${work}Detail`],
     buttons: [labels.cancel, labels.discardAndQuit],
     cancelId: 0,
     signal: terminationSignal,

@@ -65,6 +65,9 @@ const en = {
   continue: 'Continue',
   cancel: 'Cancel',
   discardAndQuit: 'Discard and Quit',
+  unsavedCopy: 'Some logs of this copy are too large to save',
+  unsavedCopyDetail:
+    'Quitting deletes the largest logs and saves the rest. To keep all logs, cancel and press Export.',
   unsavedSearch: 'The results of your fault search are not saved',
   unsavedSearchDetail:
     'Quitting deletes them. To keep them, cancel and press Save results in the Verify area.',
@@ -120,6 +123,9 @@ const ko: DesktopLabels = {
   saveTitle: '다른 이름으로 저장',
   cancel: '취소',
   discardAndQuit: '버리고 종료',
+  unsavedCopy: '복사본의 일부 로그가 너무 커서 저장할 수 없습니다',
+  unsavedCopyDetail:
+    '종료하면 용량이 큰 로그는 삭제되고 나머지만 저장됩니다. 모두 보관하려면 취소한 뒤 내보내기를 누르세요.',
   unsavedSearch: '장애 탐색 결과를 저장하지 않았습니다',
   unsavedSearchDetail: '종료하면 결과가 삭제됩니다. 보관하려면 취소한 뒤 검증 화면에서 결과 저장을 누르세요.',
   snapshot: '로그 스냅샷',

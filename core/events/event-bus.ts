@@ -34,6 +34,8 @@ export interface RecordingLimit {
   count(request: BulkRequest): boolean;
   /** Returns true if an event is an effect of a counted request, and has been added to a summary instead. */
   absorb(event: PendingEvent, nodeId: number | undefined): boolean;
+  /** Publishes the pending reports of unrecorded traffic. */
+  flush(): void;
 }
 
 /** Names the external instances behind requests. */

@@ -88,6 +88,7 @@ export const labMessage = defineMessages({
   'lab.outputInSource':
     'the file would be inside {directory}, which is open read-only. Choose another folder',
   'lab.tooManySnapshots': 'Cannot open another log snapshot: {count} are already open.',
+  'lab.copyTooLarge': 'The logs of {topics} do not fit into a saved run.',
   'lab.processorLoop': 'Records written to {topic} would return to the processor’s input in an endless loop.',
   'lab.versionNotInProfile':
     'Kafka {profile} has no transaction.version {version}. Start the lab without --profile.',
@@ -167,5 +168,7 @@ export const labMessage = defineMessages({
   'hint.invalidSnapshot':
     'Nothing was imported. If the file is corrupt, export or copy it again from its source.',
   'hint.demoNotSaved': 'The demo was not saved. Export it now, or try again to discard it.',
+  'hint.exportCopy':
+    'Leaving the copy deletes these logs and saves the rest. To keep them, cancel and export the copy.',
   'hint.otherLocation': 'Choose another location.',
 });

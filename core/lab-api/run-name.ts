@@ -48,8 +48,8 @@ export function nameRun(story: Story | null): RunName {
         ? null
         : (DEMO_ENDINGS.findLast((each) => situations.includes(each)) ?? 'unfinished'),
     recipes: [...new Set(recipes.map(({ id }) => id))],
-    // The effect on the LSO is a detail that a name does not need.
-    moment: main ? { name: main.name, values: { ...main.values, unblocks: 'false' } } : null,
+    // A name describes the whole selection, so it omits the moment's workspace and its effect on the LSO.
+    moment: main ? { name: main.name, values: { ...main.values, unblocks: 'false', workspace: '' } } : null,
   };
 }
 

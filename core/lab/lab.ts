@@ -451,7 +451,7 @@ export class Lab implements LabContext {
   async #stop(): Promise<void> {
     if (this.savedRuns) {
       // The kills and the shutdown that follow are not part of the user's run.
-      this.stateReporter.flush();
+      this.stateReporter.catchUp();
       this.#recording.close();
     }
     await this.snapshots?.close();

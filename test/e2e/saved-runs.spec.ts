@@ -106,7 +106,7 @@ test('ticks the topics of each place, saves on Enter, and keeps the run until it
   await ui.open(lab.url);
   await ui.goTo('Demo');
   await dialog.open();
-  await expect(dialog.root).toContainText('0 of 2 topics');
+  await expect(dialog.root).toContainText('Tick at least one topic');
   await ui.button('Show saved runs').click();
   await expect(page.getByRole('menu')).toContainText(/2 runs, .* of 128 MiB/);
   await expectNoViolations(page, 'saved runs');

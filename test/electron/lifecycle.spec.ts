@@ -138,6 +138,7 @@ test('quitting during a snapshot export removes the partial file and shuts the b
   const archivePath = desktop.path('out', 'large.fence');
   fs.mkdirSync(desktop.path('out'));
   const dialog = new ExportDialog(window.page);
+  await window.labPage.goTo('Logs');
   await dialog.open();
   await window.stubSaveDialog(archivePath);
   // The main process quits as soon as it opens the file, so the export cannot finish first.

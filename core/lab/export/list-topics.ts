@@ -1,15 +1,20 @@
 import { groupBy } from '#core/base/group-by.ts';
 import type { Task } from '#core/base/task.ts';
+import type { History } from '#core/history/history.ts';
 import type { ExportTopicView, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
-import { isUserTopic } from '#core/protocol/internal-topics.ts';
-import { scanBatches } from '#core/snapshot/scope/coordinator-records.ts';
-import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import { CONSUMER_OFFSETS, isUserTopic, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { listRecordNames, scanBatches, visitTopic } from '#core/snapshot/scope/coordinator-records.ts';
+import { NameSet } from '#core/snapshot/scope/names.ts';
 import type { Source } from '../sources/source.ts';
 import { createLogScanner } from './export-source.ts';
+import { sumSizesIfAllKnown } from './remote-export.ts';
 import { listTopicOwners } from './run-scope.ts';
 
 /** Records are counted only in the first few small topics, because that reads their logs. */
 const COUNTED_MAX = { topics: 50, bytes: 64 * 1024 };
+
+/** A history names every topic since its first position, so the internal topics are read again only when that changes. */
+const COORDINATED = new WeakMap<History, { readonly first: number; readonly topics: readonly string[] }>();
 
 /** The facts that only the user's own lab has about its topics. */
 interface LabTopics {
@@ -30,21 +35,16 @@ export async function listExportTopics(
   const recording = await source.readRecording();
   const owners = recording && listTopicOwners(recording);
   const partitions = groupBy(await logs.listPartitions(task), ({ topic }) => topic);
-  // The export of a remote cluster has no history, and therefore nothing of a deleted topic.
-  const names = new Set([...partitions.keys(), ...((!cluster?.fetcher && owners?.keys()) || [])]);
+  const names = new Set([...partitions.keys(), ...(await listRecordedTopics(source, task))]);
+  const configured = lab?.processes
+    .all()
+    .flatMap(({ settings }) => [settings.topic, settings.consumer?.topic]);
   const programs = recording?.history.externalClients.list() ?? [];
   const views: ExportTopicView[] = [];
   for (const name of [...names].filter(isUserTopic).sort()) {
     const own = partitions.get(name);
     const isOfDemo = owners?.get(name) === 'demo';
-    // Each launch deletes the topics of the previous demo. The recording has their names, but none of their data.
-    if (
-      own === undefined &&
-      isOfDemo &&
-      !recording?.history.partitions.find({ topic: name, partition: 0 })?.read(source.at).length
-    )
-      continue;
-    const sizeBytes = own?.some((each) => each.sizeBytes < 0) ? -1 : sumSizeBytes(own ?? []);
+    const sizeBytes = sumSizesIfAllKnown(own ?? []);
     // An opened directory, which has no recording, is not counted, because its end offsets load later.
     const isCheap =
       recording && logs.files && views.length < COUNTED_MAX.topics && sizeBytes <= COUNTED_MAX.bytes;
@@ -53,7 +53,7 @@ export async function listExportTopics(
       name,
       run: known?.demoTopics?.includes(name)
         ? 'demo'
-        : known && owners?.has(name) && !isOfDemo
+        : known && (owners?.has(name) || configured?.includes(name)) && !isOfDemo
           ? 'sandbox'
           : null,
       isExternal:
@@ -64,6 +64,34 @@ export async function listExportTopics(
     });
   }
   return views;
+}
+
+/**
+ * Returns the topics that a lab or its log snapshot names in its recording or its internal topics. This includes deleted topics, whose
+ * transactional IDs, groups and offsets an export can still contain.
+ */
+export async function listRecordedTopics(source: Source, task: Task): Promise<readonly string[]> {
+  // The export of a remote cluster has no history.
+  const recording = source.cluster?.fetcher ? undefined : await source.readRecording();
+  if (!recording) return [];
+  const { history } = recording;
+  const { first } = history;
+  if (COORDINATED.get(history)?.first !== first) {
+    // The export itself reports a partition that is offline or unreadable.
+    const topics = await listCoordinatedTopics(source, task).catch(() => undefined);
+    if (topics) COORDINATED.set(history, { first, topics });
+  }
+  return [...listTopicOwners(recording).keys(), ...(COORDINATED.get(history)?.topics ?? [])];
+}
+
+async function listCoordinatedTopics({ logs }: Source, task: Task): Promise<readonly string[]> {
+  const scanned = { partitions: await logs.listPartitions(task), scanLog: createLogScanner(logs) };
+  const names = new NameSet();
+  for (const topic of [TRANSACTION_STATE, CONSUMER_OFFSETS])
+    await visitTopic(scanned, topic, task, (record) =>
+      names.add(listRecordNames(topic, record).filter(([kind]) => kind === 'topic')),
+    );
+  return names.list('topic');
 }
 
 async function countRecords({ logs }: Source, partitions: readonly SnapshotPartitionView[], task: Task) {

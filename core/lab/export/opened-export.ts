@@ -9,7 +9,6 @@ import type { DirectoryLogSource } from '../sources/files/directory-log-source.t
 import { listRecordedEvents } from '../sources/recording.ts';
 import { captureHistory } from './capture-history.ts';
 import { createLogScanner, type ExportSource } from './export-source.ts';
-import { listTopicOwners } from './run-scope.ts';
 
 /**
  * The broker port written to a re-exported packet capture. It is Kafka's default, because a snapshot's timeline does not
@@ -39,10 +38,7 @@ export async function createOpenedExport(
         check === 'logOmitted' && isSelected({ topic: String(params['topic']), partition: 0 }),
     ) ?? [];
   return {
-    topics: new Set([
-      ...partitionFiles.map(({ topic }) => topic),
-      ...(history ? listTopicOwners(history).keys() : []),
-    ]),
+    topics: new Set(partitionFiles.map(({ topic }) => topic)),
     exportedSelection: archive?.selection,
     findTopics: (id) => findTransactionTopics(disk, partitionFiles, id, new Task({ clock, signal })),
     getHistory: ({ fromMs, toMs }) =>

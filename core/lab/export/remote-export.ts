@@ -171,6 +171,6 @@ function isTooLarge(views: readonly SnapshotPartitionView[], max: typeof INTERNA
 }
 
 /** Returns −1 if any size is unknown. */
-function sumSizesIfAllKnown(views: readonly SnapshotPartitionView[]): number {
+export function sumSizesIfAllKnown(views: readonly SnapshotPartitionView[]): number {
   return views.some(({ sizeBytes }) => sizeBytes < 0) ? -1 : sumSizeBytes(views);
 }

@@ -55,7 +55,6 @@ function findDemoScope(lab: LabContext, { topics, transactionalIds, startedAtMs 
 
 /** The sandbox's run is what the sandbox shows: everything that the demo does not own, including external programs. */
 function findSandboxScope(lab: LabContext): RunScope {
-  const { cluster } = lab.history;
   const histories = listHistories(lab);
   const events = lab.listEvents();
   const owners = listTopicOwners(lab);
@@ -74,10 +73,8 @@ function findSandboxScope(lab: LabContext): RunScope {
     topics: [...owners.keys()].filter((topic) => includesTopic(topic) && !isInternalTopic(topic)),
     ownsEvent: (event) =>
       (event.type === 'fault.added' || findWorkspace(lab, event) !== undefined) && !isOfDemo(event),
-    transactionalIds: cluster.transactionalIds
-      .values()
-      .flatMap(({ transactionalId, workspace }) => (workspace === 'demo' ? [] : transactionalId)),
-    groupIds: cluster.groups.values().map(({ groupId }) => groupId),
+    // The IDs and groups follow from the topics and clients, so those of a topic that an earlier visit deleted are left out.
+    transactionalIds: [],
   };
 }
 

@@ -10,6 +10,7 @@ import type { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ExportedRun, SavedRunNotice, SavedRunsView } from '#core/lab-api/views/snapshot-views.ts';
 import { hasText } from '#core/lab-api/views/story-views.ts';
 import type { Demo } from '../runs/demo/demo.ts';
@@ -149,9 +150,26 @@ export class SavedRuns {
     });
   }
 
+  /** Returns the topics whose changes would be lost with the temporary copy, because their logs do not fit into its saved runs. */
+  listLostTopics(): readonly string[] {
+    if (this.#lab.copy === undefined || this.#lab.isStopped) return [];
+    const unchanged = this.#listUnchanged();
+    return [
+      ...listOversizedTopics(this.#lab, 'sandbox', unchanged),
+      ...listOversizedTopics(this.#lab, 'demo'),
+    ].filter((topic) => !unchanged.has(topic));
+  }
+
   /** Saves the running lab before it is replaced, while a failure can still be undone. @throws {LabError} NOT_SAVED */
-  saveBeforeRestart(): Promise<void> {
-    return this.#saveLive(() => this.#writeVisit());
+  async saveBeforeRestart(): Promise<void> {
+    await this.#saveLive(() => this.#writeVisit());
+    const topics = this.listLostTopics();
+    if (topics.length > 0)
+      throw labError(
+        'NOT_SAVED',
+        labMessage('lab.copyTooLarge', { topics: topics.join(', ') }),
+        'hint.exportCopy',
+      );
   }
 
   /**
@@ -163,7 +181,7 @@ export class SavedRuns {
     const { lastVisit } = await this.list();
     const saved = new Set(lastVisit ? this.#findLastVisit().versions : []);
     return this.#saveLive(async () => {
-      const omitted = listOversizedTopics(this.#lab);
+      const omitted = listOversizedTopics(this.#lab, 'sandbox');
       const versions = this.#listVersions(omitted);
       const isSaved =
         !this.#checkUsed() &&
@@ -232,15 +250,13 @@ export class SavedRuns {
   async #writeVisit(signal?: AbortSignal): Promise<void> {
     const lab = this.#lab;
     const topics = listTopicVersions(lab);
-    const unchanged = new Set(
-      topics.flatMap(({ name, version }) => (this.#launchVersions.has(version) ? name : [])),
-    );
+    const unchanged = this.#listUnchanged();
     // A copy's logs are deleted with it, so even a new empty topic is saved. The notes on records otherwise stay with their topics.
     const isCopyChanged = lab.copy && topics.some(({ name, isOfDemo }) => !isOfDemo && !unchanged.has(name));
     const text = readRunText(lab);
     const notes = text.notes.filter((note) => lab.copy || 'seq' in note);
     if (!this.#checkUsed() && !isCopyChanged && !hasText({ ...text, notes })) return;
-    const omitted = listOversizedTopics(lab, unchanged);
+    const omitted = listOversizedTopics(lab, 'sandbox', unchanged);
     const path = await this.#export('sandbox', omitted, signal);
     if (!lab.isStopped) return;
     if (this.#isUsed) this.#setLastVisit(baseName(path), this.#listVersions(omitted));
@@ -254,7 +270,8 @@ export class SavedRuns {
     const hasExternalRecords = listTopicVersions(this.#lab).some(
       ({ id, isOfDemo }) => isOfDemo && this.externalTopicIds.has(id),
     );
-    if (hasExternalRecords || demo.findStory(undefined)) await this.#export('demo', [], signal);
+    if (hasExternalRecords || demo.findStory(undefined))
+      await this.#export('demo', listOversizedTopics(this.#lab, 'demo'), signal);
   }
 
   /** Writes the file of the sandbox or the demo, and returns its path. */
@@ -283,6 +300,14 @@ export class SavedRuns {
     }
     this.#paths.set(run, target);
     return target;
+  }
+
+  #listUnchanged(): ReadonlySet<string> {
+    return new Set(
+      listTopicVersions(this.#lab).flatMap(({ name, version }) =>
+        this.#launchVersions.has(version) ? name : [],
+      ),
+    );
   }
 
   #listVersions(omitted: readonly string[]): readonly string[] {

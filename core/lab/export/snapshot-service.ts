@@ -52,6 +52,7 @@ import { exportLogPart, type LogExportContext, type LogPartSelection } from './e
 import type { ExportSource, SnapshotPlatform } from './export-source.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
+import { listRecordedTopics } from './list-topics.ts';
 import { withPrivateSnapshot } from './private-snapshot.ts';
 import { type ReplayContents, writeReplay } from './write-replay.ts';
 
@@ -143,10 +144,9 @@ export class SnapshotService {
   }
 
   async #createPlan(selection: SnapshotSelection, exported: ExportedSource): Promise<SnapshotPlanView> {
-    const source = await this.#getSource(exported);
-    const selected = await resolveSelection(selection, source);
-    const logs = await source.estimate(selected.partitionFilter);
     const task = new Task({ clock: this.#lab.platform.clock });
+    const { source, selected } = await this.#resolve(selection, exported, task);
+    const logs = await source.estimate(selected.partitionFilter);
     const history = source.getHistory(selected.selection);
     // The plan reads no logs, so that it is quick for a source of any size.
     const scope = await findScope(selected, { logs: { ...source, partitions: [] }, history }, task);
@@ -191,8 +191,7 @@ export class SnapshotService {
   }
 
   async #listNames(selection: SnapshotSelection, exported: ExportedSource, task: Task) {
-    const source = await this.#getSource(exported);
-    const selected = await resolveSelection(selection, source);
+    const { source, selected } = await this.#resolve(selection, exported, task);
     const { logs } = await this.#lab.getSource(exported);
     if (logs.loadDirectory) await task.race(logs.loadDirectory());
     const { partitions, checks } = await source.estimate(selected.partitionFilter);
@@ -212,8 +211,11 @@ export class SnapshotService {
       const parts = format === 'html' ? REPLAY_PARTS : selection.parts;
       if (parts?.length === 0)
         throw labError('EMPTY_SELECTION', labMessage('lab.emptySelection'), 'hint.selectPart');
-      const source = await this.#getSource(options);
-      const selected = await resolveSelection({ ...selection, ...(parts && { parts }) }, source);
+      const { source, selected } = await this.#resolve(
+        { ...selection, ...(parts && { parts }) },
+        options,
+        task,
+      );
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
       const story = await this.#readStory(options, selected, task);
@@ -420,8 +422,12 @@ export class SnapshotService {
     };
   }
 
-  async #getSource({ source, run }: ExportedSource): Promise<ExportSource> {
-    return (await this.#lab.getSource({ source })).prepareExport(this.#host, run);
+  async #resolve(selection: SnapshotSelection, { source: id, run }: ExportedSource, task: Task) {
+    const opened = await this.#lab.getSource({ source: id });
+    const source = await opened.prepareExport(this.#host, run);
+    const areKnown = selection.topics.every((topic) => source.topics.has(topic));
+    const topics = new Set([...source.topics, ...(areKnown ? [] : await listRecordedTopics(opened, task))]);
+    return { source, selected: await resolveSelection(selection, { ...source, topics }) };
   }
 
   #assertOutsideSources(path: string): void {

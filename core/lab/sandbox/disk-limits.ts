@@ -1,4 +1,5 @@
 /** The settings that limit the lab's logs: by size, which auto mode needs, and not by age. */
+import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 
@@ -24,18 +25,19 @@ const UNCHANGED_LOG_BYTES_MAX = 4 * MIB;
 const PARTITION_BYTES = 32 * 1024;
 
 /**
- * Returns the topics whose logs do not fit into the sandbox's saved run, which are the largest. Their steps are still saved.
+ * Returns the topics whose logs do not fit into a saved run, which are the largest. Their steps are still saved.
  * @param unchanged The topics that this visit did not change, unless they are about to be deleted.
  */
 export function listOversizedTopics(
   { history: { cluster }, stateReporter }: LabContext,
+  run: ExportedRun,
   unchanged: ReadonlySet<string> = new Set(),
 ): readonly string[] {
-  stateReporter.flush();
+  stateReporter.catchUp();
   const bytesLeft = { changed: SAVED_LOG_BYTES_MAX, unchanged: UNCHANGED_LOG_BYTES_MAX };
   return cluster
     .listTopics()
-    .filter(({ workspace }) => workspace !== 'demo')
+    .filter(({ workspace }) => (workspace === 'demo') === (run === 'demo'))
     .map(({ name, isInternal }) => {
       const partitions = cluster.listPartitions(name);
       return {

@@ -67,7 +67,10 @@ async function saveRuns(lab: Lab, savedRuns: SavedRuns, ownIds: ReadonlySet<stri
 }
 
 function listOversizedLogs(lab: Lab): ResetLoss[] {
-  return listOversizedTopics(lab).map((name) => ({ kind: 'topic', name }));
+  return [...listOversizedTopics(lab, 'sandbox'), ...listOversizedTopics(lab, 'demo')].map((name) => ({
+    kind: 'topic',
+    name,
+  }));
 }
 
 function listTemporaryData(lab: Lab): ResetLoss[] {

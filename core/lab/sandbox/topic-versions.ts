@@ -5,7 +5,7 @@ import type { LabContext } from '../runs/lab-context.ts';
  * written to or has an offset committed.
  */
 export function listTopicVersions({ history: { cluster }, stateReporter }: LabContext) {
-  stateReporter.flush();
+  stateReporter.catchUp();
   const commits = cluster.groups
     .values()
     .flatMap(({ groupId, partitions }) => partitions.map((partition) => ({ groupId, ...partition })))

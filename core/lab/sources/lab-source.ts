@@ -7,7 +7,7 @@ import { listClusterTopics } from '../export/cluster-topics.ts';
 import { listNotedPositions } from '../export/drafts.ts';
 import { createLogScanner, type ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
-import { type DemoRunStart, findRunScope, listTopicOwners, type RunScope } from '../export/run-scope.ts';
+import { type DemoRunStart, findRunScope, type RunScope } from '../export/run-scope.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { projectStory } from '../views/story/project-story.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
@@ -93,7 +93,6 @@ function toRecordedCluster(lab: LabContext, history: History): RecordedCluster {
 
 function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): ExportSource {
   const { cluster, journal, clock } = lab;
-  const known = listClusterTopics(cluster, clock);
   const snapshot = (partitionFilter: PartitionFilter) =>
     requireCapability(cluster, 'files').snapshot(partitionFilter);
   return {
@@ -116,7 +115,6 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
       release();
       return { partitions, checks };
     },
-    ...known,
-    topics: new Set([...known.topics, ...listTopicOwners(lab).keys()]),
+    ...listClusterTopics(cluster, clock),
   };
 }

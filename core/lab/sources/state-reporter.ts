@@ -104,6 +104,12 @@ export class StateReporter {
     this.#pauseEndMs = endMs + (endMs - startMs) * PAUSE_FACTOR;
   }
 
+  /** Like `flush`, but includes the latest unrecorded writes of a heavy load, which are otherwise reported at intervals. */
+  catchUp(): void {
+    this.#lab.bus.limit?.flush();
+    this.flush();
+  }
+
   /** Reports the groups without waiting for the pause. No other event records their offsets, which a live view may be about to show. */
   flushGroups(): void {
     if (this.#areGroupsDue && !this.#isClosed) this.#reportGroups();

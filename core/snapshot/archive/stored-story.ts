@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import { listDrawnTopics } from '#core/lab-api/run-name.ts';
 import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import type { SnapshotCheck, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
@@ -92,12 +93,13 @@ function narrowStep(
 }
 
 /** Returns the topics that a step draws or names. */
-function listTopics({ figure, narration }: StoryStep): readonly string[] {
+function listTopics(step: StoryStep): readonly string[] {
+  const { narration } = step;
   const { topic, partition }: NarrationValues = narration.kind === 'text' ? {} : narration.values;
   const named = [topic, parsePartitionName(String(partition))?.topic].filter(
     (name) => typeof name === 'string',
   );
-  return [...figure.panels.flatMap(({ topics }) => topics), ...named];
+  return [...listDrawnTopics(step), ...named];
 }
 
 /**

@@ -35,8 +35,8 @@ export async function findScope(
   const isSelectedTopic: NameFilter = ([kind, name]) =>
     kind === 'topic' && topics.has(name) && !isCoordinatorTopic(name);
   const search = { names, isSelectedTopic, task };
-  // Compaction removes the state records that list partitions, after which only its PID relates an ID to a topic. A run lists its IDs.
-  if (ownsEvent === undefined && logs.partitions.some(({ topic }) => topic === TRANSACTION_STATE)) {
+  // Compaction removes the state records that list partitions, after which only its PID relates an ID to a topic.
+  if (logs.partitions.some(({ topic }) => topic === TRANSACTION_STATE)) {
     for await (const { head } of scanBatches(logs, (topic) => !isCoordinatorTopic(topic), task))
       if (head.isTransactional) names.add([['producerId', String(head.producerId)]]);
   }

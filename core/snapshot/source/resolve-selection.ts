@@ -16,7 +16,6 @@ import { isCoordinatorTopic, type PartitionFilter } from './log-snapshot.ts';
 export interface NameSelection {
   readonly topics: readonly string[];
   readonly transactionalIds: readonly string[];
-  readonly groupIds?: readonly string[];
   /** See `NameScope.sinceMs`. */
   readonly sinceMs?: number;
   /** Set for a run. Returns true for an event of one of its clients, all of whose names are selected. */

@@ -11,14 +11,14 @@
 </script>
 
 {#if snapshots.failedSave}
-  {@const { reason, answer } = snapshots.failedSave}
+  {@const { message, hint, answer } = snapshots.failedSave}
   <Dialog
     isOpen
     title={t('unsavedRun.title')}
-    description={text.format(reason)}
+    description={text.format(message)}
     onClose={() => answer(false)}
   >
-    <p>{t('unsavedRun.warning')}</p>
+    <p>{hint ? text.format(hint) : t('unsavedRun.warning')}</p>
     {#snippet actions()}
       <Button onclick={() => answer(false)}>{t('action.cancel')}</Button>
       <Button kind="danger" onclick={() => answer(true)}>{t('unsavedRun.confirm')}</Button>

@@ -157,7 +157,8 @@ export const snapshotsEn = {
     '{origin, select, recipe {this recipe} external {external{count, plural, =0 { program} other {: {programs}}}} demo {demo} other {sandbox}}',
   'export.counts':
     '{records, plural, one {# record} other {# records}}{markers, plural, =0 {} one {, # marker} other {, # markers}}',
-  'export.deleted': 'deleted; requests only',
+  'export.deleted': 'deleted; names and requests only',
+  'export.nothingTicked': 'Tick at least one topic.',
   'export.noLog': 'no log in this file',
   'export.summary':
     '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}',

@@ -151,7 +151,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.origin':
     '{origin, select, recipe {이 실습} external {외부{count, plural, =0 { 프로그램} other {: {programs}}}} demo {데모} other {샌드박스}}',
   'export.counts': '레코드 {records, number}개{markers, plural, =0 {} other {, 마커 #개}}',
-  'export.deleted': '삭제됨, 요청만 남음',
+  'export.deleted': '삭제됨, 이름과 요청만 남음',
+  'export.nothingTicked': '토픽을 하나 이상 선택하세요.',
   'export.noLog': '이 파일에 로그 없음',
   'export.summary':
     '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}',

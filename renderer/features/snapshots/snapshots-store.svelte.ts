@@ -65,8 +65,11 @@ export class SnapshotsStore {
   /** The topics of the recipe whose button opened the dialog. */
   recipeTopics: readonly string[] | undefined = $state.raw();
   /** Set while `restartLab` waits for the user's decision. */
-  failedSave: { readonly reason: Message; readonly answer: (discardsRun: boolean) => void } | null =
-    $state.raw(null);
+  failedSave: {
+    readonly message: Message;
+    readonly hint: Message | null;
+    readonly answer: (discardsRun: boolean) => void;
+  } | null = $state.raw(null);
   /** Limits the exported timeline events and requests. */
   timeRange: ExportTimeRange = $state.raw({ kind: 'all' });
   timeRangeInputs: TimeRangeInputs = $state.raw({ from: '', to: '' });
@@ -179,7 +182,7 @@ export class SnapshotsStore {
       const { code, localizable } = toLabFailure(error);
       if (code !== 'NOT_SAVED') throw error;
       const discardsRun = await new Promise<boolean>((answer) => {
-        this.failedSave = { reason: localizable.message, answer };
+        this.failedSave = { ...localizable, answer };
       });
       this.failedSave = null;
       if (!discardsRun) throw error;

@@ -89,6 +89,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.outputInSource':
     '읽기 전용으로 연 디렉터리({directory}) 안에는 저장할 수 없습니다. 다른 폴더를 선택하세요.',
   'lab.tooManySnapshots': '로그 스냅샷 {count}개가 이미 열려 있어 더 열 수 없습니다.',
+  'lab.copyTooLarge': '다음 토픽의 로그는 저장된 실행의 용량 제한을 넘습니다: {topics}.',
   'lab.processorLoop': '{topic}에 쓴 레코드가 프로세서의 입력으로 되돌아와 무한히 반복됩니다.',
   'lab.versionNotInProfile':
     'Kafka {profile}에는 transaction.version {version} 기능이 없습니다. --profile 없이 다시 시작하세요.',
@@ -168,5 +169,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.invalidSnapshot': '가져온 데이터는 없습니다. 파일이 손상되었다면 원본에서 다시 내보내세요.',
   'hint.demoNotSaved':
     '데모를 저장하지 못했습니다. 필요하면 지금 내보내세요. 다시 시도하면 이 실행은 삭제됩니다.',
+  'hint.exportCopy':
+    '복사본에서 나가면 이 로그는 삭제되고 나머지만 저장됩니다. 보관하려면 취소한 뒤 복사본을 내보내세요.',
   'hint.otherLocation': '다른 위치를 선택하세요.',
 };

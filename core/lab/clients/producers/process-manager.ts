@@ -181,7 +181,8 @@ export class ProcessManager {
   async clear(workspace: Workspace): Promise<void> {
     this.restartLabels(workspace);
     const owned = this.all().filter((process) => process.workspace === workspace);
-    await Promise.all(owned.map((process) => this.remove(process)));
+    // The end of a demo is not one of its faults.
+    await Promise.all(owned.map((each) => (workspace === 'demo' ? this.discard(each) : this.remove(each))));
   }
 
   #unregister(id: string): void {

@@ -65,7 +65,9 @@ export async function projectStory(
   for (const moment of chosen) {
     await task.yieldIfDue();
     topic = findTopic(moment, topic, includesTopic);
-    const { history, seq, name, values, partition, processId = null } = moment;
+    const { history, seq, name, partition, processId = null } = moment;
+    // The demo and the sandbox each have a producer A.
+    const values = moment.isOfDemo ? { ...moment.values, workspace: 'demo' } : moment.values;
     const found = findCondition(history, seq, { processId, topic: partition?.topic ?? null });
     const condition = found && { name: found.name, values: found.values };
     steps.push({

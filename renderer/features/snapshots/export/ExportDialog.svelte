@@ -211,7 +211,7 @@
         </div>
       {:else if snapshots.isExportable && snapshots.topics.isLoaded}
         <span role="status">
-          {t('export.summary', {
+          {t(snapshots.selection ? 'export.summary' : 'export.nothingTicked', {
             count: ticked.size,
             total: snapshots.topics.value.length,
             steps: plan?.stepCount ?? -1,

@@ -5,6 +5,7 @@ export const momentsEn = {
   'moment.call':
     '{call, select, write {write} commit {commit} abort {abort} offsets {offset commit} init {InitProducerId request} other {request}}',
   'moment.omittedInput': 'the input topic',
+  'moment.ofDemo': 'Demo: {headline}',
 
   'moment.process':
     '{subject} {change, select, starting {is starting} killed {was killed} exited {exited} failed {received a fatal error} paused {was paused} resumed {was resumed} other {restarted}}.{isOpen, select, true { Its transaction is still open.} other {}}',

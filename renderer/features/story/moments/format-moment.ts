@@ -21,7 +21,8 @@ const RETENTION_LIMITS = ['logEnd', 'withinRetention', 'highWatermark', 'suspend
 
 /** Returns the headline of a moment. */
 export function formatHeadline({ name, values }: MomentText, t: Translate): string {
-  return t(`moment.${name}`, toParams(values, t));
+  const headline = t(`moment.${name}`, toParams(values, t));
+  return values['workspace'] === 'demo' ? t('moment.ofDemo', { headline }) : headline;
 }
 
 /** Returns the headline of a moment and its explanation. The values can come from an untrusted file. */
@@ -48,7 +49,7 @@ export function formatMoment(
           ? { text }
           : { text: text.slice(1, -1), target: text.startsWith('⟪') ? 'client' : 'broker' },
     );
-  return { headline: t(`moment.${name}`, params), detail };
+  return { headline: formatHeadline({ name, values }, t), detail };
 }
 
 /** Returns the sentences about a lasting state. */

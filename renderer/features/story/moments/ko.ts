@@ -7,6 +7,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.call':
     '{call, select, write {쓰기} commit {커밋} abort {중단 요청} offsets {오프셋 커밋} init {InitProducerId 요청} other {요청}}',
   'moment.omittedInput': '입력',
+  'moment.ofDemo': '데모: {headline}',
 
   'moment.process':
     '{subject:이/가} {change, select, starting {시작되는 중입니다} killed {강제 종료되었습니다} exited {종료되었습니다} failed {치명적 오류로 멈췄습니다} paused {일시 정지되었습니다} resumed {재개되었습니다} other {재시작했습니다}}.{isOpen, select, true { 트랜잭션은 아직 열려 있습니다.} other {}}',

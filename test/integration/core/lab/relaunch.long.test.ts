@@ -1,12 +1,12 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
-import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { SAVED_LOG_BYTES_MAX } from '#core/lab/sandbox/disk-limits.ts';
 import { toDemoDraftKey, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { listLanes } from '../../../../renderer/features/story/step-notes.ts';
 import { failSavingRuns } from '../../../support/lab/fail-saving-runs.ts';
+import { fillBeyondLimit } from '../../../support/lab/fill-beyond-limit.ts';
 import { USED_TOPIC } from '../../../support/lab/lab-user.ts';
 import { ReplayLab } from '../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
@@ -47,14 +47,8 @@ function expectRejectedWrite({ steps }: Awaited<ReturnType<ReplayLab['read']>>):
   });
 }
 
-async function fillBeyondLimit({ sim }: ReplayLab, topic: string): Promise<void> {
-  const { platform, cluster } = sim.lab;
-  const producer = new KafkaProducer({ platform, config: { 'bootstrap.servers': cluster.bootstrap } });
-  const value = Buffer.alloc(1_000_000);
-  for (let bytes = 0; bytes <= SAVED_LOG_BYTES_MAX; bytes += value.length)
-    await sim.settle(producer.send({ topic, partition: 0, key: null, value }));
-  await sim.settle(producer.close());
-}
+const overfill = ({ sim }: ReplayLab, topic: string) =>
+  sim.settle(fillBeyondLimit(sim.lab.platform, sim.lab.cluster.bootstrap, topic));
 
 test.each([1, 3] as const)(
   'restores the clients stopped, and the run with its notes, on %i brokers',
@@ -100,7 +94,7 @@ test.each([
   [USED_TOPIC, []],
 ])('keeps the run within its size limit if the topic %s exceeds it', async (topic, expected) => {
   const driver = await startUsedLab(SHORT);
-  await fillBeyondLimit(driver, topic);
+  await overfill(driver, topic);
   // The lab records only some requests of such a load, so it cannot count their records.
   await driver.sim.waitFor(() => expect(driver.sim.lab.history.gaps.list()).not.toEqual([]));
   expect(listHeadlines(await driver.read())).toContain(`The writes to ${topic} continued.`);

@@ -5,6 +5,7 @@ import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
+import { fillBeyondLimit } from '../../../support/lab/fill-beyond-limit.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 import {
   type Entries,
@@ -124,6 +125,20 @@ test.each(['quitting', 'returning', 'starting afresh'])('saves the work on a cop
     notices: [],
   });
   expect(next.running.lab.processes.all()).toEqual([]);
+});
+
+test('leaves a copy whose changed logs do not fit into a saved run only after a confirmation', async () => {
+  const { running, client, open } = await start({ data: join(folder, 'oversized') });
+  await client.call('snapshots.startCopy', await open(exercise));
+  await fillBeyondLimit(running.lab.platform, running.lab.cluster.bootstrap, 'load');
+  const question = { failure: { code: 'NOT_SAVED', message: expect.stringContaining('load') } };
+  await expect(client.call('snapshots.discardCopy', {})).rejects.toMatchObject(question);
+  await expect(client.call('snapshots.startCopy', await open(exercise))).rejects.toMatchObject(question);
+  expect(running.lab.topicNames()).toContain('load');
+  await client.call('snapshots.discardCopy', { discardsRun: true });
+  expect(await client.call('snapshots.listSavedRuns', null)).toMatchObject({
+    runs: [{ omittedLogs: { names: ['load'] } }],
+  });
 });
 
 test('continues on a copy with stopped clients, and returns to the unchanged lab', async () => {

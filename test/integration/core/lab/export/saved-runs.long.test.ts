@@ -215,6 +215,19 @@ test('saves and exports a run of which no log fits', async () => {
   expect((await driver.read(await driver.open(await driver.export(saved)))).steps).not.toEqual([]);
 });
 
+test('limits the logs of a saved demo, and leaves a program’s records in the lab', async () => {
+  const driver = await start();
+  await driver.user.playDemo('kill');
+  await driver.user.runExternalApp();
+  await visit(driver, 'demo-orders', 34);
+  const omissions = (await list(driver)).runs.map(({ name, omittedLogs }) => [
+    name.ending,
+    omittedLogs.names,
+  ]);
+  expect(Object.fromEntries(omissions)).toEqual({ recovered: ['demo-orders'], null: [] });
+  expect(driver.sim.lab.topicNames()).toContain('demo-orders');
+});
+
 test('exports every step of one topic from a saved run that has too many steps', async () => {
   const { driver, launch } = await startProgramLab();
   const readSteps = async (source = {}) =>

@@ -77,6 +77,7 @@ test('lists every topic with its origin and its contents, and names each selecti
   await driver.relaunch();
   expect(await driver.calls['snapshots.listTopics']({})).toMatchObject([
     { name: EXTERNAL_APP.topic, isExternal: true },
+    { name: 'demo-orders', run: null, sizeBytes: null },
     { name: 'payments' },
   ]);
 });
@@ -110,7 +111,8 @@ test.each([
     const headlines = (await driver.read(opened)).steps.map(({ en }) => en.headline);
     await driver.calls['opened.close']({ id: opened.source });
     expect.soft(headlines, String(ticked)).toHaveLength(stepCount);
-    for (const { name } of all) {
+    const hasSteps = where !== 'the next launch';
+    for (const { name, sizeBytes } of all) {
       const [names, headline] = requireNonNull(TOPICS[name], name);
       const isTicked = ticked.includes(name);
       expect
@@ -118,9 +120,39 @@ test.each([
           [names.test([...entries].join()), names.test(page), headline.test(headlines.join())],
           `${name} in ${ticked}`,
         )
-        .toEqual([isTicked, isTicked, isTicked && where !== 'the next launch']);
+        .toEqual([isTicked, isTicked && (hasSteps || sizeBytes !== null), isTicked && hasSteps]);
     }
   }
+});
+
+test('lists a topic that only the internal topics still name, and exports its names only if it is ticked', async () => {
+  const driver = await useLab();
+  await new StepLab(driver.sim).press('topics.delete', { topic: EXTERNAL_APP.topic });
+  for (const _ of [1, 2]) await driver.relaunch();
+  await driver.sim.settle(Promise.resolve(driver.calls['broker.crash'](null)));
+  const whole = await driver.open(await driver.export());
+  for (const [place, source] of [['sandbox'], [undefined], [null, whole.source]] as const) {
+    expect(await driver.calls['snapshots.listTopics']({ source })).toMatchObject([
+      { name: EXTERNAL_APP.topic, run: null, sizeBytes: null },
+      { name: 'demo-orders', run: null },
+      { name: 'payments' },
+    ]);
+    for (const ticked of [['payments'], ['payments', EXTERNAL_APP.topic]]) {
+      const { input } = await plan(driver, ticked, place, source);
+      const bytes = [...(await readEntries(await driver.export(input)))].join();
+      expect([bytes.includes('PRIVATE'), bytes.includes('shop')]).toEqual([ticked.length > 1, true]);
+    }
+  }
+});
+
+test('tells the demo’s producers from the sandbox’s, and does not narrate the demo’s removal as a kill', async () => {
+  const driver = await useLab();
+  await driver.sim.settle(driver.sim.lab.demo.reset());
+  const { steps } = await driver.read(await driver.open(await driver.export()));
+  expect(steps.flatMap(({ en }) => /.* was (killed|paused)/.exec(en.headline)?.[0] ?? [])).toEqual([
+    'Producer A was paused',
+    'Demo: Producer A was killed',
+  ]);
 });
 
 test.each([

@@ -100,7 +100,9 @@ test('keeps the faults that precede the retained events, also when the snapshot 
     );
   }
   const readRange = async (range: object) =>
-    listFaults(await driver.read(await driver.open(await driver.export({ ...range, run: 'sandbox' }))));
+    listFaults(await driver.read(await driver.open(await driver.export(range)))).filter(
+      (headline) => !headline.startsWith('Demo: '),
+    );
   expect(await readRange({ fromMs })).toEqual(listFencing('B', successor));
   expect(await readRange({ toMs: fromMs })).toEqual([...EARLY_FAULTS, ...listKill('B')]);
 });

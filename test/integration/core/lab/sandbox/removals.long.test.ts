@@ -92,7 +92,7 @@ test.each([
   [3, 'zero-filled'],
 ] as const)(
   'names a recovered partition, and shows no negative lag: %i brokers, %s',
-  async (brokerCount, damage) => {
+  async (brokerCount, corruption) => {
     const { sim, user } = await start(brokerCount);
     await user.runExternalApp();
     await awaitChecks(sim);
@@ -100,7 +100,7 @@ test.each([
     const path = `${sim.lab.cluster.control?.brokers()[0]?.directory}/${name}/${'0'.repeat(20)}.log`;
     await sim.settle(Promise.resolve(sim.lab.cluster.control?.stop('crash')));
     const bytes = fs.readFileSync(path);
-    fs.writeFileSync(path, damage === 'truncated' ? bytes.subarray(0, 70) : bytes.fill(0));
+    fs.writeFileSync(path, corruption === 'truncated' ? bytes.subarray(0, 70) : bytes.fill(0));
     await sim.relaunch();
     await awaitChecks(sim);
     const { lab } = sim;
