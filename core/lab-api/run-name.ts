@@ -34,7 +34,7 @@ export function nameRun(story: Story | null): RunName {
     .filter((step) => !listDrawnTopics(step).some((topic) => recipeTopics.has(topic)))
     .flatMap(({ narration }) => (narration.kind === 'moment' ? narration : []))
     .filter(({ name, values }) => name === 'zombie' || values['abortEpoch'] !== 'none')
-    .filter(({ values }) => !HARMLESS_CHANGES.includes(values['change']));
+    .filter(({ values }) => values['workspace'] !== 'demo' && !HARMLESS_CHANGES.includes(values['change']));
   const [main] = NAMING_MOMENTS.flatMap(
     (names) => moments.findLast(({ name }) => names.includes(name)) ?? [],
   );
@@ -48,8 +48,8 @@ export function nameRun(story: Story | null): RunName {
         ? null
         : (DEMO_ENDINGS.findLast((each) => situations.includes(each)) ?? 'unfinished'),
     recipes: [...new Set(recipes.map(({ id }) => id))],
-    // A name describes the whole selection, so it omits the moment's workspace and its effect on the LSO.
-    moment: main ? { name: main.name, values: { ...main.values, unblocks: 'false', workspace: '' } } : null,
+    // The effect on the LSO is a detail that a name does not need.
+    moment: main ? { name: main.name, values: { ...main.values, unblocks: 'false' } } : null,
   };
 }
 

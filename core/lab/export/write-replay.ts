@@ -8,7 +8,7 @@ import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { Replay, ReplayStep } from '#core/lab-api/views/replay-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
-import type { Story } from '#core/lab-api/views/story-views.ts';
+import type { Story, StoryStep } from '#core/lab-api/views/story-views.ts';
 import { isUserTopic } from '#core/protocol/internal-topics.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import type { ResolvedSelection } from '#core/snapshot/source/resolve-selection.ts';
@@ -130,13 +130,16 @@ async function listSelected(logs: LogSource, { partitionFilter }: ResolvedSelect
   return (await logs.listPartitions(task)).filter((view) => isUserTopic(view.topic) && partitionFilter(view));
 }
 
-/** Returns the partitions that have records, but whose topic is in no step's figure. A panel without topics has them all. */
+/** Returns the partitions that have records, but whose topic is in no step's figure. */
 function listUndrawn(partitions: readonly SourcePartitionView[], steps: Story['steps']) {
-  const panels = steps.flatMap(({ figure }) => figure.panels);
+  // An authored panel without topics has them all, whereas a moment without a topic draws no log.
+  const draws = ({ narration, figure }: StoryStep, topic: string) =>
+    figure.panels.some(
+      ({ topics }) => topics.includes(topic) || (topics.length === 0 && narration.kind !== 'moment'),
+    );
   return partitions.filter(
     ({ topic, logStartOffset, logEndOffset }) =>
-      logEndOffset > logStartOffset &&
-      !panels.some(({ topics }) => topics.length === 0 || topics.includes(topic)),
+      logEndOffset > logStartOffset && !steps.some((step) => draws(step, topic)),
   );
 }
 

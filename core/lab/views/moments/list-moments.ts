@@ -181,9 +181,12 @@ function continues(
   return isEffect || last.entry.seq === seq || (key !== undefined && key === last.key);
 }
 
-function isOfDemo(history: History, { processId, partition }: Change, at: Seq): boolean {
+function isOfDemo(history: History, { processId, partition, values }: Change, at: Seq): boolean {
   const owner =
-    history.processes.find(processId ?? '', at) ?? history.cluster.findTopic(partition?.topic ?? '', at);
+    history.processes.find(processId ?? '', at) ??
+    history.cluster.findTopic(partition?.topic ?? '', at) ??
+    // A launch aborts the previous demo's transaction after its producer and its topic are gone.
+    (processId ? undefined : history.cluster.transactionalIds.get(String(values?.['transactionalId']), at));
   return owner?.workspace === 'demo';
 }
 

@@ -197,3 +197,12 @@ test('keeps a processor’s commit with only its output', async () => {
     /killed.*aborted.*read the input again.*committed once/,
   );
 });
+
+test('draws an earlier visit’s topic beside a step without one, and is not named after the previous demo’s abort', async () => {
+  const driver = await useLab();
+  await driver.sim.settle(driver.sim.lab.demo.reset());
+  await driver.sim.settle(driver.sim.lab.demo.act({ kind: 'start', producer: 'A' }));
+  await driver.relaunch();
+  expect.soft((await plan(driver, ['payments', 'demo-orders'], undefined)).title).toBe('');
+  expect(readFileSync(await driver.export({ format: 'html' }), 'utf8').includes('"payments"')).toBe(true);
+});
