@@ -6,6 +6,7 @@ import { expect, type Page } from '@playwright/test';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { copyRecursively } from '../support/system/files.ts';
 import { test } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
@@ -106,6 +107,17 @@ test('opens and inspects a corrupt .log file without modifying it (INV-16)', asy
 
   expect(fs.readFileSync(file).equals(before)).toBe(true);
   removeRecursively(folder);
+});
+
+test('warns that the export of a whole directory can name deleted topics', async ({ page, lab }) => {
+  await new LabPage(page).open(lab.url);
+  await openPath(page, LOG_DIRECTORY);
+  await expect(page.getByRole('grid', { name: /^Records of/ })).toBeVisible();
+  const dialog = new ExportDialog(page);
+  await dialog.open();
+  await expect(dialog.root).toContainText('can also name deleted topics');
+  await dialog.topics.getByRole('checkbox').first().uncheck();
+  await expect(dialog.root).not.toContainText('can also name deleted topics');
 });
 
 test('opens an Apache Kafka log directory and shows its offset summary and the transaction of a record', async ({

@@ -158,6 +158,8 @@ export const snapshotsEn = {
   'export.counts':
     '{records, plural, one {# record} other {# records}}{markers, plural, =0 {} one {, # marker} other {, # markers}}',
   'export.deleted': 'deleted; names and requests only',
+  'export.unfiltered':
+    'With all topics ticked, the internal topics are copied unchanged. They can also name deleted topics, with their IDs and groups.',
   'export.nothingTicked': 'Tick at least one topic.',
   'export.noLog': 'no log in this file',
   'export.summary':

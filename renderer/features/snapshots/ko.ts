@@ -152,6 +152,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '{origin, select, recipe {이 실습} external {외부{count, plural, =0 { 프로그램} other {: {programs}}}} demo {데모} other {샌드박스}}',
   'export.counts': '레코드 {records, number}개{markers, plural, =0 {} other {, 마커 #개}}',
   'export.deleted': '삭제됨, 이름과 요청만 남음',
+  'export.unfiltered':
+    '모든 토픽을 선택하면 내부 토픽을 그대로 복사합니다. 삭제된 토픽의 이름과 그 토픽을 쓴 ID, 그룹이 남아 있을 수 있습니다.',
   'export.nothingTicked': '토픽을 하나 이상 선택하세요.',
   'export.noLog': '이 파일에 로그 없음',
   'export.summary':

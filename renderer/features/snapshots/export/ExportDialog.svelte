@@ -57,6 +57,13 @@
       !snapshots.recipeTopics &&
       Boolean(opener.savedRuns.value?.runs.length),
   );
+  // The internal topics of a directory or a remote cluster can be too large to search for the list's deleted topics.
+  const hasUnlistedNames = $derived(
+    format === 'fence' &&
+      !snapshots.hasHistory &&
+      snapshots.selection?.topics.length === 0 &&
+      plan?.partitions.some(({ isInternal }) => isInternal),
+  );
   const canExport = $derived(
     snapshots.isExportable &&
       (snapshots.topics.known === null || snapshots.selection !== null) &&
@@ -138,6 +145,9 @@
         />
       </KnownContent>
       <TopicList />
+      {#if hasUnlistedNames}
+        <p>{t('export.unfiltered')}</p>
+      {/if}
       {#if cursor.isPast}
         <b>{t(source.isLive ? 'export.rewound' : 'export.wholeRun')}</b>
       {/if}
