@@ -3,6 +3,7 @@ export const uiEn = {
   'action.cancel': 'Cancel',
 
   'word.none': 'none',
+  'word.omitted': '+ {count, number} {side, select, earlier {earlier} later {later} other {more}}',
 
   'known.stale': 'Last updated at {time}.',
   'known.unknown': 'Unknown',

@@ -5,6 +5,7 @@ export const uiKo: Record<keyof typeof uiEn, string> = {
   'action.cancel': '취소',
 
   'word.none': '없음',
+  'word.omitted': '+ {side, select, earlier {이전} later {이후} other {그 외}} {count, number}개',
 
   'known.stale': '마지막 갱신: {time}',
   'known.unknown': '알 수 없음',
