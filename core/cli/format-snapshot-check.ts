@@ -62,6 +62,8 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
     "keys, values and header values are redacted, and requests, process output and lesson results are omitted. These remain: topics, client IDs, transactional IDs, groups, header keys, host addresses, settings, record sizes in the timeline, a lesson's text, and the title, description and notes",
   notRedactable: ({ file, bytes }) =>
     `${file}: ${pluralize(bytes, 'byte')} omitted, because corrupt or unreadable data cannot be redacted`,
+  foldersOmitted: ({ count }) =>
+    `${pluralize(count, 'folder is', 'folders are')} omitted for not being named like a partition, such as …-stray; run inspect --summary on the source for the names`,
   filesOmitted: ({ count }) => `${pluralize(count, 'file')} that Kafka would not load omitted`,
   noSteps: () => 'no history to replay: the page shows the partitions',
   partitionsOmitted: ({ count }) =>

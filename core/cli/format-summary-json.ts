@@ -6,11 +6,12 @@ import type {
 } from '#core/inspect/views/summary-views.ts';
 
 /** Formats an offset summary as one line of JSON. */
-export function formatSummaryJson(summary: OffsetSummaryView): string {
+export function formatSummaryJson(summary: OffsetSummaryView, skippedFolders?: readonly string[]): string {
   return JSON.stringify({
     ...summary,
     partitions: summary.partitions.map(toPartitionJson),
     counts: toCountsJson(summary.counts),
+    skippedFolders,
   });
 }
 

@@ -29,6 +29,7 @@ import {
   statUserPath,
   UnreadableError,
 } from '#core/inspect/read/partition-files.ts';
+import { describeSkippedFolders, listSkippedFolders } from '#core/inspect/read/skipped-folders.ts';
 import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import {
   isUnused,
@@ -75,6 +76,8 @@ interface PrintContext extends InspectOptions {
   readonly output: StandardOutput;
   readonly progress: ReadProgress;
   readonly task: Task;
+  /** Undefined if there are none, which omits the JSON field. */
+  readonly skippedFolders: readonly string[] | undefined;
 }
 
 /**
@@ -94,13 +97,18 @@ export async function runInspect(target: string, options: InspectOptions): Promi
   try {
     await withLogDirectory(hostDisk, resolvePath(target), task, async (path) => {
       const disk = createSourceDisk(hostDisk, path);
-      const context = { ...options, disk, output, progress, task };
+      const folders = await listSkippedFolders(disk, path, await findLogDirectories(disk, path, task), task);
+      const skippedFolders = folders.length > 0 ? folders : undefined;
+      const context = { ...options, disk, output, progress, task, skippedFolders };
       const auxiliaryFile = identifyAuxiliaryFile(path);
       if (options.search !== undefined) await printSearch(path, options.search, context);
       else if (options.summary) await printOffsetSummary(path, context);
       else if (auxiliaryFile !== undefined && statUserPath(disk, path).isFile)
         isCorrupt = await printAuxiliaryFile(auxiliaryFile, context);
       else isCorrupt = await printPartitions(path, context);
+      if (!options.json)
+        for (const { text } of describeSkippedFolders(folders))
+          output.print(`note: ${escapeUnprintable(text)}\n`);
     });
     progress.clear();
     await output.drain();
@@ -130,7 +138,7 @@ function selectTopic<T extends Pick<PartitionFiles, 'topic' | 'copy'>>(
 async function printSearch(
   path: string,
   text: string,
-  { disk, json, topic, output, progress, task }: PrintContext,
+  { disk, json, topic, output, progress, task, skippedFolders }: PrintContext,
 ): Promise<void> {
   const select: SelectPartitions = (all) => sortUserTopicsFirst(selectTopic(all, topic));
   const view = await searchFiles(disk, { path, select, text, matchesMax: SEARCH_MATCHES_MAX }, task);
@@ -141,7 +149,7 @@ async function printSearch(
     partition: records[0]?.partition,
     records,
   }));
-  output.print(`${json ? JSON.stringify({ partitions, ...rest }) : renderSearch(view)}\n`);
+  output.print(`${json ? JSON.stringify({ partitions, ...rest, skippedFolders }) : renderSearch(view)}\n`);
 }
 
 async function summarize(
@@ -183,8 +191,12 @@ async function printPartitions(target: string, context: PrintContext): Promise<b
         .map(toReportedCorruption)
         .map((found) => ({ ...found, file: toRelativePath(target, `${directory}/${found.file}`) })),
   );
+  const toField = (name: string, list: readonly unknown[] = []) =>
+    list.length === 0 ? '' : `,"${name}":${JSON.stringify(list)}`;
   if (json)
-    output.print(`\n]${corruptFiles.length === 0 ? '' : `,"sideFiles":${JSON.stringify(corruptFiles)}`}}\n`);
+    output.print(
+      `\n]${toField('sideFiles', corruptFiles)}${toField('skippedFolders', context.skippedFolders)}}\n`,
+    );
   else
     for (const corruptFile of corruptFiles) output.print(`\n${renderAuxiliaryFileCorruption(corruptFile)}\n`);
   return isCorrupt || corruptFiles.length > 0;
@@ -195,7 +207,7 @@ async function printOffsetSummary(target: string, context: PrintContext): Promis
   const { json, output } = context;
   const summary = await summarize(target, 'records', context);
   if (json) {
-    output.print(`${formatSummaryJson(summary)}\n`);
+    output.print(`${formatSummaryJson(summary, context.skippedFolders)}\n`);
     return;
   }
   for (const partition of sortUserTopicsFirst(summary.partitions)) {

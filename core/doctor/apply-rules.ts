@@ -50,6 +50,7 @@ const RULES: { readonly [code in FindingCode]?: Rule } = {
   'topic-id-conflict': createCopyRule('topic-id-conflict'),
   'duplicate-node-id': createCopyRule('duplicate-node-id'),
   'cluster-assumed': createCopyRule('cluster-assumed'),
+  'skipped-folders': createCopyRule('skipped-folders'),
 };
 
 /** IDs expire routinely on a healthy cluster, so only the latest are listed. */

@@ -31,6 +31,7 @@ import {
   UnreadableError,
 } from './read/partition-files.ts';
 import { pathMessage } from './read/path-messages.ts';
+import { describeSkippedFolders, listSkippedFolders } from './read/skipped-folders.ts';
 import type { PartitionCopy } from './views/log-views.ts';
 
 /** The log ends of each source by partition directory. An opened source is listed again every few seconds. */
@@ -47,11 +48,16 @@ export async function findSourcePartitions(
 ): Promise<readonly PartitionFiles[]> {
   const find = (directory: string) => findPartitionsAsync(disk, directory, () => task.yieldIfDue());
   const directories = await findLogDirectories(disk, path, task);
-  if (directories[0] === path) return find(path);
+  const explainEmpty = async (error: unknown): Promise<never> => {
+    if (!(error instanceof NotALogError)) throw error;
+    const [note] = describeSkippedFolders(await listSkippedFolders(disk, path, directories, task));
+    throw note ? new NotALogError(note) : error;
+  };
+  if (directories[0] === path) return find(path).catch(explainEmpty);
   const copies: { readonly files: PartitionFiles }[] = [];
   for (const directory of directories)
     for (const files of await find(directory).catch(skipEmptyBroker)) copies.push({ files });
-  if (copies.length === 0) throw new NotALogError(pathMessage('path.noPartitions', { path }));
+  if (copies.length === 0) return explainEmpty(new NotALogError(pathMessage('path.noPartitions', { path })));
   return (await selectCopies(disk, { path, directories }, copies, task)).map(({ files }) => files);
 }
 
@@ -73,6 +79,7 @@ export async function listSource(disk: Disk, path: string, task: Task): Promise<
     files: brokers.flatMap((broker) =>
       broker.files.map((file) => ({ ...file, name: `${toRelativePath(path, broker.path)}/${file.name}` })),
     ),
+    skippedFolders: await listSkippedFolders(disk, path, directories, task),
     isCleanlyStopped: brokers.every(({ isCleanlyStopped }) => isCleanlyStopped),
     clusterId: brokers.find(({ clusterId }) => clusterId !== null)?.clusterId ?? null,
     sizeBytes: sumSegmentBytes(partitions.map(({ files }) => files)),

@@ -29,11 +29,14 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.title.missing-indexes': 'Missing index files',
   'diagnosis.title.topic-id-conflict': 'Different topics with one name',
   'diagnosis.title.duplicate-node-id': 'Directories with one node ID',
+  'diagnosis.title.skipped-folders': 'Folders that were not read',
   'diagnosis.title.cluster-assumed': 'Directory without a cluster ID',
   'diagnosis.advice.topic-id-conflict':
     'This happens if a topic is deleted and created again while a broker is down. kafka-topics --describe shows the current ID. To check or export one of them, open its directory alone.',
   'diagnosis.advice.duplicate-node-id':
     'That is normal for a broker with several log.dirs. If they are copies of one directory from different times, keep only one.',
+  'diagnosis.advice.skipped-folders':
+    'Kafka adds -stray to a replica that it no longer assigns to the broker, -delete to one that it is deleting, and -future to one that it is moving between log directories. Clients cannot read these folders.',
   'diagnosis.advice.cluster-assumed': 'If they are from different clusters, open each directory alone.',
 
   'diagnosis.ms': '{count} ms',

@@ -93,6 +93,7 @@ const ERRORS_BY_CAUSE: { readonly [cause in CauseId]: readonly ErrorId[] } & {
   'topic-id-conflict': [],
   'duplicate-node-id': [],
   'cluster-assumed': [],
+  'skipped-folders': [],
 };
 
 /** Returns the causes that Doctor can tell apart for an error. Most errors have none besides their description. */

@@ -38,9 +38,10 @@ const COPY_CHECKS = {
   'topic-id-conflict': { noteKey: 'path.topicIdConflict', severity: 'warning' },
   'duplicate-node-id': { noteKey: 'path.duplicateNodeId', severity: 'info' },
   'cluster-assumed': { noteKey: 'path.clusterAssumed', severity: 'info' },
+  'skipped-folders': { noteKey: 'path.skippedFolders', severity: 'info' },
 } as const;
 
-/** Returns the rule that reports one kind of note on log directories that were opened together. */
+/** Returns the rule that reports one kind of note on the opened log directories. */
 export function createCopyRule(code: (typeof COPY_CODES)[number]): Rule {
   const { noteKey, severity } = COPY_CHECKS[code];
   const advice = diagnosisMessage(`diagnosis.advice.${code}`);

@@ -15,6 +15,7 @@ import {
   NotALogError,
   type PartitionDirectoryListing,
   type PartitionFiles,
+  parseOpenedDirectory,
   readOffsetCheckpoint,
   readPartitionDirectory,
   statUserPath,
@@ -23,6 +24,7 @@ import {
   toSkippedPartition,
 } from '../read/partition-files.ts';
 import { pathMessage } from '../read/path-messages.ts';
+import { listSkippedFolders } from '../read/skipped-folders.ts';
 import { reportUnreadableSegments } from '../scan/corruption.ts';
 import { createInvalidEntryCorruption } from '../summary/validate-auxiliary-files.ts';
 import type { CorruptionView } from '../views/corruption-views.ts';
@@ -53,6 +55,8 @@ export interface PathListing {
   readonly partitions: readonly ListedPartition[];
   /** Top-level files of the directory, or the opened file itself. */
   readonly files: readonly SourceFileView[];
+  /** The result of `listSkippedFolders`. */
+  readonly skippedFolders: readonly string[];
   readonly isCleanlyStopped: boolean | null;
   readonly clusterId: string | null;
   readonly sizeBytes: number;
@@ -77,7 +81,7 @@ export async function listPath(disk: Disk, path: string, task: Task): Promise<Pa
   const trimmed = path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path;
   const stat = statUserPath(disk, trimmed);
   if (!stat.isDirectory) return listFile(disk, trimmed, stat.size);
-  const topicPartition = parsePartitionName(baseName(trimmed));
+  const topicPartition = parseOpenedDirectory(trimmed);
   const partition =
     topicPartition === undefined
       ? undefined
@@ -94,7 +98,7 @@ export async function listPath(disk: Disk, path: string, task: Task): Promise<Pa
   return listLogDirectory(disk, trimmed, task);
 }
 
-const EMPTY_LISTING = { files: [], isCleanlyStopped: null, clusterId: null };
+const EMPTY_LISTING = { files: [], skippedFolders: [], isCleanlyStopped: null, clusterId: null };
 
 async function listLogDirectory(disk: Disk, path: string, task: Task): Promise<PathListing> {
   const checkpoints = readCheckpoints(disk, path);
@@ -114,7 +118,8 @@ async function listLogDirectory(disk: Disk, path: string, task: Task): Promise<P
     if (listed !== undefined) partitions.push(listed);
     await task.yieldIfDue();
   }
-  if (partitions.length === 0 && files.length === 0) {
+  const skippedFolders = await listSkippedFolders(disk, path, [path], task);
+  if (partitions.length === 0 && files.length === 0 && skippedFolders.length === 0) {
     throw new NotALogError(pathMessage('path.noPartitions', { path: baseName(path) }));
   }
   return {
@@ -122,6 +127,7 @@ async function listLogDirectory(disk: Disk, path: string, task: Task): Promise<P
     kind: 'log-directory',
     partitions: partitions.sort((a, b) => comparePartitions(a.files, b.files)),
     files,
+    skippedFolders,
     isCleanlyStopped: detectCleanShutdown(files),
     clusterId: tryReadClusterId(disk, path),
     sizeBytes: sumSegmentBytes(partitions.map((listed) => listed.files)),

@@ -71,6 +71,15 @@ export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
+/**
+ * Returns the partition of a directory that the user opened, whose name can have a suffix: `orders-0.<id>-stray`, `orders-0.bak`.
+ * @see Kafka's `LocalLog.parseTopicPartitionName`
+ */
+export function parseOpenedDirectory(path: string): TopicPartition | undefined {
+  const name = baseName(path);
+  return parsePartitionName(name) ?? parsePartitionName(name.replace(/\.[^.]+$/, ''));
+}
+
 /** Returns the parent directory of a path. */
 export function dirName(path: string): string {
   const slash = path.lastIndexOf('/');
@@ -176,9 +185,9 @@ function* scanDirectories(disk: Disk, path: string): Generator<void, readonly Pa
   if (!stat.isDirectory) return [toSingleSegmentPartition(disk, trimmed, stat.size)];
 
   const entries = listUserDirectory(disk, trimmed);
-  const rootPartition = parsePartitionName(baseName(trimmed));
+  const rootPartition = parseOpenedDirectory(trimmed);
   if (rootPartition !== undefined) {
-    const logStart = readLogStarts(disk, dirName(trimmed)).get(partitionName(rootPartition));
+    const logStart = readLogStarts(disk, dirName(trimmed)).get(baseName(trimmed));
     const files = readPartitionFiles(disk, trimmed, { topicPartition: rootPartition, logStart });
     if (files !== undefined) return [files];
   }

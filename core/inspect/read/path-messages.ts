@@ -18,6 +18,8 @@ export const pathMessage = defineMessages({
   'path.duplicateNodeId': '{first} and {other} have the same node ID, {nodeId}.',
   'path.clusterAssumed':
     '{directory} records no cluster ID, as was usual before Kafka 2.4. All directories are assumed to belong to one cluster.',
+  'path.skippedFolders':
+    'Folders that are not named like a partition were not read: {folders}. To read one, open it by its own path.',
   'path.unsupportedArchive':
     '{name} is an archive that cannot be opened here. Extract it, and open the extracted folder.',
   'path.notALog':

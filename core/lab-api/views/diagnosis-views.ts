@@ -6,7 +6,12 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 export const REPLICA_CODES = ['offline-partition', 'below-min-isr', 'under-replicated'] as const;
 
 /** The checks that compare the log directories of several brokers. */
-export const COPY_CODES = ['topic-id-conflict', 'duplicate-node-id', 'cluster-assumed'] as const;
+export const COPY_CODES = [
+  'topic-id-conflict',
+  'duplicate-node-id',
+  'cluster-assumed',
+  'skipped-folders',
+] as const;
 
 /** The checks, in the order in which findings of equal severity are listed. */
 export const FINDING_CODES = [

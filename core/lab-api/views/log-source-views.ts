@@ -31,6 +31,8 @@ export type LogSourceView = {
   readonly sizeBytes: number;
   /** Top-level files such as checkpoints, or the opened file itself. */
   readonly files: readonly SourceFileView[];
+  /** The folders that have segments but are not read as partitions, relative to `path`. */
+  readonly skippedFolders: readonly string[];
   /** Whether the broker shut down cleanly. Null if the source is not a log directory. */
   readonly isCleanlyStopped: boolean | null;
   /** From meta.properties; null without one. */

@@ -118,6 +118,8 @@ export type SnapshotCheckName =
   | 'notRedactable'
   /** `count`: files that a broker would not read are omitted from a redacted snapshot, which does not name them. */
   | 'filesOmitted'
+  /** Folders with segments that are not partitions, such as `…-stray`. */
+  | 'foldersOmitted'
   /** A replay page shows only the logs, because the selection has no steps. */
   | 'noSteps'
   /** `count`: selected partitions exceed the limits of a replay page, or are offline. */

@@ -9,6 +9,7 @@ import { SAMPLE_SIZE_MIN } from '#core/doctor/rules/traffic-rules.ts';
 import { findSkipReason, isRebuildable } from '#core/format/corruption-messages.ts';
 import type { History } from '#core/history/history.ts';
 import { listCopyNotes } from '#core/inspect/cluster-copies.ts';
+import { describeSkippedFolders } from '#core/inspect/read/skipped-folders.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
@@ -122,7 +123,7 @@ export async function collectEvidence(context: Context): Promise<Evidence> {
     ...(await readGroupOffsets(context, partitions)),
     samples: await readSamples(context, partitions),
     ...(await checkFiles(context, partitions, directory)),
-    copyNotes: listCopyNotes(partitions),
+    copyNotes: [...listCopyNotes(partitions), ...describeSkippedFolders(directory?.skippedFolders ?? [])],
     skipped: coverage.skipped,
   };
   if (directory === undefined) return { ...evidence, origin: 'cluster', observedAtMs: nowMs };

@@ -46,6 +46,7 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   redacted: {},
   notRedactable: { file: text, bytes: number },
   filesOmitted: { count: number },
+  foldersOmitted: { count: number },
   noSteps: {},
   partitionsOmitted: { count: number },
   indexesMissing: {},

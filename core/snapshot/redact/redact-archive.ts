@@ -32,6 +32,7 @@ const KEPT_CHECKS: ReadonlySet<SnapshotCheckName> = new Set([
   'topicUnreadable',
   'topicTooLarge',
   'logOmitted',
+  'foldersOmitted',
   'openTransactions',
   'decidedTransactions',
   'topicIdMade',

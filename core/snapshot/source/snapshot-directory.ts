@@ -24,6 +24,7 @@ import {
   toRelativePath,
 } from '#core/inspect/read/nested-log-directory.ts';
 import { baseName, type PartitionFiles, sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
+import { listSkippedFolders } from '#core/inspect/read/skipped-folders.ts';
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
 import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import { HIGH_WATERMARK_CHECKPOINT, RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
@@ -112,9 +113,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
   for (const each of directories) assertNotLocked(disk, each);
   const isClean = isCleanNow();
   const ranges: ExportRange[] = [];
-  const exclusions = listSkippedEntries(disk, directory, directories).map((path) =>
-    createExclusionCheck(toRelativePath(directory, path), describeNonFile(disk, path)),
-  );
+  const exclusions = await checkSkippedEntries(source, directories);
   const found = await findSourcePartitions(disk, directory, task);
   for (const each of directories) assertDirectoryReadable(disk, each);
   const scan = createPartitionScanner(source, isClean);
@@ -182,6 +181,18 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     },
     release: () => undefined,
   };
+}
+
+async function checkSkippedEntries(
+  { disk, directory, task }: DirectorySnapshotOptions,
+  directories: readonly string[],
+): Promise<SnapshotCheck[]> {
+  const links = listSkippedEntries(disk, directory, directories).map((path) =>
+    createExclusionCheck(toRelativePath(directory, path), describeNonFile(disk, path)),
+  );
+  // The folders are only counted, because their names could reveal topics that are not selected.
+  const count = (await listSkippedFolders(disk, directory, directories, task)).length;
+  return count === 0 ? links : [...links, { check: 'foldersOmitted', outcome: 'note', params: { count } }];
 }
 
 function assertNotLocked(disk: Disk, directory: string): void {

@@ -16,6 +16,7 @@
   import { shortenFileName } from '../../drawings/segments/segment-labels.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import NameFilter from '../../ui/controls/NameFilter.svelte';
+  import Omitted from '../../ui/Omitted.svelte';
   import Panel from '../../ui/Panel.svelte';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import { useDiagnosis } from '../doctor/state/diagnosis-store.svelte.ts';
@@ -43,6 +44,7 @@
   const files = $derived(
     source.view?.kind === 'file' && source.view.partitionCount > 0 ? [] : (source.view?.files ?? []),
   );
+  const folders = $derived(source.view?.skippedFolders ?? []);
   const toLabel = (name: string, isCorrupt: boolean) =>
     isCorrupt ? `${name}, ${text.t('opened.corrupt')}` : name;
 
@@ -74,9 +76,10 @@
 
 <div class="tree">
   <Panel title={text.t('logs.partitions')} isFilled known={logs.partitions.known}>
-    <NameFilter names={[...topics, ...files.map(({ name }) => name)]}>
+    <NameFilter names={[...topics, ...folders, ...files.map(({ name }) => name)]}>
       {#snippet children(matches)}
         {@const matching = visiblePartitions.filter(({ topic }) => matches.has(topic))}
+        {@const matchingFolders = folders.filter((name) => matches.has(name))}
         {@const matchingFiles = files.filter(({ name }) => matches.has(name))}
         <div
           class="topics"
@@ -135,6 +138,22 @@
           {#if matching.length > LISTED_MAX}
             <p class="faint">{text.t('logs.morePartitions', { count: matching.length - LISTED_MAX })}</p>
           {/if}
+          {#if matchingFolders.length > 0}
+            <h3>
+              <Folder size={13} strokeWidth={1.5} aria-hidden="true" />{text.t('opened.skippedFolders')}
+            </h3>
+          {/if}
+          {#each matchingFolders.slice(0, LISTED_MAX) as name (name)}
+            <button
+              type="button"
+              class="tree-item mono"
+              title={text.t('opened.skippedFolder', { name })}
+              onclick={() => labWindow.opener.open(`${source.view?.path}/${name}`)}
+            >
+              <span class="truncate">{name.replace(/\.[0-9a-f]{32}-/, '…')}</span>
+            </button>
+          {/each}
+          <Omitted count={matchingFolders.length - LISTED_MAX} />
           {#if matchingFiles.length > 0}
             <h3><Folder size={13} strokeWidth={1.5} aria-hidden="true" />{text.t('opened.otherFiles')}</h3>
           {/if}

@@ -174,6 +174,8 @@ export const logsEn = {
   'save.cancelled': 'Cancelled. {name} was not saved.',
   'save.done': 'Saved {name} ({size})',
 
+  'opened.skippedFolders': 'Folders not read',
+  'opened.skippedFolder': '{name} is not named like a partition. Select it to open it separately.',
   'opened.otherFiles': 'Other files',
   'opened.gone': 'The path no longer exists. Showing previously loaded data.',
   'opened.loadingEnd': 'finding the log end',

@@ -171,6 +171,8 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'save.cancelled': '취소했습니다. {name:은/는} 저장되지 않았습니다.',
   'save.done': '{name:을/를} 저장했습니다(파일 크기 {size}).',
 
+  'opened.skippedFolders': '읽지 않은 폴더',
+  'opened.skippedFolder': '{name}: 이름이 파티션 형식이 아닙니다. 선택하면 따로 엽니다.',
   'opened.otherFiles': '기타 파일',
   'opened.gone': '경로가 더 이상 존재하지 않아 이전에 읽은 내용을 표시합니다.',
   'opened.loadingEnd': '끝 오프셋 확인 중',

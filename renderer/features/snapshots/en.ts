@@ -66,6 +66,8 @@ export const snapshotsEn = {
   'snapshots.check.noSteps': 'The selection has no history to replay, so the page shows the partitions.',
   'snapshots.check.partitionsOmitted':
     '{count, plural, one {# partition is} other {# partitions are}} omitted. Select fewer topics.',
+  'snapshots.check.foldersOmitted':
+    '{count, plural, one {# folder is omitted because it is} other {# folders are omitted because they are}} not named like a partition, such as …-stray.',
   'snapshots.check.filesOmitted':
     '{count, plural, one {# file that Kafka would not load is} other {# files that Kafka would not load are}} omitted.',
   'snapshots.check.checksumsAgree':

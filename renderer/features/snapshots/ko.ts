@@ -63,6 +63,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '{file}: 손상되었거나 읽을 수 없는 {bytes, number}바이트는 마스킹할 수 없어 제외됩니다.',
   'snapshots.check.noSteps': '선택한 범위에 재생할 기록이 없어 페이지에는 파티션만 표시됩니다.',
   'snapshots.check.partitionsOmitted': '파티션 {count, number}개는 제외됩니다. 토픽을 더 적게 선택하세요.',
+  'snapshots.check.foldersOmitted':
+    '…-stray처럼 이름이 파티션 형식이 아닌 폴더 {count, number}개는 제외됩니다.',
   'snapshots.check.filesOmitted': 'Kafka가 읽지 않는 파일 {count, number}개는 제외됩니다.',
   'snapshots.check.checksumsAgree': '아카이브 검증 완료: 파일 {files, number}개의 체크섬이 일치합니다.',
   'snapshots.topics': '토픽',

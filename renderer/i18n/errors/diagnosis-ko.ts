@@ -8,11 +8,14 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.title.missing-indexes': '인덱스 파일 누락',
   'diagnosis.title.topic-id-conflict': '이름이 같은 다른 토픽',
   'diagnosis.title.duplicate-node-id': '노드 ID가 같은 디렉터리',
+  'diagnosis.title.skipped-folders': '읽지 않은 폴더',
   'diagnosis.title.cluster-assumed': '클러스터 ID가 없는 디렉터리',
   'diagnosis.advice.topic-id-conflict':
     '브로커가 꺼져 있는 동안 토픽을 삭제하고 다시 만들면 생깁니다. 현재 ID는 kafka-topics --describe로 확인할 수 있습니다. 한쪽을 진단하거나 내보내려면 그 디렉터리만 여세요.',
   'diagnosis.advice.duplicate-node-id':
     'log.dirs가 여러 개인 브로커라면 정상입니다. 한 디렉터리를 서로 다른 시점에 복사한 것이라면 하나만 남기세요.',
+  'diagnosis.advice.skipped-folders':
+    'Kafka는 더 이상 이 브로커에 할당되지 않은 레플리카에 -stray, 삭제 중인 레플리카에 -delete, 로그 디렉터리를 옮기는 중인 레플리카에 -future를 붙입니다. 클라이언트는 이런 폴더의 레코드를 읽을 수 없습니다.',
   'diagnosis.advice.cluster-assumed': '서로 다른 클러스터의 디렉터리라면 하나씩 따로 여세요.',
   'diagnosis.title.offline-partition': '오프라인 파티션',
   'diagnosis.title.below-min-isr': '최소 ISR 미달',

@@ -44,6 +44,7 @@ const NO_LOGS = {
   kind: 'log-directory',
   partitions: [],
   files: [],
+  skippedFolders: [],
   isCleanlyStopped: null,
   clusterId: null,
   sizeBytes: 0,
@@ -168,6 +169,7 @@ export class DirectoryLogSource implements LogSource {
       files: files.map((file) => ({ ...file, corruption: this.#fileCorruptions.get(file.name) ?? null })),
       isCleanlyStopped,
       clusterId,
+      skippedFolders: this.#listing.skippedFolders,
       check: this.#check.view(),
     };
   }
@@ -497,10 +499,10 @@ export class DirectoryLogSource implements LogSource {
   }
 }
 
-function computeSignature({ partitions, files, isCleanlyStopped }: PathListing): string {
+function computeSignature({ partitions, files, skippedFolders, isCleanlyStopped }: PathListing): string {
   const sizes = files.map(({ name, sizeBytes }) => `${name} ${sizeBytes}`);
   const parts = partitions.map((listed) => `${partitionName(listed.files)}\n${listed.signature}`);
-  return [...parts, ...sizes, String(isCleanlyStopped)].join('\n');
+  return [...parts, ...sizes, ...skippedFolders, String(isCleanlyStopped)].join('\n');
 }
 
 /** Most severe first. */

@@ -39,7 +39,8 @@ export interface LogSource {
 }
 
 /** The state of a log directory as a whole. */
-export interface LoadedDirectory extends Pick<LogSourceView, 'isCleanlyStopped' | 'files'> {
+export interface LoadedDirectory
+  extends Pick<LogSourceView, 'isCleanlyStopped' | 'files' | 'skippedFolders'> {
   /** The newest timestamp at a log end, or null if there is none. */
   readonly timeMs: number | null;
 }

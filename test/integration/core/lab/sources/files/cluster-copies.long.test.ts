@@ -236,3 +236,53 @@ it('names an archive without logs, not the folder to which it was extracted', as
   await expect(client.call('opened.open', { path })).rejects.toThrow(reason);
   expect((await runCli('inspect', path)).err).toContain(reason);
 });
+
+const SUFFIX_ID = '0123456789abcdef'.repeat(2);
+
+it.each([`${SUFFIX_ID}-stray`, `${SUFFIX_ID}-delete`, `${SUFFIX_ID}-future`, 'bak'])(
+  'lists the folder t-0.%s in the window, Doctor and an export, and opens it by its path',
+  async (suffix) => {
+    const folder = `a/t-0.${suffix}`;
+    writeReplica('a', [0, 0, 0]);
+    writeReplica('b', [0]);
+    fs.renameSync(harness.path('a/t-0'), harness.path(folder));
+    fs.mkdirSync(harness.path('a/lost+found'));
+    // This entry describes the partition that took the folder's name.
+    fs.writeFileSync(harness.path('a/log-start-offset-checkpoint'), '0\n1\nt 0 2\n');
+    const { id: source, skippedFolders } = await client.call('opened.open', { path: harness.path('') });
+    expect(skippedFolders).toEqual([folder]);
+    expect(await diagnose(source)).toContainEqual(
+      expect.objectContaining({
+        code: 'skipped-folders',
+        observation: expect.objectContaining({ text: expect.stringContaining(folder) }),
+      }),
+    );
+    const selection = {
+      topics: [],
+      transactionalIds: [],
+      fromMs: null,
+      toMs: null,
+      path: null,
+      scenario: null,
+    };
+    const { checks } = await client.call('snapshots.export', { ...selection, source });
+    expect(checks).toContainEqual({ check: 'foldersOmitted', outcome: 'note', params: { count: 1 } });
+
+    const { id } = await client.call('opened.open', { path: harness.path(folder) });
+    await expect
+      .poll(async () => (await client.call('logs.partitions', { source: id })).value)
+      .toMatchObject([{ topic: 't', partition: 0, logStartOffset: 0, logEndOffset: 3 }]);
+    for (const each of [source, id]) await client.call('opened.close', { id: each });
+  },
+);
+
+it('names a stray folder on the command line, also if there is no other partition', async () => {
+  const folder = `t-0.${SUFFIX_ID}-stray`;
+  writeReplica('a', [0, 0, 0]);
+  fs.renameSync(harness.path('a/t-0'), harness.path(`a/${folder}`));
+  expect((await runCli('inspect', harness.path('a'))).err).toContain(folder);
+  writeReplica('a', [0]);
+  for (const options of [['--summary'], ['--summary', '--json'], ['--json'], ['--search', 'x', '--json']])
+    expect((await runCli('inspect', harness.path('a'), ...options)).out).toContain(folder);
+  expect((await runCli('inspect', harness.path(`a/${folder}`), '--summary')).out).toContain('LEO 3');
+});
