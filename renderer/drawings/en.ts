@@ -85,7 +85,6 @@ export const drawingsEn = {
   'epochHistory.producerIdRotated': 'producer ID rotated',
   'epochHistory.unknown': 'unknown cause',
   'epochHistory.entryName': 'epoch {epoch}, {cause}{holders, select, none {} other {, held by {holders}}}',
-  'epochHistory.folded': '… {count, plural, one {# more epoch} other {# more epochs}}',
   'epochHistory.earlierProducerId': 'PID {producerId}, {count, plural, one {# epoch} other {# epochs}}',
   'epochHistory.name': 'Epoch history',
   'epochHistory.unknownClient': 'a client',

@@ -88,7 +88,6 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'epochHistory.unknown': '원인을 알 수 없음',
   'epochHistory.entryName':
     '에포크 {epoch}, {cause}{holders, select, none {} other {, 사용한 프로듀서: {holders}}}',
-  'epochHistory.folded': '… 에포크 {count, number}개 생략',
   'epochHistory.earlierProducerId': 'PID {producerId}, 에포크 {count, number}개',
   'epochHistory.name': '에포크 이력',
   'epochHistory.unknownClient': '클라이언트',

@@ -4,8 +4,9 @@
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import { formatFencing } from '../fencing-label.ts';
-  import { type EpochHolder, layoutEpochHistory } from './epoch-history-layout.ts';
+  import { type EpochHolder, isFencingBump, layoutEpochHistory } from './epoch-history-layout.ts';
 
   interface Props {
     /** Oldest first. */
@@ -16,7 +17,10 @@
 
   const { entries, isSelected = () => false, onOpen }: Props = $props();
   const text = useText();
-  const rows = $derived(layoutEpochHistory(entries));
+  let isExpanded = $state(false);
+  const rows = $derived(layoutEpochHistory(entries, isExpanded));
+  /** Epochs start at 0, but the history has only the latest ones that were recorded. */
+  const earlierCount = $derived(entries[0]?.epoch ?? 0);
 
   function formatCause(entry: EpochHistoryEntry): string {
     const { fencing } = entry;
@@ -38,8 +42,6 @@
       holders,
     });
   }
-
-  const isFencingBump = (entry: EpochHistoryEntry) => entry.cause === 'fence' || entry.cause === 'timeout';
 </script>
 
 {#snippet holderList(holders: readonly EpochHolder[])}
@@ -68,8 +70,8 @@
         </button>
       {:else if row.kind === 'fold'}
         <div class="row fold">
-          <span class="step"></span
-          ><span class="cause truncate">{text.t('epochHistory.folded', { count: row.count })}</span>
+          <span class="step"></span>
+          <Omitted count={row.count} onOpen={() => (isExpanded = true)} />
         </div>
       {:else}
         <div class="row fold">
@@ -82,6 +84,9 @@
       {/if}
     </li>
   {/each}
+  {#if earlierCount > 0}
+    <li class="row"><span class="step"></span><Omitted count={earlierCount} side="earlier" /></li>
+  {/if}
 </ol>
 
 <style>

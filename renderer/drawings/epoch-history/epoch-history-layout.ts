@@ -26,7 +26,7 @@ export type EpochHistoryRow =
       readonly holders: readonly EpochHolder[];
     };
 
-/** Longer histories are collapsed in the middle. */
+/** In a longer history, the routine entries in the middle are collapsed. */
 const ENTRIES_MAX = 9;
 const NEWEST_ENTRIES_KEPT = 4;
 const OLDEST_ENTRIES_KEPT = 2;
@@ -35,17 +35,29 @@ const OLDEST_ENTRIES_KEPT = 2;
  * Returns the rows for one transactional ID, top to bottom. Each earlier producer ID collapses into one row.
  *
  * @param entries The epoch history, oldest first.
+ * @param isExpanded Lists every entry of the current producer ID.
  */
-export function layoutEpochHistory(entries: readonly EpochHistoryEntry[]): EpochHistoryRow[] {
+export function layoutEpochHistory(
+  entries: readonly EpochHistoryEntry[],
+  isExpanded = false,
+): EpochHistoryRow[] {
   const producerId = entries.at(-1)?.producerId;
   const currentEntries = entries.filter((entry) => entry.producerId === producerId);
-  return [...collapseEntries(currentEntries), ...collapseEarlierProducerIds(entries, producerId)];
+  return [...collapseEntries(currentEntries, isExpanded), ...collapseEarlierProducerIds(entries, producerId)];
 }
 
-function collapseEntries(entries: readonly EpochHistoryEntry[]): EpochHistoryRow[] {
+/** Returns true if the coordinator raised the epoch to abort a transaction. */
+export function isFencingBump({ cause }: EpochHistoryEntry): boolean {
+  return cause === 'fence' || cause === 'timeout';
+}
+
+function collapseEntries(entries: readonly EpochHistoryEntry[], isExpanded: boolean): EpochHistoryRow[] {
   const top = entries.length - 1;
   const isKept = (entry: EpochHistoryEntry, index: number) =>
+    isExpanded ||
     entries.length <= ENTRIES_MAX ||
+    isFencingBump(entry) ||
+    entry.fencing !== undefined ||
     index > top - NEWEST_ENTRIES_KEPT ||
     index < OLDEST_ENTRIES_KEPT ||
     entry.holders.length > 0;

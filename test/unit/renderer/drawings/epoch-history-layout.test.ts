@@ -54,6 +54,15 @@ describe('the epoch history layout', () => {
     expect(rows.some((row) => row.kind === 'epochEntry' && row.entry.epoch === 8)).toBe(true);
   });
 
+  it.each<Partial<EpochHistoryEntry>>([
+    { cause: 'fence' },
+    { cause: 'timeout' },
+    { cause: 'initTransactions', fencing: { cause: 'newInstance', fenced: 'A', by: 'B' } },
+  ])('does not collapse an epoch that fenced a producer: $cause', (fault) => {
+    const entries = Array.from({ length: 20 }, (_, epoch) => createEntry(epoch, epoch === 8 ? fault : {}));
+    expect(layoutEpochHistory(entries)).toContainEqual(expect.objectContaining({ entry: entries[8] }));
+  });
+
   it('collapses an earlier producer ID into one row with the processes that still use it', () => {
     const rows = layoutEpochHistory([
       createEntry(0),
