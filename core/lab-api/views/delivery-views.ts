@@ -19,7 +19,9 @@ export type DeliveryView = {
   readonly producers: readonly DeliveryProducer[];
   readonly lane: LaneView;
   /** Null if unknown. A repeat has the key and the value of an earlier record. */
-  readonly received: readonly { readonly key: string | null; readonly isRepeat: boolean }[] | null;
+  readonly received:
+    | readonly { readonly key: string | null; readonly value: string | null; readonly isRepeat: boolean }[]
+    | null;
 };
 
 /** Returns the view of a lane from the batch at `fromOffset` on. Empty `clientIds` select every producer of its topic. */
@@ -70,6 +72,7 @@ function listReceived({ consumers, batches }: LaneView): DeliveryView['received'
   const records = batches.flatMap((batch) => batch.records).filter(({ offset }) => delivered.has(offset));
   return records.map(({ key, value }, index) => ({
     key,
+    value,
     isRepeat: records.findIndex((other) => other.key === key && other.value === value) < index,
   }));
 }

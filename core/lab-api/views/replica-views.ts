@@ -41,6 +41,8 @@ export type StoredCell = ReplicaCell & {
 
 /** The broker's response to the Produce request that wrote or retried a cell. */
 export type AckView = ReplicaCell & {
+  /** The number of earlier responses for this offset that are not listed. */
+  readonly earlierCount?: number;
   /** The position of the response, or of the request while it has none. */
   readonly seq: number;
   readonly frame: number;

@@ -9,6 +9,7 @@
   import { formatOffsets } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
   import { joinNames } from '../object-names.ts';
@@ -52,7 +53,14 @@
   {/each}
   {#each view.columns as { offset, isGap }, index}
     {#if isGap && offset < (broker.logEndOffset ?? 0)}
-      <span class="gap" style:grid-column={index + 1} title={t('replica.gap')}>…</span>
+      {@const end = Math.min(view.columns[index + 1]?.offset ?? Infinity, broker.logEndOffset ?? 0)}
+      <span
+        class="gap"
+        style:grid-column={index + 1}
+        title="{t('replica.gap')}: {formatOffsets(offset, end - 1)}"
+      >
+        <Omitted count={end - offset} side={index === 0 ? 'earlier' : 'more'} />
+      </span>
     {/if}
   {/each}
   {#each keyBy(
@@ -140,6 +148,12 @@
     grid-row: cell;
     place-self: center;
     color: var(--text-2);
+  }
+  .gap {
+    text-align: center;
+  }
+  .gap > :global([data-omitted]) {
+    white-space: normal;
   }
   .unknown {
     grid-column: 1 / -1;

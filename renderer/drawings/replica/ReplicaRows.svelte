@@ -4,6 +4,7 @@
   import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import { formatErrorLabel, getErrorName } from '../error-labels.ts';
   import { useLayers } from '../figure-layers.ts';
@@ -31,7 +32,7 @@
   const { loss, rejection } = $derived(view);
   const isWide = $derived(width >= SIDES_WIDTH_PX + view.columns.length * COLUMN_WIDTH_PX);
   const columns = $derived(
-    view.columns.map(({ isGap }) => (isGap ? '1.5rem' : 'var(--column-width)')).join(' '),
+    view.columns.map(({ isGap }) => (isGap ? '3.25rem' : 'var(--column-width)')).join(' '),
   );
   /** The broker whose row has the loss notice. Without room, the notice is below the rows. */
   const noticeNodeId = $derived(isWide ? loss?.nodeId : undefined);
@@ -71,6 +72,11 @@
       <div class="marks" {@attach attachRovingTabindex}>
         {#each keyBy(view.acks, (ack) => `${ack.frame} ${ack.offset}`) as [key, ack] (key)}
           {@const isLost = ack.isLost && ACK_GLYPHS[ack.status] === 'holds'}
+          {#if ack.earlierCount}
+            <span style:grid-column={findColumn(view, ack.offset)}
+              ><Omitted count={ack.earlierCount} side="earlier" /></span
+            >
+          {/if}
           <button
             type="button"
             class:lost={isLost}
@@ -225,7 +231,7 @@
     gap: 0 4px;
     line-height: var(--hit-min);
   }
-  /* A record's value that does not fit wraps out of view. */
+  /* A record's name that does not fit wraps out of view. */
   button {
     flex-wrap: wrap;
     scroll-margin-left: var(--head-width);

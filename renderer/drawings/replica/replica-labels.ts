@@ -9,7 +9,8 @@ import type {
 } from '#core/lab-api/views/replica-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { formatErrorLabel } from '../error-labels.ts';
-import { formatRecords } from '../sequence/sequence-labels.ts';
+import { fitColumns } from '../marks/text-width.ts';
+import { labelRecord } from '../record-facts.ts';
 
 /** Opens a record or a Produce request in the inspector. */
 export type SelectMark = (mark: ReplicaCell | Pick<AckView, 'frame'>) => void;
@@ -58,13 +59,19 @@ export function listFlags(
   );
 }
 
-/** Returns a cell's label: its marker type or its first record's value. The key is omitted to save space. */
+const NAME_COLUMNS_MAX = 20;
+
+/** Returns a cell's label: its marker type or its first record's name. */
 export function formatCell(
-  { marker, record, offset, lastOffset }: ReplicaCell,
+  { marker, record, offset, lastOffset }: Pick<ReplicaCell, 'marker' | 'record' | 'offset' | 'lastOffset'>,
   t: Translate,
   count = lastOffset - offset + 1,
 ): string {
-  return marker || formatRecords(record && { ...record, key: null }, count, t);
+  if (marker) return marker;
+  const name = fitColumns(labelRecord(record), NAME_COLUMNS_MAX);
+  const total = t('sequence.records', { count });
+  if (name === '') return total;
+  return count === 1 ? name : `${name}… (${total})`;
 }
 
 /** Describes a stored cell's replication and transaction status. */

@@ -1,7 +1,7 @@
 /** The text of the segment map. */
 
 import { isMissingFile } from '#core/format/corruption-messages.ts';
-import { formatContent } from '#core/format/record-content.ts';
+import { formatContent, formatRecordName } from '#core/format/record-content.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { SegmentView } from '#core/inspect/views/log-views.ts';
 import { FILE_KINDS, type SegmentBatch } from '#core/lab-api/views/disk-views.ts';
@@ -76,7 +76,10 @@ function labelBatch({ verdict, recordCount, records: [record] }: SegmentBatch, t
     return { detail: t('message.records', { count: recordCount }) };
   const { key, value } = record;
   if (isTombstone(record)) return { title: formatContent(key), detail: t('lane.tombstone') };
-  return { title: formatContent(key), detail: value === key ? '' : formatContent(value) };
+  return {
+    title: formatRecordName(record),
+    detail: key === null || value === key ? '' : formatContent(value),
+  };
 }
 
 /** Returns the files to list under a segment. Those of the whole partition go with the active segment. */

@@ -4,7 +4,7 @@
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
   import { joinFirst } from '#core/base/join-first.ts';
   import { partitionName } from '#core/base/topic-partition.ts';
-  import { formatContent } from '#core/format/record-content.ts';
+  import { formatRecordName } from '#core/format/record-content.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { DeliveryView } from '#core/lab-api/views/delivery-views.ts';
@@ -33,7 +33,7 @@
   setOmittedLayers(() => ['producerIds']);
   const { producers, lane, received } = $derived(view);
   const repeated = $derived(
-    received?.flatMap(({ key, isRepeat }) => (isRepeat ? formatContent(key) : [])) ?? [],
+    received?.flatMap((record) => (record.isRepeat ? formatRecordName(record) : [])) ?? [],
   );
   const verdict = $derived(
     draws('outcome') && received?.length ? (repeated.length > 0 ? 'fails' : 'holds') : null,
@@ -86,9 +86,9 @@
     <p class="name">read_committed</p>
     {#if received?.length}
       <ol aria-label="read_committed">
-        {#each received as { key, isRepeat }}
+        {#each received as { key, value, isRepeat }}
           <li class={{ repeat: isRepeat }}>
-            <ShortName name={formatContent(key)} />
+            <ShortName name={formatRecordName({ key, value })} />
             {isRepeat ? t('figure.delivery.repeat') : ''}
           </li>
         {/each}

@@ -80,9 +80,13 @@ export class ReplicaCells {
     const [lost] = this.#lost;
     const [first] = lost === undefined ? [] : this.#toCells(lost.copy);
     return {
-      acks: this.columns.flatMap(({ offset }) =>
-        visible.filter((ack) => ack.offset === offset).slice(-ACKS_PER_COLUMN_MAX),
-      ),
+      acks: this.columns.flatMap(({ offset }) => {
+        const all = visible.filter((ack) => ack.offset === offset);
+        const earlierCount = all.length - ACKS_PER_COLUMN_MAX;
+        return all
+          .slice(-ACKS_PER_COLUMN_MAX)
+          .map((ack, index) => (index === 0 && earlierCount > 0 ? { ...ack, earlierCount } : ack));
+      }),
       acknowledgedCount: countRecords([...this.#acknowledged.keys()]),
       loss:
         lost === undefined || first === undefined
@@ -127,7 +131,7 @@ export class ReplicaCells {
       ...toCells(this.#lost.slice(0, 1).map(({ copy }) => copy)).slice(0, 1),
     ].sort((a, b) => a.offset - b.offset);
     const columns: ReplicaDiagramView['columns'][number][] = [];
-    let end = 0;
+    let end = partition.getOffsets(at).logStartOffset ?? 0;
     for (const { offset, lastOffset } of cells) {
       if (offset > end) columns.push({ offset: end, isGap: true });
       if (offset !== columns.at(-1)?.offset) columns.push({ offset, isGap: false });
