@@ -209,6 +209,8 @@ export type DeliveryOutcome =
 /** The latest records and markers of a partition, from all producers, including those that the diagram omits. */
 export type PartitionLogTail = PartitionNote & {
   readonly cells: readonly LogCell[];
+  /** The number of offsets in the log before the first cell. */
+  readonly earlierCount: number;
   /** The offsets after the last cell, if their batches were not recorded. */
   readonly unrecorded: { readonly offset: number; readonly lastOffset: number } | null;
   readonly outcome: DeliveryOutcome | null;
@@ -243,7 +245,7 @@ export type SequenceView = {
   readonly startedAtMs: number;
   /** Oldest first. */
   readonly items: readonly SequenceItem[];
-  /** False if earlier events were evicted or exceed the diagram's item limit. */
+  /** False if earlier events were evicted. */
   readonly isComplete: boolean;
   /** Includes those after the drawn position, because the inspector reads the final log. */
   readonly truncations: readonly Truncation[];
@@ -252,4 +254,6 @@ export type SequenceView = {
   readonly openTransaction: { readonly startedAtMs: number; readonly timeoutMs: number } | null;
   readonly logs: readonly PartitionLogTail[];
   readonly omittedLogs: number;
+  /** The number of recorded items before those in `items`. */
+  readonly omittedItems: number;
 };

@@ -11,6 +11,7 @@
   import { formatOffsets } from '../../i18n/format-units.ts';
   import { type MessageParams, useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import { useLayers } from '../figure-layers.ts';
   import Glyph from '../glyphs/Glyph.svelte';
@@ -36,6 +37,32 @@
   const { view, onSelect }: Props = $props();
   const draws = useLayers();
   const text = useText();
+
+  /** By log: the number of offsets in the cells that are mostly scrolled out on the left. */
+  const scrolledCounts: number[] = $state([]);
+
+  function countScrolled({ cells }: PartitionLogTail, index: number) {
+    return (strip: HTMLElement) => {
+      const update = () => {
+        // Unlike a bounding box, offsetLeft ignores the animation of a new cell.
+        const hidden = [...strip.querySelectorAll<HTMLElement>('.cell')].filter(
+          (cell) => cell.offsetLeft + cell.offsetWidth / 2 < strip.scrollLeft,
+        );
+        scrolledCounts[index] = cells
+          .slice(0, hidden.length)
+          .reduce((sum, cell) => sum + cell.lastOffset - cell.offset + 1, 0);
+      };
+      // The count takes room from the strip, which a resize callback must not change in the same frame.
+      let frame = 0;
+      const observer = new ResizeObserver(() => (frame = requestAnimationFrame(update)));
+      observer.observe(strip);
+      strip.onscroll = update;
+      return () => {
+        observer.disconnect();
+        cancelAnimationFrame(frame);
+      };
+    };
+  }
 
   function formatCell({ record, status, offset, lastOffset }: LogCell): string {
     if (status === 'marker-commit') return 'COMMIT';
@@ -65,54 +92,57 @@
 </script>
 
 <div class="logs" class:compact={view.logs.length > 1}>
-  {#each view.logs as log}
+  {#each view.logs as log, index}
     <div class="name" title={partitionName(log)}>
       <b>{text.t('sequence.log')}</b>
       <span class="partition mono faint"><span class="truncate">{log.topic}</span>-{log.partition}</span>
     </div>
-    <div class="strip" class:wide={log.outcome === null}>
-      <div class="cells" {@attach attachRovingTabindex}>
-        {#each keyBy(log.cells, (cell) => cell.offset) as [key, cell] (key)}
-          {@const tone = cell.duplicate ? 'fails' : cell.status}
-          <button
-            type="button"
-            class="cell"
-            class:duplicate={cell.duplicate}
-            data-seq={findAppendSeq(log, cell)}
-            data-towards="right"
-            data-names={joinNames(cell.record ?? formatCell(cell))}
-            data-colour={tone === 'plain' ? undefined : GLYPH_COLOURS[tone]}
-            title={formatStatus(cell)}
-            style:--tone="var(--{GLYPH_COLOURS[tone]})"
-            style:background="var(--{GLYPH_BACKGROUNDS[tone]})"
-            onclick={() => onSelect(log, cell)}
-          >
-            <b class="mono">{formatCell(cell)}</b>
-            <span class="offset">
-              {#if tone !== 'plain'}
-                <Glyph name={cell.duplicate ? 'duplicate' : cell.status} isInherited />
-              {/if}
-              {text.t('sequence.offset', {
-                count: cell.lastOffset - cell.offset + 1,
-                offsets: formatOffsets(cell.offset, cell.lastOffset),
-              })}
-              {cell.duplicate || cell.status === 'open' || cell.status === 'aborted'
-                ? `· ${formatStatus(cell)}`
-                : ''}
-              {cell.status === 'committed'
-                ? `· ${text.t('sequence.cellEpoch', { epoch: cell.producerEpoch })}`
-                : ''}
-            </span>
-          </button>
-        {:else}
-          {#if log.unrecorded === null}
-            <span class="faint">{text.t('sequence.emptyLog')}</span>
+    <div class="tail" class:wide={log.outcome === null}>
+      <Omitted count={log.earlierCount + (scrolledCounts[index] ?? 0)} side="earlier" />
+      <div class="strip" {@attach countScrolled(log, index)}>
+        <div class="cells" {@attach attachRovingTabindex}>
+          {#each keyBy(log.cells, (cell) => cell.offset) as [key, cell] (key)}
+            {@const tone = cell.duplicate ? 'fails' : cell.status}
+            <button
+              type="button"
+              class="cell"
+              class:duplicate={cell.duplicate}
+              data-seq={findAppendSeq(log, cell)}
+              data-towards="right"
+              data-names={joinNames(cell.record ?? formatCell(cell))}
+              data-colour={tone === 'plain' ? undefined : GLYPH_COLOURS[tone]}
+              title={formatStatus(cell)}
+              style:--tone="var(--{GLYPH_COLOURS[tone]})"
+              style:background="var(--{GLYPH_BACKGROUNDS[tone]})"
+              onclick={() => onSelect(log, cell)}
+            >
+              <b class="mono">{formatCell(cell)}</b>
+              <span class="offset">
+                {#if tone !== 'plain'}
+                  <Glyph name={cell.duplicate ? 'duplicate' : cell.status} isInherited />
+                {/if}
+                {text.t('sequence.offset', {
+                  count: cell.lastOffset - cell.offset + 1,
+                  offsets: formatOffsets(cell.offset, cell.lastOffset),
+                })}
+                {cell.duplicate || cell.status === 'open' || cell.status === 'aborted'
+                  ? `· ${formatStatus(cell)}`
+                  : ''}
+                {cell.status === 'committed'
+                  ? `· ${text.t('sequence.cellEpoch', { epoch: cell.producerEpoch })}`
+                  : ''}
+              </span>
+            </button>
+          {:else}
+            {#if log.unrecorded === null && log.earlierCount === 0}
+              <span class="faint">{text.t('sequence.emptyLog')}</span>
+            {/if}
+          {/each}
+          {#if log.unrecorded}
+            {@const offsets = formatOffsets(log.unrecorded.offset, log.unrecorded.lastOffset)}
+            <span class="unrecorded faint">{text.t('sequence.unrecorded', { offsets })}</span>
           {/if}
-        {/each}
-        {#if log.unrecorded}
-          {@const offsets = formatOffsets(log.unrecorded.offset, log.unrecorded.lastOffset)}
-          <span class="unrecorded faint">{text.t('sequence.unrecorded', { offsets })}</span>
-        {/if}
+        </div>
       </div>
     </div>
     {#if log.outcome && draws('outcome')}
@@ -158,12 +188,20 @@
   }
   /* The reversed direction keeps an overflowing log scrolled to its end. */
   .strip {
+    position: relative;
     display: flex;
+    flex: 1;
     flex-direction: row-reverse;
     overflow-x: auto;
     scrollbar-width: thin;
   }
-  .strip.wide {
+  .tail {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-width: 0;
+  }
+  .tail.wide {
     grid-column: span 2;
   }
   .cells {

@@ -3,6 +3,7 @@
 
   import type { ProducerStateRow, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import WrappableText from '../../ui/WrappableText.svelte';
   import { useLayers } from '../figure-layers.ts';
   import Glyph from '../glyphs/Glyph.svelte';
@@ -63,7 +64,7 @@
         {/if}
       {/each}
       {#if item.omittedProducers > 0}
-        <span class="wide">{text.t('sequence.morePids', { count: item.omittedProducers })}</span>
+        <span class="wide"><Omitted count={item.omittedProducers} /></span>
       {/if}
     </span>
   {/if}

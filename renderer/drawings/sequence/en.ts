@@ -6,6 +6,7 @@ export const sequenceEn = {
   'sequence.pollingHidden': 'Metadata, Heartbeat and empty Fetch requests are hidden.',
   'sequence.showPolling': 'Show all requests',
   'sequence.hidePolling': 'Hide Metadata, Heartbeat and empty Fetch requests',
+  'sequence.omittedItems': '{count, plural, one {# earlier row is} other {# earlier rows are}} not shown.',
   'sequence.omittedClients': '{count, plural, one {# more client is} other {# more clients are}} not shown.',
   'sequence.direction': 'sender → receiver',
   'sequence.event': 'event',
@@ -56,7 +57,6 @@ export const sequenceEn = {
   'sequence.lastSequence': 'Last sequence',
   'sequence.match': '{sequence} (match)',
   'sequence.none': 'none',
-  'sequence.morePids': '{count, plural, one {# more PID} other {# more PIDs}}',
   'sequence.state': '{state}, epoch\u00a0{epoch}',
   'sequence.stateRecord': '__transaction_state-{partition} offset {offset}',
   'sequence.stateCause':

@@ -8,6 +8,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.pollingHidden': 'Metadata, Heartbeat, 빈 Fetch 요청은 숨겼습니다.',
   'sequence.showPolling': '모든 요청 보기',
   'sequence.hidePolling': 'Metadata, Heartbeat, 빈 Fetch 요청 숨기기',
+  'sequence.omittedItems': '이전 행 {count, number}개는 표시하지 않습니다.',
   'sequence.omittedClients': '클라이언트 {count, number}개는 표시하지 않았습니다.',
   'sequence.direction': '송신 측 → 수신 측',
   'sequence.event': '이벤트',
@@ -58,7 +59,6 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.lastSequence': '마지막 시퀀스',
   'sequence.match': '{sequence} (일치)',
   'sequence.none': '없음',
-  'sequence.morePids': '그 외 PID {count, number}개',
   'sequence.state': '{state}, 에포크\u00a0{epoch}',
   'sequence.stateRecord': '__transaction_state-{partition} 오프셋 {offset}',
   'sequence.stateCause':

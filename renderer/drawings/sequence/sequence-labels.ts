@@ -1,3 +1,4 @@
+import { joinFirst } from '#core/base/join-first.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { formatContent } from '#core/format/record-content.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
@@ -63,6 +64,18 @@ export function formatRecords(first: LogCell['record'] | undefined, count: numbe
   const total = t('sequence.records', { count });
   if (!first) return total;
   return count === 1 ? formatRecord(first) : `${formatRecord(first, true)} (${total})`;
+}
+
+/** Returns the sentences that state which events and clients a diagram leaves out. */
+export function listOmissions(
+  { isComplete, omittedItems, omittedClients }: SequenceView,
+  t: Translate,
+): string[] {
+  return [
+    !isComplete && t('sequence.evicted'),
+    omittedItems > 0 && t('sequence.omittedItems', { count: omittedItems }),
+    omittedClients > 0 && t('sequence.omittedClients', { count: omittedClients }),
+  ].filter((sentence) => sentence !== false);
 }
 
 /** Returns the header labels of the lifelines, from left to right. */
@@ -194,7 +207,7 @@ export function joinItemNames(item: SequenceItem): string {
 
 function describeOutside(item: SequenceItem<'submitted' | 'rowsRead'>, t: Translate): SequenceLabel {
   const { count } = item;
-  const ids = join(...item.ids, count > item.ids.length && '…');
+  const ids = joinFirst(item.ids, Infinity, count);
   const title =
     item.kind === 'submitted'
       ? t(`sequence.submitted.${item.outcome}`, { ids, count })
@@ -304,7 +317,11 @@ function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, 
     return { title: api, detail: join(formatPartitions(details.partitions, t) || pidEpoch) };
   const count = batches.reduce((sum, batch) => sum + batch.recordCount, 0);
   const ranges = batches.slice(0, 3).map((batch) => formatOffsets(batch.baseSequence, batch.lastSequence));
-  const range = ranges.join(' / ') + (batches.length > ranges.length ? ' / …' : '');
+  const range =
+    ranges.join(' / ') +
+    (batches.length > ranges.length
+      ? ` ${t('word.omitted', { count: batches.length - ranges.length, side: 'more' })}`
+      : '');
   const sequence = join(pidEpoch, t(pidEpoch ? 'sequence.sequence' : 'sequence.noSequence', { range }));
   return {
     title: `${resend === 'certain' ? t('sequence.retry') : api}: ${formatRecords(batches[0]?.records[0], count, t)}`,

@@ -1,6 +1,6 @@
 import type { SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import { describeItem, describeLifelines, type SequenceLabel } from './sequence-labels.ts';
+import { describeItem, describeLifelines, listOmissions, type SequenceLabel } from './sequence-labels.ts';
 import { placeItems } from './sequence-layout.ts';
 
 /**
@@ -13,7 +13,7 @@ const UNSAFE_CHARACTERS = /[^\p{L}\p{N} .,:=()/_×→–…-]|:(?! )|(?<=^(?:no)
 export function formatMermaid(view: SequenceView, t: Translate): string {
   const lifelines = describeLifelines(view, t);
   const participants = lifelines.map((label, index) => `participant P${index} as ${formatLabel(label)}`);
-  const notice = view.isComplete ? [] : [`%% ${t('sequence.evicted')}`];
+  const notice = listOmissions(view, t).map((sentence) => `%% ${sentence}`);
   const statements = placeItems(view).map(({ item, shape, from, to }) => {
     const label = formatLabel(describeItem(item, view, t));
     if (shape === 'arrow') return `P${from}${getArrow(item)}P${to}: ${label}`;

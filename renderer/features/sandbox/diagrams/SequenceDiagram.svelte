@@ -8,6 +8,7 @@
   import SequenceGrid from '../../../drawings/sequence/SequenceGrid.svelte';
   import SequenceLogs from '../../../drawings/sequence/SequenceLogs.svelte';
   import SequenceTable from '../../../drawings/sequence/SequenceTable.svelte';
+  import { listOmissions } from '../../../drawings/sequence/sequence-labels.ts';
   import type { PlacedItem } from '../../../drawings/sequence/sequence-layout.ts';
   import { formatMermaid } from '../../../drawings/sequence/sequence-mermaid.ts';
   import { formatRelativeTime } from '../../../i18n/format-units.ts';
@@ -120,8 +121,7 @@
 {/snippet}
 
 {#snippet note()}
-  {view?.isComplete === false ? text.t('sequence.evicted') : ''}
-  {view?.omittedClients ? text.t('sequence.omittedClients', { count: view.omittedClients }) : ''}
+  {view ? listOmissions(view, text.t).join(' ') : ''}
   {showsPolling ? '' : text.t('sequence.pollingHidden')}
   <button type="button" class="link" onclick={togglePolling}>
     {text.t(showsPolling ? 'sequence.hidePolling' : 'sequence.showPolling')}

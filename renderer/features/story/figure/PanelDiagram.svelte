@@ -11,6 +11,7 @@
   import { isWriteLost } from '../../../drawings/sequence/lost-writes.ts';
   import SequenceGrid from '../../../drawings/sequence/SequenceGrid.svelte';
   import SequenceLogs from '../../../drawings/sequence/SequenceLogs.svelte';
+  import { listOmissions } from '../../../drawings/sequence/sequence-labels.ts';
   import type { PlacedItem } from '../../../drawings/sequence/sequence-layout.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
 
@@ -51,6 +52,9 @@
 </script>
 
 {#if sequence}
+  {#if sequence.omittedItems + sequence.omittedClients > 0}
+    <p>{listOmissions(sequence, t).join(' ')}</p>
+  {/if}
   <SequenceGrid
     view={sequence}
     followKey={sequence}

@@ -28,13 +28,20 @@ export function listLogTails(history: History, scope: SequenceScope): readonly P
     .flatMap((name) => parsePartitionName(name) ?? [])
     .map((partition) => ({
       ...partition,
-      cells: listCells(history.partitions.find(partition, at), at),
-      unrecorded: findUnrecorded(history.partitions.find(partition, at), at),
+      ...readTail(history.partitions.find(partition, at), at),
       outcome: outcomes.get(partitionName(partition)) ?? null,
     }))
     .sort((a, b) => rank(b) - rank(a) || comparePartitions(a, b))
     .slice(0, LOGS_MAX)
     .sort(comparePartitions);
+}
+
+function readTail(partition: Partition | undefined, at: Seq) {
+  const cells = listCells(partition, at);
+  const unrecorded = findUnrecorded(partition, at);
+  const offsets = partition?.getOffsets(at);
+  const firstOffset = cells[0]?.offset ?? unrecorded?.offset ?? offsets?.logEndOffset ?? 0;
+  return { cells, unrecorded, earlierCount: Math.max(0, firstOffset - (offsets?.logStartOffset ?? 0)) };
 }
 
 function listCells(partition: Partition | undefined, at: Seq): readonly LogCell[] {

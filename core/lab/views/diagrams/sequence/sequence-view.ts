@@ -53,7 +53,8 @@ export function buildSequenceView(
     startedAtMs: (source === undefined ? undefined : all[0]?.atMs) ?? startedAtMs,
     // In the lab's own diagram, rows would move whenever a late producer report arrived.
     items: source === undefined ? items : orderPipelinedResponses(items, requests),
-    isComplete: items.length === folded.length && history.isComplete,
+    omittedItems: folded.length - items.length,
+    isComplete: history.isComplete,
     truncations: listTruncations(history),
     heldFrames: requests
       .filter((request) => getBrokerOutcome(request, at) === 'held')

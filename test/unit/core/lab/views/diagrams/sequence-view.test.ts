@@ -238,6 +238,19 @@ describe('sequence view', () => {
     expect((await lab.view(producer)).startedAtMs).toBe(lab.sim.lab.startedAtMs);
   });
 
+  it('counts the offsets and the rows that it leaves out', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({});
+    for (let i = 0; i < 40; i++) {
+      await lab.addFault('Produce', { kind: 'loseResponse' });
+      await lab.send(producer, `m${i}`);
+    }
+    const { logs, omittedItems, isComplete } = await lab.view(producer);
+    expect(logs).toMatchObject([{ earlierCount: 28, cells: { length: 12 } }]);
+    expect(omittedItems).toBeGreaterThan(0);
+    expect(isComplete).toBe(true);
+  });
+
   it('reports evicted events', async () => {
     const lab = await SequenceLab.start();
     const producer = await lab.startProducer({});
