@@ -60,6 +60,7 @@ export const verifyMessage = defineMessages({
   'verify.risk.pairs':
     'No trial had a second fault during its recovery. A --budget spends its remaining time on pairs of faults.',
   'verify.page.risks': 'Untested risks',
+  'verify.risk.more': '+ {count} more, listed in the report under “Not tried”.',
   'verify.page.cleanRun': 'The requests of a run without injected faults',
   'verify.page.passed': 'No violation was found.',
   'verify.page.inconclusive': 'The search is inconclusive.',
@@ -333,6 +334,7 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.risk.pairs':
     '복구 중에 장애가 또 일어나는 상황은 시도하지 않았습니다. --budget을 지정하면 남는 시간에 장애를 두 개씩 조합해 시도합니다.',
   'verify.page.risks': '확인하지 못한 위험',
+  'verify.risk.more': '그 외 {count}개는 보고서의 “시도하지 않은 것”에 있습니다.',
   'verify.page.cleanRun': '장애를 주입하지 않은 실행에서 보낸 요청',
   'verify.page.passed': '위반을 찾지 못했습니다.',
   'verify.page.inconclusive': '판정할 수 없습니다.',

@@ -47,6 +47,8 @@ export function createReport(state: SearchState): VerifyReport {
   const remainingMs = estimateRemainingMs(state);
   const { result, summary } = decide(state, remainingMs);
   const blocker = findBlockingTrial(trialDetails);
+  const { main = [], minor = [] } = result === 'passed' && baseline ? listRisks(state, baseline) : {};
+  const notTried = baseline === undefined ? [] : [...listNotTried(state, baseline)];
   return {
     result,
     summary: isRunning ? summary : joinSentences(summary, describeRestarts(trialDetails)),
@@ -57,8 +59,8 @@ export function createReport(state: SearchState): VerifyReport {
         reproduced: { times: violation.trialIds.length, of: countReplays(trialDetails) },
       }),
     })),
-    risks: result === 'passed' && baseline ? listRisks(state, baseline) : [],
-    notTried: baseline === undefined ? [] : [...listNotTried(state, baseline)],
+    risks: main,
+    notTried: [...notTried, ...minor.filter((risk) => !notTried.some(({ key }) => key === risk.key))],
     notes: baseline === undefined ? [] : [...listNotes(state, baseline)],
     applicationOutput: (result === 'inconclusive' && blocker && state.lastLines.get(blocker.id)) || [],
     seed,

@@ -72,10 +72,16 @@ const RISKS: readonly Rule[] = [
     verifyMessage('verify.risk.pairs'),
 ];
 
-/** Returns every limit of a search's scope, then its most important risks. */
-export function listRisks(coverage: SearchCoverage, baseline: Baseline): readonly Message[] {
+/** Returns every limit of a search's scope, then its most important risks and the count of the `minor` ones. */
+export function listRisks(
+  coverage: SearchCoverage,
+  baseline: Baseline,
+): Record<'main' | 'minor', readonly Message[]> {
   const apply = (rules: readonly Rule[]) => rules.flatMap((rule) => rule(coverage, baseline) || []);
-  return [...apply(SCOPE_LIMITS), ...apply(RISKS).slice(0, RISKS_SHOWN)];
+  const risks = apply(RISKS);
+  const minor = risks.splice(RISKS_SHOWN);
+  if (minor.length > 0) risks.push(verifyMessage('verify.risk.more', { count: minor.length }));
+  return { main: [...apply(SCOPE_LIMITS), ...risks], minor };
 }
 
 function describeSkipped({ plan }: SearchCoverage): Message | false {

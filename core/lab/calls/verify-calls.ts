@@ -8,18 +8,15 @@ import type { NamespaceHandlers } from './handler-support.ts';
 import { requireSnapshots } from './snapshot-calls.ts';
 import type { SourceQueries } from './source-queries.ts';
 
-const OUTPUT_LINES_MAX = 500;
 const FORM_KEY = 'verifyForm';
 
 /** The query that returns the application's output in a trial. */
 export const VERIFY_QUERIES: SourceQueries<'verify'> = {
   'verify.output': async ({ at }, { readRecording }) => {
     const entries = (await readRecording())?.history.listEntries(at) ?? [];
-    return entries
-      .flatMap((entry) =>
-        entry.kind === 'processPrinted' ? { processId: entry.processId, text: entry.text } : [],
-      )
-      .slice(-OUTPUT_LINES_MAX);
+    return entries.flatMap((entry) =>
+      entry.kind === 'processPrinted' ? { processId: entry.processId, text: entry.text } : [],
+    );
   },
 };
 

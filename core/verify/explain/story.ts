@@ -1,5 +1,6 @@
 /** Tells what happened to one input, from the recorded requests and command results. */
 import { groupBy } from '#core/base/group-by.ts';
+import { joinFirst } from '#core/base/join-first.ts';
 import type { Message } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { getCallerOutcome } from '#core/history/request.ts';
@@ -178,7 +179,10 @@ function describeResult({ trial, finding }: RecordTrail): Message {
   });
   const ids = [finding, ...finding.others].map((each) => each.id);
   if (ids.length === 1) return result;
-  const others = ids.slice(1, LISTED_IDS_MAX).join(', ') + (ids.length > LISTED_IDS_MAX ? ', …' : '');
+  const others = joinFirst(
+    ids.slice(1).map((id) => id ?? ''),
+    LISTED_IDS_MAX - 1,
+  );
   return violationMessage('verify.story.others', { result, count: ids.length, others });
 }
 

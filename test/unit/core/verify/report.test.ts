@@ -153,14 +153,14 @@ test.each<[string, Message, string]>([
 
 test.each<[Partial<SearchState>, string[]]>([
   [{}, ['outside Kafka', 'one broker', 'second fault']],
-  [{ commands: { read: 'cat' } }, ['database never failed', 'timing', 'does not print']],
+  [{ commands: { read: 'cat' } }, ['database never failed', 'timing', 'does not print', '+ 2 more']],
   [
     { commands: { read: 'cat' }, database: { host: 'db', port: 5432 } },
-    ['SQL error', 'does not print', 'one broker'],
+    ['SQL error', 'does not print', 'one broker', '+ 1 more'],
   ],
   [
     { commands: { send: 'curl' }, workload: { ...WORKLOAD, guarantee: 'at-least-once' } },
-    ['If the application has one', 'Duplicates', 'outside Kafka'],
+    ['If the application has one', 'Duplicates', 'outside Kafka', '+ 2 more'],
   ],
   [
     { shard: { index: 1, count: 2 }, trialDetails: [] },
@@ -173,7 +173,14 @@ test.each<[Partial<SearchState>, string[]]>([
       shard: { index: 2, count: 3 },
       baseline: { ...BASELINE, partitions: ['orders-0'], expectation: { matching: 'id', check: () => [] } },
     },
-    ['shard 2 of 3', 'never reads orders-1', 'database never failed', 'timing', 'even without faults: 1'],
+    [
+      'shard 2 of 3',
+      'never reads orders-1',
+      'database never failed',
+      'timing',
+      'even without faults: 1',
+      '+ 3 more',
+    ],
   ],
 ])('a pass names every limit of its scope, then its main risks (%#)', (state, expected) => {
   expect(report('passed', state).risks.map(({ text }) => text)).toEqual(
@@ -181,12 +188,18 @@ test.each<[Partial<SearchState>, string[]]>([
   );
 });
 
+test('lists the risks that it only counts under Not tried, each once', () => {
+  const keys = report('passed', { commands: { read: 'cat' } }).notTried.map(({ key }) => key);
+  expect(keys).toEqual(expect.arrayContaining(['verify.risk.oneBroker', 'verify.risk.pairs']));
+  expect(new Set(keys).size).toBe(keys.length);
+});
+
 test('names skipped faults, a missing backlog and untried round trips', () => {
   const plan = { faults: [], omitted: [{ fault: toFault('aborted-input'), reason: 'skipped' }] } as const;
   const baseline = { ...BASELINE, backlog: { count: 0, recordMs: 1 }, roundTrips: [21] };
   expect(report('passed', { plan, baseline }).risks.map(({ text }) => text)).toEqual(
-    ['faults: aborted-input', 'never kept busy', 'first 20 round trips', 'outside Kafka'].map((text) =>
-      expect.stringContaining(text),
+    ['faults: aborted-input', 'never kept busy', 'first 20 round trips', 'outside Kafka', '+ 2 more'].map(
+      (text) => expect.stringContaining(text),
     ),
   );
 });
