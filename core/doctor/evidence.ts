@@ -36,7 +36,7 @@ export interface Evidence {
   readonly corruptFiles: readonly CorruptFileEvidence[];
   /** The partitions that lack files that Kafka rebuilds. */
   readonly unindexedPartitions: readonly TopicPartition[];
-  /** The conflicts between the source's log directories, and the assumptions about them. */
+  /** The conflicts between the source's log directories, the assumptions about them, and their skipped folders. */
   readonly copyNotes: readonly Message[];
   readonly degradedPartitions: readonly DegradedPartition[];
   readonly uncreatableTopics: readonly UncreatableTopic[];
@@ -201,4 +201,6 @@ export interface CorruptFileEvidence extends Pick<CorruptionView, 'file' | 'kind
   readonly path: string;
   readonly expected: Message | null;
   readonly found: Message;
+  /** The number of the partition's other corrupt segments, or auxiliary files if this is one. */
+  readonly otherCount?: number;
 }

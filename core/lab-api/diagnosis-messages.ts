@@ -116,6 +116,7 @@ export const diagnosisMessage = defineMessages({
     'A later request with the old epoch is rejected, but the outcome stands: if it repeated a successful commit, as a restored Flink job does, no records were lost.',
   'diagnosis.repeatedCommit':
     'The rejected request repeated that commit, as a restored Flink job does, so no records were lost.',
+  'diagnosis.withOmitted': '{observation} (+ {count} more like this)',
   'diagnosis.lastState':
     '{transactionalId} was last in state {state}, with PID {producerId} and epoch {epoch}.',
   'diagnosis.topicChange':

@@ -13,6 +13,7 @@ import { ERRORS } from '#core/protocol/errors.ts';
 import { dropRepeated } from '../drop-repeated.ts';
 import { type Evidence, listRecords, listTransactionalIds } from '../evidence.ts';
 import {
+  addOmitted,
   FINDINGS_PER_RULE_MAX,
   type Finding,
   isSameProducer,
@@ -176,6 +177,8 @@ interface Occurrence {
   readonly cause: CauseId;
   readonly status: 'confirmed' | 'possible';
   readonly finding: Finding;
+  /** The number of later findings of this cause that are not listed. */
+  readonly omittedCount: number;
 }
 
 /**
@@ -196,15 +199,21 @@ function listOccurrences(
   const all = related.filter((finding) => (finding.cause ?? finding.code) === cause);
   const isListed = (finding: Finding) => !finding.isHidden || isCertain(finding);
   const listed = dropRepeated(all.filter(isListed), (finding) => Number(isCertain(finding)));
-  const shown =
+  const [found, countMax] =
     listed.length > 0 || recorded.length > 0
-      ? listed.slice(0, FINDINGS_PER_RULE_MAX)
-      : dropRepeated(all).slice(0, ROUTINE_CLIENTS_MAX);
-  return shown.map((finding) => ({ cause, status: isCertain(finding) ? 'confirmed' : 'possible', finding }));
+      ? [listed, FINDINGS_PER_RULE_MAX]
+      : [dropRepeated(all), ROUTINE_CLIENTS_MAX];
+  return found.slice(0, countMax).map((finding, index) => ({
+    cause,
+    status: isCertain(finding) ? 'confirmed' : 'possible',
+    finding,
+    omittedCount: index === countMax - 1 ? found.length - countMax : 0,
+  }));
 }
 
-function toOccurrenceView({ cause, status, finding }: Occurrence): CauseView {
-  return toCauseView(cause, { ...toDetail(finding), status, advice: finding.advice });
+function toOccurrenceView({ cause, status, finding, omittedCount }: Occurrence): CauseView {
+  const observation = addOmitted(finding.observation, omittedCount);
+  return toCauseView(cause, { ...toDetail(finding), observation, status, advice: finding.advice });
 }
 
 function toDetail({ observation, evidence, transactionalId, producerId, sinceMs }: Finding): DiagnosisDetail {
@@ -213,7 +222,7 @@ function toDetail({ observation, evidence, transactionalId, producerId, sinceMs 
 
 /** Returns the last states of the transactional IDs that the error concerns. */
 function listLastStates(evidence: Evidence, subject: ErrorSubject): DiagnosisDetail[] {
-  return subject.transactionalIds.slice(0, ROUTINE_CLIENTS_MAX).flatMap((transactionalId) => {
+  return subject.transactionalIds.flatMap((transactionalId) => {
     const records = listRecords(evidence, transactionalId).slice(-LISTED_ITEMS_MAX);
     const last = records.at(-1);
     if (last === undefined) return [];

@@ -4,18 +4,21 @@ import { parseSegmentFileName } from '#core/format/file-names.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import type { COPY_CODES } from '#core/lab-api/views/diagnosis-views.ts';
 import { formatDumpCommand } from '../kafka-commands.ts';
-import type { Rule } from './rule.ts';
+import { addOmitted, type Rule } from './rule.ts';
 
 /** Reports corrupt segments as errors, and corrupt indexes, producer snapshots and checkpoints as warnings. */
 export const findCorruptFiles: Rule = ({ corruptFiles }) =>
-  corruptFiles.map(({ location, file, path, kind, position, expected, found }) => ({
+  corruptFiles.map(({ location, file, path, kind, position, expected, found, otherCount }) => ({
     severity: kind === 'side-file' ? 'warning' : 'error',
     // Kafka rebuilds most of these files, and clients then notice nothing.
     isAmbiguous: kind === 'side-file',
     ...location,
-    observation: expected
-      ? diagnosisMessage('diagnosis.corrupt.at', { file, position, expected, found })
-      : diagnosisMessage('diagnosis.corrupt', { file, found }),
+    observation: addOmitted(
+      expected
+        ? diagnosisMessage('diagnosis.corrupt.at', { file, position, expected, found })
+        : diagnosisMessage('diagnosis.corrupt', { file, found }),
+      otherCount,
+    ),
     advice: diagnosisMessage(kind === 'side-file' ? 'diagnosis.corrupt.auxiliary' : 'diagnosis.corrupt.log'),
     evidence: location ? [{ label: verbatim(file), ...location, offset: null }] : [],
     command: parseSegmentFileName(file) ? formatDumpCommand(path) : null,

@@ -59,3 +59,8 @@ export function describeDuration(ms: number | undefined): Message {
 export function toStateLink({ state, partition, offset }: StateRecord): EvidenceLink {
   return { label: verbatim(state), topic: TRANSACTION_STATE, partition, offset };
 }
+
+/** Appends the number of similar observations that are not listed, if there are any. */
+export function addOmitted(observation: Message, count = 0): Message {
+  return count > 0 ? diagnosisMessage('diagnosis.withOmitted', { observation, count }) : observation;
+}

@@ -5,7 +5,7 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 /** The checks that need a running cluster, the most severe first. */
 export const REPLICA_CODES = ['offline-partition', 'below-min-isr', 'under-replicated'] as const;
 
-/** The checks that compare the log directories of several brokers. */
+/** The checks of which copies of a partition are read, in one log directory or several. */
 export const COPY_CODES = [
   'topic-id-conflict',
   'duplicate-node-id',

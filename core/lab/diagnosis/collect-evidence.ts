@@ -377,8 +377,11 @@ async function checkFiles(
         problem.kind !== 'too-large' && !isRebuildable(problem) && !findSkipReason(problem.messages.found),
     );
     // A corrupt segment also invalidates its indexes, so it is the cause to report.
-    const first = all.find(({ kind }) => kind !== 'side-file') ?? all[0];
-    return first ? { ...first, ...first.messages, location } : [];
+    const inLog = all.filter(({ kind }) => kind !== 'side-file');
+    const reported = inLog.length > 0 ? inLog : all;
+    const [first] = reported;
+    const otherCount = new Set(reported.map(({ file }) => file)).size - 1;
+    return first ? { ...first, ...first.messages, location, otherCount } : [];
   });
   const inPartitions = await coverage.readEach(FILE_CHECKS, corrupt, async (each) => ({
     ...each,

@@ -116,6 +116,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '이전 에포크로 뒤늦게 보낸 요청은 거부되지만 트랜잭션의 결과는 바뀌지 않습니다. 복구된 Flink 작업처럼 이미 성공한 커밋을 반복한 것이라면 유실된 레코드는 없습니다.',
   'diagnosis.repeatedCommit':
     '거부된 요청은 이미 성공한 커밋을 반복한 것이므로 유실된 레코드는 없습니다. Flink 작업이 복구될 때 등에 생기는 일입니다.',
+  'diagnosis.withOmitted': '{observation} (+ 그 외 비슷한 항목 {count}개)',
   'diagnosis.lastState': '{transactionalId}의 마지막 상태는 {state}입니다(PID {producerId}, 에포크 {epoch}).',
   'diagnosis.topicChange':
     '에포크 {nextEpoch}에서 {transactionalId} ID를 넘겨받은 인스턴스는 {after}에 썼고 이전 인스턴스는 {before}에 썼습니다. 두 애플리케이션이 같은 ID를 쓰고 있을 수 있습니다.',
