@@ -106,6 +106,7 @@ function toRecordView(
     headers: record.headers
       .slice(0, HEADERS_MAX)
       .map(({ key, value }) => [key.slice(0, HEADER_KEY_LENGTH_MAX), previewEnds(value)] as const),
+    ...(record.headers.length > HEADERS_MAX && { omittedHeaders: record.headers.length - HEADERS_MAX }),
     sequence: recordSequence(batch, record),
   };
 }

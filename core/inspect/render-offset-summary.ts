@@ -99,7 +99,7 @@ function formatCorruption({
 }
 
 function formatOmitted(count: number, noun: string): readonly string[] {
-  return count === 0 ? [] : [`  and ${count} more ${noun}`];
+  return count === 0 ? [] : [`  + ${count} more ${noun}`];
 }
 
 /** Renders a partition's offsets, counts, gaps, producers and corruption. */

@@ -87,7 +87,6 @@ export const appEn = {
   'inspector.kafkaCommand': 'Equivalent Kafka command',
   'inspector.describe': 'Details',
   'inspector.batch': 'Batch',
-  'inspector.moreRecords': '{count, plural, one {# more record} other {# more records}} in the table',
   'inspector.records': 'Records',
   'inspector.marker': 'Marker',
   'inspector.coordinatorEpoch': 'coordinator epoch',

@@ -88,7 +88,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'inspector.kafkaCommand': '동일한 기능의 Kafka CLI 명령',
   'inspector.describe': '상세',
   'inspector.batch': '배치',
-  'inspector.moreRecords': '표에 레코드 {count, number}개가 더 있습니다',
   'inspector.records': '레코드',
   'inspector.marker': '마커',
   'inspector.coordinatorEpoch': '코디네이터 에포크',

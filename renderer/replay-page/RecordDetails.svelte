@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The selected record, marker or rejected write, as far as its lane describes it. */
 
+  import { joinFirst } from '#core/base/join-first.ts';
   import { findLsoBlocker } from '#core/base/lso-blocker.ts';
   import { partitionName } from '#core/base/topic-partition.ts';
   import { formatContent } from '#core/format/record-content.ts';
@@ -44,6 +45,10 @@
       ...record.headers.map(([name, value]) =>
         createMonoRow(t('inspector.content.header', { name }), formatContent(value)),
       ),
+      record.omittedHeaders !== undefined && {
+        label: t('inspector.content.header', { name: '…' }),
+        value: t('word.omitted', { count: record.omittedHeaders, side: 'more' }),
+      },
       record.timestampMs >= 0 && createMonoRow(t('inspector.time'), formatDateTime(record.timestampMs)),
       record.sequence >= 0 && createMonoRow(t('inspector.sequence'), record.sequence),
     ];
@@ -62,7 +67,11 @@
       ...describeWriter(write),
       write.currentEpoch !== null &&
         createMonoRow(t('page.currentEpoch', { checker: write.checker }), write.currentEpoch),
-      write.keys.length > 0 && createMonoRow(t('page.key'), write.keys.map(formatContent).join(', ')),
+      write.keys.length > 0 &&
+        createMonoRow(
+          t('page.key'),
+          joinFirst(write.keys.map(formatContent), Infinity, write.recordCount ?? 0),
+        ),
     ];
   }
 

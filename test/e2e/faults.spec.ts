@@ -43,7 +43,7 @@ test('adds, applies, releases and clears faults', async ({ page, lab }) => {
   await page.getByRole('option', { name: 'Randomly chosen requests' }).click();
   await expectNoViolations(page, 'fault editor');
   await ui.button('Add fault').click();
-  await ui.button('+ 1 more fault').click();
+  await ui.button('+ 1 more').click();
   await expect(banner).toContainText('Request fails with NOT_LEADER_OR_FOLLOWER');
   await expectNoViolations(page, 'fault banner');
 

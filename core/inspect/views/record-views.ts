@@ -14,6 +14,8 @@ export type RecordView = {
   readonly valueSize: number;
   /** The first 16 headers, with previews of their values. */
   readonly headers: readonly (readonly [string, string | null])[];
+  /** The number of further headers, if any. */
+  readonly omittedHeaders?: number;
   readonly sequence: number;
 };
 
@@ -128,3 +130,6 @@ export type TransactionRecordView = {
     readonly clientTransactionVersion: number;
   } | null;
 };
+
+/** The number of state records that are listed for a transactional ID. The latest are kept. */
+export const STATE_RECORDS_MAX = 1_000;

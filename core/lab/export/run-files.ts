@@ -19,7 +19,8 @@ import type { SnapshotServiceContext } from './snapshot-service.ts';
 const RUN_FILE = /^fencepost-(run|demo|copy)-(\d{1,9})(?:-[a-z]+)?\.fence(?:\.corrupt)?$/;
 const CACHE_FILE = 'fencepost-runs';
 const CACHE_KEY = 'summaries';
-const SAMPLE_NAMES_MAX = 4;
+/** The number of topics that a text about a run names. */
+export const SAMPLE_NAMES_MAX = 4;
 const SMALL_RUN_BYTES = 1024 * 1024;
 
 /** The schema of `NameSample`. */

@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
+import { joinFirst } from '#core/base/join-first.ts';
 import { describeError, type Message } from '#core/base/message.ts';
 import type { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
@@ -23,7 +24,7 @@ import { StateStore } from '../state-store.ts';
 import { getHeadlines } from '../views/moments/list-moments.ts';
 import { readRunText } from './drafts.ts';
 import type { SnapshotPlatform } from './export-source.ts';
-import { NAME_SAMPLE, RunFiles, SAVED_RUN, toNameSample } from './run-files.ts';
+import { NAME_SAMPLE, RunFiles, SAMPLE_NAMES_MAX, SAVED_RUN, toNameSample } from './run-files.ts';
 import { SnapshotService, type SnapshotServiceContext, toSnapshotError } from './snapshot-service.ts';
 
 /** Exists while a run is not saved. It is empty, so that it can also be created on a full disk. */
@@ -167,7 +168,7 @@ export class SavedRuns {
     if (topics.length > 0)
       throw labError(
         'NOT_SAVED',
-        labMessage('lab.copyTooLarge', { topics: topics.join(', ') }),
+        labMessage('lab.copyTooLarge', { topics: joinFirst(topics, SAMPLE_NAMES_MAX) }),
         'hint.exportCopy',
       );
   }

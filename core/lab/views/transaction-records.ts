@@ -2,14 +2,12 @@ import type { YieldingTask } from '#core/base/task.ts';
 import type { ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
 import { openBoundedRecords } from '#core/inspect/read/bounded-records.ts';
 import { decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
-import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
+import { STATE_RECORDS_MAX, type TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { Cluster, ClusterMetadata } from '../sources/cluster.ts';
 import type { ClusterLogs } from '../sources/logs/log-source.ts';
 
-/** Maximum records returned per transactional ID; the latest are kept. */
-export const RECORDS_MAX = 1_000;
 /** How much of a remote partition one search downloads. Without a working log cleaner, it can hold many gigabytes. */
 const DOWNLOAD_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -60,20 +58,24 @@ export async function readTransactionRecords(
   }
   // Read backwards, so that the cost for a recently used ID does not depend on the log's length. Each range doubles, to
   // cross offset gaps left by compaction.
-  for (let to = end, span = RECORDS_MAX; to > start && found.length < RECORDS_MAX; to -= span, span *= 2) {
+  for (
+    let to = end, span = STATE_RECORDS_MAX;
+    to > start && found.length < STATE_RECORDS_MAX;
+    to -= span, span *= 2
+  ) {
     const from = Math.max(start, to - span);
     const range: TransactionRecordView[] = [];
     for await (const view of decodeTransactionLog(scanWithinLimit(from), log.partition)) {
       if (from <= view.offset && view.offset < to && view.transactionalId === transactionalId)
         range.push(view);
-      if (range.length >= 2 * RECORDS_MAX) range.splice(0, RECORDS_MAX);
+      if (range.length >= 2 * STATE_RECORDS_MAX) range.splice(0, STATE_RECORDS_MAX);
       if (view.offset + 1 >= to) break;
     }
     // Discard a range that the download limit cut short, because it would leave a gap before the newer records.
     if (bytesLeft < 0) break;
     found.unshift(...range);
   }
-  const views = [...(bytesLeft < 0 ? [] : known.views), ...found].slice(-RECORDS_MAX);
+  const views = [...(bytesLeft < 0 ? [] : known.views), ...found].slice(-STATE_RECORDS_MAX);
   if (fetcher) lastSearches.set(fetcher, { transactionalId, views, end });
   return views;
 }

@@ -4,6 +4,7 @@
   import { Command, Dialog } from 'bits-ui';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import { getAreaKey, isInspectTab } from '../areas.ts';
   import { type Feature, listAreas } from '../feature.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
@@ -87,6 +88,9 @@
                         </Command.Item>
                       {/each}
                     </Command.GroupItems>
+                    {#if group.omittedCount > 0}
+                      <div class="palette-heading"><Omitted count={group.omittedCount} /></div>
+                    {/if}
                   </Command.Group>
                 {:else}
                   <p class="none">{text.t('palette.none')}</p>

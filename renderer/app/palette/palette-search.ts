@@ -43,17 +43,22 @@ export function findMatches(query: string, entries: readonly PaletteEntry[]): re
 export function searchPalette(
   groups: readonly PaletteGroup[],
   input: string,
-): readonly { readonly title: string; readonly entries: readonly PaletteEntry[] }[] {
+): readonly {
+  readonly title: string;
+  readonly entries: readonly PaletteEntry[];
+  readonly omittedCount: number;
+}[] {
   const trimmed = input.trim();
   const prefix = groups.find((group) => group.prefix && trimmed.startsWith(group.prefix))?.prefix;
   const searchGroups = (wanted: string | undefined) =>
     groups
       .filter((group) => group.prefix === wanted)
       .sort((a, b) => Number(a.isFallback ?? false) - Number(b.isFallback ?? false))
-      .map(({ title, search }) => ({
-        title,
-        entries: search(trimmed.slice(wanted?.length).trim()).slice(0, ENTRIES_MAX),
-      }))
+      .map(({ title, search }) => {
+        const all = search(trimmed.slice(wanted?.length).trim());
+        const entries = all.slice(0, ENTRIES_MAX);
+        return { title, entries, omittedCount: all.length - entries.length };
+      })
       .filter(({ entries }) => entries.length > 0);
   const found = searchGroups(prefix);
   // The prefix can be part of a name, as in `@Transactional`.

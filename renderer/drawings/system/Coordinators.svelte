@@ -12,6 +12,7 @@
     SystemView,
   } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
   import StateGlyph from '../glyphs/StateGlyph.svelte';
   import ComparisonNote from './ComparisonNote.svelte';
@@ -44,9 +45,9 @@
   const groupId = $derived(draws('groupCoordinator') ? (selected?.groupId ?? null) : null);
   const records = $derived(view.protocol?.records ?? []);
   const otherIds = $derived(
-    [...new Set([...records.map(({ transactionalId }) => transactionalId), blockingId])]
-      .flatMap((id) => (id === undefined || id === ownId ? [] : id))
-      .slice(0, OTHERS_MAX),
+    [...new Set([blockingId, ...records.map(({ transactionalId }) => transactionalId)])].flatMap((id) =>
+      id === undefined || id === ownId ? [] : id,
+    ),
   );
 
   function listBroker({ nodeId }: SystemGroup | SystemTransaction): string[] {
@@ -151,6 +152,7 @@
     </span>
   </CoordinatorCard>
 {/if}
-{#each otherIds as id (id)}
+{#each otherIds.slice(0, OTHERS_MAX) as id (id)}
   {@render transactionCard(id)}
 {/each}
+<Omitted count={otherIds.length - OTHERS_MAX} />

@@ -36,7 +36,7 @@
     </div>
   {/each}
   {#if omittedCount > 0}
-    <p>{t('waiting.more', { count: omittedCount })}</p>
+    <p>{t('word.omitted', { count: omittedCount, side: 'more' })}</p>
   {/if}
 </div>
 

@@ -31,7 +31,7 @@
   <b>{record.state}</b> <span class="truncate">{formatDetail(record)}</span>
 {/snippet}
 
-<p class="mono" aria-hidden="true">{TOPIC}</p>
+<p class="mono" aria-hidden="true">{t('system.latestIn', { topic: TOPIC })}</p>
 <ul aria-label={TOPIC}>
   {#each records as record, index}
     {@const { state, partition, offset } = record}

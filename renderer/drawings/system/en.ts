@@ -36,6 +36,7 @@ export const systemEn = {
   'system.rise.unknown': 'cause not recorded',
   'system.decided': 'decided, e{epoch}',
   'system.unreplicated': 'not replicated',
+  'system.latestIn': 'latest in {topic}',
   'system.undecided': 'not decided yet',
   'system.epochFor': 'epoch {epoch}, for {client}',
   'system.producerState':
@@ -97,7 +98,6 @@ export const systemEn = {
   'waiting.delivered': 'delivered',
   'waiting.abandoned': 'its {phase, select, request {sender} other {receiver}} no longer waits',
   'waiting.repeated': 'retries until the transaction is complete',
-  'waiting.more': 'and {count, number} more',
   'message.records': '{count, plural, one {# record} other {# records}}',
   'message.retry': 'sent again',
   'message.revoked': 'revoked',

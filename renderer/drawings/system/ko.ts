@@ -36,6 +36,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.rise.unknown': '원인 기록 없음',
   'system.decided': '결정됨, e{epoch}',
   'system.unreplicated': '복제 전',
+  'system.latestIn': '{topic} 최근 기록',
   'system.undecided': '아직 결정 전',
   'system.epochFor': '{client}의 에포크 {epoch}',
   'system.producerState':
@@ -98,7 +99,6 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'waiting.delivered': '전달됨',
   'waiting.abandoned': '{phase, select, request {보낸} other {받을}} 쪽은 더 기다리지 않음',
   'waiting.repeated': '트랜잭션이 완료될 때까지 재시도',
-  'waiting.more': '외 {count, number}개',
   'message.records': '레코드 {count, number}개',
   'message.retry': '재전송',
   'message.revoked': '할당 해제',

@@ -83,7 +83,7 @@
             aria-expanded={isExpanded}
             onclick={() => (isExpanded = !isExpanded)}
           >
-            {isExpanded ? t('fault.collapse') : t('fault.expand', { count: rules.length - 1 })}
+            {isExpanded ? t('fault.collapse') : t('word.omitted', { count: rules.length - 1, side: 'more' })}
           </Button>
         {/if}
         <Button

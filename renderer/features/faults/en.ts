@@ -38,7 +38,6 @@ export const faultsEn = {
   'fault.banner': 'Active faults',
   'fault.count': '{count, plural, one {# active fault} other {# active faults}}',
   'fault.clear': 'Clear fault',
-  'fault.expand': '+ {count} more {count, plural, one {fault} other {faults}}',
   'fault.collapse': 'Show fewer',
   'fault.summary':
     '{phase, select, request {Request} other {Response}} {kind, select, delay {delayed by {delayMs} ms} hold {held} error {fails with {error}} disconnect {lost as the connection closes} other {lost}}',

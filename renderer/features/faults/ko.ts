@@ -39,7 +39,6 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'fault.banner': '활성 장애',
   'fault.count': '활성 장애 {count}개',
   'fault.clear': '장애 해제',
-  'fault.expand': '장애 {count}개 더 보기',
   'fault.collapse': '접기',
   'fault.summary':
     '{phase, select, request {요청} other {응답}} {kind, select, delay {{delayMs} ms 지연} hold {보류} error {{error} 오류} disconnect {도중 연결 끊김} other {유실}}',

@@ -3,6 +3,7 @@
   import type { FieldNode } from '#core/lab-api/views/request-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
+  import Omitted from '../../ui/Omitted.svelte';
 
   const { fields }: { readonly fields: readonly FieldNode[] } = $props();
   const { t } = useText();
@@ -23,7 +24,7 @@
       </li>
     {/each}
     {#if omitted > 0}
-      <li>{t('requests.omitted', { count: omitted })}</li>
+      <li><Omitted count={omitted} /></li>
     {/if}
   </ul>
 {/snippet}

@@ -5,6 +5,7 @@
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { formatRelativeTime } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Omitted from '../../ui/Omitted.svelte';
 
   const SHOWN_GAPS_MAX = 3;
 
@@ -25,9 +26,7 @@
         >
       </div>
     {/each}
-    {#if gaps.length > SHOWN_GAPS_MAX}
-      <div>{t('requests.gap.earlier', { count: gaps.length - SHOWN_GAPS_MAX })}</div>
-    {/if}
+    <Omitted count={gaps.length - SHOWN_GAPS_MAX} side="earlier" />
     <div>{t('requests.gap.reason')}</div>
   </div>
 {/if}

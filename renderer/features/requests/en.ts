@@ -10,7 +10,6 @@ export const requestsEn = {
   'requests.gap':
     '{count, plural, one {# request from {client} was} other {# requests from {client} were}} not recorded',
   'requests.gap.period': '{from} to {to}',
-  'requests.gap.earlier': '{count, plural, one {# more gap} other {# more gaps}}',
   'requests.gap.reason':
     'Under heavy load, Produce and Fetch requests are only counted. The logs are complete, and transactions, rejected writes and faults are still recorded.',
   'requests.empty': 'No requests yet',
@@ -50,5 +49,4 @@ export const requestsEn = {
   'requests.lostResponse':
     'The broker handled the request and produced this response, but the client never received it.',
   'requests.noFields': 'This version of the message has no fields.',
-  'requests.omitted': '{count, plural, one {# more item} other {# more items}} not shown',
 };

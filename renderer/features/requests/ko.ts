@@ -11,7 +11,6 @@ export const requestsKo: Record<keyof typeof requestsEn, string> = {
   'requests.older': '이전 요청 보기',
   'requests.gap': '{client}의 요청 {count, number}건은 기록되지 않았습니다',
   'requests.gap.period': '{from} ~ {to}',
-  'requests.gap.earlier': '그 밖의 구간 {count, number}개',
   'requests.gap.reason':
     '부하가 높을 때는 Produce와 Fetch 요청의 건수만 셉니다. 로그에는 빠짐없이 저장되며 트랜잭션, 거부된 쓰기, 장애 주입은 계속 기록됩니다.',
   'requests.empty': '아직 요청이 없습니다',
@@ -50,5 +49,4 @@ export const requestsKo: Record<keyof typeof requestsEn, string> = {
   'requests.hex': '헥스 뷰',
   'requests.lostResponse': '브로커는 요청을 처리하고 이 응답을 만들었지만 클라이언트는 받지 못했습니다.',
   'requests.noFields': '이 버전의 메시지에는 필드가 없습니다.',
-  'requests.omitted': '항목 {count, number}개 생략',
 };

@@ -65,15 +65,13 @@ export class TimelineStore {
     return this.moments.at(-MOMENTS_MAX)?.seq ?? 0;
   }
 
-  /** Returns the last `count` matching requests up to the cursor, oldest first. */
-  findLastFrames(count: number, matches: (frame: FrameView) => boolean): readonly FrameView[] {
+  /** Returns the matching requests up to the cursor, oldest first. */
+  findFrames(matches: (frame: FrameView) => boolean): readonly FrameView[] {
     const { at = Infinity } = this.#source.ref;
-    const frames: FrameView[] = [];
-    for (let i = this.items.length - 1; i >= 0 && frames.length < count; i--) {
-      const item = this.items[i];
-      if (item?.kind === 'frame' && item.seq <= at && matches(item.frame)) frames.unshift(item.frame);
-    }
-    return frames;
+    return this.items
+      .filter((item) => item.kind === 'frame')
+      .filter(({ seq, frame }) => seq <= at && matches(frame))
+      .map(({ frame }) => frame);
   }
 
   /** Reloads all items. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The decoded `__transaction_state` records of one transactional ID, newest first. */
-  import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
+  import { STATE_RECORDS_MAX, type TransactionRecordView } from '#core/inspect/views/record-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import StateGlyph from '../../drawings/glyphs/StateGlyph.svelte';
   import { formatRelativeTime } from '../../i18n/format-units.ts';
@@ -19,7 +19,10 @@
   const isLimited = $derived(Boolean(focus?.records.length));
   const rows = $derived(transactions.listedRecords.toReversed());
   const subtitle = $derived.by(() => {
-    if (focus === null) return text.t('transactions.recordsSub');
+    if (focus === null)
+      return rows.length < STATE_RECORDS_MAX
+        ? text.t('transactions.recordsSub')
+        : text.t('transactions.latestRecords', { count: rows.length });
     const match = text.t(`transactions.match.${focus.match}`);
     return isLimited ? match : text.t('transactions.showingAll', { match });
   });

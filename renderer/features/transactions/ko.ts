@@ -14,6 +14,7 @@ export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'transactions.match.unavailable': '상태 로그를 읽을 수 없음',
   'transactions.showingAll': '{match}, 전체 표시',
   'transactions.allRecords': '모든 레코드 보기',
+  'transactions.latestRecords': '최근 상태 레코드 {count, number}개. 이전 레코드는 로그 탭에서 확인하세요',
   'transactions.recordsSub': '디코딩한 상태 레코드, 최신순',
   'transactions.noSelection': 'transactional.id를 선택하면 해당 __transaction_state 레코드를 볼 수 있습니다.',
   'transactions.noRecentRecords':

@@ -7,9 +7,8 @@ import {
   readLatestTransactions,
   readTransactionLog,
 } from '#core/inspect/transactions/transaction-log.ts';
-import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
+import { STATE_RECORDS_MAX, type TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
-import { RECORDS_MAX } from '../../views/transaction-records.ts';
 
 /**
  * Returns the state that a coordinator would load from the `__transaction_state` partitions among `partitions`, or null if
@@ -48,6 +47,7 @@ export async function readStoredRecords(
   const logs = partitions.filter(({ partition }) => partition === coordinatorPartition);
   const records: TransactionRecordView[] = [];
   for await (const record of readTransactionLog(disk, logs, task))
-    if (record.transactionalId === transactionalId && records.push(record) > RECORDS_MAX) records.shift();
+    if (record.transactionalId === transactionalId && records.push(record) > STATE_RECORDS_MAX)
+      records.shift();
   return records;
 }

@@ -23,6 +23,7 @@
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
+  import Omitted from '../../../ui/Omitted.svelte';
   import OpenTransactionTimer from '../../transactions/inspector/OpenTransactionTimer.svelte';
   import { formatPartitionLabel } from '../partition-labels.ts';
   import BatchTransaction from './BatchTransaction.svelte';
@@ -203,11 +204,7 @@
           </li>
         {/each}
       </ol>
-      {#if listedRecords.length < batch.recordCount}
-        <p class="faint">
-          {text.t('inspector.moreRecords', { count: batch.recordCount - listedRecords.length })}
-        </p>
-      {/if}
+      <Omitted count={batch.recordCount - listedRecords.length} />
     </InspectorSection>
   {/if}
   {#if isOpen && !transaction?.state.startsWith('Prepare')}

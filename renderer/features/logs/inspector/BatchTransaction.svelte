@@ -113,7 +113,7 @@
           ...segments.slice(0, listedCount).map(createSegmentRow),
           segments.length > listedCount && {
             label: '…',
-            value: t('batchTransaction.more'),
+            value: t('word.omitted', { count: segments.length - listedCount, side: 'more' }),
             onOpen: () => (listedCount += LISTED_SEGMENTS.more),
           },
           marker?.offset !== batch.baseOffset && {

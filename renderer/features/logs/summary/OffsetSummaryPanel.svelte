@@ -9,6 +9,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import Omitted from '../../../ui/Omitted.svelte';
   import Progress from '../../../ui/Progress.svelte';
   import LsoExplanation from './LsoExplanation.svelte';
   import OffsetGapTable from './OffsetGapTable.svelte';
@@ -86,7 +87,7 @@
         <h3>{text.t('offsetSummary.gaps')}</h3>
         <OffsetGapTable gaps={summary.holes} {partition} />
         {#if summary.holesLeftOut > 0}
-          <p class="omitted faint">{text.t('offsetSummary.omitted', { count: summary.holesLeftOut })}</p>
+          <p class="omitted"><Omitted count={summary.holesLeftOut} /></p>
         {/if}
       </section>
       <section class="fill-column" aria-label={text.t('offsetSummary.producers')}>
@@ -95,8 +96,8 @@
         </h3>
         <ProducerTable producers={summary.producers} {partition} />
         {#if summary.producersLeftOut > 0}
-          <p class="omitted faint">
-            {text.t('offsetSummary.omitted', { count: summary.producersLeftOut })}
+          <p class="omitted">
+            <Omitted count={summary.producersLeftOut} />
           </p>
         {/if}
       </section>
@@ -156,6 +157,5 @@
   }
   .omitted {
     padding: 4px 12px;
-    font-size: var(--fs-dense);
   }
 </style>

@@ -4,6 +4,7 @@
   import type { ConsumptionView } from '#core/lab-api/views/client-views.ts';
   import ShortName from '../../../drawings/ShortName.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Omitted from '../../../ui/Omitted.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
 
   const { consumption }: { readonly consumption: ConsumptionView } = $props();
@@ -60,6 +61,7 @@
       {/each}
     </tbody>
   </table>
+  <Omitted count={consumption.receivedCount - consumption.records.length} side="earlier" />
 {/if}
 
 <style>

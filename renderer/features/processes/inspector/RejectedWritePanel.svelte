@@ -21,6 +21,7 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow, type KeyValueRow } from '../../../ui/key-value-row.ts';
+  import Omitted from '../../../ui/Omitted.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
   import RequestList from '../../timeline/inspector/RequestList.svelte';
   import RejectedWriteList from './RejectedWriteList.svelte';
@@ -79,8 +80,7 @@
   }
 
   function findFencedRequests(write: RejectedWriteDetails): readonly FrameView[] {
-    return timeline.findLastFrames(
-      FENCED_REQUESTS_MAX,
+    return timeline.findFrames(
       (frame) =>
         frame.producerId === write.producerId &&
         frame.producerEpoch === write.producerEpoch &&
@@ -146,7 +146,8 @@
     </InspectorSection>
     {#if fencedRequests.length > 0}
       <InspectorSection title={text.t('rejection.fencedRequests')}>
-        <RequestList frames={fencedRequests} />
+        <Omitted count={fencedRequests.length - FENCED_REQUESTS_MAX} side="earlier" />
+        <RequestList frames={fencedRequests.slice(-FENCED_REQUESTS_MAX)} />
         <p><TermText text={text.t('rejection.fencingCodes')} /></p>
       </InspectorSection>
     {/if}

@@ -6,6 +6,7 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Omitted from '../../../ui/Omitted.svelte';
 
   const CHANGES_MAX = 200;
 
@@ -21,6 +22,7 @@
 
 <InspectorHeader glyph="plain" title={t('inspector.process', { process: toProcessLabel(id) })} />
 <InspectorSection title={t('timeline.name')}>
+  <Omitted count={changes.length - CHANGES_MAX} side="earlier" />
   {#each changes.slice(-CHANGES_MAX) as item}
     <p>
       <time class="mono faint">{formatRelativeTime(item.atMs, labWindow.runStartMs)}</time>
