@@ -14,9 +14,15 @@ import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
-import { COPY_CODES, FINDING_CODES, type FindingCode } from '#core/lab-api/views/diagnosis-views.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import {
+  COPY_CODES,
+  FINDING_CODES,
+  type FindingCode,
+  REPLICA_CODES,
+} from '#core/lab-api/views/diagnosis-views.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import type { Cluster } from '../sources/cluster.ts';
+import { type Cluster, isBrokerRunning } from '../sources/cluster.ts';
 import type { LoadedDirectory, LogSource } from '../sources/logs/log-source.ts';
 import { countLag } from '../views/groups/count-lag.ts';
 import { findUncreatableTopic } from './find-uncreatable-topic.ts';
@@ -75,6 +81,7 @@ export interface DiagnosisOptions extends TaskControl {
         | 'brokerAddresses'
         | 'refresh'
         | 'failure'
+        | 'control'
         | 'brokerEvents'
       >
     | undefined;
@@ -171,10 +178,13 @@ async function readUncreatableTopics({ cluster, coverage }: Context): Promise<Ev
 }
 
 async function readDegradedPartitions(
-  { cluster, coverage }: Context,
+  { cluster, coverage, stoppedAtMs }: Context,
   partitions: Partitions,
 ): Promise<Evidence['degradedPartitions']> {
   if (cluster === undefined) return [];
+  // Without a running broker, the metadata can still name a partition's last leader.
+  if (stoppedAtMs === undefined && !isBrokerRunning(cluster))
+    coverage.skip(REPLICA_CODES, labMessage('lab.brokerDown'));
   const degraded = partitions
     .flatMap(({ topic, partition, replication }) => (replication ? { topic, partition, ...replication } : []))
     .filter(({ leader, replicas, isr }) => leader < 0 || isr.length < replicas.length);

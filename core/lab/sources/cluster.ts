@@ -250,7 +250,7 @@ export function listPausedBrokers({ control }: Cluster): readonly BrokerView[] {
 }
 
 /** Returns false while every embedded broker is paused or down. */
-function isBrokerRunning({ control }: Cluster): boolean {
+export function isBrokerRunning({ control }: Pick<Cluster, 'control'>): boolean {
   return control === undefined || control.state() === 'running';
 }
 

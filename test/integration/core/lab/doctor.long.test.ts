@@ -719,3 +719,13 @@ simulate(
     await cluster.close();
   },
 );
+
+simulate('does not rule out an offline partition while the only broker is down', async ({ lab, run }) => {
+  const { cluster } = lab;
+  const listSkipped = async () => (await run({ cluster })).skipped.flatMap(({ codes }) => codes);
+  expect(await listSkipped()).not.toContain('offline-partition');
+  await cluster.control?.stop('crash');
+  expect(await listSkipped()).toEqual(
+    expect.arrayContaining(['offline-partition', 'below-min-isr', 'under-replicated']),
+  );
+});
