@@ -178,6 +178,10 @@ test.describe('the sandbox', () => {
     const form = await ui.openClientDialog('producer');
     await expect(form).toContainText('The configuration is valid.');
     await expectNoViolations(page, 'producer dialog');
+    await form.getByLabel('additional producer.properties').fill('lingr.ms=5');
+    await expect(form).toContainText('Did you mean linger.ms?');
+    await expect(form).not.toContainText('The configuration is valid.');
+    await form.getByLabel('additional producer.properties').clear();
     await form.getByRole('radio', { name: 'Idempotent' }).click();
     await form.getByRole('radio', { name: '1', exact: true }).click();
     await expect(form).toContainText('Idempotence requires acks=all');

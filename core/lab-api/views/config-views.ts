@@ -85,6 +85,8 @@ export type ProducerValidationView = {
   readonly errors: readonly string[];
   /** The settings that the client would change without an error, such as disabling idempotence. */
   readonly notes: readonly string[];
+  /** The keys that are not settings of the producer, each with a setting that is spelled similarly, if any. */
+  readonly ignored: readonly { readonly key: string; readonly nearest: string | null }[];
   /**
    * Warnings about effects on other clients of a remote cluster. If there are any, the producer starts only if
    * `acceptsWarnings` is set.

@@ -7,6 +7,8 @@ export const sandboxEn = {
   'producer.topic': 'topic',
   'producer.more': 'additional producer.properties',
   'producer.start': 'Start the producer',
+  'producer.ignored':
+    '{key} is not a producer setting, so it has no effect.{nearest, select, none {} other { Did you mean {nearest}?}}',
   'producer.ok': 'The configuration is valid.',
   'producer.problem.topic': 'The topic name must be 1 to 249 letters, digits, dots, underscores or hyphens.',
   'producer.problem.line': 'Line {line} is not key=value.',

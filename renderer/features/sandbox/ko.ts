@@ -9,6 +9,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'producer.topic': '토픽',
   'producer.more': '추가 설정(producer.properties)',
   'producer.start': '프로듀서 시작하기',
+  'producer.ignored':
+    '프로듀서에는 {key} 설정이 없으므로 이 값은 무시됩니다.{nearest, select, none {} other { {nearest}의 오타인가요?}}',
   'producer.ok': '유효한 설정입니다.',
   'producer.problem.topic': '토픽 이름은 영문자, 숫자, 점, 밑줄, 하이픈만 사용해 1~249자로 입력하세요.',
   'producer.problem.line': '{line}번째 줄이 key=value 형식이 아닙니다.',

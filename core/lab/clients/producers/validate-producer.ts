@@ -1,4 +1,6 @@
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { findNearestKey, hasKey } from '#core/config/analysis/unknown-key.ts';
+import { CLIENT_TABLES } from '#core/config/client/profile-tables.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { ProducerValidationView } from '#core/lab-api/views/config-views.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
@@ -14,6 +16,10 @@ export async function validateProducer(
 ): Promise<Omit<ProducerValidationView, 'warnings'>> {
   const topicError = await findTopicError(cluster, settings.topic);
   const errors = topicError === undefined ? [] : [topicError];
+  const table = CLIENT_TABLES.producer[settings.profile ?? '4.x'];
+  const ignored = Object.keys(settings.config)
+    .filter((key) => !hasKey(table, key))
+    .map((key) => ({ key, nearest: findNearestKey(key, table) }));
   try {
     const config = buildProducerConfig({ bootstrap: cluster.bootstrap, clientId: settings.name, settings });
     const producer = new KafkaProducer({
@@ -22,10 +28,10 @@ export async function validateProducer(
       clientVersion: settings.release ?? settings.profile,
     });
     await producer.close(0);
-    return { errors, notes: producer.configNotes };
+    return { errors, notes: producer.configNotes, ignored };
   } catch (error) {
     if (!(error instanceof ConfigException)) throw error;
-    return { errors: [...errors, error.message], notes: [] };
+    return { errors: [...errors, error.message], notes: [], ignored };
   }
 }
 

@@ -200,7 +200,11 @@
             {text.t('writes.accept')}
           </label>
         {:else if validation.result !== null}
-          <p><Glyph name="holds" /> {text.t('producer.ok')}</p>
+          {#each validation.result.ignored as { key, nearest } (key)}
+            <p><Glyph name="depends" /> {text.t('producer.ignored', { key, nearest: nearest ?? 'none' })}</p>
+          {:else}
+            <p><Glyph name="holds" /> {text.t('producer.ok')}</p>
+          {/each}
           {#each validation.result.notes as note (note)}
             <p><Glyph name="depends" /> <code>{note}</code></p>
           {/each}

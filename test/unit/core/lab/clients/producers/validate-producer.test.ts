@@ -30,7 +30,7 @@ test('reports silent changes to valid settings without contacting the broker', a
   const { seq } = sim.lab.bus;
   const validate = (config: ProducerSettings['config']) =>
     validateProducer(sim.lab, createProducerSettings({ transactionalId: null, config }));
-  expect(await validate({})).toEqual({ errors: [], notes: [] });
+  expect(await validate({})).toEqual({ errors: [], notes: [], ignored: [] });
   expect((await validate({ retries: '0' })).notes).toEqual([
     expect.stringContaining('Idempotence will be disabled'),
   ]);
@@ -46,5 +46,18 @@ test('applies the rules of the exact client release instead of the profile', asy
     config: { retries: '0' },
   });
   // Idempotence is off by default in 2.8, so retries=0 does not disable it.
-  expect(await validateProducer(sim.lab, { ...settings, release: '2.8' })).toEqual({ errors: [], notes: [] });
+  expect(await validateProducer(sim.lab, { ...settings, release: '2.8' })).toEqual({
+    errors: [],
+    notes: [],
+    ignored: [],
+  });
+});
+
+test('names the settings that the producer ignores', async () => {
+  const sim = await SimLab.start();
+  const config = { 'lingr.ms': '5', 'group.id': 'billing', 'batch.size': '100' };
+  expect((await validateProducer(sim.lab, createProducerSettings({ config }))).ignored).toEqual([
+    { key: 'lingr.ms', nearest: 'linger.ms' },
+    { key: 'group.id', nearest: null },
+  ]);
 });
