@@ -289,8 +289,13 @@ export const labContract = {
       outcome: picklist(['released', 'dropped']),
     }),
   ).returns<null>(),
-  /** Makes the messages of a producer's writes wait, or those of the next producer that sends. */
-  'faults.startStepping': command(object({ process: optional(processRef.entries.process) })).returns<null>(),
+  /**
+   * Makes the messages of a producer's writes wait, or those of the next producer that sends. `isPinned` means that the user chose the
+   * producer's card, so that an external producer stays stepped when another program starts.
+   */
+  'faults.startStepping': command(
+    object({ process: optional(processRef.entries.process), isPinned: optional(boolean()) }),
+  ).returns<null>(),
   /** Delivers the messages that stepping holds, and lets later ones pass. */
   'faults.stopStepping': command(noInput).returns<null>(),
   /** Makes a lab producer stop waiting for a stepped message, which stays on its way. */

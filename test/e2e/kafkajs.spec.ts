@@ -66,6 +66,39 @@ test.describe('kafkajs', () => {
     await expect(ui.lane('sales-0').getByRole('gridcell', { name: 'committed, key own' })).toBeVisible();
   });
 
+  for (const isSelected of [false, true])
+    test(`steps a new program unless an idle one's card was selected: ${isSelected}`, async ({
+      page,
+      lab,
+    }) => {
+      const ui = new LabPage(page);
+      await ui.open(lab.url);
+      await ui.openSandbox();
+      const options = {
+        brokers: [await ui.readBootstrap()],
+        connectionTimeout: 30_000,
+        logLevel: kafkajs.logLevel.NOTHING,
+      };
+      const send = async (clientId: string) => {
+        const producer = new kafkajs.Kafka({ ...options, clientId }).producer();
+        await producer.connect();
+        await producer.send({ topic: 'sales', messages: [{ value: 'paid' }] });
+        return producer;
+      };
+      const idle = await send('idle');
+      await expect(ui.selectedClient).toContainText('Producer A');
+      if (isSelected) await ui.client('A').getByRole('button', { name: 'Producer A' }).click();
+      const toggle = page.getByRole('switch', { name: 'Step by step' }).last();
+      await toggle.click();
+      await expect(ui.status).toContainText('is on for A');
+      const sent = send('own');
+      if (!isSelected) {
+        await expect(ui.status).toContainText('B sent a write');
+        await toggle.click();
+      }
+      for (const producer of [await sent, idle]) await producer.disconnect();
+    });
+
   test('shows the requests of a heavy load as a gap, and all of its records', async ({ page, lab }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);

@@ -46,7 +46,7 @@ export function createFaultCalls(lab: Lab): NamespaceHandlers<'faults'> {
       if (phase === undefined || phase === history.faults.held.get(frame)?.fault.phase)
         faults.release(frame, outcome);
     },
-    'faults.startStepping': ({ process: processId }) => stepper.start(processId),
+    'faults.startStepping': ({ process: processId, isPinned }) => stepper.start(processId, isPinned),
     'faults.stopStepping': () => stepper.stop('released'),
     'faults.timeOut': ({ frame }) => stepper.timeOut(frame),
   };

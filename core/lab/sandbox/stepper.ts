@@ -39,6 +39,8 @@ export class Stepper {
   /** The position at which the target was chosen, and the other producers that have sent since. */
   #chosenSeq = 0;
   readonly #bystanders = new BoundedMap<string, true>(2 * EXTERNAL_CLIENTS_MAX);
+  /** Whether the user chose the target's card. */
+  #isPinned = false;
 
   constructor(lab: SteppedLab) {
     this.#lab = lab;
@@ -47,9 +49,10 @@ export class Stepper {
   /**
    * Starts stepping, or turns to another producer. Messages that already wait stay.
    * @param process Unless this is a producer or a processor of which an instance remains, the next one that sends is stepped.
+   * @param isPinned Keeps stepping an external producer when another program starts.
    * @throws {LabError} On a remote cluster.
    */
-  start(processId = ''): void {
+  start(processId = '', isPinned = false): void {
     const { bus, cluster, faults, history } = this.#lab;
     const interceptor = requireCapability(cluster, 'faults');
     if (this.#scope === undefined) {
@@ -69,6 +72,7 @@ export class Stepper {
     }
     const target = this.#findTarget(processId);
     this.#chosenSeq = history.last;
+    this.#isPinned = isPinned;
     this.#bystanders.clear();
     if (target === null || history.faults.stepping.latest?.target?.process !== target.process)
       bus.publish('fault.steppingChanged', { isOn: true, target });
@@ -146,6 +150,11 @@ export class Stepper {
       target?.process === processId && (transactionalId !== null || !isExternalProcess(processId));
     if (isInScope(history, sender, PRESENT)) return true;
     const isNext = !target || isOwn || this.#succeedsTarget(processId);
+    if (isNext && !isOwn) {
+      this.#isPinned = false;
+      // Otherwise two programs that started after the switch was pressed would take turns.
+      if (isExternalProcess(processId)) this.#chosenSeq = history.last;
+    }
     if (isNext) bus.publish('fault.steppingChanged', { isOn: true, target: sender });
     else this.#bystanders.set(processId, true);
     return isNext;
@@ -153,7 +162,7 @@ export class Stepper {
 
   /**
    * Returns true if stepping turns to a sender by itself, while no message waits: from a producer that has left, because the next run
-   * of a program can have another ID, or from a lab producer to a program that the user has started since.
+   * of a program can have another ID, or to a program that the user has started since, unless the target is a pinned external producer.
    */
   #succeedsTarget(processId: string): boolean {
     const { history } = this.#lab;
@@ -161,7 +170,7 @@ export class Stepper {
     const stepped = this.#listProducers().filter((id) => isStepped(history, id, PRESENT));
     const isNewProgram =
       isExternalProcess(processId) && !history.externalClients.find(processId, this.#chosenSeq);
-    return isNewProgram ? !stepped.some(isExternalProcess) : stepped.length === 0;
+    return isNewProgram ? !(this.#isPinned && stepped.some(isExternalProcess)) : stepped.length === 0;
   }
 
   /** Returns the process IDs of the lab's producers and processors, and of the external ones that are connected. */

@@ -86,6 +86,11 @@ export class SandboxStore {
     return processes.isLoaded ? known : processes.known;
   }
 
+  /** The process ID of the selected client, if the user chose its card and it is a connected external program. */
+  get pinnedProgramId(): string | undefined {
+    return this.#isPinned && this.external?.isConnected ? this.external.id : undefined;
+  }
+
   /** The headline's second line. */
   readonly condition = $derived.by(() => {
     const { condition } = this.headline.value;
@@ -163,8 +168,9 @@ export class SandboxStore {
 
   /** Selects a card, which then stays open. A lab process gives way only to an external program that appears later. */
   pinClient(client: { readonly id: string }): void {
-    this.selectClient(client);
+    this.#select(client.id);
     this.#isPinned = true;
+    this.stepping.follow(client.id);
     this.#idsWhenPinned = this.#labWindow.labStore.system.value?.clients.map(({ id }) => id) ?? [];
   }
 

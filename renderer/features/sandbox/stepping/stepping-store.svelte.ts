@@ -9,6 +9,7 @@ import { actOnMessage } from '../next/sandbox-action.ts';
 
 interface SteppedSandbox {
   readonly client: SystemClient | undefined;
+  readonly pinnedProgramId: string | undefined;
   readonly headline: LiveView<unknown>;
   selectClient(client: SystemClient): void;
 }
@@ -50,7 +51,10 @@ export class SteppingStore {
     return this.#start(this.#sandbox.client?.id);
   }
 
-  /** Turns to a producer with another ID that the user has selected, unless a message waits or it writes the stepped processor's input. */
+  /**
+   * Turns to a producer with another ID that the user has selected, unless a message waits or it writes the stepped processor's input.
+   * Choosing the card of the stepped program pins it.
+   */
   follow(processId: string): void {
     const { isOn, target } = this.state;
     const { clients = [] } = this.#labWindow.labStore.system.value ?? {};
@@ -58,9 +62,9 @@ export class SteppingStore {
       clients.find(({ id }) => id === wanted),
     );
     if (stepped?.role === 'processor' && client?.topics.at(-1) === stepped.topics[0]) return;
-    if (!isOn || !this.isEnabled || this.waiting.length > 0 || !client?.role || client.role === 'consumer')
-      return;
-    if (!this.#isStepped(client)) void this.#start(processId);
+    if (!isOn || !this.isEnabled || !client?.role || client.role === 'consumer') return;
+    const pinsTarget = client === stepped && processId === this.#sandbox.pinnedProgramId;
+    if (pinsTarget || (this.waiting.length === 0 && !this.#isStepped(client))) void this.#start(processId);
   }
 
   /** Acts on a message, and shows the result. */
@@ -80,7 +84,8 @@ export class SteppingStore {
   }
 
   #start(processId: string | undefined): Promise<void> {
-    return this.show(this.#labWindow.session.call('faults.startStepping', { process: processId }));
+    const isPinned = this.#sandbox.pinnedProgramId !== undefined;
+    return this.show(this.#labWindow.session.call('faults.startStepping', { process: processId, isPinned }));
   }
 
   /** Shows the result of a call without waiting for its events. */

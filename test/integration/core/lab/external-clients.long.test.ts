@@ -380,6 +380,7 @@ describe.each(['till', 'another-id', null])('a program that starts with the tran
       if (selected === 'its ended run') earlier.kill();
       await wait(100);
       await calls['faults.startStepping']({
+        isPinned: true,
         process: { nothing: '', 'a lab producer': 'C' }[selected as string] ?? A,
       });
       const hasTarget = lab.history.faults.stepping.latest?.target !== null;
@@ -422,10 +423,32 @@ it('steps the successor of a selected zombie that has left', async () => {
   expect(lab.history.faults.stepping.latest?.target?.process).toBe(B);
 });
 
-it('keeps stepping a program that is idle while another one starts', async () => {
+it('turns from an idle program whose card the user did not select to each program that starts', async () => {
+  const { sim, lab, calls, launch, wait } = await setUp();
+  const { faults, history } = lab;
+  await sim.settle(launch().createProducer(PLAIN).send(RECORD));
+  await calls['faults.startStepping']({ process: A });
+  const producers = [];
+  for (const clientId of ['second', 'third']) {
+    const producer = launch().createProducer({ ...PLAIN, 'client.id': clientId });
+    producers.push(producer);
+    const sent = producer.send(RECORD);
+    await wait(500);
+    expect(history.faults.held.values()).toMatchObject([{ request: { clientId } }]);
+    while (faults.held[0]) {
+      faults.release(faults.held[0].exchange.frame, 'released');
+      await wait(100);
+    }
+    await sent;
+  }
+  await sim.settle(Promise.resolve(producers[0]?.send(RECORD)));
+  expect(history.faults.stepping.latest?.target?.clientId).toBe('third');
+});
+
+it('keeps stepping a selected program that is idle while another one starts', async () => {
   const { lab, calls, launch } = await setUp();
   await launch().openTransaction();
-  await calls['faults.startStepping']({ process: A });
+  await calls['faults.startStepping']({ process: A, isPinned: true });
   await launch().openTransaction('other');
   expect(lab.history.faults.stepping.latest?.target?.process).toBe(A);
 });
