@@ -32,7 +32,7 @@ export function listEpochEndings(records: readonly StateRecord[]): readonly Epoc
     else if (after.state.endsWith('Commit')) endings.push({ kind: 'commit', before, after });
     else if (after.state.endsWith('Abort'))
       endings.push({ kind: classifyAbort(before, after, complete, next), before, after });
-    else if (after.state === 'Empty' && !isCoordinatorEpoch(before, endings.at(-1)))
+    else if (after.state === 'Empty' && !isAbortEpoch(before, endings.at(-1)))
       endings.push({ kind: 'init', before, after });
   }
   return endings;
@@ -44,7 +44,7 @@ export function isTakeover({ kind }: EpochEnding): boolean {
 }
 
 /** Returns true if the coordinator used a record's epoch only to abort a transaction, so that no producer held it. */
-function isCoordinatorEpoch({ producerEpoch }: StateRecord, latest: EpochEnding | undefined): boolean {
+function isAbortEpoch({ producerEpoch }: StateRecord, latest: EpochEnding | undefined): boolean {
   return latest?.after.producerEpoch === producerEpoch && (isTakeover(latest) || latest.kind === 'timeout');
 }
 

@@ -19,7 +19,7 @@ export const replayPageEn = {
   'page.otherLogs.headline': 'The other topics at the time of the export',
   'page.otherLogs': 'These topics have records, but no steps in this replay.',
   'page.legend.epochs':
-    'Each producer’s card compares its epoch with the coordinator’s; e1 is short for epoch 1.',
+    'Each producer’s card compares its epoch with the current epoch; e1 is short for epoch 1.',
   'page.selectHint': 'Each record and marker shows its details when selected.',
   'page.reference': 'Details and terms',
   'page.term.partition':
@@ -33,7 +33,7 @@ export const replayPageEn = {
   'page.key': 'key',
   'page.value': 'value',
   'page.error': 'error',
-  'page.currentEpoch': '{checker}’s epoch',
+  'page.currentEpoch': '{checker, select, coordinator {current} other {partition’s}} epoch',
   'page.omitted.partial': 'Some steps of the run were not recorded or not selected.',
   'page.omitted.partitions':
     '{count, plural, one {# more partition is} other {# more partitions are}} left out.',

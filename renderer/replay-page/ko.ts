@@ -21,7 +21,7 @@ export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string }
   'page.otherLogs.headline': '내보낸 시점의 나머지 토픽',
   'page.otherLogs': '레코드는 있지만 이 리플레이의 단계에는 나오지 않는 토픽입니다.',
   'page.legend.epochs':
-    '프로듀서 카드는 프로듀서의 에포크를 코디네이터의 에포크와 비교해 보여 줍니다. e1은 에포크 1을 뜻합니다.',
+    '프로듀서 카드는 프로듀서의 에포크를 현재 에포크와 비교해 보여 줍니다. e1은 에포크 1을 뜻합니다.',
   'page.reference': '상세 정보와 용어',
   'page.term.partition':
     '파티션: 토픽을 나누는 단위로, 레코드가 순서대로 쌓이는 로그입니다. 오프셋은 그 안에서의 위치입니다.',
@@ -35,7 +35,7 @@ export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string }
   'page.key': '키',
   'page.value': '값',
   'page.error': '오류',
-  'page.currentEpoch': '{checker, select, coordinator {코디네이터} other {파티션}}의 에포크',
+  'page.currentEpoch': '{checker, select, coordinator {현재} other {파티션의}} 에포크',
   'page.omitted.partial': '일부 단계는 기록되지 않았거나 선택 범위 밖에 있어 빠졌습니다.',
   'page.omitted.partitions': '파티션 {count, number}개는 파일에 들어 있지 않습니다.',
   'page.omitted.offsets':

@@ -79,7 +79,7 @@ test.describe('the sandbox', () => {
     await expect(lane.getByRole('gridcell', { name: /ABORT marker/ }).first()).toBeVisible();
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ })).toHaveCount(0);
     await expect(card.region).toContainText(/epoch 2\s+current/);
-    await expect(coordinator).toContainText(/PID 0\s+epoch 2/);
+    await expect(coordinator).toContainText(/PID 0\s+current epoch 2/);
     await lane.getByRole('gridcell', { name: /ABORT marker/ }).click();
     await expect(ui.inspector).toContainText('A fenced its previous instance');
   });

@@ -48,7 +48,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
 
     await press(ui.button('Deliver next'));
     await expect(page.getByRole('region', { name: 'Transaction coordinator' })).toContainText(
-      'request’s epoch 0 < coordinator’s epoch 2',
+      'request’s epoch 0 < current epoch 2',
     );
     await expect(ui.button('Deliver next')).toBeFocused();
     await page.emulateMedia({ colorScheme });

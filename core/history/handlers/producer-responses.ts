@@ -24,7 +24,7 @@ export interface ProducerResponse extends Stamp, ResponseFields {
   readonly instance: ProcessInstance | undefined;
   /** For an epoch error, the epoch that the request needed. A partition's can be lower than the coordinator's. */
   readonly requiredEpoch: number | undefined;
-  /** True if `requiredEpoch` is from the partition's producer state, which can be lower than the coordinator's epoch. */
+  /** True if `requiredEpoch` is from the partition's producer state, which can be lower than the current epoch. */
   readonly isPartitionEpoch: boolean;
 }
 

@@ -29,12 +29,12 @@ export type ClientStatus =
   | 'left'
   | 'fencedAndLeft';
 
-/** The epoch that a transactional producer holds or last held, compared with its coordinator's. */
+/** The epoch that a transactional producer holds or last held, compared with the current epoch of its ID. */
 export type HeldEpoch = {
   readonly producerId: number;
   readonly epoch: number;
   /** Null if the coordinator's state is unavailable. */
-  readonly coordinatorEpoch: number | null;
+  readonly currentEpoch: number | null;
   /**
    * `replaced`, `timedOut` and `old` are behind the coordinator because of a new instance, only a timeout, or an unrecorded cause.
    * `renewing` has bumped the epoch by its own request and lacks the response, as in every commit under KIP-890.

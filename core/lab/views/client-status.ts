@@ -1,4 +1,4 @@
-/** Compares a client's epoch with its coordinator's, and derives the status on its card. */
+/** Compares a client's epoch with the current epoch of its ID, and derives the status on its card. */
 import type { Process } from '#core/history/handlers/processes.ts';
 import type { ClientStatus, HeldEpoch } from '#core/lab-api/views/client-views.ts';
 import type { LabState } from '../sources/lab-state.ts';
@@ -16,7 +16,7 @@ export function compareEpoch(
   { history, metadata, at }: LabState,
 ): HeldEpoch {
   const coordinator = metadata.transaction(transactionalId);
-  const held = { producerId, epoch, coordinatorEpoch: coordinator?.producerEpoch ?? null, replacedBy: null };
+  const held = { producerId, epoch, currentEpoch: coordinator?.producerEpoch ?? null, replacedBy: null };
   const isSamePid = coordinator?.producerId === producerId;
   // The latest poll of a remote cluster can be older than the client's report.
   if (coordinator === undefined || (isSamePid && coordinator.producerEpoch < epoch))

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A coordinator's epoch or generation for one ID, its state, and the reasons for its latest changes. */
+  /** The current epoch or generation of one ID, its state, and the reasons for its latest changes. */
   import type { Snippet } from 'svelte';
   import type { SystemNode } from '#core/lab-api/views/system-views.ts';
 

@@ -100,7 +100,7 @@
     identity={transaction
       ? [id, t('process.pid', { pid: transaction.producerId }), ...listBroker(transaction)]
       : [id]}
-    counter={t('process.epoch', { epoch: transaction?.producerEpoch ?? t('process.noValue') })}
+    counter={t('process.currentEpoch', { epoch: transaction?.producerEpoch ?? t('process.noValue') })}
     changes={transaction && id === ownId && ownRecords.length === 0 ? listRises(transaction) : []}
     isMinor={id !== ownId}
   >

@@ -62,15 +62,15 @@ export function classifyEpoch(client: ClientSummary): 'current' | 'stale' | 'unk
   return standing === 'current' ? 'current' : 'stale';
 }
 
-/** Returns a comparison with the coordinator's epoch, such as `older than 2`. Empty if the client has no epoch. */
+/** Returns a comparison with the current epoch, such as `older than 2`. Empty if the client has no epoch. */
 export function formatEpochComparison(client: ClientSummary, t: Translate): string {
   if (client.heldEpoch === null) return '';
-  const { standing, epoch, coordinatorEpoch } = client.heldEpoch;
-  if (coordinatorEpoch === null || standing === 'unknown') return t('client.epoch.unknown');
+  const { standing, epoch, currentEpoch } = client.heldEpoch;
+  if (currentEpoch === null || standing === 'unknown') return t('client.epoch.unknown');
   if (standing === 'current') return t(isAbsent(client) ? 'client.epoch.last' : 'client.epoch.current');
   if (standing === 'renewing')
-    return t(isAbsent(client) ? 'client.epoch.last' : 'client.epoch.renewing', { coordinatorEpoch });
-  return t(epoch < coordinatorEpoch ? 'client.epoch.older' : 'client.epoch.otherPid', { coordinatorEpoch });
+    return t(isAbsent(client) ? 'client.epoch.last' : 'client.epoch.renewing', { currentEpoch });
+  return t(epoch < currentEpoch ? 'client.epoch.older' : 'client.epoch.otherPid', { currentEpoch });
 }
 
 /** Returns the reason for an epoch bump, such as `B started as a new instance`. */

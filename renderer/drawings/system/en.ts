@@ -43,7 +43,7 @@ export const systemEn = {
     'Producer state: PID {producerId}, epoch {epoch}{lastSequence, select, null {} other {, last sequence {lastSequence}}}',
   'system.producerState.hint': 'The leader keeps this in memory. Opens the batch that last changed it.',
   'system.compared.epoch':
-    'Rejected: request’s epoch {sent} {sign} {type, select, partition {partition’s} other {coordinator’s}} epoch {current}',
+    'Rejected: request’s epoch {sent} {sign} {type, select, partition {partition’s} other {current}} epoch {current}',
   'system.compared.sequence': 'Retry, not stored again: sequence {sent} {sign} last sequence {current}',
   'system.generation': 'generation {generation}',
   'system.members': '{count, plural, =0 {no members} one {member {members}} other {members {members}}}',
@@ -77,8 +77,8 @@ export const systemEn = {
   'client.status.fencedAndLeft': 'fenced, then left',
   'client.epoch.current': 'current',
   'client.epoch.last': 'last held',
-  'client.epoch.older': 'older than {coordinatorEpoch}',
-  'client.epoch.renewing': 'awaits {coordinatorEpoch}',
+  'client.epoch.older': 'older than {currentEpoch}',
+  'client.epoch.renewing': 'awaits {currentEpoch}',
   'client.epoch.otherPid': 'of another PID',
   'client.epoch.unknown': 'unconfirmed',
   'client.assignment':

@@ -44,7 +44,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.producerState.hint':
     '리더가 메모리에 보관하는 상태입니다. 이 상태를 마지막으로 바꾼 배치를 엽니다.',
   'system.compared.epoch':
-    '거부: 요청의 에포크 {sent} {sign} {type, select, partition {파티션} other {코디네이터}}의 에포크 {current}',
+    '거부: 요청의 에포크 {sent} {sign} {type, select, partition {파티션의} other {현재}} 에포크 {current}',
   'system.compared.sequence': '재전송이므로 저장하지 않음: 시퀀스 {sent} {sign} 마지막 시퀀스 {current}',
   'system.generation': '세대 {generation}',
   'system.members': '{count, plural, =0 {멤버 없음} other {멤버 {members}}}',
@@ -78,8 +78,8 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'client.status.fencedAndLeft': '펜싱 후 연결 종료',
   'client.epoch.current': '최신',
   'client.epoch.last': '마지막 에포크',
-  'client.epoch.older': '{coordinatorEpoch}보다 낮음',
-  'client.epoch.renewing': '새 에포크 {coordinatorEpoch} 대기 중',
+  'client.epoch.older': '{currentEpoch}보다 낮음',
+  'client.epoch.renewing': '새 에포크 {currentEpoch} 대기 중',
   'client.epoch.otherPid': 'PID가 다름',
   'client.epoch.unknown': '확인되지 않음',
   'client.assignment':

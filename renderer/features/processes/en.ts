@@ -53,8 +53,9 @@ export const processesEn = {
   'rejection.check.faultInjection': 'An injected fault rejected the batch before validation',
 
   'process.epoch': 'epoch {epoch}',
-  'process.epoch.current': 'the producer’s epoch equals the coordinator’s',
-  'process.epoch.stale': 'the producer’s epoch differs from the coordinator’s',
+  'process.currentEpoch': 'current epoch {epoch}',
+  'process.epoch.current': 'the producer’s epoch equals the current epoch',
+  'process.epoch.stale': 'the producer’s epoch differs from the current epoch',
   'process.outcome.committed': 'last transaction committed',
   'process.outcome.aborted': 'last transaction aborted',
   'process.pid': 'PID {pid}',

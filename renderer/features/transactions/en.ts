@@ -38,7 +38,7 @@ export const transactionsEn = {
   'inspector.transaction.openFor': 'open for {age} s, timeout {timeout} s',
   'inspector.transaction.countdown':
     'If the transaction is still open after its timeout, the coordinator raises the epoch and aborts the transaction at the next periodic check.',
-  'inspector.transaction.pidEpoch': 'PID, epoch',
+  'inspector.transaction.pidEpoch': 'PID, current epoch',
   'inspector.transaction.updatedAt': 'last change',
   'inspector.transaction.rules':
     '{version, select, 2 {transaction.version 2 (KIP-890)} other {transaction.version {version} (before KIP-890)}}',

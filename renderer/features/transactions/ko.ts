@@ -41,7 +41,7 @@ export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'inspector.transaction.openFor': '{age}초 경과, 타임아웃 {timeout}초',
   'inspector.transaction.countdown':
     '타임아웃이 지나도 트랜잭션이 끝나지 않으면 다음 주기 검사에서 코디네이터가 에포크를 올리고 트랜잭션을 중단합니다.',
-  'inspector.transaction.pidEpoch': 'PID, 에포크',
+  'inspector.transaction.pidEpoch': 'PID, 현재 에포크',
   'inspector.transaction.updatedAt': '마지막 변경',
   'inspector.transaction.rules':
     '{version, select, 2 {트랜잭션 버전 2(KIP-890)} other {트랜잭션 버전 {version}(KIP-890 이전)}}',

@@ -157,7 +157,7 @@ const ERRORS_KO: { readonly [Name in ErrorName]: readonly [description: string, 
     '조치가 필요하지 않습니다. 레코드는 이미 로그에 저장되어 있습니다.',
   ],
   INVALID_PRODUCER_EPOCH: [
-    '프로듀서의 에포크가 파티션 또는 코디네이터의 현재 에포크와 다릅니다.',
+    '프로듀서의 에포크가 파티션 또는 코디네이터에 기록된 현재 에포크와 다릅니다.',
     '트랜잭션을 중단하세요. 중단도 거부되면 프로듀서를 닫으세요.',
   ],
   INVALID_TXN_STATE: [

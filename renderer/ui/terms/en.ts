@@ -28,10 +28,10 @@ export const termsEn = {
   'term.pid':
     'Producer ID (PID): the number that the broker assigns to an idempotent or transactional producer. It is not an OS process ID.',
   'term.epoch':
-    'Producer epoch: a counter that identifies the current owner of a PID. The broker rejects writes with an older epoch.',
+    'Producer epoch: a counter that identifies the current owner of a PID. The coordinator stores the current epoch of each transactional.id, and the broker rejects writes with an older epoch.',
   'term.leaderEpoch': 'Leader epoch: a counter that increases with each leader election of a partition.',
   'term.coordinatorEpoch':
-    'Coordinator epoch: a counter that lets a partition reject markers from a former transaction coordinator.',
+    'Coordinator epoch: a counter that lets a partition reject markers from a former transaction coordinator. It is unrelated to producer epochs.',
   'term.sequence':
     'Sequence number: a counter that the producer assigns to each record, per PID, epoch and partition. The broker uses it to detect duplicates and gaps.',
   'term.transactionalId':

@@ -18,7 +18,7 @@ export const SPELLINGS = {
   elr: ['ELR'],
   minIsr: ['min.insync.replicas'],
   pid: ['PID', 'producer ID', '프로듀서 ID'],
-  epoch: ['epoch', '에포크'],
+  epoch: ['epoch', 'current epoch', '에포크', '현재 에포크'],
   leaderEpoch: ['leader epoch', '리더 에포크'],
   coordinatorEpoch: ['coordinator epoch', '코디네이터 에포크'],
   sequence: ['sequence number', 'sequence', 'seq', '시퀀스 번호', '시퀀스'],

@@ -54,7 +54,7 @@ export function checkCoordinators(ledger: Ledger, cards: ShownPage['coordinators
           id,
           `PID ${producerId}`,
           ...formatBroker(nodeId),
-          `epoch ${epoch}`,
+          `current epoch ${epoch}`,
           transaction.state,
           ...countdown,
         ].join(' · '),

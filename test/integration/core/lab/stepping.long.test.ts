@@ -239,7 +239,7 @@ it('diagnoses a transaction whose markers wait as decided', async () => {
 
 it.each([
   [0, 'partition’s epoch 1'],
-  [1, 'coordinator’s epoch 2'],
+  [1, 'current epoch 2'],
 ])('names who compared the epoch of a zombie’s write to partition %i', async (partition, expected) => {
   const lab = await StepLab.start();
   await lab.press('faults.stopStepping', null);

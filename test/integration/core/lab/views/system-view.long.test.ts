@@ -66,7 +66,7 @@ it('keeps a zombie, its rejected write and the reason after hundreds of later tr
   const lab = drive(await startUsedLab());
   const view = await lab.read();
   expect(view.clients).toMatchObject([
-    { id: 'A', status: 'zombie', heldEpoch: { epoch: 2, coordinatorEpoch: 304, replacedBy: 'B' } },
+    { id: 'A', status: 'zombie', heldEpoch: { epoch: 2, currentEpoch: 304, replacedBy: 'B' } },
     { id: 'B', status: 'running', heldEpoch: { epoch: 304, standing: 'current' } },
     { clientId: EXTERNAL_APP.clientId, status: 'left', settings: null },
   ]);
