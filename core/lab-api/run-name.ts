@@ -49,7 +49,7 @@ export function nameRun(story: Story | null): RunName {
         : (DEMO_ENDINGS.findLast((each) => situations.includes(each)) ?? 'unfinished'),
     recipes: [...new Set(recipes.map(({ id }) => id))],
     // The effect on the LSO is a detail that a name does not need.
-    moment: main ? { name: main.name, values: { ...main.values, unblocks: 'false' } } : null,
+    moment: main ? { name: main.name, values: { ...main.values, unblocks: 'nothing' } } : null,
   };
 }
 

@@ -13,7 +13,7 @@ test('adds, applies, releases and clears faults', async ({ page, lab }) => {
   const producer = await ui.addProducer();
   await ui.showOptions();
   await producer.press('Send');
-  await expect(ui.status).toContainText('stored 1 record');
+  await expect(ui.status).toContainText('stored a new record');
   await ui.button('More faults').click();
   await page.getByLabel('API', { exact: true }).click();
   await expect(page.getByRole('option')).toHaveText([

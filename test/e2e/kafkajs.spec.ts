@@ -61,7 +61,7 @@ test.describe('kafkajs', () => {
     await transaction.commit();
     await producer.disconnect();
     // The commit waits until the kill has been read, and no event follows it.
-    await expect(ui.status).toContainText(/commit.*unblocking/);
+    await expect(ui.status).toContainText(/C committed its transaction|completed C’s commit/);
     await expect(ui.selectedClient).toContainText(/Producer C.*left/s);
     await expect(ui.lane('sales-0').getByRole('gridcell', { name: 'committed, key own' })).toBeVisible();
   });

@@ -39,7 +39,7 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
 
   const producer = await ui.addProducer();
   await producer.press('Send');
-  await expect(ui.status).toContainText('stored 1 record from A');
+  await expect(ui.status).toContainText('stored a new record from A');
   await ui.showOptions();
   await expect(ui.button('Lose next ACK')).toBeDisabled();
   await expect(ui.stepSwitch).toBeDisabled();

@@ -34,8 +34,8 @@ async function stepBackTo(ui: LabPage, moment: RegExp): Promise<void> {
 
 test('shows one earlier instant in every area, and disables commands there', async ({ page, lab }) => {
   const ui = await commitAndPause(page, lab.url);
-  await stepBackTo(ui, /The broker stored 1 record from A/);
-  await expect(ui.status).toContainText('stored 1 record from A');
+  await stepBackTo(ui, /The broker stored a new record from A/);
+  await expect(ui.status).toContainText('stored a new record from A');
   await expect(findCells(page, /offset/)).toHaveCount(1);
   await expect(findCells(page, /offset 0, open/)).toBeVisible();
   await expect(ui.clients).toHaveAccessibleName('Producer A, in a transaction');

@@ -79,7 +79,7 @@ test.describe('from an empty sandbox', () => {
 
   test('acks=0 loses a record', async ({ ui }) => {
     await ui.complete('Lose a record', 'Lose next request', 'Send');
-    await expect(ui.status).toContainText(toHeadline('recordsLost', { count: 1 }));
+    await expect(ui.status).toContainText(toHeadline('recordsLost'));
     await ui.click('Send');
     await expect(ui.status).toContainText('is at offset 0');
     await expect(ui.cells()).toHaveCount(1);
@@ -108,7 +108,7 @@ test.describe('from an empty sandbox', () => {
   test('an open transaction blocks the LSO, and a restart releases it', async ({ page, ui }) => {
     await ui.choose('Block and unblock the LSO');
     await ui.follow('Send');
-    await expect(ui.status).toContainText('stored 1 record');
+    await expect(ui.status).toContainText('stored a new record');
     await ui.follow('Kill');
     await expect(ui.status).toContainText(toHeadline('process', { change: 'killed', isOpen: 'true' }));
     await expect(page.getByRole('timer')).toContainText('times out in');
@@ -125,7 +125,7 @@ test.describe('from an empty sandbox', () => {
   test('a second instance fences a zombie', async ({ ui }) => {
     await ui.choose('Fence a zombie');
     await ui.follow('Send');
-    await expect(ui.status).toContainText('stored 1 record');
+    await expect(ui.status).toContainText('stored a new record');
     await ui.follow('Pause', 'Second instance');
     await expect(ui.status).toContainText(toHeadline('zombie', { by: 'B' }));
     await ui.follow('Resume', 'Send');
@@ -243,7 +243,7 @@ test.describe('from an empty sandbox', () => {
   test('the next recipe ends the transaction of an abandoned one', async ({ ui, lab }) => {
     await ui.choose('zombie');
     await ui.follow('Send');
-    await expect(ui.status).toContainText('stored 1 record');
+    await expect(ui.status).toContainText('stored a new record');
     await ui.choose('Cause a duplicate');
     await expect(ui.status).toContainText('B is ready to send');
     await expect
@@ -291,7 +291,7 @@ test.describe('from an empty sandbox', () => {
       await expectNoViolations(page, 'empty');
       await activate(page.getByRole('button', { name: 'Fence a zombie' }));
       await activate(ui.button('Send'));
-      await expect(ui.status).toContainText('stored 1 record');
+      await expect(ui.status).toContainText('stored a new record');
       await expectNoViolations(page, 'open transaction');
       await activate(ui.button('Commit'));
       await expect(ui.status).toContainText('A committed its transaction');

@@ -61,7 +61,7 @@ test.describe('the sandbox', () => {
     await ui.openSandbox();
     const card = await ui.addProducer({ transactionalId: 'billing-1' });
     await card.press('Send');
-    await expect(ui.status).toContainText('stored 1 record');
+    await expect(ui.status).toContainText('stored a new record');
     await ui.pressOption('Output and details');
     const osPid = await parseOsPid(await ui.inspector.textContent());
     expect(isAlive(osPid)).toBe(true);

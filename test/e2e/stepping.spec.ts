@@ -37,7 +37,7 @@ for (const [input, press] of Object.entries(INPUTS)) {
     tag: input === 'mouse' ? [] : '@full',
   }, async ({ page, ui }) => {
     for (const name of ['Add producer', 'Send']) await press(ui.button(name));
-    await expect(ui.status).toContainText('stored 1 record');
+    await expect(ui.status).toContainText('stored a new record');
     for (const control of [ui.stepSwitch, ui.button('Send')]) await press(control);
     await expect(ui.message('Produce x-2, A → payments-1')).toContainText('PID 0, epoch 0, sequence 0');
     for (const name of ['Kill', 'Second instance']) await press(ui.button(name));

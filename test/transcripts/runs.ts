@@ -21,6 +21,10 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions: `${OPEN_IN_TWO}, producer refund, B send, B commit, A commit, A send k-{n} 4, A abort,
       inject EndTxn loseResponse, A send, A commit, wait 4, A kill, A restart, deleteTopic`,
   },
+  'waiting-records': {
+    actions: `${OPEN}, producer refund, producer, B send, C send, A commit, B abort, A send, B send, B abort, A commit,
+      A send, C send, B send, A kill, skipToTimeout shop`,
+  },
   kill: {
     actions: `${OPEN}, A kill, A restart, A send, A kill, A startSecondInstance, B kill, B startSecondInstance`,
   },
@@ -131,6 +135,13 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions: `${OPEN}, A step, A send, lose, deliver, lose, deliver, timeOut, ${deliver(3)}, A abort, deliver, A pause, deliver,
       lose, deliver, lose, ${deliver(2)}`,
   },
+  'steps-lost-first-epoch': {
+    actions: 'topic 1, producer shop, A step, A startSecondInstance, deliver, lose, stepping off',
+  },
+  'steps-unreplicated-commit': {
+    brokerCount: 3,
+    actions: `${OPEN}, hold replication, A step, A commit, deliver, wait 4, A kill`,
+  },
   'steps-many-partitions': {
     actions: `TV1, topic 22, producer shop linger.ms=100, A step, A send k-{n} 99, ${deliver(4)}, A commit, ${deliver(3)}, stepping off, deleteTopic`,
   },
@@ -172,6 +183,12 @@ export const RUNS: { readonly [name: string]: Run } = {
     brokerCount: 3,
     actions: `topic 1, java1 start till, java1 send, hold replication, java1 commit, java1 kill, clearFaults, wait 8,
       java1 start till, java1 send, stepping on, java1 abort, deliver, java1 kill`,
+  },
+  'program-killed-in-retry': {
+    brokerCount: 3,
+    brokerConfig: { 'replica.lag.time.max.ms': '60000' },
+    actions:
+      'topic 1, java1 start till, java1 send, hold replication, stepping on, java1 commit, deliver, wait 31, java1 kill',
   },
   'program-stepped': {
     actions: `topic 1, java1 start till-1, java1 send, stepping on, java1 commit, deliver, java1 kill, ${deliver(3)},

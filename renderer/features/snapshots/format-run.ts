@@ -28,7 +28,7 @@ export function formatRunName({ title, ending, recipes, moment }: RunName, t: Tr
 }
 
 function formatMomentName(moment: MomentText, t: Translator['t']): string {
-  // The headline of a write counts only the latest records, which would read as the total of the run.
+  // The headline of a write is about the latest records, but a name describes the whole run.
   if (moment.name === 'stored') return t('runName.stored', moment.values);
   return formatHeadline(moment, t).replace(/\.$/, '');
 }

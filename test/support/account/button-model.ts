@@ -160,7 +160,7 @@ export class ButtonModel {
     else if (button === 'skip') {
       instance.hasTimedOut = true;
       this.#decide(instance, 'abort', ', because it timed out');
-      this.#show(`The transaction of ${name} timed out and was aborted, unblocking the LSO.`);
+      this.#show(`The transaction of ${name} timed out and was aborted.`);
     } else if (button === 'resume') {
       instance.process = 'running';
       this.#show(`${id.role} ${name} was resumed.`);
@@ -193,9 +193,7 @@ export class ButtonModel {
     if (holder && hasAborted) {
       const by = holder.name === name ? `the new ${name}` : name;
       this.#decide(holder, 'abort', `, because ${by} is taking over`);
-      this.#show(
-        `The coordinator aborted ${this.#name(holder)}’s transaction for ${by}, unblocking the LSO.`,
-      );
+      this.#show(`The coordinator aborted ${this.#name(holder)}’s transaction for ${by}.`);
     }
     Object.assign(id, { holder: instance, state: 'Empty', epoch: id.epoch + 1 });
     Object.assign(instance, { client: 'ready', epoch: id.epoch });
@@ -217,7 +215,7 @@ export class ButtonModel {
       return;
     }
     append(id, 1);
-    this.#show(`The broker stored 1 record from ${name}.`);
+    this.#show(`The broker stored a new record from ${name}.`);
     if (!losesAck) return;
     this.#show(`The ACK to ${name} was lost.`);
     this.#show(`Producer ${name} retried, and idempotence prevented a duplicate.`);
@@ -236,10 +234,10 @@ export class ButtonModel {
       this.#show(`The coordinator confirmed ${name}’s abort.`);
     } else {
       this.#decide(instance, call);
-      if (call === 'abort') this.#show(`${role} ${name} aborted its transaction, unblocking the LSO.`);
+      if (call === 'abort') this.#show(`${role} ${name} aborted its transaction.`);
       else if (role === 'Producer') {
         input.records += openRecords;
-        this.#show(`Producer ${name} committed its transaction, unblocking the LSO.`);
+        this.#show(`Producer ${name} committed its transaction.`);
       } else {
         const reads = ['once', 'twice'][input.reads - 1] ?? `${input.reads} times`;
         this.#show(`The input was read ${reads} and its output committed once.`);
@@ -280,7 +278,7 @@ export class ButtonModel {
     processor.client = 'inTransaction';
     append(processor.id, count);
     if (isRepeated) this.#show('The first output was aborted, and B read the input again.');
-    else this.#show(`The broker stored ${count} record${count === 1 ? '' : 's'} from B.`, true);
+    else this.#show(`The broker stored ${count === 1 ? 'a new record' : 'new records'} from B.`, true);
   }
 
   #name(instance: Instance): string {

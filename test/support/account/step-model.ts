@@ -211,7 +211,7 @@ export class StepModel {
       this.#show(
         isRetry
           ? `${this.#role} A retried, and the broker stored the batch once.`
-          : 'The broker stored 1 record from A.',
+          : 'The broker stored a new record from A.',
       );
   }
 

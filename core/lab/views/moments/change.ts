@@ -5,8 +5,8 @@ import { partitionName, type TopicPartition } from '#core/base/topic-partition.t
 import type { Request, Transaction } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
-import { isStepped } from '#core/history/stepping.ts';
-import type { Seq } from '#core/history/timeline.ts';
+import { findClient, isStepped } from '#core/history/stepping.ts';
+import { isBy, type Seq } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { MomentName, NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
@@ -119,4 +119,22 @@ export function findFirstPartition(
   at: Seq,
 ): TopicPartition | undefined {
   return transaction?.copies.find(({ seq, append }) => seq <= at && !isInternalTopic(append.topic))?.append;
+}
+
+/** Returns the outcome of a client's transaction that is in PrepareCommit or PrepareAbort, and whether that record is replicated. */
+export function findPreparedEnd(
+  { history, at }: Position,
+  processId: string | null,
+): { readonly marker: 'COMMIT' | 'ABORT'; readonly isReplicated: boolean } | undefined {
+  const transaction = history.transactions.findLatest(
+    findClient(history, processId ?? '', at)?.transactionalId,
+    at,
+  );
+  if (transaction?.processId !== processId) return undefined;
+  const state = history.transactions.findState(transaction.transactionalId, at)?.to;
+  if (!state?.startsWith('Prepare')) return undefined;
+  return {
+    marker: state === 'PrepareCommit' ? 'COMMIT' : 'ABORT',
+    isReplicated: isBy(transaction.decision?.replicated, at),
+  };
 }

@@ -9,6 +9,7 @@ import {
   type Change,
   type Context,
   findFirstPartition,
+  findPreparedEnd,
   isAlive,
   type Position,
   type Weight,
@@ -43,7 +44,8 @@ export function narrateProcess(entry: Entry<'processChanged'>, context: Context)
       const outlived = change === 'killed' && narrateOutlived(processId, context);
       if (outlived) return outlived;
       const isOpen = hasOpenTransaction(context, processId, settings?.transactionalId);
-      return { name: 'process', processId, weight: 'fault', values: { change, isOpen: String(isOpen) } };
+      const values = { change, isOpen: String(isOpen), ...describeUnreplicated(context, processId) };
+      return { name: 'process', processId, weight: 'fault', values };
     }
     default:
       return undefined;
@@ -72,10 +74,11 @@ export function narrateConnection(
     return { ...base, values: { change: 'fenced', by: previous.values?.['by'] ?? '?', isOpen: 'false' } };
   const { transactionalId } = history.externalClients.find(processId, at) ?? {};
   const isOpen = hasOpenTransaction(context, processId, transactionalId);
-  if (!isOpen && previous?.name !== 'prepared') return undefined;
+  const unreplicated = describeUnreplicated(context, processId);
+  if (!isOpen && !unreplicated) return undefined;
   // Of several blocked topics, the line below the headline then names this one.
   const partition = findFirstPartition(history.transactions.findLatest(transactionalId, at), at);
-  return { ...base, partition, values: { change: 'disconnected', isOpen: String(isOpen) } };
+  return { ...base, partition, values: { change: 'disconnected', isOpen: String(isOpen), ...unreplicated } };
 }
 
 /**
@@ -169,6 +172,11 @@ function isFenced({ history, at }: Position, member: string): boolean {
   const producerId = (external ?? own)?.producerId ?? -1;
   const epoch = external?.epoch ?? own?.producerEpoch ?? -1;
   return epochs.findEndings(producerId, epoch, at).takeover !== undefined;
+}
+
+function describeUnreplicated(position: Position, processId: string) {
+  const end = findPreparedEnd(position, processId);
+  return end?.isReplicated === false ? { unreplicated: end.marker } : undefined;
 }
 
 function toStartKey(processId: string): string {

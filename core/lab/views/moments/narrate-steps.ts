@@ -10,7 +10,7 @@ import { getTransactionStatus } from '#core/history/transaction.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { type Change, type Context, isAlive, isPaused, type Position } from './change.ts';
+import { type Change, type Context, findPreparedEnd, isAlive, isPaused, type Position } from './change.ts';
 
 /** A request that follows a fault within this time is not the user's, and leaves the fault in the headline. */
 const REACTION_MS = 250;
@@ -120,7 +120,12 @@ export function narrateAbandonment(
   const { fault } = context.history.faults.held.get(request.frame, context.at) ?? {};
   if (!fault?.isStep || !isExternalProcess(request.processId ?? '') || isBy(request.interrupted, context.at))
     return undefined;
+  const end = request.api === 'EndTxn' ? findPreparedEnd(context, request.processId) : undefined;
   const base = describeMessage(request, context);
+  if (end?.isReplicated === false) {
+    const values = { change: 'disconnected', isOpen: 'false', unreplicated: end.marker };
+    return { ...base, name: 'connection', weight: 'fault', values };
+  }
   // The response to an EndTxn that has decided is sent once the decision is replicated.
   const hasDecided = request.api === 'EndTxn' && fault.phase === 'response' && request.hasDecided;
   return {
@@ -130,7 +135,7 @@ export function narrateAbandonment(
     values: {
       ...base.values,
       phase: fault.phase,
-      decision: hasDecided ? (base.values['marker'] ?? 'none') : 'none',
+      decision: hasDecided ? (base.values['marker'] ?? 'none') : (end?.marker ?? 'none'),
     },
   };
 }
@@ -182,7 +187,10 @@ export function narrateBlocked(request: Request, context: Context): Change | und
 /** Narrates the kill of a lab process whose request, or whose transaction's markers, are still on their way. */
 export function narrateOutlived(processId: string, context: Context): Change | undefined {
   const { history, at } = context;
+  // Once the coordinator has prepared the end, a waiting EndTxn is a retry on which the outcome does not depend.
+  const isPrepared = findPreparedEnd(context, processId) !== undefined;
   const own = listHolds(history, at)
+    .filter(({ request }) => !(isPrepared && request.api === 'EndTxn'))
     .filter(
       ({ request, fault }) =>
         fault.isStep && fault.phase === 'request' && (request.processId !== null || !request.abandoned),

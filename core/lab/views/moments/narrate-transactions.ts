@@ -4,7 +4,7 @@ import { segmentFileName } from '#core/format/file-names.ts';
 import type { Copy, Decision, Transaction } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { hasSteppedMarkers, isInScope } from '#core/history/stepping.ts';
-import { isBy, sliceBy } from '#core/history/timeline.ts';
+import { countBy, isBy, sliceBy } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
@@ -205,29 +205,11 @@ function findCause({ seq }: Transaction, decision: Decision | undefined): string
   return cause ?? 'unknown';
 }
 
-/** Counts the markers and records of a completed transaction in the user's topics. A count is -1 if it is unknown. */
+/** Describes the markers of a completed transaction in the user's topics. */
 function describeResult(transaction: Transaction, { history, at }: Context): NarrationValues {
   const copies = sliceBy(transaction.copies, at).filter(({ append }) => !isInternalTopic(append.topic));
   const markers = listMarkers(transaction, at).filter(({ append }) => !isInternalTopic(append.topic));
   const batches = copies.filter((copy) => copy.append.marker === '' && copy.partition.isOnLeader(copy, at));
-  const findState = ({ append }: Copy) => history.cluster.findPartition(append, at);
-  const isCounted =
-    transaction.seq > history.first &&
-    transaction.processId !== null &&
-    markers.every(
-      ({ append }) => (history.partitions.find(append, at)?.skippedSeq.at(at) ?? 0) < transaction.seq,
-    );
-  let [records, deleted] = [0, 0];
-  for (const batch of batches) {
-    const { baseOffset, recordCount } = batch.append;
-    const startOffset = findState(batch)?.logStartOffset ?? 0;
-    const gone = Math.min(recordCount, Math.max(0, startOffset - baseOffset));
-    records += recordCount - gone;
-    deleted += gone;
-  }
-  const isBlocked = markers.some((marker) =>
-    findState(marker)?.openTransactions.some(({ firstOffset }) => firstOffset < marker.append.baseOffset),
-  );
   const indexed = markers.find(
     ({ append, partition }) =>
       append.marker === 'ABORT' &&
@@ -236,10 +218,31 @@ function describeResult(transaction: Transaction, { history, at }: Context): Nar
   const shown = indexed ?? markers[0];
   return {
     markers: markers.length,
-    records: isCounted ? records : -1,
-    deleted,
-    unblocks: String(batches.length > 0 && !isBlocked),
+    unblocks: markers.some((marker) => releasesRecords(marker, batches, { history, at }))
+      ? 'records'
+      : 'nothing',
     ...(shown && locate(shown.append)),
     ...(indexed && { indexFile: segmentFileName(indexed.append.segment, 'txnindex') }),
   };
+}
+
+/** Returns true if a marker lets the LSO pass another producer's committed or non-transactional batch, which waited for its transaction. */
+function releasesRecords(
+  { seq, append, partition }: Copy,
+  batches: readonly Copy[],
+  { history, at }: Position,
+): boolean {
+  const first = batches.find((batch) => batch.partition === partition);
+  if (first === undefined) return false;
+  const { openTransactions = [] } = history.cluster.findPartition(append, at) ?? {};
+  const { copies } = partition;
+  return copies
+    .slice(countBy(copies, first.seq), countBy(copies, seq))
+    .some(
+      (copy) =>
+        copy.append.producerId !== append.producerId &&
+        openTransactions.every(({ firstOffset }) => firstOffset > copy.append.baseOffset) &&
+        partition.isOnLeader(copy, at) &&
+        ['committed', 'plain'].includes(partition.getStatus(copy, seq)),
+    );
 }

@@ -90,7 +90,7 @@ export function narrateStored(
     name: 'stored',
     processId,
     partition: { topic, partition },
-    values: { ...locate(batch), count, isWhole: String(continued === undefined) },
+    values: { ...locate(batch), count },
     key: continued?.key ?? at,
     isRoutine: true,
     // A processor writes whenever it has input, also if the user commits for it.

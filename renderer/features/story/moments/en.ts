@@ -5,6 +5,8 @@ export const momentsEn = {
   'moment.call':
     '{call, select, write {write} commit {commit} abort {abort} offsets {offset commit} init {InitProducerId request} other {request}}',
   'moment.omittedInput': 'the input topic',
+  'moment.unreplicated':
+    '{headline} The {unreplicated, select, COMMIT {commit} other {abort}} still waits for replication.',
   'moment.ofDemo': 'Demo: {headline}',
 
   'moment.process':
@@ -26,7 +28,7 @@ export const momentsEn = {
   'moment.rebalance':
     '{subject} {change, select, joined {joined} replaced {replaced {previous} in} other {is no longer in}} the group {groupId}.',
   'moment.rebalance.detail':
-    '{count, plural, =0 {The group assigns each partition to at most one member.} other {This rebalance moved {count, plural, one {# partition} other {# partitions}}. {to} took {partition} from {from}, and continues at the group’s committed offset.}}',
+    '{count, plural, =0 {The group assigns each partition to at most one member.} other {This rebalance moved {count, plural, one {# partition.} other {# partitions. For example,}} {to} took {partition} from {from}, and continues at the group’s committed offset.}}',
   'moment.expired': 'The coordinator removed {expired}, whose session had timed out without a heartbeat.',
   'moment.offsetsCommitted': '{subject} committed its offsets.',
   'moment.offsetsCommitted.detail':
@@ -46,13 +48,12 @@ export const momentsEn = {
     '{subject} replaced {previous, select, unknown {an earlier instance} other {{previous}}}{abortEpoch, select, none {} other {, and the coordinator aborted the open transaction}}.',
   'moment.replaced.detail':
     'Both use the transactional.id {transactionalId}. ⟦The coordinator⟧ raised the epoch{abortEpoch, select, none {} other { to {abortEpoch} to abort the open transaction, then}} to {epoch} for the new instance.',
-  'moment.renewed': '{subject} renewed its own epoch.',
-  'moment.renewed.detail':
-    'The same instance continues with epoch {epoch}, whose sequence numbers start at 0.',
+  'moment.renewed': '{subject} sent InitProducerId again and was assigned epoch {epoch}.',
+  'moment.renewed.detail': 'The producer has not restarted. Its sequence numbers start at 0 in this epoch.',
 
-  'moment.stored': 'The broker stored {count, plural, one {# record} other {# records}} from {client}.',
-  'moment.stored.detail':
-    'The {isWhole, select, true {} other {last }}batch is at offset {offset} of {partition}.',
+  // `count` covers only the latest burst of writes. Shown as a number, it would read as the producer's total.
+  'moment.stored': 'The broker stored {count, plural, one {a new record} other {new records}} from {client}.',
+  'moment.stored.detail': 'The latest batch starts at offset {offset} of {partition}.',
   'moment.storedLate': 'The broker stored a batch from {client} after its connection had closed.',
   'moment.storedLate.detail':
     'The batch is at offset {offset} of {partition}, but no ACK can reach the producer.',
@@ -83,11 +84,11 @@ export const momentsEn = {
   'moment.requestLost': 'The request from {client} was lost.',
   'moment.requestLost.detail':
     'Nothing was stored. The producer waits for an ACK until request.timeout.ms expires.',
-  'moment.recordsLost': '{subject} lost {count, plural, one {# record} other {# records}} without an error.',
+  'moment.recordsLost': '{subject} lost a write without an error.',
   'moment.recordsLost.detail':
-    '{cause, select, network {The request never reached the broker} rejected {The broker did not store the batch} other {The leader failed before the batch was replicated}}. With acks=0 the producer expects no ACK, so it does not retry.',
+    '{cause, select, network {The broker never received a request with} rejected {The broker rejected a batch of} other {The leader of {partition} failed before it had replicated}} {count, plural, one {# record} other {# records}}. With acks=0 the producer expects no ACK, so it does not retry.',
   'moment.lostInFailover':
-    '{subject} lost {count, plural, one {an acknowledged record} other {# acknowledged records}}.',
+    '{subject} lost {count, plural, one {an acknowledged record} other {# acknowledged records}} in {partition}.',
   'moment.lostInFailover.detail':
     'The leader of {partition} sent the ACK for offset {offset} and failed before the new leader had fetched it.',
 
@@ -121,14 +122,15 @@ export const momentsEn = {
   'moment.marker': '{partition} received the {marker} marker of {client}’s transaction.',
   'moment.marker.detail':
     'The marker was written at offset {offset}. It ends the transaction only in this partition.',
+  // The stored stories of earlier versions have `unblocks: true` even if no record was waiting.
   'moment.committed':
-    '{isAlive, select, true {{subject} committed its transaction} other {The coordinator completed {client}’s commit}}{unblocks, select, true {, unblocking the LSO} other {}}.',
+    '{isAlive, select, true {{subject} committed its transaction} other {The coordinator completed {client}’s commit}}{unblocks, select, records {, unblocking the LSO} other {}}.',
   'moment.committed.detail':
-    '{markers, plural, =0 {No marker was needed outside Kafka’s internal topics, as for a transaction with only offsets.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers receive {records, plural, one {its record} other {its # records}}{unblocks, select, true {} other { once the LSO allows it}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
+    '{markers, plural, =0 {No marker was needed outside Kafka’s internal topics, as for a transaction with only offsets.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{markers, plural, =0 {} other { read_committed consumers receive committed records up to the LSO.}}',
   'moment.aborted':
-    '{cause, select, abort {{subject} aborted its transaction} timeout {The transaction of {client} timed out and was aborted} fence {The coordinator aborted {client}’s transaction for {by}} other {The coordinator aborted {client}’s transaction}}{unblocks, select, true {, unblocking the LSO} other {}}.',
+    '{cause, select, abort {{subject} aborted its transaction} timeout {The transaction of {client} timed out and was aborted} fence {The coordinator aborted {client}’s transaction for {by}} other {The coordinator aborted {client}’s transaction}}{unblocks, select, records {, unblocking the LSO} other {}}.',
   'moment.aborted.detail':
-    '{markers, plural, =0 {No marker was needed outside Kafka’s internal topics, as for a transaction with only offsets.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{records, plural, =-1 {} =0 {} other { read_committed consumers skip {records, plural, one {its record} other {its # records}}.}}{deleted, plural, =0 {} other { Retention had already deleted # of its records.}}',
+    '{markers, plural, =0 {No marker was needed outside Kafka’s internal topics, as for a transaction with only offsets.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{markers, plural, =0 {} other { read_committed consumers skip aborted records.}}',
   'moment.processed':
     'The input was read {readCount, plural, =1 {once} =2 {twice} other {# times}} and its output committed once.',
   'moment.processed.detail':

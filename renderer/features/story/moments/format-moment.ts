@@ -21,7 +21,9 @@ const RETENTION_LIMITS = ['logEnd', 'withinRetention', 'highWatermark', 'suspend
 
 /** Returns the headline of a moment. */
 export function formatHeadline({ name, values }: MomentText, t: Translate): string {
-  const headline = t(`moment.${name}`, toParams(values, t));
+  const change = t(`moment.${name}`, toParams(values, t));
+  const headline =
+    'unreplicated' in values ? t('moment.unreplicated', { ...values, headline: change }) : change;
   return values['workspace'] === 'demo' ? t('moment.ofDemo', { headline }) : headline;
 }
 

@@ -7,6 +7,8 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.call':
     '{call, select, write {쓰기} commit {커밋} abort {중단 요청} offsets {오프셋 커밋} init {InitProducerId 요청} other {요청}}',
   'moment.omittedInput': '입력',
+  'moment.unreplicated':
+    '{headline} 트랜잭션 {unreplicated, select, COMMIT {커밋} other {중단}}은 아직 복제를 기다리고 있습니다.',
   'moment.ofDemo': '데모: {headline}',
 
   'moment.process':
@@ -27,7 +29,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.rebalance':
     '{subject:이/가} {groupId} {change, select, joined {그룹에 참여했습니다} replaced {그룹에서 {previous:을/를} 대체했습니다} other {그룹에서 빠졌습니다}}.',
   'moment.rebalance.detail':
-    '{count, plural, =0 {그룹은 각 파티션을 한 멤버에게만 할당합니다.} other {리밸런스로 파티션 #개가 재할당되었습니다. {from:이/가} 읽던 {partition} 파티션은 {to:이/가} 커밋된 오프셋부터 이어서 읽습니다.}}',
+    '{count, plural, =0 {그룹은 각 파티션을 한 멤버에게만 할당합니다.} other {리밸런스로 파티션 #개가 재할당되었습니다. {count, plural, =1 {} other {그중 }}{from:이/가} 읽던 {partition} 파티션은 {to:이/가} 커밋된 오프셋부터 이어서 읽습니다.}}',
   'moment.expired': '하트비트가 끊겨 세션이 만료되었기 때문에 코디네이터가 {expired:을/를} 제외했습니다.',
   'moment.offsetsCommitted': '{subject:이/가} 오프셋을 커밋했습니다.',
   'moment.offsetsCommitted.detail': '재시작이나 리밸런스 뒤에 {groupId} 그룹은 이 오프셋부터 읽습니다.',
@@ -46,13 +48,11 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{subject:이/가} {previous, select, unknown {이전 인스턴스를} other {{previous:을/를}}} {abortEpoch, select, none {대체했습니다} other {대체하자 열려 있던 트랜잭션을 코디네이터가 중단했습니다}}.',
   'moment.replaced.detail':
     '둘 다 transactional.id로 {transactionalId:을/를} 사용합니다. ⟦코디네이터⟧는 에포크를 {abortEpoch, select, none {} other {{abortEpoch:으로/로} 올려 열린 트랜잭션을 중단한 뒤 다시 }}{epoch:으로/로} 올렸습니다.',
-  'moment.renewed': '{subject:이/가} 자신의 에포크를 갱신했습니다.',
-  'moment.renewed.detail':
-    '같은 인스턴스가 에포크 {epoch:으로/로} 계속 실행되며, 시퀀스 번호는 0부터 다시 시작합니다.',
+  'moment.renewed': '{subject:이/가} InitProducerId 요청을 다시 보내 에포크 {epoch:을/를} 부여받았습니다.',
+  'moment.renewed.detail': '프로듀서가 재시작한 것은 아닙니다. 이 에포크의 시퀀스 번호는 0부터 시작합니다.',
 
-  'moment.stored': '브로커가 {client}의 레코드 {count, number}개를 저장했습니다.',
-  'moment.stored.detail':
-    '{isWhole, select, true {} other {마지막 }}배치는 {partition}의 오프셋 {offset}에 저장되었습니다.',
+  'moment.stored': '브로커가 {client}의 새 레코드를 저장했습니다.',
+  'moment.stored.detail': '가장 최근 배치는 {partition}의 오프셋 {offset}부터 저장되었습니다.',
   'moment.storedLate': '{client}의 연결이 끊긴 뒤에 브로커가 배치를 저장했습니다.',
   'moment.storedLate.detail':
     '배치는 {partition}의 오프셋 {offset}에 저장되었지만, ACK는 프로듀서에게 전달되지 않습니다.',
@@ -81,10 +81,11 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.requestLost': '{client}의 요청이 유실되었습니다.',
   'moment.requestLost.detail':
     '아무것도 저장되지 않았습니다. 프로듀서는 request.timeout.ms 동안 ACK를 기다립니다.',
-  'moment.recordsLost': '{subject}의 레코드 {count, number}개가 오류 없이 유실되었습니다.',
+  'moment.recordsLost': '{subject}의 쓰기가 오류 없이 유실되었습니다.',
   'moment.recordsLost.detail':
-    '{cause, select, network {요청이 브로커에 도착하지 않았습니다} rejected {브로커가 배치를 저장하지 않았습니다} other {배치가 복제되기 전에 리더가 멈췄습니다}}. acks=0에서는 ACK를 기다리지 않으므로 재전송하지 않습니다.',
-  'moment.lostInFailover': '{subject}의 레코드 {count, number}개가 ACK를 받고도 유실되었습니다.',
+    '{cause, select, network {레코드 {count, number}개를 담은 요청이 브로커에 도착하지 않았습니다} rejected {레코드 {count, number}개를 담은 배치를 브로커가 거부했습니다} other {레코드 {count, number}개가 복제되기 전에 {partition}의 리더가 멈췄습니다}}. acks=0에서는 ACK를 기다리지 않으므로 재전송하지 않습니다.',
+  'moment.lostInFailover':
+    '{partition}에서 {subject}의 레코드 {count, number}개가 ACK를 받고도 유실되었습니다.',
   'moment.lostInFailover.detail':
     '{partition}의 리더가 오프셋 {offset}의 레코드에 ACK를 보낸 뒤 멈췄습니다. 새 리더는 그 레코드를 복제하지 못한 상태였습니다.',
 
@@ -117,13 +118,13 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.marker': '{partition}에 {client}의 트랜잭션을 끝내는 {marker} 마커가 기록되었습니다.',
   'moment.marker.detail': '마커는 오프셋 {offset}에 기록되었으며, 이 파티션에 한해 트랜잭션을 끝냅니다.',
   'moment.committed':
-    '{isAlive, select, true {{subject:이/가} 트랜잭션을 커밋했습니다} other {코디네이터가 {client}의 커밋을 완료했습니다}}.{unblocks, select, true { 막혀 있던 LSO가 풀립니다.} other {}}',
+    '{isAlive, select, true {{subject:이/가} 트랜잭션을 커밋했습니다} other {코디네이터가 {client}의 커밋을 완료했습니다}}.{unblocks, select, records { 막혀 있던 LSO가 풀립니다.} other {}}',
   'moment.committed.detail':
-    '{markers, plural, =0 {Kafka 내부 토픽 말고는 마커가 필요한 곳이 없었습니다. 오프셋만 담은 트랜잭션이 그런 경우입니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 {unblocks, select, true {} other {LSO가 올라가면 }}레코드 {records, number}개를 받습니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
+    '{markers, plural, =0 {Kafka 내부 토픽 말고는 마커가 필요한 곳이 없었습니다. 오프셋만 담은 트랜잭션이 그런 경우입니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{markers, plural, =0 {} other { read_committed 컨슈머는 LSO 앞까지의 커밋된 레코드를 받습니다.}}',
   'moment.aborted':
-    '{cause, select, abort {{subject:이/가} 트랜잭션을 중단했습니다} timeout {{client}의 트랜잭션이 타임아웃되어 중단되었습니다} fence {{by}의 초기화로 코디네이터가 {client}의 트랜잭션을 중단했습니다} other {코디네이터가 {client}의 트랜잭션을 중단했습니다}}.{unblocks, select, true { 막혀 있던 LSO가 풀립니다.} other {}}',
+    '{cause, select, abort {{subject:이/가} 트랜잭션을 중단했습니다} timeout {{client}의 트랜잭션이 타임아웃되어 중단되었습니다} fence {{by}의 초기화로 코디네이터가 {client}의 트랜잭션을 중단했습니다} other {코디네이터가 {client}의 트랜잭션을 중단했습니다}}.{unblocks, select, records { 막혀 있던 LSO가 풀립니다.} other {}}',
   'moment.aborted.detail':
-    '{markers, plural, =0 {Kafka 내부 토픽 말고는 마커가 필요한 곳이 없었습니다. 오프셋만 담은 트랜잭션이 그런 경우입니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{records, plural, =-1 {} =0 {} other { read_committed 컨슈머는 레코드 {records, number}개를 건너뜁니다.}}{deleted, plural, =0 {} other { 레코드 #개는 보존 정책으로 이미 삭제되었습니다.}}',
+    '{markers, plural, =0 {Kafka 내부 토픽 말고는 마커가 필요한 곳이 없었습니다. 오프셋만 담은 트랜잭션이 그런 경우입니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{markers, plural, =0 {} other { read_committed 컨슈머는 중단된 레코드를 건너뜁니다.}}',
   'moment.processed':
     '입력은 {readCount, plural, =1 {한 번} =2 {두 번} other {#번}} 읽었고, 출력은 한 번만 커밋되었습니다.',
   'moment.processed.detail':
@@ -166,7 +167,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{client}{api, select, WriteTxnMarkers {의 트랜잭션에 대한} other {의}} {request:이/가} 브로커에 도착했습니다.',
   'moment.delivered.detail': '요청은 브로커가 처리해야 반영됩니다.',
   'moment.responded':
-    '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터에} other {{client}에게}} 전달되지 못했습니다} paused {{response:이/가} 일시 정지된 {client}에게 도착했습니다} coordinator {리더가 {marker} 마커 {count}개를 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
+    '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터에} other {{client}에게}} 전달되지 못했습니다} paused {{response:이/가} 일시 정지된 {client}에게 도착했습니다} coordinator {리더가 {marker} 마커를 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
   'moment.responded.detail':
     '{receiver, select, gone {연결은 이미 끊겼지만, 처리된 요청이 취소되지는 않습니다.} paused {재개되면 이 응답을 읽습니다.} delayed {브로커는 응답이 보류되기 전에 요청을 이미 처리했습니다.} coordinator {모든 리더가 응답하면 ⟦코디네이터⟧가 트랜잭션을 완료합니다.} other {{api, select, InitProducerId {PID와 에포크를 받았고, 시퀀스 번호는 0부터 시작합니다.} Produce {전송이 끝났으므로 프로듀서는 재시도하지 않습니다.} EndTxn {트랜잭션의 결과가 결정되었다는 뜻입니다. 코디네이터는 마커 기록을 기다리지 않고 응답합니다.} TxnOffsetCommit {오프셋은 트랜잭션이 커밋되어야 반영됩니다.} other {이제 등록한 파티션에 데이터를 보낼 수 있습니다.}}}}',
   'moment.messageLost':

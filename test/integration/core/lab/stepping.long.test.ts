@@ -133,7 +133,7 @@ it('loses only the chosen write of a producer that expects no ACK', async () => 
     calls: [{ status: 'returned' }],
   });
   await lab.act('lose');
-  expect((await lab.read()).headline).toBe(toHeadline('recordsLost', { count: 1 }));
+  expect((await lab.read()).headline).toBe(toHeadline('recordsLost'));
   await lab.deliverAll();
   expect((await lab.readLogs()).logs).toEqual(['', 'p-2 e-1']);
 });
@@ -404,7 +404,9 @@ describe('while the markers of an acknowledged commit wait', () => {
     const lab = await decide();
     await lab.press('faults.stopStepping', null);
     await expectCommitted(lab);
-    expect((await lab.read()).headline).toBe(toHeadline('committed', { isAlive: 'true', unblocks: 'true' }));
+    expect((await lab.read()).headline).toBe(
+      toHeadline('committed', { isAlive: 'true', unblocks: 'nothing' }),
+    );
   });
 
   it('the lab quits, and the next launch writes them', async () => {
@@ -472,7 +474,7 @@ describe('while the markers of an acknowledged commit wait', () => {
     await lab.send(0, 'B');
     await lab.press('producers.commit', { process: 'B' });
     expect((await lab.read()).headline).toBe(
-      toHeadline('committed', { client: 'B', isAlive: 'true', unblocks: 'true' }),
+      toHeadline('committed', { client: 'B', isAlive: 'true', unblocks: 'nothing' }),
     );
     const story = await replay.read(await replay.open(await replay.export({ topics: ['refunds'] })));
     const page = readFileSync(await replay.export({ topics: ['refunds'], format: 'html' }), 'utf8');

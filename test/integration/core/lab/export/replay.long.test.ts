@@ -394,7 +394,7 @@ describe("the sandbox's story", () => {
       toHeadline('process', { client: 'B', change: 'paused', isOpen: 'true' }),
       toHeadline('process', { client: 'C', change: 'starting', isOpen: 'false' }),
       toHeadline('decided', { client: 'B', by: 'C', marker: 'ABORT', cause: 'fence' }),
-      toHeadline('aborted', { client: 'B', by: 'C', cause: 'fence', unblocks: 'true' }),
+      toHeadline('aborted', { client: 'B', by: 'C', cause: 'fence', unblocks: 'nothing' }),
       toHeadline('zombie', { by: 'C', client: 'B' }),
       toHeadline('process', { client: 'B', change: 'resumed', isOpen: 'false' }),
       toHeadline('fenced', { client: 'B', call: 'write', by: 'C', cause: 'newInstance' }),

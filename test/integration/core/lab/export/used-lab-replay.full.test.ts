@@ -13,7 +13,7 @@ type Replay = Awaited<ReturnType<ReplayLab['read']>>;
 
 const listAbort = (owner: string, by: string) => [
   toHeadline('decided', { client: owner, by, marker: 'ABORT', cause: 'fence' }),
-  toHeadline('aborted', { client: owner, by, cause: 'fence', unblocks: 'true' }),
+  toHeadline('aborted', { client: owner, by, cause: 'fence', unblocks: 'nothing' }),
 ];
 const listKill = (producer: string) => [
   toHeadline('process', { client: producer, change: 'killed', isOpen: 'true' }),

@@ -86,7 +86,7 @@ it('credits the coordinator with a commit that was decided before a kill', async
     [toHeadline('decided', { marker: 'COMMIT', cause: 'commit' }), true],
     [toHeadline('process', { change: 'killed', isOpen: 'false' }), true],
     [toHeadline('process', { change: 'restarted', isOpen: 'false' }), true],
-    [toHeadline('committed', { instance: 'earlier', isAlive: 'false', unblocks: 'true' }), false],
+    [toHeadline('committed', { instance: 'earlier', isAlive: 'false', unblocks: 'nothing' }), false],
     [toHeadline('restarted', { abortEpoch: 'none' }), false],
   ]);
 });
@@ -141,6 +141,19 @@ it.each([{ name: 'released' }, { condition: { name: 'waiting', values: {} } }])(
     writeEntries(path, entries.set('story.json', Buffer.from(JSON.stringify(story))));
     const { steps } = await replay.read(await replay.open(path));
     expect(steps.map(({ en }) => en)).toEqual((await replay.read()).steps.map(({ en }) => en));
+  },
+);
+
+it.each([
+  ['stored', { count: 30, isWhole: 'false' }],
+  ['committed', { isAlive: 'true', marker: 'COMMIT', markers: 1, records: 30, deleted: 0, unblocks: 'true' }],
+] as const)(
+  'omits the partial count and the effect on the LSO that version 0.6.0 stored for %s',
+  (name, stored) => {
+    const values = { client: 'A', role: 'producer', partition: 'pay-0', offset: 7, ...stored };
+    const { headline, body } = formatCaption({ kind: 'moment', name, values, condition: null }, english);
+    expect(body).toContain('offset 7 of pay-0');
+    expect(headline + body).not.toMatch(/30|unblocking/);
   },
 );
 

@@ -256,7 +256,7 @@ it('narrates a commit that an earlier transaction still blocks, and each rebalan
   driver.live = { subject: 'sandbox' };
   const { steps } = await driver.expectSameWhenReopened();
   expect(steps.slice(5).map(({ en }) => en.headline)).toEqual([
-    toHeadline('committed', { client: 'B', isAlive: 'true', unblocks: 'false' }),
+    toHeadline('committed', { client: 'B', isAlive: 'true', unblocks: 'nothing' }),
     toHeadline('rebalance', { client: 'C', groupId: 'billing', role: 'consumer', change: 'joined' }),
     toHeadline('rebalance', { client: 'D', groupId: 'billing', role: 'consumer', change: 'joined' }),
   ]);
