@@ -51,7 +51,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.renewed': '{subject:이/가} InitProducerId 요청을 다시 보내 에포크 {epoch:을/를} 부여받았습니다.',
   'moment.renewed.detail': '프로듀서가 재시작한 것은 아닙니다. 이 에포크의 시퀀스 번호는 0부터 시작합니다.',
 
-  'moment.stored': '브로커가 {client}의 새 레코드를 저장했습니다.',
+  'moment.stored': '브로커가 {client}의 새 {count, plural, =1 {레코드를} other {레코드들을}} 저장했습니다.',
   'moment.stored.detail': '가장 최근 배치는 {partition}의 오프셋 {offset}부터 저장되었습니다.',
   'moment.storedLate': '{client}의 연결이 끊긴 뒤에 브로커가 배치를 저장했습니다.',
   'moment.storedLate.detail':
@@ -167,7 +167,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{client}{api, select, WriteTxnMarkers {의 트랜잭션에 대한} other {의}} {request:이/가} 브로커에 도착했습니다.',
   'moment.delivered.detail': '요청은 브로커가 처리해야 반영됩니다.',
   'moment.responded':
-    '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터에} other {{client}에게}} 전달되지 못했습니다} paused {{response:이/가} 일시 정지된 {client}에게 도착했습니다} coordinator {리더가 {marker} 마커를 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
+    '{receiver, select, gone {{response:이/가} {api, select, WriteTxnMarkers {코디네이터에} other {{client}에게}} 전달되지 못했습니다} paused {{response:이/가} 일시 정지된 {client}에게 도착했습니다} coordinator {리더가 {marker} {count, plural, =1 {마커를} other {마커들을}} 기록했다고 코디네이터에 응답했습니다} other {{subject:이/가} {response:을/를} 받았습니다}}.',
   'moment.responded.detail':
     '{receiver, select, gone {연결은 이미 끊겼지만, 처리된 요청이 취소되지는 않습니다.} paused {재개되면 이 응답을 읽습니다.} delayed {브로커는 응답이 보류되기 전에 요청을 이미 처리했습니다.} coordinator {모든 리더가 응답하면 ⟦코디네이터⟧가 트랜잭션을 완료합니다.} other {{api, select, InitProducerId {PID와 에포크를 받았고, 시퀀스 번호는 0부터 시작합니다.} Produce {전송이 끝났으므로 프로듀서는 재시도하지 않습니다.} EndTxn {트랜잭션의 결과가 결정되었다는 뜻입니다. 코디네이터는 마커 기록을 기다리지 않고 응답합니다.} TxnOffsetCommit {오프셋은 트랜잭션이 커밋되어야 반영됩니다.} other {이제 등록한 파티션에 데이터를 보낼 수 있습니다.}}}}',
   'moment.messageLost':

@@ -409,7 +409,7 @@ it("keeps a program's only commit in the story while another one commits to the 
   }
   const { steps } = await driver.expectSameWhenReopened();
   expect(steps.map(({ en }) => en.headline)).toContain(
-    toHeadline('committed', { client: 'B', isAlive: 'true', unblocks: 'nothing' }),
+    toHeadline('committed', { client: 'B', isAlive: 'true', unblocks: 'records' }),
   );
 });
 
