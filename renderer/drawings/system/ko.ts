@@ -76,7 +76,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'client.status.disconnected': '연결 끊김',
   'client.status.left': '연결 종료',
   'client.status.fencedAndLeft': '펜싱 후 연결 종료',
-  'client.epoch.current': '최신',
+  'client.epoch.current': '현재',
   'client.epoch.last': '마지막 에포크',
   'client.epoch.older': '{currentEpoch}보다 낮음',
   'client.epoch.renewing': '새 에포크 {currentEpoch} 대기 중',
