@@ -785,8 +785,13 @@ const DIRECT_EVENTS = {
     'high',
   ),
   'process.counted': event(
-    { process: name, pendingRecords: integer },
-    "The number of a producer's records that are neither acknowledged nor failed changed.",
+    {
+      process: name,
+      pendingRecords: integer,
+      /** The values of `{x}` and `{n}` after which its record template continues. */
+      lastRecord: optional(struct({ letter: name, number: integer })),
+    },
+    "The number of a producer's records that are neither acknowledged nor failed changed, or the number of its last record did.",
     'high',
   ),
   'process.output': event(
@@ -827,6 +832,7 @@ const DIRECT_EVENTS = {
       lingerMs: decimal,
       bufferMemory: integer,
       maxBlockMs: decimal,
+      compressionType: optional(name),
       /** The part of buffer.memory that incomplete batches hold. */
       reservedBytes: integer,
       appendedRecords: integer,
@@ -898,6 +904,8 @@ const DIRECT_EVENTS = {
       recordCount: integer,
       /** The size including the header. An estimate for a compressed batch. */
       sizeBytes: decimal,
+      /** The exact size before compression, including the header. */
+      uncompressedBytes: optional(integer),
       /** Time since the batch was created. */
       waitedMs: decimal,
     },

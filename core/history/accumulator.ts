@@ -28,6 +28,8 @@ export type BatchProgress = {
   readonly recordCount: number;
   /** The size that counts towards batch.size, which is an estimate with compression. */
   readonly filledBytes: number;
+  /** The size before compression. Unknown until the batch closes, and in snapshots of version 0.6.0 or earlier. */
+  readonly uncompressedBytes?: number | undefined;
   /** The size on the wire. Null until sent. */
   readonly sentBytes: number | null;
   readonly closed: { readonly reason: BatchCloseReason; readonly waitedMs: number } | null;

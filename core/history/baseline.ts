@@ -161,7 +161,11 @@ function describeProcess({ cluster }: History, described: Process, at: Seq, emit
   if (osPid !== null) emit('process.started', { process: processId, clientId, osPid, name, transactionalId });
   if (change !== undefined) emit('process.stateChanged', change);
   if (reported !== undefined) emit('process.belief', reported);
-  emit('process.counted', { process: processId, pendingRecords: described.pendingRecords });
+  emit('process.counted', {
+    process: processId,
+    pendingRecords: described.pendingRecords,
+    lastRecord: described.lastRecord,
+  });
   if (consumer === undefined) return;
   const runs = cluster
     .listPartitions(consumer.topic, at)

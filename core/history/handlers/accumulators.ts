@@ -131,8 +131,8 @@ function toProgress({ type, data }: BatchEvent): Partial<BatchProgress> {
     case 'producer.recordAppended':
       return { recordCount: data.recordIndex + 1, filledBytes: data.batchSizeBytes };
     case 'producer.batchClosed': {
-      const { reason, waitedMs, recordCount, sizeBytes } = data;
-      return { state: 'closed', closed: { reason, waitedMs }, recordCount, filledBytes: sizeBytes };
+      const { reason, waitedMs, recordCount, sizeBytes: filledBytes, uncompressedBytes } = data;
+      return { state: 'closed', closed: { reason, waitedMs }, recordCount, filledBytes, uncompressedBytes };
     }
     case 'producer.batchSent':
       return { state: 'inFlight', exception: null, sentBytes: data.sizeBytes };

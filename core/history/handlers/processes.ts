@@ -37,6 +37,7 @@ export interface Process extends Pick<Configuration, 'workspace' | 'clientId' | 
   /** The producer ID, epoch and transaction state that it last reported. */
   readonly reported: EventPayload<'process.belief'> | undefined;
   readonly pendingRecords: number;
+  readonly lastRecord: EventPayload<'process.counted'>['lastRecord'];
   /** Undefined unless it is a live consumer or processor that has polled. */
   readonly member: MemberStatus | undefined;
   readonly consumption: Consumption;
@@ -51,6 +52,7 @@ const LAUNCHING = {
   failedSeq: undefined,
   reported: undefined,
   pendingRecords: 0,
+  lastRecord: undefined,
   member: undefined,
 };
 
@@ -82,7 +84,8 @@ export class Processes {
     if (type === 'process.configured') this.#onConfigured(event);
     else if (type === 'process.started') this.#update(event, { osPid: data.osPid });
     else if (type === 'process.belief') this.#update(event, { reported: data });
-    else if (type === 'process.counted') this.#update(event, { pendingRecords: data.pendingRecords });
+    else if (type === 'process.counted')
+      this.#update(event, { pendingRecords: data.pendingRecords, lastRecord: data.lastRecord });
     else if (type === 'process.polled') this.#onPolled(event);
     else if (type === 'process.removed') this.#processes.set(data.process, seq, undefined);
     else if (type === 'process.output') this.find(data.process)?.lines.push({ seq, atMs, ...data });

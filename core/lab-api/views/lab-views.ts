@@ -11,6 +11,7 @@ import type { ProcessState } from '#core/events/process-state.ts';
 import type { BatchView, MarkerCause, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { LabErrorCode } from '../lab-error-code.ts';
+import type { RecordName } from '../record-template.ts';
 import type { WindowSettings } from '../window-settings.ts';
 import type { Workspace } from '../workspace.ts';
 import type {
@@ -271,6 +272,8 @@ export type ProcessView = ClientSummary & {
   readonly settings: ProducerSettings;
   /** Records passed to `send()` that are neither acknowledged nor failed. In a dead process, the last reported count. */
   readonly pendingRecords: number;
+  /** The record after which its template continues. Unknown until the producer is initialised. */
+  readonly lastRecord?: RecordName | undefined;
   /** The call that timed out, so that the producer does not have its result and must retry it. */
   readonly timedOutCall?: 'commit' | 'abort' | undefined;
   /** The protocol that its transactional producer uses: 1 or 2. */

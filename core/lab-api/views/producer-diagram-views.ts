@@ -1,6 +1,5 @@
 /** View types for the producer diagram. */
 
-import type { BatchCloseReason } from '#core/events/batching.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { BatchProgress } from '#core/history/accumulator.ts';
 
@@ -12,30 +11,26 @@ export type ProducerBatchView = BatchProgress & {
   readonly batch: number;
   readonly partition: number;
   readonly createdAtMs: number;
+  /** The position at which it was first sent, or else created. */
+  readonly seq: number;
+  readonly sendCount: number;
   /** The first few records. Empty for a batch created by a split. */
   readonly records: readonly AppendedRecordView[];
   /** The latest request that carried the batch, once the broker has completed it. */
   readonly frame: number | null;
 };
 
-/** A Produce request and the batches in it. */
-export type ProduceRequestView = {
-  /** The position at which it was sent. */
-  readonly seq: number;
-  readonly correlationId: number;
-  readonly frame: number | null;
-  readonly nodeId: number;
-  readonly isRetry: boolean;
-  readonly batches: readonly ProducerBatchView[];
-};
-
-/** A partition's queue in the accumulator. */
+/** A partition's batches. A split batch is represented by its parts. */
 export type PartitionQueueView = {
   readonly partition: number;
-  /** The newest batch. */
-  readonly batch: ProducerBatchView | null;
-  /** Older batches that have not completed. */
-  readonly waitingCount: number;
+  /** The newest batch that waits to be sent, or that was waiting when the process ended. */
+  readonly waiting: ProducerBatchView | null;
+  /** The number of records in the batches that wait ahead of it. */
+  readonly queuedRecords: number;
+  /** The latest batches that were sent or have failed. */
+  readonly sent: readonly ProducerBatchView[];
+  /** The number of records in the batches before `sent`, and how many of them have no ACK. */
+  readonly earlier: { readonly records: number; readonly unacknowledged: number };
 };
 
 /** One producer at a position in the recorded events. All lists are bounded and ordered oldest first. */
@@ -55,21 +50,22 @@ export type ProducerDiagramView = {
   }[];
   /** The most recently used partitions, in partition order. */
   readonly queues: readonly PartitionQueueView[];
+  /** The number of records that `queues` does not count: those of other partitions, and of batches that were not recorded. */
+  readonly otherRecords: number;
   readonly partitionCount: number;
   /**
    * The last two runs of records that the built-in sticky partitioner sent to one partition. `bytes` includes batch headers, as
    * the partitioner's own count does. A random choice of the same partition is not recorded, so it continues a run.
    */
   readonly stickyRuns: readonly { readonly partition: number; readonly bytes: number }[];
-  /** All Produce requests if they fit in the diagram, otherwise only the latest. */
-  readonly requests: readonly ProduceRequestView[];
-  readonly requestCount: number;
-  /** The number of sent batches by close reason, most frequent first. */
-  readonly reasons: readonly { readonly reason: BatchCloseReason; readonly count: number }[];
+  /** True if the process has since been launched again, possibly with other settings. */
+  readonly hasRestarted: boolean;
+  /** The number of batches that the producer has created. */
+  readonly batchCount: number;
   /** The latest batches, without their records. */
   readonly batches: readonly ProducerBatchView[];
   /** The latest `send()`, if it is blocked on buffer memory or has timed out. */
   readonly blockedSend: { readonly sinceMs: number; readonly hasFailed: boolean } | null;
-  /** True if some batches were not recorded, so that the counts of batches and requests are too low. */
+  /** True if some batches were not recorded, so that the counts in `queues` are too low. */
   readonly isPartial: boolean;
 };

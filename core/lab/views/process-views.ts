@@ -40,6 +40,7 @@ export function toProcessView(process: Process, labState: LabState): ProcessView
     exit: change?.state === 'dead' ? { code: change.exitCode, signal: change.signal } : null,
     settings,
     pendingRecords: process.pendingRecords,
+    lastRecord: process.lastRecord,
     timedOutCall: reported?.timedOutCall,
     transactionVersion: reported?.transactionVersion,
     clientState: held && reported ? { ...held, transaction: reported.state, lastMarker: null } : null,

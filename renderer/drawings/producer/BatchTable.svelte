@@ -3,16 +3,19 @@
   import type { ProducerBatchView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { formatCount } from '../../i18n/format.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import Table from '../../ui/table/Table.svelte';
   import { createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import { formatBatchResult } from './batch-labels.ts';
 
   interface Props {
     readonly batches: readonly ProducerBatchView[];
+    /** The number of all batches, including those that are not listed. */
+    readonly count: number;
     readonly onSelect: (batch: ProducerBatchView) => void;
   }
 
-  const { batches, onSelect }: Props = $props();
+  const { batches, count, onSelect }: Props = $props();
   const text = useText();
   const columns: readonly TableColumn<ProducerBatchView>[] = $derived([
     createNumberColumn(text.t('batches.partition'), ({ partition }) => partition),
@@ -31,6 +34,7 @@
   ]);
 </script>
 
+<p style:padding-inline="var(--pad-panel)"><Omitted count={count - batches.length} side="earlier" /></p>
 <Table
   label={text.t('batches.batches')}
   {columns}

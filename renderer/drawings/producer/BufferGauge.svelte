@@ -11,7 +11,7 @@
   const { accumulator, blockedSend } = $derived(view);
 </script>
 
-<div class="buffer" data-tone={blockedSend && (blockedSend.hasFailed ? 'failed' : 'early')}>
+<div class="buffer" data-tone={blockedSend && (blockedSend.hasFailed ? 'failed' : 'open')}>
   {#if blockedSend}
     <strong>{formatBlockedSend(text.t, view, nowMs)}</strong>
   {/if}
@@ -32,7 +32,7 @@
     flex-wrap: wrap;
     gap: 0 16px;
     justify-content: end;
-    padding: 4px 10px;
+    margin-left: auto;
     color: var(--tone);
   }
   .gauge {

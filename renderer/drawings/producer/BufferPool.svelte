@@ -6,6 +6,7 @@
   import type { ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { formatBytes } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import { joinNames } from '../object-names.ts';
   import { formatAppendedRecord, formatBlockedSend, holdsMemory } from './batch-labels.ts';
 
@@ -32,6 +33,7 @@
   <p class="usage" style:grid-column="2 / span {slotCount}">
     <code>buffer.memory</code>
     {t('buffer.used', { used: formatBytes(reservedBytes), total: formatBytes(bufferMemory) })}
+    <Omitted count={view.batches.filter(holdsMemory).length - held.length} side="earlier" />
   </p>
   {#each held as { seq, record, batch }, index (batch.batch)}
     <p class="call" data-seq={seq} style:grid-column={index + 2}>

@@ -1,15 +1,20 @@
 <script lang="ts">
-  /** The stages of the producer diagram: records, partitioner, batches and Produce requests. */
+  /** The producer diagram: below the partitioner, each partition has a column with its waiting batch and its sent batches. */
 
-  import { formatContent } from '#core/format/record-content.ts';
+  import ArrowDown from '@lucide/svelte/icons/arrow-down';
+  import type { Snippet } from 'svelte';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { keyBy } from '../../ui/key-by.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
   import { joinNames } from '../object-names.ts';
-  import { stripPadding } from '../record-facts.ts';
-  import Accumulator from './Accumulator.svelte';
-  import { getScaleBytes, layOutColumns } from './producer-layout.ts';
-  import SentRequests from './SentRequests.svelte';
+  import ShortName from '../ShortName.svelte';
+  import BufferGauge from './BufferGauge.svelte';
+  import { formatAppendedRecord } from './batch-labels.ts';
+  import SentBatch from './SentBatch.svelte';
+  import WaitingBatch from './WaitingBatch.svelte';
 
   interface Props {
     readonly view: ProducerDiagramView;
@@ -17,122 +22,151 @@
     readonly onSelectBatch: (batch: ProducerBatchView, recordIndex?: number) => void;
     /** Receives null for a request that has not completed. */
     readonly onSelectRequest: (frame: number | null) => void;
+    /** Lists the batches that the diagram leaves out. */
+    readonly onOpenOmitted?: () => void;
+    /** The control that changes the settings. With it, the diagram lists them. */
+    readonly configure?: Snippet;
   }
 
-  const { view, nowMs, onSelectBatch, onSelectRequest }: Props = $props();
+  const { view, nowMs, onSelectBatch, onSelectRequest, onOpenOmitted, configure }: Props = $props();
   const draws = useLayers();
-  const text = useText();
-  /** A single request can have more batches than this, and then scrolls. */
-  const LINES_MAX = 5;
-  let width = $state(500);
-  let arrowHeight = $state(30);
+  const { t } = useText();
   const rules = $derived([...new Set(view.records.map(({ record }) => record.rule))]);
-  const layout = $derived(layOutColumns(view, width));
-  const { appendedRecords } = $derived(view.accumulator);
-  /** Whether the label of batch.size needs the lower half of the margin. */
-  const isLimitLow = $derived(view.accumulator.batchSize < getScaleBytes(view) / 2);
-  const lineCount = $derived(Math.min(LINES_MAX, view.requests.flatMap(({ batches }) => batches).length));
-  const firstMs = $derived(
-    Math.min(...view.records.map(({ record, batch }) => (batch.records[0] ?? record).monotonicMs)),
-  );
+  const latest = $derived(view.records.at(-1));
+  const { lingerMs, batchSize, compressionType } = $derived(view.accumulator);
 </script>
 
-<div class="stages" style:--requests="{Math.max(6.75, 1 + lineCount * 1.9)}rem">
-  <div class="stage">
-    <strong>{text.t('batches.records')}</strong>
-    {#if appendedRecords > view.records.length}
-      {text.t('batches.lastOf', { count: view.records.length, total: appendedRecords })}
-    {/if}
-    {#if view.records.length > 0}
-      <code>{view.records.some(({ record }) => record.key !== null) ? 'key, value' : 'key=null'}</code>
-    {/if}
-  </div>
-  <div class="records" class:timed={draws('times')} bind:clientWidth={width}>
-    {#each view.records as { seq, record, batch }}
-      <div class="record" data-seq={seq}>
-        {#if draws('times')}
-          <span title={text.t('batches.timeHint')}
-            >{text.t('batches.ms', { ms: Math.round(record.monotonicMs - firstMs) })}</span
-          >
-        {/if}
-        <button
-          type="button"
-          data-names={joinNames(record)}
-          title="key={formatContent(record.key)} value={formatContent(
-            stripPadding(record.value),
-          )} → P{record.partition}"
-          onclick={() => onSelectBatch(batch, record.recordIndex)}
-        >
-          {#if record.key !== null}
-            <span>{formatContent(record.key)}</span>
-          {/if}
-          <span>{formatContent(stripPadding(record.value))}</span>
-        </button>
-      </div>
-    {/each}
-  </div>
+{#snippet omitted(label: string, count: number, side: 'earlier' | 'more', remark = '')}
+  {#if count > 0}
+    <p>{label}: <Omitted {count} {side} onOpen={onOpenOmitted} /> {remark}</p>
+  {/if}
+{/snippet}
 
+<div
+  class={['stages', { roomy: configure, single: !configure && view.queues.length === 1 }]}
+  style:--columns={view.queues.length}
+>
+  {#if configure}
+    <div class="line settings">
+      <code class="space">
+        linger.ms {lingerMs} · batch.size {batchSize}
+        {compressionType && `· compression.type ${compressionType}`}
+      </code>
+      {@render configure()}
+    </div>
+  {/if}
   {#if draws('partitioner')}
-    <div class="stage"><strong>{text.t('batches.partitioner')}</strong></div>
+    <b class="stage" style:grid-row="partitioner">{t('batches.partitioner')}</b>
     <div class="partitioner">
       {#each rules as rule (rule)}
-        <span>{text.t(`batches.rule.${rule}`, { count: view.partitionCount })}</span>
+        <span>{t(`batches.rule.${rule}`, { count: view.partitionCount })}</span>
       {:else}
-        {text.t('batches.noRule')}
+        {t('batches.noRule')}
       {/each}
     </div>
-  {:else}
-    <div style:grid-column="1 / -1"></div>
   {/if}
-  <div class="arrows" bind:clientHeight={arrowHeight}>
-    <svg aria-hidden="true">
-      {#each layout.arrows as { seq, fromX, toX, isSent }}
-        <g class:sent={isSent} data-seq={seq}>
-          <path
-            d="M{fromX} 0C{fromX} {arrowHeight * 0.7} {toX} {arrowHeight * 0.2} {toX} {arrowHeight}"
-            fill="none"
-          />
-          <path d="M{toX - 3} {arrowHeight - 1}h6l-3 5z" />
-        </g>
-      {/each}
-    </svg>
-  </div>
-
-  <div class="stage batches" class:raised={isLimitLow}>
-    <strong>{text.t('batches.batches')}</strong>{text.t('batches.inMemory')}
-  </div>
-  <Accumulator {view} {layout} {nowMs} onSelect={onSelectBatch} />
-
-  <div class="stage">
-    <strong>{text.t('batches.requests')}</strong>
-    {#if view.requestCount > view.requests.length}
-      {text.t('batches.lastOf', { count: view.requests.length, total: view.requestCount })}
+  <b class="stage" style:grid-row="buffer">{t('buffer.name')}</b>
+  <b class="stage" style:grid-row="sent">{t('batches.sent')}</b>
+  {#each view.queues as { partition, waiting, queuedRecords, sent, earlier }, index (partition)}
+    {@const name = partitionName({ topic: view.topic, partition })}
+    <div class="column" data-partition={name} style:grid-column={index + 2}>
+      {#if draws('partitioner')}
+        <p class="arrow" data-seq={latest?.record.partition === partition ? latest.seq : undefined}>
+          {#if latest?.record.partition === partition}
+            <ArrowDown size={20} aria-hidden="true" />
+            <code class="truncate">{formatAppendedRecord(latest.record)}</code>
+          {/if}
+        </p>
+      {/if}
+      <div class="buffer" data-names={joinNames(name)}>
+        <b><ShortName {name} /></b>
+        {@render omitted(t('batches.records'), queuedRecords, 'earlier')}
+        {#if waiting}
+          <WaitingBatch {view} batch={waiting} {nowMs} />
+        {:else}
+          <p class="none">{t('batches.none')}</p>
+        {/if}
+      </div>
+      <p class="arrow" style:grid-row="leaving">
+        {#if sent.length > 0}
+          <ArrowDown size={20} aria-hidden="true" />
+        {/if}
+      </p>
+      <div class="sent">
+        {@render omitted(
+          t('batches.records'),
+          earlier.records,
+          'earlier',
+          earlier.unacknowledged > 0 ? t('batches.unacknowledged', { count: earlier.unacknowledged }) : '',
+        )}
+        <ul>
+          {#each keyBy(sent, ({ batch }) => batch) as [key, batch] (key)}
+            <SentBatch
+              {view}
+              {batch}
+              isLatest={batch === sent.at(-1)}
+              onSelectRecord={(recordIndex) => onSelectBatch(batch, recordIndex)}
+              onSelectRequest={() => onSelectRequest(batch.frame)}
+            />
+          {:else}
+            <li class="none unsent">{t('batches.noRequest')}</li>
+          {/each}
+        </ul>
+      </div>
+    </div>
+  {/each}
+  <div class="line" style:grid-row="rest">
+    {@render omitted(t('batches.partitions'), view.partitionCount - view.queues.length, 'more')}
+    {@render omitted(
+      t('batches.records'),
+      view.otherRecords,
+      'more',
+      view.isPartial ? t('batches.partial') : '',
+    )}
+    {#if draws('buffer') && (configure || view.blockedSend)}
+      <BufferGauge {view} {nowMs} />
     {/if}
-    <code>Produce</code>
   </div>
-  <SentRequests {view} onSelect={onSelectRequest} />
 </div>
 
 <style>
   .stages {
     display: grid;
     flex: 1;
-    grid-template: auto auto minmax(24px, 1fr) minmax(9rem, 5fr) minmax(5rem, var(--requests)) / 5.4rem minmax(
-        420px,
-        1fr
-      );
+    grid-template-rows:
+      [settings] max-content [partitioner] max-content [arriving] max-content [buffer] var(--buffer)
+      [leaving] max-content [sent] var(--sent) [rest] max-content;
+    grid-template-columns: max-content repeat(var(--columns), minmax(6rem, 1fr));
+    column-gap: calc(var(--gap) + 4px);
     min-height: 0;
-    padding: 4px var(--pad-panel) 8px;
+    padding: var(--gap) var(--pad-panel);
     overflow: auto;
-    font-size: var(--fs-dense);
+    color: var(--text-2);
+    font-size: var(--fs-base);
+    line-height: 1.25;
+    --buffer: minmax(min-content, 1fr);
+    --sent: max-content;
+    --gap: 3px;
     --tone: var(--text-2);
-    --tint: var(--bg-3);
+    --tint: var(--bg-4);
   }
-  .stages :global([data-tone="full"]) {
-    --tone: var(--status-committed);
-    --tint: var(--status-committed-tint);
+  /* The buffer keeps its height while batches are sent. */
+  .roomy {
+    --buffer: minmax(min-content, 11rem);
+    --sent: minmax(max-content, 1fr);
+    --gap: 6px;
   }
-  .stages :global([data-tone="early"]) {
+  .single {
+    --sent: minmax(max-content, 0.8fr);
+    --bar: 2em;
+  }
+  /* One partition leaves room for larger text. A slide is enlarged as a whole. */
+  .single:not(:global([data-stage]) *) {
+    padding-inline: max(var(--pad-panel), 50% - 26rem);
+    font-size: var(--fs-lead);
+    --gap: 7px;
+  }
+  .stages :global([data-tone="open"]) {
     --tone: var(--status-open);
     --tint: var(--status-open-tint);
   }
@@ -140,90 +174,71 @@
     --tone: var(--status-aborted);
     --tint: var(--status-aborted-tint);
   }
-  .stage {
-    display: grid;
-    align-content: center;
-    color: var(--text-3);
-    font-size: var(--fs-micro);
-  }
-  .stage strong {
+  b {
     color: var(--text-1);
-    font-size: var(--fs-base);
   }
-  .batches {
-    align-content: end;
-    padding-bottom: 2rem;
-  }
-  .raised {
-    align-content: start;
-  }
-  .records {
-    display: grid;
-    grid-template-columns: repeat(5, minmax(0, 1fr));
-    min-height: 2.75rem;
-  }
-  .timed {
-    min-height: 3.75rem;
-  }
-  .record {
+  .line {
     display: flex;
-    flex-direction: column;
+    flex-wrap: wrap;
+    grid-column: 1 / -1;
     align-items: center;
-    padding: 0 4px;
-    color: var(--text-3);
-    font-family: var(--font-mono);
+    gap: 0 16px;
   }
-  .record::after {
-    flex: 1;
-    border-left: var(--edge) solid var(--line-control);
-    content: "";
+  .settings {
+    margin-bottom: var(--gap);
   }
-  button {
-    width: min(100%, 10rem);
-    height: 2.1rem;
-    padding: 0 3px;
-    border: 1px solid var(--line-control);
-    border-radius: var(--r-1);
-    background: var(--bg-3);
-    color: var(--text-1);
-    font: inherit;
-    line-height: 1.2;
-    cursor: pointer;
-  }
-  button span {
-    display: block;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  button span:first-child {
-    font-weight: var(--fw-strong);
+  .stage {
+    grid-column: 1;
+    padding-top: var(--gap);
   }
   .partitioner {
     display: grid;
-    padding: 5px;
+    grid-area: partitioner / 2 / auto / -1;
+    padding: var(--gap);
     border-radius: var(--r-2);
     background: var(--bg-4);
-    font-size: var(--fs-read);
-    font-weight: var(--fw-medium);
+    color: var(--text-1);
+    font-weight: var(--fw-strong);
     text-align: center;
   }
-  .arrows {
-    position: relative;
-    z-index: 1;
-    grid-column: 2;
+  .column {
+    display: grid;
+    grid-row: arriving / rest;
+    grid-template: subgrid / minmax(0, 1fr);
   }
-  svg {
-    position: absolute;
-    width: 100%;
-    height: 100%;
-    overflow: visible;
-    fill: var(--line-control);
-    stroke: var(--line-control);
-    stroke-width: var(--edge);
+  .arrow {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    height: 20px;
+  }
+  .buffer {
+    display: flex;
+    flex-direction: column;
+    grid-row: buffer;
+    gap: 2px;
+    padding: var(--gap) calc(var(--gap) + 2px);
+    border: 1px solid var(--line);
+    border-radius: var(--r-3);
+    background: var(--bg-well);
+    container-type: inline-size;
   }
   .sent {
-    fill: var(--text-1);
-    stroke: var(--text-1);
+    grid-row: sent;
+  }
+  .sent,
+  ul {
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap);
+  }
+  .none {
+    margin-block: auto;
+    text-align: center;
+  }
+  .unsent {
+    padding: var(--gap);
+    border: 1px dashed var(--line-strong);
+    border-radius: var(--r-3);
   }
 </style>

@@ -5,27 +5,21 @@ import type {
   ProducerBatchView,
   ProducerDiagramView,
 } from '#core/lab-api/views/producer-diagram-views.ts';
-import type { FigureLayer } from '#core/lab-api/views/story-views.ts';
-import { formatOffsets } from '../../i18n/format-units.ts';
+import { formatOffsets, formatSeconds } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { stripPadding } from '../record-facts.ts';
 
-/** Returns the colour class of a batch: not sent or not answered yet, sent when full, sent before it was full, or failed. */
-export function getTone(
-  { state, closed, filledBytes, sentBytes, exception }: ProducerBatchView,
-  batchSize: number,
-): 'pending' | 'full' | 'early' | 'failed' {
-  if (exception !== null || state === 'lost' || state === 'abandoned' || state === 'split') return 'failed';
-  if (sentBytes === null || state === 'inFlight') return 'pending';
-  // The buffer of an oversized record has a few spare bytes, so its batch waits although it is above batch.size.
-  return closed?.reason === 'full' || closed?.reason === 'noRoom' || filledBytes >= batchSize
-    ? 'full'
-    : 'early';
+/** Returns the colour class of a batch that awaits its result or has failed. An ordinary batch has none. */
+export function getTone({ state }: ProducerBatchView): 'open' | 'failed' | undefined {
+  if (state === 'failed' || state === 'lost' || state === 'abandoned') return 'failed';
+  return state === 'inFlight' || state === 'retrying' ? 'open' : undefined;
 }
 
-/** Returns true for a figure that has neither the timer nor the memory gauge, and so is about what batches contain. */
-export function isAboutContents(draws: (layer: FigureLayer) => boolean): boolean {
-  return !draws('linger') && !draws('buffer');
+/** Formats a duration in ms or, from one second, in seconds. */
+export function formatWait(t: Translate, ms: number): string {
+  return ms < 1000
+    ? t('batches.ms', { ms: Math.round(ms) })
+    : t('batches.seconds', { seconds: formatSeconds(ms) });
 }
 
 /** Returns true until a batch completes and its memory is freed. */
@@ -62,19 +56,19 @@ export function formatBatchResult(
   return t(`batches.state.${state}`) + (exception === null ? '' : `: ${exception}`);
 }
 
-/**
- * Formats a batch's size as a percentage of `batch.size`, or in bytes if the batch was compressed, is oversized or is
- * below one percent.
- */
-export function formatFill(
+/** Compares a batch's size with its size before compression or, if it has not been compressed, with `batch.size`. */
+export function compareSize(
   t: Translate,
-  { sentBytes, filledBytes }: ProducerBatchView,
-  batchSize: number,
-  isShort: boolean,
-): string {
+  { sentBytes, filledBytes, uncompressedBytes }: ProducerBatchView,
+  { batchSize, compressionType: codec = 'none' }: ProducerDiagramView['accumulator'],
+): { readonly bytes: number; readonly baseBytes: number; readonly label: string } {
   const bytes = sentBytes ?? filledBytes;
-  const percent = Math.floor((bytes / batchSize) * 100);
-  if (isShort) return bytes > batchSize ? '>100%' : `${percent || '<1'}%`;
-  if (bytes !== filledBytes) return t('batches.compressed', { bytes });
-  return bytes > batchSize || percent === 0 ? t('batches.bytes', { bytes }) : t('batches.fill', { percent });
+  if (codec !== 'none' && sentBytes !== null && uncompressedBytes !== undefined) {
+    const key = bytes > uncompressedBytes ? 'batches.enlarged' : 'batches.compressed';
+    return { bytes, baseBytes: uncompressedBytes, label: t(key, { uncompressedBytes, bytes, codec }) };
+  }
+  const percent = Math.floor((bytes / Math.max(1, batchSize)) * 100) || '<1';
+  const key =
+    codec !== 'none' ? 'batches.estimated' : bytes > batchSize ? 'batches.oversized' : 'batches.fill';
+  return { bytes, baseBytes: batchSize, label: t(key, { bytes, percent }) };
 }

@@ -6,15 +6,15 @@ const en = {
   title: 'Batch size',
   question: 'When is a batch full?',
   intro:
-    'send() does not send a record at once. It adds the record to a batch and returns. The setting batch.size, 16,384 bytes by default, is the dashed line in the figure. This producer is set to wait a long time for its batches to fill.',
+    'send() does not send a record at once. It adds the record to a batch and returns. The setting batch.size, 16,384 bytes by default, limits the size of a batch. This producer is set to wait a long time for its batches to fill.',
   steps: {
     three: [
       'Three records fit, so the batch keeps waiting',
-      'Each record has 4,500 bytes. There is still some room below the line, and nothing has gone to the broker yet.',
+      'Each record has 4,500 bytes. There is still some room below the dashed line, which marks batch.size, and nothing has gone to the broker yet.',
     ],
     fourth: [
       'The fourth record does not fit, so the batch leaves',
-      'The producer sends the first three records in one request, although they do not quite reach batch.size. record4 starts a new batch. The sent batch is green because it had no more room; amber would mean that it left early.',
+      'The producer sends the first three records in one request, although they do not quite reach batch.size. record4 starts a new batch.',
     ],
     large: [
       'A large record gets a batch of its own',
@@ -42,15 +42,15 @@ const ko: typeof en = {
   title: '배치 크기',
   question: '배치는 언제 가득 찰까요?',
   intro:
-    'send()는 레코드를 바로 전송하지 않고 배치에 담은 뒤 리턴합니다. 그림의 점선이 batch.size이며 기본값은 16,384바이트입니다. 이 프로듀서는 배치가 찰 때까지 오래 기다리도록 설정했습니다.',
+    'send()는 레코드를 바로 전송하지 않고 배치에 담은 뒤 리턴합니다. 배치의 크기 한도는 batch.size이며 기본값은 16,384바이트입니다. 이 프로듀서는 배치가 찰 때까지 오래 기다리도록 설정했습니다.',
   steps: {
     three: [
       '레코드 3개를 담아도 배치는 아직 전송되지 않습니다',
-      '레코드 하나는 4,500바이트입니다. 점선까지 아직 여유가 있어서 브로커로는 아무것도 보내지 않았습니다.',
+      '레코드 하나는 4,500바이트입니다. batch.size를 나타내는 점선까지 아직 여유가 있어서 브로커로는 아무것도 보내지 않았습니다.',
     ],
     fourth: [
       '네 번째 레코드를 담을 자리가 없어 배치가 전송됩니다',
-      'batch.size를 꽉 채우지는 못했지만 프로듀서는 앞의 레코드 3개를 요청 하나로 보냅니다. record4는 새 배치에 담깁니다. 더 담을 자리가 없는 배치는 초록색으로, 차기 전에 보낸 배치는 황색으로 표시합니다.',
+      'batch.size를 꽉 채우지는 못했지만 프로듀서는 앞의 레코드 3개를 요청 하나로 보냅니다. record4는 새 배치에 담깁니다.',
     ],
     large: [
       '큰 레코드는 별도의 배치에 단독으로 담깁니다',

@@ -87,10 +87,12 @@ export const fullBuffer: Lesson = {
     holdProduceRequests(context, example.process.clientId);
     await context.show('intro');
     await example.append({ count: 3, size: 16_000 });
-    await example.waitFor(({ requestCount }) => requestCount === 3);
+    await example.waitFor(({ accumulator }) => accumulator.sentRecords === 3);
     await context.show('three');
     void markHandled(example.append({ size: 16_000 }));
-    await example.waitFor(({ blockedSend, requestCount }) => blockedSend !== null || requestCount === 4);
+    await example.waitFor(
+      ({ blockedSend, accumulator }) => blockedSend !== null || accumulator.sentRecords === 4,
+    );
     await context.show('fourth');
     return { accepted: example.view.accumulator.appendedRecords };
   },

@@ -14,11 +14,11 @@ const en = {
   steps: {
     waiting: [
       'The first record waits for others',
-      'record1 opens a batch and leaves most of it empty. The dial beside the batch compares its waiting time with linger.ms.',
+      'record1 opens a batch and leaves most of it empty. The timer beside the batch counts down from linger.ms.',
     ],
     sent: [
       'The batch leaves {waitedMs, number} ms after its first record',
-      'Later records join the batch without restarting the timer. A batch is ready as soon as it is full or linger.ms has passed, whichever comes first. Once the broker confirms storing it, the producer frees its memory; the dashed outline shows where it was.',
+      'Later records join the batch without restarting the timer. A batch is ready as soon as it is full or linger.ms has passed, whichever comes first. Once the broker confirms storing it, the producer frees its memory.',
     ],
   },
   prediction: {
@@ -46,11 +46,11 @@ const ko: typeof en = {
   steps: {
     waiting: [
       '첫 레코드가 다음 레코드를 기다립니다',
-      'record1이 새 배치에 담겼지만 빈자리가 많습니다. 배치 옆의 시계는 linger.ms 중 지금까지 흐른 시간을 나타냅니다.',
+      'record1이 새 배치에 담겼지만 빈자리가 많습니다. 배치 옆의 타이머는 linger.ms 중 남은 시간을 나타냅니다.',
     ],
     sent: [
       '첫 레코드가 담긴 지 {waitedMs, number}ms 만에 배치가 전송됩니다',
-      '레코드가 더 들어와도 시간을 처음부터 다시 재지 않습니다. 배치는 가득 차거나 linger.ms가 지나면 전송 대상이 됩니다. 브로커가 저장했다고 응답하면 프로듀서는 배치의 메모리를 해제합니다. 점선은 배치가 있던 자리입니다.',
+      '레코드가 더 들어와도 시간을 처음부터 다시 재지 않습니다. 배치는 가득 차거나 linger.ms가 지나면 전송 대상이 됩니다. 브로커가 저장했다고 응답하면 프로듀서는 배치의 메모리를 해제합니다.',
     ],
   },
   prediction: {

@@ -10,7 +10,7 @@ const en = {
   steps: {
     two: [
       'Round robin gives each partition a turn',
-      'Without a key, any partition will do. The round-robin partitioner puts record1 in a batch for partition 0 (P0), and record2 in a batch for partition 1 (P1).',
+      'Without a key, any partition will do. The round-robin partitioner puts record1 in a batch for partition 0 (orders-0), and record2 in a batch for partition 1 (orders-1).',
     ],
     five: [
       'Five records are spread over three small batches',
@@ -42,7 +42,7 @@ const ko: typeof en = {
   steps: {
     two: [
       '라운드 로빈은 파티션을 돌아가며 고릅니다',
-      '키가 없으면 어느 파티션에 넣어도 됩니다. 라운드 로빈 파티셔너는 record1을 파티션 0(P0)의 배치에, record2를 파티션 1(P1)의 배치에 담습니다.',
+      '키가 없으면 어느 파티션에 넣어도 됩니다. 라운드 로빈 파티셔너는 record1을 파티션 0(orders-0)의 배치에, record2를 파티션 1(orders-1)의 배치에 담습니다.',
     ],
     five: [
       '레코드 5개가 작은 배치 3개로 흩어집니다',

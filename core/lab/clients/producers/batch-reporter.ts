@@ -72,10 +72,19 @@ export class BatchReporter {
       this.#createdAtMs.set(notice, createdMs);
       this.#add(notice);
     },
-    onBatchClosed: ({ topic, partition, batch, reason, recordCount, estimatedBytes, waitedMs }) =>
+    onBatchClosed: ({
+      topic,
+      partition,
+      batch,
+      reason,
+      recordCount,
+      estimatedBytes: sizeBytes,
+      uncompressedBytes,
+      waitedMs,
+    }) =>
       this.#add({
         type: 'producer.batchClosed',
-        data: { topic, partition, batch, reason, recordCount, sizeBytes: estimatedBytes, waitedMs },
+        data: { topic, partition, batch, reason, recordCount, sizeBytes, uncompressedBytes, waitedMs },
       }),
     onBatchSent: ({ topic, partition, batch, attempt, correlationId, nodeId, recordCount, sizeBytes }) => {
       this.#totals.sentRecords += this.#takeWaitingRecords(batch);
@@ -144,6 +153,7 @@ export class BatchReporter {
         lingerMs: config['linger.ms'],
         bufferMemory: config['buffer.memory'],
         maxBlockMs: config['max.block.ms'],
+        compressionType: config['compression.type'],
       },
     });
     const startMs = Math.min(nowMs, Math.max(this.#nextReportMs, nowMs - BURST_MS));

@@ -5,6 +5,7 @@ import type { Json } from '#core/events/events.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { RecordName } from '#core/lab-api/record-template.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type { LabFailure, ProcessState, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
@@ -23,7 +24,6 @@ import type {
   ProcessConnection,
   ProducerCommand,
   ProducerReport,
-  RecordName,
 } from './producer-messages.ts';
 
 /** Maximum wait for a process to confirm a pause or resume, which can be slow on a loaded machine. */
@@ -82,6 +82,8 @@ export class LabProcess implements ProcessListener {
   >();
   #nextCommandId = 1;
   #generatedCount = 0;
+  /** Undefined until it is initialised. */
+  #letter: string | undefined;
   #pendingRecords = 0;
   #launched: LaunchedProcess | undefined;
   #pauseMethod: 'signal' | 'pipe' = 'signal';
@@ -170,6 +172,8 @@ export class LabProcess implements ProcessListener {
       // Until now, an older instance could still commit.
       const record = takeOver(this);
       this.#generatedCount = record.number;
+      this.#letter = record.letter;
+      if (this.workspace === 'sandbox' && !settings.consumer) this.#publishCounts();
       this.command({ kind: 'continueAfter', record }).catch(() => undefined);
       if (this.#state === 'starting') this.#transitionTo('running');
       this.#stateBeforePause = 'running';
@@ -185,6 +189,15 @@ export class LabProcess implements ProcessListener {
     this.#publishSettings({ isLaunch: true });
     this.#transitionTo('dead');
     this.#print('settings restored; not started');
+  }
+
+  #publishCounts(): void {
+    this.#options.bus.publish('process.counted', {
+      process: this.id,
+      pendingRecords: this.#pendingRecords,
+      lastRecord:
+        this.#letter === undefined ? undefined : { letter: this.#letter, number: this.#generatedCount },
+    });
   }
 
   /** Discards the state of the previous OS process, if there was one. */
@@ -369,10 +382,10 @@ export class LabProcess implements ProcessListener {
         return;
       }
       case 'recordCounts':
+        if (report.pending === this.#pendingRecords && report.generated === this.#generatedCount) return;
         this.#generatedCount = report.generated;
-        if (report.pending === this.#pendingRecords) return;
         this.#pendingRecords = report.pending;
-        this.#options.bus.publish('process.counted', { process: this.id, pendingRecords: report.pending });
+        this.#publishCounts();
         return;
       case 'batches':
         for (const { type, data } of report.notices) {

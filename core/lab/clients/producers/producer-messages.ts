@@ -3,6 +3,7 @@
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import type { MemberStatus, ReceivedRecord } from '#core/events/client-fields.ts';
 import type { EventPayload, Json } from '#core/events/events.ts';
+import type { RecordName } from '#core/lab-api/record-template.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type {
   LabFailure,
@@ -134,6 +135,3 @@ export type ProducerReport =
   | { readonly kind: 'resumed' }
   /** The producer is closing after a fatal error. */
   | { readonly kind: 'fatal'; readonly exception: string };
-
-/** The values of `{x}` and `{n}` in a record template. */
-export type RecordName = { readonly letter: string; readonly number: number };

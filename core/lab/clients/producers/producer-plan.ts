@@ -1,5 +1,6 @@
+import { fillPlaceholders, type RecordName } from '#core/lab-api/record-template.ts';
 import type { RecordTemplate } from '#core/lab-api/views/lab-views.ts';
-import type { PlannedRecord, ProducerCommand, RecordName } from './producer-messages.ts';
+import type { PlannedRecord, ProducerCommand } from './producer-messages.ts';
 
 const ORDER_AMOUNTS_EUR = [40, 9, 5, 88, 3, 64, 17, 2, 31, 12, 7, 52] as const;
 
@@ -13,11 +14,8 @@ export function createSampleOrder(orderNumber: number): PlannedRecord {
 }
 
 /** Creates a record from a template, replacing every `{x}` and `{n}`. */
-export function expandTemplate(
-  { key, value, headers }: RecordTemplate,
-  { letter, number }: RecordName,
-): PlannedRecord {
-  const expand = (text: string): string => text.replaceAll('{x}', letter).replaceAll('{n}', String(number));
+export function expandTemplate({ key, value, headers }: RecordTemplate, name: RecordName): PlannedRecord {
+  const expand = (text: string): string => fillPlaceholders(text, name);
   return {
     partition: null,
     key: key === null ? null : expand(key),

@@ -1,7 +1,7 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { RecordName } from '#core/lab-api/record-template.ts';
 import type { LabProcess } from './lab-process.ts';
-import type { RecordName } from './producer-messages.ts';
 
 /** The number of transactional IDs, and of topics, whose record numbers are kept. */
 export const NUMBERED_IDS_MAX = 1000;

@@ -1,19 +1,18 @@
-import type { BatchCloseReason } from '#core/events/batching.ts';
-import { type Accumulator, isIncomplete, type ProducerBatch } from '#core/history/accumulator.ts';
+import { groupBy } from '#core/base/group-by.ts';
+import type { Accumulator, ProducerBatch } from '#core/history/accumulator.ts';
 import type { History } from '#core/history/history.ts';
 import { isBy, PRESENT, type Seq, sliceBy } from '#core/history/timeline.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type {
   PartitionQueueView,
-  ProduceRequestView,
   ProducerBatchView,
   ProducerDiagramView,
 } from '#core/lab-api/views/producer-diagram-views.ts';
 
 const RECORDS_MAX = 5;
-const PARTITIONS_MAX = 12;
-/** The number of sent batches that fit in the diagram, one per line. With more, only the latest request is shown. */
-const REQUEST_LINES_MAX = RECORDS_MAX;
+const PARTITIONS_MAX = 6;
+/** The approximate number of sent batches that the drawn partitions share. Each partition has at least one. */
+const SENT_BATCHES_MAX = 5;
 const BATCHES_MAX = 100;
 const NO_TOTALS = { reservedBytes: 0, appendedRecords: 0, waitingRecords: 0, sentRecords: 0 };
 
@@ -41,26 +40,28 @@ export function buildProducerDiagram(history: History, scope: DiagramScope): Pro
     const view = views.get(batch);
     return view === undefined ? [] : { seq, record, batch: view };
   });
-  const requests = listRequests(accumulator, views, at);
   const { topic, partitionCount, batch: anchorBatch } = anchor.record;
   const positionMs = at === PRESENT ? undefined : history.timeAt(at);
+  const totals = accumulator.totals.at(at) ?? { ...limits, ...NO_TOTALS };
+  const partitions = choosePartitions(records, partitionCount);
+  const drawn = batches.filter(({ partition, state }) => partitions.includes(partition) && state !== 'split');
+  const sentMax = Math.max(1, Math.round(SENT_BATCHES_MAX / partitions.length));
+  const batchCount = Math.max(isBy(anchor, at) ? anchorBatch : 0, batches.at(-1)?.batch ?? 0);
   return {
     topic,
-    accumulator: accumulator.totals.at(at) ?? { ...limits, ...NO_TOTALS },
+    accumulator: totals,
     stoppedAtMs: (isBy(ended, at) ? ended?.atMs : positionMs) ?? null,
     records: records.slice(-RECORDS_MAX),
-    queues: listQueues(batches, records, partitionCount),
+    queues: partitions.map((partition) => toQueue(partition, drawn, sentMax)),
+    // The totals are reported after the records that they count.
+    otherRecords: Math.max(0, totals.appendedRecords - countRecords(drawn)),
     partitionCount,
     stickyRuns: listStickyRuns(records).slice(-2),
-    requests:
-      requests.flatMap((request) => request.batches).length > REQUEST_LINES_MAX
-        ? requests.slice(-1)
-        : requests,
-    requestCount: requests.length,
-    reasons: countReasons(batches),
+    hasRestarted: history.processes.hasRestarted(totals.process, anchor.seq, at),
+    batchCount,
     batches: batches.slice(-BATCHES_MAX).map((batch) => ({ ...batch, records: [] })),
     blockedSend: accumulator.blockedSend.at(at) ?? null,
-    isPartial: batches.length < Math.max(isBy(anchor, at) ? anchorBatch : 0, batches.at(-1)?.batch ?? 0),
+    isPartial: batches.length < batchCount,
   };
 }
 
@@ -69,11 +70,7 @@ function matchesScope(names: readonly string[], name: string): boolean {
 }
 
 function toBatchViews(accumulator: Accumulator, at: Seq): ReadonlyMap<ProducerBatch, ProducerBatchView> {
-  const frames = new Map(
-    accumulator.sends.flatMap(({ seq, batch, report }) =>
-      seq <= at && isBy(report?.request?.completed, at) ? [[batch, report?.request?.frame]] : [],
-    ),
-  );
+  const sendsByBatch = groupBy(sliceBy(accumulator.sends, at), ({ batch }) => batch);
   const clockOffsetMs = accumulator.clockOffsetMs.at(at) ?? 0;
   const views = new Map<ProducerBatch, ProducerBatchView>();
   for (const batch of accumulator.batches) {
@@ -81,60 +78,55 @@ function toBatchViews(accumulator: Accumulator, at: Seq): ReadonlyMap<ProducerBa
     if (progress === undefined) break;
     const records = sliceBy(batch.records, at).map(({ record }) => record);
     const [first] = records;
+    const sends = sendsByBatch.get(batch) ?? [];
+    const completed = sends.findLast(({ report }) => isBy(report?.request?.completed, at));
     views.set(batch, {
       batch: batch.number,
       partition: batch.partition,
       createdAtMs: first?.recordIndex === 0 ? first.monotonicMs + clockOffsetMs : batch.atMs,
       records,
-      frame: frames.get(batch) ?? null,
+      seq: (sends[0] ?? batch).seq,
+      sendCount: sends.length,
+      frame: completed?.report?.request?.frame ?? null,
       ...progress,
     });
   }
   return views;
 }
 
-function listRequests(
-  { sends }: Accumulator,
-  views: ReadonlyMap<ProducerBatch, ProducerBatchView>,
-  at: Seq,
-): readonly ProduceRequestView[] {
-  const requests = new Map<number, ProduceRequestView>();
-  for (const { seq, sent, batch, report } of sliceBy(sends, at)) {
-    const view = views.get(batch);
-    if (view === undefined) continue;
-    const { correlationId, nodeId, attempt } = sent;
-    const { batches = [], isRetry = false } = requests.get(correlationId) ?? {};
-    const frame = report?.request && isBy(report.request.completed, at) ? report.request.frame : null;
-    requests.set(correlationId, {
-      seq,
-      correlationId,
-      nodeId,
-      frame,
-      isRetry: isRetry || attempt > 1,
-      batches: [...batches, view].slice(0, BATCHES_MAX),
-    });
-  }
-  return [...requests.values()];
-}
-
-function listQueues(
-  batches: readonly ProducerBatchView[],
-  records: ProducerDiagramView['records'],
-  partitionCount: number,
-): readonly PartitionQueueView[] {
+function choosePartitions(records: ProducerDiagramView['records'], partitionCount: number): number[] {
   const used = records.map(({ record }) => record.partition).reverse();
   const first = Array.from({ length: Math.min(partitionCount, PARTITIONS_MAX) }, (_, partition) => partition);
-  // With too many partitions, the last column shows the number of hidden ones.
-  const shown = [...new Set([...used, ...first])].slice(
-    0,
-    partitionCount > PARTITIONS_MAX ? PARTITIONS_MAX - 1 : PARTITIONS_MAX,
-  );
-  return shown
-    .sort((a, b) => a - b)
-    .map((partition) => {
-      const queue = batches.filter((batch) => batch.partition === partition);
-      return { partition, batch: queue.pop() ?? null, waitingCount: queue.filter(isIncomplete).length };
-    });
+  return [...new Set([...used, ...first])].slice(0, PARTITIONS_MAX).sort((a, b) => a - b);
+}
+
+function toQueue(
+  partition: number,
+  batches: readonly ProducerBatchView[],
+  sentMax: number,
+): PartitionQueueView {
+  const own = batches.filter((batch) => batch.partition === partition);
+  const waiting = own.filter(isWaiting);
+  const sent = own.filter((batch) => !isWaiting(batch)).sort((a, b) => a.seq - b.seq);
+  const earlier = sent.slice(0, -sentMax);
+  return {
+    partition,
+    waiting: waiting.at(-1) ?? null,
+    queuedRecords: countRecords(waiting.slice(0, -1)),
+    sent: sent.slice(-sentMax),
+    earlier: {
+      records: countRecords(earlier),
+      unacknowledged: countRecords(earlier.filter(({ state }) => state !== 'acknowledged')),
+    },
+  };
+}
+
+function isWaiting({ state }: ProducerBatchView): boolean {
+  return state === 'open' || state === 'closed' || state === 'lost';
+}
+
+function countRecords(batches: readonly ProducerBatchView[]): number {
+  return batches.reduce((sum, { recordCount }) => sum + recordCount, 0);
 }
 
 function listStickyRuns(records: ProducerDiagramView['records']): ProducerDiagramView['stickyRuns'] {
@@ -149,13 +141,4 @@ function listStickyRuns(records: ProducerDiagramView['records']): ProducerDiagra
     else runs.push({ partition, bytes });
   }
   return runs;
-}
-
-function countReasons(batches: readonly ProducerBatchView[]): ProducerDiagramView['reasons'] {
-  const counts = new Map<BatchCloseReason, number>();
-  for (const { closed, sentBytes } of batches) {
-    if (closed !== null && sentBytes !== null)
-      counts.set(closed.reason, (counts.get(closed.reason) ?? 0) + 1);
-  }
-  return [...counts].map(([reason, count]) => ({ reason, count })).sort((a, b) => b.count - a.count);
 }

@@ -6,16 +6,24 @@
   import BatchTable from '../../../drawings/producer/BatchTable.svelte';
   import ProducerStages from '../../../drawings/producer/ProducerStages.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import DiagramFrame from './DiagramFrame.svelte';
   import { describeBatching } from './describe-batching.ts';
   import { useDiagrams } from './diagrams-store.svelte.ts';
 
-  const { scope }: { readonly scope: DiagramScope } = $props();
+  /** With a shorter linger.ms, a batch has left before the user can see it. */
+  const VISIBLE_LINGER_MS = 500;
+
+  const {
+    scope,
+    onConfigure,
+  }: { readonly scope: DiagramScope; readonly onConfigure: (() => void) | undefined } = $props();
   const labWindow = useLabWindow();
   const text = useText();
-  const live = useDiagrams().watch(
+  const diagrams = useDiagrams();
+  const live = diagrams.watch(
     () => scope,
     (watched) => labWindow.session.call('diagrams.producer', watched),
   );
@@ -37,28 +45,40 @@
   }
 </script>
 
+{#snippet configure()}
+  <span data-no-image
+    ><Button size="small" disabled={!onConfigure || labWindow.cursor.isPast} onclick={onConfigure}
+      >{text.t('batches.configure')}</Button
+    ></span
+  >
+{/snippet}
+
 {#if view}
-  {@const { sentRecords, waitingRecords } = view.accumulator}
+  {@const { sentRecords, waitingRecords, lingerMs } = view.accumulator}
   <DiagramFrame name="producer" label={text.t('batches.diagram')}>
     <ProducerStages
       {view}
       nowMs={view.stoppedAtMs ?? labWindow.ticker.fineNowMs}
       onSelectBatch={selectBatch}
       onSelectRequest={selectRequest}
+      onOpenOmitted={() => (diagrams.isTable = true)}
+      {configure}
     />
     {#snippet table()}
-      <BatchTable batches={view.batches} onSelect={selectBatch} />
+      <BatchTable batches={view.batches} count={view.batchCount} onSelect={selectBatch} />
     {/snippet}
     {#snippet note()}
-      <b>{describeBatching(view, text.t)}</b>
+      <b>{view.hasRestarted ? text.t('batches.restarted') : describeBatching(view, text.t)}</b>
       {text.t('batches.totals', { sentRecords, waitingRecords })}
-      {#if view.isPartial}
-        {text.t('batches.partial')}
+      {#if lingerMs < VISIBLE_LINGER_MS && !view.hasRestarted}
+        {text.t('batches.shortLinger')}
       {/if}
     {/snippet}
   </DiagramFrame>
 {:else}
   <KnownContent known={live.known}
-    ><EmptyState title={text.t('batches.empty')} text={text.t('batches.emptyHint')} /></KnownContent
+    ><EmptyState title={text.t('batches.empty')} text={text.t('batches.emptyHint')}
+      >{@render configure()}</EmptyState
+    ></KnownContent
   >
 {/if}

@@ -6,8 +6,11 @@ import { send, sendLoad } from '#core/lab/runs/producer-actions.ts';
 import { Run } from '#core/lab/runs/runner.ts';
 import { requireCapability } from '#core/lab/sources/cluster.ts';
 import { buildProducerDiagram } from '#core/lab/views/diagrams/producer-diagram.ts';
+import type { ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { compareSize } from '../../../../../renderer/drawings/producer/batch-labels.ts';
+import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 
 type Config = Record<string, string>;
@@ -26,6 +29,18 @@ async function start(config: Config, { partitions = 1, release = '4.3', topicCon
   const read = (partition: number) =>
     requireCapability(sim.lab.cluster, 'files').readBatches({ topic, partition }, 0);
   return { sim, process, draw, read };
+}
+
+/** Returns the number of records that a diagram draws or declares as omitted. */
+function countRecords({ queues, otherRecords }: ProducerDiagramView): number {
+  return queues
+    .flatMap(({ waiting, queuedRecords, sent, earlier }) => [
+      waiting?.recordCount ?? 0,
+      queuedRecords,
+      earlier.records,
+      ...sent.map(({ recordCount }) => recordCount),
+    ])
+    .reduce((sum, count) => sum + count, otherRecords);
 }
 
 test.each(Array.from({ length: 20 }, (_, i) => i + 1))(
@@ -64,7 +79,11 @@ test.each(Array.from({ length: 20 }, (_, i) => i + 1))(
       }));
       expect(view.batches.filter((batch) => batch.partition === partition)).toMatchObject(stored);
       const queue = view.queues.find((shown) => shown.partition === partition);
-      if (queue) expect(queue.batch?.baseOffset).toBe(stored.at(-1)?.baseOffset);
+      if (!queue) continue;
+      expect(queue.sent.at(-1)?.baseOffset).toBe(stored.at(-1)?.baseOffset);
+      expect(queue.sent).toMatchObject(
+        stored.filter(({ baseOffset }) => baseOffset >= queue.earlier.records),
+      );
     }
     for (const { record, batch } of view.records) {
       const holder = requireNonNull(
@@ -78,7 +97,8 @@ test.each(Array.from({ length: 20 }, (_, i) => i + 1))(
       ]);
       expect(batch.frame).not.toBeNull();
     }
-    expect(view.queues).toHaveLength(partitions === 20 ? 11 : partitions);
+    expect(view.queues).toHaveLength(partitions === 20 ? 6 : partitions);
+    expect(countRecords(view)).toBe(view.accumulator.appendedRecords);
     expect(view).toMatchObject({ isPartial: false, accumulator: { reservedBytes: 0, waitingRecords: 0 } });
   },
 );
@@ -118,7 +138,7 @@ test('replays earlier positions, and shows the open batch of a killed producer a
 
   expect(draw(0)).toMatchObject({
     records: [],
-    queues: [{ batch: null }],
+    queues: [{ waiting: null, sent: [] }],
     accumulator: { reservedBytes: 0 },
   });
   expect(draw(position)).toMatchObject({
@@ -135,8 +155,9 @@ test('releases the memory of a split batch', async () => {
   );
   await sim.settle(send(process, createKeylessRecords(4, 300)));
   expect(draw().batches[0]?.state).toBe('split');
+  expect(countRecords(draw())).toBe(4);
   expect(draw()).toMatchObject({
-    queues: [{ waitingCount: 0 }],
+    queues: [{ waiting: null }],
     accumulator: { reservedBytes: 0, sentRecords: 4 },
   });
 });
@@ -148,6 +169,7 @@ test('omits batches under load but keeps the totals and the latest record exact'
     3_000,
   );
   expect(draw()).toMatchObject({ isPartial: true, accumulator: { sentRecords: 3_000, reservedBytes: 0 } });
+  expect(countRecords(draw())).toBe(3_000);
   expect(draw().records.at(-1)).toMatchObject({ record: { record: 3_000 }, batch: { baseOffset: 2_999 } });
 });
 
@@ -166,8 +188,30 @@ test('never omits the newest batch of a partition, which later records may join'
     partition: Math.min(i, 1),
   }));
   await sim.settle(send(process, records));
-  expect(draw()).toMatchObject({
-    isPartial: true,
-    queues: [{ batch: { baseOffset: 0 } }, { batch: { baseOffset: 58 } }],
-  });
+  expect(draw().isPartial).toBe(true);
+  expect(draw().queues.map(({ sent }) => sent.at(-1)?.baseOffset)).toEqual([0, 58]);
 });
+
+test.each(['gzip', 'snappy', 'lz4', 'zstd'])(
+  'labels a batch with its stored sizes without and with %s',
+  async (codec) => {
+    const { t } = createTranslator(() => 'en');
+    const store = async (config: Config) => {
+      const { sim, process, draw, read } = await start(config);
+      await sim.settle(send(process, createKeyedRecords(['x-1'], 'item-1')));
+      await sim.settle(send(process, createKeylessRecords(3, 200)));
+      const { queues, accumulator } = draw();
+      return {
+        sizes: read(0).map(({ batchBytes }) => batchBytes.length),
+        labels: queues[0]?.sent.map((batch) => compareSize(t, batch, accumulator).label),
+      };
+    };
+    const plain = await store({});
+    const { sizes, labels } = await store({ 'compression.type': codec });
+    expect(plain.labels).toEqual([`${plain.sizes[0]} B, <1% full`, `${plain.sizes[1]} B, 4% full`]);
+    expect(labels).toEqual([
+      `${plain.sizes[0]} B → ${sizes[0]} B, larger with ${codec}`,
+      `${plain.sizes[1]} B → ${sizes[1]} B with ${codec}`,
+    ]);
+  },
+);
