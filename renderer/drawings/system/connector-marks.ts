@@ -55,7 +55,7 @@ export const STOPS: { readonly [Outcome in MessageOutcome]?: readonly [number, C
   delayed: [0.5, 'bar'],
 };
 
-/** Returns the marks of the visible links. Of those in focus, the latest messages, faults and rates have labels. */
+/** Returns the marks of the latest action, of waiting messages and of continuous traffic. A lesson also has its earlier links, faintly. */
 export function drawConnectors(
   links: readonly SystemLink[],
   boxes: Boxes,
@@ -66,12 +66,16 @@ export function drawConnectors(
   const focused = merged.filter(
     (link) => focus.nodes.has(link.from) || focus.nodes.has(link.to) || isHeld(link),
   );
-  const all = layoutCurves(merged, boxes);
-  const placed = all.length > LINES_MAX ? layoutCurves(focused, boxes) : all;
+  const isLesson = focus.afterSeq !== undefined;
   const { labelled, isDark } =
     focus.afterSeq === undefined
-      ? emphasiseLatest(focused, placed, focus)
+      ? emphasiseLatest(focused, layoutCurves(focused, boxes), focus)
       : emphasiseStep(focused, focus.afterSeq);
+  const all = layoutCurves(
+    merged.filter((link) => isLesson || isDark(link) || link.rate),
+    boxes,
+  );
+  const placed = all.length > LINES_MAX && !isLesson ? layoutCurves(merged.filter(isDark), boxes) : all;
   const dark = placed.filter(({ route }) => isDark(route));
   const marks = dark.map(({ route, curve }) => {
     const others = dark.flatMap((each) => (each.route === route ? [] : [each.curve]));
@@ -83,10 +87,10 @@ export function drawConnectors(
     marks.flatMap((each) => each.labels),
     boxes['broker:']?.left ?? 0,
   );
-  // A label on a faint line would be read as its message. The sandbox keeps the line, which shows where a client writes.
+  // A label on a faint line would be read as its message.
   const faint = placed
     .filter(({ route }) => !isDark(route) && (route.kind === 'write' || route.kind === 'read'))
-    .filter(({ curve }) => focus.afterSeq === undefined || !labels.some((label) => covers(label, curve)))
+    .filter(({ curve }) => !labels.some((label) => covers(label, curve)))
     .map(({ route, curve }) => ({ ...drawLine(route, curve), colour: 'line-strong' }));
   return { lines: [...faint, ...marks.flatMap(({ lines }) => lines)], labels };
 }
@@ -137,22 +141,32 @@ function emphasiseLatest(
   const failures = listLatest(sent.filter(({ from }) => from === focus.selected)).filter(
     ({ message }) => message && !isRoutine(message),
   );
-  const markers = placed.flatMap(({ route }) =>
-    route.kind === 'marker' && focused.includes(route) ? route : [],
-  );
+  const latest = failures.length > 0 ? failures : listLatest(sent);
+  const { seq = 0, name } = latest[0]?.message ?? {};
   const hasRebalanced = focused.some(({ kind }) => kind === 'revoked');
+  const deliveries = hasRebalanced
+    ? []
+    : listLatest(focused).filter(({ kind, rate }) => kind === 'read' && !rate);
+  // Markers share their side of the broker with the deliveries that follow them. An ABORT can precede the retry of the request that caused it.
+  const markers = (deliveries.length > 0 ? [] : placed)
+    .flatMap(({ route }) => (route.kind === 'marker' ? route : []))
+    .filter(({ message }) => !(name === 'InitProducerId' && message?.name === 'COMMIT' && message.seq < seq));
   const labelled = new Set([
-    ...(failures.length > 0
-      ? failures
-      : listLatest(sent).filter(({ kind }) => kind === 'request' || markers.length === 0)),
-    ...(hasRebalanced ? [] : listLatest(focused).filter(({ kind, rate }) => kind === 'read' && !rate)),
+    ...latest.filter(({ kind }) => failures.length > 0 || kind === 'request' || markers.length === 0),
+    ...deliveries,
     ...listLatest(markers),
     ...focused.filter((link) => link.kind === 'revoked' || isHeld(link)),
     ...focused.filter(({ from, to, rate }) => rate && (from === focus.selected || to === focus.selected)),
   ]);
-  // A client's earlier messages fade, so that the picture has one event.
+  // The result of adding or selecting a consumer is its group's assignment.
+  const showsAssignment = sent.length === 0 || focused.some(({ to }) => to === focus.selected);
   const isDark = (link: SystemLink) =>
-    labelled.has(link) || (focused.includes(link) && (link.message === null || !sent.includes(link)));
+    labelled.has(link) ||
+    markers.includes(link) ||
+    (link.kind === 'read'
+      ? focused.includes(link) &&
+        (showsAssignment || (deliveries.length > 0 && (link.message?.seq ?? 0) > seq))
+      : link.message === null && link.from === focus.selected);
   return { labelled, isDark };
 }
 

@@ -233,7 +233,10 @@ export function checkConnectors(
       const [own, other] = 'group' in process ? [to, from] : [from, to];
       return isArrow && own === name ? (other.split('partition:')[1] ?? []) : [];
     });
-    if (name === selected && !isScrolled) expect(drawn.sort(), `arrows of ${name}`).toEqual(expected.sort());
+    // A producer has only the arrow of its latest request, which in the model has one record.
+    if (!('group' in process)) expect(drawn.length, `arrows of ${name}`).toBeLessThanOrEqual(1);
+    if ('group' in process && name === selected && !isScrolled)
+      expect(drawn.sort(), `arrows of ${name}`).toEqual(expected.sort());
     else expect(expected, `arrows of ${name}`).toEqual(expect.arrayContaining(drawn));
   }
 }

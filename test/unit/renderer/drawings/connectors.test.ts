@@ -50,15 +50,15 @@ it.each([
   expect(lines.map(({ end, curve }) => [end, Math.round(curve[3].x)])).toEqual(ends);
 });
 
-it('fades another instance’s rejection after a later write', () => {
+it('omits another instance’s rejection after a later write', () => {
   const { lines, labels } = draw(write('b', 0, 1, 'rejected'), write('a', 0, 2));
-  expect(lines.map(({ colour }) => colour)).toEqual(['line-strong', 'text-2']);
+  expect(lines.map(({ colour }) => colour)).toEqual(['text-2']);
   expect(labels.map((label) => label.lines)).toEqual([['a']]);
 });
 
-it('omits a faint line that another client’s label would lie on, in a lesson only', () => {
+it('omits an earlier line that another client’s label would lie on', () => {
   const links = [write('a', 0, 1), write('b', 0, 2)];
-  expect(draw(...links).lines).toHaveLength(2);
+  expect(draw(...links).lines).toHaveLength(1);
   const focus = { selected: undefined, nodes: new Set(links.map(({ from }) => from)), afterSeq: 1 };
   const { lines, labels } = drawConnectors(links, BOXES, focus, t);
   expect(labels.map((label) => label.lines)).toEqual([['b']]);
