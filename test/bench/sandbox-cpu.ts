@@ -138,9 +138,10 @@ async function timeInput(
 /** Clicks Kill, and returns the time in ms until Restart is shown. */
 async function timeKill(page: Page): Promise<number> {
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toHaveCount(0, WAIT);
-  // The selected producer's consumers can also have a Kill button.
+  // Other cards can also have a Kill button.
   const kill = page
     .getByRole('region', { name: /^Producer [A-Z]+,/ })
+    .and(page.locator('.selected'))
     .getByRole('button', { name: 'Kill', exact: true });
   const hasRestart = `[...document.querySelectorAll('button')].some((button) => (button.ariaLabel ?? button.textContent.trim()) === 'Restart')`;
   return timeInput(page, 'click', hasRestart, () => kill.click());

@@ -10,8 +10,10 @@ async function startProcessing(page: Page, url: string) {
   await ui.open(url);
   await ui.openSandbox();
   const actions: string[] = [];
+  /** Presses buttons of the window or of the selected card. */
   const press = async (...names: string[]) => {
-    for (const name of names) await ui.button(name).click();
+    for (const name of names)
+      await ui.button(name).and(page.locator(':not([data-node^="client:"]:not(.selected) *)')).click();
     actions.push(...names);
   };
   const outputs = (status: string) =>

@@ -47,7 +47,7 @@ test.describe('kafkajs', () => {
     await ui.openSandbox();
     for (const name of ['shop', 'refund']) await ui.addProducer({ name });
     await ui.selectClient('A');
-    await ui.button('Kill').click();
+    await ui.client('A').getByRole('button', { name: 'Kill', exact: true }).click();
     await expect(ui.status).toContainText('killed');
     const kafka = new kafkajs.Kafka({
       brokers: [await ui.readBootstrap()],

@@ -143,7 +143,7 @@ test.describe('on three brokers', () => {
     await page.getByRole('tab', { name: 'Replicas' }).click();
     const diagram = page.getByRole('figure', { name: 'Replica diagram' });
     const leader = diagram.getByRole('listitem').filter({ has: page.getByText('Leader', { exact: true }) });
-    await page.getByLabel('Value', { exact: true }).fill('a long record value {n}');
+    await producer.editRecord('Value', 'a long record value {n}');
     for (let count = 1; count <= 6; count++) {
       if (count === 2) await leader.getByRole('button', { name: 'Kill' }).click();
       await producer.press('Send');

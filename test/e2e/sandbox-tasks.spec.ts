@@ -174,7 +174,7 @@ test.describe('from an empty sandbox', () => {
         await ui.choose('Abort across two segments');
         await ui.follow('Send', 'Roll segment', 'Send', 'Abort');
       } else {
-        await ui.click('Add producer', ui.page.getByLabel('Key', { exact: true }));
+        await ui.click('Add producer', 'next x-1');
         await ui.page.getByLabel('Key', { exact: true }).fill('alice');
         await ui.click('Send', 'Roll segment');
         await expect(ui.status).toContainText('rolled a new segment at offset 1');
@@ -298,7 +298,7 @@ test.describe('from an empty sandbox', () => {
       await activate(page.getByRole('tab', { name: 'System' }));
       for (const name of ['Sequence', 'Batches']) {
         await page.keyboard.press('ArrowRight');
-        await expect(page.getByRole('tabpanel', { name })).toContainText('item-1');
+        await expect(page.getByRole('tabpanel', { name })).toContainText('x-1');
         await expectNoViolations(page, name);
       }
     });

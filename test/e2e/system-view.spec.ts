@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
 import { INPUTS } from './inputs.ts';
 import { test } from './lab-fixture.ts';
+import { readConnectors } from './model/read-page.ts';
 import { LabPage, ProcessCard } from './pages/lab-page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -128,11 +129,75 @@ test.describe('in a used lab', () => {
 });
 
 test('selects a one-line card that grows when it is pressed', async ({ page, lab }) => {
-  for (let count = 0; count < 2; count++) await lab.user.startProducer();
+  for (let count = 0; count < 7; count++) await lab.user.startProducer();
   const { ui } = await openSandbox(page, lab.url);
   await page.getByRole('button', { name: 'Add consumer', exact: true }).click();
-  await expect(ui.selectedClient).toContainText('Consumer C');
+  await expect(ui.selectedClient).toContainText('Consumer H');
   await ui.client('B').getByRole('button').first().click();
   await ui.client('A').getByText('epoch 0').click();
   await expect(ui.selectedClient).toContainText('Producer A');
+});
+
+test('draws only the arrows of the latest action', async ({ page, lab }) => {
+  const { ui, a } = await openSandbox(page, lab.url);
+  const listArrows = async () =>
+    (await readConnectors(page)).connectors.map(({ from, to }) =>
+      `${from} → ${to}`.replace(/:payment-service\S*/, ''),
+    );
+  await ui.addProducer();
+  for (const partition of [0, 1]) {
+    await a.press('Send');
+    await expect.poll(listArrows).toEqual([`Producer A → partition:payments-${partition}`]);
+  }
+  await a.press('Commit');
+  await expect.poll(listArrows).toHaveLength(3);
+  await a.press('Second instance');
+  await expect.poll(listArrows).toEqual(['Producer B → transaction']);
+});
+
+test('keeps a selected record under the pointer', async ({ page, lab }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const { ui, cell, a, b } = await openSandbox(page, lab.url);
+  await ui.addProducer();
+  await a.press('Send');
+  await expect(cell(/offset 0, open/)).toBeVisible();
+  await a.press('Second instance');
+  await expect(b.region).toContainText('epoch 2 current');
+  await a.press('Send');
+  await expect(ui.status).toContainText('because B has replaced A');
+  await expect(ui.rejectedCell('payments-1')).toBeVisible();
+  const marker = cell(/ABORT marker/);
+  const before = await marker.boundingBox();
+  await marker.click();
+  await expect(ui.inspector).toContainText('ABORT');
+  expect(await marker.boundingBox()).toEqual(before);
+});
+
+test('folds a card only while its column has no room', async ({ page, lab }) => {
+  const { ui, a, b } = await openSandbox(page, lab.url);
+  await ui.addProducer();
+  await ui.addProducer();
+  await expect(a.button('Commit')).toBeVisible();
+  for (const count of [0, 1]) {
+    await b.press('More');
+    await page.mouse.move(0, 0);
+    await expect(a.button('Commit')).toHaveCount(count);
+  }
+  await ui.button('Add consumer').click();
+  await expect(ui.selectedClient).toContainText('Consumer C');
+  for (const card of [a, b]) await expect(card.button('Commit')).toBeVisible();
+});
+
+test('names the record that a producer sends next', async ({ page, lab }) => {
+  const { ui, cell, a } = await openSandbox(page, lab.url);
+  await ui.addProducer();
+  await expect(a.nextRecord).toHaveText('next x-1');
+  await a.press('Send');
+  await expect(cell(/x-1/)).toBeVisible();
+  await expect(a.nextRecord).toHaveText('next x-2');
+  // The new instance repeats the aborted record.
+  for (const name of ['Kill', 'Restart']) await a.press(name);
+  await expect(a.nextRecord).toHaveText('next x-1');
+  await a.editRecord('Key', 'order-{n}');
+  await expect(a.nextRecord).toHaveText('next order-1');
 });

@@ -127,8 +127,10 @@ async function killAndFence({ page, guide, choose, draw }: Part): Promise<void> 
   await guide.find('button', 'Send', a).click();
   await expect(page.getByRole('gridcell', { name: choose('rejected', '거부') })).toBeVisible();
   await draw('sandbox');
-  await guide.press('More');
+  await guide.find('button', 'More', a).click();
   await expect(a.getByRole('button', { name: 'ACK' })).toBeEnabled();
+  await guide.find('tab', 'Batches').click();
+  await expect(guide.find('button', 'Change settings')).toBeEnabled();
   await (await startRecipe(page, guide, 'Fence a zombie')).finish();
   for (const label of ['Export this run', 'Again']) await expect(guide.find('button', label)).toBeEnabled();
 }

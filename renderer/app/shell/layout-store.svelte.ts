@@ -43,7 +43,8 @@ export class LayoutStore {
     const { width } = this;
     // Field trees and hex views need more room than other details.
     if (area === 'requests') return Math.min(INSPECTOR_WIDTH.max, Math.round(width * 0.3));
-    if (width <= 1360) return 288;
+    // In the sandbox, this width takes the place of the consumers and leaves the logs visible.
+    if (width <= 1360 || area === 'sandbox') return 288;
     return this.density === 'roomy' ? 400 : 336;
   }
 }

@@ -13,6 +13,7 @@
   import { useLayers } from '../figure-layers.ts';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
   import ClientCard from './ClientCard.svelte';
+  import { foldToFit } from './card-folding.svelte.ts';
   import { qualifyGuarantee } from './guarantee.ts';
   import { describeMessage, findLastSent, getMessageColour, isRoutine } from './message-labels.ts';
   import ReceivedRecords from './ReceivedRecords.svelte';
@@ -26,13 +27,16 @@
     readonly selected: SystemClient | undefined;
     /** Without connectors, a card describes its latest message if that failed. */
     readonly hasConnectors: boolean;
+    /** Whether the parent has a fixed height, so that cards need to fold only when they exceed it. */
+    readonly fillsParent?: boolean;
     /** Set in a lesson, where every card is open and has only what the step is about. */
     readonly programs?: readonly FigureProgram[] | undefined;
     readonly onSelect?: ((client: SystemClient) => void) | undefined;
     readonly controls?: Snippet<[SystemClient, CardSize]> | undefined;
   }
 
-  const { view, lanes, clients, selected, hasConnectors, programs, onSelect, controls }: Props = $props();
+  const { view, lanes, clients, selected, hasConnectors, fillsParent, programs, onSelect, controls }: Props =
+    $props();
   const text = useText();
   const { t } = text;
   const draws = useLayers();
@@ -50,8 +54,15 @@
   const frames = $derived(listFrames(clients.filter((client) => !folded.includes(client))));
   const sizes = $derived(sizeCards(view, selected));
   const selectedId = $derived(selected?.id);
+  const getFittedSize = foldToFit(
+    () => stack,
+    () =>
+      fillsParent
+        ? clients.flatMap((each) => (each === selected || folded.includes(each) ? [] : each.id))
+        : [],
+  );
   const getSize = ({ id }: SystemClient): CardSize =>
-    id === selectedId ? 'open' : (pinned?.sizes.get(id) ?? sizes.get(id) ?? 'line');
+    id === selectedId ? 'open' : (pinned?.sizes.get(id) ?? getFittedSize(id) ?? sizes.get(id) ?? 'line');
   const findCall = ({ id }: SystemClient) => view.protocol?.calls.find(({ processId }) => processId === id);
 
   $effect(() => {

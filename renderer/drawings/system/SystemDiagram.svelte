@@ -175,6 +175,7 @@
     {clients}
     {selected}
     hasConnectors={!isStacked}
+    fillsParent={controls !== undefined && !isStacked && clients !== others}
     programs={script?.programs}
     onSelect={controls?.onSelectClient}
     controls={actions ? clientAction : controls?.client}

@@ -2,8 +2,11 @@
 import { groupBy } from '#core/base/group-by.ts';
 import type { SystemClient, SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
 
-/** `open` has all controls, `summary` the epoch or the received records and the main controls, and `line` only a header. */
-export type CardSize = 'open' | 'summary' | 'line';
+/**
+ * `open` has everything, `buttons` lacks the hint and the options, `summary` has the epoch or the received records and the main
+ * controls, and `line` only a header.
+ */
+export type CardSize = 'open' | 'buttons' | 'summary' | 'line';
 
 /** A place for a lesson's button. A client is named by its label. */
 export type ActionSite = `client:${string}` | 'message' | 'coordinator';
@@ -63,7 +66,7 @@ export function listFolded(view: SystemView, selected: SystemClient | undefined)
 }
 
 /**
- * Returns the size of each card that is more than a line, by process ID: the selected one, its other instances or group members,
+ * Returns the least size of each card that never folds to a line, by process ID: the selected one, its other instances or group members,
  * and the consumers of its output.
  */
 export function sizeCards(

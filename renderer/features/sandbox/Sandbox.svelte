@@ -20,19 +20,33 @@
   const sandbox = useSandbox();
   const text = useText();
   const recipes = useRecipes();
+  let header: HTMLElement | undefined = $state();
+  let heldHeight: string | undefined = $state();
+
+  /** The inspector narrows the headline. Its further lines must not push a pressed record down while the pointer is on the logs. */
+  function holdHeader({ target, pointerType }: PointerEvent): void {
+    const logs = target instanceof Element && target.closest('[role="gridcell"]')?.closest('[data-scroller]');
+    if (!logs || !header || pointerType !== 'mouse') return;
+    heldHeight = getComputedStyle(header).height;
+    logs.addEventListener('pointerleave', () => (heldHeight = undefined), { once: true });
+  }
 </script>
+
+<svelte:window onpointerdown={holdHeader} onkeydown={() => (heldHeight = undefined)} />
 
 <h1 class="sr-only">{text.t('area.sandbox')}</h1>
 <KnownContent known={sandbox.known}>
-  <Headline>
-    <BackToLesson />
-    <Button disabled={cursor.isPast} onclick={() => (recipes.isListOpen = true)}
-      >{text.t('sandbox.suggestions')}</Button
-    >
-  </Headline>
-  {#if labWindow.presented === null}
-    <RecipeBar />
-  {/if}
+  <div class="header" style:height={heldHeight} style:overflow-y={heldHeight && 'auto'} bind:this={header}>
+    <Headline>
+      <BackToLesson />
+      <Button disabled={cursor.isPast} onclick={() => (recipes.isListOpen = true)}
+        >{text.t('sandbox.suggestions')}</Button
+      >
+    </Headline>
+    {#if labWindow.presented === null}
+      <RecipeBar />
+    {/if}
+  </div>
   <SandboxTabs>
     <span class="space"></span>
     {#if labStore.autoProducers.length > 0}
@@ -56,6 +70,12 @@
 {/if}
 
 <style>
+  .header {
+    display: flex;
+    flex: none;
+    flex-direction: column;
+    gap: var(--gutter);
+  }
   .rejected {
     max-height: 96px;
   }

@@ -2,6 +2,7 @@
   /** The system view of the sandbox, with its controls. */
   import Plus from '@lucide/svelte/icons/plus';
   import Sliders from '@lucide/svelte/icons/sliders-horizontal';
+  import { untrack } from 'svelte';
   import type { LaneView, SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
   import { UNATTENDED_AGE_MIN_MS } from '#core/lab-api/views/moment-views.ts';
   import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
@@ -24,11 +25,24 @@
   import TopicDialog from './topics/TopicDialog.svelte';
 
   const labWindow = useLabWindow();
-  const { labStore, session, cursor, ticker } = labWindow;
+  const { labStore, session, cursor, ticker, selection } = labWindow;
   const sandbox = useSandbox();
   const { t } = useText();
   const player = createLivePlayer(labWindow);
   let topicDialog: { readonly topic?: SandboxTopicView | undefined } | null = $state.raw(null);
+  let figure: HTMLElement;
+  let width = $state(0);
+  const hasInspector = $derived(selection.current !== null);
+  /** If a record opens the inspector, the diagram keeps its width and scrolls, because another layout would move that record. */
+  const keptWidth = $derived(
+    hasInspector &&
+      !labWindow.isPresenting &&
+      untrack(() => selection.record && `calc(100vw - ${innerWidth - width}px)`),
+  );
+  // The inspector can take the place of the record itself.
+  $effect(() => {
+    if (keptWidth) figure.querySelector(':focus')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  });
   /** The oldest other open transaction in the topics on screen. A short one gets no card, which would flicker. */
   const blockingId = $derived.by(() => {
     const topics = [...(sandbox.client?.topics ?? []), sandbox.topic?.name];
@@ -83,7 +97,7 @@
 {/snippet}
 
 {#snippet client(shown: SystemClient, size: CardSize)}
-  <ClientControls client={shown} isOpen={size === 'open'} />
+  <ClientControls client={shown} {size} />
 {/snippet}
 
 {#snippet transaction({ transactionalId, state, nodeId }: SystemTransaction)}
@@ -128,7 +142,15 @@
   <MessageControls {frame} {phase} />
 {/snippet}
 
-<figure class="fill-column" aria-label={t('system.name')} {@attach player.attach}>
+<figure
+  class="fill-column"
+  aria-label={t('system.name')}
+  style:--kept-width={keptWidth || undefined}
+  style:overflow-x={keptWidth ? 'auto' : undefined}
+  bind:this={figure}
+  bind:clientWidth={width}
+  {@attach player.attach}
+>
   {#if labStore.system.value}
     <SystemDiagram
       view={keepControls(labStore.system.value, player.keyframe?.picture.system)}
@@ -147,7 +169,7 @@
         topic,
         partition,
         message,
-        onSelectBatch: (log, offset) => labWindow.selection.selectBatch(log, offset),
+        onSelectBatch: (log, offset) => selection.selectBatch(log, offset),
         onSelectClient: (selected) => sandbox.pinClient(selected),
         onOpenTopic: (name) => (sandbox.selectedTopicName = name),
       }}
@@ -165,6 +187,9 @@
 <style>
   figure {
     overflow: hidden auto;
+  }
+  figure > :global(*) {
+    min-width: var(--kept-width, 0);
   }
   p {
     padding: 4px 8px;

@@ -44,7 +44,10 @@
   {:else if tab === 'sequence'}
     <SequenceDiagram {...{ scope: createClientScope(selected) }} />
   {:else if process && process.role !== 'consumer'}
-    <ProducerDiagram {...{ scope: createClientScope(selected) }} />
+    <ProducerDiagram
+      {...{ scope: createClientScope(selected) }}
+      onConfigure={process.role === 'producer' ? () => void sandbox.openProducerDialog(process) : undefined}
+    />
   {:else}
     <EmptyState title={t('sandbox.noBatches')} text={t('sandbox.noBatches.body')} />
   {/if}
@@ -87,10 +90,11 @@
           clients={system.clients}
           selected={sandbox.client}
           hasConnectors={false}
+          fillsParent
           onSelect={(client) => sandbox.pinClient(client)}
         >
           {#snippet controls(client, size)}
-            <ClientControls {client} isOpen={size === 'open'} />
+            <ClientControls {client} {size} />
           {/snippet}
         </ClientStack>
       </section>

@@ -65,8 +65,10 @@ export const sandboxEn = {
   'compose.tombstoneHint':
     'Sends the key with a null value, which deletes it in a compacted topic. {placeholder} is the number of the last record.',
   'compose.flushHint': 'Sends buffered batches now, without waiting for linger.ms',
-  'compose.placeholderHint':
-    'The key and the value. {placeholder} is replaced with the record number, and {letter} with a letter that no other producer of the topic uses.',
+  'compose.placeholderHint': '{placeholder} is the record’s number, and {letter} is this producer’s letter.',
+  'compose.next': 'next',
+  'compose.edit': 'Edit the key and the value',
+  'compose.recordsPerSend': 'records per send',
   'compose.note.count': 'Enter a record count from 1 to 1,000.',
   'compose.note.headers': 'Enter headers as key=value, separated by commas.',
   'compose.note.rate': 'Enter a send rate from 0.1 to 100 per second.',

@@ -67,7 +67,10 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '값이 null인 레코드를 보냅니다. 컴팩션 토픽에서는 그 키가 삭제됩니다. {placeholder} 자리에는 마지막 레코드의 번호가 들어갑니다.',
   'compose.flushHint': 'linger.ms를 기다리지 않고 대기 중인 배치를 보냅니다',
   'compose.placeholderHint':
-    '키와 값입니다. {placeholder} 자리에는 레코드 번호가, {letter} 자리에는 같은 토픽의 프로듀서마다 다른 글자가 들어갑니다.',
+    '{placeholder} 자리에는 레코드 번호가, {letter} 자리에는 이 프로듀서의 글자가 들어갑니다.',
+  'compose.next': '다음',
+  'compose.edit': '키와 값 편집',
+  'compose.recordsPerSend': '개씩 전송',
   'compose.note.count': '레코드 수를 1~1,000 사이로 입력하세요.',
   'compose.note.headers': '헤더는 key=value 형식으로 쓰고 쉼표로 구분하세요.',
   'compose.note.rate': '초당 전송 횟수를 0.1~100 사이로 입력하세요.',

@@ -30,6 +30,8 @@ export class SandboxStore {
   tab: (typeof TABS)[number] = $state('system');
   /** The process ID or external client.id of each card that shows its faults and settings while it is open. */
   readonly expanded = new SvelteSet<string>();
+  /** The process ID of each card that shows its record's key and value while it is open. */
+  readonly editing = new SvelteSet<string>();
   /** Whether a client is being started without a dialog. */
   isAdding = $state(false);
   selectedTopicName: string | null = $state(null);

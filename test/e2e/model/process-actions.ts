@@ -98,7 +98,7 @@ function listSendActions(context: ModelContext, card: ProcessCard, producer: Led
 async function send(context: ModelContext, card: ProcessCard, producer: LedgerProducer): Promise<void> {
   const { ui, ledger } = context;
   const key = ledger.nextKey();
-  await card.region.getByLabel('Key', { exact: true }).fill(key);
+  await card.editRecord('Key', key);
   await card.press('Send');
   if (ledger.brokerState !== 'running') await startBroker(context);
   if (!producer.isStale) {

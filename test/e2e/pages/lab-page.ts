@@ -33,7 +33,7 @@ export interface ProducerFormValues {
 
 const CLIENT_NAME = /^(?:Producer|Consumer|Processor) ([A-Z]+),/;
 
-/** Page object for a lab process's card. In the sandbox, only the selected card has all its buttons. */
+/** Page object for a lab process's card. In the sandbox, only the selected card is sure to have all its buttons. */
 export class ProcessCard {
   /** The producer's label, such as `A` or `B`. */
   readonly id: string;
@@ -57,6 +57,18 @@ export class ProcessCard {
     await expect(this.button(name)).toBeEnabled();
     await this.button(name).click();
     await expect(this.region.locator('[aria-busy]')).toHaveCount(0);
+  }
+
+  /** The button that names the next record, and shows its fields. */
+  get nextRecord(): Locator {
+    return this.region.getByTitle('Edit the key and the value');
+  }
+
+  /** Fills in a field of the next record, and hides the fields again. */
+  async editRecord(field: 'Key' | 'Value', text: string): Promise<void> {
+    await this.nextRecord.click();
+    await this.region.getByLabel(field, { exact: true }).fill(text);
+    await this.nextRecord.click();
   }
 
   async expectState(state: string): Promise<void> {
@@ -225,7 +237,7 @@ export class LabPage {
       await expect(this.button('Add producer')).not.toHaveAttribute('aria-busy');
     }
     const card = await this.#waitUntilRunning(this.selectedClient);
-    if (key !== undefined) await card.region.getByLabel('Key', { exact: true }).fill(key);
+    if (key !== undefined) await card.editRecord('Key', key);
     if (recordCount !== undefined) {
       await this.showOptions();
       await card.region.getByLabel('Count', { exact: true }).fill(String(recordCount));

@@ -16,9 +16,11 @@
     readonly name?: string;
     readonly icon?: Icon;
     readonly title?: string | undefined;
+    /** Called before the command is sent. */
+    readonly onRun?: () => void;
   }
 
-  const { process, action, isEnabled, name, icon, title }: Props = $props();
+  const { process, action, isEnabled, name, icon, title, onRun }: Props = $props();
   const labWindow = useLabWindow();
   const text = useText();
   let runningAction = $state<ProcessAction | null>(null);
@@ -31,6 +33,7 @@
   );
 
   async function run(): Promise<void> {
+    onRun?.();
     runningAction = action;
     await labWindow.runProcessAction(process.id, action);
     runningAction = null;

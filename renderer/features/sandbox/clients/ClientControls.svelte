@@ -1,21 +1,27 @@
 <script lang="ts">
   /** The buttons on a client's card: its main actions or, on an open card, all of them. A dead client has only those that apply. */
+  import Pencil from '@lucide/svelte/icons/pencil';
   import type { SystemClient } from '#core/lab-api/views/system-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import type { CardSize } from '../../../drawings/system/system-focus.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import TextField from '../../../ui/controls/TextField.svelte';
+  import Omitted from '../../../ui/Omitted.svelte';
   import type { ProcessAction } from '../../processes/lab-store.svelte.ts';
   import CommandButton from '../../processes/process/CommandButton.svelte';
-  import { parseDraft } from '../producer/record-draft.ts';
+  import RecordFields from '../producer/RecordFields.svelte';
+  import { formatNextRecord, parseDraft } from '../producer/record-draft.ts';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import ClientOptions from './ClientOptions.svelte';
   import { findCardHint } from './card-hint.ts';
 
-  const { client, isOpen }: { readonly client: SystemClient; readonly isOpen: boolean } = $props();
+  const { client, size }: { readonly client: SystemClient; readonly size: CardSize } = $props();
   const { labStore, cursor, session } = useLabWindow();
   const sandbox = useSandbox();
   const { t } = useText();
+  const isOpen = $derived(size === 'open');
+  const hasAllButtons = $derived(isOpen || size === 'buttons');
+  const isEditing = $derived(isOpen && sandbox.editing.has(client.id));
   const process = $derived(labStore.findProcess(client.id));
   const draft = $derived(
     process?.role === 'producer' && process.state !== 'dead' ? sandbox.getDraft(process) : undefined,
@@ -53,6 +59,16 @@
     if (process) void sandbox.sendDraft(process, 'producers.send');
   }
 
+  /** The diagram draws the requests of the selected client. A signal sends none. */
+  function selectSender(action: ProcessAction): void {
+    if (size === 'buttons' && !['pause', 'resume', 'kill'].includes(action)) sandbox.selectClient(client);
+  }
+
+  function toggleFields(): void {
+    sandbox.editing[isEditing ? 'delete' : 'add'](client.id);
+    if (!isOpen) sandbox.pinClient(client);
+  }
+
   function toggleOptions(): void {
     sandbox.expanded[isExpanded ? 'delete' : 'add'](optionsKey);
     if (!isOpen) sandbox.pinClient(client);
@@ -61,7 +77,14 @@
 
 {#snippet command(action: ProcessAction, isEnabled?: boolean, title?: string)}
   {#if process}
-    <CommandButton {process} {action} {isEnabled} {title} name="{action}-{process.id}" />
+    <CommandButton
+      {process}
+      {action}
+      {isEnabled}
+      {title}
+      name="{action}-{process.id}"
+      onRun={() => selectSender(action)}
+    />
   {/if}
 {/snippet}
 
@@ -87,7 +110,7 @@
     )}
   {/if}
   {@render command(isDead ? 'restart' : 'kill')}
-  {#if isTransactional && (isDead ? !hasSuccessor : isOpen)}
+  {#if isTransactional && (isDead ? !hasSuccessor : hasAllButtons)}
     {@render command('startSecondInstance', undefined, t('sandbox.secondInstanceHint'))}
   {/if}
   {#if isDead}
@@ -96,7 +119,7 @@
 {/snippet}
 
 <div class="controls" onfocusin={({ target }) => (focused = target as HTMLElement)}>
-  {#if draft || (process && !isOpen)}
+  {#if draft || (process && !hasAllButtons)}
     <div class="row">
       {#if draft}
         <Button
@@ -111,38 +134,27 @@
           >{t('process.send')}</Button
         >
       {/if}
-      {#if draft && isOpen}
-        <div
+      {#if draft && hasAllButtons}
+        <button
+          type="button"
           class="record"
-          title={t('compose.placeholderHint', { placeholder: '{n}', letter: '{x}' })}
-          onchange={() => process && sandbox.updateAuto(process)}
+          title={t('compose.edit')}
+          aria-expanded={isEditing}
+          onclick={toggleFields}
         >
-          <TextField
-            label={t('compose.key')}
-            isLabelHidden
-            isMono
-            size="header"
-            disabled={draft.isKeyNull || cursor.isPast}
-            value={draft.isKeyNull ? 'null' : draft.key}
-            onInput={(key) => (draft.key = key)}
-          />
-          =
-          <TextField
-            label={t('compose.value')}
-            isLabelHidden
-            isMono
-            size="header"
-            disabled={cursor.isPast}
-            value={draft.value}
-            onInput={(value) => (draft.value = value)}
-          />
-        </div>
+          {t('compose.next')}
+          <code class="truncate"
+            >{process?.lastRecord ? formatNextRecord(draft, process.lastRecord) : '…'}</code
+          >
+          <Omitted count={typeof records === 'object' ? records.count - 1 : 0} />
+          <Pencil size={12} aria-hidden="true" />
+        </button>
       {:else}
         {@render lifecycle()}
       {/if}
     </div>
   {/if}
-  {#if isOpen && !isDead}
+  {#if hasAllButtons && !isDead}
     <div class="row">
       {#if isTransactional || !draft}
         {@render command('commit', isManual && undefined)}
@@ -156,9 +168,12 @@
       {@render more()}
     </div>
   {/if}
+  {#if process && hasAllButtons}
+    <div class="row lifecycle">{@render lifecycle()}</div>
+  {/if}
   {#if isOpen}
-    {#if process}
-      <div class="row lifecycle">{@render lifecycle()}</div>
+    {#if process && draft && isEditing}
+      <RecordFields {process} />
     {/if}
     {#if isExpanded}
       <ClientOptions {client} />
@@ -191,11 +206,27 @@
     padding-inline: 4px;
   }
   .record {
-    display: grid;
+    display: flex;
     flex: 1;
-    grid-template-columns: minmax(0, 4fr) auto minmax(0, 5fr);
     align-items: center;
-    gap: 3px;
+    gap: 6px;
+    min-width: 0;
+    min-height: 24px;
+    padding: 0 6px;
+    border-radius: var(--r-2);
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    white-space: nowrap;
+  }
+  .record:hover {
+    background: var(--bg-3);
+  }
+  .record :global(svg) {
+    flex: none;
+  }
+  code {
+    color: var(--text-1);
+    font-weight: var(--fw-strong);
   }
   .row + .lifecycle {
     padding-top: 6px;

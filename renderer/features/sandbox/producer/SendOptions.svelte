@@ -40,7 +40,7 @@
   <div class="wide">{@render field('headers', 'key=value, …')}</div>
   <span>{t('compose.count')}</span>
   {@render field('count')}
-  <label><input type="checkbox" bind:checked={draft.isKeyNull}>{t('compose.nullKey')}</label>
+  <span>{t('compose.recordsPerSend')}</span>
   <Button
     size="small"
     isPressed={isAuto}
@@ -88,17 +88,5 @@
   }
   .wide {
     grid-column: span 2;
-  }
-  label {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    min-height: 24px;
-  }
-  input {
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
   }
 </style>

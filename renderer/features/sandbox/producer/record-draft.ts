@@ -1,3 +1,5 @@
+import { formatRecordName } from '#core/format/record-content.ts';
+import { fillPlaceholders, type RecordName } from '#core/lab-api/record-template.ts';
 import type { ProcessView, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import { parseInteger, parsePairs } from '../parse-fields.ts';
 
@@ -33,6 +35,12 @@ export function createDraft(settings: ProducerSettings): RecordDraft {
     count: String(settings.recordsPerTransaction),
     rate: String(settings.transactionsPerSecond || 1),
   };
+}
+
+/** Returns the label of the first record that a draft sends after `last`. */
+export function formatNextRecord({ key, isKeyNull, value }: RecordDraft, last: RecordName): string {
+  const fill = (text: string) => fillPlaceholders(text, { ...last, number: last.number + 1 });
+  return formatRecordName({ key: isKeyNull ? null : fill(key), value: fill(value) });
 }
 
 /** Returns the records and rate of a draft, or the name of its first invalid field. */
