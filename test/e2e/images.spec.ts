@@ -78,7 +78,7 @@ test('saves and copies diagrams as they are on screen, with the parts that are s
       await diagram
         .locator('[data-node] > :has(> .controls)')
         .evaluateAll((all) => all.map(({ style }) => style.setProperty('display', 'none')));
-      const controls = diagram.locator('[data-no-image], .link');
+      const controls = diagram.locator('[data-no-image], .link:not([data-omitted] > *)');
       await controls.evaluateAll((all) => all.map(({ style }) => style.setProperty('opacity', '0')));
       await page.keyboard.press('Escape');
       expect(await countDifferences(await diagram.screenshot(), await render(page, svg))).toBeLessThan(10);

@@ -11,7 +11,7 @@ interface Layer {
 }
 
 /** Controls and screen reader text, which mean nothing in an image. */
-const OMITTED = '[data-no-image], [role="tablist"], .link, .sr-only';
+const OMITTED = '[data-no-image], [role="tablist"], .link:not([data-omitted] > *), .sr-only';
 /** Content in the normal flow is above negative z-indexes and below positioned elements. */
 const FLOW_Z_INDEX = -0.5;
 
