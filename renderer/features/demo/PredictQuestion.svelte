@@ -39,6 +39,8 @@
 
 <style>
   fieldset {
+    /* The enlarged figure would cover the top border of the answers. */
+    position: relative;
     min-width: 0;
     margin: 0;
     padding: 0;
