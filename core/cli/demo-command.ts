@@ -1,18 +1,17 @@
 /** `fencepost demo`: runs the fencing demo on a temporary broker or a remote cluster, and prints its narration and the producers' output. */
 
 import { IntlMessageFormat } from 'intl-messageformat';
+import { formatRecordName } from '#core/format/record-content.ts';
 import { listOutput } from '#core/history/handlers/processes.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
 import { toSnapshotError } from '#core/lab/export/snapshot-service.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { LANE_RECORDS } from '#core/lab/views/story/read-scene.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import { toDeliveryView } from '#core/lab-api/views/delivery-views.ts';
+import { listReceived } from '#core/lab-api/views/delivery-views.ts';
 import { chooseAction, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
-import { toDemoFigure } from '#core/lab-api/views/story-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import {
   CommandError,
@@ -140,16 +139,23 @@ async function runSteps(lab: Lab, { kill, withoutFencing, json }: DemoArguments)
   const delivery = lab.history.deliveries.find({ topic: view.values.topic, partition: 0 }, 'read_committed');
   const offsets = delivery?.received.list(0, 0, PRESENT);
   const delivered = offsets?.join(' ');
-  const [fencedKeys, unfencedKeys] = view.unfenced ? await listComparedKeys(lab, view) : [];
-  Object.assign(jsonFields, { deliveredCount: offsets?.length, delivered, fencedKeys, unfencedKeys });
+  const [fencedKeys, unfencedKeys] = await listReceivedKeys(lab);
+  Object.assign(
+    jsonFields,
+    { deliveredCount: offsets?.length, delivered },
+    view.unfencedTopic && { fencedKeys, unfencedKeys },
+  );
   printStep(
     'Result',
-    view.unfenced
+    view.unfencedTopic
       ? [
-          `With the same transactional.id, read_committed then received from partition 0: ${fencedKeys}.`,
+          `With the same transactional.id, read_committed received: ${fencedKeys}.`,
           `With different transactional.ids: ${unfencedKeys}.`,
         ]
-      : [`Offsets of ${view.values.partition} received by read_committed: ${delivered ?? 'unknown'}.`],
+      : [
+          `Orders received by read_committed: ${fencedKeys}.`,
+          `Offsets of ${view.values.partition} received by read_committed: ${delivered ?? 'unknown'}.`,
+        ],
     ok,
   );
   if (!ok)
@@ -163,13 +169,13 @@ async function runSteps(lab: Lab, { kill, withoutFencing, json }: DemoArguments)
   return EXIT_OK;
 }
 
-/** Returns the keys that read_committed received in each row of the comparison. */
-function listComparedKeys({ cluster, lanes }: Lab, view: DemoView): Promise<string[]> {
+/** Returns the keys that read_committed received from each of the run's topics. */
+function listReceivedKeys({ cluster, lanes, demo }: Lab): Promise<string[]> {
   return Promise.all(
-    toDemoFigure(view).panels.map(async (panel) => {
-      const [log] = panel.topics.flatMap((topic) => cluster.metadata.partitions(topic));
-      const received = log && toDeliveryView(await lanes.read(log, LANE_RECORDS), [], panel).received;
-      return received?.map(({ key }) => key).join(' ') ?? 'unknown';
+    (demo.currentRun?.topics ?? []).map(async (topic) => {
+      const [log] = cluster.metadata.partitions(topic);
+      const received = log && listReceived(await lanes.read(log, log.highWatermark));
+      return received?.records.map(formatRecordName).join(' ') ?? 'unknown';
     }),
   );
 }
@@ -182,7 +188,7 @@ function formatNarration({ situation, sentences, values }: DemoView): readonly s
   return templates.map((template) => formatText(template, toTextParams(values)));
 }
 
-/** Returns the lines that the processes have printed after a position, as `A (OS process 4711)  acked demo-orders-0 @5..6`. */
+/** Returns the lines that the processes have printed after a position, as `A (OS process 4711)  acked demo-orders-0 @3..4`. */
 function listNewOutput({ history }: Lab, afterSeq: Seq): readonly string[] {
   return history.processes
     .list()

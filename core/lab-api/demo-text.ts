@@ -13,7 +13,7 @@ export const DEMO_TEXT = {
   'demo.headline.suspended': '{producer} is paused before finishing its work.',
   'demo.headline.timedOut': 'The transaction timed out and was aborted.',
   'demo.headline.dead': '{producer} has exited. No transaction is open.',
-  'demo.headline.restarted': '{producer} restarted: same PID, higher epoch.',
+  'demo.headline.restarted': '{producer} restarted: same producer ID, higher epoch.',
   'demo.headline.takenOver': 'B took over. A’s transaction is aborted.',
   'demo.headline.committed': '{producer} redid the work and committed it.',
   'demo.headline.zombie': '{producer} is a zombie: it runs with an old epoch.',
@@ -63,7 +63,7 @@ export const DEMO_TEXT = {
   'demo.sentence.commitRaisedEpoch': 'EndTxn v{endTxnVersion} raised the epoch to {commitEpoch}.',
   'demo.sentence.commitKeptEpoch': 'EndTxn v{endTxnVersion} left the epoch at {commitEpoch}.',
   'demo.sentence.staleEpoch':
-    '{producer} still holds epoch {epoch}; the coordinator is at epoch {coordinatorEpoch}.',
+    '{producer} still holds epoch {epoch}; the current epoch is {coordinatorEpoch}.',
   'demo.sentence.whyZombie':
     'A killed producer sends nothing more, but a paused or slow producer can later send with its old epoch.',
   'demo.sentence.whyNoZombie':
@@ -71,7 +71,7 @@ export const DEMO_TEXT = {
   'demo.sentence.partitionRejection':
     '{producer} sent epoch {rejectedEpoch}, but the partition’s epoch was {requiredEpoch}, so its leader returned {rejectedError} ({rejectedCode}).',
   'demo.sentence.partitionEpochLags':
-    'The coordinator is at epoch {coordinatorEpoch}, but a partition has only the epoch of its latest batch or marker.',
+    'The current epoch is {coordinatorEpoch}, but a partition has only the epoch of its latest batch or marker.',
   'demo.sentence.rejection':
     '{producer} sent {rejectedApi} with epoch {rejectedEpoch}, but the current epoch was {requiredEpoch}: {rejectedError} ({rejectedCode}).',
   'demo.sentence.endTxnRejected': 'Its EndTxn failed with {endTxnError} ({endTxnCode}).',

@@ -69,7 +69,6 @@ export const FIGURE: Field<FigureSpec> = struct({
       topics: list(name, FIGURE_NAMES_MAX),
       partition: optional(metadata(partitionNumber)),
       partitions: optional(list(name, FIGURE_NAMES_MAX)),
-      fromOffset: optional(position),
       at: optional(position),
     }),
     PANELS_MAX,

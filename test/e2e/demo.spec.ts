@@ -32,7 +32,7 @@ test('kill: the transaction stays open until the restart aborts it', { tag: '@qu
   await ui.step('Restart A').dispatchEvent('click', { detail: 2 });
   expect(await ui.step('Restart A').isEnabled()).toBe(true);
   await expect(narration).toContainText('A was killed. Its transaction stays open.');
-  await expect(narration).toContainText('read_committed waits at offset 5');
+  await expect(narration).toContainText('read_committed waits at offset 3');
   await ui.button('More actions').click();
   await expect(page.getByRole('timer')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -40,10 +40,12 @@ test('kill: the transaction stays open until the restart aborts it', { tag: '@qu
   await ui.step('Restart A').click();
   await expect(ui.lane('demo-orders-0').getByRole('gridcell', { name: /ABORT/ })).toBeVisible();
   await expect(narration).toContainText(
-    'A holds PID 0, epoch 3. The read_committed consumer is now at offset 8.',
+    'A holds PID 0, epoch 3. The read_committed consumer is now at offset 6.',
   );
   await ui.button('Details').click();
-  await expect(page.getByRole('region', { name: 'Coordinator' })).toContainText(/PID 0\s+epoch 3/);
+  await expect(page.getByRole('region', { name: 'Coordinator' })).toContainText(
+    /^\s*Coordinator\s+current epoch 3/,
+  );
   await expect(new ProcessCard(page, 'A').region).toContainText('last transaction aborted');
 
   await page.reload();
@@ -61,7 +63,7 @@ test("the demo's selection follows into Inspect, but not into the sandbox", asyn
   for (const stops of [[], ['Requests']]) {
     await ui
       .lane('demo-orders-0')
-      .getByRole('gridcell', { name: /offset 5/ })
+      .getByRole('gridcell', { name: /offset 3/ })
       .click();
     for (const stop of stops) await ui.goTo(stop);
     await expect(ui.inspector).toBeVisible();
@@ -98,8 +100,8 @@ test.describe('in a used lab', () => {
     await ui.step('Inspect the rejection').click();
 
     const lane = ui.lane('demo-orders-0');
-    await expect(lane.getByRole('gridcell', { name: /offset 8, committed/ })).toBeVisible();
-    await expect(lane.getByRole('gridcell', { name: /offset 5, aborted/ })).toBeVisible();
+    await expect(lane.getByRole('gridcell', { name: /offset 6, committed/ })).toBeVisible();
+    await expect(lane.getByRole('gridcell', { name: /offset 3, aborted/ })).toBeVisible();
     await expect(ui.rejectedCell('demo-orders-0')).toHaveAttribute('aria-selected', 'true');
     await expect(ui.inspector).toContainText(/EndTxn.*90 PRODUCER_FENCED/);
     const main = page.getByRole('main');
@@ -113,8 +115,8 @@ test.describe('in a used lab', () => {
     await expect(ui.inspector).toBeHidden();
     await page.keyboard.press('PageDown');
     await expect(main.getByRole('list', { name: 'read_committed' })).toHaveText([
-      /^\s*o-20\s*o-21\s*o-22\s*$/,
-      /o-20\s*o-21\s*o-20\s*again\s*o-21\s*again\s*o-22\s*o-22\s*again/,
+      /^\s*o-1\s*o-2\s*o-3\s*o-4\s*o-5\s*$/,
+      /^\s*o-1\s*o-2\s*o-3\s*o-4\s*o-3\s*again\s*o-4\s*again\s*o-5\s*o-5\s*again/,
     ]);
     await expect(main.locator('.lane .edge'), 'Both logs are whole').toHaveCount(0);
     await expect(ui.step('Inspect the first run’s rejection')).toBeVisible();
@@ -217,7 +219,7 @@ test('a remote runs both paths, one step per press, despite held keys and stray 
   await hold('.', 'Restart A');
   await ui
     .lane('demo-orders-0')
-    .getByRole('gridcell', { name: /offset 5/ })
+    .getByRole('gridcell', { name: /offset 3/ })
     .click();
   // B chooses the demo's other path, so the inspector must not offer it.
   await expect(ui.inspector.getByRole('button', { name: 'Open in hex view' })).toHaveText('Open in hex view');

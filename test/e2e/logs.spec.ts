@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import { sendExternally } from '../support/lab/external-client.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
@@ -13,7 +14,7 @@ test('the Logs area shows the records, markers and index entries written by the 
   await page.getByRole('button', { name: 'demo-orders-0', exact: true }).click();
   const records = page.getByRole('grid', { name: 'Records of demo-orders-0' });
   const rows = records.getByRole('row');
-  await expect(rows).toHaveCount(1 + 12);
+  await expect(rows).toHaveCount(1 + 10);
 
   await test.step('inspect the fields of a COMMIT marker', async () => {
     await records
@@ -36,7 +37,7 @@ test('the Logs area shows the records, markers and index entries written by the 
   await test.step('inspect the aborted transaction in .txnindex', async () => {
     await page.getByRole('button', { name: '.txnindex' }).click();
     await page.getByRole('option', { name: /lastOffset/ }).click();
-    await expect(page.getByText('The transaction’s ABORT marker is at offset 7.')).toBeVisible();
+    await expect(page.getByText('The transaction’s ABORT marker is at offset 5.')).toBeVisible();
   });
 
   await test.step('filter for aborted records', async () => {
@@ -51,7 +52,7 @@ test('the Logs area shows the records, markers and index entries written by the 
     await filter.fill('status:nonsense');
     await expect(page.getByText(/is not a valid status filter\. Valid statuses/)).toBeVisible();
     await filter.press('Escape');
-    await expect(rows).toHaveCount(1 + 12);
+    await expect(rows).toHaveCount(1 + 10);
   });
 
   await test.step('select and sort with the keyboard', async () => {
@@ -60,28 +61,30 @@ test('the Logs area shows the records, markers and index entries written by the 
     await expect(rows.nth(2)).toBeFocused();
     await expect(rows.nth(2)).toHaveAttribute('aria-selected', 'true');
     await page.keyboard.press('o');
-    await expect(rows.nth(1)).toContainText('o-14');
+    await expect(rows.nth(1)).toContainText('o-1');
   });
 });
 
 test('a record in a lane links to the record table and the hex view', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await lab.call('demo.reset', null);
-  await ui.button('Details').click();
-  const lane = ui.lane('demo-orders-1');
-  const record = lane.getByRole('gridcell', { name: /demo-orders-1, offset 0, non-transactional, key o-13/ });
+  await lab.call('topics.create', { topic: 'orders', partitions: 2 });
+  const { bootstrap } = await lab.call('lab.describe', null);
+  await sendExternally(Number(bootstrap.split(':')[1]), 'orders', 1);
+  await ui.openSandbox();
+  const lane = ui.lane('orders-1');
+  const record = lane.getByRole('gridcell', { name: /orders-1, offset 0, non-transactional, key mine/ });
   await record.click();
   await page.keyboard.press('l');
-  await expect(page.getByRole('grid', { name: 'Records of demo-orders-1' })).toContainText('o-13');
-  await ui.goTo('Demo');
+  await expect(page.getByRole('grid', { name: 'Records of orders-1' })).toContainText('mine');
+  await ui.openSandbox();
   await record.dblclick();
   const fields = page.getByRole('listbox', { name: /^Fields of / });
   await expect(page.getByRole('radio', { name: 'Records' })).toBeChecked();
   await expect(fields).toHaveCount(0);
   await ui.inspector.getByRole('button', { name: 'Open in hex view' }).click();
   await expect(fields).toContainText('baseOffset');
-  await ui.goTo('Demo');
+  await ui.openSandbox();
   await record.dblclick();
-  await expect(page.getByRole('grid', { name: 'Records of demo-orders-1' })).toBeVisible();
+  await expect(page.getByRole('grid', { name: 'Records of orders-1' })).toBeVisible();
 });

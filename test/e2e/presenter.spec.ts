@@ -1,12 +1,11 @@
-import { fileURLToPath } from 'node:url';
 import { expect, type Page } from '@playwright/test';
 import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
 import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
 import { PresenterPage } from './pages/presenter-page.ts';
 
-const REPLAY = fileURLToPath(new URL('../fixtures/snapshots/fencing-replay.fence', import.meta.url));
 const PATHS = {
   pause: DEMO_BUTTONS,
   kill: ['Start producer A', 'Kill A', 'Restart A', 'Let A write and commit', 'Inspect the ABORT marker'],
@@ -31,7 +30,7 @@ for (const [path, buttons] of Object.entries(PATHS)) {
     }
     const a = page.getByRole('region', { name: 'Producer A' });
     await expect(a).toContainText(path === 'pause' ? /fenced.*epoch 1.*aborted/s : /epoch 4.*committed/s);
-    await expect(page.getByRole('region', { name: 'Coordinator' })).toContainText('epoch 4');
+    await expect(page.getByRole('region', { name: 'Coordinator' })).toContainText('current epoch 4');
     await expect(page.getByRole('img', { name: /epoch differs/ })).toHaveCount(path === 'pause' ? 1 : 0);
     await expectNoViolations(page, 'dark');
     await page.emulateMedia({ colorScheme: 'light' });
@@ -51,7 +50,7 @@ test('the run without fencing is legible from the back row', { tag: '@full' }, a
   await presenter.open();
   await ui.playDemo();
   await ui.step('Run without fencing').click();
-  await expect(presenter.main).toContainText('Delivered twice: o-20, o-21, o-22');
+  await expect(presenter.main).toContainText('Delivered twice: o-3, o-4, o-5');
   await presenter.expectLegible();
   await expectNoViolations(page, 'dark');
   await presenter.toggleLanguage();
@@ -113,8 +112,14 @@ test('allows improvising, survives a reload and closes with Esc', async ({ page,
 });
 
 test('every step of a replay is legible from the back row', { tag: '@full' }, async ({ page, lab }) => {
-  const { presenter } = await openLab(page, lab.url);
-  await page.locator('input[type="file"]').setInputFiles(REPLAY);
+  const file = test.info().outputPath('fencing-replay.fence');
+  const { ui, presenter } = await openLab(page, lab.url);
+  await ui.playDemo();
+  const dialog = new ExportDialog(page);
+  await dialog.open();
+  await (await dialog.download()).saveAs(file);
+  await dialog.close();
+  await page.locator('input[type="file"]').setInputFiles(file);
   await expect(page.getByRole('banner')).toContainText('fencing-replay');
   await presenter.open();
   await expect(presenter.headline).toContainText('rejected');

@@ -77,6 +77,25 @@ test('opens a log snapshot on its replay and steps through it', async ({ page, l
   });
 });
 
+test('presents a demo of version 0.6.0 without hiding its second partition or its first records', async ({
+  page,
+  lab,
+}) => {
+  const [ui, presenter] = [new LabPage(page), new PresenterPage(page)];
+  await ui.open(lab.url);
+  await page.locator('input[type="file"]').setInputFiles(resolve('test/fixtures/snapshots/demo-0.6.0.fence'));
+  await expect(page.getByRole('region', { name: 'Narration' })).toContainText('Without fencing');
+  await presenter.open();
+  const row = presenter.main.getByRole('region', { name: 'The same transactional.id' });
+  await expect(row).toContainText(/Partitions:\s*demo-orders-0\s*\+ 1 more/);
+  await expect(row.getByRole('list', { name: 'read_committed' }).getByRole('listitem')).toHaveCount(7);
+  await presenter.press('PageUp');
+  for (let order = 13; order <= 22; order++)
+    await expect(page.getByRole('gridcell', { name: `key o-${order}` }).first()).toBeInViewport({
+      ratio: 0.99,
+    });
+});
+
 test('opens a log snapshot without a history on its findings', async ({ page, lab }, testInfo) => {
   const file = testInfo.outputPath('logs.fence');
   execFileSync(process.execPath, [

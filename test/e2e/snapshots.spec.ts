@@ -128,7 +128,7 @@ test('keeps notes until they are exported, and redacts the records around them',
   });
 
   await test.step("the opened file has its own notes, and the lab's unexported ones stay readable", async () => {
-    await page.getByRole('row', { name: /o-18/ }).first().click();
+    await page.getByRole('row', { name: /o-2/ }).first().click();
     await ui.addNote('Add note', 'Written later');
     await page.locator('input[type="file"]').setInputFiles(file);
     await expect(page.getByRole('banner')).toContainText('redacted');

@@ -22,20 +22,17 @@ export type DeliveryView = {
   readonly received:
     | readonly { readonly key: string | null; readonly value: string | null; readonly isRepeat: boolean }[]
     | null;
+  /** The numbers of earlier producers, of the topic's other partitions, and of received records that precede the lane. */
+  readonly omitted: { readonly producers: number; readonly partitions: number; readonly received: number };
 };
 
-/** Returns the view of a lane from the batch at `fromOffset` on. Empty `clientIds` select every producer of its topic. */
+/** Returns the view of a lane whose topic has `partitionCount` partitions. Empty `clientIds` select every producer of the topic. */
 export function toDeliveryView(
-  whole: LaneView,
+  lane: LaneView,
   processes: readonly ProcessView[],
-  {
-    clientIds,
-    fromOffset = 0,
-  }: { readonly clientIds: readonly string[]; readonly fromOffset?: number | undefined },
+  clientIds: readonly string[],
+  partitionCount: number,
 ): DeliveryView {
-  const batches = whole.batches.filter(({ lastOffset }) => lastOffset >= fromOffset);
-  const first = Math.max(whole.fromOffset, batches[0]?.baseOffset ?? whole.logEndOffset);
-  const lane = { ...whole, batches, fromOffset: first };
   const producers = processes.flatMap((process) => {
     const { id, clientId, heldEpoch } = process;
     const { topic, transactionalId } = process.settings;
@@ -49,11 +46,17 @@ export function toDeliveryView(
       outcome: findOutcome(process, lane),
     };
   });
+  const received = listReceived(lane);
   return {
     producers: producers.slice(-PRODUCERS_MAX),
     // The producer's card reports a rejection.
     lane: { ...lane, rejectedWrites: [], namesMarkers: true },
-    received: listReceived(lane),
+    received: received?.records ?? null,
+    omitted: {
+      producers: Math.max(0, producers.length - PRODUCERS_MAX),
+      partitions: partitionCount - 1,
+      received: received?.omittedCount ?? 0,
+    },
   };
 }
 
@@ -65,14 +68,18 @@ function findOutcome({ id, status }: ProcessView, lane: LaneView): DeliveryProdu
   return verdict === 'open' || verdict === 'committed' || verdict === 'aborted' ? verdict : null;
 }
 
-function listReceived({ consumers, batches }: LaneView): DeliveryView['received'] {
+/** Returns the records of a lane that read_committed received, and the number of its other records. Null if unknown. */
+export function listReceived({ consumers, batches }: LaneView) {
   const consumer = consumers.find(({ isolation }) => isolation === 'read_committed');
   if (typeof consumer?.deliveredCount !== 'number') return null;
   const delivered = new Set(consumer.delivered);
   const records = batches.flatMap((batch) => batch.records).filter(({ offset }) => delivered.has(offset));
-  return records.map(({ key, value }, index) => ({
-    key,
-    value,
-    isRepeat: records.findIndex((other) => other.key === key && other.value === value) < index,
-  }));
+  return {
+    records: records.map(({ key, value }, index) => ({
+      key,
+      value,
+      isRepeat: records.findIndex((other) => other.key === key && other.value === value) < index,
+    })),
+    omittedCount: consumer.deliveredCount - records.length,
+  };
 }

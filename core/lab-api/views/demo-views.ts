@@ -108,8 +108,8 @@ export type DemoView = DemoNarration & {
   readonly processIds: { readonly [Role in DemoRole]: string | null };
   /** Keys of the records that the `send` action would write; empty unless it is offered. */
   readonly pendingKeys: readonly string[];
-  /** In the situation `compared`: the topic of the run without fencing, and the first offset of its zombie's transaction. */
-  readonly unfenced?: { readonly topic: string; readonly fromOffset: number } | undefined;
+  /** In the situation `compared`: the topic of the run without fencing. */
+  readonly unfencedTopic?: string | undefined;
   /** The demo states that the run has passed through, starting with `ready`. */
   readonly steps: readonly DemoStep[];
 };

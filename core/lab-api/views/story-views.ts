@@ -90,8 +90,6 @@ export type FigurePanel = {
   readonly partition?: number | undefined;
   /** For lanes: the names of the only partitions to draw, such as `orders-0`. */
   readonly partitions?: readonly string[] | undefined;
-  /** For `delivery`, which draws the panel's first lane: the first offset to draw. */
-  readonly fromOffset?: number | undefined;
   /** Replaces the step's position, in the log snapshots of earlier lessons, whose compared panels ran in turn. */
   readonly at?: number | undefined;
 };
@@ -211,6 +209,8 @@ export type SceneEpochs = {
   readonly transactionalId: string;
   /** Up to two processes with that ID, in start order. */
   readonly producers: readonly ProcessView[];
+  /** The number of other processes with that ID. */
+  readonly omittedProducers: number;
   /** The coordinator's state; null before the ID is initialized. */
   readonly transaction: TransactionView | null;
 };
@@ -292,19 +292,17 @@ export function toDemoNarration({ situation, sentences, values }: DemoNarration)
 }
 
 /** Returns the figure of a state of the demo. */
-export function toDemoFigure({ values, pendingKeys: keys, unfenced }: DemoView): FigureSpec {
+export function toDemoFigure({ values, pendingKeys: keys, unfencedTopic }: DemoView): FigureSpec {
   const { topic, transactionalId, producer: writer, epoch } = values;
-  if (unfenced) {
+  if (unfencedTopic !== undefined) {
     const runs = [
       {
         title: { en: 'The same transactional.id', ko: 'transactional.id가 같을 때' },
         topics: [topic],
-        fromOffset: values.openFirst,
       },
       {
         title: { en: 'Different transactional.ids', ko: 'transactional.id가 다를 때' },
-        topics: [unfenced.topic],
-        fromOffset: unfenced.fromOffset,
+        topics: [unfencedTopic],
       },
     ];
     return { diagram: 'delivery', panels: runs.map((run) => ({ ...run, clientIds: [] })) };

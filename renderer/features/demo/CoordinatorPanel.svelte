@@ -21,9 +21,9 @@
 </script>
 
 <CoordinatorCard
-  title={t(demo.view?.unfenced ? 'demo.firstCoordinator' : 'figure.coordinator')}
+  title={t(demo.view?.unfencedTopic ? 'demo.firstCoordinator' : 'figure.coordinator')}
   identity={[transactionalId, ...(transaction ? [t('process.pid', { pid: transaction.producerId })] : [])]}
-  counter={t('process.epoch', { epoch: transaction?.producerEpoch ?? t('process.noValue') })}
+  counter="{t('figure.currentEpoch')} {transaction?.producerEpoch ?? t('process.noValue')}"
 >
   <KnownContent known={transactions.list.known}>
     {#if transaction}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The parts of the demo that its figure omits: every partition with both consumers, the epochs' causes and the producers' output. */
+  /** The parts of the demo that its figure omits: the read_uncommitted consumer, the epochs' causes and the producers' output. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import LegendList from '../../drawings/glyphs/LegendList.svelte';

@@ -15,7 +15,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.headline.suspended': '{producer}가 작업을 끝내기 전에 일시 정지되었습니다.',
   'demo.headline.timedOut': '트랜잭션이 타임아웃으로 중단되었습니다.',
   'demo.headline.dead': '{producer}는 종료되었고, 열린 트랜잭션은 없습니다.',
-  'demo.headline.restarted': '{producer}를 재시작하니 PID는 그대로이고 에포크만 올랐습니다.',
+  'demo.headline.restarted': '{producer}를 재시작하니 프로듀서 ID는 그대로이고 에포크만 올랐습니다.',
   'demo.headline.takenOver': 'B가 ID를 넘겨받아 A의 트랜잭션이 중단되었습니다.',
   'demo.headline.committed': '{producer}가 주문을 처음부터 다시 쓰고 커밋했습니다.',
   'demo.headline.zombie': '{producer}는 이전 에포크를 그대로 쓰는 좀비가 되었습니다.',
@@ -67,7 +67,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.sentence.commitKeptEpoch':
     'EndTxn v{endTxnVersion} 요청으로 커밋한 뒤에도 에포크는 그대로 {commitEpoch}입니다.',
   'demo.sentence.staleEpoch':
-    '코디네이터의 에포크는 이미 {coordinatorEpoch}인데 {producer}는 아직 {epoch:을/를} 쓰고 있습니다.',
+    '현재 에포크는 이미 {coordinatorEpoch}인데 {producer}는 아직 {epoch:을/를} 쓰고 있습니다.',
   'demo.sentence.whyZombie':
     '죽은 프로듀서와 달리, 잠시 멈췄거나 느려진 프로듀서는 뒤늦게 이전 에포크로 요청을 보낼 수 있습니다.',
   'demo.sentence.whyNoZombie':
@@ -75,7 +75,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.sentence.partitionRejection':
     '파티션의 에포크는 이미 {requiredEpoch}인데 {producer}가 에포크 {rejectedEpoch:으로/로} 배치를 보냈으므로 리더가 {rejectedError}({rejectedCode}) 오류를 반환했습니다.',
   'demo.sentence.partitionEpochLags':
-    '코디네이터의 에포크는 {coordinatorEpoch}이지만, 파티션에는 마지막 배치나 마커의 에포크만 기록되어 있습니다.',
+    '현재 에포크는 {coordinatorEpoch}이지만, 파티션에는 마지막 배치나 마커의 에포크만 기록되어 있습니다.',
   'demo.sentence.rejection':
     '현재 에포크는 {requiredEpoch}인데 {producer}가 에포크 {rejectedEpoch:으로/로} {rejectedApi} 요청을 보내 {rejectedError}({rejectedCode}) 오류가 발생했습니다.',
   'demo.sentence.endTxnRejected':

@@ -4,8 +4,7 @@ export const storyEn = {
     '{role, select, producer {Producer } consumer {Consumer } processor {Processor } other {}}{client}',
 
   'caption.ready': 'The log before producer A started',
-  'caption.ready.detail':
-    'A is an application that writes orders to the topic {topic} in transactions. The records that are already there were written without one.',
+  'caption.ready.detail': 'A is an application that writes orders to the topic {topic} in transactions.',
   'caption.open':
     '{hasCommitted, select, true {{producer} started, committed one transaction and opened a second.} other {{producer} opened a transaction.}}',
   'caption.restarted':

@@ -6,8 +6,7 @@ export const storyKo: Record<keyof typeof storyEn, string> = {
     '{role, select, producer {프로듀서 } consumer {컨슈머 } processor {프로세서 } other {}}{client}',
 
   'caption.ready': '프로듀서 A를 시작하기 전의 로그',
-  'caption.ready.detail':
-    'A는 {topic} 토픽에 주문을 트랜잭션으로 쓰는 애플리케이션입니다. 이미 들어 있는 레코드는 트랜잭션 없이 쓴 것입니다.',
+  'caption.ready.detail': 'A는 {topic} 토픽에 주문을 트랜잭션으로 쓰는 애플리케이션입니다.',
   'caption.open':
     '{hasCommitted, select, true {{producer}가 첫 트랜잭션을 커밋하고 두 번째 트랜잭션을 열었습니다.} other {{producer}가 트랜잭션을 열었습니다.}}',
   'caption.restarted':

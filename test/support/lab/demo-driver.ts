@@ -93,7 +93,7 @@ function evaluateHeadlines(lab: Lab, { values, processIds }: DemoView): { [S in 
   const isOpen = coordinator?.state === 'Ongoing';
   const isCurrent =
     state === 'running' && process?.reportedState?.producerEpoch === coordinator?.producerEpoch;
-  const isCommittedOnce = ['o-17,o-18', 'o-17,o-18,o-20,o-21,o-22'].includes(committedKeys.join());
+  const isCommittedOnce = ['o-1,o-2', 'o-1,o-2,o-3,o-4,o-5'].includes(committedKeys.join());
   const epochHistory = lab.history.epochs.list(values.transactionalId);
   return {
     ready: process === undefined && coordinator === undefined,
@@ -113,11 +113,11 @@ function evaluateHeadlines(lab: Lab, { values, processIds }: DemoView): { [S in 
     committed: isCommittedOnce,
     recovered: isCommittedOnce && !isOpen,
     zombie: state === 'running' && !isCurrent,
-    // Under TV1, the zombie may have committed o-22 with that epoch before it was fenced.
+    // Under TV1, the zombie may have committed o-5 with that epoch before it was fenced.
     rejected:
       isCommittedOnce &&
       ![...open, ...markers.flatMap(({ type, records }) => (type === 'COMMIT' ? [] : records))].some(
-        ({ key, epoch }) => key === 'o-22' && epoch === values.rejectedEpoch,
+        ({ key, epoch }) => key === 'o-5' && epoch === values.rejectedEpoch,
       ),
     stuck: state !== 'dead' && process?.reportedState?.state.endsWith('_ERROR') === true,
   };

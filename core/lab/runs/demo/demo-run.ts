@@ -115,7 +115,7 @@ export class DemoRun {
     };
   }
 
-  /** Returns true if the lab's consumers have received what they can of the run's latest transaction, in every partition. */
+  /** Returns true if the lab's consumers have received what they can of the run's latest transaction. */
   isDelivered(): boolean {
     const { history, cluster } = this.run.lab;
     const copies = history.transactions.findLatest(this.transactionalId, PRESENT)?.copies ?? [];
@@ -179,7 +179,7 @@ export class DemoRun {
     const update = (value: ObservedComparison) => this.#record(this.#comparison, value);
     update({ situation: 'comparing' });
     void playUnfencedRun(this.run, names).then(
-      (fromOffset) => update({ situation: 'compared', log: { topic: names.topic, fromOffset } }),
+      () => update({ situation: 'compared' }),
       (error: unknown) => update({ situation: 'notCompared', exception: nameError(error) }),
     );
   }

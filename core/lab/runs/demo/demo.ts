@@ -21,7 +21,7 @@ import type { LabContext } from '../lab-context.ts';
 import { type Run, Runner } from '../runner.ts';
 import { DemoRun, formatTransactionalId } from './demo-run.ts';
 import { narrate, narrateIntroduction } from './narrate.ts';
-import { SEED_ORDERS, TOPIC, ZOMBIE_ORDERS } from './order-service.ts';
+import { TOPIC, ZOMBIE_ORDERS } from './order-service.ts';
 
 /** The fencing demo. Owns the current run and the narration of its steps, so that all windows share them and a reload loses nothing. */
 export class Demo {
@@ -156,7 +156,6 @@ export class Demo {
     run.task.throwIfCancelled();
     const demoRun = new DemoRun(run, startedAtMs, topic, this.#runNumber);
     this.#demoRun = demoRun;
-    await lab.writeSeedRecords(demoRun.topic, SEED_ORDERS);
     lab.bus.publish('demo.changed', {});
     return demoRun;
   }
@@ -195,7 +194,7 @@ function toView(demoRun: DemoRun, at: Seq, steps: readonly DemoStep[]): DemoView
     startedAtMs: demoRun.startedAtMs,
     processIds: { A: demoRun.findProcess('A')?.id ?? null, B: demoRun.findProcess('B')?.id ?? null },
     pendingKeys: narration.situation === 'zombie' ? ZOMBIE_ORDERS.map(({ key }) => key) : [],
-    ...(narration.situation === 'compared' && { unfenced: observed.comparison?.log }),
+    ...(narration.situation === 'compared' && { unfencedTopic: demoRun.topics[1] }),
     steps,
   };
 }

@@ -1,5 +1,5 @@
 /** The input of the demo's narration: plain data, read from the lab at one instant. Offsets refer to partition 0. */
-import type { DemoRole, DemoView } from '#core/lab-api/views/demo-views.ts';
+import type { DemoRole } from '#core/lab-api/views/demo-views.ts';
 import type { ProcessState } from '#core/lab-api/views/lab-views.ts';
 import type { ProcessExit } from '../../clients/producers/launcher.ts';
 
@@ -56,8 +56,6 @@ export interface ObservedRejection {
 /** The progress of the run without fencing. */
 export interface ObservedComparison {
   readonly situation: 'comparing' | 'compared' | 'notCompared';
-  /** Set once it has finished. */
-  readonly log?: DemoView['unfenced'];
   /** Set if it failed. */
   readonly exception?: string;
 }

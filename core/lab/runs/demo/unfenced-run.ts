@@ -2,15 +2,7 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { runTransaction, send } from '../producer-actions.ts';
 import type { Run } from '../runner.ts';
-import {
-  FIRST_ORDERS,
-  OPEN_ORDERS,
-  PRODUCER,
-  SECOND_ORDERS,
-  SEED_ORDERS,
-  TOPIC,
-  ZOMBIE_ORDERS,
-} from './order-service.ts';
+import { FIRST_ORDERS, OPEN_ORDERS, PRODUCER, SECOND_ORDERS, TOPIC, ZOMBIE_ORDERS } from './order-service.ts';
 
 /** The names that the second run uses. */
 export interface UnfencedNames {
@@ -21,25 +13,23 @@ export interface UnfencedNames {
 /** Creates the topic and reserves two IDs that start with `baseId`. They belong to the demo's workspace. */
 export async function prepareUnfencedRun({ lab }: Run, baseId: string): Promise<UnfencedNames> {
   const topic = await lab.workspaces.createDemoTopic({ ...TOPIC, name: 'demo-unfenced' });
-  await lab.writeSeedRecords(topic, SEED_ORDERS);
   lab.watch(topic);
   const reserve = (suffix: string) => lab.workspaces.reserveDemoTransactionalId(`${baseId}-${suffix}`);
   return { topic, transactionalIds: [reserve('a'), reserve('b')] };
 }
 
 /**
- * Runs until the zombie's commit has reached the consumer. Returns the first offset of its transaction in partition 0.
+ * Runs until the zombie's commit has reached the consumer.
  * @throws If a producer fails, the run stops or the records are not delivered.
  */
-export async function playUnfencedRun(run: Run, { topic, transactionalIds }: UnfencedNames): Promise<number> {
+export async function playUnfencedRun(run: Run, { topic, transactionalIds }: UnfencedNames): Promise<void> {
   const { processes, history, cluster } = run.lab;
   const start = (transactionalId: string) =>
     run.startReadyProducer({ ...PRODUCER, topic, transactionalId }, 'demo');
   processes.restartLabels('demo');
   const a = await start(transactionalIds[0]);
   await runTransaction(a, FIRST_ORDERS, 'commit');
-  await a.command({ kind: 'begin' });
-  const first = (await send(a, OPEN_ORDERS)).find(({ partition }) => partition === 0);
+  await runTransaction(a, OPEN_ORDERS, 'open');
   await a.pause();
   await runTransaction(await start(transactionalIds[1]), SECOND_ORDERS, 'commit');
   // EndTxn returns before the markers are written, and A's records must not overtake B's marker.
@@ -55,5 +45,4 @@ export async function playUnfencedRun(run: Run, { topic, transactionalIds }: Unf
       cluster.metadata.partition(partition)?.lastStableOffset ?? 0,
     ) > last.offset;
   if (!(await run.waitFor(isDelivered))) throw new Error('the committed records were not delivered');
-  return requireNonNull(first, 'an acknowledged record').offset;
 }

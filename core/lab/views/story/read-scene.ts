@@ -157,7 +157,8 @@ async function readDelivery(source: Source, panel: FigurePanel, recordsMax: numb
   const [lane] = await listLanes(source, { ...panel, recordsMax, lanesMax: 1 });
   if (state === undefined || lane === undefined) return null;
   const processes = state.history.processes.list(at).map((process) => toProcessView(process, state));
-  return toDeliveryView(clipLane(lane, recordsMax), processes, panel);
+  const partitionCount = state.metadata.partitions(lane.topic).length;
+  return toDeliveryView(clipLane(lane, recordsMax), processes, panel.clientIds, partitionCount);
 }
 
 function readEpochs(
@@ -176,6 +177,7 @@ function readEpochs(
   // A replay page stores every step's scene, so it has no room for what is not drawn.
   return {
     transactionalId,
+    omittedProducers: all.length - processes.length,
     producers:
       state === undefined
         ? []

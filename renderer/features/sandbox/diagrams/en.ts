@@ -17,6 +17,8 @@ export const diagramsEn = {
     '{count, plural, =0 {No record is delivered twice} other {Delivered twice: {keys}}}',
   'figure.lanes': 'Partitions',
   'figure.noPartitions': 'No topic exists yet.',
+  'figure.currentEpoch': 'current epoch',
+  'figure.producers': 'Producers',
   'figure.producerName': 'Producer {id}',
   'figure.coordinator': 'Coordinator',
   'batches.stickyFilling':

@@ -18,6 +18,8 @@ export const diagramsKo: Record<keyof typeof diagramsEn, string> = {
   'figure.delivery.verdict': '{count, plural, =0 {중복 전달 없음} other {{keys} 중복 전달}}',
   'figure.lanes': '파티션',
   'figure.noPartitions': '아직 토픽이 없습니다.',
+  'figure.currentEpoch': '현재 에포크',
+  'figure.producers': '프로듀서',
   'figure.producerName': '프로듀서 {id}',
   'figure.coordinator': '코디네이터',
   'batches.stickyFilling':

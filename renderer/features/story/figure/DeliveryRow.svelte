@@ -2,7 +2,6 @@
   /** One run from left to right: its producers, their log, and what read_committed received. Its parent is a size container. */
 
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
-  import { joinFirst } from '#core/base/join-first.ts';
   import { partitionName } from '#core/base/topic-partition.ts';
   import { formatRecordName } from '#core/format/record-content.ts';
   import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
@@ -17,6 +16,8 @@
   import type { RecordTarget } from '../../../drawings/record-target.ts';
   import ShortName from '../../../drawings/ShortName.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Omitted from '../../../ui/Omitted.svelte';
+  import { CELLS_BESIDE_CONSUMER_MAX } from './figure-size.ts';
 
   interface Props {
     readonly title: string | undefined;
@@ -27,32 +28,51 @@
     readonly onSelect: (target: RecordTarget) => void;
   }
 
+  const REPEATS_MAX = 3;
+
   const { title, view, cellCount, isSelected, onSelect }: Props = $props();
   const { t } = useText();
   const draws = useLayers();
   setOmittedLayers(() => ['producerIds']);
-  const { producers, lane, received } = $derived(view);
-  const repeated = $derived(
-    received?.flatMap((record) => (record.isRepeat ? formatRecordName(record) : [])) ?? [],
-  );
+  const { producers, lane, received, omitted } = $derived(view);
+  const isLong = $derived(cellCount > CELLS_BESIDE_CONSUMER_MAX);
+  const repeated = $derived(received?.filter(({ isRepeat }) => isRepeat).map(formatRecordName) ?? []);
   const verdict = $derived(
     draws('outcome') && received?.length ? (repeated.length > 0 ? 'fails' : 'holds') : null,
   );
 </script>
 
-<section class={verdict} aria-label={title}>
-  {#if title || verdict}
+{#snippet partition()}
+  <span class="name partition">
+    {omitted.partitions > 0 ? `${t('figure.lanes')}:` : ''}
+    <ShortName name={abbreviateNamePrefix(partitionName(lane))} />
+    <Omitted count={omitted.partitions} />
+  </span>
+{/snippet}
+
+<section class={[verdict, { long: isLong }]} aria-label={title}>
+  {#if title || verdict || isLong}
     <p class="spread heading">
       <b>{title}</b>
+      {#if isLong}
+        {@render partition()}
+      {/if}
       {#if verdict}
         <b class="mark" style:color="var(--{GLYPH_COLOURS[verdict]})">
           <Glyph name={verdict} />
-          {t('figure.delivery.verdict', { count: repeated.length, keys: joinFirst(repeated, 3) })}
+          {t('figure.delivery.verdict', {
+            count: repeated.length,
+            keys: repeated.slice(0, REPEATS_MAX).join(', '),
+          })}
+          <Omitted count={repeated.length - REPEATS_MAX} />
         </b>
       {/if}
     </p>
   {/if}
   <ul class="producers">
+    {#if omitted.producers > 0}
+      <li><Omitted count={omitted.producers} side="earlier" /></li>
+    {/if}
     {#each producers as { id, transactionalId, epoch, isKilled, outcome }}
       {@const glyph = outcome === 'writeRejected' ? 'fenced' : (outcome ?? 'plain')}
       <li
@@ -78,22 +98,25 @@
     {/each}
   </ul>
   <div class="log">
-    <p class="name"><ShortName name={abbreviateNamePrefix(partitionName(lane))} /></p>
+    {#if !isLong}
+      {@render partition()}
+    {/if}
     <LaneStack lanes={[lane]} size="card" {cellCount} {isSelected} {onSelect} />
   </div>
   <span class="arrow" aria-hidden="true"><ArrowRight size={12} /></span>
-  <div class="box">
+  <div class="box consumer">
     <p class="name">read_committed</p>
+    <Omitted count={omitted.received} side="earlier" />
     {#if received?.length}
       <ol aria-label="read_committed">
-        {#each received as { key, value, isRepeat }}
+        {#each received as { isRepeat, ...record }}
           <li class={{ repeat: isRepeat }}>
-            <ShortName name={formatRecordName({ key, value })} />
+            <ShortName name={formatRecordName(record)} />
             {isRepeat ? t('figure.delivery.repeat') : ''}
           </li>
         {/each}
       </ol>
-    {:else}
+    {:else if omitted.received === 0}
       <p>{t(received ? 'figure.delivery.nothing' : 'ui.notKnown')}</p>
     {/if}
     {#each lane.consumers.flatMap(({ blockingLso }) => blockingLso ?? []) as offset}
@@ -116,7 +139,7 @@
     line-height: 1.3;
   }
   :global([data-stage]) section {
-    font-size: 10.5px;
+    --fs-dense: 10.5px;
   }
   .fails {
     border-color: var(--result-fails);
@@ -167,8 +190,12 @@
     color: var(--text-2);
     font-family: var(--font-mono);
   }
-  .log .name {
-    margin: 0 0 -2px 10px;
+  .partition {
+    display: flex;
+    gap: 1ch;
+    min-width: 0;
+    margin: 0 auto -2px 10px;
+    font-size: var(--fs-dense);
   }
   .arrow {
     place-self: center;
@@ -196,6 +223,39 @@
     border-color: var(--result-fails);
     background: var(--status-aborted-tint);
     color: var(--result-fails);
+  }
+  @container (width > 560px) {
+    .long {
+      grid-template-columns: minmax(14.8em, 22%) minmax(0, 1fr);
+    }
+    .long .producers {
+      grid-row: span 2;
+    }
+    .long .log {
+      margin-block: -3px;
+      padding-top: 0;
+    }
+    .long .arrow {
+      display: none;
+    }
+    .long :is(.consumer, ol, ol li) {
+      display: flex;
+      align-items: center;
+      gap: 3px 4px;
+    }
+    .long .consumer {
+      margin-left: 8px;
+      background: var(--bg-1);
+      white-space: nowrap;
+    }
+    .long ol {
+      flex-wrap: wrap;
+      margin: 0 0 0 4px;
+    }
+    .long ol li {
+      max-width: 12em;
+      padding: 0 6px;
+    }
   }
   @container (max-width: 560px) {
     section {

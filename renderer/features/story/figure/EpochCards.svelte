@@ -1,10 +1,11 @@
 <script lang="ts">
-  /** The epochs of up to two producers of one transactional ID, with their coordinator's between them. Its parent is a size container. */
+  /** The epochs of up to two producers of one transactional ID, with its current epoch between them. Its parent is a size container. */
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import type { SceneEpochs } from '#core/lab-api/views/story-views.ts';
   import ClientCard from '../../../drawings/system/ClientCard.svelte';
   import CoordinatorCard from '../../../drawings/system/CoordinatorCard.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Omitted from '../../../ui/Omitted.svelte';
   import EpochSign from '../../processes/process/EpochSign.svelte';
   import TransactionOutcome from '../../processes/process/TransactionOutcome.svelte';
 
@@ -37,16 +38,18 @@
 <div class={['cards', { stage: isStage }]}>
   {@render producer(first, expected[0])}
   <EpochSign process={first} />
-  <CoordinatorCard
-    title={t('figure.coordinator')}
-    identity={transaction ? [t('process.pid', { pid: transaction.producerId })] : []}
-    counter={t('process.epoch', { epoch: transaction?.producerEpoch ?? t('process.noValue') })}
-  >
+  <CoordinatorCard title={t('figure.coordinator')} identity={[]} counter="">
+    <b class="current"
+      >{t('figure.currentEpoch')} <span>{transaction?.producerEpoch ?? t('process.noValue')}</span></b
+    >
     <p class="mono faint">{transactionalId}</p>
   </CoordinatorCard>
   <EpochSign process={second} />
   {@render producer(second, expected[1])}
 </div>
+{#if epochs.omittedProducers > 0}
+  <div class="faint">{t('figure.producers')} <Omitted count={epochs.omittedProducers} side="earlier" /></div>
+{/if}
 
 <style>
   .cards {
@@ -59,6 +62,13 @@
   }
   .stage {
     padding: 8px 0 0;
+  }
+  .current {
+    font-size: max(1em, 0.66 * var(--epoch-size));
+    line-height: 1.15;
+  }
+  .current span {
+    font-size: var(--epoch-size);
   }
   p {
     width: 100%;

@@ -149,7 +149,7 @@
         {/if}
       {/each}
     {:else if scene.diagram === 'fencing'}
-      <FencingFigure {scene} {isStage} {laneSize} {isSelected} {onSelect} />
+      <FencingFigure {scene} {isStage} {isSelected} {onSelect} />
     {:else}
       {#if scene.diagram === 'lanes' && scene.epochs}
         <EpochCards epochs={scene.epochs} {isStage} />

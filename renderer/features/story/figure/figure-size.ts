@@ -11,14 +11,19 @@ import { CARDS_WIDTH } from '../../../drawings/system/message-cards.ts';
 
 /** On a stage of 1280×720, these widths enlarge the smallest text of a lane or of a diagram to 18 px. */
 const LANES_WIDTH = 700;
-const FENCING_WIDTH = 712;
+const FENCING = { width: 712, height: 260 };
 const DIAGRAM_WIDTH = 880;
 const DISK_WIDTH = 820;
 const DISK_HEIGHT = 304;
 const SEGMENT_MAP_HEIGHT = 120;
 const DIAGRAM_HEIGHT = 340;
-const FENCING_HEIGHT = 260;
+/** A demo that was saved by version 0.6.0 or earlier has two partitions and a longer log. */
+const TWO_LANE_FENCING = { width: 800, height: 388 };
 const DELIVERY = { width: 696, row: 118, heading: 22, cellsMin: 5 };
+/** A longer log in a delivery row needs the consumer's column too, so the received records go below it. */
+export const CELLS_BESIDE_CONSUMER_MAX = 9;
+/** The demo's logs fit `DELIVERY.width`. Those of an earlier version's demo are longer. */
+const LONG_DELIVERY = { row: 146, cells: 11, widthMax: 880 };
 const THREE_COLUMNS_WIDTH = 1080;
 /** Room for both partitions of a default topic keeps the buttons in place when the second gets a record. */
 const SANDBOX = { width: 1140, height: 420, topicHeight: 80 };
@@ -49,8 +54,14 @@ export function measureScene(
   scene: Scene,
   isCompared = false,
 ): { readonly width: number; readonly height: number } {
-  if (scene.diagram === 'fencing') return { width: FENCING_WIDTH, height: FENCING_HEIGHT };
+  if (scene.diagram === 'fencing') return scene.lanes.length > 1 ? TWO_LANE_FENCING : FENCING;
   if (scene.diagram === 'delivery') {
+    const cells = countDeliveryCells(scene);
+    if (cells > CELLS_BESIDE_CONSUMER_MAX)
+      return {
+        width: cells > LONG_DELIVERY.cells ? LONG_DELIVERY.widthMax : DELIVERY.width,
+        height: scene.panels.length * LONG_DELIVERY.row,
+      };
     const hasHeadings = !scene.omits?.includes('outcome') || scene.panels.some(({ title }) => title);
     return {
       width: DELIVERY.width,

@@ -24,7 +24,7 @@ describe('fencepost demo', () => {
     expect(out).toContain('EndTxn v4 left the epoch at 2.');
     expect(out).toContain('Produce: 47 INVALID_PRODUCER_EPOCH');
     expect(out).toContain('EndTxn: 90 PRODUCER_FENCED');
-    expect(out).toContain('received by read_committed: 0 1 2 3 8 9 10.');
+    expect(out).toContain('received by read_committed: 0 1 6 7 8.');
     // Outside this question, these characters mark a value that is unknown or still pending.
     expect(out.replace('What if it stops now?', '')).not.toMatch(/[?…]/);
   });
@@ -32,8 +32,8 @@ describe('fencepost demo', () => {
   it('adds the second run with --without-fencing, which a killed producer cannot have', async () => {
     const { status, out } = await runDemo('--without-fencing');
     expect(status).toBe(0);
-    expect(out).toContain('from partition 0: o-20 o-21 o-22.');
-    expect(out).toContain('With different transactional.ids: o-20 o-21 o-20 o-21 o-22 o-22.');
+    expect(out).toContain('read_committed received: o-1 o-2 o-3 o-4 o-5.');
+    expect(out).toContain('With different transactional.ids: o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-5.');
     expect(await runCli('demo', '--kill', '--without-fencing')).toMatchObject({ status: 2, out: '' });
   });
 
@@ -42,15 +42,16 @@ describe('fencepost demo', () => {
     onTestFinished(() => removeRecursively(folder));
     const file = join(folder, 'run.fence');
     const { status, out } = await runDemo('--kill', '--out', file);
-    expect((await runCli('open', file)).out).toContain('demo-orders-0: log start 0, LSO 12');
+    expect((await runCli('open', file)).out).toContain('demo-orders-0: log start 0, LSO 10');
     const again = await runCli('demo', '--out', file);
     expect(again).toMatchObject({ status: 1, out: '', err: expect.stringContaining('--force') });
     expect(await runCli('demo', '--out', 'run.txt')).toMatchObject({ status: 2, out: '' });
     expect(status).toBe(0);
-    expect(out).toContain('read_committed waits at offset 5');
-    expect(out).toContain('ABORT marker at offset 7 with epoch 2.');
+    expect(out).toContain('read_committed waits at offset 3');
+    expect(out).toContain('ABORT marker at offset 5 with epoch 2.');
+    expect(out).toContain('Orders received by read_committed: o-1 o-2 o-3 o-4 o-5.');
     expect(out).toContain('A holds PID 0, epoch 3.');
-    expect(out).toContain('received by read_committed: 0 1 2 3 8 9 10.');
+    expect(out).toContain('received by read_committed: 0 1 6 7 8.');
   });
 });
 
@@ -63,24 +64,24 @@ it('demo --json prints one object per step', async () => {
   expect(status).toBe(0);
   expect(steps.map(({ step, ok }) => [step, ok])).toEqual([1, 2, 3, 4, 5, 6, 7].map((step) => [step, true]));
   expect(steps[6].facts).toMatchObject({
-    commitOffset: 4,
-    openFirst: 5,
-    openLast: 6,
-    lso: 5,
+    commitOffset: 2,
+    openFirst: 3,
+    openLast: 4,
+    lso: 3,
     partition: 'demo-orders-0',
     openEpoch: 1,
     processState: process.platform === 'linux' ? 'T' : '?',
     fenceEpoch: 2,
-    abortOffset: 7,
+    abortOffset: 5,
     twinEpoch: 3,
-    twinFirst: 8,
-    twinLast: 10,
-    twinCommitOffset: 11,
+    twinFirst: 6,
+    twinLast: 8,
+    twinCommitOffset: 9,
     finalEpoch: 4,
     frozenMs: expect.any(Number),
     produceCode: 47,
     refusedRecords: 1,
     endTxnCode: 90,
-    delivered: '0 1 2 3 8 9 10',
+    delivered: '0 1 6 7 8',
   });
 });

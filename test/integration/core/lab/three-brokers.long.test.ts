@@ -7,13 +7,13 @@ import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { writeSeedRecords } from '#core/lab/clients/lab-clients.ts';
 import { diagnose } from '#core/lab/diagnosis/diagnose.ts';
-import { SEED_ORDERS } from '#core/lab/runs/demo/order-service.ts';
 import { EmbeddedCluster } from '#core/lab/sources/embedded/embedded-cluster.ts';
 import { toLogSource } from '#core/lab/sources/logs/cluster-source.ts';
 import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 
+const RECORD = { partition: 0, key: 'k', value: 'v' };
 const ORDERS = { topic: 'orders', partition: 0 };
 /** Simulated time in which each follower completes at least one empty fetch and learns the high watermark. */
 const FETCH_WAIT_MS = 1000;
@@ -54,7 +54,7 @@ describe('a lab with three brokers', () => {
       const { control } = lab.cluster;
       await sim.settle(lab.demo.reset());
       await sim.settle(Promise.resolve(control?.stop('crash', 1).then(() => control.start(1))));
-      await sim.settle(lab.writeSeedRecords('demo-orders', SEED_ORDERS));
+      await sim.settle(lab.writeSeedRecords('demo-orders', [RECORD]));
       await sim.settle(Promise.all(killed.map((nodeId) => control?.stop('crash', nodeId))));
       await sim.settle(lab.stop());
       expect((await SimLab.start(count, { directory: lab.directory })).lab.topicNames()).toEqual([]);
@@ -76,7 +76,7 @@ describe('a lab with three brokers', () => {
       await sim.settle(Promise.resolve(control?.stop('crash', nodeId).then(() => control.start(nodeId))));
       await sim.waitFor(() => expect(lab.cluster.metadata.partition(ORDERS)?.isr).toHaveLength(3));
     }
-    await sim.settle(lab.writeSeedRecords('orders', SEED_ORDERS));
+    await sim.settle(lab.writeSeedRecords('orders', [RECORD, { ...RECORD, partition: 1 }]));
     await sim.settle(lab.stop());
     const cluster = await sim.settle(
       EmbeddedCluster.start({ platform, bus, directory, port: 0, brokerCount: 3, config: {} }),

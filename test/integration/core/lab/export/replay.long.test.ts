@@ -65,7 +65,7 @@ describe('a reopened log snapshot', () => {
       scene: {
         diagram: 'fencing',
         producers: [{ fencing: { cause: 'newInstance' } }, {}],
-        lanes: [{ rejectedWrites: [{ errorCode: 47 }] }, {}],
+        lanes: [{ rejectedWrites: [{ errorCode: 47 }] }],
       },
     });
     const reopened = await driver.open(await driver.export());

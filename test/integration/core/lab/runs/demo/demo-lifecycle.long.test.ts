@@ -14,7 +14,7 @@ import { createTestDirectory } from '../../../../../support/system/files.ts';
 const START = { kind: 'start', producer: 'A' } as const;
 const FRESH = {
   situation: 'ready',
-  values: { topic: 'demo-orders', transactionalId: 'demo-order-service', lso: 2 },
+  values: { topic: 'demo-orders', transactionalId: 'demo-order-service', lso: 0 },
 };
 const FRESH_RERUN = { ...FRESH, values: { ...FRESH.values, transactionalId: 'demo-order-service-2' } };
 let data: string;
@@ -56,7 +56,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
       ]);
       const findDelivery = () =>
         lab.history.deliveries.find({ topic: 'demo-orders', partition: 0 }, 'read_committed');
-      await expect.poll(() => findDelivery()?.received.list(0, 0, lab.bus.seq)).toEqual([0, 1]);
+      await expect.poll(() => findDelivery()?.received.list(0, 0, lab.bus.seq)).toEqual([]);
     }
   });
 
@@ -108,7 +108,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     const calls = createLabHandlers(lab);
     const readLso = async ({ seq: at }: DemoStep) =>
       (await calls['lanes.list']({ at, topics: ['demo-orders'], recordsMax: 1 })).value[0]?.lastStableOffset;
-    expect(await Promise.all(steps.map(readLso))).toEqual([2, 5, 5, 8, 12]);
+    expect(await Promise.all(steps.map(readLso))).toEqual([0, 3, 3, 6, 10]);
     const killed = { at: steps[2]?.seq };
     expect((await calls['demo.describe'](killed)).value.situation).toBe('killed');
     expect((await calls['producers.list'](killed)).value).toMatchObject([{ state: 'dead' }]);
@@ -127,11 +127,11 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
   it("continues after another client's write and never deletes it", async () => {
     await playDemo(lab, 'kill', 2);
     await sendExternally(lab.cluster.port, 'demo-orders');
-    expect(await playDemo(lab, 'kill')).toMatchObject({ situation: 'recovered', values: { abortOffset: 8 } });
+    expect(await playDemo(lab, 'kill')).toMatchObject({ situation: 'recovered', values: { abortOffset: 6 } });
     expect((await lab.demo.reset()).values.topic).toBe('demo-orders-2');
     await running.stop();
     await start();
-    expect(getPartitionLog(lab, 'demo-orders', 0).logEndOffset).toBe(13);
+    expect(getPartitionLog(lab, 'demo-orders', 0).logEndOffset).toBe(11);
   });
 
   it('reports that its topic was deleted', async () => {

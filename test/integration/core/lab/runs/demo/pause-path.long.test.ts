@@ -69,32 +69,31 @@ describe.each<TransactionVersion>([1, 2])(
 
     it('shows transaction statuses, the rejected write and both consumers', async () => {
       const { value: lanes } = await client.call('lanes.list', { topics: ['demo-orders'], recordsMax: 100 });
-      const [first] = lanes as readonly [LaneView, LaneView];
+      const [first] = lanes as readonly [LaneView];
       const row = ({ baseOffset, verdict, processId }: BatchView): string =>
         `${baseOffset} ${verdict} ${toProcessLabel(processId) ?? '-'}`;
       expect(first.batches.map(row)).toEqual([
-        '0 plain -',
-        '2 committed A',
-        expect.stringMatching(/^4 marker-commit A$/),
-        '5 aborted A',
-        '7 marker-abort -',
-        '8 committed B',
-        expect.stringMatching(/^11 marker-commit B$/),
+        '0 committed A',
+        expect.stringMatching(/^2 marker-commit A$/),
+        '3 aborted A',
+        '5 marker-abort -',
+        '6 committed B',
+        expect.stringMatching(/^9 marker-commit B$/),
       ]);
       expect(first.rejectedWrites).toMatchObject([
         {
           errorCode: 47,
           processId: view.processIds.A,
-          keys: ['o-22'],
+          keys: ['o-5'],
           recordCount: 1,
           producerEpoch: view.values.rejectedEpoch,
         },
       ]);
       expect(first.consumers.map(({ isolation, delivered }) => [isolation, delivered])).toEqual([
-        ['read_committed', [0, 1, 2, 3, 8, 9, 10]],
-        ['read_uncommitted', [0, 1, 2, 3, 5, 6, 8, 9, 10]],
+        ['read_committed', [0, 1, 6, 7, 8]],
+        ['read_uncommitted', [0, 1, 3, 4, 6, 7, 8]],
       ]);
-      expect(first).toMatchObject({ lastStableOffset: 12, highWatermark: 12, logEndOffset: 12 });
+      expect(first).toMatchObject({ lastStableOffset: 10, highWatermark: 10, logEndOffset: 10 });
     });
 
     it('explains the rejected write with the checks that the broker recorded', async () => {
@@ -128,12 +127,12 @@ describe.each<TransactionVersion>([1, 2])(
       expect(rejectionLine).toMatchObject({ tone: 'rejected', frame: expect.any(Number) });
       expect(b).toMatchObject({ id: view.processIds.B, state: 'running' });
       const first = { topic: 'demo-orders', partition: 0 };
-      expect(a?.coordinatorState?.lastMarker).toEqual({ type: 'ABORT', cause: 'fence', ...first, offset: 7 });
+      expect(a?.coordinatorState?.lastMarker).toEqual({ type: 'ABORT', cause: 'fence', ...first, offset: 5 });
       expect(b?.coordinatorState?.lastMarker).toEqual({
         type: 'COMMIT',
         cause: 'commit',
         ...first,
-        offset: 11,
+        offset: 9,
       });
     });
 
@@ -172,11 +171,10 @@ describe.each<TransactionVersion>([1, 2])(
     it('shows no data from the first run during the second', async () => {
       const { value: lanes } = await client.call('lanes.list', { topics: [], recordsMax: 100 });
       expect(lanes.map(({ topic, partition, logEndOffset }) => [topic, partition, logEndOffset])).toEqual([
-        ['demo-orders', 0, 12],
-        ['demo-orders', 1, 7],
+        ['demo-orders', 0, 10],
       ]);
       expect(lanes[0]?.rejectedWrites).toHaveLength(1);
-      expect(lanes[0]?.consumers.map(({ deliveredCount }) => deliveredCount)).toEqual([7, 9]);
+      expect(lanes[0]?.consumers.map(({ deliveredCount }) => deliveredCount)).toEqual([5, 7]);
       const transactions = (await client.call('transactions.list', {})).value ?? [];
       const epochHistory = transactions.find(
         (transaction) => transaction.transactionalId === 'demo-order-service-2',
@@ -187,10 +185,10 @@ describe.each<TransactionVersion>([1, 2])(
       const { startedAtMs } = (await client.call('demo.describe', {})).value;
       const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
       const shown = items.filter((item) => item.atMs >= Number(startedAtMs));
-      const seeds = shown.filter(
+      const firstAppends = shown.filter(
         (item) => item.kind === 'append' && item.baseOffset === 0 && item.topic === 'demo-orders',
       );
-      expect(seeds).toHaveLength(2);
+      expect(firstAppends).toHaveLength(1);
       const ids = shown.flatMap((item) => (item.kind === 'frame' && item.frame.transactionalId) || []);
       expect(new Set(ids)).toEqual(new Set(['demo-order-service-2']));
     });

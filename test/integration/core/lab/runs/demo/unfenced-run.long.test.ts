@@ -18,26 +18,36 @@ function listRows({ steps }: { readonly steps: readonly { readonly scene: Scene 
           `${marker?.type ?? records.map(({ key }) => key)} e${producerEpoch}`,
       )
       .join(' '),
+    omitted: view?.omitted,
     repeats: view?.received?.map(({ isRepeat }) => isRepeat),
   }));
 }
 
+const NOTHING = { producers: 0, partitions: 0, received: 0 };
 const ROWS = [
-  { outcomes: ['writeRejected', 'committed'], repeats: [false, false, false] },
-  { outcomes: ['committed', 'committed'], repeats: [false, false, true, true, false, true] },
+  {
+    outcomes: ['writeRejected', 'committed'],
+    omitted: NOTHING,
+    repeats: [false, false, false, false, false],
+  },
+  {
+    outcomes: ['committed', 'committed'],
+    omitted: NOTHING,
+    repeats: [false, false, false, false, true, true, false, true],
+  },
 ];
 
 // The order of the batches and their epochs are those of the Java client on Apache Kafka 4.3.1.
 test.each([
-  [1, 'o-20,o-21 e0 o-20,o-21,o-22 e0 COMMIT e0 o-22 e0 COMMIT e0'],
-  [2, 'o-20,o-21 e1 o-20,o-21,o-22 e0 COMMIT e1 o-22 e1 COMMIT e2'],
+  [1, 'o-1,o-2 e0 COMMIT e0 o-3,o-4 e0 o-3,o-4,o-5 e0 COMMIT e0 o-5 e0 COMMIT e0'],
+  [2, 'o-1,o-2 e0 COMMIT e1 o-3,o-4 e1 o-3,o-4,o-5 e0 COMMIT e1 o-5 e1 COMMIT e2'],
 ] as const)('the zombie commits duplicates under TV%i, live and in both exports', async (version, log) => {
   const driver = await ReplayLab.playDemo('pause', version);
   await driver.sim.settle(driver.sim.lab.demo.act(COMPARE));
   expect(listRows(await driver.expectSameWhenReopened())).toMatchObject([ROWS[0], { ...ROWS[1], log }]);
 });
 
-test('both paths and the run without fencing commit the same orders, in all partitions', async () => {
+test('both paths and the run without fencing commit the orders o-1 to o-5', async () => {
   const readCommitted = async ({ calls }: ReplayLab, topic: string) =>
     (await calls['lanes.list']({ topics: [topic], recordsMax: 100 })).value
       .flatMap(({ batches }) => batches)
@@ -47,6 +57,7 @@ test('both paths and the run without fencing commit the same orders, in all part
   await paused.sim.settle(paused.sim.lab.demo.act(COMPARE));
   const unfenced = await readCommitted(paused, 'demo-unfenced');
   const orders = [...new Set(unfenced)];
+  expect(orders).toEqual(['o-1', 'o-2', 'o-3', 'o-4', 'o-5']);
   expect(unfenced.length).toBeGreaterThan(orders.length);
   expect(await readCommitted(paused, 'demo-orders')).toEqual(orders);
   expect(await readCommitted(await ReplayLab.playDemo('kill', 2), 'demo-orders')).toEqual(orders);
@@ -65,6 +76,17 @@ test("a used lab's export of a rehearsed demo has both runs and no other names",
   expect(ids?.toSorted()).toEqual(driver.sim.lab.demo.currentRun?.transactionalIds);
   const page = await driver.export({ run: 'demo', format: 'html', redact: true });
   expect(listRows(readReplayPage(page))).toMatchObject(ROWS);
+});
+
+test('the comparison counts the received records that precede its lane', async () => {
+  const driver = await ReplayLab.playDemo('pause', 2);
+  const { sim } = driver;
+  await sim.settle(
+    sim.lab.writeSeedRecords('demo-orders', Array(300).fill({ partition: 0, key: 'k', value: 'v' })),
+  );
+  await sim.settle(sim.lab.demo.act(COMPARE));
+  const [row] = listRows(await driver.read());
+  expect([row?.omitted?.received, row?.repeats?.length]).toEqual([105, 200]);
 });
 
 test('a comparison from version 0.5.0 opens without its sentence on groups', () => {

@@ -72,7 +72,7 @@ test('shows each step of the demo again at its position', async () => {
     shown.push([situation, lane?.batches.at(-1)?.verdict, transaction?.state, first?.state]);
   }
   expect(shown).toEqual([
-    ['ready', 'plain', undefined, undefined],
+    ['ready', undefined, undefined, undefined],
     ['open', 'open', 'Ongoing', 'running'],
     ['killed', 'open', 'Ongoing', 'dead'],
     ['restarted', 'marker-abort', 'Empty', 'running'],

@@ -148,7 +148,7 @@ test('keeps and reports a demo topic that another client wrote to', async () => 
   const { bootstrap } = server.lab.cluster;
   await lab.remote.setWritable(true);
   const { topic } = (await lab.demo.reset()).values;
-  await sendExternally(getBroker(server.lab).port, topic, 1);
+  await sendExternally(getBroker(server.lab).port, topic);
 
   await lab.remote.setWritable(false);
   expect(lab.remote.keptTopic).toEqual({ bootstrap, topic });
