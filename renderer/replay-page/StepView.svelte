@@ -5,6 +5,7 @@
   import type { Replay, ReplayStep } from '#core/lab-api/views/replay-views.ts';
   import type { LaneTarget } from '../drawings/lane/lane-scene.ts';
   import type { RecordTarget } from '../drawings/record-target.ts';
+  import { measureScene } from '../features/story/figure/figure-size.ts';
   import SceneFigure from '../features/story/figure/SceneFigure.svelte';
   import { formatCaption } from '../features/story/format-caption.ts';
   import { listLanes, listNotes } from '../features/story/step-notes.ts';
@@ -17,6 +18,9 @@
     readonly step: ReplayStep;
   }
 
+  /** The horizontal padding and border of `.slide`. */
+  const SLIDE_MARGIN_PX = 26;
+
   const { replay, step }: Props = $props();
   const text = useText();
   const { t } = text;
@@ -26,6 +30,12 @@
   let detailsCard: HTMLElement | undefined = $state();
 
   const { scene } = $derived(step);
+  let figureWidth = $state(0);
+  const slideSize = $derived(measureScene(scene));
+  /** The demo's figure is enlarged as on its slides. On a narrower screen, it wraps instead. */
+  const isSlide = $derived(
+    step.narration?.kind === 'demo' && figureWidth >= slideSize.width + SLIDE_MARGIN_PX,
+  );
   const index = $derived(replay.steps.indexOf(step));
   const { headline, body } = $derived(formatStep(step));
   const definitions = $derived.by(() => {
@@ -84,10 +94,15 @@
 </div>
 <div class={['columns', { wide: replay.steps.some((each) => each.scene.diagram === 'system') }]}>
   <div class="step">
-    <div class={['figure', { fixed: scene.diagram === 'sequence' }]}>
+    <div
+      class={['figure', { fixed: scene.diagram === 'sequence', slide: isSlide }]}
+      style:aspect-ratio={isSlide ? slideSize.width / slideSize.height : undefined}
+      bind:offsetWidth={figureWidth}
+    >
       <svelte:boundary>
         <SceneFigure
           {scene}
+          size={isSlide ? 'stage' : 'normal'}
           {selected}
           highlightAfterSeq={replay.steps[index - 1]?.seq ?? null}
           onSelect={(target) => void select(target)}
@@ -170,6 +185,11 @@
     min-height: 10rem;
     padding-inline: 4px;
     overflow: hidden;
+  }
+  .slide {
+    box-sizing: content-box;
+    padding: 8px 12px;
+    line-height: var(--lh-base);
   }
   .fixed {
     min-height: 26rem;

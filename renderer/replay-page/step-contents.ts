@@ -17,7 +17,7 @@ const BASIC_TERMS: readonly TermId[] = [
 /** The terms that each diagram draws as labels. */
 const FIGURE_TERMS: { readonly [Diagram in Scene['diagram']]: readonly TermId[] } = {
   system: ['marker', 'readCommitted', 'readUncommitted', 'lso'],
-  fencing: ['marker', 'readCommitted', 'readUncommitted', 'lso', 'hw', 'leo'],
+  fencing: ['marker', 'readCommitted', 'lso'],
   lanes: ['lso', 'hw', 'leo'],
   sequence: ['ack', 'sequence'],
   producer: ['partitioner', 'batchSize', 'lingerMs'],

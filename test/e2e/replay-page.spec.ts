@@ -61,10 +61,14 @@ test('replays the demo', { tag: '@quick' }, async ({ page }) => {
     // A message that the build left out would appear as its key.
     await expect(page.getByRole('main')).not.toContainText(/\b(caption|demo|page|term)\.\w/);
   }
-  // A step is captured only after the consumers of both partitions have caught up.
+  // A step is captured only after both consumers have caught up.
   for (const step of readReplayPage(inFolder('demo.html')).steps.slice(-3))
     for (const { consumers, logEndOffset } of listLanes(step.scene))
       expect(consumers).toMatchObject([{ position: logEndOffset }, { position: logEndOffset }]);
+  await expect(page.getByRole('figure')).toHaveAttribute('data-stage');
+  await expect(page.getByRole('gridcell', { name: /offset 0, committed, key o-1/ })).toBeInViewport({
+    ratio: 0.99,
+  });
   await expect(page.getByText('Producer epoch', { exact: true })).toBeInViewport();
   await page.getByRole('gridcell', { name: /rejected with/ }).click();
   const details = page.getByRole('region', { name: 'Details', exact: true });
@@ -106,6 +110,15 @@ test.describe('on a Korean phone in dark mode', () => {
     await expect(page.getByRole('heading', { level: 2 })).toContainText('A’s write was rejected');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
   });
+});
+
+test('shows every received order of the run without fencing', async ({ page }) => {
+  await run('demo', '--without-fencing', '--out', inFolder('compared.html'));
+  await open(page, 'compared.html');
+  await page.getByRole('slider').press('End');
+  const orders = page.getByRole('list', { name: 'read_committed' }).getByRole('listitem');
+  await expect(orders).toHaveCount(5 + 8);
+  await expect(orders.last()).toBeInViewport({ ratio: 0.99 });
 });
 
 test('shows markup as text, also in a sandboxed frame', async ({ page }) => {
