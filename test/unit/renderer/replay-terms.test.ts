@@ -15,7 +15,7 @@ it('defines a term of an omitted layer only if the text uses it', () => {
 });
 
 it('lists the terms of all steps once, starting with those that the others rely on', () => {
-  const epochs = { transactionalId: 'shop', producers: [], transaction: null };
+  const epochs = { transactionalId: 'shop', producers: [], omittedProducers: 0, transaction: null };
   expect(listFor({ ...LANES, epochs }, 'A zombie', 'A marker and a zombie').join(' ')).toBe(
     'transactionalId coordinator epoch marker lso zombie pid fencing',
   );
