@@ -49,7 +49,6 @@ export const drawingsEn = {
   'lane.skips': 'skips',
   'lane.injectedFault': 'injected fault',
   'lane.epoch': 'epoch {epoch}',
-  'lane.earlier': '‹ earlier',
   'lane.writerEpoch': '{writer}, epoch {epoch}',
   'lane.writerEpochShort': '{writer}, e{epoch}',
   'lane.rejectedKey': '{writer}’s {key}',

@@ -51,7 +51,6 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'lane.skips': '건너뜀',
   'lane.injectedFault': '주입된 장애',
   'lane.epoch': '에포크 {epoch}',
-  'lane.earlier': '‹ 앞부분',
   'lane.writerEpoch': '{writer}, 에포크 {epoch}',
   'lane.writerEpochShort': '{writer}, e{epoch}',
   'lane.rejectedKey': '{writer}의 {key}',

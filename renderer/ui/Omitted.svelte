@@ -7,13 +7,15 @@
     readonly count: number;
     /** The position of the omitted items, relative to those that are shown. */
     readonly side?: 'earlier' | 'later' | 'more';
+    /** Names what is counted, where the count would be mistaken for an exact number of records. */
+    readonly unit?: 'offsets' | 'partitions' | 'atLeast' | undefined;
     /** Shows the omitted items. */
     readonly onOpen?: (() => void) | undefined;
   }
 
-  const { count, side = 'more', onOpen }: Props = $props();
+  const { count, side = 'more', unit, onOpen }: Props = $props();
   const { t } = useText();
-  const label = $derived(t('word.omitted', { count, side }));
+  const label = $derived(t(unit ? `word.omitted.${unit}` : 'word.omitted', { count, side }));
 </script>
 
 {#if count > 0}
@@ -30,6 +32,6 @@
   span {
     color: var(--text-2);
     font-size: var(--fs-dense);
-    white-space: nowrap;
+    white-space: var(--omitted-wrap, nowrap);
   }
 </style>

@@ -4,6 +4,12 @@ export const uiEn = {
 
   'word.none': 'none',
   'word.omitted': '+ {count, number} {side, select, earlier {earlier} later {later} other {more}}',
+  'word.omitted.atLeast':
+    '+ at least {count, number} {side, select, earlier {earlier} later {later} other {more}}',
+  'word.omitted.offsets':
+    '+ {count, number} {side, select, earlier {earlier} later {later} other {more}} {count, plural, one {offset} other {offsets}}',
+  'word.omitted.partitions':
+    '+ {count, number} {side, select, earlier {earlier} later {later} other {more}} {count, plural, one {partition} other {partitions}}',
 
   'known.stale': 'Last updated at {time}.',
   'known.unknown': 'Unknown',

@@ -6,6 +6,12 @@ export const uiKo: Record<keyof typeof uiEn, string> = {
 
   'word.none': '없음',
   'word.omitted': '+ {side, select, earlier {이전} later {이후} other {그 외}} {count, number}개',
+  'word.omitted.atLeast':
+    '+ {side, select, earlier {이전} later {이후} other {그 외}} {count, number}개 이상',
+  'word.omitted.offsets':
+    '+ {side, select, earlier {이전} later {이후} other {그 외}} 오프셋 {count, number}개',
+  'word.omitted.partitions':
+    '+ {side, select, earlier {이전} later {이후} other {그 외}} 파티션 {count, number}개',
 
   'known.stale': '마지막 갱신: {time}',
   'known.unknown': '알 수 없음',

@@ -12,17 +12,25 @@
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import FollowButton from '../../ui/controls/FollowButton.svelte';
+  import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
+  import { useLogOpener } from '../log-opener.ts';
   import Drawing from '../marks/Drawing.svelte';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
   import Marks from '../marks/Marks.svelte';
   import { joinNames } from '../object-names.ts';
   import LaneDrawing from './LaneDrawing.svelte';
   import LaneGrid from './LaneGrid.svelte';
-  import { BATCH_GAP, EARLIER_BUTTON_WIDTH, isCardSize, type LaneSize } from './lane-geometry.ts';
+  import { COVERED_WIDTH, EDGE_WIDTH, isCardSize, type LaneSize } from './lane-geometry.ts';
   import { layoutLane } from './lane-layout.ts';
   import { drawPointer, formatMemberName, POINTER_HEIGHT } from './lane-members.ts';
-  import { getVisiblePart, type IncomingBatch, type LaneCell, type LaneTarget } from './lane-scene.ts';
+  import {
+    countOmittedOffsets,
+    getVisiblePart,
+    type IncomingBatch,
+    type LaneCell,
+    type LaneTarget,
+  } from './lane-scene.ts';
 
   interface Props {
     readonly lane: LaneView;
@@ -45,6 +53,7 @@
     $props();
 
   const draws = useLayers();
+  const toOpener = useLogOpener();
   const text = useText();
   const descriptionId = $props.id();
 
@@ -80,7 +89,8 @@
   const drawn = $derived(
     imageCapture.isActive && !isCardSize(size) ? { from: 0, to: scene.trackWidth } : view,
   );
-  const visiblePart = $derived(getVisiblePart(scene, drawn));
+  const omitted = $derived(countOmittedOffsets(lane, scene, drawn));
+  const visiblePart = $derived(getVisiblePart(scene, drawn, omitted));
   const scrolls = $derived(scene.trackWidth > visibleWidth + 1);
   const newCount = $derived(isFollowing ? 0 : Math.max(0, lane.logEndOffset - lastFollowedEndOffset));
 
@@ -137,17 +147,16 @@
     scroller?.scrollTo({ left: scroller.scrollWidth });
   }
 
-  function showEarlier(): void {
-    scroller?.scrollBy(-visibleWidth / 2, 0);
+  function scrollTowards(side: keyof typeof omitted): void {
+    const distance =
+      Math.max(1, Math.floor((visibleWidth - 2 * EDGE_WIDTH) / scene.cellWidth)) * scene.cellWidth;
+    scroller?.scrollBy(side === 'earlier' ? -distance : distance, 0);
   }
 
   function reveal(cell: LaneCell): void {
     if (!scroller) return;
-    const right = cell.x + cell.width;
-    if (cell.x < scroller.scrollLeft) scroller.scrollLeft = cell.x - EARLIER_BUTTON_WIDTH;
-    else if (right > scroller.scrollLeft + scroller.clientWidth) {
-      scroller.scrollLeft = right - scroller.clientWidth + 20;
-    }
+    const [left, right] = [cell.x - EDGE_WIDTH, cell.x + cell.width + EDGE_WIDTH];
+    scroller.scrollLeft = Math.min(left, Math.max(scroller.scrollLeft, right - scroller.clientWidth));
   }
 </script>
 
@@ -196,22 +205,25 @@
         {/each}
       </div>
     </div>
-    {#if size === 'stage' && scrollLeft > (scene.offsets[0]?.x ?? Infinity)}
-      <button type="button" class="link earlier" onclick={showEarlier}>{text.t('lane.earlier')}</button>
-    {:else if isCardSize(size) && drawn.from > 0}
-      <button
-        type="button"
-        class="edge"
-        style:width="{EARLIER_BUTTON_WIDTH - BATCH_GAP}px"
-        style:height="{scene.height}px"
-        tabindex="-1"
-        aria-label={text.t('lane.earlier')}
-        title={text.t('lane.earlier')}
-        onclick={showEarlier}
-      >
-        …
-      </button>
-    {/if}
+    {#each ['earlier', 'later'] as const as side (side)}
+      {#if omitted[side] > 0}
+        <div
+          class="edge"
+          style:left={side === 'earlier' ? `${scene.labelWidth}px` : undefined}
+          style:min-width="{COVERED_WIDTH}px"
+          style:height="{scene.height}px"
+        >
+          <Omitted
+            count={omitted[side]}
+            {side}
+            unit="offsets"
+            onOpen={side === 'later' || scrollLeft > 0
+              ? () => scrollTowards(side)
+              : toOpener(lane, lane.logStartOffset + omitted.earlier - 1)}
+          />
+        </div>
+      {/if}
+    {/each}
     <FollowButton count={newCount} position="end" onFollow={follow} />
   {/if}
 </div>
@@ -246,19 +258,15 @@
   .pointer {
     contain: inline-size;
   }
-  .earlier {
-    position: absolute;
-    top: 4px;
-    left: 0;
-    min-height: var(--hit-min);
-    font-size: var(--fs-dense);
-  }
   .edge {
+    --omitted-wrap: normal;
     position: absolute;
-    padding: 0;
+    right: 0;
+    display: grid;
+    align-items: center;
+    width: min-content;
     background: var(--bg-2);
-    color: var(--text-2);
-    font-size: var(--fs-read);
+    line-height: 1.15;
   }
   .hint {
     position: absolute;

@@ -20,6 +20,7 @@ export function layoutCells(context: LaneContext): LaneCell[] {
     const tone = batch && (context.lane.duplicates?.[batch.baseOffset] ? 'fails' : batch.verdict);
     return {
       key: `c${column.first}`,
+      offset: column.first,
       x: column.x + inset,
       y: top,
       width: Math.max(2, cellWidth - inset - (isLast ? BATCH_GAP : 0)),

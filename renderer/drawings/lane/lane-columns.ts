@@ -2,7 +2,7 @@ import { findFirstIndex } from '#core/base/find-first-index.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
 import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
-import { BATCH_GAP, REJECTION_GAP, SEGMENT_GAP, TRACK_START } from './lane-geometry.ts';
+import { BATCH_GAP, EDGE_WIDTH, REJECTION_GAP, SEGMENT_GAP, TRACK_START } from './lane-geometry.ts';
 
 /** Runs of missing offsets longer than this take one column. */
 const EXPANDED_GAP_MAX = 8;
@@ -28,6 +28,11 @@ export interface LaneColumn {
 /** An inclusive range of offsets that is drawn as one column. */
 export type LaneFold = Pick<LaneColumn, 'first' | 'last'>;
 
+/** Returns the position of the first column, which leaves room for the count of any offsets that are not loaded. */
+export function getTrackStart(fromOffset: number, logStartOffset = fromOffset): number {
+  return fromOffset > logStartOffset ? EDGE_WIDTH : TRACK_START;
+}
+
 /** Maps offsets to x positions. Each offset has one column of equal width, but a long offset gap collapses into one. */
 export class LaneColumns {
   readonly columns: readonly LaneColumn[];
@@ -39,14 +44,14 @@ export class LaneColumns {
   constructor(
     batches: readonly BatchView[],
     bounds: Pick<LaneView, 'fromOffset' | 'untilOffset' | 'logEndOffset'> &
-      Partial<Pick<LaneView, 'rejectedWrites' | 'segments'>>,
+      Partial<Pick<LaneView, 'logStartOffset' | 'rejectedWrites' | 'segments'>>,
     cellWidth: number,
     fold?: LaneFold,
   ) {
     this.cellWidth = cellWidth;
     const columns: LaneColumn[] = [];
     const rejections = new Map(bounds.rejectedWrites?.map((write) => [write.logEndOffset, write]));
-    let x = TRACK_START;
+    let x = getTrackStart(Math.min(bounds.fromOffset, fold?.first ?? Infinity), bounds.logStartOffset);
     let next = bounds.fromOffset;
     const { segments = [] } = bounds;
     const push = (column: Omit<LaneColumn, 'x' | 'segment' | 'rejectedBefore'>) => {

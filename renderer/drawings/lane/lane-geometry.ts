@@ -127,8 +127,10 @@ export const REJECTION_GAP = 18;
 /** Height of the brackets under a lane with more than one segment. */
 export const SEGMENT_BAR_HEIGHT = 20;
 
-/** Width of the button that covers the left edge of a card whose first records are scrolled out of view. */
-export const EARLIER_BUTTON_WIDTH = 24;
+/** Width of the count that covers each edge of a lane beyond which there are more offsets. */
+export const COVERED_WIDTH = 50;
+/** Distance from such an edge to the first whole cell. */
+export const EDGE_WIDTH = COVERED_WIDTH + BATCH_GAP / 2;
 
 /** Spacing between the label column's text and the track. */
 export const LABEL_GAP = 8;

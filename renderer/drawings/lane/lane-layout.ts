@@ -8,13 +8,13 @@ import { fitMiddle, measureText } from '../marks/text-width.ts';
 import { labelRecord } from '../record-facts.ts';
 import { drawWriterLabels, layoutBlocks } from './lane-blocks.ts';
 import { layoutCells } from './lane-cells.ts';
-import { LaneColumns, type LaneFold } from './lane-columns.ts';
+import { getTrackStart, LaneColumns, type LaneFold } from './lane-columns.ts';
 import { layoutFlags, measureFlagRoom } from './lane-flags.ts';
 import {
   CELL_WIDTH_MAX,
   CELL_WIDTH_MIN,
   CELL_WIDTH_WITH_VALUE,
-  EARLIER_BUTTON_WIDTH,
+  EDGE_WIDTH,
   fitCellWidth,
   getCardGeometry,
   getLabelWidth,
@@ -122,11 +122,11 @@ function measureCardCell(
   return Math.min(CELL_WIDTH_MAX, width);
 }
 
-/** Returns the track width at whose end the first visible column is whole, next to the button for the earlier ones. */
+/** Returns the track width at whose end the first visible column is whole, next to the count of the earlier ones. */
 function alignTrackEnd({ columns, trackWidth }: LaneContext, visible: number): number {
   const hidden = trackWidth - visible;
-  const first = columns.columns.find(({ x }) => x - EARLIER_BUTTON_WIDTH >= hidden);
-  return hidden <= 0 || first === undefined ? trackWidth : first.x - EARLIER_BUTTON_WIDTH + visible;
+  const first = columns.columns.find(({ x }) => x - EDGE_WIDTH >= hidden);
+  return hidden <= TRACK_START || first === undefined ? trackWidth : first.x - EDGE_WIDTH + visible;
 }
 
 /** Fits the columns to a track of which `visible` pixels are in view. */
@@ -143,7 +143,8 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
   const geometry = getGeometry(lane, size);
   const ownCells = countLaneCells(lane, incoming !== null);
   const cells = options.cellCount ?? ownCells;
-  const room = visible - measureRejectionGaps(lane) - measureSegmentGaps(lane);
+  const indent = getTrackStart(lane.fromOffset, lane.logStartOffset) - TRACK_START;
+  const room = visible - indent - measureRejectionGaps(lane) - measureSegmentGaps(lane);
   const fitted = fitCellWidth({ trackWidth: room, cells });
   const preferred = isCard
     ? Math.max(measureCardCell(lane, geometry, options), Math.min(CELL_WIDTH_WITH_VALUE, fitted))
@@ -159,7 +160,9 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
     rejectionWidth || endCells * cellWidth + TRACK_END,
     measureSegmentRoom(lane, unfolded, t) - unfolded.endX,
   );
-  const fittingCount = Math.floor((room - TRACK_START - endWidth) / cellWidth);
+  const scrolls = unfolded.endX + endWidth > visible + 1;
+  const startX = scrolls ? getTrackStart(lane.lastStableOffset, lane.logStartOffset) : TRACK_START;
+  const fittingCount = Math.floor((room + indent - startX - endWidth) / cellWidth);
   const fold = showsValues ? findFold(unfolded, lane.lastStableOffset, fittingCount) : undefined;
   const columns = fold ? new LaneColumns(lane.batches, lane, cellWidth, fold) : unfolded;
   const needed = Math.max(
@@ -191,7 +194,7 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
 export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScene {
   const labelWidth = measureLabels(lane, options);
   const context = createContext(lane, options, Math.max(0, options.width - labelWidth));
-  const { geometry, isStage, isCard, trackWidth, cellWidth } = context;
+  const { geometry, isStage, isCard, cellWidth } = context;
   const height = measureHeight(context);
   const brackets = drawSegmentBrackets(context, height);
   const { blocks, gaps } = layoutBlocks(context);
@@ -199,7 +202,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   return {
     height: height + (brackets.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
     labelWidth,
-    trackWidth: isCard ? alignTrackEnd(context, options.width) : trackWidth,
+    trackWidth: alignTrackEnd(context, Math.max(0, options.width - labelWidth)),
     cellWidth,
     label: isCard ? [] : (isStage ? drawStageLabels : drawLabels)(context, labelWidth),
     background: [...drawBackground(context), ...gaps],

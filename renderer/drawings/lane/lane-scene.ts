@@ -6,7 +6,7 @@ import type { Translate } from '../../i18n/use-text.svelte.ts';
 import type { Layer } from '../figure-layers.ts';
 import type { Mark } from '../marks/mark.ts';
 import type { LaneColumns } from './lane-columns.ts';
-import type { LaneGeometry } from './lane-geometry.ts';
+import { COVERED_WIDTH, type LaneGeometry, TRACK_START } from './lane-geometry.ts';
 
 /** A batch that the broker has not received yet. */
 export interface IncomingBatch {
@@ -81,6 +81,8 @@ export type LaneTarget =
 /** A cell that can be clicked or focused. */
 export interface LaneCell {
   readonly key: string;
+  /** Its first offset. A rejected write has none. */
+  readonly offset?: number;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -149,12 +151,15 @@ export const OVERSCAN_PX = 120;
 export function getVisiblePart(
   scene: LaneScene,
   view: { readonly from: number; readonly to: number },
+  omitted = { earlier: 0, later: 0 },
 ): VisiblePart {
   const isVisible = (group: MarkGroup) =>
     group.x <= view.to + OVERSCAN_PX && group.x + group.width >= view.from - OVERSCAN_PX;
   const spans = scene.spans.filter(isVisible);
   const blocks = scene.blocks.filter(isVisible);
-  const offsets = scene.offsets.filter(({ x, width }) => x >= view.from && x + width <= view.to);
+  const left = view.from + Math.sign(omitted.earlier) * COVERED_WIDTH;
+  const right = view.to - Math.sign(omitted.later) * COVERED_WIDTH;
+  const offsets = scene.offsets.filter(({ x, width }) => x >= left && x + width <= right);
   const rows = [...offsets, ...scene.rows.filter(isVisible)];
   const lists = [...spans, ...blocks, ...rows, ...scene.flags, ...scene.rejections];
   const markCount = lists.reduce(
@@ -162,6 +167,25 @@ export function getVisiblePart(
     scene.background.length + scene.incoming.length,
   );
   return { scene, spans, blocks, rows, markCount };
+}
+
+/**
+ * Returns the number of offsets on each side of a pixel range of the track, whether they are scrolled out or not loaded. A cell
+ * is in the range if its centre is, and no count covers it.
+ */
+export function countOmittedOffsets(
+  { logStartOffset, logEndOffset }: LaneView,
+  scene: LaneScene,
+  view: { readonly from: number; readonly to: number },
+): { readonly earlier: number; readonly later: number } {
+  const cells = scene.cells.filter(({ offset }) => offset !== undefined);
+  const findOffset = (left: number) =>
+    cells.find(({ x, width }) => x + width / 2 > left)?.offset ?? logEndOffset;
+  const from = findOffset(view.from > TRACK_START ? view.from + COVERED_WIDTH : 0);
+  const until = cells.some(({ x, width }) => x + width > view.to)
+    ? findOffset(view.to - COVERED_WIDTH)
+    : logEndOffset;
+  return { earlier: from - logStartOffset, later: logEndOffset - Math.max(from, until) };
 }
 
 /** Returns all visible marks in paint order and in track coordinates. */

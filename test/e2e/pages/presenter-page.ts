@@ -32,7 +32,7 @@ function findIllegibleText(main: Element, sizeMin: number): string[] {
     const range = document.createRange();
     range.selectNode(node);
     const box = range.getBoundingClientRect();
-    // A system view with clients scrolls a long log, and shows a button for the earlier records.
+    // A system view with clients scrolls a long log, and counts the earlier offsets.
     const edge = element
       .closest('.system:not(.whole-log) .lane')
       ?.querySelector('.edge')

@@ -2,11 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
 import { findCellForKey } from '../../../../renderer/drawings/lane/lane-cells.ts';
 import { LaneColumns } from '../../../../renderer/drawings/lane/lane-columns.ts';
-import {
-  EARLIER_BUTTON_WIDTH,
-  fitCellWidth,
-  getLabelWidth,
-} from '../../../../renderer/drawings/lane/lane-geometry.ts';
+import { EDGE_WIDTH, fitCellWidth, getLabelWidth } from '../../../../renderer/drawings/lane/lane-geometry.ts';
 import { layoutLane } from '../../../../renderer/drawings/lane/lane-layout.ts';
 import {
   flattenMarks,
@@ -106,7 +102,7 @@ describe('a long log in a card', () => {
 
   it.each([300, 317, 455])('ends with only whole records in a view of %i px', (width) => {
     const { cells, trackWidth } = layoutLane(view, { ...OPTIONS, size: 'card', width });
-    const edge = trackWidth - width + EARLIER_BUTTON_WIDTH;
+    const edge = trackWidth - width + EDGE_WIDTH;
     expect(cells.filter((cell) => cell.x < edge && cell.x + cell.width > edge)).toEqual([]);
   });
 
