@@ -140,15 +140,22 @@ export class SandboxStore {
   );
 
   /**
-   * The topic to show. In order of preference: the user's choice, the selected client's topic, or the topic shown
-   * before.
+   * The topic to show. In order of preference: the user's choice, the headline's topic after a relaunch, the selected client's
+   * topic, or the topic shown before.
    */
   readonly topic = $derived.by(() => {
     const topics = this.#labWindow.labStore.sandboxTopics.value;
     const find = (wanted: string | null | undefined) => topics.find(({ name }) => name === wanted);
     const clientTopic = this.process?.settings.topic ?? this.external?.topics.at(-1);
+    const { isRestored, moment, condition } = this.headline.value;
+    const restoredTopic =
+      isRestored && !this.#isPinned ? (condition?.values['topic']?.toString() ?? moment?.topic) : null;
     const topic =
-      find(this.selectedTopicName) ?? find(clientTopic) ?? find(this.#lastShownTopic) ?? topics[0];
+      find(this.selectedTopicName) ??
+      find(restoredTopic) ??
+      find(clientTopic) ??
+      find(this.#lastShownTopic) ??
+      topics[0];
     this.#lastShownTopic = topic?.name ?? this.#lastShownTopic;
     return topic;
   });
