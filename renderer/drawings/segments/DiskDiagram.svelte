@@ -82,7 +82,7 @@
             {#if records.length > 0}
               <div class="records">
                 {t(isReturned ? 'disk.returns' : 'lane.skips')}
-                <ReceivedRecords {records} shownMax={records.length} />
+                <ReceivedRecords {records} />
               </div>
             {/if}
           {/each}

@@ -11,6 +11,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
   import { useLayers } from '../figure-layers.ts';
+  import { useLogOpener } from '../log-opener.ts';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
   import ClientCard from './ClientCard.svelte';
   import { foldToFit } from './card-folding.svelte.ts';
@@ -40,6 +41,7 @@
   const text = useText();
   const { t } = text;
   const draws = useLayers();
+  const toOpener = useLogOpener();
   let stack: HTMLElement | undefined = $state();
   /** The sizes of a pressed card and those above it. They last until the pointer leaves, so that nothing moves under it. */
   let pinned: { readonly pressedId: string; readonly sizes: ReadonlyMap<string, CardSize> } | null =
@@ -98,6 +100,12 @@
     });
   }
 
+  /** Returns the rows for received records. A processor shares its column with producers, and a lesson's card with a database. */
+  function countRows({ role }: SystemClient): number {
+    if (role !== 'consumer') return 2;
+    return programs || clients.length - folded.length > 1 ? 3 : 6;
+  }
+
   function listReceived({ consumption, topics: [topic] }: SystemClient) {
     return (consumption?.records ?? []).map(({ key, value, partition, offset, isRedelivered }) => {
       const batch = lanes
@@ -114,6 +122,18 @@
     return latest && !isRoutine(latest) && !isShownElsewhere ? latest : undefined;
   }
 </script>
+
+{#snippet received(client: SystemClient)}
+  {@const first = client.consumption?.records[0]}
+  {#if first}
+    <ReceivedRecords
+      records={listReceived(client)}
+      count={client.consumption?.receivedCount ?? 0}
+      rowsMax={countRows(client)}
+      onOpen={toOpener({ topic: client.topics[0] ?? '', partition: first.partition }, first.offset)}
+    />
+  {/if}
+{/snippet}
 
 {#snippet card(client: SystemClient)}
   {@const size = getSize(client)}
@@ -147,7 +167,6 @@
           {client.settings?.consumer?.isolation}
           · {t('client.received', { count: client.consumption.receivedCount })}
         </p>
-        <ReceivedRecords records={listReceived(client)} />
       {/if}
       {#if client.isShared}
         <p class="faint">{t('client.external.shared')}</p>
@@ -155,6 +174,8 @@
       {#if controls}
         <div hidden={imageCapture.isActive}>{@render controls(client, size)}</div>
       {/if}
+      <!-- Below the buttons, which a new row would otherwise move. -->
+      {@render received(client)}
       {#if failure}
         <p class="failure" style:color="var(--{getMessageColour(failure)})">{describeMessage(failure, t)}</p>
       {/if}
@@ -164,7 +185,6 @@
 
 {#snippet programCard(client: SystemClient)}
   {@const { title, note, isFault } = programs?.find(({ clientId }) => clientId === client.clientId) ?? {}}
-  {@const received = listReceived(client)}
   <li>
     <ClientCard
       {client}
@@ -177,9 +197,7 @@
       {#if client.groupId !== null && draws('groupCoordinator')}
         <p class="truncate">{formatAssignment(client)}</p>
       {/if}
-      {#if received.length > 0}
-        <ReceivedRecords records={received} />
-      {/if}
+      {@render received(client)}
       {#if note}
         <p class={['failure', { fault: isFault }]}>{note[text.language]}</p>
       {/if}

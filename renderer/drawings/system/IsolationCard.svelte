@@ -3,32 +3,39 @@
   import type { ConsumerView, LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import TermText from '../../ui/terms/TermText.svelte';
+  import { useLogOpener } from '../log-opener.ts';
   import ReceivedRecords from './ReceivedRecords.svelte';
-  import { listReadable } from './readable-records.ts';
+  import { listReadable, mergePartitions } from './readable-records.ts';
 
   interface Props {
     readonly isolation: ConsumerView['isolation'];
     readonly lanes: readonly LaneView[];
-    readonly shownMax: number;
+    readonly rowsMax: number;
   }
 
-  const { isolation, lanes, shownMax }: Props = $props();
+  const { isolation, lanes, rowsMax }: Props = $props();
   const { t } = useText();
+  const toOpener = useLogOpener();
   const readable = $derived(lanes.map((lane) => listReadable(lane, isolation)));
-  const records = $derived(
-    readable.flatMap((each) => each.records).sort((a, b) => a.timestampMs - b.timestampMs),
-  );
+  const records = $derived(mergePartitions(readable.map((each) => each.records)));
+  const count = $derived(readable.reduce((sum, each) => sum + each.count, 0));
+  const isExact = $derived(readable.every((each) => each.isExact));
+  const firstLane = $derived(lanes[readable.findIndex((each) => each.count > 0)]);
 </script>
 
 <section aria-label={isolation}>
   <b class="mono"><TermText text={isolation} /></b>
-  {#if records.length > 0}
-    <ReceivedRecords {records} {shownMax} />
+  {#if firstLane}
+    <ReceivedRecords
+      {records}
+      {count}
+      {isExact}
+      {rowsMax}
+      onOpen={toOpener(firstLane, firstLane.logStartOffset)}
+    />
   {/if}
   <p>
-    {t(readable.every(({ isExact }) => isExact) ? 'message.records' : 'system.recordsMin', {
-      count: readable.reduce((sum, { count }) => sum + count, 0),
-    })}
+    {t(isExact ? 'message.records' : 'system.recordsMin', { count })}
     {#if isolation === 'read_committed' && lanes.some((lane) => lane.lastStableOffset < lane.highWatermark)}
       · <span>{t('system.waits')}</span>
     {/if}

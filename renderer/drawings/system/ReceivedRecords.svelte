@@ -1,11 +1,13 @@
 <script lang="ts">
-  /** The last few records that a consumer received, each with its transaction status if a lane still has it. */
+  /** The latest records of a consumer that fit, after a count of the others. Each has its transaction status if a lane still has it. */
 
   import { formatContent, formatRecordName } from '#core/format/record-content.ts';
   import type { RecordStatus } from '#core/inspect/views/log-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import Glyph from '../glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+  import { measureText } from '../marks/text-width.ts';
   import { joinNames } from '../object-names.ts';
   import { isTombstone } from '../record-facts.ts';
   import ShortName from '../ShortName.svelte';
@@ -17,18 +19,59 @@
       readonly value: string | null;
       readonly status: RecordStatus | undefined;
     }[];
-    readonly shownMax?: number;
+    /** The number of all records, of which `records` are the last. */
+    readonly count?: number;
+    /** False if `count` is only a minimum. */
+    readonly isExact?: boolean;
+    readonly rowsMax?: number;
+    /** Opens the omitted records. */
+    readonly onOpen?: (() => void) | undefined;
   }
 
-  const { records, shownMax = 3 }: Props = $props();
+  /** These match the styles below. A wrong estimate changes the number of rows, and never hides a record. */
+  const WIDTHS = { gap: 3, frame: 10, glyph: 13 };
+
+  const { records, count = records.length, isExact = true, rowsMax = Infinity, onOpen }: Props = $props();
   const { t } = useText();
+  let width = $state(0);
+  let size = $state(0);
+  const shown = $derived.by(() => {
+    if (count === records.length && countFitting(0) === count) return records;
+    const label = t(isExact ? 'word.omitted' : 'word.omitted.atLeast', { count, side: 'earlier' });
+    return records.slice(-Math.max(1, countFitting(measureText(label, { size, font: 'ui' }) + WIDTHS.gap)));
+  });
+
+  /** Fills the rows from the last record backwards. The first row is `indent` pixels shorter. */
+  function countFitting(indent: number): number {
+    let [rowCount, free] = [0, 0];
+    const lastOmitted = records.findLastIndex((record) => {
+      const text = measureText(formatRecordName(record), { size, font: 'ui', weight: 600 });
+      const glyph = (record.status ?? 'plain') === 'plain' ? 0 : WIDTHS.glyph;
+      const needed = Math.min(width / 2 - WIDTHS.gap, Math.ceil(text) + glyph + WIDTHS.frame);
+      if (needed > free) free = ++rowCount === rowsMax ? width - indent : width;
+      const fits = rowCount <= rowsMax && needed <= free;
+      free -= needed + WIDTHS.gap;
+      return !fits || width === 0;
+    });
+    return records.length - 1 - lastOmitted;
+  }
 </script>
 
-<ul>
-  {#each records.slice(-shownMax) as { key, value, status }}
+<ul
+  bind:clientWidth={width}
+  {@attach (list) => {
+    size = Number.parseFloat(getComputedStyle(list).fontSize);
+  }}
+>
+  {#if count > shown.length}
+    <li>
+      <Omitted count={count - shown.length} side="earlier" unit={isExact ? undefined : 'atLeast'} {onOpen} />
+    </li>
+  {/if}
+  {#each shown as { key, value, status }}
     {@const isDeletion = isTombstone({ key, value })}
     <li
-      class={{ tombstone: isDeletion }}
+      class={['record', { tombstone: isDeletion }]}
       data-names={joinNames(key, value)}
       title="{formatContent(key)} = {formatContent(value)}"
       style:color="var(--{GLYPH_COLOURS[status ?? 'plain']})"
@@ -48,22 +91,24 @@
 <style>
   ul {
     display: flex;
+    flex-wrap: wrap;
+    align-items: center;
     gap: 3px;
-    height: 26px;
+    min-height: 24px;
+    /* The records that fit depend on the width, so the width must not depend on them. */
+    contain: inline-size;
+    font-size: var(--fs-dense);
   }
-  li {
+  .record {
     position: relative;
     display: flex;
     align-items: center;
     gap: 3px;
-    /* Equal shares, so that a long key does not squeeze out the short ones. */
-    flex: 1 1 0;
-    min-width: 0;
-    max-width: max-content;
+    max-width: calc(50% - 3px);
+    height: 24px;
     padding-inline: 4px;
     border: 1px solid;
     border-radius: var(--r-1);
-    font-size: var(--fs-dense);
     font-weight: var(--fw-strong);
   }
   .tombstone {

@@ -20,6 +20,7 @@
   import Chip from '../../ui/Chip.svelte';
   import { keyBy } from '../../ui/key-by.ts';
   import { setOmittedLayers, useLayers } from '../figure-layers.ts';
+  import { imageCapture } from '../marks/image-capture.svelte.ts';
   import { formatSkip } from '../skip-label.ts';
   import ClientStack from './ClientStack.svelte';
   import Connectors from './Connectors.svelte';
@@ -36,6 +37,7 @@
     type CardSize,
     findFocus,
     findStepFocus,
+    hasDeparted,
     omitUnrelatedLinks,
     type SystemColumn,
   } from './system-focus.ts';
@@ -52,6 +54,8 @@
     readonly nowMs: number;
     /** Another transactional ID to show, because its open transaction blocks consumers. */
     readonly blockingId?: string | undefined;
+    /** The partition that the headline names, which is drawn even if its topic has many. */
+    readonly namedPartition?: string | undefined;
     readonly script?: FigureScript | undefined;
     /** Lays out a picture without a script for an audience. */
     readonly isSlide?: boolean;
@@ -79,6 +83,8 @@
   const WIDTH_MIN = { twoColumns: 580, picture: 860, withControls: 1000 };
   /** The coordinator's records that fit one line of a slide. */
   const SLIDE_RECORDS_MAX = 3;
+  /** The height of the consumers' column with two empty isolation cards, and of one row of records in both. */
+  const PREVIEW_HEIGHTS = { empty: 232, row: 54 };
 
   const {
     view,
@@ -87,6 +93,7 @@
     openTopics,
     nowMs,
     blockingId,
+    namedPartition,
     script,
     isSlide = false,
     travelling = [],
@@ -99,6 +106,7 @@
   const { t } = useText();
   let root: HTMLElement;
   let width = $state(WIDTH_MIN.withControls);
+  let height = $state(0);
   const allCards = $derived(listMessageCards(view.protocol));
   /** The oldest, and the newest, which after several timeouts is the only one that its sender awaits. */
   const cards = $derived(allCards.filter((card, index) => index < CARDS_MAX - 1 || card === allCards.at(-1)));
@@ -144,12 +152,22 @@
   const unread = $derived.by(() => {
     const topic = topics.filter(({ name }) => isOpen(name)).at(view.protocol ? 0 : -1);
     if (!draws('consumers') || topic?.partitionCount !== listLanes(topic?.name).length) return undefined;
-    return consumers.some((client) => client.topics.includes(topic.name)) ? undefined : topic.name;
+    // A lesson or a slide has no room for both a consumer's card and the preview.
+    const readers = consumers.filter((client) => isPlain || !hasDeparted(client));
+    return readers.some((client) => client.topics.includes(topic.name)) ? undefined : topic.name;
   });
+  const previewRows = $derived.by(() => {
+    if (isPlain) return script || producers.length > 1 ? 2 : 4;
+    // These take their height from their content.
+    if (!controls || isStacked || imageCapture.isActive) return 5;
+    const rows = Math.floor((height - PREVIEW_HEIGHTS.empty) / PREVIEW_HEIGHTS.row);
+    return Math.max(2, rows - Math.sign(consumers.length));
+  });
+  const isUnderLoad = $derived(view.links.some(({ rate }) => rate && nowMs < rate.untilMs));
   const focus = $derived(script ? findStepFocus(view, script.afterSeq) : findFocus(view, selected));
   const drawn = trackNodes(
     () => root,
-    () => [view, selectedId, lanes, choices, openTopics, blockingId, isStacked],
+    () => [view, selectedId, lanes, choices, openTopics, blockingId, isStacked, namedPartition, isUnderLoad],
   );
 
   function choose(name: string, choice: { readonly isOpen: boolean; readonly partition?: number }): void {
@@ -195,12 +213,11 @@
           <DatabaseCard {database} isWritten={clients.length === 1} />
         {/each}
         {#if preview !== undefined}
-          {@const shownMax = view.protocol ? 2 : 3}
           <div class="list preview">
             <p class={isSlide ? 'sr-only' : 'faint'}>{t('system.preview', { topic: preview })}</p>
-            <IsolationCard isolation="read_committed" lanes={listLanes(preview)} {shownMax} />
+            <IsolationCard isolation="read_committed" lanes={listLanes(preview)} rowsMax={previewRows} />
             {#if !isPlain}
-              <IsolationCard isolation="read_uncommitted" lanes={listLanes(preview)} {shownMax} />
+              <IsolationCard isolation="read_uncommitted" lanes={listLanes(preview)} rowsMax={previewRows} />
             {/if}
           </div>
         {:else if clients.length === 0}
@@ -228,6 +245,7 @@
   data-keeps-width
   bind:this={root}
   bind:offsetWidth={width}
+  bind:offsetHeight={height}
 >
   {@render clientColumn('producers', producers)}
   {#if hasStops}
@@ -276,6 +294,7 @@
             isShared={!script && !view.protocol && ownTopics.length > 1}
             client={focus.selected}
             chosen={choices.get(topic.name)?.partition}
+            named={isUnderLoad ? undefined : namedPartition}
             onChoose={(partition) => choose(topic.name, { isOpen: true, partition })}
             hasSideLabels={isSlide &&
               lanes.length > 1 &&

@@ -1,11 +1,12 @@
 <script lang="ts">
-  /** A topic in one line or, when it is open, with its partitions. Of many partitions, one is drawn and each has a tile. */
+  /** A topic in one line or, when it is open, with its partitions. Of many partitions, four are drawn and each has a tile. */
   import type { Snippet } from 'svelte';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import type { SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
+  import Omitted from '../../ui/Omitted.svelte';
   import Glyph from '../glyphs/Glyph.svelte';
   import ShortName from '../ShortName.svelte';
   import ComparisonNote from './ComparisonNote.svelte';
@@ -23,6 +24,8 @@
     readonly client: SystemNode | undefined;
     /** The partition that the user chose among many. */
     readonly chosen: number | undefined;
+    /** The name of a partition to draw in preference to the others. */
+    readonly named: string | undefined;
     readonly onChoose: (partition: number) => void;
     /** Undefined in a lesson, whose topics stay open. One with a single partition then needs no header. */
     readonly onToggle: (() => void) | undefined;
@@ -47,6 +50,7 @@
     hasSideLabels,
     client,
     chosen,
+    named,
     onChoose,
     onToggle,
     lane: drawLane,
@@ -73,13 +77,17 @@
     if (!hasTiles) return isOpen ? lanes : [];
     // Under load, the latest partition changes too quickly to follow.
     const rank = (lane: LaneView) => {
+      if (lane.partition === chosen) return Infinity;
+      if (partitionName(lane) === named) return Number.MAX_VALUE;
       const seq = linked.get(toNode(lane)) ?? 0;
       return view.messages.length > 0 ? seq + Number(isBlocked(lane)) : Math.sign(seq);
     };
     const ranked = lanes.toSorted(
       (a, b) => rank(b) - rank(a) || Math.sign(b.logEndOffset) - Math.sign(a.logEndOffset),
     );
-    return [lanes.find(({ partition }) => partition === chosen) ?? (ranked[0] as LaneView)];
+    // The chosen one is next to its tile, because the last can be scrolled out of view.
+    const getOrder = ({ partition }: LaneView) => (partition === chosen ? -1 : partition);
+    return ranked.slice(0, isShared ? 1 : LANES_MAX).sort((a, b) => getOrder(a) - getOrder(b));
   });
 
   function formatOffsets(lane: LaneView): string {
@@ -161,6 +169,9 @@
       {@render drawLane(lane)}
     </div>
   {/each}
+  {#if drawn.length > 0 && drawn.length < topic.partitionCount}
+    <p class="omitted"><Omitted count={topic.partitionCount - drawn.length} unit="partitions" /></p>
+  {/if}
 </section>
 
 <style>
@@ -215,6 +226,12 @@
   }
   button.state:hover {
     text-decoration: underline;
+  }
+  .omitted {
+    position: sticky;
+    bottom: 0;
+    padding-inline: 4px;
+    background: var(--bg-1);
   }
   .blocked {
     color: var(--status-open);

@@ -43,3 +43,19 @@ export function listReadable(lane: LaneView, isolation: ConsumerView['isolation'
     isExact: countedFrom === null && isLoadedFrom(position),
   };
 }
+
+/** Merges the records of several partitions by time. Each partition keeps its order, which its timestamps need not follow. */
+export function mergePartitions<Item extends { readonly timestampMs: number }>(
+  partitions: readonly (readonly Item[])[],
+): Item[] {
+  return partitions
+    .flatMap((records) => {
+      let latestMs = -Infinity;
+      return records.map((record, index) => {
+        latestMs = Math.max(latestMs, record.timestampMs);
+        return { record, latestMs, index };
+      });
+    })
+    .sort((a, b) => a.latestMs - b.latestMs || a.index - b.index)
+    .map(({ record }) => record);
+}

@@ -44,6 +44,11 @@ function isRelated(client: SystemClient, other: SystemClient): boolean {
   return isPeer(client, other) || client.topics.some((topic) => other.topics.includes(topic));
 }
 
+/** Returns true if a client has ended or closed its connections. */
+export function hasDeparted({ status }: SystemClient): boolean {
+  return DEPARTED_STATUSES.includes(status) || status === 'disconnected';
+}
+
 /** A producer whose connection now serves another transactional ID is only disconnected. An open transaction still needs its card. */
 function hasFinished(
   { status, transactionalId, heldEpoch }: SystemClient,

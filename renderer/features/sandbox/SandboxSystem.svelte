@@ -8,6 +8,7 @@
   import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
   import type { SystemClient, SystemTransaction } from '#core/lab-api/views/system-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { setLogOpener } from '../../drawings/log-opener.ts';
   import SystemDiagram from '../../drawings/system/SystemDiagram.svelte';
   import type { CardSize, SystemColumn } from '../../drawings/system/system-focus.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -29,6 +30,9 @@
   const sandbox = useSandbox();
   const { t } = useText();
   const player = createLivePlayer(labWindow);
+  setLogOpener(() =>
+    labWindow.isPresenting ? undefined : (log, offset) => labWindow.openOffset(log, offset),
+  );
   let topicDialog: { readonly topic?: SandboxTopicView | undefined } | null = $state.raw(null);
   let figure: HTMLElement;
   let width = $state(0);
@@ -160,6 +164,7 @@
       openTopics={sandbox.topic ? [sandbox.topic.name] : []}
       nowMs={ticker.nowMs}
       {blockingId}
+      namedPartition={sandbox.headline.value.moment?.values['partition']?.toString()}
       controls={{
         column,
         placeholder,

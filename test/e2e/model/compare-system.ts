@@ -12,9 +12,10 @@ import type { readConnectors, ShownPage } from './read-page.ts';
 type Process = LedgerProducer | LedgerConsumer;
 type ShownClient = ShownPage['clients'][string];
 
-/** The number of latest records that the inspector lists for a consumer, and that its card shows. */
+/** The number of latest records that the inspector lists for a consumer. */
 const LISTED_RECORDS_MAX = 20;
-const CARD_RECORDS_MAX = 3;
+/** A card has room for at least this many. */
+const CARD_RECORDS_MIN = 5;
 
 function formatProcess(process: Process): string {
   return `${'group' in process ? 'Consumer' : 'Producer'} ${process.label}`;
@@ -170,7 +171,7 @@ function checkConsumer(
   if (received.length < LISTED_RECORDS_MAX)
     expect(lines[1]).toBe(`${isolation} · ${received.length} received`);
   expect(latestKeys.toReversed()).toEqual(
-    received.slice(0, CARD_RECORDS_MAX).map((row) => row.split(' ').at(-1)),
+    received.slice(0, Math.max(CARD_RECORDS_MIN, latestKeys.length)).map((row) => row.split(' ').at(-1)),
   );
   const assigned = findAssignment(consumer);
   if (assigned === undefined) return;

@@ -23,7 +23,7 @@ import { findCondition } from '../moments/find-condition.ts';
 import { listMoments, type Moment } from '../moments/list-moments.ts';
 import { chooseMoments } from './choose-moments.ts';
 
-/** A topic with more partitions is drawn only with those that a step concerns. */
+/** A topic with more partitions is drawn with those that a step concerns, and with others that have records up to this number. */
 const LANES_MAX = 4;
 /** The moments that are about the order of requests, which the system view shows only while stepping. */
 const SEQUENCE_MOMENTS: readonly MomentName[] = [
@@ -194,12 +194,11 @@ function chooseFigure(
   const concerned = [...listInputPartitions(moment), ...written];
   const topics = listTopics(concerned);
   const partitions = topics.flatMap((each) => {
-    const all = history.cluster
-      .listPartitions(each, seq)
-      .map(({ partition }) => ({ topic: each, partition }));
-    return all.length <= LANES_MAX
-      ? all
-      : all.filter((one) => concerned.some((other) => isSamePartition(one, other)));
+    const all = history.cluster.listPartitions(each, seq).map((state) => ({ ...state, topic: each }));
+    if (all.length <= LANES_MAX) return all;
+    const needed = all.filter((one) => concerned.some((other) => isSamePartition(one, other)));
+    const others = all.filter((one) => one.logEndOffset > 0 && !needed.includes(one));
+    return [...needed, ...others].slice(0, Math.max(LANES_MAX, needed.length));
   });
   return {
     diagram: 'system',

@@ -12,7 +12,6 @@ import { buildProtocolView } from './protocol-view.ts';
 
 /** Only a crafted file has more. */
 const CLIENTS_MAX = 128;
-const CARD_RECORDS_MAX = 6;
 
 /**
  * Returns the system view of a lab at its position.
@@ -116,10 +115,7 @@ function toLabClient({
     topics: [...new Set([consumer?.topic ?? topic, topic])],
     settings,
     consumption: consumption
-      ? {
-          receivedCount: consumption.receivedCount,
-          records: consumption.records.slice(-CARD_RECORDS_MAX),
-        }
+      ? { receivedCount: consumption.receivedCount, records: consumption.records }
       : null,
   };
 }

@@ -7,6 +7,7 @@
   import type { Scene } from '#core/lab-api/views/story-views.ts';
   import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { setLogOpener } from '../../../drawings/log-opener.ts';
   import { formatMermaid } from '../../../drawings/sequence/sequence-mermaid.ts';
   import type { ActionSite } from '../../../drawings/system/system-focus.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -34,6 +35,9 @@
   const labWindow = useLabWindow();
   const { cursor, selection, session, source } = labWindow;
   const text = useText();
+  setLogOpener(() =>
+    isSlide ? undefined : (log, offset) => inspect(() => labWindow.openOffset(log, offset)),
+  );
   let section: HTMLElement | undefined = $state();
   const messages = $derived(lesson.view.text[text.language]);
   const isExperiment = $derived(lesson.page?.kind === 'experiment');

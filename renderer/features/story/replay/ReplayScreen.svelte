@@ -4,6 +4,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { setLogOpener } from '../../../drawings/log-opener.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
@@ -20,6 +21,7 @@
 
   const labWindow = useLabWindow();
   const { source, selection } = labWindow;
+  setLogOpener(() => (log, offset) => labWindow.openOffset(log, offset));
   const replay = useReplay();
   const text = useText();
   const { t } = text;
