@@ -3,7 +3,8 @@ import { expect, type Page } from '@playwright/test';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { CHAPTER_IDS, CHAPTER_LESSONS } from '#core/lab-api/course-outline.ts';
 import type { LessonView } from '#core/lab-api/views/lesson-views.ts';
-import { test } from './lab-fixture.ts';
+import { expectToAddUp } from './adds-up.ts';
+import { type LabFixture, test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { LessonPage } from './pages/lesson-page.ts';
 import { PresenterPage } from './pages/presenter-page.ts';
@@ -28,9 +29,18 @@ async function compareOptions(presenter: PresenterPage, { control, text }: Lesso
 }
 
 /** Goes through the slides in English, and back in Korean. */
-async function present(page: Page, presenter: PresenterPage, lesson: LessonView): Promise<void> {
+async function present(
+  page: Page,
+  lab: LabFixture,
+  presenter: PresenterPage,
+  lesson: LessonView,
+): Promise<void> {
   const { main, headline } = presenter;
   const count = Number((await main.getByText(/^Step 1 of/).textContent())?.split(' ').at(-1));
+  const { source, steps } = await lab.call('lessons.run', {
+    lesson: lesson.id,
+    choice: lesson.control.initial,
+  });
   for (const [key, text] of [
     ['PageDown', lesson.text.en],
     ['PageUp', lesson.text.ko],
@@ -44,7 +54,10 @@ async function present(page: Page, presenter: PresenterPage, lesson: LessonView)
         await page.setViewportSize(viewport);
       }
       const title = await headline.textContent();
-      if (title === text.experiment[0]) await compareOptions(presenter, lesson);
+      if (title === text.experiment[0]) {
+        await expectToAddUp(main, lab, { source, at: steps.at(-1)?.seq });
+        await compareOptions(presenter, lesson);
+      }
       if (title === text.takeaway[0]) summaryParts.push(...(await main.locator('code, table').all()));
     }
     expect(summaryParts).toHaveLength(lesson.code.length + (text.table ? 1 : 0));
@@ -62,7 +75,7 @@ for (const chapter of CHAPTER_IDS)
     for (const lesson of LESSONS.filter(({ id }) => CHAPTER_LESSONS[chapter].some((each) => each === id))) {
       await new LessonPage(page).start(lesson.id);
       await presenter.open();
-      await present(page, presenter, lesson);
+      await present(page, lab, presenter, lesson);
       await page.keyboard.press('p');
     }
   });

@@ -1,5 +1,6 @@
 /** Compares the ledger, the broker as kafkajs reads it, and the page. */
 import { expect } from '@playwright/test';
+import { expectToAddUp } from '../adds-up.ts';
 import {
   checkClients,
   checkConnectors,
@@ -46,6 +47,7 @@ export async function expectAgreement(
     expect(shown.lanes).toEqual(opened.map((partition) => predictLane(ledger, partition)));
     checkClients(ledger, shown.clients);
   }).toPass(POLLING);
+  if (ledger.brokerState === 'running') await expectToAddUp(ui.page.getByRole('main'), context.lab);
 }
 
 /** Reads the page. With several brokers, omits a write that a failover rejected, unless the ledger expects a rejection there. */
