@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
+import { expectToAddUp } from './adds-up.ts';
 import { test } from './lab-fixture.ts';
 import { ExportDialog } from './pages/export-dialog.ts';
 import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
@@ -26,6 +27,7 @@ for (const [path, buttons] of Object.entries(PATHS)) {
     for (const name of buttons) {
       await expect(ui.step(name)).toBeEnabled();
       await presenter.expectLegible();
+      await expectToAddUp(presenter.main, lab);
       if (name !== buttons.at(-1)) await ui.step(name).click();
     }
     const a = page.getByRole('region', { name: 'Producer A' });
@@ -52,6 +54,7 @@ test('the run without fencing is legible from the back row', { tag: '@full' }, a
   await ui.step('Run without fencing').click();
   await expect(presenter.main).toContainText('Delivered twice: o-3, o-4, o-5');
   await presenter.expectLegible();
+  await expectToAddUp(presenter.main, lab);
   await expectNoViolations(page, 'dark');
   await presenter.toggleLanguage();
   await presenter.expectLegible();
