@@ -94,7 +94,7 @@ test.describe('on a Korean phone in dark mode', () => {
     const next = page.getByRole('button', { name: '다음' });
     while (await next.isEnabled()) await next.tap();
     await expect(page.getByRole('gridcell', { name: /거부/ })).toBeInViewport();
-    await expect(page.getByRole('button', { name: '‹ 앞부분' }).first()).toBeInViewport();
+    await expect(page.getByRole('button', { name: '이전 오프셋' }).first()).toBeInViewport();
     await expect(page.locator('html')).toHaveJSProperty('scrollWidth', 390);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     await expectNoViolations(page, 'the last step');
