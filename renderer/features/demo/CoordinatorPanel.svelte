@@ -23,7 +23,7 @@
 <CoordinatorCard
   title={t(demo.view?.unfencedTopic ? 'demo.firstCoordinator' : 'figure.coordinator')}
   identity={[transactionalId, ...(transaction ? [t('process.pid', { pid: transaction.producerId })] : [])]}
-  counter="{t('figure.currentEpoch')} {transaction?.producerEpoch ?? t('process.noValue')}"
+  counter={t('process.currentEpoch', { epoch: transaction?.producerEpoch ?? t('process.noValue') })}
 >
   <KnownContent known={transactions.list.known}>
     {#if transaction}

@@ -34,6 +34,7 @@
     'topicTooLarge',
     'topicUnreadable',
     'partitionsOmitted',
+    'foldersOmitted',
     'notesOmitted',
     'timelineForgotten',
   ];
