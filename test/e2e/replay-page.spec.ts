@@ -101,7 +101,7 @@ test.describe('on a Korean phone in dark mode', () => {
 
     await page.getByRole('gridcell', { name: /거부/ }).tap();
     await page.getByRole('listitem').last().scrollIntoViewIfNeeded();
-    await page.getByRole('button', { name: '이전' }).tap();
+    await page.getByRole('button', { name: '이전', exact: true }).tap();
     await expect(page.getByRole('heading', { level: 2 })).toBeInViewport();
     await next.tap();
 
