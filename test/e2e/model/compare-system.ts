@@ -222,10 +222,12 @@ export function checkConnectors(
   ).toEqual([]);
   for (const process of ledger.processes) {
     const name = formatProcess(process);
+    const writes = 'group' in process ? [] : [...process.writes];
+    const justSent = writes.filter(([, { key }]) => key === ledger.sentKey);
     const expected =
       'group' in process
         ? findAssignment(process)
-        : [...process.writes].flatMap(([partition, { outcome }]) =>
+        : (justSent.length > 0 ? justSent : writes).flatMap(([partition, { outcome }]) =>
             // The card of a held request takes the place of these arrows.
             !ledger.held && /stored|deduplicated/.test(outcome) ? formatName(partition) : [],
           );
@@ -236,7 +238,7 @@ export function checkConnectors(
     });
     // A producer has only the arrow of its latest request, which in the model has one record.
     if (!('group' in process)) expect(drawn.length, `arrows of ${name}`).toBeLessThanOrEqual(1);
-    if ('group' in process && name === selected && !isScrolled)
+    if (('group' in process || justSent.length > 0) && name === selected && !isScrolled)
       expect(drawn.sort(), `arrows of ${name}`).toEqual(expected.sort());
     else expect(expected, `arrows of ${name}`).toEqual(expect.arrayContaining(drawn));
   }

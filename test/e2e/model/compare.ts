@@ -41,6 +41,7 @@ export async function expectAgreement(
     const dark = await ui.page.locator('button.primary').all();
     expect([[], [true]]).toContainEqual(await Promise.all(dark.map((button) => button.isEnabled())));
   }).toPass(POLLING);
+  ledger.sentKey = undefined;
   await expect(async () => {
     const shown = await readSandbox(context, topics);
     const opened = topics.flatMap((topic) => ledger.listPartitions(topic));

@@ -104,6 +104,8 @@ export class Ledger {
   brokerCount = 1;
   /** The node ID of the broker that is down while the others keep running. */
   killedBroker: number | undefined;
+  /** The key of the record that the latest action sent, if it sent one. */
+  sentKey: string | undefined;
   /** The EndTxn request that is held. */
   held: { readonly producer: LedgerProducer; readonly result: 'commit' | 'abort' } | undefined;
   /** The number of kafkajs producers, each of which takes a label. */

@@ -105,6 +105,7 @@ async function send(context: ModelContext, card: ProcessCard, producer: LedgerPr
     // Send returns before the ACK arrives.
     await card.press('Flush');
     ledger.send(producer, key);
+    ledger.sentKey = key;
     return;
   }
   // A TV1 zombie can be fenced at AddPartitionsToTxn, before it sends the batch. The client's own state shows which happened.
