@@ -75,6 +75,7 @@ export async function createOpenedExport(
         nowMs: clock.nowMs(),
         task,
         origin,
+        hasOnlySteps: Boolean(history) && partitionFiles.length === 0,
       });
       return { ...snapshot, checks: [...snapshot.checks, ...listOmissions(partitionFilter)] };
     },

@@ -87,6 +87,8 @@ export interface DirectorySnapshotOptions {
   readonly task: Task;
   /** The snapshot of a running cluster from which the directory was extracted. Its files only resemble a clean shutdown. */
   readonly origin?: SnapshotOrigin | undefined;
+  /** True for an extracted snapshot that has steps but no partitions, which is not an error. */
+  readonly hasOnlySteps?: boolean;
 }
 
 /**
@@ -114,7 +116,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
   const isClean = isCleanNow();
   const ranges: ExportRange[] = [];
   const exclusions = await checkSkippedEntries(source, directories);
-  const found = await findSourcePartitions(disk, directory, task);
+  const found = source.hasOnlySteps ? [] : await findSourcePartitions(disk, directory, task);
   for (const each of directories) assertDirectoryReadable(disk, each);
   const scan = createPartitionScanner(source, isClean);
   task.beginPhase('read', sumSegmentBytes(found.filter(partitionFilter)));

@@ -211,8 +211,15 @@ test('saves the rejection of a program that sends no client.id', async () => {
 
 test('saves and exports a run of which no log fits', async () => {
   const driver = await start();
-  const saved = await driver.open((await visit(driver, 'load', 34)).path);
-  expect((await driver.read(await driver.open(await driver.export(saved)))).steps).not.toEqual([]);
+  const { path, omittedLogs } = await visit(driver, 'load', 34);
+  expect(omittedLogs.names).toEqual(['load']);
+  const saved = await driver.open(path);
+  for (const source of [saved, await driver.open(await driver.export({ ...saved, parts: ['timeline'] }))]) {
+    expect((await driver.read(await driver.open(await driver.export(source)))).steps).not.toEqual([]);
+    expect(fs.readFileSync(await driver.export({ ...source, format: 'html' })).includes('"load-0"')).toBe(
+      true,
+    );
+  }
 });
 
 test('limits the logs of a saved demo, and leaves a program’s records in the lab', async () => {
