@@ -130,6 +130,3 @@ export type TransactionRecordView = {
     readonly clientTransactionVersion: number;
   } | null;
 };
-
-/** The number of state records that are listed for a transactional ID. The latest are kept. */
-export const STATE_RECORDS_MAX = 1_000;

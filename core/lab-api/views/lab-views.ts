@@ -461,3 +461,6 @@ export type LabFailure = {
   /** Translatable forms of `message` and `hint`. */
   readonly localizable: { readonly message: Message; readonly hint: Message | null };
 };
+
+/** The number of state records that are listed for a transactional ID. The latest are kept. */
+export const STATE_RECORDS_MAX = 1_000;

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The decoded `__transaction_state` records of one transactional ID, newest first. */
-  import { STATE_RECORDS_MAX, type TransactionRecordView } from '#core/inspect/views/record-views.ts';
+  import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
+  import { STATE_RECORDS_MAX } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import StateGlyph from '../../drawings/glyphs/StateGlyph.svelte';
   import { formatRelativeTime } from '../../i18n/format-units.ts';

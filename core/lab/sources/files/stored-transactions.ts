@@ -7,8 +7,9 @@ import {
   readLatestTransactions,
   readTransactionLog,
 } from '#core/inspect/transactions/transaction-log.ts';
-import { STATE_RECORDS_MAX, type TransactionRecordView } from '#core/inspect/views/record-views.ts';
+import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
+import { STATE_RECORDS_MAX } from '#core/lab-api/views/lab-views.ts';
 
 /**
  * Returns the state that a coordinator would load from the `__transaction_state` partitions among `partitions`, or null if
