@@ -81,7 +81,7 @@ test.describe('from an empty sandbox', () => {
     await ui.complete('Lose a record', 'Lose next request', 'Send');
     await expect(ui.status).toContainText(toHeadline('recordsLost'));
     await ui.click('Send');
-    await expect(ui.status).toContainText('is at offset 0');
+    await expect(ui.status).toContainText('starts at offset 0');
     await expect(ui.cells()).toHaveCount(1);
   });
 

@@ -79,7 +79,7 @@ test.each([
     withMessage({ name: 'OffsetCommit', errorCode: ERRORS.UNKNOWN_MEMBER_ID.code }),
   ],
   ['consumer-groups', 'long', 'resume', { script: { programs: [{ isFault: true }, { isFault: true }] } }],
-  ['batch-size', '1024', 'large', { panels: [{ view: { requests: [{}, {}, {}, {}, {}] } }] }],
+  ['batch-size', '1024', 'large', { panels: [{ view: { queues: [{ sent: [{}, {}, {}, {}, {}] }] } }] }],
   ['batch-bytes', 'crash', 'restarted', { disk: { retry: { epoch: 1, sequence: 1 } } }],
   ['slow-listener', 'none', 'slow', withMessage({ name: 'Heartbeat', outcome: 'delivered' })],
   ['slow-listener', 'none', 'finish', { system: { skippedMs: 300_000 } }],

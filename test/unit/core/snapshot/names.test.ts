@@ -55,7 +55,7 @@ it('filters every string of an event that can name a topic, group, transactional
       // These are omitted with the topic, group or client beside them.
       'id instanceId memberId process.configured.name process.started.name state.name topicId',
       // These name nothing of the user's.
-      'api assignor cause commitApi doing error exception experiment from opened release',
+      'api assignor cause commitApi compressionType doing error exception experiment from letter opened release',
       'remoteAddress scenario signal software state to what',
     ),
   );

@@ -97,7 +97,7 @@ describe('localised error messages', () => {
       text: '이 프로듀서를 닫거나 프로세스를 강제 종료하세요. 그 에포크는 다시 쓸 수 없습니다.',
     });
     expect(formatErrorCode(47, korean)).toBe(
-      '프로듀서의 에포크가 파티션 또는 코디네이터의 현재 에포크와 다릅니다.',
+      '프로듀서의 에포크가 파티션 또는 코디네이터에 기록된 현재 에포크와 다릅니다.',
     );
     expect([0, 9999].map((code) => formatErrorCode(code, korean))).toEqual([undefined, undefined]);
   });
