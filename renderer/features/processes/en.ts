@@ -136,7 +136,7 @@ export const processesEn = {
     '{topicCount, plural, =0 {} other {The demo topic {topics} remains on that cluster until you delete it or run the demo there again. }}{idCount, plural, =0 {} one {The transaction of {ids} stays open until it times out.} other {The transactions of {ids} stay open until they time out.}}',
   'remoteLab.keptTopic': 'The demo topic {topic} was kept',
   'remoteLab.keptTopic.body':
-    'Another client wrote to it. It stays on {bootstrap} until you delete it with kafka-topics.sh.',
+    'Another client or an earlier version of the demo wrote to it. It stays on {bootstrap} until you delete it with kafka-topics.sh.',
   'remoteLab.noControl': 'The lab cannot stop the brokers of a remote cluster.',
   'remoteLab.foreignTopic': 'On a remote cluster, only topics created by this lab can be changed.',
   'remoteLab.noFaults': 'Fault injection needs the built-in broker.',

@@ -132,7 +132,7 @@ export const processesKo: Record<keyof typeof processesEn, string> = {
     '{topicCount, plural, =0 {} other {데모 토픽({topics})이 남아 있습니다. 직접 삭제하거나 그 클러스터에서 데모를 다시 실행하면 정리됩니다. }}{idCount, plural, =0 {} other {{ids}의 트랜잭션은 타임아웃될 때까지 열려 있습니다.}}',
   'remoteLab.keptTopic': '데모 토픽({topic})을 삭제하지 않았습니다',
   'remoteLab.keptTopic.body':
-    '다른 클라이언트가 쓴 레코드가 있습니다. kafka-topics.sh로 직접 삭제할 때까지 {bootstrap} 클러스터에 남습니다.',
+    '다른 클라이언트나 이전 버전의 데모가 쓴 레코드가 있습니다. kafka-topics.sh로 직접 삭제할 때까지 {bootstrap} 클러스터에 남습니다.',
   'remoteLab.noControl': '원격 클러스터의 브로커는 중지할 수 없습니다.',
   'remoteLab.foreignTopic': '이 실습에서 만든 토픽만 변경할 수 있습니다.',
   'remoteLab.noFaults': '장애 주입은 내장 브로커에서만 쓸 수 있습니다.',
