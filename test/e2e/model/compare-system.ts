@@ -90,7 +90,7 @@ export function checkClients(ledger: Ledger, clients: ShownPage['clients']): voi
   for (const group of ledger.groups) checkReceived(ledger, group, ledger.listMembers(group).map(getShown));
 }
 
-/** Returns a process's own coordinator, that of a held request, and that of the oldest other open transaction in its topic. */
+/** Returns a process's own coordinator, that of the oldest other open transaction in its topic, and that of a held request. */
 function predictCoordinators(ledger: Ledger, process: Process): string[] {
   const [topic, ownId] =
     'group' in process ? [process.group.topic, null] : [process.topic, process.transactionalId];
@@ -102,7 +102,7 @@ function predictCoordinators(ledger: Ledger, process: Process): string[] {
   );
   return [
     ...('group' in process ? [`group:${process.group.id}`] : []),
-    ...[...new Set([ownId, ledger.held?.producer.transactionalId, blockingId])].flatMap((id) =>
+    ...[...new Set([ownId, blockingId, ledger.held?.producer.transactionalId])].flatMap((id) =>
       id ? `transaction:${id}` : [],
     ),
   ];
