@@ -179,11 +179,24 @@ function reopenWithReadBuffer(original: Socket, callback: (size: number) => bool
   return new Socket(options as SocketConstructorOpts);
 }
 
+/** Returns whether this version of Node has the undocumented API that `reopenWithReadBuffer` uses. */
+function canMoveHandles(): boolean {
+  const handle: unknown = { fd: -1 };
+  try {
+    const socket = new Socket({ handle, readable: false } as SocketConstructorOpts) as SocketWithHandle;
+    return socket._handle === handle && Reflect.set(socket, '_handle', null);
+  } catch {
+    return false;
+  }
+}
+
 /** A TCP `Network` on Node's sockets. */
 export class NodeNetwork implements Network {
+  readonly #canMoveHandles = canMoveHandles();
+
   listen(port: number, onConnection: (socket: NetworkSocket) => void, host = LOOPBACK): Promise<Listener> {
-    const server = createServer({ pauseOnConnect: true }, (socket) =>
-      onConnection(new PlaintextSocket(socket)),
+    const server = createServer({ pauseOnConnect: this.#canMoveHandles }, (socket) =>
+      onConnection(this.#canMoveHandles ? new PlaintextSocket(socket) : new NodeSocket(socket)),
     );
     return new Promise((resolve, reject) => {
       server.once('error', reject);
@@ -196,8 +209,9 @@ export class NodeNetwork implements Network {
   }
 
   async connect(host: string, port: number, { tls, signal }: ConnectOptions = {}): Promise<NetworkSocket> {
-    if (tls === undefined)
+    if (tls === undefined && this.#canMoveHandles)
       return new PlaintextSocket(await awaitOpen(connect({ host, port }).pause(), 'connect', signal));
+    if (tls === undefined) return new NodeSocket(await awaitOpen(connect({ host, port }), 'connect', signal));
     // Loaded on demand, because node:tls adds to the start-up time of every process.
     const { startTls, toHandshakeError, findCertificateAlert } = await import('./node-tls.ts');
     const transport = await awaitOpen(connect({ host, port }), 'connect', signal);

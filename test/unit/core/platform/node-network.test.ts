@@ -1,9 +1,25 @@
 import { randomBytes } from 'node:crypto';
-import { describe, expect, it } from 'vitest';
+import net from 'node:net';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { NetworkSocket } from '#core/base/network.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
+import { stubBuiltin } from '../../../support/system/stub-builtin.ts';
 
-const network = new NodeNetwork();
+let network: NodeNetwork;
+
+beforeEach(() => {
+  network = new NodeNetwork();
+});
+
+const { Socket } = net;
+
+function ignoreHandle(): net.Socket {
+  return new Socket();
+}
+
+function rejectHandle(): never {
+  throw new TypeError('unknown option: handle');
+}
 
 function acceptOne(): {
   readonly resolve: (wire: NetworkSocket) => void;
@@ -33,7 +49,24 @@ function waitForClose(wire: NetworkSocket): Promise<Error | undefined> {
   return new Promise((resolve) => wire.onClose(resolve));
 }
 
-describe('a loopback connection', () => {
+describe.each([
+  ['accepts', 'PlaintextSocket', undefined],
+  ['ignores', 'NodeSocket', ignoreHandle],
+  ['rejects', 'NodeSocket', rejectHandle],
+])('a loopback connection if Node %s the private handle option', (_, className, replacement) => {
+  beforeEach(() => {
+    if (replacement === undefined) return;
+    stubBuiltin(net, 'Socket').mockImplementation(replacement);
+    network = new NodeNetwork();
+  });
+
+  it(`uses ${className} at both ends`, async () => {
+    for (const socket of Object.values(await connectPair())) {
+      socket.destroy();
+      expect(socket.constructor.name).toBe(className);
+    }
+  });
+
   it('delivers a write, closes cleanly and ignores later writes', async () => {
     const accepted = acceptOne();
     const listener = await network.listen(0, accepted.resolve);
