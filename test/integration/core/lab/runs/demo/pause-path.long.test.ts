@@ -13,6 +13,7 @@ import { removeRecursively } from '#core/platform/node/remove.ts';
 import { playDemo } from '../../../../../support/lab/demo-driver.ts';
 import { startLabWithClient } from '../../../../../support/lab/running-lab.ts';
 import { createTestDirectory } from '../../../../../support/system/files.ts';
+import { hasFeature } from '../../../../../support/system/system-features.ts';
 
 describe.each<TransactionVersion>([1, 2])(
   'the pause path under transaction.version %i',
@@ -117,7 +118,7 @@ describe.each<TransactionVersion>([1, 2])(
       expect(a?.coordinatorState?.epoch).toBe(view.values.requiredEpoch);
       expect(a?.output.map((line) => line.text)).toEqual(
         expect.arrayContaining([
-          'SIGSTOP: stopped, transaction open',
+          `${hasFeature('signals') ? 'SIGSTOP' : 'pause'}: stopped, transaction open`,
           'Produce: 47 INVALID_PRODUCER_EPOCH',
           'EndTxn: 90 PRODUCER_FENCED',
           'ProducerFencedException, closing',
