@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { ReplayHarness } from '../support/broker/replay-harness.ts';
 import { Transcript } from '../support/protocol/broker-under-test.ts';
 import { SCENARIOS } from './scenarios/index.ts';
+import { TRANSACTION_ERRORS } from './scenarios/transaction-errors.ts';
 
 const RECORDED = new URL('../fixtures/wire/', import.meta.url);
 
@@ -23,4 +24,10 @@ describe.each([1, 2] as const)('transaction version %i', (transactionVersion) =>
     },
     60_000,
   );
+});
+
+test('a broker without observers rejects the same transactional requests', async () => {
+  const transcript = new Transcript();
+  await TRANSACTION_ERRORS.run(await ReplayHarness.start({ isObserved: false }), transcript, 2);
+  expect(transcript.lines).toEqual(readRecordedResponses('transaction-errors', 2));
 });

@@ -31,6 +31,8 @@ export interface ReplayOptions {
   readonly topics?: readonly string[];
   readonly partitions?: number;
   readonly topicConfig?: Config;
+  /** If false, the event bus has no subscribers and the broker takes its fast path. */
+  readonly isObserved?: boolean;
 }
 
 /** Few partitions, so that the internal topics are created quickly. */
@@ -88,7 +90,7 @@ export class ReplayHarness implements Network, BrokerUnderTest {
   async #boot(): Promise<void> {
     const { clock } = this;
     const bus = new EventBus(clock);
-    bus.subscribe((event) => this.events.push(event));
+    if (this.#options.isObserved !== false) bus.subscribe((event) => this.events.push(event));
     const { transactionVersion, config } = this.#options;
     const broker = await this.settle(
       Broker.start({

@@ -6,6 +6,7 @@ import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { DescribeGroups } from '#core/protocol/messages/15-describe-groups.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
+import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
 import { DescribeProducers } from '#core/protocol/messages/61-describe-producers.ts';
 import { DescribeTransactions } from '#core/protocol/messages/65-describe-transactions.ts';
 import type { TestClient } from '../broker/broker-harness.ts';
@@ -43,6 +44,10 @@ export class Transcript {
 }
 
 const MAX_ATTEMPTS = 400;
+/** Kafka applies a config change shortly after its response, and no request shows when. */
+const CONFIG_DELAY_MS = 1000;
+const RESOURCE_TYPE = { topic: 2, broker: 4 };
+const CONFIG_OPERATION = { set: 0, delete: 1 };
 const POLL_MS = 25;
 
 /** Repeats a request until its response satisfies the predicate. Throws after `MAX_ATTEMPTS`. */
@@ -66,6 +71,22 @@ export async function createTopicAndWait(subject: BrokerUnderTest, name: string)
   await subject.settle(client.request(CreateTopics, 4, { topics, timeoutMs: 10_000 }));
   client.close();
   await waitForLeader(subject, name);
+}
+
+/** Sets a config of a topic, or of all brokers if `topic` is null. A null value restores the default. */
+export async function setConfig(
+  subject: BrokerUnderTest,
+  topic: string | null,
+  name: string,
+  value: string | null,
+): Promise<void> {
+  const client = await subject.connect();
+  const configs = [{ name, configOperation: CONFIG_OPERATION[value === null ? 'delete' : 'set'], value }];
+  const resourceType = RESOURCE_TYPE[topic === null ? 'broker' : 'topic'];
+  const resources = [{ resourceType, resourceName: topic ?? '', configs }];
+  await subject.settle(client.request(IncrementalAlterConfigs, 1, { resources, validateOnly: false }));
+  await subject.advance(CONFIG_DELAY_MS);
+  client.close();
 }
 
 /** Waits until a group's coordinator has loaded. */

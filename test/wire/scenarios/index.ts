@@ -5,6 +5,7 @@ import { LAST_STABLE_OFFSET_MOVES } from './last-stable-offset-moves.ts';
 import { CRASH_IN_EVERY_STATE, RESTART_IN_EVERY_STATE } from './restart-in-every-state.ts';
 import { CRASH_IN_PREPARE, RESTART_IN_PREPARE } from './restart-in-prepare.ts';
 import type { WireScenario } from './scenario.ts';
+import { TRANSACTION_ERRORS } from './transaction-errors.ts';
 
 /** All wire scenarios, keyed by fixture name. */
 export const SCENARIOS: { readonly [name: string]: WireScenario } = {
@@ -16,4 +17,5 @@ export const SCENARIOS: { readonly [name: string]: WireScenario } = {
   'group-version': GROUP_VERSION,
   'restart-in-prepare': RESTART_IN_PREPARE,
   'crash-in-prepare': CRASH_IN_PREPARE,
+  'transaction-errors': TRANSACTION_ERRORS,
 };

@@ -2,12 +2,12 @@
  * Restarts the broker with transactions stuck in PrepareCommit and PrepareAbort because their markers exceed
  * `max.message.bytes`. Records the recovered state, the responses, and completion after the limit is removed.
  */
-import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
 import type { BrokerUnderTest, Transcript } from '../../support/protocol/broker-under-test.ts';
 import {
   createTopicAndWait,
   fetchActiveProducers,
   fetchTransactionState,
+  setConfig,
   waitForCompletion,
   waitForLeader,
 } from '../../support/protocol/broker-under-test.ts';
@@ -16,27 +16,10 @@ import type { ClientApiVersions } from '../../support/protocol/wire-producer.ts'
 import { CLIENT_VERSIONS, WireProducer } from '../../support/protocol/wire-producer.ts';
 import type { WireScenario } from './scenario.ts';
 
-const TOPIC = 2;
-const SET = 0;
-const DELETE = 1;
 /** Smaller than a batch with one marker. */
 const TOO_SMALL = '70';
 /** Time for Kafka to attempt the marker writes. */
 const MARKER_WAIT_MS = 1000;
-
-async function setMaxMessageBytes(
-  subject: BrokerUnderTest,
-  topic: string,
-  value: string | null,
-): Promise<void> {
-  const client = await subject.connect();
-  const operation = value === null ? DELETE : SET;
-  const configs = [{ name: 'max.message.bytes', configOperation: operation, value }];
-  const resources = [{ resourceType: TOPIC, resourceName: topic, configs }];
-  await subject.settle(client.request(IncrementalAlterConfigs, 1, { resources, validateOnly: false }));
-  await subject.advance(MARKER_WAIT_MS);
-  client.close();
-}
 
 /** One transactional id and its topic. */
 class PreparedCase {
@@ -83,7 +66,7 @@ class PreparedCase {
   async prepare(): Promise<void> {
     if (this.#versions.end < CLIENT_VERSIONS.tv2.end) this.#note('add', await this.#producer.add(this.topic));
     this.#note('produce', await this.#producer.produce(this.topic, ['decided']));
-    await setMaxMessageBytes(this.#subject, this.topic, TOO_SMALL);
+    await setConfig(this.#subject, this.topic, 'max.message.bytes', TOO_SMALL);
     await this.#end();
     await this.#subject.advance(MARKER_WAIT_MS);
   }
@@ -149,7 +132,7 @@ function createScenario(mode: 'restart' | 'crash'): WireScenario {
       }
       await subject[mode]();
       for (const testCase of cases) await testCase.recordWhilePrepared();
-      for (const { topic } of cases) await setMaxMessageBytes(subject, topic, null);
+      for (const { topic } of cases) await setConfig(subject, topic, 'max.message.bytes', null);
       await subject[mode]();
       for (const testCase of cases) await testCase.recordAfterCompletion();
     },
