@@ -3,7 +3,7 @@ import { BrokerCluster } from '#core/broker/broker-cluster.ts';
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { errorName } from '#core/protocol/errors.ts';
+import { errorCode, errorName } from '#core/protocol/errors.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
@@ -236,4 +236,52 @@ test('a verification does not outlive the leader epoch in which it started', asy
   expect(await produce(second, 11)).toBe('NONE');
   await cluster.node(second).stop();
   expect(await produce(third, 11, 1)).toBe('NONE');
+});
+
+test('a write is retriable if the coordinator disconnects or cannot verify it yet', async () => {
+  await createOrders(nodes.second);
+  for (const error of [null, 'COORDINATOR_LOAD_IN_PROGRESS', 'OPERATION_NOT_ATTEMPTED'] as const) {
+    const removeHook = cluster.interceptor.onRequest(AddPartitionsToTxn.key, () => {
+      if (error === null) return { kind: 'close' };
+      const resultsByPartition = [{ partitionIndex: 0, partitionErrorCode: errorCode(error) }];
+      const result = { transactionalId: 'tx', topicResults: [{ name: 'orders', resultsByPartition }] };
+      return { kind: 'respond', response: { errorCode: 0, resultsByTransaction: [result] } };
+    });
+    expect(await produce(nodes.second, 12), error ?? 'disconnect').toBe('NOT_ENOUGH_REPLICAS');
+    removeHook();
+  }
+  expect(await produce(nodes.second, 12)).toBe('NONE');
+});
+
+test('TxnOffsetCommit returns an error that its version retries if the coordinator disconnects (KAFKA-7296)', async () => {
+  const group = await findCoordinator(0);
+  expect(group).not.toBe(nodes.coordinator);
+  await createOrders(group);
+  cluster.interceptor.onRequest(AddPartitionsToTxn.key, () => ({ kind: 'close' }));
+  const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }];
+  const body = { ...producer, groupId: 'g', topics: [{ name: 'orders', partitions }] };
+  for (const [version, error] of [
+    [1, 'COORDINATOR_NOT_AVAILABLE'],
+    [2, 'COORDINATOR_LOAD_IN_PROGRESS'],
+  ] as const) {
+    const { topics } = await request(group, TxnOffsetCommit, version, body);
+    expect(topics[0]?.partitions[0]?.errorCode).toBe(errorCode(error));
+  }
+});
+
+test("a held marker of an isolated producer does not delay another producer's commit", async () => {
+  await createOrders(nodes.second);
+  const isolatedId = producer.producerId;
+  cluster.interceptor.isolateMarkers((producerId) => producerId === isolatedId);
+  const held = holdNext('onRequest', WriteTxnMarkers);
+  await produce(nodes.second, 12);
+  await request(nodes.coordinator, EndTxn, 5, { ...producer, committed: false });
+  const release = await held;
+  const init = { transactionalId: 'other', transactionTimeoutMs: 60_000 };
+  producer = { ...init, ...(await request(nodes.coordinator, InitProducerId, 4, init)) };
+  await produce(nodes.second, 12);
+  await request(nodes.coordinator, EndTxn, 5, { ...producer, committed: true });
+  await expect.poll(listMarkers, POLL).toEqual([['COMMIT', 0]]);
+  release();
+  await expect.poll(getState, POLL).toBe('CompleteAbort');
 });

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'pathe';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { RecordBudget } from '#core/log/record-budget.ts';
@@ -97,6 +97,35 @@ test('a follower that restarts inside a batch stores the whole batch', async () 
   expect([follower.logStartOffset, follower.logEndOffset]).toEqual([1, 1]);
   replicate(follower);
   expect(await describeLog(follower)).toEqual(await describeLog(leader));
+});
+
+test('a follower that restarts above its log keeps no producer state', async () => {
+  const follower = createFollower(1, 4);
+  follower.roll();
+  await truncate(follower, 100);
+  expect([follower.activeProducers(), follower.lastStableOffset]).toEqual([[], 100]);
+  expect(readdirSync(follower.directory)).not.toContain('00000000000000000004.snapshot');
+});
+
+test('a follower rejects a batch with a CRC mismatch', () => {
+  const follower = createFollower(1, 0);
+  expect(() => follower.appendAsFollower(buildTestBatch().fill(0xff, 70, 71))).toThrow('CRC mismatch');
+  expect(follower.logEndOffset).toBe(0);
+});
+
+test('truncation stops rebuilding the producer state if the log closes while it yields', async () => {
+  const follower = createFollower(1);
+  let nowMs = harness.clock.monotonicMs();
+  // Every batch appears to take a second, so the rebuild yields after the first.
+  vi.spyOn(harness.clock, 'monotonicMs').mockImplementation(() => {
+    nowMs += 1000;
+    return nowMs;
+  });
+  harness.bus.subscribe(({ type }) => {
+    if (type === 'log.truncated') queueMicrotask(() => follower.closeWithoutFlush());
+  });
+  await truncate(follower, 3);
+  expect(follower.activeProducers().map(({ producerId }) => producerId)).toEqual([7]);
 });
 
 test('truncation waits while an export holds the files', async () => {

@@ -3,6 +3,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { AppendResult } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
+import { UNLIMITED_BUDGET } from '#core/log/record-budget.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { openRecordsAsync, readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
@@ -57,6 +58,13 @@ describe('batch structure validation', () => {
     const batch = buildTestBatch();
     batch.writeUInt8(batch.readUInt8(70) ^ 1, 70);
     expect(append(log, batch)).toMatchObject({ error: 'CORRUPT_MESSAGE', logStartOffset: -1 });
+  });
+
+  test('rejects a batch that is shorter than its header, even with a matching CRC', () => {
+    const batch = buildTestBatch().subarray(0, 60);
+    batch.writeInt32BE(48, 8);
+    new RecordBatch(batch).updateCrc();
+    expect(append(log, batch).error).toBe('CORRUPT_MESSAGE');
   });
 
   test('requires exactly one v2 batch', () => {
@@ -148,6 +156,21 @@ describe('record validation', () => {
     expect(result.message).toContain(
       'One or more records have been rejected due to 2 record errors in total',
     );
+  });
+
+  test.each([
+    [{ 'cleanup.policy': 'compact' }, 'INVALID_RECORD'],
+    [{ 'message.timestamp.before.max.ms': '0' }, 'INVALID_TIMESTAMP'],
+    [{ 'message.timestamp.type': 'LogAppendTime' }, 'INVALID_TIMESTAMP'],
+  ])("lists only as many errors as the request's budget allows, but at least one: %o", (config, error) => {
+    const strict = createLog(config);
+    const records = Array.from({ length: 3 }, () => ({ timestamp: 1, key: null, value: null }));
+    const budget = { ...UNLIMITED_BUDGET, recordErrorsLeft: 2 };
+    for (const recordErrors of [[{ batchIndex: 0 }, { batchIndex: 1 }], [{ batchIndex: 0 }]])
+      expect(append(strict, buildBatch({ records, logAppendTime: 1 }), { budget })).toMatchObject({
+        error,
+        recordErrors,
+      });
   });
 
   test('rejects timestamps outside the configured range', () => {
@@ -275,6 +298,27 @@ describe('compression', () => {
     expect(records.map(({ key, value }) => [key, value])).toEqual(
       expected.map(({ key, value }) => [key, value]),
     );
+  });
+
+  test('sets LogAppendTime on a re-encoded batch', async () => {
+    const gzipped = createLog({ 'compression.type': 'gzip', 'message.timestamp.type': 'LogAppendTime' });
+    const { logAppendTimeMs } = await appendAsClient(gzipped, buildTestBatch({ timestamp: 1 }));
+    const { codec, isLogAppendTime, maxTimestamp } = readFirstBatch(gzipped);
+    expect([codec, isLogAppendTime, maxTimestamp, logAppendTimeMs]).toEqual([
+      CODEC.gzip,
+      true,
+      START_MS,
+      START_MS,
+    ]);
+  });
+
+  test('does not re-encode more than 200,000 records and headers', async () => {
+    const headers = new Array(200_000).fill({ key: '', value: null });
+    const batch = buildBatch({ records: [{ timestamp: START_MS, key: null, value: null, headers }] });
+    expect((await appendAsClient(createLog({ 'compression.type': 'gzip' }), batch)).error).toBe(
+      'MESSAGE_TOO_LARGE',
+    );
+    expect((await appendAsClient(log, batch)).error).toBe('NONE');
   });
 
   test('checks max.message.bytes again after re-encoding', async () => {

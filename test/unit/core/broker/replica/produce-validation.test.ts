@@ -31,6 +31,8 @@ describe("validation of a partition's records in Produce", () => {
 
   test.each([
     ['nothing', Buffer.alloc(0), 'INVALID_RECORD'],
+    ['a batch that ends before its magic byte', createBatch().subarray(0, 16), 'INVALID_RECORD'],
+    ['zeros after a batch', Buffer.concat([createBatch(), Buffer.alloc(12)]), 'CORRUPT_MESSAGE'],
     ['half a batch', createBatch().subarray(0, 40), 'INVALID_RECORD'],
     ['two batches', Buffer.concat([createBatch(), createBatch()]), 'INVALID_RECORD'],
     ['an old format', mutateBatch((bytes) => bytes.writeInt8(1, 16)), 'INVALID_RECORD'],

@@ -181,6 +181,19 @@ describe('members of the classic protocol in a consumer group', () => {
     expect(harness.consumerGroup()?.members.map(({ memberId }) => memberId)).toEqual(['a']);
   });
 
+  test.each([
+    ['NOT_ENOUGH_REPLICAS', 'COORDINATOR_NOT_AVAILABLE'],
+    ['KAFKA_STORAGE_ERROR', 'NOT_COORDINATOR'],
+  ] as const)('stays in the group if the append for LeaveGroup fails with %s', async (cause, error) => {
+    const { world: harness, classic } = await createMixedGroup();
+    harness.log.injectedErrors.push(cause);
+    expect(harness.groups.leave('g', [{ memberId: classic, groupInstanceId: null }])).toEqual({
+      error,
+      members: [],
+    });
+    expect(harness.consumerGroup()?.members).toHaveLength(2);
+  });
+
   test('can leave with LeaveGroup', async () => {
     const { world: harness, classic } = await createMixedGroup();
     const left = harness.groups.leave('g', [

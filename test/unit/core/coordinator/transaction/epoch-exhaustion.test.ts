@@ -1,7 +1,10 @@
 /** Tests producer ID rotation on epoch exhaustion. The expected results were recorded from Apache Kafka 4.3.1. */
 import { describe, expect, test } from 'vitest';
+import { CoordinatorTimer } from '#core/coordinator/runtime/coordinator-timer.ts';
 import { createTransactionMetadata } from '#core/coordinator/transaction/transaction-metadata.ts';
 import type { ProducerIdResult } from '#core/coordinator/transaction/transaction-requests.ts';
+import { TransactionShard } from '#core/coordinator/transaction/transaction-shard.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { TransactionHarness } from '../../../../support/coordinator/transaction-harness.ts';
 
 const LAST = { producerId: 12, producerEpoch: 32766 };
@@ -43,6 +46,13 @@ describe('InitProducerId at the last epoch', () => {
     const harness = await startAtLastEpoch(2);
     expect(init(harness)).toEqual({ error: 'NONE', producerId: 1000, producerEpoch: 0 });
     expect(init(harness, LAST)).toEqual(FENCED);
+  });
+
+  test('changes nothing while no producer ID is available', async () => {
+    const harness = await startAtLastEpoch(2);
+    harness.producerIds.isAvailable = false;
+    expect(init(harness).error).toBe('COORDINATOR_LOAD_IN_PROGRESS');
+    expect(harness.history()).toEqual(['Empty 12/32766']);
   });
 
   test('accepts a retry with the old producer ID until the next epoch bump', async () => {
@@ -177,5 +187,50 @@ describe('fencing at the last epoch', () => {
     await harness.settle(11_000);
     expect(end(harness, false)).toEqual({ error: 'NONE', producerId: 1000, producerEpoch: 0 });
     expect(init(harness, LAST)).toEqual({ error: 'NONE', producerId: 1000, producerEpoch: 0 });
+  });
+});
+
+describe('finding the transactional ID of a producer ID', () => {
+  test('includes the ID before a rotation, even if its records were compacted away', async () => {
+    const harness = new TransactionHarness(2);
+    const metadata = createTransactionMetadata({
+      transactionalId: 'tx',
+      producerId: 12,
+      timeoutMs: 1,
+      nowMs: 0,
+    });
+    harness.store(metadata);
+    harness.store({ ...metadata, previousProducerId: 0 });
+    const { coordinator } = await harness.start();
+    expect([0, 12, 13, -1].map((id) => coordinator.findTransactionalId(id))).toEqual([
+      'tx',
+      'tx',
+      undefined,
+      undefined,
+    ]);
+  });
+
+  test('covers the latest 20,000 producer IDs', () => {
+    const clock = new SimClock();
+    const shard = new TransactionShard({
+      clock,
+      partition: 0,
+      coordinatorEpoch: 0,
+      timer: new CoordinatorTimer(clock),
+      onLoaded: () => undefined,
+    });
+    for (let producerId = 0; producerId <= 20_000; producerId++) {
+      const metadata = createTransactionMetadata({
+        transactionalId: 'tx',
+        producerId,
+        timeoutMs: 1,
+        nowMs: 0,
+      });
+      shard.replay(
+        { transactionalId: 'tx', metadata, version: 1 },
+        { offset: producerId, timestampMs: 0, producerId: -1, producerEpoch: -1 },
+      );
+    }
+    expect([0, 1].map((id) => shard.findTransactionalId(id))).toEqual([undefined, 'tx']);
   });
 });

@@ -272,6 +272,9 @@ describe('the Complete state record', () => {
       'CONCURRENT_TRANSACTIONS',
     );
     expect(harness.coordinator.endTransaction({ ...end, commit: false }).error).toBe('INVALID_TXN_STATE');
+    expect(harness.coordinator.initProducerId({ ...end, timeoutMs: 60000 }).error).toBe(
+      'CONCURRENT_TRANSACTIONS',
+    );
     await harness.restart();
     await harness.settle();
     expect(getState(harness)).toBe('CompleteCommit');

@@ -224,3 +224,38 @@ describe('transactional ID expiration', () => {
     expect(splitIntoTombstoneBatches([])).toEqual([]);
   });
 });
+
+describe.each([1, 2] as const)('skipping a timeout under TV%i', (version) => {
+  test('aborts only an open transaction, and bumps its epoch once', async () => {
+    const harness = await new TransactionHarness(version).start();
+    const abort = () => expect(harness.coordinator.abortNow('tx', 'timeout')).toBe('NONE');
+    abort();
+    init(harness, 60_000);
+    abort();
+    open(harness);
+    abort();
+    abort();
+    await harness.settle();
+    expect(harness.history()).toEqual([
+      'Empty 1000/0',
+      'Ongoing 1000/0',
+      'PrepareAbort 1000/1',
+      'CompleteAbort 1000/1',
+    ]);
+  });
+
+  test('expires a transactional ID only after its transaction is complete', async () => {
+    const harness = await new TransactionHarness(version).start();
+    const { coordinator } = harness;
+    expect(coordinator.expireNow('tx')).toBe('NONE');
+    init(harness, 60_000);
+    open(harness);
+    expect(coordinator.expireNow('tx')).toBe('CONCURRENT_TRANSACTIONS');
+    coordinator.abortNow('tx', 'admin');
+    expect(coordinator.expireNow('tx')).toBe('CONCURRENT_TRANSACTIONS');
+    await harness.settle();
+    expect([coordinator.expireNow('tx'), harness.history(1)]).toEqual(['NONE', ['tombstone']]);
+    coordinator.onResignation(0);
+    expect(coordinator.expireNow('tx')).toBe('NOT_COORDINATOR');
+  });
+});

@@ -331,6 +331,17 @@ describe('appending markers', () => {
     );
   });
 
+  test('holds the last stable offset at the oldest transaction that is open or not replicated', () => {
+    log.becomeLeader(1, true);
+    for (const producerId of [1, 2, 3]) appendVerified(log, { producerId });
+    for (const producerId of [1, 3]) appendMarker(log, 'COMMIT', { producerId });
+    const stableOffsets = [3, 4, 5].map((highWatermark) => {
+      log.advanceHighWatermark(highWatermark);
+      return log.lastStableOffset;
+    });
+    expect([stableOffsets, log.capture().openProducers]).toEqual([[0, 1, 1], [2]]);
+  });
+
   test('fences a stale coordinator epoch', () => {
     appendMarker(log, 'COMMIT', { producerId: PRODUCER_ID, coordinatorEpoch: 5 });
     const zombie = appendMarker(log, 'ABORT', { producerId: PRODUCER_ID, coordinatorEpoch: 4 });
@@ -365,6 +376,17 @@ describe('producer ID expiration', () => {
     appendVerified(log, { producerId: PRODUCER_ID + 1 });
     await harness.clock.advance(86_400_000 + 600_000);
     expect(log.activeProducers().map((producer) => producer.producerId)).toEqual([PRODUCER_ID + 1]);
+  });
+
+  test('discards a verification guard after producer.id.expiration.ms', () => {
+    const request = { producerId: PRODUCER_ID, producerEpoch: 0, baseSequence: 0, supportsEpochBump: false };
+    const guard = log.startVerification(request);
+    const isKept = [brokerConfig()['producer.id.expiration.ms'] - 1, 1].map((ms) => {
+      harness.clock.stall(ms);
+      log.expireProducers();
+      return log.startVerification(request) === guard;
+    });
+    expect(isKept).toEqual([true, false]);
   });
 
   test('keeps producer state when all records are deleted', () => {
