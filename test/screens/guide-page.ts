@@ -82,11 +82,20 @@ export class GuidePage {
     return this.#text.split(`\`\`\`${language}\n`)[1]?.split('\n```')[0] ?? '';
   }
 
-  /** Runs the part's `fencepost` command, expects success and returns its output. */
-  async runCommand(): Promise<string> {
-    const args = this.readCode('sh').replace('npm run -s fencepost -- ', '').split(' ');
-    const { status, out, err } = await runCli(...args);
-    expect(status, err).toBe(0);
-    return out;
+  /**
+   * Runs the part's `fencepost` commands, expects success and returns their output.
+   *
+   * @param mapArgument Replaces an argument, such as a file that must not be written into the repository.
+   */
+  async runCommands(mapArgument = (argument: string) => argument): Promise<string> {
+    let output = '';
+    for (const line of this.readCode('sh').split('\n')) {
+      const [program, ...args] = line.split(' ');
+      expect(program).toBe('fencepost');
+      const { status, out, err } = await runCli(...args.map(mapArgument));
+      expect(status, err).toBe(0);
+      output += out;
+    }
+    return output;
   }
 }

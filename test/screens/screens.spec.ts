@@ -1,6 +1,7 @@
 /** Follows each part of the user guide in each language. `npm run screens` also replaces the pictures of the guide and the README. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { test } from '../e2e/lab-fixture.ts';
 import { LabPage } from '../e2e/pages/lab-page.ts';
@@ -43,7 +44,7 @@ async function study({ page, guide, choose, draw }: Part): Promise<void> {
   await expect(main).toContainText('order-1');
   await guide.press('Back to the lesson');
   await guide.press('Delivery guarantees', 'Where Kafka differs from what courses say');
-  expect(await guide.runCommand()).toContain('C17');
+  expect(await guide.runCommands()).toContain('C17');
 }
 
 async function solveChallenge({ page, guide, choose, draw }: Part): Promise<void> {
@@ -97,7 +98,7 @@ async function giveDemo({ page, guide, choose, draw }: Part): Promise<void> {
   await expect(guide.find('button', 'Kill A')).toBeEnabled();
   await guide.press('Details');
   await expect(page.getByRole('main')).toContainText('read_uncommitted');
-  expect(await guide.runCommand()).toContain('committed exactly once');
+  expect(await guide.runCommands()).toContain('committed exactly once');
 }
 
 async function startRecipe(page: Page, guide: GuidePage, name: string): Promise<RecipePage> {
@@ -189,7 +190,7 @@ async function inspectSegments({ page, guide, choose, draw }: Part): Promise<voi
   await expect(page.getByRole('region', { name: 'read_uncommitted' })).toContainText(
     choose('0 records', '레코드 0개'),
   );
-  expect(await guide.runCommand()).toMatch(/endTxnMarker: ABORT.*firstOffset: 6 lastOffset: 11/s);
+  expect(await guide.runCommands()).toMatch(/endTxnMarker: ABORT.*firstOffset: 6 lastOffset: 11/s);
 }
 
 async function killLeader({ page, guide, choose, draw }: Part): Promise<void> {
@@ -205,7 +206,29 @@ async function killLeader({ page, guide, choose, draw }: Part): Promise<void> {
   await expect(diagram.getByText('HW = LEO 1')).toHaveCount(3);
   await expect(diagram).toContainText(choose('acknowledged, then lost', '유실'));
   await draw('replicas');
-  expect(await guide.runCommand()).toContain('C44');
+  expect(await guide.runCommands()).toContain('C44');
+}
+
+async function exportRun({ page, guide, draw }: Part): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await guide.goTo('Sandbox');
+  await (await startRecipe(page, guide, 'Fence a zombie')).finish();
+  await expect(guide.find('button', 'Export', page.getByRole('banner'))).toBeEnabled();
+  await guide.press('Export this run');
+  await expect(guide.find('radio', 'Web page')).toBeEnabled();
+  await guide.find('radio', 'Log snapshot').click();
+  await expect(dialog.getByRole('checkbox', { checked: true })).toHaveCount(1);
+  await draw('export');
+  await guide.find('textbox', 'Title').fill('handout');
+  await guide.find('switch', 'Redact keys, values and headers').click();
+  const [download] = await Promise.all([page.waitForEvent('download'), guide.press('Save')]);
+  expect(download.suggestedFilename()).toMatch(/handout.*\.fence$/);
+
+  await guide.runCommands((argument) =>
+    argument.startsWith('talk') ? test.info().outputPath(argument) : argument,
+  );
+  for (const file of ['talk.html', 'talk/README.md', 'talk/logs', 'talk/story.json', 'talk/frames.pcap'])
+    expect(existsSync(test.info().outputPath(file)), file).toBe(true);
 }
 
 /** Runs the guide's client program during `use`, which enters order IDs with `send`. */
@@ -293,13 +316,7 @@ async function investigate({ page, guide, draw }: Part): Promise<void> {
   await draw('logs');
   await guide.press('Show transaction details');
   await expect(page.getByRole('main')).toContainText('Ongoing');
-
-  await guide.find('button', 'Export', page.getByRole('banner')).click();
-  await draw('export');
-  await guide.find('switch', 'Redact keys, values and headers').click();
-  const [download] = await Promise.all([page.waitForEvent('download'), guide.press('Save')]);
-  expect(download.suggestedFilename()).toMatch(/\.fence$/);
-  expect(await guide.runCommand()).toContain('tx-open');
+  expect(await guide.runCommands()).toContain('tx-open');
 }
 
 /** The steps of each part, by its heading in the English guide. */
@@ -312,6 +329,7 @@ const PARTS = {
   'Run your own producer': runOwnProducer,
   'Inspect segments and markers': inspectSegments,
   'Kill a leader': killLeader,
+  'Export a run': exportRun,
   'Test your application': testApplication,
   'Search for faults': searchForFaults,
   'Investigate an incident': investigate,

@@ -178,7 +178,7 @@ it("has a Windows installer that lets Chromium's sandbox read the application", 
   expect(read(script.trim())).toMatch(/customInstall.*"\$INSTDIR" \/grant "\*S-1-15-2-2:/s);
 });
 
-it.each(['README.md', 'README.ko.md'])('%s names the requirements of each system', (file) => {
+it.each(['docs/guide.md', 'docs/guide.ko.md'])('%s names the requirements of each system', (file) => {
   for (const term of [
     'npm.cmd start',
     'Ubuntu 24.04',
