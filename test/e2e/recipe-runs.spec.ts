@@ -107,9 +107,7 @@ for (const { id } of RECIPES)
       const logs = lanes.map(({ batches }) =>
         batches.map(({ verdict, producerEpoch }) => `${verdict} ${producerEpoch}`),
       );
-      // The broker's periodic cleaner can compact the closed segment before that press.
-      const pressed = steps.filter((step) => !step.includes('Run compaction'));
-      return [pressed.map((step) => step.replace(/broker \d/, 'broker')), logs];
+      return [steps.map((step) => step.replace(/broker \d/, 'broker')), logs];
     };
     const choose = () => recipe.choose(recipesEn[`recipe.${id}`]);
     await choose();

@@ -186,6 +186,18 @@ test('keeps a stepped slide legible with Controls open', async ({ page, ui, reci
   await presenter.expectLegibleSlide();
 });
 
+// The options of an expanded card scroll.
+for (const { id } of RECIPES.filter(({ expandsCard }) => !expandsCard))
+  test(`presents ${id} with Controls open`, { tag: '@full' }, async ({ page, ui, recipe }) => {
+    const presenter = new PresenterPage(page);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await presenter.open();
+    await recipe.choose(recipesEn[`recipe.${id}`]);
+    await recipe.expectStatus('running');
+    await ui.button('Controls').click();
+    await recipe.finish(() => presenter.expectLegibleSlide());
+  });
+
 test('repeats a late EndTxn under the other version', { tag: '@full' }, async ({ ui, recipe }) => {
   await recipe.choose('Deliver a late EndTxn');
   await recipe.finish();

@@ -105,7 +105,7 @@
   }: Props = $props();
   const draws = useLayers();
   setOmittedLayers(() => (view.protocol ? [] : ['markerEpochs']));
-  setOmittedLayers(() => (isSlide && !controls && hasLoneProcessor(view) ? ['groupCoordinator'] : []));
+  setOmittedLayers(() => (isSlide && hasLoneProcessor(view) ? ['groupCoordinator'] : []));
   const { t } = useText();
   let root: HTMLElement;
   let width = $state(WIDTH_MIN.withControls);
@@ -265,6 +265,7 @@
       slide,
       roomy: slide?.isRoomy,
       'preview-below': slide?.isPreviewBelow,
+      'several-producers': producers.length > 1,
       tight: script && width < 760,
       'whole-log': script && view.clients.length === 0,
     },
@@ -328,7 +329,9 @@
             onChoose={(partition) => choose(topic.name, { isOpen: true, partition })}
             hasSideLabels={slide?.hasSideLabels === true &&
               !listLanes(topic.name).some((each) => each.rejectedWrites[0])}
-            onToggle={isPlain ? undefined : () => choose(topic.name, { isOpen: !isOpen(topic.name) })}
+            onToggle={isPlain || (isSlide && ownTopics.includes(topic.name))
+              ? undefined
+              : () => choose(topic.name, { isOpen: !isOpen(topic.name) })}
             {lane}
             {controls}
           />
@@ -579,9 +582,13 @@
     grid-template-areas: "producers messages broker ." "consumers messages broker .";
     grid-template-rows: minmax(0, 1fr) min-content;
   }
-  /* Cards with buttons need their whole column. */
-  .system.slide.preview-below:not(.stacked, .picture) {
+  /* Two cards with buttons need their whole column. */
+  .system.slide.preview-below.several-producers:not(.stacked, .picture) {
     grid-template-areas: "producers messages broker ." "producers consumers broker .";
+  }
+  /* Three waiting messages need this height. */
+  .preview-below.several-producers:not(.stacked) .consumers > header {
+    display: none;
   }
   .slide.preview-below:not(.stacked) .consumers {
     margin: 0 6px 3px;

@@ -28,7 +28,7 @@
     /** The name of a partition to draw in preference to the others. */
     readonly named: string | undefined;
     readonly onChoose: (partition: number) => void;
-    /** Undefined in a lesson, whose topics stay open. One with a single partition then needs no header. */
+    /** Undefined if the topic stays open, as in a lesson or on a slide. Its partitions' names can then replace the header. */
     readonly onToggle: (() => void) | undefined;
     readonly lane: Snippet<[LaneView]>;
     readonly controls?:
@@ -105,13 +105,13 @@
         <svg viewBox="0 0 8 8" aria-hidden="true"><path d={isOpen ? 'M0 2h8L4 7z' : 'M2 0v8l5-4z'} /></svg>
         {t('system.partitions', { name: topic.name, count: topic.partitionCount })}
       </button>
-    {:else if topic.partitionCount > 1 && !hasSideLabels}
+    {:else if topic.partitionCount > 1 && !hasSideLabels && !controls}
       <p>{t('system.topic', { name: topic.name })}</p>
     {/if}
     {#if !isOpen && lanes.some(isBlocked)}
       <span class="blocked"><Glyph name="open" size={10} /> {t('process.transactionOpen')}</span>
     {/if}
-    {#if isOpen}
+    {#if isOpen && onToggle}
       {@render controls?.topic(topic.name)}
     {/if}
   </header>

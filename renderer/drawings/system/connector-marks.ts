@@ -40,7 +40,7 @@ export interface ConnectorLabel extends Point {
 
 /** With more connectors than this, those of the other clients are left out. */
 const LINES_MAX = 10;
-/** Writes that are closer than this come from one action, because nobody presses a button as fast. */
+/** Writes within this time share their arrows. It is shorter than a double click, so that two presses of Send are drawn apart. */
 const SEND_MS_MAX = 50;
 const LINE_HEIGHT = 14;
 const LINE_CHARACTERS_MAX = 16;

@@ -20,6 +20,8 @@ const LINK_MIN = 104;
 const PRODUCERS_WITH_CONTROLS = 272;
 /** The cards of real consumers, and the gap for their messages. */
 const CONSUMERS = 290;
+/** The height that stepping on several brokers adds with controls. Smaller text is better than a Deliver button out of view. */
+const MARKER_CONTROLS = 100;
 /** The connectors of a waiting marker swing out to the right. */
 const MARKER_ARC = 34;
 /** The padding around a log, the room that a short log gets, and the name beside it. */
@@ -56,6 +58,7 @@ export function layoutSlide(view: SystemView, lanes: readonly LaneView[], hasCon
   const link = Math.min(kind.link, linkMin + width - needed - consumers);
   const labelRoom = width - producers - link - consumers - LOG.margin - logWidth;
   const isRoomy = !isStepped && !hasControls && lanes.length <= 1 && view.groups.length === 0;
+  const extraHeight = hasControls && isStepped && view.brokers.length > 1 ? MARKER_CONTROLS : 0;
   return {
     producers,
     link,
@@ -64,6 +67,6 @@ export function layoutSlide(view: SystemView, lanes: readonly LaneView[], hasCon
     isRoomy,
     // While stepping, a partition has no buttons beside its name.
     hasSideLabels: lanes.length > 1 && (hasControls ? isStepped : labelRoom >= LOG.sideLabel),
-    size: { width, height: isRoomy ? kind.height : FULL.height },
+    size: { width, height: isRoomy ? kind.height : FULL.height + extraHeight },
   };
 }

@@ -68,14 +68,16 @@
 
 {#snippet column(name: SystemColumn)}
   {#if name === 'broker'}
-    <Button
-      size="small"
-      icon={Plus}
-      aria-label={t('lab.addTopic')}
-      disabled={cursor.isPast}
-      onclick={() => (topicDialog = {})}
-      >{t('topic.label')}</Button
-    >
+    {#if !isSlide}
+      <Button
+        size="small"
+        icon={Plus}
+        aria-label={t('lab.addTopic')}
+        disabled={cursor.isPast}
+        onclick={() => (topicDialog = {})}
+        >{t('topic.label')}</Button
+      >
+    {/if}
     <BrokerControls />
   {:else}
     <AddClient kind={name === 'producers' ? 'producer' : 'consumer'} />

@@ -1,5 +1,5 @@
 import { createContext } from 'svelte';
-import { SvelteSet } from 'svelte/reactivity';
+import { SvelteMap } from 'svelte/reactivity';
 import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { useRecipes } from '../recipes/recipe-store.svelte.ts';
 import { useSandbox } from '../sandbox-store.svelte.ts';
@@ -14,8 +14,8 @@ export class NextStore {
   readonly #sandbox = useSandbox();
   readonly #recipes = useRecipes();
   readonly #labWindow: LabWindow;
-  /** The controls whose calls have not returned. A stepped commit stays here while its messages are delivered. */
-  readonly #running = new SvelteSet<string | undefined>();
+  /** The actions whose calls have not returned, by control. A stepped commit stays here while its messages are delivered. */
+  readonly #running = new SvelteMap<string | undefined, SandboxAction['name']>();
   #wasJustPressed = $state(false);
 
   constructor(labWindow: LabWindow) {
@@ -40,6 +40,8 @@ export class NextStore {
 
   /** Whether a press would be ignored, because the previous one is still taking effect. */
   get isBusy(): boolean {
+    // Between this action's two calls, the ring is already on the second control.
+    if ([...this.#running.values()].includes('rollAndClean')) return true;
     return this.#wasJustPressed || this.#running.has(this.choice.ring);
   }
 
@@ -49,7 +51,7 @@ export class NextStore {
     if (action === undefined || this.isBusy) return;
     this.#wasJustPressed = true;
     setTimeout(() => (this.#wasJustPressed = false), DOUBLE_PRESS_MS);
-    this.#running.add(ring);
+    this.#running.set(ring, action.name);
     // The user may just have done the same with the ringed control.
     await this.#recipes.progress.reload();
     if (this.choice.ring === ring) await this.#perform(action);

@@ -17,6 +17,7 @@ export interface ClientAction {
     | 'loseRequest'
     | 'startStepping'
     | 'rollSegment'
+    | 'rollAndClean'
     | 'cleanLog';
   readonly process: ProcessView;
 }
@@ -36,6 +37,7 @@ export function getControlName(action: SandboxAction): string {
   if (action.name === 'clearFault') return `${name}-${action.faultId}`;
   if (!('process' in action) || name === 'startStepping') return name;
   const { id, clientId, settings } = action.process;
+  if (name === 'rollAndClean') return getControlName({ ...action, name: 'rollSegment' });
   if (name === 'rollSegment' || name === 'cleanLog') return `${name}-${settings.topic}-0`;
   return `${name}-${name === 'loseResponse' || name === 'loseRequest' ? clientId : id}`;
 }
@@ -65,6 +67,10 @@ export function performAction(call: CallLab, action: SandboxAction): Promise<unk
     case 'rollSegment':
     case 'cleanLog':
       return call(`topics.${action.name}`, { topic: settings.topic, partition: 0, isConfirmed: false });
+    case 'rollAndClean':
+      return performAction(call, { ...action, name: 'rollSegment' }).then(() =>
+        performAction(call, { ...action, name: 'cleanLog' }),
+      );
     default:
       return call(`producers.${action.name}`, { process: processId });
   }

@@ -60,6 +60,8 @@ export function followCompaction({ process, lanes: [lane] }: RecipeState): Recip
     return makeIdle(reason, process) ?? command(reason, name, process);
   }
   if (lane.highWatermark <= last.offset) return step('tombstone');
-  if (last.offset >= (lane.segments.at(-1)?.baseOffset ?? 0)) return command('close', 'rollSegment', process);
+  // In two steps, the broker's periodic cleaner could compact the closed segment while the speaker is still explaining it.
+  if (last.offset >= (lane.segments.at(-1)?.baseOffset ?? 0))
+    return command('close', 'rollAndClean', process);
   return command('compact', 'cleanLog', process);
 }
