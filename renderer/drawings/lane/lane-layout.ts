@@ -131,11 +131,15 @@ function measureCardCell(
     wrongCommits ||
     batches.some(({ records, marker }) => !marker && records.some(isTombstone));
   if (size === 'lesson' && hasLongLabels) width = LABELLED_CELL_WIDTH_MIN;
-  for (const { key } of batches.flatMap(({ records, marker }) => (marker ? [] : records)))
+  // A record without a key is named by its value, which must stay legible on a slide that scrolls.
+  const fitsValues = size === 'lesson' && cellCount === undefined;
+  for (const { key, value } of batches.flatMap(({ records, marker }) => (marker ? [] : records)))
     width = Math.max(
       width,
-      measureText(labelRecord({ key, value: null }), toLegible(geometry, { size: STAGE_TEXT_SIZE })) +
-        KEY_MARGIN,
+      measureText(
+        labelRecord({ key, value: fitsValues ? value : null }),
+        toLegible(geometry, { size: STAGE_TEXT_SIZE }),
+      ) + KEY_MARGIN,
     );
   return Math.min(CELL_WIDTH_MAX, width);
 }
