@@ -94,7 +94,7 @@ export function createPackageConfig(electron) {
     },
     win: { target: 'nsis' },
     nsis: {
-      include: 'build/resources/installer.nsh',
+      include: 'build/installer.nsh',
       oneClick: false,
       allowToChangeInstallationDirectory: true,
       installerLanguages: ['en_US', 'ko_KR'],

@@ -12,6 +12,8 @@ export default defineConfig({
   configFile: false,
   root: path.join(ROOT, 'renderer'),
   base: './',
+  // The installers' icons are also those of the browser tab and the desktop window.
+  publicDir: path.join(ROOT, 'build', 'resources'),
   logLevel: 'warn',
   build: {
     outDir: path.join(ROOT, 'dist', 'renderer'),
