@@ -1,7 +1,17 @@
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
 import { addLabOptions, type LabArguments, readLabArguments } from '#core/host/lab-options.ts';
+import packageJson from '../package.json' with { type: 'json' };
+
+/** The exit status for arguments that the application does not act on. */
+export const EXIT_USAGE = 2;
+/** The commands of the command-line tool, which has the same name as the packaged executable. */
+const CLI_COMMAND = /^(broker|lab|demo|verify|inspect|dump|doctor|export|open|scenario|transactions|help)$/;
+const CLI_REMEDY = `This executable is the desktop application. Commands such as "fencepost verify" need the command-line tool.
+To install it, run "npm run build" and then "npm link" in Fencepost's source folder, and put npm's
+folder of commands first on your PATH. See "Command line" in docs/guide.md.`;
 
 /** The desktop application's arguments, which are those of `fencepost lab`. */
 interface CommandLine {
@@ -28,9 +38,7 @@ export function parseCommandLine(args: readonly string[], appPath: string | unde
     .configureOutput({ outputError: () => undefined });
   const literals = args.includes('--') ? args.slice(args.indexOf('--') + 1) : [];
   try {
-    command.parse(args.slice(args.findIndex((argument) => path.resolve(argument) === appPath) + 1), {
-      from: 'user',
-    });
+    command.parse(dropElectronArguments(args, appPath), { from: 'user' });
     return {
       options: readLabArguments(command),
       flags: command.options
@@ -48,6 +56,38 @@ export function parseCommandLine(args: readonly string[], appPath: string | unde
       usageError: (error as Error).message.replace(/^error: /, ''),
     };
   }
+}
+
+/**
+ * Returns the output and exit status for arguments that must not open the window: a command, a missing relative path (which may be
+ * a mistyped command), `--help` or `--version`. The parameters are those of `parseCommandLine`.
+ */
+export function findTerminalResponse(
+  args: readonly string[],
+  appPath: string | undefined,
+): { readonly text: string; readonly status: number } | undefined {
+  const own = dropElectronArguments(args, appPath);
+  const command = addLabOptions(new Command('fencepost')).version(packageJson.version);
+  const operands = own.filter(
+    (argument, i) =>
+      /^[^-]/.test(argument) &&
+      !command.options.some(({ long, required }) => required && long === own[i - 1]),
+  );
+  const reject = (reason: string) => ({ text: `fencepost: ${reason}.\n${CLI_REMEDY}`, status: EXIT_USAGE });
+  if (CLI_COMMAND.test(operands[0] ?? '')) return reject(`the command "${operands[0]}" was not run`);
+  // A file manager passes absolute paths or URLs and has no terminal, so the window reports their errors.
+  const missing = operands.find(
+    (operand) => !path.isAbsolute(operand) && !operand.includes('://') && !existsSync(operand),
+  );
+  if (missing !== undefined) return reject(`cannot find a file or directory named "${missing}"`);
+  if (own.includes('--help') || own.includes('-h'))
+    return { text: `${command.helpInformation()}\n${CLI_REMEDY}`, status: 0 };
+  if (own.includes('--version') || own.includes('-V')) return { text: packageJson.version, status: 0 };
+  return undefined;
+}
+
+function dropElectronArguments(args: readonly string[], appPath: string | undefined): readonly string[] {
+  return args.slice(args.findIndex((argument) => path.resolve(argument) === appPath) + 1);
 }
 
 /** Resolves a path or a file URL, which Linux file managers pass. */

@@ -18,7 +18,7 @@ import {
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import { showMessageBox } from './error-dialogs.ts';
 import { getCurrentLabels } from './language.ts';
-import { exitAfterDialog, monitorStartup, showStartFailure } from './startup.ts';
+import { exitWithoutFallback, monitorStartup, showStartFailure } from './startup.ts';
 import { terminationSignal } from './termination.ts';
 
 /** Work that quitting would delete, by the label of its question. */
@@ -50,7 +50,7 @@ export class LabHost {
         openReadOnly(readOnlyPath);
         return LabHost.start(options, openReadOnly, { data: undefined });
       }
-      exitAfterDialog(1);
+      exitWithoutFallback(1);
       return undefined;
     }
   }

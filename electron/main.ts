@@ -1,46 +1,55 @@
 /** Entry point of the desktop application. The main process runs the lab and its broker, and opens one window. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { app, type BrowserWindow, Menu } from 'electron';
-import { parseCommandLine } from './command-line.ts';
+import { EXIT_USAGE, findTerminalResponse, parseCommandLine } from './command-line.ts';
 import { findDesktopStateCorruption } from './desktop-state.ts';
 import { reportUncaughtErrors, saveDiagnostics, serveDiagnostics, showNotice } from './error-dialogs.ts';
 import { choosePath, registerDialogHandlers } from './file-dialogs.ts';
 import { followPresenting } from './full-screen.ts';
 import type { LabHost } from './lab-host.ts';
 import { followPageLanguage, getCurrentLabels } from './language.ts';
-import { buildApplicationMenu, type MenuActions } from './menu.ts';
+import { buildApplicationMenu, buildContextMenu, type MenuActions } from './menu.ts';
 import { keepChromiumOffline } from './offline.ts';
 import { offerPageRecovery } from './page-recovery.ts';
 import { PageStart } from './page-start.ts';
 import { registerSecretHandlers } from './secrets.ts';
-import { abandonStart, exitAfterDialog, HAS_LAUNCHER, reportStarted, showStartFailure } from './startup.ts';
+import {
+  abandonStart,
+  exitWithoutFallback,
+  HAS_LAUNCHER,
+  reportStarted,
+  showStartFailure,
+} from './startup.ts';
 import { quitOnTermination } from './termination.ts';
 import { createWindow, OpenRequests, registerScheme, secureSession, showWindow } from './window.ts';
 
-const EXIT_USAGE = 2;
 /** The longest time that the lab's start waits for the page's script to be served. */
 const PAGE_HEAD_START_MAX_MS = 1_000;
 
-const commandLine = parseCommandLine(process.argv.slice(1), app.isPackaged ? undefined : app.getAppPath());
+const appPath = app.isPackaged ? undefined : app.getAppPath();
+const commandLine = parseCommandLine(process.argv.slice(1), appPath);
 const openRequests = new OpenRequests(commandLine.paths);
 /** Undefined until the window is shown. */
 let mainWindow: BrowserWindow | undefined;
 /** Undefined until the lab has started. */
 let recentPaths: LabHost['lab']['recentPaths'] | undefined;
 
-/** Installs the menu and keeps its language up to date. Returns a function that rebuilds it. */
+/** Installs the menus and keeps their language up to date. Returns a function that rebuilds the menu bar. */
 function installMenu(window: BrowserWindow): () => void {
   const actions: MenuActions = {
     open: (path) => openRequests.open([path]),
     choose: (kind) => void choosePath(window, kind).then((path) => path !== null && actions.open(path)),
     clearRecent: () => recentPaths?.clear(),
-    showAbout: () => window.webContents.send('fencepost:about'),
+    showDialog: (name) => window.webContents.send(`fencepost:menu:${name}`),
     saveDiagnostics: () => void saveDiagnostics(null),
   };
   const showMenu = (): void =>
     Menu.setApplicationMenu(buildApplicationMenu(getCurrentLabels(), recentPaths?.list() ?? [], actions));
   showMenu();
   followPageLanguage(window, showMenu);
+  window.webContents.on('context-menu', (_event, target) =>
+    buildContextMenu(getCurrentLabels(), target)?.popup({ window }),
+  );
   return showMenu;
 }
 
@@ -59,7 +68,7 @@ async function start(): Promise<void> {
     // The terminal already shows the error, and Ctrl-C could not close the dialog.
     if (!HAS_LAUNCHER)
       await showStartFailure(new Error(getCurrentLabels().usageError(commandLine.usageError)));
-    exitAfterDialog(EXIT_USAGE);
+    exitWithoutFallback(EXIT_USAGE);
     return;
   }
   secureSession((url) => page.reportMissingScript(url));
@@ -113,28 +122,44 @@ function extractPaths(additionalData: unknown): readonly string[] {
   return typeof paths === 'string' && paths !== '' ? paths.split(',').map(decodeURIComponent) : [];
 }
 
+/** Exits after the first instance has received the paths. The status is 0 only if no argument was ignored. */
+function exitSecondInstance(): void {
+  const { flags, usageError } = commandLine;
+  const outcome =
+    flags.length > 0
+      ? `ignores ${flags.join(', ')}. Quit it first to change its options`
+      : 'uses its open window';
+  process.stderr.write(`Fencepost is already running, so it ${outcome}.\n`);
+  if (flags.length > 0 || usageError !== undefined) exitWithoutFallback(EXIT_USAGE);
+  else app.quit();
+}
+
+function runApplication(): void {
+  if (commandLine.usageError !== undefined) process.stderr.write(`fencepost: ${commandLine.usageError}\n`);
+  // Each instance parses its own arguments, because Chromium reorders the argv that it forwards to the first instance.
+  // The paths are percent-encoded, because older Electron loses data with spaces and non-Latin text (electron/electron#49801).
+  if (app.requestSingleInstanceLock({ paths: commandLine.paths.map(encodeURIComponent).join(',') })) {
+    app.on('second-instance', (_event, _argv, _directory, additionalData) =>
+      handleSecondInstance(extractPaths(additionalData)),
+    );
+    // On macOS, fires for files dropped on the application's icon or opened with it.
+    app.on('open-file', (event, path) => {
+      event.preventDefault();
+      openRequests.open([path]);
+    });
+    app.on('window-all-closed', () => app.quit());
+    reportUncaughtErrors();
+    start().catch(abandonStart);
+  } else exitSecondInstance();
+}
+
 // Standard error can close first, together with the launcher or the terminal.
 process.stderr.on('error', () => undefined);
-if (commandLine.usageError !== undefined) process.stderr.write(`fencepost: ${commandLine.usageError}\n`);
-// Each instance parses its own arguments, because Chromium reorders the argv that it forwards to the first instance.
-// The paths are percent-encoded, because older Electron loses data with spaces and non-Latin text (electron/electron#49801).
-if (app.requestSingleInstanceLock({ paths: commandLine.paths.map(encodeURIComponent).join(',') })) {
-  app.on('second-instance', (_event, _argv, _directory, additionalData) =>
-    handleSecondInstance(extractPaths(additionalData)),
-  );
-  // On macOS, fires for files dropped on the application's icon or opened with it.
-  app.on('open-file', (event, path) => {
-    event.preventDefault();
-    openRequests.open([path]);
-  });
-  app.on('window-all-closed', () => app.quit());
-  reportUncaughtErrors();
-  start().catch(abandonStart);
-} else {
-  if (commandLine.flags.length > 0) {
-    process.stderr.write(
-      `Fencepost is already running, so it ignores ${commandLine.flags.join(', ')}. Quit it first to change its options.\n`,
-    );
-  }
-  app.quit();
+const response = findTerminalResponse(process.argv.slice(1), appPath);
+if (response === undefined) runApplication();
+else {
+  (response.status === 0 ? process.stdout : process.stderr).write(`${response.text}\n`);
+  reportStarted();
+  // Exit at once, because Chromium crashes next if there is no display.
+  app.exit(response.status);
 }

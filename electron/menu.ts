@@ -1,4 +1,4 @@
-import { app, Menu, type MenuItemConstructorOptions } from 'electron';
+import { app, type ContextMenuParams, Menu, type MenuItemConstructorOptions } from 'electron';
 import type { DesktopLabels } from './labels.ts';
 
 type MenuItems = MenuItemConstructorOptions[];
@@ -8,7 +8,8 @@ export interface MenuActions {
   readonly choose: (kind: 'file' | 'directory') => void;
   readonly open: (path: string) => void;
   readonly clearRecent: () => void;
-  readonly showAbout: () => void;
+  /** Opens a dialog of the page. */
+  readonly showDialog: (name: 'about' | 'export' | 'shortcuts') => void;
   readonly saveDiagnostics: () => void;
 }
 
@@ -34,9 +35,16 @@ export function buildApplicationMenu(
     },
     { id: 'open-recent', label: labels.openRecent, submenu: buildRecentItems(labels, recentPaths, actions) },
     { type: 'separator' },
+    { id: 'export', label: labels.export, click: () => actions.showDialog('export') },
+    { type: 'separator' },
     isMac ? { role: 'close', label: labels.close } : { role: 'quit', label: labels.quit },
   ];
-  const about = { id: 'about', label: labels.about, click: actions.showAbout };
+  const about = { id: 'about', label: labels.about, click: () => actions.showDialog('about') };
+  const shortcuts = {
+    id: 'shortcuts',
+    label: labels.shortcuts,
+    click: () => actions.showDialog('shortcuts'),
+  };
   const diagnostics = {
     id: 'save-diagnostics',
     label: labels.saveDiagnostics,
@@ -48,7 +56,22 @@ export function buildApplicationMenu(
     { label: labels.edit, submenu: buildEditItems(labels) },
     { label: labels.view, submenu: buildViewItems(labels) },
     { role: 'window', label: labels.window, submenu: buildWindowItems(labels) },
-    { role: 'help', label: labels.help, submenu: isMac ? [diagnostics] : [diagnostics, about] },
+    { role: 'help', label: labels.help, submenu: [shortcuts, diagnostics, ...(isMac ? [] : [about])] },
+  ]);
+}
+
+/** Builds the menu for a right click in a text field or on selected text. Returns undefined elsewhere. */
+export function buildContextMenu(
+  labels: DesktopLabels,
+  { isEditable, selectionText, editFlags }: ContextMenuParams,
+): Menu | undefined {
+  const copy = { role: 'copy', label: labels.copy, enabled: editFlags.canCopy } as const;
+  if (!isEditable) return selectionText === '' ? undefined : Menu.buildFromTemplate([copy]);
+  return Menu.buildFromTemplate([
+    { role: 'cut', label: labels.cut, enabled: editFlags.canCut },
+    copy,
+    { role: 'paste', label: labels.paste, enabled: editFlags.canPaste },
+    { role: 'selectAll', label: labels.selectAll, enabled: editFlags.canSelectAll },
   ]);
 }
 

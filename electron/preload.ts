@@ -24,7 +24,8 @@ contextBridge.exposeInMainWorld('fencepost', {
     ipcRenderer.on('fencepost:open', () => void drainPaths());
     void drainPaths();
   },
-  onAbout: (listener: () => void): void => void ipcRenderer.on('fencepost:about', () => listener()),
+  onMenu: (item: string, listener: () => void): void =>
+    void ipcRenderer.on(`fencepost:menu:${item}`, () => listener()),
   saveDiagnostics: (error: string | null): Promise<unknown> =>
     ipcRenderer.invoke('fencepost:saveDiagnostics', error),
   setPresenting: (isPresenting: boolean): void => ipcRenderer.send('fencepost:presenting', isPresenting),

@@ -70,7 +70,7 @@ export function monitorStartup<T>(
   return offerToWait(started, {
     message: labels.slowStart,
     getDetail: () => [labels.slowStartDetail, progress, dataDirectory].filter(Boolean).join('\n\n'),
-    quit: () => exitAfterDialog(1),
+    quit: () => exitWithoutFallback(1),
   });
 }
 
@@ -107,8 +107,8 @@ export async function abandonStart(error: unknown): Promise<void> {
   app.quit();
 }
 
-/** Exits without a fallback to the browser, after a dialog has shown the reason. */
-export function exitAfterDialog(status: number): void {
+/** Exits without a fallback to the browser, after a dialog or the terminal has shown the reason. */
+export function exitWithoutFallback(status: number): void {
   reportStarted();
   process.stderr.write('', () => app.exit(status));
 }

@@ -1,7 +1,8 @@
 import type { Rectangle } from 'electron';
 
 const DEFAULT_SIZE = { width: 1440, height: 900 };
-const MINIMUM_SIZE = { width: 1024, height: 640 };
+/** The width is half of a 1920 px screen at 150 %, so that the window fits beside an IDE. */
+const MINIMUM_SIZE = { width: 640, height: 640 };
 
 /**
  * Returns the window's bounds and minimum size, in device-independent pixels. The window lies wholly within the work

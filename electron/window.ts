@@ -8,10 +8,12 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
+  app,
   BrowserWindow,
   type IpcMainEvent,
   type IpcMainInvokeEvent,
   ipcMain,
+  nativeImage,
   protocol,
   type Session,
   screen,
@@ -84,8 +86,12 @@ export function createWindow(): BrowserWindow {
   const saved = readDesktopState('window');
   const workAreas = screen.getAllDisplays().map(({ workArea }) => workArea);
   const bounds = fitWindowBounds(saved?.bounds, screen.getPrimaryDisplay().workArea, workAreas);
+  const icon = nativeImage.createFromPath(join(getRendererDirectory(), 'icon.png'));
+  if (!app.isPackaged) app.dock?.setIcon(icon);
   const window = new BrowserWindow({
     ...bounds,
+    // X11 drops an icon that exceeds its request size.
+    icon: icon.resize({ width: 128 }),
     show: false,
     title: 'Fencepost',
     backgroundColor: BACKGROUND_COLOR,

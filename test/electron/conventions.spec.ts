@@ -18,7 +18,7 @@ test('remembers the window, the folders of the dialogs and recent paths', async 
   const first = await desktop.start();
   // A window that does not fit the screen is not restored as it was.
   const area = await first.app.evaluate(({ screen }) => screen.getPrimaryDisplay().workArea);
-  const [width, height] = [Math.min(1100, area.width), Math.min(660, area.height)];
+  const [width, height] = [Math.min(683, area.width), Math.min(660, area.height)];
   const x = area.x + Math.min(30, area.width - width);
   const bounds = { x, y: area.y + Math.min(40, area.height - height), width, height };
   await first.app.evaluate(
@@ -62,6 +62,22 @@ test('remembers the window, the folders of the dialogs and recent paths', async 
   await expect(second.sources.selected('data')).toBeVisible();
   await second.clickMenuItem('clear-recent');
   expect(await listRecent(second)).toEqual([]);
+
+  await second.clickMenuItem('shortcuts');
+  await second.page.getByRole('dialog', { name: 'Keyboard shortcuts' }).getByLabel('Close').click();
+  await second.clickMenuItem('export');
+  await test.step('a text field has a context menu', async () => {
+    const roles = await second.app.evaluateHandle(({ Menu }) => {
+      const shown: unknown[] = [];
+      Menu.prototype.popup = function () {
+        shown.push(...this.items.map(({ role }) => role));
+      };
+      return shown;
+    });
+    await second.page.getByRole('textbox', { name: 'Title' }).click({ button: 'right' });
+    await expect.poll(() => roles.jsonValue()).toEqual(['cut', 'copy', 'paste', 'selectall']);
+    await second.page.keyboard.press('Escape');
+  });
 
   await second.clickMenuItem('about');
   await expect(second.page.getByRole('dialog', { name: 'About Fencepost' })).toContainText(/Electron \d+/);

@@ -113,6 +113,7 @@ test("the menu and native dialogs follow the window's language", async ({ deskto
     'Open File…',
     'Open Directory…',
     'Open Recent',
+    'Export…',
     FILE_MENU.lastItem.en,
   ]);
   const appName = await app.evaluate((electron) => electron.app.name);
@@ -121,7 +122,7 @@ test("the menu and native dialogs follow the window's language", async ({ deskto
   await page.getByRole('radio', { name: '한국어' }).click();
   await expect
     .poll(async () => (await labels())[FILE_MENU.index])
-    .toEqual(['파일', '파일 열기…', '디렉터리 열기…', '최근 항목 열기', FILE_MENU.lastItem.ko]);
+    .toEqual(['파일', '파일 열기…', '디렉터리 열기…', '최근 항목 열기', '내보내기…', FILE_MENU.lastItem.ko]);
   expect((await labels()).flat().filter((label) => english.includes(label))).toEqual([]);
   const keys = await app.evaluate(({ Menu }) =>
     ['open-file', 'open-directory'].map((id) => Menu.getApplicationMenu()?.getMenuItemById(id)?.accelerator),

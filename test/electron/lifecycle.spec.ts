@@ -57,6 +57,11 @@ test("a second instance shows the first instance's window and exits", async ({ d
       windows: BrowserWindow.getAllWindows().map((window) => window.isVisible()),
     }));
   await expect.poll(readState).toEqual({ wasStartedAgain: true, windows: [true] });
+
+  for (const args of [['verify', '--', 'node', 'billing.js'], ['--port=1'], ['--brokers=2']])
+    expect
+      .soft((await desktop.run({ args })).status, `the status of ${args[0]}, which has no effect`)
+      .toBe(2);
 });
 
 test('shows an error dialog for an invalid data directory and leaves it unchanged', async ({ desktop }) => {

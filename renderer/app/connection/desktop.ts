@@ -17,8 +17,8 @@ export interface DesktopApi {
   readonly decrypt: (base64: string) => Promise<string | null>;
   /** Registers a listener for paths opened from the menu, the operating system or a second launch. */
   readonly onOpen: (listener: (path: string) => void) => void;
-  /** Registers a listener for the menu's About item. */
-  readonly onAbout: (listener: () => void) => void;
+  /** Registers a listener for a menu item that opens a dialog of the page. */
+  readonly onMenu: (item: 'about' | 'export' | 'shortcuts', listener: () => void) => void;
   /** Shows the native save dialog and writes a diagnostics file. `error` is a result of `createErrorReport`. */
   readonly saveDiagnostics: (error: string | null) => Promise<void>;
   /** Enters full screen, or restores the window's earlier state. */

@@ -3,6 +3,7 @@ import Keyboard from '@lucide/svelte/icons/keyboard';
 import Languages from '@lucide/svelte/icons/languages';
 import SunMoon from '@lucide/svelte/icons/sun-moon';
 import { getAreaKey, RAIL_ENTRIES } from '../areas.ts';
+import { desktop } from '../connection/desktop.ts';
 import type { FeatureFactory } from '../feature.ts';
 import StartScreen from './StartScreen.svelte';
 
@@ -41,6 +42,7 @@ export const createShellFeature: FeatureFactory = (labWindow, { t }) => {
   const { session, settings, selection, panels, toasts, announcer } = labWindow;
   const showShortcuts = () => (panels.isShortcutsOpen = true);
   const toggleLanguage = () => settings.setLanguage(settings.language === 'en' ? 'ko' : 'en');
+  desktop?.onMenu('shortcuts', showShortcuts);
 
   return {
     onEvents: (batch) => announcer.handleEvents(batch),

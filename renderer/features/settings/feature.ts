@@ -10,7 +10,7 @@ import SettingsScreen from './SettingsScreen.svelte';
 /** Registers the Settings area and its commands. */
 export const createSettingsFeature: FeatureFactory = ({ panels, diagnostics, session }, { t }) => {
   const showAbout = () => (panels.isAboutOpen = true);
-  desktop?.onAbout(showAbout);
+  desktop?.onMenu('about', showAbout);
   return {
     area: { id: 'settings', icon: Settings, screen: { component: SettingsScreen } },
     commands: () => [

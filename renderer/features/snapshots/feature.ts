@@ -1,6 +1,7 @@
 import Download from '@lucide/svelte/icons/download';
 import Info from '@lucide/svelte/icons/info';
 import StickyNote from '@lucide/svelte/icons/sticky-note';
+import { desktop } from '../../app/connection/desktop.ts';
 import type { FeatureFactory } from '../../app/feature.ts';
 import ExportDialog from './export/ExportDialog.svelte';
 import ArchiveDetails from './inspector/ArchiveDetails.svelte';
@@ -11,6 +12,9 @@ import UnsavedRunDialog from './UnsavedRunDialog.svelte';
 export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => {
   const { snapshots, source, selection } = labWindow;
   const { draft } = snapshots;
+  desktop?.onMenu('export', () => {
+    if (labWindow.session.lab !== null && !snapshots.isDialogOpen) labWindow.openExport();
+  });
   return {
     overlays: [ExportDialog, NoteDialog, UnsavedRunDialog],
     views: [

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import path from 'pathe';
 import { describe, expect, it } from 'vitest';
-import { parseCommandLine } from '../../../electron/command-line.ts';
+import { findTerminalResponse, parseCommandLine } from '../../../electron/command-line.ts';
 import { fitWindowBounds } from '../../../electron/window-bounds.ts';
 import { toNativePath } from '../../support/system/files.ts';
 
@@ -51,6 +51,28 @@ describe('parseCommandLine', () => {
   });
 });
 
+describe('findTerminalResponse', () => {
+  const respond = (line: string) => findTerminalResponse(line.split(' '), undefined);
+
+  it.each([
+    ['verify --input orders:3 -- node billing.js', 2, /"verify" was not run.*npm link/s],
+    ['--no-sandbox doctor --data', 2, /"doctor" was not run/],
+    ['verify --help', 2, /"verify" was not run/],
+    ['verfy --version', 2, /named "verfy".*npm link/s],
+    ['--help', 0, /--brokers.*npm link/s],
+    ['--version', 0, /^\d+\.\d+\.\d+$/],
+  ])('responds to "%s" with status %i', (line, status, text) => {
+    expect(respond(line)).toEqual({ status, text: expect.stringMatching(text) });
+  });
+
+  it.each(['', '--data lab package.json', '--lang=ko file:///a.fence', '/a.fence'])(
+    'leaves "%s" to the window',
+    (line) => {
+      expect(respond(line)).toBeUndefined();
+    },
+  );
+});
+
 describe('fitWindowBounds', () => {
   const rectangle = (x: number, y: number, width: number, height: number) => ({ x, y, width, height });
   const laptop = rectangle(0, 24, 1366, 744);
@@ -82,15 +104,15 @@ describe('fitWindowBounds', () => {
       [laptop, left],
       rectangle(-1100, 50, 1100, 700),
     ],
-    ['enforces the minimum size', rectangle(10, 30, 1, 1), [laptop], rectangle(10, 30, 1024, 640)],
+    ['enforces the minimum size', rectangle(10, 30, 1, 1), [laptop], rectangle(10, 30, 640, 640)],
   ])('%s', (_title, saved, workAreas, expected) => {
     expect(fitWindowBounds(saved, laptop, workAreas)).toMatchObject(expected);
   });
 
   it.each([
-    [1920, 1040, { width: 1440, height: 900, minWidth: 1024, minHeight: 640 }],
-    [1280, 672, { width: 1280, height: 672, minWidth: 1024, minHeight: 640 }],
-    [910, 480, { width: 910, height: 480, minWidth: 910, minHeight: 480 }],
+    [1920, 1040, { width: 1440, height: 900, minWidth: 640, minHeight: 640 }],
+    [1280, 672, { width: 1280, height: 672, minWidth: 640, minHeight: 640 }],
+    [910, 480, { width: 910, height: 480, minWidth: 640, minHeight: 480 }],
   ])('fits a work area of %i × %i', (width, height, expected) => {
     expect(fitWindowBounds(undefined, rectangle(0, 0, width, height), [])).toMatchObject(expected);
   });
