@@ -16,13 +16,20 @@ const STOP_TIMEOUT_S = 30;
 /** Matches Chromium's errors for a system, such as Ubuntu 24.04, that restricts unprivileged user namespaces. */
 const SANDBOX_FAILURE =
   /SUID sandbox helper|No usable sandbox|setuid_sandbox|credentials\.cc|failed to execvp/;
+const HELP = `Usage: npm start -- [--browser] [options] [path...]
+
+Opens Fencepost in a desktop window, or with --browser in your browser.
+The other options are those of "fencepost lab":
+`;
 /** npm changes to the package's folder, but relative paths refer to the folder it was called in. */
 const cwd = process.env.INIT_CWD ?? process.cwd();
 
 /** Runs the application with the options of `fencepost lab`, plus `--browser`. Returns its exit status. */
 export async function launch(args) {
   const labArgs = args.filter((argument) => argument !== '--browser');
-  if (['--browser', '--help', '-h'].some((option) => args.includes(option))) return runInBrowser(labArgs);
+  const isHelp = args.includes('--help') || args.includes('-h');
+  if (isHelp) console.log(HELP);
+  if (isHelp || args.includes('--browser')) return runInBrowser(labArgs);
   const electron = hasDisplay() ? await findElectron() : { reason: 'there is no display' };
   const { status, reason } =
     electron.executable === undefined ? electron : await runDesktop(electron.executable, labArgs);

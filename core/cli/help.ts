@@ -31,11 +31,19 @@ const EXAMPLES = [
   'fencepost transactions abort --bootstrap localhost:9092 --topic orders --partition 0 --start-offset 42',
 ];
 
-/** Appends the matching examples to the help of a command and of all its subcommands. */
+const MAIN_EXAMPLES = `
+Examples:
+  fencepost demo
+  fencepost inspect ./kafka-logs/orders-0
+  fencepost verify --input orders:3 --output invoices:3 -- node billing.js
+
+Run "fencepost COMMAND --help" for the options and examples of a command.`;
+
+/** Appends examples to the help of a command and of all its subcommands. */
 export function addExamples(command: Command, parentPrefix = ''): void {
   const prefix = `${parentPrefix}${command.name()} `;
   const examples = EXAMPLES.filter((example) => example.startsWith(prefix));
-  command.addHelpText('after', ['\nExamples:', ...examples].join('\n  '));
+  command.addHelpText('after', command.parent ? ['\nExamples:', ...examples].join('\n  ') : MAIN_EXAMPLES);
   for (const subcommand of command.commands) addExamples(subcommand, prefix);
 }
 

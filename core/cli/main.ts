@@ -42,7 +42,9 @@ function createTransactionVersionOption(choices: readonly string[]): Option {
 
 function createProgram(): Command {
   const fencepost = new Command('fencepost')
-    .description("A lab for Kafka's delivery guarantees, with a real broker and real producer processes.")
+    .description(
+      "A lab for Kafka's delivery guarantees, with its own Kafka-compatible broker and real producer processes.",
+    )
     .version(packageJson.version)
     .helpCommand('help [command]', 'Display help for a command')
     .exitOverride()
@@ -384,16 +386,6 @@ function handleStdoutError(error: NodeJS.ErrnoException): void {
 process.stderr.on('error', () => undefined);
 process.stdout.on('error', handleStdoutError);
 
-/**
- * Changes to the directory where `npm run fencepost` was invoked, because npm runs scripts in the package root. Does
- * nothing when called from another package's script.
- */
-function restoreWorkingDirectory(): void {
-  const { npm_package_name: name, npm_lifecycle_event: script, INIT_CWD: initialDirectory } = process.env;
-  if (initialDirectory === undefined || name !== packageJson.name) return;
-  if (script === 'fencepost') process.chdir(initialDirectory);
-}
-
 /** Prints the error that ended a command and returns the exit status. */
 async function reportError(error: unknown): Promise<number> {
   // Commander prints its own errors. It also throws after printing `--help`, which is not an error.
@@ -415,7 +407,6 @@ async function reportError(error: unknown): Promise<number> {
   return EXIT_FAILED;
 }
 
-restoreWorkingDirectory();
 const fencepost = createProgram();
 /** The running command, such as `scenario run`. */
 let commandName = fencepost.name();

@@ -10,6 +10,7 @@ import { pluralize } from '#core/base/pluralize.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
+import { formatCommandLine } from '#core/host/command-line.ts';
 import { identifyAuxiliaryFile } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
@@ -59,7 +60,7 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
   }
   if (tryStat(disk, file)?.isDirectory || isKafkaFileName(path.basename(file))) {
     throw new CommandError(
-      `${file} is not a .fence file; read Kafka's directories and files with "fencepost inspect ${file}"`,
+      `${file} is not a .fence file; read Kafka's directories and files with: ${formatCommandLine(['fencepost', 'inspect', file])}`,
     );
   }
   const extractDirectory = args.extract === undefined ? undefined : resolvePath(args.extract);

@@ -43,8 +43,7 @@ async function runSearch({ args, directory, signal, onReport }: SearchRun): Prom
     // On macOS, Electron would fork its helper. The search runs only its own executable as Node.js, and the examples need that.
     execPath: process.execPath,
     execArgv: [...execArgv],
-    // Under npm, the command would change to INIT_CWD.
-    env: { ...(await resolveUserEnvironment()), INIT_CWD: directory, ELECTRON_RUN_AS_NODE: '1' },
+    env: { ...(await resolveUserEnvironment()), ELECTRON_RUN_AS_NODE: '1' },
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });
   let last: SearchUpdate | undefined;

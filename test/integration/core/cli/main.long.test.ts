@@ -1,8 +1,8 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import fs from 'node:fs';
-import path from 'pathe';
 import { afterAll, describe, expect, it } from 'vitest';
 import { removeRecursively } from '#core/platform/node/remove.ts';
+import { findTerminalResponse } from '../../../../electron/command-line.ts';
 import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
 import { createTestDirectory, fixturePath } from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
@@ -34,6 +34,10 @@ describe('--help', () => {
     const { status, out } = await runCli('--help');
     expect(status).toBe(0);
     for (const command of ['broker', 'lab', 'demo', 'inspect']) expect(out).toContain(command);
+    expect(out.match(/^ {2}fencepost /gm)).toHaveLength(3);
+    // The desktop application has its own list of the commands, which it must not take for folders of the same name.
+    for (const [command] of out.matchAll(/(?<=^ {2})(?!fencepost)\w+/gm))
+      expect(findTerminalResponse([command], undefined)?.text).toContain(`"${command}" was not run`);
   });
 
   it.each([
@@ -76,26 +80,6 @@ describe('unwritable standard output', { timeout: 60_000 }, () => {
       1,
       'fencepost: standard output cannot be written: the disk is full; free up space or use another disk\n',
     ]);
-  });
-});
-
-describe('invocation through npm', { timeout: 60_000 }, () => {
-  const npmDirectory = path.resolve('test');
-  const target = 'fixtures/log-dirs/txn-basic/data/orders-0/leader-epoch-checkpoint';
-  const inspect = (env: { readonly [name: string]: string }) =>
-    spawnSync(process.execPath, [...CLI_ARGS, 'inspect', target], {
-      env: { ...process.env, INIT_CWD: npmDirectory, ...env },
-      encoding: 'utf8',
-    });
-
-  it('resolves paths against the directory where npm was run', () => {
-    const { status, stdout } = inspect({ npm_package_name: 'fencepost', npm_lifecycle_event: 'fencepost' });
-    expect([status, stdout.split('\n')[0]]).toEqual([0, 'leader-epoch-checkpoint: leader-epoch-checkpoint']);
-  });
-
-  it("resolves paths against the working directory when run by another package's script", () => {
-    const { status, stderr } = inspect({ npm_package_name: 'shop', npm_lifecycle_event: 'fencepost' });
-    expect([status, stderr]).toEqual([1, expect.stringContaining(path.resolve(target))]);
   });
 });
 
