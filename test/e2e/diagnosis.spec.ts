@@ -70,6 +70,25 @@ test.describe('an opened directory', () => {
   });
 });
 
+test.describe('two findings of one kind', () => {
+  test.use({ paths: [path.resolve('test/fixtures/log-dirs/txn-tv1/data')] });
+
+  test('share a row, and show their commands on request', async ({ page, lab }) => {
+    const ui = new LabPage(page);
+    await page.goto(lab.url);
+    await expect(ui.button('orders-2')).toBeVisible();
+    await ui.goTo('Doctor');
+    const findings = page.getByRole('article');
+    await expect(findings).toHaveCount(2);
+    await page.getByText('Fenced producer 2 findings').click();
+    await expect(findings).toHaveCount(4);
+    const command = findings.nth(1).locator('details code');
+    await expect(command).toBeHidden();
+    await findings.nth(1).getByText('Kafka command').click();
+    await expect(command).toBeVisible();
+  });
+});
+
 test('aborts an open transaction after a preview and confirmation', async ({ page, lab }) => {
   await lab.call('demo.reset', null);
   const ui = new LabPage(page);

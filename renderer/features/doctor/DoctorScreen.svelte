@@ -92,4 +92,12 @@
   textarea:focus-visible {
     outline-offset: -2px;
   }
+  @media (max-width: 939px) {
+    .columns {
+      min-height: 24rem;
+    }
+    .columns + :global(.panel) {
+      min-height: 16rem;
+    }
+  }
 </style>

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The findings for the selected source, followed by the checks that passed or could not run. */
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
+  import { groupBy } from '#core/base/group-by.ts';
   import type { Message } from '#core/base/message.ts';
   import type { FindingView } from '#core/lab-api/views/diagnosis-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
@@ -17,7 +18,7 @@
   import AbortDialog from './AbortDialog.svelte';
   import { formatTitles, listPassedChecks } from './checks.ts';
   import { useDiagnosis } from './diagnosis-store.svelte.ts';
-  import FindingCard from './FindingCard.svelte';
+  import FindingGroup from './FindingGroup.svelte';
 
   const { source, session } = useLabWindow();
   const diagnosis = useDiagnosis();
@@ -25,6 +26,7 @@
   const { result, failure, job } = $derived(diagnosis);
   let abortTarget: FindingView['openTransaction'] = $state.raw();
   const passed = $derived(result ? listPassedChecks(result) : []);
+  const isHealthy = $derived(result?.findings.length === 0);
   // File verification is off by default for a live cluster, so skipping it does not make the result partial.
   const isPartial = $derived(
     result?.skipped.some(({ codes }) => !result.isLive || !codes.includes('corrupt-file')),
@@ -67,8 +69,11 @@
   <ErrorBlock isBar {...formatFailure(failure, text)} />
 {:else if result}
   <Panel title={text.t('findings.list')} count={result.findings.length} isFilled>
-    {#each result.findings as finding, i (i)}
-      <FindingCard {finding} onAbort={() => (abortTarget = finding.openTransaction)} />
+    {#each groupBy(
+      result.findings,
+      ({ severity, title }) => `${severity} ${title.text}`,
+    ) as [key, findings] (key)}
+      <FindingGroup {findings} onAbort={(finding) => (abortTarget = finding.openTransaction)} />
     {:else}
       <EmptyState
         title={text.t(emptyTitle)}
@@ -78,7 +83,12 @@
     <dl>
       {#if passed.length > 0}
         <dt><Chip glyph="holds" label={text.t('findings.passed')} isFlat /></dt>
-        <dd>{formatTitles(passed, text)}</dd>
+        <dd>
+          <details open={isHealthy}>
+            <summary>{text.t('findings.checkCount', { count: passed.length })}</summary>
+            {formatTitles(passed, text)}
+          </details>
+        </dd>
       {/if}
       {#each result.skipped as { codes, reason }, i (i)}
         <dt><Chip glyph="notRun" label={text.t('findings.skipped')} isFlat /></dt>
@@ -109,5 +119,8 @@
     align-items: center;
     padding: 12px;
     color: var(--text-2);
+  }
+  summary {
+    cursor: pointer;
   }
 </style>

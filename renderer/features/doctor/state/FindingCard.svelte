@@ -77,10 +77,13 @@
         {text.t('findings.openTransaction', { transactionalId })}
       </button>
     {/if}
+    {#if command}
+      <details>
+        <summary>{text.t('findings.command')}</summary>
+        <CommandBlock {command} />
+      </details>
+    {/if}
   </div>
-  {#if command}
-    <CommandBlock {command} />
-  {/if}
 </article>
 
 <style>
@@ -111,5 +114,13 @@
   }
   .link {
     min-height: 24px;
+  }
+  details {
+    flex-basis: 100%;
+  }
+  summary {
+    color: var(--text-2);
+    line-height: 24px;
+    cursor: pointer;
   }
 </style>
