@@ -90,6 +90,15 @@
     desktop?.setLanguage(settings.language);
   });
 
+  /** Keeps the item that the user has just selected in view, because the inspector takes its room from the main area. */
+  function revealFocus(inspector: HTMLElement): () => void {
+    const observer = new ResizeObserver(() => {
+      if (layout.isNarrow) main.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
+    });
+    observer.observe(inspector);
+    return () => observer.disconnect();
+  }
+
   function onKeyDown(event: KeyboardEvent): void {
     if (runShortcut(shortcuts, event) && event.key !== 'Escape') event.preventDefault();
   }
@@ -103,10 +112,10 @@
 />
 
 <div
-  class={['app', { narrow: layout.isNarrow }]}
+  class={['app', { stacked: layout.isStacked }]}
   inert={isCovered}
   style:--w-rail="{layout.railWidth}px"
-  style:--w-inspector="{selection.current && !layout.isNarrow ? inspectorWidth : 0}px"
+  style:--w-inspector="{selection.current && !layout.isStacked ? inspectorWidth : 0}px"
   style:--h-timeline="{timelineHeight}px"
 >
   <header class="title" data-region><TitleBar /></header>
@@ -136,18 +145,20 @@
   {#if selection.current && !isCovered}
     <aside
       class="inspector"
+      {@attach revealFocus}
       aria-label={text.t('inspector.title')}
       data-region
       tabindex="-1"
-      style:width="{inspectorWidth}px"
     >
       <PanelBoundary subject={selection.current}><Inspector {features} /></PanelBoundary>
-      <ResizeHandle
-        label={text.t('panel.resizeInspector')}
-        size={inspectorWidth}
-        onResize={(width) => layout.dragInspector(labWindow.area, width)}
-        onReset={() => settings.setInspectorWidth(labWindow.area, undefined)}
-      />
+      {#if !layout.isStacked}
+        <ResizeHandle
+          label={text.t('panel.resizeInspector')}
+          size={inspectorWidth}
+          onResize={(width) => layout.dragInspector(labWindow.area, width)}
+          onReset={() => settings.setInspectorWidth(labWindow.area, undefined)}
+        />
+      {/if}
     </aside>
   {/if}
   <div class="timeline" data-region={timelineHeight > 0 ? '' : undefined}>
@@ -190,8 +201,9 @@
   .app {
     display: grid;
     grid-template:
-      "title title title" var(--h-titlebar)
+      "title title title" auto
       "rail stage inspector" minmax(0, 1fr)
+      "rail below below" auto
       "rail timeline timeline" auto / var(--w-rail) minmax(0, 1fr) var(--w-inspector);
     height: 100vh;
     background: var(--bg-0);
@@ -233,13 +245,11 @@
     background: var(--bg-2);
     outline-offset: -3px;
   }
-  .narrow .inspector {
-    position: absolute;
-    top: var(--h-titlebar);
-    right: 0;
-    bottom: var(--h-timeline);
-    z-index: var(--z-sticky);
-    box-shadow: var(--shadow-2);
+  .stacked .inspector {
+    grid-area: below;
+    max-height: 33vh;
+    border-top: 1px solid var(--line-strong);
+    border-left: 0;
   }
   .timeline {
     position: relative;

@@ -144,4 +144,11 @@
   .padded {
     padding: var(--pad-panel);
   }
+  @media (max-width: 1099px) {
+    header {
+      flex-wrap: wrap;
+      row-gap: 2px;
+      padding-block: 2px;
+    }
+  }
 </style>

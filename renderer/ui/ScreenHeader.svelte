@@ -46,4 +46,10 @@
     text-overflow: ellipsis;
     white-space: nowrap;
   }
+  @media (max-width: 1099px) {
+    .head {
+      flex-wrap: wrap;
+      gap: 4px 8px;
+    }
+  }
 </style>

@@ -56,3 +56,44 @@ test('a banner reports a full disk until it is writable again', async ({ page, l
   fs.rmdirSync(probe);
   await expect(banner).toBeHidden();
 });
+
+test('works in half of a screen, in high contrast and from the keyboard', async ({ page, lab }) => {
+  await page.setViewportSize({ width: 683, height: 675 });
+  await page.emulateMedia({ forcedColors: 'active' });
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const producer = await ui.addProducer();
+  await expect.soft(ui.area('Sandbox')).toHaveCSS('outline-style', 'solid');
+
+  await test.step('Esc keeps the text of a field that is not a search', async () => {
+    await producer.nextRecord.click();
+    const key = producer.region.getByLabel('Key', { exact: true });
+    await key.fill('주문');
+    await key.press('Escape');
+    await expect.soft(key).toHaveValue('주문');
+  });
+
+  await test.step("the inspector covers neither the selected marker nor the marker's bytes", async () => {
+    for (const action of ['Send', 'Commit']) await producer.press(action);
+    const marker = page.getByRole('gridcell', { name: /COMMIT/ });
+    await marker.click();
+    const openHexView = ui.inspector.getByRole('button', { name: 'Open in hex view' });
+    await expect(openHexView).toBeVisible();
+    await expect(marker).toBeInViewport();
+    await openHexView.click();
+    for (const width of [683, 960]) {
+      await page.setViewportSize({ width, height: 675 });
+      await expect.soft(page.getByRole('listbox')).toBeInViewport({ ratio: 0.9 });
+      await ui.button('Copy the bytes').click({ trial: true });
+    }
+  });
+
+  await test.step('a dialog takes the focus from a button with a tooltip', async () => {
+    await ui.button('Settings').press('Control+k');
+    await page.getByRole('combobox').fill('no-such-key');
+    await expect(page.getByRole('option', { name: /no-such-key/, selected: true })).toBeVisible();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('dialog', { name: 'Search records' }).getByRole('textbox')).toBeFocused();
+  });
+});

@@ -35,36 +35,38 @@
     <SourceSelector />
     <SourceFacts {lab} {hasClusterControls} />
   {/if}
-  <span class="space"></span>
-  <button type="button" class="search" onclick={() => panels.togglePalette()}>
-    <Search size={14} strokeWidth={1.5} aria-hidden="true" />
-    <span>{text.t('bar.search')}</span>
-    <kbd>{formatShortcut('Ctrl K')}</kbd>
-  </button>
-  {#if lab && source.capabilities.hasBrokerControl && hasClusterControls}
-    <TransactionVersionControl />
-  {/if}
-  {#if !isStart}
-    <Button size="small" icon={Download} disabled={lab === null} onclick={() => labWindow.openExport()}>
-      {text.t('export.action')}
-    </Button>
-    <Button
-      size="small"
-      icon={Presentation}
-      isPressed={labWindow.isPresenting}
-      onclick={() => labWindow.togglePresenting()}
-    >
-      {text.t('demo.present')}
-    </Button>
-  {/if}
-  <LanguageControl />
-  <IconButton
-    icon={Settings}
-    label={text.t('area.settings')}
-    keyHint={formatShortcut('Ctrl ,')}
-    aria-current={labWindow.area === 'settings' ? 'page' : undefined}
-    onclick={() => labWindow.goTo('settings')}
-  />
+  <div class="actions">
+    <span class="space"></span>
+    <button type="button" class="search" onclick={() => panels.togglePalette()}>
+      <Search size={14} strokeWidth={1.5} aria-hidden="true" />
+      <span>{text.t('bar.search')}</span>
+      <kbd>{formatShortcut('Ctrl K')}</kbd>
+    </button>
+    {#if lab && source.capabilities.hasBrokerControl && hasClusterControls}
+      <TransactionVersionControl />
+    {/if}
+    {#if !isStart}
+      <Button size="small" icon={Download} disabled={lab === null} onclick={() => labWindow.openExport()}>
+        {text.t('export.action')}
+      </Button>
+      <Button
+        size="small"
+        icon={Presentation}
+        isPressed={labWindow.isPresenting}
+        onclick={() => labWindow.togglePresenting()}
+      >
+        {text.t('demo.present')}
+      </Button>
+    {/if}
+    <LanguageControl />
+    <IconButton
+      icon={Settings}
+      label={text.t('area.settings')}
+      keyHint={formatShortcut('Ctrl ,')}
+      aria-current={labWindow.area === 'settings' ? 'page' : undefined}
+      onclick={() => labWindow.goTo('settings')}
+    />
+  </div>
 </div>
 
 <style>
@@ -72,10 +74,13 @@
     display: flex;
     align-items: center;
     gap: 10px;
-    height: 100%;
+    min-height: var(--h-titlebar);
     padding: 0 10px 0 15px;
     border-bottom: 1px solid var(--line);
     background: var(--bg-0);
+  }
+  .actions {
+    display: contents;
   }
   .wordmark {
     display: inline-flex;
@@ -126,6 +131,22 @@
     .search {
       flex-basis: 80px;
       min-width: 80px;
+    }
+  }
+  /* The actions move to a second row, rather than push the source's buttons out of view. */
+  @media (max-width: 1023px) {
+    .bar {
+      flex-wrap: wrap;
+      padding-block: 4px;
+    }
+    .actions {
+      display: flex;
+      flex: auto;
+      align-items: center;
+      gap: inherit;
+    }
+    .search {
+      width: 80px;
     }
   }
 </style>

@@ -5,8 +5,10 @@ export type Density = 'compact' | 'normal' | 'roomy';
 
 /** Bounds of the inspector's width, in pixels at 100 %. */
 const INSPECTOR_WIDTH = { min: 264, max: 560 };
-/** Below this width the inspector overlays the main area and the navigation rail shows only icons. */
+/** Below this width the navigation rail shows only icons. */
 const NARROW_WIDTH_PX = 1100;
+/** Below this width the inspector is under the main area instead of beside it. */
+const STACKED_WIDTH_PX = 940;
 
 /** Derives panel sizes and density from the window size and the user's settings. */
 export class LayoutStore {
@@ -20,6 +22,7 @@ export class LayoutStore {
   }
 
   readonly isNarrow = $derived(this.width < NARROW_WIDTH_PX);
+  readonly isStacked = $derived(this.width < STACKED_WIDTH_PX);
 
   readonly density: Density = $derived.by(() => {
     const { height } = this;

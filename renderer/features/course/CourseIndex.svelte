@@ -111,7 +111,7 @@
   .columns {
     display: grid;
     flex: 1;
-    grid-template-columns: minmax(220px, 2fr) 5fr;
+    grid-template-columns: minmax(250px, 2fr) 5fr;
     gap: var(--gutter);
     min-height: 0;
   }

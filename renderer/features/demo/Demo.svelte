@@ -134,4 +134,14 @@
     flex: 1;
     place-items: center;
   }
+  @media (max-width: 1099px) {
+    .row {
+      flex-wrap: wrap;
+      gap: 4px 16px;
+    }
+    h1,
+    p {
+      flex: 1 1 20rem;
+    }
+  }
 </style>

@@ -99,6 +99,8 @@
     display: flex;
     align-items: center;
     flex: none;
+    flex-wrap: wrap;
+    max-width: 100%;
     gap: 8px;
     margin: 0;
     padding: 0;

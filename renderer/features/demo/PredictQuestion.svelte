@@ -66,4 +66,9 @@
   p {
     color: var(--text-2);
   }
+  @media (max-width: 939px) {
+    fieldset :global(.options) {
+      grid-template-columns: repeat(2, auto);
+    }
+  }
 </style>

@@ -91,6 +91,8 @@
 
   /** Takes over the focus from the covered rows, but not from a visible control. */
   function focusFields(): void {
+    // In a narrow window, the panel starts below the visible part of the screen.
+    panel?.scrollIntoView({ block: 'nearest' });
     const { activeElement, body } = document;
     if (activeElement === body || rowsLayer?.contains(activeElement))
       bytesLayer?.querySelector<HTMLElement>('[role="listbox"]')?.focus();

@@ -88,7 +88,7 @@
       {/if}
       <PartialCheckNotice {partition} />
       {#if partition.segments.length > 0}
-        <SegmentsPanel {partition} {corruptions} />
+        <div class="map"><SegmentsPanel {partition} {corruptions} /></div>
       {/if}
       <LogPanel {partition} />
     {:else if logs.standaloneFile}
@@ -131,10 +131,35 @@
     /* A corruption banner can make the panels overflow. */
     overflow-y: auto;
   }
+  .map {
+    display: contents;
+  }
   .copy {
     flex: none;
     color: var(--text-2);
     font-size: var(--fs-dense);
     overflow-wrap: anywhere;
+  }
+  /* The partitions are beside the segments only, so that the records and their bytes get the whole width. */
+  @media (max-width: 1099px) {
+    .columns {
+      display: grid;
+      flex: none;
+      grid-template-columns: auto minmax(0, 1fr);
+      grid-template-rows: minmax(10rem, auto);
+    }
+    .main {
+      display: contents;
+    }
+    .main > :global(*) {
+      grid-column: 1 / -1;
+    }
+    .main > :global(:last-child) {
+      height: max(21rem, 100vh - 23rem);
+    }
+    .main > .map {
+      display: grid;
+      grid-area: 1 / 2;
+    }
   }
 </style>

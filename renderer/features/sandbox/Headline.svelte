@@ -93,10 +93,12 @@
       {/if}
     </p>
   </div>
-  {#if isRestored && lastRun}
-    <Button onclick={() => void opener.showSavedRun(lastRun)}>{t('savedRun.replay')}</Button>
-  {/if}
-  {@render children()}
+  <div class="buttons">
+    {#if isRestored && lastRun}
+      <Button onclick={() => void opener.showSavedRun(lastRun)}>{t('savedRun.replay')}</Button>
+    {/if}
+    {@render children()}
+  </div>
 </div>
 
 <style>
@@ -107,6 +109,9 @@
     gap: 14px;
     padding-left: 4px;
     overflow-wrap: anywhere;
+  }
+  .buttons {
+    display: contents;
   }
   h2 {
     font-size: var(--fs-headline);
@@ -123,5 +128,11 @@
     display: inline-block;
     color: var(--text-1);
     font-weight: var(--fw-strong);
+  }
+  @media (max-width: 1099px) {
+    .buttons {
+      display: grid;
+      gap: 4px;
+    }
   }
 </style>

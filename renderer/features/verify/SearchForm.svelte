@@ -73,4 +73,9 @@
     overflow-wrap: anywhere;
     white-space: pre-wrap;
   }
+  @media (max-width: 939px) {
+    .columns {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
 </style>

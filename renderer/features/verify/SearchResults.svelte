@@ -173,4 +173,10 @@
     flex-direction: column;
     height: 14rem;
   }
+  @media (max-width: 939px) {
+    .columns {
+      flex: none;
+      grid-template: auto 32rem / minmax(0, 1fr);
+    }
+  }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A single-line input with an optional hint or error. Escape clears it, except in a dialog, which closes. */
+  /** A single-line input with an optional hint or error. Escape clears a search field, except in a dialog, which closes. */
   import type { Icon } from '../icon.ts';
 
   interface Props {
@@ -48,7 +48,7 @@
 
   function onKeyDown(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
     const isInDialog = event.currentTarget.closest('[data-dialog-content]') !== null;
-    if (event.key === 'Escape' && !isInDialog && value !== '') {
+    if (event.key === 'Escape' && type === 'search' && !isInDialog && value !== '') {
       event.stopPropagation();
       setValue('');
       onCommit?.('');

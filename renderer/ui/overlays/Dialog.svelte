@@ -33,6 +33,9 @@
   let content: HTMLElement | null = $state(null);
 
   function onOpenAutoFocus(event: Event): void {
+    // The tooltip of a focused button would become bits-ui's active focus scope, and the dialog would not get the focus.
+    if (document.activeElement instanceof HTMLElement && !content?.contains(document.activeElement))
+      document.activeElement.blur();
     const target = initialFocus && content?.querySelector<HTMLElement>(initialFocus);
     if (!target) return;
     event.preventDefault();
