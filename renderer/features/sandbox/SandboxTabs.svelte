@@ -156,4 +156,13 @@
     /* Unlike a border, this leaves the panel the size of its exported image. */
     box-shadow: -1px -1px var(--line);
   }
+  /* A diagram needs the whole width, so the clients go below it. */
+  @media (max-width: 799px) {
+    .views:has(.clients) {
+      flex-basis: 48rem;
+    }
+    .body {
+      flex-direction: column-reverse;
+    }
+  }
 </style>
