@@ -306,6 +306,28 @@ export const STARTER_CHECKS: readonly StarterCheck[] = [
     }),
   ),
   {
+    name: 'starter: a restart with the same transactional.id unblocks consumers',
+    covers: ['crashed-producer'],
+    paste: ['crashed-producer'],
+    without: ['"shop"', '"shop" + UUID.randomUUID()'],
+    harm: 'stall',
+    async run(trial, start) {
+      const crashed = start('transaction');
+      await crashed.waitForLine(PROMPT);
+      await crashed.kill();
+      const orders = listPrinted(await complete(start('transaction')), 'Stored');
+      const transactions = await trial.admin.listTransactions();
+      if (
+        transactions.some(
+          ({ transactionalId, state }) => transactionalId.startsWith(trial.id) && state === 'Ongoing',
+        )
+      )
+        return 'stall';
+      await trial.waitUntil(async () => (await trial.read(trial.id)).length > 0);
+      return findHarm(await trial.read(trial.id), orders);
+    },
+  },
+  {
     name: 'starter: a zombie closes its producer under TV2',
     covers: ['zombie-producer', 'term.fencing'],
     ...ZOMBIE,

@@ -34,7 +34,7 @@ const en = {
     'The first record waited {waitedMs, number} ms, and the three records needed {batches, plural, one {one batch} other {# batches}}.',
   takeaway: [
     'linger.ms trades a short delay for fewer requests',
-    'Raise it for throughput (records per second), and lower it for latency (the delay of each record). The default is 5 ms since Kafka 4.0, and was 0 before.',
+    'Raise it for throughput (records per second), and lower it for latency (the delay of each record). If your code waits for each record with send().get(), batches cannot fill, so raising it only slows the program. The default is 5 ms since Kafka 4.0, and was 0 before.',
   ],
 } satisfies LessonText;
 
@@ -65,7 +65,7 @@ const ko: typeof en = {
   outcome: '첫 레코드는 {waitedMs, number}ms를 기다렸고, 레코드 3개는 배치 {batches}개로 전송되었습니다.',
   takeaway: [
     'linger.ms를 늘리면 전송이 조금 늦어지는 대신 요청 수가 줄어듭니다',
-    '처리량(초당 레코드 수)이 중요하면 linger.ms를 늘리고, 지연 시간(레코드 하나가 전달되는 시간)이 중요하면 줄이세요. 기본값은 Kafka 4.0부터 5ms이고 그 전에는 0이었습니다.',
+    '처리량(초당 레코드 수)이 중요하면 linger.ms를 늘리고, 지연 시간(레코드 하나가 전달되는 시간)이 중요하면 줄이세요. 단, send().get()으로 한 건씩 결과를 기다리면 배치가 차지 않으므로 늘릴수록 느려지기만 합니다. 기본값은 Kafka 4.0부터 5ms이고 그 전에는 0이었습니다.',
   ],
 };
 

@@ -92,9 +92,9 @@ export const crashedProducer: Lesson = {
   text: { en, ko },
   code: [
     {
-      project: 'java-processor',
-      file: 'Billing.java',
-      methods: ['createProducer'],
+      project: 'kafka-starter',
+      file: 'TransactionalProducer.java',
+      methods: ['main'],
       marked: ['"transactional.id"'],
     },
   ],

@@ -25,7 +25,7 @@ const en = {
     ],
     repeat: [
       'B starts over, and commits o-1 and o-2',
-      'Both orders are done, but A is only paused, and will continue where it stopped. A producer that lives on after being replaced is called a zombie.',
+      'Both orders are done, but A is only paused, and will continue where it stopped. A producer that lives on after being replaced is called a zombie. This lesson uses TV1. Under TV2, the demo’s default, each commit also raises the epoch.',
     ],
     resume: [
       "The partition rejects A's write, because its epoch is old",
@@ -70,7 +70,7 @@ const ko: typeof en = {
     ],
     repeat: [
       'B가 처음부터 다시 시작해 o-1과 o-2를 커밋합니다',
-      '두 주문의 처리는 끝났습니다. 하지만 A는 잠시 멈췄을 뿐이어서 깨어나면 하던 일을 계속합니다. 이렇게 교체된 뒤에도 살아 있는 프로듀서를 좀비라고 합니다.',
+      '두 주문의 처리는 끝났습니다. 하지만 A는 잠시 멈췄을 뿐이어서 깨어나면 하던 일을 계속합니다. 이렇게 교체된 뒤에도 살아 있는 프로듀서를 좀비라고 합니다. 이 레슨은 TV1을 쓰며, 데모의 기본값인 TV2에서는 커밋할 때도 에포크가 오릅니다.',
     ],
     resume: [
       'A의 에포크가 낮아서 파티션 리더가 쓰기를 거부합니다',

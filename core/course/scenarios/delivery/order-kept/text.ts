@@ -5,7 +5,7 @@ const en = {
     C22: {
       statement:
         'Idempotence preserves ordering: if batch B1 fails, the broker rejects B2 too, and the producer resends both in order.',
-      note: 'Since 1.0 this holds for up to five requests in flight, so max.in.flight.requests.per.connection=1 is unnecessary.',
+      note: 'Since 1.0 this holds for up to five requests in flight, so max.in.flight.requests.per.connection=1 is unnecessary. The exception is a new producer’s first batch to a partition, because the broker has no sequence number to compare with yet. If that batch fails, the broker can store the later batches and reject the first until its send times out.',
       misconceptions: [
         {
           status: 'false',
@@ -29,7 +29,7 @@ const ko: typeof en = {
     C22: {
       statement:
         '멱등성은 순서를 보장합니다. 배치 B1이 실패하면 B2도 거부되고, 프로듀서가 둘을 순서대로 재전송합니다.',
-      note: '1.0부터 동시 요청이 5개 이하이면 순서가 보장되므로 max.in.flight.requests.per.connection=1은 필요 없습니다.',
+      note: '1.0부터 동시 요청이 5개 이하이면 순서가 보장되므로 max.in.flight.requests.per.connection=1은 필요 없습니다. 단, 새 프로듀서가 파티션에 보내는 첫 배치는 브로커에 비교할 시퀀스 번호가 아직 없어 예외입니다. 이 배치가 실패하면 뒤의 배치만 저장되고, 첫 배치는 전송이 타임아웃될 때까지 거부될 수 있습니다.',
       misconceptions: [
         {
           status: 'false',
