@@ -5,14 +5,23 @@ import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import { describeDiskError } from '#core/base/disk-error.ts';
 import { translateComments } from '#core/course/example-comments.ts';
-import type { InputOf } from '#core/lab-api/contract.ts';
-import { BROKEN_EXAMPLE } from '#core/lab-api/course-outline.ts';
+import type { InputOf, OutputOf } from '#core/lab-api/contract.ts';
+import { BROKEN_EXAMPLE, SAVED_EXAMPLES } from '#core/lab-api/course-outline.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { resolveUserEnvironment } from './login-path.ts';
 
 const JAVA_VERSION_MIN = 17;
 const JAVA_TIMEOUT_MS = 20_000;
+
+const isProject = (directory: string) => existsSync(join(directory, 'pom.xml'));
+
+/** Returns the example projects that are in a folder. */
+export function findExamples(parent: string): OutputOf<'lessons.describeComputer'>['examples'] {
+  return SAVED_EXAMPLES.map((name) => ({ name, directory: join(parent, name) })).filter(({ directory }) =>
+    isProject(directory),
+  );
+}
 
 /**
  * Copies a project into a new folder of its name, with its comments in a language, and returns that folder. A project that is already
@@ -27,7 +36,7 @@ export async function saveExample(
     throw labError('BAD_INPUT', labMessage('lab.relativePath', { path: parent }), 'hint.fullPath');
   const path = join(parent, name);
   const isBroken = name === BROKEN_EXAMPLE.name;
-  if (existsSync(join(path, 'pom.xml'))) return path;
+  if (isProject(path)) return path;
   try {
     await mkdir(parent, { recursive: true });
     await mkdir(path);

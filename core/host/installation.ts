@@ -3,7 +3,7 @@ import { arch, homedir, platform, release } from 'node:os';
 import type { Installation } from '#core/lab/installation.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { getBuiltPath, getUnpackedPath } from './entries.ts';
-import { hasJava, saveExample } from './example-projects.ts';
+import { findExamples, hasJava, saveExample } from './example-projects.ts';
 
 /** Returns the versions and bundled files of the running application. */
 export function describeInstallation(): Installation {
@@ -18,7 +18,11 @@ export function describeInstallation(): Installation {
     sampleDirectory: getUnpackedPath('sample'),
     readNotices: () => readFile(getBuiltPath('THIRD-PARTY-NOTICES.txt'), 'utf8').catch(() => null),
     readReplayPage: () => readFile(getBuiltPath('replay.html'), 'utf8'),
-    describeComputer: async () => ({ hasJava: await hasJava(), homeDirectory: homedir() }),
+    describeComputer: async (folder) => ({
+      hasJava: await hasJava(),
+      homeDirectory: homedir(),
+      examples: folder ? findExamples(folder) : [],
+    }),
     saveExample: (input) => saveExample(getUnpackedPath('examples'), input),
   };
 }

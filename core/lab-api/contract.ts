@@ -50,13 +50,7 @@ import {
   topic,
   transactionalId,
 } from './common-schemas.ts';
-import {
-  BROKEN_EXAMPLE,
-  CHALLENGE_IDS,
-  EXAMPLE_PROJECTS,
-  LESSON_IDS,
-  STARTER_PROJECT,
-} from './course-outline.ts';
+import { CHALLENGE_IDS, LESSON_IDS, SAVED_EXAMPLES, type SavedExample } from './course-outline.ts';
 import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
@@ -316,15 +310,17 @@ export const labContract = {
       killPoint: optional(pipe(string(), maxLength(100))),
     }),
   ).returns<LessonRunView>(),
-  /** Returns whether Java 17 or newer is on the user's PATH, and the user's home directory. */
+  /** Returns whether Java 17 or newer is on the user's PATH, the user's home directory, and the projects that were saved before. */
   'lessons.describeComputer': query(noInput).returns<{
     readonly hasJava: boolean;
     readonly homeDirectory: string;
+    /** The example projects that are in the folder of the last save. */
+    readonly examples: readonly { readonly name: SavedExample; readonly directory: string }[];
   }>(),
   /** Copies an example project into a new folder in `parent`, and returns that folder. A project that is already there is kept. */
   'lessons.saveExample': command(
     object({
-      name: picklist([STARTER_PROJECT, ...EXAMPLE_PROJECTS, BROKEN_EXAMPLE.name]),
+      name: picklist(SAVED_EXAMPLES),
       parent: pipe(string(), maxLength(32_767)),
       language: picklist(['en', 'ko']),
     }),

@@ -101,5 +101,8 @@ export const BROKEN_EXAMPLE = {
   removedLine: 'rewind(consumer);',
 } as const;
 
-/** The name of a project that the learner can save, which is also the name of its folder. */
-export type SavedExample = ExampleProject | typeof STARTER_PROJECT | typeof BROKEN_EXAMPLE.name;
+/** The names of the projects that the learner can save, which are also the names of their folders. */
+export const SAVED_EXAMPLES = [STARTER_PROJECT, ...EXAMPLE_PROJECTS, BROKEN_EXAMPLE.name] as const;
+
+/** One of `SAVED_EXAMPLES`. */
+export type SavedExample = (typeof SAVED_EXAMPLES)[number];

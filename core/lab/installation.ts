@@ -11,7 +11,7 @@ export interface Installation {
   /** Resolves with the HTML page into which an export inserts a replay. */
   readReplayPage(): Promise<string>;
   /** Resolves with what the course needs to know before it offers the example projects. */
-  describeComputer(): Promise<OutputOf<'lessons.describeComputer'>>;
+  describeComputer(exampleFolder: string | undefined): Promise<OutputOf<'lessons.describeComputer'>>;
   /** Copies an example project into a new folder in `parent`, and resolves with that folder. */
   saveExample(input: InputOf<'lessons.saveExample'>): Promise<string>;
 }

@@ -168,12 +168,15 @@ test('the first lesson saves the starter project, and gives commands that reach 
     '<id>transaction</id>',
   );
   await expectNoViolations(page, 'starter project');
-  await page.keyboard.press('Escape');
+  await lab.quit();
+  await lab.launch();
+  await ui.open(lab.url);
   await new LessonPage(page).start('record-keys');
   await ui.button('Summary').click();
   await ui.button('Whole program').click();
   await expect(dialog.locator('mark')).toContainText('// [send]');
   await expect(command).toContainText('exec:java@producer');
+  await expect(dialog.getByText('Try it: lose an ACK')).toBeVisible();
   await ui.button('Go to the sandbox').click();
   await expect(dialog).toBeHidden();
   await ui.stepSwitch.click();

@@ -44,7 +44,7 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
     },
     'lab.updateWindowSettings': (changes) => {
       lab.state.write(WINDOW_SETTINGS_KEY, {
-        ...lab.state.read(WINDOW_SETTINGS_KEY, WINDOW_SETTINGS),
+        ...readWindowSettings(lab),
         ...changes,
       });
     },
@@ -94,7 +94,7 @@ async function describeSource(
 
 function toLabView(lab: Lab): LabView {
   const { bootstrap, port, metadata, files, control, logs } = lab.cluster;
-  const windowSettings = lab.state.read(WINDOW_SETTINGS_KEY, WINDOW_SETTINGS) ?? {};
+  const windowSettings = readWindowSettings(lab);
   // Read these stored values only to validate them, so that a corrupt settings file is reported at start-up.
   listConnections(lab.state);
   lab.recentPaths.list();
@@ -128,4 +128,9 @@ function toLabView(lab: Lab): LabView {
     exposedAddresses: lab.cluster.control?.exposedAddresses() ?? [],
     launchSourceId: lab.launchTarget,
   };
+}
+
+/** Returns the settings that the window has saved in the data folder. */
+export function readWindowSettings({ state }: Lab): LabView['windowSettings'] {
+  return state.read(WINDOW_SETTINGS_KEY, WINDOW_SETTINGS) ?? {};
 }

@@ -2,6 +2,7 @@ import type { Lab } from '../lab.ts';
 import { readProgress, updateProgress } from '../runs/lessons/course-progress.ts';
 import { requireCapability, requireRunningBroker } from '../sources/cluster.ts';
 import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
+import { readWindowSettings } from './lab-calls.ts';
 
 /** Returns the handlers that control the demo, the scenarios and the lessons. */
 export function createRunCalls(lab: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'lessons'> {
@@ -36,7 +37,7 @@ export function createRunCalls(lab: Lab): NamespaceHandlers<'demo' | 'scenarios'
       requireLocalLab();
       return lessons.run(lesson, variant, control?.signal);
     },
-    'lessons.describeComputer': () => installation.describeComputer(),
+    'lessons.describeComputer': () => installation.describeComputer(readWindowSettings(lab).exampleFolder),
     'lessons.saveExample': (input) => installation.saveExample(input),
     'lessons.progress': () => readProgress(state),
     'lessons.updateProgress': ({ lesson, ...change }) => updateProgress(state, lesson, change),

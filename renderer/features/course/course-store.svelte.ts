@@ -48,7 +48,7 @@ export class CourseStore {
   page: 'chapters' | 'claims' | 'ending' = $state('chapters');
   /** The claim that the table of claims lists first, because the learner searched for it. */
   foundClaim: ClaimId | undefined = $state();
-  /** The folder of each example project that was saved from this window. */
+  /** The folder of each example project that is known to be saved. */
   readonly savedExamples = new SvelteMap<SavedExample, string>();
   /** The folder in which the next project is saved, as the learner entered it. */
   saveFolder = $state('');
@@ -204,9 +204,12 @@ export class CourseStore {
     this.page = 'ending';
   }
 
-  /** Finds out whether Java is installed, and proposes the folder of the last save, or else the home folder. */
+  /** Finds out whether Java is installed and which projects are saved, and proposes the folder of the last save, or else the home folder. */
   async describeComputer(): Promise<void> {
-    this.computer ??= await this.#labWindow.session.call('lessons.describeComputer', null);
+    if (this.computer) return;
+    this.computer = await this.#labWindow.session.call('lessons.describeComputer', null);
+    for (const { name, directory } of this.computer.examples)
+      if (!this.savedExamples.has(name)) this.savedExamples.set(name, directory);
     this.saveFolder ||=
       this.#labWindow.session.lab?.windowSettings.exampleFolder ?? this.computer.homeDirectory;
   }

@@ -101,39 +101,48 @@ export const courseEn = {
   'lesson.selectable': 'Select a record in the figure to see its details.',
   'program.folder': 'Save in',
   'program.save': 'Save project',
-  'program.saved': 'The project is in {directory}. Saving it again changes nothing.',
+  'program.saved': 'The project is in {directory}. Saving it again does not overwrite your changes.',
   'program.open': 'Whole program',
   'program.title': 'The example {project}',
   'program.needs':
-    'Running it needs JDK 17 or newer (adoptium.net) and Maven (maven.apache.org). The course does not.',
-  'program.readme': 'The project’s README.md says how to build and run it.',
+    'To run this project, you need JDK 17 or newer (adoptium.net) and Maven (maven.apache.org). You can follow the course without them.',
+  'program.readme': 'The project’s README.md explains how to build and run it.',
   'program.choice': 'Program',
   'program.producer': 'Producer',
   'program.producer.about':
-    'Sends three orders to the topic orders, and prints the partition and offset of each. The lessons’ summaries have lines to paste into it.',
+    'This program sends three orders to the topic orders, and prints the partition and offset of each. Three small records are too few to show batching or compression. To see those settings work, add a producer in the sandbox and open the Batches tab.',
   'program.transaction': 'Transactional producer',
   'program.transaction.about':
-    'Sends two orders in a transaction, and commits when you press Enter. The transaction times out after ten minutes.',
+    'This program sends two orders in a transaction, and commits when you press Enter. The transaction times out after ten minutes.',
   'program.consumer': 'Consumer',
-  'program.consumer.about': 'Prints the topic orders from its beginning, until you press Ctrl-C.',
+  'program.consumer.about':
+    'This program prints the records of the topic orders from the beginning, until you press Ctrl-C.',
   'program.unsaved':
-    'Save the project to get the command that runs it. A copy that is already there keeps your changes.',
+    'Save the project to see the command that runs it. If the project is already in that folder, saving does not overwrite your changes.',
   'program.run':
-    'Run this in any terminal, and watch the sandbox. The first run is silent while it downloads libraries.',
+    'Run this command in any terminal, and watch the sandbox. The first time, nothing is printed until Maven has downloaded the libraries.',
   'program.source': 'Code: src/main/java/example/{file}',
   'program.sandbox': 'Go to the sandbox',
+  'program.lostAck': 'Try it: lose an ACK',
+  'program.lostAck.1':
+    'In OrderProducer.java, put props.put("enable.idempotence", false); below the comment [settings], in place of any lines that you pasted there. Turn on “Step by step” in the sandbox, and then run the command.',
+  'program.lostAck.2':
+    'Press “Deliver next” until an ACK is waiting, and press “Lose” on that ACK. Then turn “Step by step” off. The producer sends the orders again, and the broker stores them a second time.',
+  'program.lostAck.3':
+    'Change false to true, and repeat the exercise. This time the broker recognises the retry, and stores each order only once.',
   'program.twice': 'Try it: start it twice',
-  'program.twice.1': 'Run the command, and leave it waiting at “Press Enter”.',
-  'program.twice.2': 'Run it in a second terminal too, until that one waits.',
+  'program.twice.1': 'Run the command, and leave the program waiting at “Press Enter”.',
+  'program.twice.2':
+    'Run the same command in a second terminal, and wait until it also prints “Press Enter”.',
   'program.twice.3':
-    'Press Enter in the first. It prints “Fenced”, because the second has taken over its transactional.id. Only the second can commit.',
+    'Press Enter in the first terminal. The first program prints “Fenced”, because the second program has taken over its transactional.id. Only the second program can commit.',
   'program.kill': 'Try it: kill it during its commit',
   'program.kill.1':
-    'While it waits at “Press Enter”, select its card in the sandbox and turn on “Step by step”. Then press Enter in the terminal.',
+    'While the program waits at “Press Enter”, select its card in the sandbox and turn on “Step by step”. Then press Enter in the terminal.',
   'program.kill.2':
     'Press “Deliver next” until the coordinator shows PrepareCommit. Then press Ctrl-C in the terminal.',
   'program.kill.3':
-    'Deliver the rest. The commit completes without the program: click its COMMIT marker. “Export” saves the run. Afterwards, turn “Step by step” off, or the next run waits too.',
+    'Deliver the remaining messages. The commit completes even though the program is dead. Click a COMMIT marker to inspect it, or press “Export” to save the run. Finally, turn “Step by step” off, or the next program that you run will wait too.',
   'ending.title': 'Now test a real program',
   'ending.link': 'Test a real program',
   'ending.about':

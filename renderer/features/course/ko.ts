@@ -102,7 +102,7 @@ export const courseKo: typeof courseEn = {
   'lesson.selectable': '그림에서 레코드를 선택하면 자세한 내용이 열립니다.',
   'program.folder': '저장할 위치',
   'program.save': '프로젝트 저장',
-  'program.saved': '프로젝트는 {directory} 폴더에 있습니다. 다시 저장해도 내용은 바뀌지 않습니다.',
+  'program.saved': '프로젝트는 {directory} 폴더에 있습니다. 다시 저장해도 수정한 내용을 덮어쓰지 않습니다.',
   'program.open': '전체 프로그램',
   'program.title': '{project} 예제',
   'program.needs':
@@ -111,7 +111,7 @@ export const courseKo: typeof courseEn = {
   'program.choice': '프로그램',
   'program.producer': '프로듀서',
   'program.producer.about':
-    'orders 토픽에 주문 3건을 보내고 각각의 파티션과 오프셋을 출력합니다. 레슨의 정리 페이지에 나오는 코드를 붙여 넣어 볼 수 있습니다.',
+    'orders 토픽에 주문 3건을 보내고 각각의 파티션과 오프셋을 출력합니다. 작은 레코드 3개로는 배치나 압축 설정의 효과가 드러나지 않습니다. 그 효과는 샌드박스에서 프로듀서를 추가하고 배치 탭에서 확인하세요.',
   'program.transaction': '트랜잭션 프로듀서',
   'program.transaction.about':
     '트랜잭션으로 주문 2건을 보낸 뒤, Enter를 누르면 커밋합니다. 트랜잭션은 10분이 지나면 타임아웃됩니다.',
@@ -123,11 +123,18 @@ export const courseKo: typeof courseEn = {
     '터미널에서 아래 명령을 실행하고 샌드박스를 보세요. 처음에는 라이브러리를 내려받느라 한동안 출력이 없습니다.',
   'program.source': '코드: src/main/java/example/{file}',
   'program.sandbox': '샌드박스로 이동',
+  'program.lostAck': '해 보기: ACK 유실시키기',
+  'program.lostAck.1':
+    'OrderProducer.java의 [settings] 주석 아래에 props.put("enable.idempotence", false); 한 줄을 넣고, 전에 붙여 넣은 코드는 지우세요. 샌드박스에서 “단계별 실행”을 켠 다음 명령을 실행하세요.',
+  'program.lostAck.2':
+    'ACK가 나타날 때까지 “다음 메시지 전달”을 누르고, 그 ACK에서 “유실”을 누른 뒤 “단계별 실행”을 끄세요. 프로듀서가 주문을 재전송하고, 브로커는 같은 주문을 한 번 더 저장합니다.',
+  'program.lostAck.3':
+    'false를 true로 바꾸고 같은 과정을 반복하세요. 이번에는 브로커가 재전송을 걸러 내므로 주문이 한 번씩만 저장됩니다.',
   'program.twice': '해 보기: 두 번 실행해 펜싱하기',
   'program.twice.1': '명령을 실행하고 “Press Enter”가 나오면 그대로 두세요.',
   'program.twice.2': '터미널을 하나 더 열어 같은 명령을 실행하고 “Press Enter”가 나올 때까지 기다리세요.',
   'program.twice.3':
-    '첫 번째 터미널에서 Enter를 누르세요. 두 번째가 transactional.id를 넘겨받았으므로 “Fenced”가 출력됩니다. 커밋은 두 번째만 할 수 있습니다.',
+    '첫 번째 터미널에서 Enter를 누르세요. 두 번째 프로그램이 transactional.id를 넘겨받았으므로 “Fenced”가 출력됩니다. 커밋은 두 번째 프로그램만 할 수 있습니다.',
   'program.kill': '해 보기: 커밋 도중에 강제 종료하기',
   'program.kill.1':
     '“Press Enter”가 나오면 샌드박스에서 이 프로그램의 카드를 선택해 “단계별 실행”을 켜고, 터미널에서 Enter를 누르세요.',

@@ -21,7 +21,7 @@
     readonly onClose: () => void;
   }
 
-  const EXERCISES = ['twice', 'kill'] as const;
+  const EXERCISES = { producer: ['lostAck'], transaction: ['twice', 'kill'], consumer: [] } as const;
   const HELPERS = { project: STARTER_PROJECT, file: 'Lab.java' } as const;
   const STEPS = [1, 2, 3] as const;
 
@@ -66,7 +66,7 @@
       {#if directory && session.lab}
         <p>{t('program.run')}</p>
         <CommandBlock command={formatStarterCommand(directory, program, session.lab.bootstrap)} />
-        {#each program === 'transaction' ? EXERCISES : [] as exercise (exercise)}
+        {#each EXERCISES[program] as exercise (exercise)}
           <details>
             <summary>{t(`program.${exercise}`)}</summary>
             <ol>
