@@ -60,8 +60,10 @@ export const DEMO_TEXT = {
   'demo.sentence.restartToContinue': 'After a restart, {producer} continues with the same transactional.id.',
   'demo.sentence.commitMarker':
     'The marker at offset {commitOffset} commits offsets {commitFirst}–{commitLast}.',
-  'demo.sentence.commitRaisedEpoch': 'EndTxn v{endTxnVersion} raised the epoch to {commitEpoch}.',
-  'demo.sentence.commitKeptEpoch': 'EndTxn v{endTxnVersion} left the epoch at {commitEpoch}.',
+  'demo.sentence.commitRaisedEpoch':
+    'The commit request (EndTxn, version {endTxnVersion}) raised the epoch to {commitEpoch}.',
+  'demo.sentence.commitKeptEpoch':
+    'The commit request (EndTxn, version {endTxnVersion}) left the epoch at {commitEpoch}.',
   'demo.sentence.staleEpoch':
     '{producer} still holds epoch {epoch}; the current epoch is {coordinatorEpoch}.',
   'demo.sentence.whyZombie':

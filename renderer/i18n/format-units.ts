@@ -56,9 +56,9 @@ export function formatZonedTime(ms: number): string {
   return formatDateTime(ms).replace(/\.\d+$/, ` ${zone}`);
 }
 
-/** Formats a timestamp as the time elapsed since `startMs`, or as a date and time if it is earlier. */
+/** Formats a timestamp as the time elapsed since `startMs`, such as `+00:06.33`, or as a date and time if it is earlier. */
 export function formatRelativeTime(ms: number, startMs: number): string {
-  return ms < startMs ? formatDateTime(ms) : formatRunTime(ms - startMs);
+  return ms < startMs ? formatDateTime(ms) : `+${formatRunTime(ms - startMs)}`;
 }
 
 /** Formats a duration in seconds with `digits` decimals and no unit. */

@@ -167,7 +167,7 @@ test('fits 1280x720 and follows a remote, in both languages, under a protocol ch
   await ui.chooseTransactionVersion(1);
   await ui.goTo('Demo');
   await pressThrough(ui, 'ArrowRight', DEMO_BUTTONS.slice(0, 4));
-  await expect(narration).toContainText('EndTxn v4 left the epoch at 2.');
+  await expect(narration).toContainText('(EndTxn, version 4) left the epoch at 2.');
   await expect(ui.lane('demo-orders-0')).toBeInViewport({ ratio: 0.99 });
 
   await pressThrough(ui, 'PageDown', DEMO_BUTTONS.slice(4, -1));

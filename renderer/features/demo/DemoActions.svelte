@@ -39,7 +39,7 @@
   };
 
   const next = $derived(demo.next);
-  const otherKey = $derived(view.situation === 'open' ? 'B' : undefined);
+  const otherKey = $derived(view.situation === 'open' ? text.t('demo.killKey') : undefined);
   const choices = $derived.by((): readonly Choice[] => {
     if (next.kind === 'forward')
       return [{ label: text.t('demo.forward', { step: demo.shownStep + 1 }), icon: ChevronRight }];

@@ -29,6 +29,7 @@ export const demoEn = {
   'demo.inspectMarker': 'Inspect the ABORT marker',
   'demo.try.kill': 'Try killing A',
   'demo.try.pause': 'Try pausing A',
+  'demo.killKey': 'B key',
   'demo.recipes': 'Try next',
   'demo.forward': 'Forward to step {step}',
   'demo.more': 'More actions',

@@ -63,9 +63,9 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.sentence.commitMarker':
     '오프셋 {commitOffset}에 마커가 기록되어 오프셋 {commitFirst}–{commitLast}의 레코드가 커밋되었습니다.',
   'demo.sentence.commitRaisedEpoch':
-    'EndTxn v{endTxnVersion} 요청으로 에포크가 {commitEpoch:으로/로} 올랐습니다.',
+    '커밋 요청(EndTxn 버전 {endTxnVersion})으로 에포크가 {commitEpoch:으로/로} 올랐습니다.',
   'demo.sentence.commitKeptEpoch':
-    'EndTxn v{endTxnVersion} 요청으로 커밋한 뒤에도 에포크는 그대로 {commitEpoch}입니다.',
+    '커밋 요청(EndTxn 버전 {endTxnVersion}) 뒤에도 에포크는 그대로 {commitEpoch}입니다.',
   'demo.sentence.staleEpoch':
     '현재 에포크는 이미 {coordinatorEpoch}인데 {producer}는 아직 {epoch:을/를} 쓰고 있습니다.',
   'demo.sentence.whyZombie':
@@ -123,6 +123,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.inspectMarker': 'ABORT 마커 보기',
   'demo.try.kill': 'A 강제 종료해 보기',
   'demo.try.pause': 'A 일시 정지해 보기',
+  'demo.killKey': 'B 키',
   'demo.recipes': '이어서 해 볼 실습',
   'demo.forward': '{step}단계로 이동',
   'demo.more': '다른 동작',

@@ -4,6 +4,8 @@ export const glossaryEn = {
   'glossary.hint': 'All terms',
   'glossary.definitions': 'Definitions',
   'glossary.claims': 'What courses say',
+  'glossary.statement':
+    '{status, select, true {A true statement} false {A false statement} outdated {An outdated statement} other {A statement that depends on the load}} (see {claim})',
   'glossary.filter': 'Find a term, setting or exception',
   'glossary.scope':
     '{scope, select, producer {Producer} consumer {Consumer} topic {Topic} other {Broker}} setting',

@@ -70,7 +70,7 @@ export const createGlossaryFeature: FeatureFactory = (labWindow, text) => {
           },
         }) => ({
           id: statement,
-          title: `${claim}: ${t(`claims.status.${status}`)}`,
+          title: t('glossary.statement', { claim, status }),
           description: `${status === 'true' ? statement : `“${statement}”`} ${note}`,
           icon: Quote,
           run: () => labWindow.openClaim(claim),

@@ -6,6 +6,8 @@ export const glossaryKo: Record<keyof typeof glossaryEn, string> = {
   'glossary.hint': '모든 용어',
   'glossary.definitions': '정의',
   'glossary.claims': '강의에 나오는 설명',
+  'glossary.statement':
+    '{status, select, true {맞는 설명} false {틀린 설명} outdated {옛 버전 기준의 설명} other {부하에 따라 달라지는 설명}}({claim} 참고)',
   'glossary.filter': '용어, 설정, 예외 찾기',
   'glossary.scope': '{scope, select, producer {프로듀서} consumer {컨슈머} topic {토픽} other {브로커}} 설정',
   'glossary.default': '기본값 {value}',

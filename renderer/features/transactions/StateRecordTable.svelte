@@ -60,7 +60,7 @@
     createMonoColumn(
       text.t('inspector.time'),
       (record) => formatRelativeTime(record.timestampMs, labWindow.timestampOriginMs),
-      { isDim: true, width: hasDates ? '188px' : '92px' },
+      { isDim: true, width: hasDates ? '188px' : '100px' },
     ),
     createMonoColumn(text.t('logs.col.key'), (record) => record.transactionalId),
     {

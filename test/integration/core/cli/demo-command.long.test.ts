@@ -21,7 +21,7 @@ describe('fencepost demo', () => {
     const { status, out } = await runDemo('--transaction-version', '1');
     expect(status).toBe(0);
     expect(out).toContain('A is paused. Its transaction stays open.');
-    expect(out).toContain('EndTxn v4 left the epoch at 2.');
+    expect(out).toContain('(EndTxn, version 4) left the epoch at 2.');
     expect(out).toContain('Produce: 47 INVALID_PRODUCER_EPOCH');
     expect(out).toContain('EndTxn: 90 PRODUCER_FENCED');
     expect(out).toContain('received by read_committed: 0 1 6 7 8.');

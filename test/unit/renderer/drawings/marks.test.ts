@@ -62,8 +62,8 @@ describe('number formatting', () => {
 
   it('shows elapsed time during the run and a date for earlier timestamps', () => {
     const startMs = Date.UTC(2026, 11, 1);
-    expect(formatRelativeTime(startMs + 6330, startMs)).toBe('00:06.33');
-    expect(formatRelativeTime(startMs, startMs)).toBe('00:00.00');
+    expect(formatRelativeTime(startMs + 6330, startMs)).toBe('+00:06.33');
+    expect(formatRelativeTime(startMs, startMs)).toBe('+00:00.00');
     expect(formatRelativeTime(startMs - 1, startMs)).toBe(formatDateTime(startMs - 1));
     expect(formatRelativeTime(-1, startMs)).toBe('-1');
   });
