@@ -67,12 +67,12 @@ const en = {
   continue: 'Continue',
   cancel: 'Cancel',
   discardAndQuit: 'Discard and Quit',
-  unsavedCopy: 'Some logs of this copy are too large to save',
+  unsavedCopy: 'Some logs in this copy of a log snapshot are too large to save',
   unsavedCopyDetail:
-    'Quitting deletes the largest logs and saves the rest. To keep all logs, cancel and press Export.',
+    'If you quit, the largest logs of the copy are deleted and the other logs are saved. To keep all logs, press Cancel and then Export.',
   unsavedSearch: 'The results of your fault search are not saved',
   unsavedSearchDetail:
-    'Quitting deletes them. To keep them, cancel and press Save results in the Verify area.',
+    'If you quit, the results are deleted. To keep them, press Cancel, go to Verify and press Save results.',
   saveDiagnostics: 'Save Diagnostics…',
   cannotSave: 'The diagnostics could not be saved',
   internalError: 'Fencepost encountered an internal error',

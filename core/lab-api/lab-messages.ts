@@ -42,7 +42,8 @@ export const labMessage = defineMessages({
   'lab.brokerStartFailed': 'The broker could not start: {reason}',
   'lab.brokerRestarted': 'The broker restarted while its logs were being exported.',
   'lab.abortFailed': 'The coordinator could not abort the transaction of {transactionalId} ({error}).',
-  'lab.skipWhileWorking': '{process} is still working, so its own commit or timeout would come first.',
+  'lab.skipWhileWorking':
+    'Cannot skip to the timeout while {process} is still working, because it would commit or reach its own time limit first.',
   'lab.sourceNotOpen': 'Log source {id} is not open.',
   'lab.relativePath': '{path} is not an absolute path.',
   'lab.cancelled': 'The operation was cancelled.',
@@ -55,7 +56,7 @@ export const labMessage = defineMessages({
   'lab.scenarioStalled': 'A request, response or record that the run was waiting for did not arrive.',
   'lab.positionEvicted': 'That position is no longer in the history, which keeps only the latest events.',
   'lab.presentOnly':
-    'This examines the files and brokers as they are now, so it is unavailable at an earlier position.',
+    'This feature examines the files and brokers as they are now, so it is unavailable while you view an earlier moment.',
   'lab.partitionNotRecorded': 'Partition {partition} did not exist or was not recorded at this position.',
   'lab.noHistory': 'No earlier state of this source was recorded.',
   'lab.invalidGame': 'The program or the moves do not match the challenge "{challenge}". Reload the window.',
@@ -73,7 +74,7 @@ export const labMessage = defineMessages({
     '"{word}" is not a search option. In "Other options", enter only options such as --settle 10.',
   'lab.noWorkingDirectory':
     '"{directory}" is not a folder. Enter the full path of the folder in which the command runs.',
-  'lab.searchRunning': 'A search is running. Stop it or wait for its end.',
+  'lab.searchRunning': 'A search is running. Stop it or wait for it to finish.',
   'lab.searchExited': 'The search process exited without a result ({status}). Run the search again.',
   'lab.unsavedResults': 'The results of the last search are not saved. Save or discard them first.',
   'lab.noSearchResult': 'The latest search has no such result. Run the search again.',
@@ -88,7 +89,7 @@ export const labMessage = defineMessages({
   'lab.outputInSource':
     'the file would be inside {directory}, which is open read-only. Choose another folder',
   'lab.tooManySnapshots': 'Cannot open another log snapshot: {count} are already open.',
-  'lab.copyTooLarge': 'The logs of {topics} do not fit into a saved run.',
+  'lab.copyTooLarge': 'The logs of {topics} are too large to include in a saved run.',
   'lab.processorLoop': 'Records written to {topic} would return to the processor’s input in an endless loop.',
   'lab.versionNotInProfile':
     'Kafka {profile} has no transaction.version {version}. Start the lab without --profile.',
@@ -98,7 +99,7 @@ export const labMessage = defineMessages({
   'lab.internalTopic': 'Topic {topic} is internal to Kafka. The broker creates it when needed.',
   'lab.reservedTopic': 'Topic {topic} belongs to the demo, and will be deleted with it.',
   'lab.reservedTransactionalId':
-    'The transactional.id {transactionalId} belongs to the demo, whose producer it would fence.',
+    'The transactional.id {transactionalId} belongs to the demo. Using it would fence the demo’s producer.',
   'lab.readOnly': 'The connection to {bootstrap} is read-only.',
   'lab.notConnected': 'No remote cluster is connected.',
   'lab.foreign.topicId':
@@ -146,15 +147,16 @@ export const labMessage = defineMessages({
   'hint.checkDisk': 'Check that the data folder is writable and has free space, then try again.',
   'hint.fullPath': 'Enter the full path.',
   'hint.restartProcess': 'Restart it or remove it.',
-  'hint.pauseBeforeSkip': 'Wait for it, or pause or kill it, then skip again.',
-  'hint.stopOneProducer': 'Kill one first.',
+  'hint.pauseBeforeSkip': 'Wait for the producer to finish, or pause or kill it. Then skip again.',
+  'hint.stopOneProducer': 'Kill one of the running producers first.',
   'hint.stopProducer': 'Kill it first.',
   'hint.closePrograms': 'Close some programs, then start the producer again.',
   'hint.runAgain': 'The computer may be busy. Run it again.',
   'hint.rerunScenario': 'Run the scenario again, then export it.',
   'hint.startBroker': 'Start the broker, then try again.',
   'hint.freeBrokerPort': 'Close any program that uses its port or data folder, then start it again.',
-  'hint.moveForeignLogs': 'Move those logs out of the data folder. The Source menu opens them read-only.',
+  'hint.moveForeignLogs':
+    'Move those logs out of the data folder. You can then open them read-only from the Source menu.',
   'hint.selectPart': 'Select at least one part to include.',
   'hint.finishDownloads': 'Save or discard them first.',
   'hint.exportWithoutOffline': 'Start a broker that has this partition, or export without its topic.',
@@ -162,13 +164,14 @@ export const labMessage = defineMessages({
   'hint.waitForUploads': 'Wait for them to finish.',
   'hint.freeSpace': 'Free up disk space, or run Fencepost on the machine that has the file.',
   'hint.selectFileAgain': 'Select the file again.',
-  'hint.closeSnapshot': 'Close one first.',
+  'hint.closeSnapshot': 'Close one of the open snapshots first.',
   'hint.enableWriting': 'Enable writing in the title bar, or select the built-in broker.',
   'hint.differentName': 'Enter a different name.',
   'hint.invalidSnapshot':
     'Nothing was imported. If the file is corrupt, export or copy it again from its source.',
-  'hint.demoNotSaved': 'The demo was not saved. Export it now, or try again to discard it.',
+  'hint.demoNotSaved':
+    'The demo was not saved. To keep it, export it now. If you try again and saving still fails, the demo is discarded.',
   'hint.exportCopy':
-    'Leaving the copy deletes these logs and saves the rest. To keep them, cancel and export the copy.',
+    'If you leave the temporary copy, these logs are deleted and the rest of your work is saved. To keep these logs too, press Cancel and export the copy.',
   'hint.otherLocation': 'Choose another location.',
 });

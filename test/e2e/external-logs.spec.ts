@@ -115,9 +115,9 @@ test('warns that the export of a whole directory can name deleted topics', async
   await expect(page.getByRole('grid', { name: /^Records of/ })).toBeVisible();
   const dialog = new ExportDialog(page);
   await dialog.open();
-  await expect(dialog.root).toContainText('can also name deleted topics');
+  await expect(dialog.root).toContainText('contain the names of deleted topics');
   await dialog.topics.getByRole('checkbox').first().uncheck();
-  await expect(dialog.root).not.toContainText('can also name deleted topics');
+  await expect(dialog.root).not.toContainText('contain the names of deleted topics');
 });
 
 test('opens an Apache Kafka log directory and shows its offset summary and the transaction of a record', async ({

@@ -95,7 +95,7 @@ test('ticks the topics of each place, saves on Enter, and keeps the run until it
   await ui.goTo('Sandbox');
   await ui.rewindTo(seq);
   await dialog.openExpanded();
-  await expect(dialog.root).toContainText('The file holds the present');
+  await expect(dialog.root).toContainText('includes everything that has happened since');
   await dialog.root.getByLabel('Select the topics of a transactional ID').click();
   await page.getByRole('option', { name: 'payment-service-1' }).click();
   await dialog.expectTicked(['payments']);

@@ -117,7 +117,7 @@ test('keeps notes until they are exported, and redacts the records around them',
 
   await test.step('export with redaction', async () => {
     await dialog.root.getByRole('switch', { name: 'Redact keys' }).click();
-    await expect(dialog.root).toContainText('These remain: topics, client IDs');
+    await expect(dialog.root).toContainText('still contains topic names, client IDs');
     await expect(dialog.root.getByRole('switch', { name: 'Requests' })).toBeHidden();
     await expectNoViolations(page, 'export dialog');
     await (await dialog.download()).saveAs(file);

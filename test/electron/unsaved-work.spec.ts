@@ -51,7 +51,7 @@ test('leaving or closing a copy needs confirmation if its changed logs cannot be
   await expect(dialog).toContainText(/logs of load.*export the copy/s);
   await dialog.getByRole('button', { name: 'Cancel' }).click();
 
-  const question = 'Some logs of this copy are too large to save';
+  const question = 'Some logs in this copy of a log snapshot are too large to save';
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
   await window.answerMessageBox(question, 'Cancel');
   await app.evaluate((electron) => electron.app.quit());

@@ -10,16 +10,16 @@ export const abortMessage = defineMessages({
   'abort.lsoAdvances': 'The LSO advances to offset {offset}, where another open transaction starts.',
   'abort.lsoStays': 'The LSO stays at offset {offset}, where an older open transaction starts.',
   'abort.notHanging':
-    'This transaction is not hanging: its coordinator has {transactionalId} in state {state}. A commit would still succeed, but without these records, which breaks atomicity. Let the coordinator end the transaction instead.',
+    'This transaction is not hanging: its coordinator still manages {transactionalId}, which is in state {state}. If you abort it here, the producer’s commit would still succeed, but without these records, which breaks atomicity. Let the coordinator end the transaction instead.',
   'abort.hanging':
-    'No coordinator reports this transaction. Kafka omits the transactional IDs that you lack Describe permission for, so check that its producer has stopped.',
+    'No coordinator reports this transaction. However, Kafka hides a transactional ID if you lack the Describe permission for it. Before you abort, check that the transaction’s producer has stopped.',
   'abort.coordinator':
     'The coordinator aborts the open transaction of {transactionalId} in {partitions}. This cannot be undone.',
   'abort.coordinatorOffline':
     'Cannot determine whether a transaction is hanging: a partition of __transaction_state has no leader.',
   'abort.fence': 'Its producer (PID {producerId}, epoch {producerEpoch}) is fenced and must be restarted.',
   'abort.twoPhaseSink':
-    'A two-phase sink such as Flink’s may still need to commit this transaction when it recovers, even if its producer has stopped. Aborting it then loses its data, so restore that job first.',
+    'A job that uses two-phase commit, such as a Flink sink, may still need to commit this transaction when it recovers, even if its producer has stopped. Aborting the transaction would lose that job’s data, so restore the job first.',
   'abort.notOpen':
     '{partition} has no matching open transaction. It may have ended; check the producers of the partition again.',
   'abort.notOngoing':

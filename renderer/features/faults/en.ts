@@ -2,7 +2,7 @@
 export const faultsEn = {
   'stepping.name': 'Step by step',
   'stepping.hint':
-    'Each message of the selected producer’s writes waits until you deliver it. Switching off delivers them all.',
+    'Holds each request and response of the selected producer’s writes until you deliver it. Turning this off delivers all waiting messages.',
   'stepping.toggle': 'Turn {isOn, select, true {off} other {on}} Step by step',
   'stepping.isOn': 'Step by step is on.',
   'stepping.count': '{count, plural, =0 {No message waits} one {# message waits} other {# messages wait}}',
@@ -45,7 +45,7 @@ export const faultsEn = {
     '{kind, select, once {next matching request} nth {matching request number {n}} always {every matching request ({count} affected so far)} other {probability {probability} per request ({count} affected so far)}}',
   'fault.add': 'Add fault',
   'fault.about':
-    'The fault applies to requests from sandbox and external clients that match every filled-in field.',
+    'The fault affects only requests that match every field that you fill in. It applies to both sandbox clients and external clients.',
   'fault.any': 'any',
   'fault.anyApi': 'Any API',
   'fault.field.topic': 'Topic',

@@ -122,9 +122,9 @@ export const processesEn = {
   'writes.creates':
     'The demo and the sandbox create topics, groups and transactional IDs, by default with the prefix “{prefix}”. Topics get the cluster’s default replication factor.',
   'writes.deletes':
-    'The lab deletes only what it created: the demo’s topic when you disable writing or disconnect, and sandbox topics when you delete them or reset the lab. The demo’s topic is kept if another client wrote to it. Sandbox topics are deleted with all their records.',
+    'The lab deletes only topics that it created. It deletes the demo’s topic when you disable writing or disconnect, unless another client has written to that topic. A sandbox topic stays until you delete it or reset the lab. All its records are then deleted, including those that other clients wrote.',
   'writes.warns':
-    'Writing to another application’s topic, fencing its producer or aborting its transaction needs a separate confirmation.',
+    'You are asked to confirm again before Fencepost writes to another application’s topic, fences that application’s producer or aborts its transaction.',
   'writes.confirm': 'Enable writing',
   'writes.accept': 'I understand that this can affect other applications on the cluster',
   'writes.reset.topics': 'Only the topics that this lab created on {bootstrap}',

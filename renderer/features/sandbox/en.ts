@@ -11,7 +11,7 @@ export const sandboxEn = {
     '{key} is not a producer setting, so it has no effect.{nearest, select, none {} other { Did you mean {nearest}?}}',
   'producer.ok': 'The configuration is valid.',
   'producer.problem.topic': 'The topic name must be 1 to 249 letters, digits, dots, underscores or hyphens.',
-  'producer.problem.line': 'Line {line} is not key=value.',
+  'producer.problem.line': 'Line {line} is not in the form key=value.',
   'producer.problem.reserved': '{name} is set by the lab or by a field above. Remove that line.',
 
   'producer.problem.name': 'Enter a name of 1 to {max, number} characters.',
@@ -21,7 +21,7 @@ export const sandboxEn = {
   'producer.conflict.acks':
     'Idempotence requires acks=all: with acks={acks}, a lost batch would leave a gap in the sequence numbers. Choose acks=all or enable.idempotence=false.',
   'producer.conflict.idempotence':
-    'Transactions require idempotence, because they use its PID and epoch. Choose enable.idempotence=true or another delivery guarantee.',
+    'Transactions require idempotence, because they use the producer ID (PID) and the epoch that idempotence provides. Choose enable.idempotence=true or another delivery guarantee.',
   'producer.topicHint': 'A new topic gets 2 partitions',
   'producer.unset': 'unset',
   'producer.default': 'default',
@@ -38,19 +38,20 @@ export const sandboxEn = {
   'producer.apply': 'Apply and restart',
 
   'guarantee.atMostOnce': 'At most once',
-  'guarantee.atMostOnce.about': 'The producer never retries, so a lost request loses its records.',
+  'guarantee.atMostOnce.about':
+    'The producer never retries. If a request is lost, the records in it are lost too.',
   'guarantee.atLeastOnce': 'At least once',
   'guarantee.atLeastOnce.about':
     'The producer retries until it receives an ACK, so a lost ACK causes a duplicate.',
   'guarantee.leaderOnly': 'acks=1: loss possible',
   'guarantee.leaderOnly.about':
-    'With acks=1, at least once holds only while the leader survives. A failover can lose acknowledged records.',
+    'With acks=1, the leader acknowledges a record without waiting for other brokers to copy it. If the leader then fails, the record can be lost.',
   'guarantee.idempotent': 'Idempotent',
   'guarantee.idempotent.about':
     'The broker detects a retry by its PID and sequence number, and stores the batch once.',
   'guarantee.transactional': 'Transactional',
   'guarantee.transactional.about':
-    'Records are committed or aborted together. A new instance fences the previous one.',
+    'Records are committed or aborted together. A new producer with the same transactional.id fences (shuts out) the previous producer.',
 
   'compose.key': 'Key',
   'compose.nullKey': 'null key',
@@ -86,7 +87,7 @@ export const sandboxEn = {
   'topic.save': 'Save',
   'topic.save.title': 'Edit {topic}',
   'topic.grow.about':
-    'The count can only grow. Existing records stay, but a key may map to another partition once a producer refreshes its metadata (metadata.max.age.ms).',
+    'You can add partitions, but you cannot remove them. Existing records stay where they are. New records with the same key may go to another partition once the producer refreshes its metadata (metadata.max.age.ms).',
   'topic.askDelete': 'Delete topic…',
   'topic.delete': 'Delete permanently',
   'topic.delete.title': 'Delete {topic}?',
@@ -105,25 +106,27 @@ export const sandboxEn = {
   'cleanup.confirm.title': 'Allow deleting records from {name}?',
   'cleanup.confirm.external': 'An external client has written to {name}.',
   'cleanup.confirm.unknown':
-    'The lab has no record of who wrote part of {name}, so it may hold an external client’s records.',
+    'The lab cannot determine which client wrote some of the records in {name}. They may belong to an external client.',
   'cleanup.confirm.rollSegment':
     'Once the segment is closed, compaction may permanently delete its records within seconds.',
   'cleanup.confirm.cleanLog':
-    'Cleaning up permanently deletes the records that cleanup.policy no longer keeps.',
+    'Cleaning up runs retention or compaction now, according to the topic’s cleanup.policy. The records that it removes are deleted permanently.',
   'cleanup.confirm.configure':
     'With these settings, the broker may permanently delete records within seconds.',
-  'cleanup.policy.delete': 'Retention deletes the oldest segments by age or size.',
+  'cleanup.policy.delete':
+    'Retention deletes the oldest segments when they are too old or the partition is too large.',
   'cleanup.policy.compact': 'Compaction keeps the latest record of each key, so every record needs a key.',
   'cleanup.policy.unbounded': 'There is no size limit, so auto-send can fill the disk.',
   'cleanup.invalid': 'The broker rejected the settings. {reason}',
   'cleanup.limits': 'Segment and cleanup settings',
-  'cleanup.config.segment.bytes': 'A segment rolls at this size',
-  'cleanup.config.segment.ms': 'A write after this age rolls it',
-  'cleanup.config.retention.bytes': 'Size kept per partition; -1: no limit',
-  'cleanup.config.retention.ms': 'Time a segment is kept; -1: no limit',
-  'cleanup.config.min.cleanable.dirty.ratio': 'Uncompacted share needed, 0 to 1',
-  'cleanup.config.min.compaction.lag.ms': 'Newer records are not compacted',
-  'cleanup.config.delete.retention.ms': 'Time tombstones and markers are kept',
+  'cleanup.config.segment.bytes': 'A new segment starts when the current one reaches this size',
+  'cleanup.config.segment.ms': 'A write starts a new segment if the current one is older than this',
+  'cleanup.config.retention.bytes': 'How many bytes each partition keeps (-1 for no limit)',
+  'cleanup.config.retention.ms': 'How long a segment is kept (-1 for no limit)',
+  'cleanup.config.min.cleanable.dirty.ratio':
+    'Compaction starts once this share of the log is uncompacted (0 to 1)',
+  'cleanup.config.min.compaction.lag.ms': 'Records newer than this are not compacted',
+  'cleanup.config.delete.retention.ms': 'How long compaction keeps tombstones and markers',
 
   'sandbox.clients': 'Clients',
   'sandbox.role.producer': 'Producer',
@@ -183,18 +186,19 @@ export const sandboxEn = {
     'The transaction of {transactionalId} is still open, and restarting its producer will abort it.',
   'afresh.action': 'Start afresh',
   'afresh.hint':
-    'Saves this run in the Source menu and empties the lab. Asks first if anything would be lost.',
+    'Saves this run and then empties the lab. You can open the saved run from the Source menu. If anything would be lost, you are asked to confirm first.',
   'afresh.title': 'Start afresh?',
   'afresh.warning':
-    'This empties the lab, which includes the following. To keep a copy of your own, cancel and export it.',
+    'Starting afresh empties the lab, and that also deletes the items below. If you want to keep them in a file, press Cancel and then Export.',
   'afresh.saved':
-    'The run is first saved in the Source menu. Records that a program writes after that are lost.',
+    'Before the lab is emptied, this run is saved, and you can open it later from the Source menu. Any records that a program writes between the saving and the emptying are lost.',
   'afresh.loss.external': 'Topics that other programs created or used, with their committed offsets',
   'afresh.loss.transactionalId': 'The transactional IDs of other programs',
   'afresh.loss.topic': 'Topics whose logs cannot be saved. Their records are deleted permanently.',
-  'afresh.loss.run': 'The steps of the sandbox and the demo. Saving them failed:',
+  'afresh.loss.run':
+    'The recorded steps of the sandbox and the demo. They could not be saved for this reason:',
   'afresh.loss.temporaryRun':
-    'The lab’s clients, their groups and the timeline. A run on a remote cluster or in a temporary lab is not saved.',
+    'The lab’s clients, their consumer groups and the timeline. Fencepost does not save runs when you use a remote cluster or a temporary lab.',
   'afresh.loss.demo': 'The unfinished demo, which cannot be continued afterwards',
   'afresh.confirm': 'Delete and start afresh',
   'status.none': 'No action is recorded up to this point.',

@@ -46,12 +46,12 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'guarantee.atLeastOnce.about': 'ACK를 받을 때까지 재전송하므로 ACK가 유실되면 중복이 생깁니다.',
   'guarantee.leaderOnly': 'acks=1: 유실 가능',
   'guarantee.leaderOnly.about':
-    'acks=1에서는 리더가 살아 있을 때만 적어도 한 번 전송이 보장됩니다. 리더가 바뀌면 ACK를 받은 레코드도 유실될 수 있습니다.',
+    'acks=1에서는 리더가 복제를 기다리지 않고 ACK를 보냅니다. 그 직후 리더가 죽으면 ACK를 받은 레코드도 유실될 수 있습니다.',
   'guarantee.idempotent': '중복 없는 전송',
   'guarantee.idempotent.about': '브로커가 PID와 시퀀스 번호로 재전송을 감지해 배치를 한 번만 저장합니다.',
   'guarantee.transactional': '트랜잭션',
   'guarantee.transactional.about':
-    '여러 레코드를 함께 커밋하거나 중단합니다. 새 인스턴스는 이전 인스턴스를 펜싱합니다.',
+    '여러 레코드를 함께 커밋하거나 중단합니다. transactional.id가 같은 새 프로듀서가 시작되면 이전 프로듀서는 펜싱됩니다.',
 
   'compose.key': '키',
   'compose.nullKey': 'null 키',
@@ -118,7 +118,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'cleanup.invalid': '브로커가 설정을 거부했습니다. {reason}',
   'cleanup.limits': '세그먼트와 정리 설정',
   'cleanup.config.segment.bytes': '세그먼트를 롤링하는 크기',
-  'cleanup.config.segment.ms': '이 시간이 지난 뒤 기록하면 롤링',
+  'cleanup.config.segment.ms': '세그먼트가 이보다 오래되면 다음 쓰기 때 롤링',
   'cleanup.config.retention.bytes': '파티션당 보존 크기, -1은 무제한',
   'cleanup.config.retention.ms': '세그먼트 보존 기간, -1은 무제한',
   'cleanup.config.min.cleanable.dirty.ratio': '컴팩션을 시작하는 미정리 로그 비율(0~1)',
@@ -183,15 +183,15 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '{transactionalId}의 트랜잭션은 아직 열려 있으며, 그 프로듀서를 재시작하면 중단됩니다.',
   'afresh.action': '새로 시작',
   'afresh.hint':
-    '이번 실행을 소스 메뉴에 저장하고 실습 환경을 비웁니다. 사라지는 항목이 있으면 먼저 확인합니다.',
+    '이번 실행을 저장한 뒤 실습 환경을 비웁니다. 저장된 실행은 소스 메뉴에서 열 수 있습니다. 사라지는 항목이 있으면 먼저 확인합니다.',
   'afresh.title': '새로 시작할까요?',
   'afresh.warning': '실습 환경을 비우면서 다음 항목도 삭제합니다. 따로 보관하려면 취소하고 먼저 내보내세요.',
   'afresh.saved':
-    '비우기 전에 이번 실행을 소스 메뉴에 저장합니다. 그 뒤에 프로그램이 쓰는 레코드는 사라집니다.',
+    '비우기 전에 이번 실행을 저장하므로 나중에 소스 메뉴에서 열 수 있습니다. 저장한 뒤 비우기 전까지 프로그램이 쓴 레코드는 사라집니다.',
   'afresh.loss.external': '다른 프로그램이 만들거나 사용한 토픽과 커밋된 오프셋',
   'afresh.loss.transactionalId': '다른 프로그램의 transactional.id',
   'afresh.loss.topic': '로그를 저장할 수 없는 토픽. 레코드가 영구 삭제됩니다.',
-  'afresh.loss.run': '샌드박스와 데모의 단계. 저장에 실패했습니다:',
+  'afresh.loss.run': '샌드박스와 데모에서 기록한 단계. 다음 이유로 저장하지 못했습니다:',
   'afresh.loss.temporaryRun':
     '실습의 클라이언트와 그룹, 타임라인. 원격 클러스터나 임시 실습 환경의 실행은 저장하지 않습니다.',
   'afresh.loss.demo': '진행 중인 데모. 이어서 진행할 수 없게 됩니다.',

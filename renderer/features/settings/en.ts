@@ -14,12 +14,12 @@ export const settingsEn = {
   'settings.data': 'Data',
   'settings.logFolder': 'Log folder',
   'settings.logFolder.help':
-    'The running brokers store their logs here. Each broker count has its own folder.',
+    'The running brokers store their logs here. The one-broker lab and the three-broker lab use separate folders.',
   'settings.dataFolder.helpWithoutLogs':
-    'The data folder holds the settings, the lesson progress and the logs of the other broker count.',
+    'The data folder holds the settings and the lesson progress. It also holds the logs that you wrote with a different number of brokers.',
   'settings.dataFolder': 'Data folder',
   'settings.dataFolder.help':
-    'The data folder holds the logs, settings and lesson progress. The --data option selects another folder at start-up.',
+    'The data folder holds the logs, settings and lesson progress. To use another folder, start Fencepost with the --data option.',
   'settings.reset.help': 'Deletes the lab’s topics, clients and recorded requests after you confirm.',
   'settings.help': 'Help',
   'settings.about.help': 'Shows the versions, the licence and the third-party notices.',
@@ -40,7 +40,7 @@ export const settingsEn = {
   'about.noNotices': 'This build does not include the third-party notices.',
 
   'brokerCount.help':
-    'Three brokers replicate every partition, so you can kill a leader and watch the ISR change. Each broker count has its own topics.',
+    'Three brokers replicate every partition, so you can kill a leader and watch the in-sync replicas (ISR) change. The one-broker lab and the three-broker lab have separate topics.',
   'brokerCount.title': 'Restart the lab with {count, plural, one {# broker} other {# brokers}}?',
   'brokerCount.warning':
     'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline. The sandbox’s run and the demo are saved first.',
@@ -52,7 +52,8 @@ export const settingsEn = {
   'diskUsage.measuring': 'Measuring the lab’s size on disk…',
   'diskUsage.total': 'The lab uses {size} on disk.',
   'diskUsage.savedRuns': 'That includes {size} of saved runs.',
-  'diskUsage.otherCluster': 'The data for the other broker count uses another {size}, and is kept.',
+  'diskUsage.otherCluster':
+    'The data that you created with a different number of brokers uses another {size}, and will not be deleted.',
 
   'reset.action': 'Reset lab',
   'reset.title': 'Reset the lab?',
@@ -60,7 +61,7 @@ export const settingsEn = {
   'reset.topics': 'All topics and their records in {directory}, including those of external clients',
   'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
   'reset.history':
-    'The timeline, the demo run and the saved runs of this broker count, including those with a title',
+    'The timeline, the demo run and all runs that were saved with the current number of brokers, even if you gave them a title',
   'reset.progress': 'Also delete my lesson progress',
   'reset.kept': 'Settings, exported files and logs opened from other folders are kept.',
   'reset.confirm': 'Delete and reset',

@@ -42,7 +42,7 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'about.noNotices': '이 빌드에는 오픈 소스 고지가 포함되어 있지 않습니다.',
 
   'brokerCount.help':
-    '브로커가 3대이면 모든 파티션이 복제되므로 리더를 강제 종료하고 ISR 변화를 관찰할 수 있습니다. 토픽은 브로커 수별로 따로 보관합니다.',
+    '브로커가 3대이면 모든 파티션이 복제되므로 리더를 강제 종료하고 ISR 변화를 관찰할 수 있습니다. 브로커가 1대일 때와 3대일 때의 토픽은 따로 보관합니다.',
   'brokerCount.title': '브로커 {count}대로 실습을 다시 시작할까요?',
   'brokerCount.warning':
     '실습의 프로듀서와 컨슈머가 종료되고 외부 클라이언트의 연결이 끊어집니다. 열어 둔 로그와 원격 클러스터는 닫히고, 타임라인은 지워집니다. 샌드박스 실행과 데모는 먼저 저장됩니다.',
@@ -54,7 +54,7 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'diskUsage.measuring': '디스크 사용량 계산 중…',
   'diskUsage.total': '실습 환경의 디스크 사용량은 {size}입니다.',
   'diskUsage.savedRuns': '이 중 저장된 실행은 {size}입니다.',
-  'diskUsage.otherCluster': '다른 브로커 수로 만든 데이터({size})는 별도이며 삭제하지 않습니다.',
+  'diskUsage.otherCluster': '브로커 수가 지금과 다를 때 만든 데이터({size})는 별도이며 삭제하지 않습니다.',
 
   'reset.action': '실습 초기화',
   'reset.title': '실습을 초기화할까요?',

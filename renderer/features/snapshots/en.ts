@@ -4,11 +4,11 @@ export const snapshotsEn = {
     'The snapshot captures {partitions, plural, one {# partition} other {# partitions}} at a single point in time.',
   'snapshots.check.closedInOrder': 'The broker shut down cleanly. Segments are copied unchanged.',
   'snapshots.check.notClosedInOrder':
-    'Unclean shutdown: each log is included up to its last valid batch. A broker rebuilds the indexes on startup.',
+    'The broker did not shut down cleanly, so each log is included only up to its last valid batch. A broker that starts on these logs rebuilds the indexes.',
   'snapshots.check.openTransactions':
     '{count, plural, one {# transaction is open at export time and stays} other {# transactions are open at export time and stay}} open in the snapshot.',
   'snapshots.check.decidedTransactions':
-    '{count, plural, one {# transaction is} other {# transactions are}} prepared but still missing markers ({ids}). A broker started on these logs appends the markers; read_committed consumers then receive the committed records and skip the aborted ones.',
+    '{count, plural, one {# transaction has} other {# transactions have}} a decision to commit or abort, but some markers are not written yet ({ids}). A broker that starts on these logs writes the missing markers. After that, read_committed consumers receive the committed records and skip the aborted records.',
   'snapshots.check.unknownTransactionalId': 'Transactional ID {transactionalId} was not found.',
   'snapshots.check.unknownTopic': 'There is no topic {topic}.',
   'snapshots.check.damagedFile': '{file} is corrupt and is included unchanged: {reason}.',
@@ -16,13 +16,13 @@ export const snapshotsEn = {
   'snapshots.check.indexesMissing':
     'Index files are missing. No records are affected, and Kafka rebuilds the files on startup.',
   'snapshots.check.damageNotListed':
-    '{partition}: {count, plural, one {# more corrupt region} other {# more corrupt regions}}.',
+    '{partition} has {count, plural, one {# more corrupt region} other {# more corrupt regions}}.',
   'snapshots.check.topicIdMade':
     '{topic} has no topic ID, which recent Kafka versions require, so an ID is generated from the topic name.',
   'snapshots.check.cutTail':
     '{file}: omitted {bytes, plural, one {# byte} other {# bytes}} after the last valid batch: {reason}.',
   'snapshots.check.segmentsLeftOut':
-    '{partition}: omitted {segments, plural, one {# segment} other {# segments}} after a corrupt one, as Kafka’s log recovery would.',
+    'In {partition}, {segments, plural, one {# segment is omitted because it follows} other {# segments are omitted because they follow}} a corrupt segment. Kafka’s log recovery also discards such segments.',
   'snapshots.check.recordsEnd':
     'Only the records before byte {position} of {file} are included, because the log is corrupt there: {reason}.',
   'snapshots.check.leftOut': '{file} is omitted from the snapshot: {reason}.',
@@ -33,7 +33,7 @@ export const snapshotsEn = {
   'snapshots.check.mixedRequestsOmitted':
     '{count, plural, one {# request is omitted because it} other {# requests are omitted because they}} can contain names or records that are not selected.',
   'snapshots.check.internalTopicsRewritten':
-    'The internal topics are rewritten with only the transactional IDs and groups of this selection.',
+    'The file’s copies of Kafka’s internal topics contain only the transactional IDs and consumer groups that belong to your selection.',
   'snapshots.check.notFilterable':
     '{file}: {bytes, plural, one {# byte is} other {# bytes are}} omitted, because corrupt or unreadable data cannot be filtered.',
   'snapshots.check.itemsSkipped':
@@ -41,11 +41,11 @@ export const snapshotsEn = {
   'snapshots.check.framesForgotten':
     'The bytes of {count, plural, one {# request} other {# requests}} are no longer retained and are omitted from the snapshot.',
   'snapshots.check.timelineForgotten':
-    'The oldest timeline events are no longer retained, except around faults.',
+    'The oldest timeline events are no longer retained, so the file omits them. Events just before and after a fault are still included.',
   'snapshots.check.fetched':
-    'Indexes are rebuilt. A transaction that ends during the export may appear open in some partitions.',
+    'The index files are rebuilt from the downloaded records. A transaction that ends during the export may appear open in some partitions.',
   'snapshots.check.fetchedAtomically':
-    'Indexes are rebuilt. Transaction status is consistent across partitions, because no transaction ended while the end offsets were read.',
+    'The index files are rebuilt from the downloaded records. Transaction status is consistent across partitions, because no transaction ended while the end offsets were read.',
   'snapshots.check.fetchIncomplete':
     '{partition} could be fetched only up to offset {offset}, below its high watermark {highWatermark}. The remaining records are compacted, corrupt or unavailable.',
   'snapshots.check.partitionsOffline':
@@ -55,19 +55,20 @@ export const snapshotsEn = {
   'snapshots.check.topicTooLarge':
     '{topic} is omitted because of its size. Export it separately with “fencepost export --topic”.',
   'snapshots.check.logOmitted':
-    'The log of {topic} did not fit into this saved run. If the topic is still in the lab, export it from there.',
+    'This run was saved without the log of {topic}, because the log was too large. If the topic is still in the lab, export it from there.',
   'snapshots.check.onlyLogs': 'The source has only logs, so the snapshot has no timeline or requests.',
   'snapshots.check.notesOmitted':
-    '{count, plural, one {# note is omitted, because its position or topic is} other {# notes are omitted, because their positions or topics are}} not included.',
+    '{count, plural, one {# note is omitted, because it is} other {# notes are omitted, because they are}} attached to a moment or a topic that the file does not include.',
   'snapshots.check.redacted':
-    'Keys, values and header values are redacted, and requests, process output and lesson results are omitted. These remain: topics, client IDs, transactional IDs, groups, header keys, host addresses, settings other than passwords, record sizes in the timeline, a lesson’s text, and the title, description and notes.',
+    'Keys, values and header values are redacted. The file omits requests, process output and lesson results. It still contains topic names, client IDs, transactional IDs, group names, header keys, host addresses and settings other than passwords. It also keeps the record sizes in the timeline, a lesson’s text, and your title, description and notes.',
   'snapshots.check.notRedactable':
     '{file}: omitted {bytes, plural, one {# byte} other {# bytes}}, because corrupt or unreadable data cannot be redacted.',
-  'snapshots.check.noSteps': 'The selection has no history to replay, so the page shows the partitions.',
+  'snapshots.check.noSteps':
+    'The selected topics have no recorded steps to replay, so the page shows only the contents of their partitions.',
   'snapshots.check.partitionsOmitted':
-    '{count, plural, one {# partition is} other {# partitions are}} omitted. Select fewer topics.',
+    '{count, plural, one {# partition is omitted, because it is offline or does} other {# partitions are omitted, because they are offline or do}} not fit into the page. To make room, select fewer topics.',
   'snapshots.check.foldersOmitted':
-    '{count, plural, one {# folder is omitted because it is} other {# folders are omitted because they are}} not named like a partition, such as …-stray.',
+    '{count, plural, one {# folder is omitted because it is} other {# folders are omitted because they are}} not named like a partition. An example is a folder whose name ends in -stray.',
   'snapshots.check.filesOmitted':
     '{count, plural, one {# file that Kafka would not load is} other {# files that Kafka would not load are}} omitted.',
   'snapshots.check.checksumsAgree':
@@ -132,8 +133,10 @@ export const snapshotsEn = {
   'export.format': 'Format',
   'export.format.fence': 'Log snapshot',
   'export.format.html': 'Web page',
-  'export.format.fence.hint': 'A ZIP of Kafka’s log files, with the replay. Opens in Fencepost.',
-  'export.format.html.hint': 'The replay alone. Opens in any browser, offline.',
+  'export.format.fence.hint':
+    'A ZIP file with Kafka’s log files and a replay of the recorded steps. It opens in Fencepost.',
+  'export.format.html.hint':
+    'A replay of the recorded steps, without the log files. It opens in any browser, even offline.',
   'export.storyTitle': 'Title',
   'export.description': 'Description',
   'export.redact': 'Redact keys, values and headers',
@@ -148,7 +151,7 @@ export const snapshotsEn = {
   'export.names.expand': 'Show more names',
   'export.names.collapse': 'Show fewer names',
   'export.names.unavailable':
-    'Not listed, because the internal topics are too large to preview or a partition is offline. A filter still applies.',
+    'The names cannot be listed here, because the internal topics are too large to preview or a partition is offline. Your selection of topics still applies to the exported file.',
   'export.save': 'Save',
   'export.filter': 'Filter topics',
   'export.selectAll': 'Select all',
@@ -161,16 +164,18 @@ export const snapshotsEn = {
     '{records, plural, one {# record} other {# records}}{markers, plural, =0 {} one {, # marker} other {, # markers}}',
   'export.deleted': 'deleted; names and requests only',
   'export.unfiltered':
-    'With all topics ticked, the internal topics are copied unchanged. They can also name deleted topics, with their IDs and groups.',
+    'When all topics are ticked, Kafka’s internal topics are copied unchanged. The file can then contain the names of deleted topics, and of the transactional IDs and consumer groups that used those topics.',
   'export.nothingTicked': 'Tick at least one topic.',
   'export.noLog': 'no log in this file',
   'export.summary':
     '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}',
-  'export.rewound': 'The file holds the present, including everything after the position on screen.',
-  'export.wholeRun': 'The file also holds the steps after the one on screen.',
+  'export.rewound':
+    'You are viewing an earlier moment, but the file also includes everything that has happened since then.',
+  'export.wholeRun': 'The file also includes the steps that come after the step that you are viewing.',
   'export.stepLimit':
-    'A replay has at most {count} steps, so it omits the oldest repeated ones. Select fewer topics to keep more of their steps.',
-  'export.earlierSteps': 'The steps of earlier runs are not in this file. To export one, open it first.',
+    'A replay can have at most {count} steps. In a longer run, steps that repeat are omitted, starting with the oldest. To keep more steps of one topic, untick other topics.',
+  'export.earlierSteps':
+    'This file does not include the steps of earlier runs. To export an earlier run, open that run first.',
   'export.showSavedRuns': 'Show saved runs',
   'runName.demo':
     'Demo: {ending, select, recovered {recovery} rejected {zombie} compared {with and without fencing} other {unfinished}}',
@@ -178,13 +183,14 @@ export const snapshotsEn = {
   'runName.stored': 'The broker stored records from {client}',
   'unsavedRun.title': 'This run could not be saved',
   'unsavedRun.warning':
-    'Restarting the lab discards the steps of this run, the demo and any changes to a temporary copy. To keep them, cancel, fix the cause and try again.',
+    'If you restart the lab now, you lose the recorded steps of this run and of the demo. If you are working on a copy of a log snapshot, you also lose your changes to that copy. To keep your work, press Cancel, fix the problem shown here and try again.',
   'unsavedRun.confirm': 'Restart without saving',
 
   'notes.title': 'Note',
-  'notes.purpose': 'The reader of an exported file sees the note at this point.',
+  'notes.purpose': 'Anyone who opens your exported file sees this note when they reach this step or record.',
   'notes.list': 'Notes',
-  'notes.empty': 'None yet. Add one with the note button of the timeline or of a record’s inspector.',
+  'notes.empty':
+    'There are no notes yet. To add a note, press the note button on the timeline or in a record’s inspector.',
   'notes.atPosition': 'Add a note at this position',
   'notes.add': 'Add note',
   'notes.edit': 'Edit note',
@@ -195,7 +201,7 @@ export const snapshotsEn = {
   'notes.pin.record': '{partition}, offset {offset}',
   'notes.pin.start': 'Before the first recorded event',
   'notes.unsaved':
-    'Notes cannot be saved in the data folder. Export them before you reload or close the window.',
+    'Your notes could not be saved in the data folder. To keep them, export this run before you reload or close the window.',
   'notes.unexported':
     '{count, plural, one {# note} other {# notes}} of another source or run, never exported ({time})',
   'notes.attach': 'Attach to the records at the same offsets',

@@ -33,7 +33,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.mixedRequestsOmitted':
     '선택하지 않은 이름이나 레코드가 담길 수 있는 요청 {count, number}개는 스냅샷에서 제외됩니다.',
   'snapshots.check.internalTopicsRewritten':
-    '내부 토픽은 선택한 범위의 트랜잭션 ID와 그룹만 남도록 다시 기록됩니다.',
+    '파일에 담기는 Kafka 내부 토픽에는 선택한 범위의 트랜잭션 ID와 컨슈머 그룹만 남깁니다.',
   'snapshots.check.notFilterable':
     '{file}: 손상되었거나 읽을 수 없는 데이터는 필터링할 수 없어 {bytes, number}바이트가 제외됩니다.',
   'snapshots.check.itemsSkipped':
@@ -43,7 +43,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.timelineForgotten':
     '오래된 타임라인 이벤트는 삭제되었고, 그중 장애 전후의 이벤트만 남아 있습니다.',
   'snapshots.check.fetched':
-    '인덱스는 다시 만듭니다. 내보내는 도중에 끝난 트랜잭션은 일부 파티션에서 진행 중으로 남을 수 있습니다.',
+    '인덱스 파일은 내려받은 레코드로 다시 만듭니다. 내보내는 도중에 끝난 트랜잭션은 일부 파티션에서 진행 중으로 남을 수 있습니다.',
   'snapshots.check.fetchedAtomically':
     '인덱스는 다시 만들었습니다. 끝 오프셋을 조회하는 동안 끝난 트랜잭션이 없으므로 트랜잭션 상태는 모든 파티션에서 일치합니다.',
   'snapshots.check.fetchIncomplete':
@@ -56,13 +56,15 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.logOmitted':
     '{topic}의 로그는 용량 제한 때문에 이 실행에 저장되지 않았습니다. 실습 환경에 토픽이 남아 있다면 그곳에서 내보내세요.',
   'snapshots.check.onlyLogs': '원본에 로그만 있어 스냅샷에는 타임라인과 요청이 없습니다.',
-  'snapshots.check.notesOmitted': '메모 {count, number}개는 해당 위치나 토픽이 파일에 없어 제외됩니다.',
+  'snapshots.check.notesOmitted':
+    '메모 {count, number}개는 메모를 붙인 시점이나 토픽이 파일에 없어 제외됩니다.',
   'snapshots.check.redacted':
-    '키, 값, 헤더 값은 마스킹되고 요청, 프로세스 출력, 레슨 결과는 제외됩니다. 토픽, 클라이언트 ID, 트랜잭션 ID, 그룹, 헤더 키, 호스트 주소, 비밀번호를 뺀 설정, 타임라인의 레코드 크기, 레슨 본문과 제목, 설명, 메모는 그대로 남습니다.',
+    '키, 값, 헤더 값은 마스킹되고 요청, 프로세스 출력, 레슨 결과는 제외됩니다. 토픽 이름, 클라이언트 ID, 트랜잭션 ID, 그룹 이름, 헤더 키, 호스트 주소, 비밀번호를 뺀 설정은 그대로 남습니다. 타임라인의 레코드 크기와 레슨 본문, 직접 입력한 제목·설명·메모도 남습니다.',
   'snapshots.check.notRedactable':
     '{file}: 손상되었거나 읽을 수 없는 {bytes, number}바이트는 마스킹할 수 없어 제외됩니다.',
   'snapshots.check.noSteps': '선택한 범위에 재생할 기록이 없어 페이지에는 파티션만 표시됩니다.',
-  'snapshots.check.partitionsOmitted': '파티션 {count, number}개는 제외됩니다. 토픽을 더 적게 선택하세요.',
+  'snapshots.check.partitionsOmitted':
+    '오프라인이거나 페이지에 다 담을 수 없는 파티션 {count, number}개는 제외됩니다. 공간이 부족하면 토픽을 더 적게 선택하세요.',
   'snapshots.check.foldersOmitted':
     '…-stray처럼 이름이 파티션 형식이 아닌 폴더 {count, number}개는 제외됩니다.',
   'snapshots.check.filesOmitted': 'Kafka가 읽지 않는 파일 {count, number}개는 제외됩니다.',
@@ -128,7 +130,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.format.fence': '로그 스냅샷',
   'export.format.html': '웹 페이지',
   'export.format.fence.hint': 'Kafka 로그 파일과 리플레이를 담은 ZIP입니다. Fencepost에서 엽니다.',
-  'export.format.html.hint': '리플레이만 담습니다. 어느 브라우저에서나 오프라인으로 열립니다.',
+  'export.format.html.hint': '로그 파일 없이 리플레이만 담습니다. 어느 브라우저에서나 오프라인으로 열립니다.',
   'export.storyTitle': '제목',
   'export.description': '설명',
   'export.redact': '키, 값, 헤더 마스킹',
@@ -143,7 +145,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.names.expand': '이름 더 보기',
   'export.names.collapse': '이름 접기',
   'export.names.unavailable':
-    '내부 토픽이 너무 크거나 오프라인 파티션이 있어 미리 볼 수 없습니다. 필터는 그대로 적용됩니다.',
+    '내부 토픽이 너무 크거나 오프라인 파티션이 있어 이름을 미리 볼 수 없습니다. 토픽 선택은 내보내는 파일에 그대로 적용됩니다.',
   'export.save': '저장',
   'export.filter': '토픽 검색',
   'export.selectAll': '모두 선택',
@@ -155,16 +157,17 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.counts': '레코드 {records, number}개{markers, plural, =0 {} other {, 마커 #개}}',
   'export.deleted': '삭제됨, 이름과 요청만 남음',
   'export.unfiltered':
-    '모든 토픽을 선택하면 내부 토픽을 그대로 복사합니다. 삭제된 토픽의 이름과 그 토픽을 쓴 ID, 그룹이 남아 있을 수 있습니다.',
+    '모든 토픽을 선택하면 Kafka 내부 토픽을 그대로 복사합니다. 그래서 삭제된 토픽의 이름과 그 토픽을 사용한 트랜잭션 ID, 컨슈머 그룹이 파일에 남을 수 있습니다.',
   'export.nothingTicked': '토픽을 하나 이상 선택하세요.',
   'export.noLog': '이 파일에 로그 없음',
   'export.summary':
     '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}',
-  'export.rewound': '파일에는 화면에 보이는 시점 이후의 일까지 포함한 현재 상태가 담깁니다.',
+  'export.rewound': '지금은 지난 시점을 보고 있지만, 파일에는 그 뒤에 일어난 일까지 모두 담깁니다.',
   'export.wholeRun': '파일에는 화면에 보이는 단계 이후의 단계도 담깁니다.',
   'export.stepLimit':
     '리플레이에는 최대 {count}단계만 담기므로 반복된 단계는 오래된 것부터 빠집니다. 토픽을 적게 선택하면 그 토픽의 단계가 더 많이 담깁니다.',
-  'export.earlierSteps': '이전 실행의 단계는 이 파일에 담기지 않습니다. 그 실행을 연 다음 내보내세요.',
+  'export.earlierSteps':
+    '이전 실행의 단계는 이 파일에 담기지 않습니다. 이전 실행을 내보내려면 먼저 그 실행을 여세요.',
   'export.showSavedRuns': '저장된 실행 보기',
   'runName.demo':
     '데모: {ending, select, recovered {복구} rejected {좀비} compared {펜싱 유무 비교} other {중간까지 진행}}',
@@ -176,9 +179,9 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'unsavedRun.confirm': '저장하지 않고 재시작',
 
   'notes.title': '메모',
-  'notes.purpose': '내보낸 파일을 여는 사람에게 이 지점에서 메모가 표시됩니다.',
+  'notes.purpose': '내보낸 파일을 연 사람이 이 단계나 레코드를 볼 때 메모가 표시됩니다.',
   'notes.list': '메모',
-  'notes.empty': '아직 없습니다. 타임라인이나 레코드 인스펙터의 메모 버튼으로 추가하세요.',
+  'notes.empty': '아직 메모가 없습니다. 타임라인이나 레코드 인스펙터의 메모 버튼으로 추가하세요.',
   'notes.atPosition': '이 위치에 메모 추가',
   'notes.add': '메모 추가',
   'notes.edit': '메모 수정',

@@ -36,22 +36,22 @@ export const sourcesEn = {
   'savedRun.open': 'Saved run: {title}',
   'savedRun.space': '{count, plural, one {# run} other {# runs}}, {size} of {max} MiB',
   'savedRun.space.hint':
-    'At the limit, the largest run is deleted first. The latest run and those with a title or a note are kept.',
+    'When the saved runs exceed this limit, the largest run is deleted first. The latest run and runs with a title or a note are never deleted automatically.',
   'savedRun.omitted': 'Without the logs of {topics}',
   'savedRun.corrupt': 'The file is corrupt or unreadable',
   'savedRun.delete': 'Delete',
   'savedRun.delete.label': 'Delete “{title}”',
   'savedRun.delete.title': 'Delete this saved run?',
   'savedRun.delete.warning':
-    'Its steps and its copy of the logs are deleted permanently. The lab’s topics and your exported files are kept.',
-  'savedRun.notice': 'Not everything could be kept.',
+    'The run’s recorded steps and its copy of the logs are deleted permanently. The lab’s topics and your exported files are kept.',
+  'savedRun.notice': 'Some of your earlier work could not be kept.',
   'savedRun.notice.notSaved':
     'The last run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving it. Earlier runs are kept. Clients that were added while the disk was full may be missing.',
   'savedRun.notice.corrupt':
     'The saved run {title} ({time}) is corrupt or unreadable, and cannot be replayed.',
   'savedRun.notice.removed': 'The saved run “{title}” ({time}, {size}) was deleted to make room.',
   'savedRun.notice.logsOmitted':
-    'The last run was saved without the logs of {topics}, which did not fit. Its steps are saved, and no topic of your lab was deleted.',
+    'The last run was saved without the logs of {topics}, because they were too large. The run’s steps are saved, and no topic of your lab was deleted.',
   'savedRun.notice.clients': 'The saved settings of some clients are corrupt. Add those clients again.',
   'source.disconnect': 'Disconnect from {name}',
   'source.readOnly': 'read-only',
@@ -60,7 +60,7 @@ export const sourcesEn = {
   'source.cleaningUp': 'Cleaning up…',
   'source.cleanup.title': 'Cleaning up the remote cluster',
   'source.cleanup.body':
-    'Fencepost stops its clients, aborts their open transactions and deletes the demo topic. If a broker does not respond, it stops after {seconds} seconds and lists what remains.',
+    'Fencepost stops its clients, aborts their open transactions and deletes the demo topic. If a broker does not respond, Fencepost gives up after {seconds} seconds and lists what it could not clean up.',
   'source.cleanup.skip': 'Skip cleanup',
   'source.stale': 'refresh failed',
   'source.asOf': 'data as of {time}',
@@ -84,7 +84,7 @@ export const sourcesEn = {
   'connect.title': 'Connect to a remote cluster',
   'connect.hint': 'Connect with bootstrap.servers or client.properties',
   'connect.body':
-    'The connection is read-only until you enable writing. It creates no topics and commits no offsets.',
+    'The connection is read-only until you enable writing. While it is read-only, Fencepost creates no topics and commits no offsets.',
   'connect.saved': 'Saved connections',
   'connect.new': 'New connection',
   'connect.remove': 'Delete',
@@ -101,7 +101,7 @@ export const sourcesEn = {
   'connect.keyStore.placeholder': 'File path; only for mutual TLS',
   'connect.keyStorePassword': 'Key store password',
   'connect.verifyHostName': 'Verify the broker’s host name',
-  'connect.unencrypted': 'PLAIN without TLS sends the password unencrypted.',
+  'connect.unencrypted': 'Without TLS, the PLAIN mechanism sends your password unencrypted.',
   'connect.path': 'Path of client.properties',
   'connect.path.placeholder': 'A file on this machine',
   'connect.override': 'Optional. Overrides bootstrap.servers in the client properties.',

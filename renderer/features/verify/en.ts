@@ -87,7 +87,7 @@ export const verifyEn = {
   'verify.commandLine.about': 'Run it in the working folder.',
   'verify.reset.title': 'Run this reset command many times?',
   'verify.reset.body':
-    'It runs before every trial, possibly more than a hundred times, with your permissions in {directory}. Make sure that it deletes only test data.',
+    'This command runs before every trial, possibly more than a hundred times. It runs in {directory} with your user’s permissions. Make sure that it deletes only test data.',
   'verify.reset.allow': 'Allow and start',
   'verify.guarantee.exactly-once': 'Exactly once',
   'verify.guarantee.at-least-once': 'At least once',

@@ -147,7 +147,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.restartProcess': '다시 시작하거나 제거하세요.',
   'hint.pauseBeforeSkip':
     '작업이 끝나기를 기다리거나, 프로세스를 일시 정지 또는 강제 종료한 뒤 다시 건너뛰세요.',
-  'hint.stopOneProducer': '먼저 하나를 강제 종료하세요.',
+  'hint.stopOneProducer': '먼저 실행 중인 프로듀서 하나를 강제 종료하세요.',
   'hint.stopProducer': '먼저 강제 종료하세요.',
   'hint.closePrograms': '다른 프로그램을 종료한 뒤 프로듀서를 다시 시작하세요.',
   'hint.runAgain': '다른 작업 때문에 컴퓨터가 느려졌을 수 있습니다. 다시 실행해 보세요.',
@@ -163,12 +163,12 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.waitForUploads': '업로드가 끝날 때까지 기다리세요.',
   'hint.freeSpace': '디스크 공간을 확보하거나 파일이 있는 컴퓨터에서 Fencepost를 실행하세요.',
   'hint.selectFileAgain': '파일을 다시 선택하세요.',
-  'hint.closeSnapshot': '먼저 하나를 닫으세요.',
+  'hint.closeSnapshot': '먼저 열려 있는 스냅샷 하나를 닫으세요.',
   'hint.enableWriting': '제목 표시줄에서 쓰기를 허용하거나 내장 브로커를 선택하세요.',
   'hint.differentName': '다른 이름을 입력하세요.',
   'hint.invalidSnapshot': '가져온 데이터는 없습니다. 파일이 손상되었다면 원본에서 다시 내보내세요.',
   'hint.demoNotSaved':
-    '데모를 저장하지 못했습니다. 필요하면 지금 내보내세요. 다시 시도하면 이 실행은 삭제됩니다.',
+    '데모를 저장하지 못했습니다. 보관하려면 지금 내보내세요. 다시 시도했을 때도 저장에 실패하면 데모는 삭제됩니다.',
   'hint.exportCopy':
     '복사본에서 나가면 이 로그는 삭제되고 나머지만 저장됩니다. 보관하려면 취소한 뒤 복사본을 내보내세요.',
   'hint.otherLocation': '다른 위치를 선택하세요.',

@@ -2,18 +2,19 @@
 export const copyEn = {
   'copy.action': 'Continue in the sandbox',
   'copy.description':
-    'The sandbox starts on a temporary copy of {name}, with one broker. The file is not changed.',
-  'copy.topics': 'Topics, with their records, markers and committed offsets:',
-  'copy.clients': 'Clients, which stay stopped until you restart them:',
-  'copy.noClients': 'The snapshot has no client settings. You can add clients.',
+    'The sandbox starts with one broker and a temporary copy of the logs in {name}. The original file is not changed.',
+  'copy.topics': 'These topics are copied, with their records, markers and committed offsets:',
+  'copy.clients': 'These clients are restored, but stay stopped until you restart them:',
+  'copy.noClients':
+    'The snapshot has no client settings, so no clients are restored. You can add your own clients.',
   'copy.omittedClients':
     '{count, plural, one {# client is} other {# clients are}} left out because of missing topics, invalid settings or the limit on processes.',
   'copy.transactions':
-    'An open transaction stays open until its timeout, which starts again, or until its producer restarts. Faults are not restored.',
+    'If the snapshot has an open transaction, its timeout starts again from zero. The transaction stays open until it times out or you restart its producer. Injected faults are not restored.',
   'copy.lab':
-    'Your lab keeps its topics, and you can return to it. Its clients stop, its sandbox run is saved, and opened files close.',
+    'Your own lab keeps its topics, and you can return to it later. Before switching to the copy, Fencepost saves your sandbox run, stops your lab’s clients and closes the files that you opened.',
   'copy.replaces':
-    'The current copy of {name} is deleted. Your work on it is first saved as a run in the Source menu.',
+    'The copy of {name} that you are using now will be deleted. Your work on that copy is first saved as a run, which you can open from the Source menu.',
   'copy.confirm': 'Continue on a copy',
   'copy.impossible': 'The sandbox cannot continue from this snapshot.',
   'copy.copying': 'Copying the logs',
@@ -22,5 +23,6 @@ export const copyEn = {
   'copy.showDescription': 'Description',
   'copy.leave': 'Return to my lab',
   'copy.leave.confirm': 'Return',
-  'copy.notSaved': 'This lab is temporary and saves no runs. To keep your work on {name}, export it first.',
+  'copy.notSaved':
+    'This lab is temporary, so it does not save runs. To keep your work on {name}, export it first.',
 } as const;
