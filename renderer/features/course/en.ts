@@ -127,7 +127,7 @@ export const courseEn = {
   'program.lostAck.1':
     'In OrderProducer.java, add the line props.put("enable.idempotence", false); below the comment [settings], in place of any lines that you pasted there. Turn on “Step by step” in the sandbox, and then run the command.',
   'program.lostAck.2':
-    'Press “Deliver next” until an ACK is waiting, and press “Lose” on that ACK. Then turn “Step by step” off. The producer sends the orders again, and the broker stores them a second time.',
+    'Press “Deliver next” until an ACK is waiting, and press “Lose” on that ACK. Then turn “Step by step” off. The producer sends that request again, and the broker stores its orders a second time.',
   'program.lostAck.3':
     'Change false to true, and repeat the exercise. This time the broker recognises the retry, and stores each order only once.',
   'program.twice': 'Try it: start it twice',
