@@ -203,7 +203,7 @@ test('shows the partitions of a log directory, which has no history', async ({ p
     '--out',
     inFolder('logs.html'),
   );
-  expect(out).toContain('no recorded steps to replay');
+  expect(out).toContain('no history to replay');
   await open(page, 'logs.html');
   await expect(page.getByRole('main')).toContainText('This source has no history');
   await expect(page.getByRole('grid')).toHaveCount(3);
