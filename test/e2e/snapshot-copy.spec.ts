@@ -41,7 +41,7 @@ test('continues from a snapshot in the sandbox and returns to the lab', async ({
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(lab.url);
   await ui.button('Continue in the sandbox').click();
-  await expect(dialog).toContainText(/orders.+till.+Your lab keeps its topics/s);
+  await expect(dialog).toContainText(/orders.+till.+Your own lab keeps its topics/s);
   await expectNoViolations(page, 'confirmation');
   await ui.button('Continue on a copy').click();
 
