@@ -21,7 +21,7 @@ import { getCurrentLabels } from './language.ts';
 import { exitWithoutFallback, monitorStartup, showStartFailure } from './startup.ts';
 import { terminationSignal } from './termination.ts';
 
-/** Work that quitting would delete, by the label of its question. */
+/** A kind of work that quitting would delete. Each value is also the key of its confirmation dialog's label. */
 type UnsavedWork = 'unsavedSearch' | 'unsavedCopy';
 
 export class LabHost {

@@ -76,7 +76,7 @@ interface PrintContext extends InspectOptions {
   readonly output: StandardOutput;
   readonly progress: ReadProgress;
   readonly task: Task;
-  /** Undefined if there are none, which omits the JSON field. */
+  /** The result of `listSkippedFolders`. It is undefined instead of empty, so that the JSON output omits the field. */
   readonly skippedFolders: readonly string[] | undefined;
 }
 

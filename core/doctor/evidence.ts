@@ -201,6 +201,6 @@ export interface CorruptFileEvidence extends Pick<CorruptionView, 'file' | 'kind
   readonly path: string;
   readonly expected: Message | null;
   readonly found: Message;
-  /** The number of the partition's other corrupt segments, or auxiliary files if this is one. */
+  /** The number of the partition's other corrupt files of the same kind: segments, or auxiliary files. */
   readonly otherCount?: number;
 }

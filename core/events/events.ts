@@ -788,7 +788,7 @@ const DIRECT_EVENTS = {
     {
       process: name,
       pendingRecords: integer,
-      /** The values of `{x}` and `{n}` after which its record template continues. */
+      /** The values of `{x}` and `{n}` in the last record generated from the producer's template. */
       lastRecord: optional(struct({ letter: name, number: integer })),
     },
     "The number of a producer's records that are neither acknowledged nor failed changed, or the number of its last record did.",

@@ -23,7 +23,7 @@ import { DiskReserve } from './disk-reserve.ts';
 const LAUNCH_SETTINGS = 'fencepost-launch';
 const BROKER_COUNT_KEY = 'brokerCount';
 const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
-/** A save normally takes about a second. Only quitting has this deadline, because no window shows that it is waiting. */
+/** The deadline for saving the run at quit, when no window can show progress. A save normally takes about a second. */
 const QUIT_SAVE_TIMEOUT_MS = 120_000;
 
 interface RunningLabOptions {

@@ -36,5 +36,5 @@ export const sourceRef = { ...presentSourceRef, at: optional(integerBetween(0, O
 /** The source and position that a call reads. */
 export type SourceRef = { readonly source?: string | undefined; readonly at?: number | undefined };
 
-/** The input of a call that restarts the lab. Unless it is set, the call fails with NOT_SAVED if the run cannot be saved first. */
+/** The input of a call that restarts the lab. If the run cannot be saved first, the call fails with NOT_SAVED unless `discardsRun` is set. */
 export const restartOptions = { discardsRun: optional(boolean()) };

@@ -1,4 +1,4 @@
-/** The name that a run has without the user being asked. It is data, so that the window can show it in either language. */
+/** Derives the default name of a run. The name is data instead of text, so that the window can show it in either language. */
 import type { MomentName, MomentText } from './views/moment-views.ts';
 import type { Story, StoryRecipe, StoryStep } from './views/story-views.ts';
 
@@ -14,7 +14,10 @@ export type RunName = {
   readonly moment: MomentText | null;
 };
 
-/** The results of faults, then faults, then commits, then ordinary work. Their headlines contain no record, topic or group. */
+/**
+ * The moments that can name a run, in order of preference: results of faults, faults, commits and ordinary work. Their headlines contain
+ * no record, topic or group, so the name is safe in a filtered or redacted export.
+ */
 const NAMING_MOMENTS: readonly (readonly MomentName[])[] = [
   [
     ...(['fenced', 'groupFenced', 'lateApplied', 'lateRejected', 'commitSurvived', 'decisionLost'] as const),

@@ -1,4 +1,4 @@
-/** Lets a drawing, which cannot call the lab, lead to the records that it leaves out. */
+/** Lets a drawing open its omitted records in Logs. It is a Svelte context, because drawings cannot call the lab. */
 
 import { getContext, setContext } from 'svelte';
 import type { TopicPartition } from '#core/base/topic-partition.ts';

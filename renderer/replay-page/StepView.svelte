@@ -1,6 +1,7 @@
 <script lang="ts">
-  import X from '@lucide/svelte/icons/x';
   /** One step of a replay: the author's notes, its figure, what the file omits and the selected record. */
+
+  import X from '@lucide/svelte/icons/x';
   import { tick } from 'svelte';
   import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
   import type { Replay, ReplayStep } from '#core/lab-api/views/replay-views.ts';

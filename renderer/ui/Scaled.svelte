@@ -20,7 +20,7 @@
   let contentHeight = $state(0);
   const findScale = (needed: number) => Math.max(1, Math.min(outerWidth / width, outerHeight / needed));
   const scale = $derived(findScale(followsContent ? Math.max(height, contentHeight) : height));
-  /** It does not depend on the content's height, which depends on it. */
+  /** The content's width. It ignores the measured height, because that height depends on this width. */
   const contentWidth = $derived(outerWidth / findScale(height));
   /** Content grows downwards while there is room, so that its upper parts stay in place. */
   const top = $derived(Math.min((outerHeight - height * scale) / 2, outerHeight - contentHeight * scale));

@@ -5,7 +5,7 @@ import { isBy, type Seq, type Stamp, Timeline, trimList } from '../timeline.ts';
 import type { Clients } from './clients.ts';
 
 const RECORDS_PER_BATCH_MAX = 6;
-/** With a shorter linger.ms, a batch leaves before anybody could read that it waits. */
+/** A waiting batch gets a headline only from this linger.ms on. With a shorter one, it leaves before the user can read the headline. */
 const NARRATED_LINGER_MS_MIN = 1000;
 
 const EMPTY_BATCH: BatchProgress = {

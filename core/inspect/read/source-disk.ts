@@ -31,7 +31,7 @@ const TEXT_FILE =
 export function createSourceDisk(disk: Disk, sourcePath: string): Disk {
   const source = splitPath(sourcePath);
   const isFolder = ignoreDiskError(() => disk.stat(sourcePath))?.isDirectory === true;
-  // A renamed folder such as `orders-0.<id>-stray` stands alone: the checkpoints beside it describe its successor.
+  // A renamed folder such as `orders-0.<id>-stray` is read without its parent's checkpoints, which describe the current `orders-0`.
   const isPartition = parsePartitionName(source.at(-1) ?? '') !== undefined;
   const rootDepth = source.length - (isFolder ? Number(isPartition) : 2);
 

@@ -11,7 +11,7 @@ export type LateEndCause = {
   /** The position of its `SystemMessage`. */
   readonly seq: number;
   readonly marker: 'COMMIT' | 'ABORT';
-  /** Its epoch, and the one that the coordinator compares it with. */
+  /** `sent` is the request's epoch, and `current` is the epoch that the coordinator compares it with. */
   readonly sent: number;
   readonly current: number;
   /** The first keys of the transaction that it was sent for and of the latest one. Null if they are unknown. */
@@ -31,7 +31,7 @@ export type Cause = { readonly node: SystemNode } & (
     }
   /** A request with acks=0 was lost. */
   | { readonly kind: 'unnoticedLoss' }
-  /** The state with which a leader can recognise that batch, and the sequence number of the retry if it has done so. */
+  /** The leader's producer state after a lost ACK. `repeated` is the retry's sequence number, once the leader has deduplicated the retry. */
   | {
       readonly kind: 'producerState';
       readonly producerId: number;

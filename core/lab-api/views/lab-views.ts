@@ -273,7 +273,7 @@ export type ProcessView = ClientSummary & {
   readonly settings: ProducerSettings;
   /** Records passed to `send()` that are neither acknowledged nor failed. In a dead process, the last reported count. */
   readonly pendingRecords: number;
-  /** The record after which its template continues. Unknown until the producer is initialised. */
+  /** The letter and number of the last record generated from the template. Undefined until the producer is initialised. */
   readonly lastRecord?: RecordName | undefined;
   /** The call that timed out, so that the producer does not have its result and must retry it. */
   readonly timedOutCall?: 'commit' | 'abort' | undefined;

@@ -301,7 +301,7 @@ export type SavedRunView = {
   readonly sizeBytes: number;
   readonly name: RunName;
   readonly savedAtMs: number;
-  /** Those with steps come first. */
+  /** The run's topics, beginning with the topics that its steps draw. */
   readonly topics: NameSample;
   /** The topics whose logs did not fit. */
   readonly omittedLogs: NameSample;

@@ -213,7 +213,7 @@ export type Story = StoryText & {
   readonly steps: readonly StoryStep[];
   /** True if steps were left out: there were too many, their events are no longer recorded, or an export excluded them. */
   readonly isPartial: boolean;
-  /** True if the title is the default name of the exported topics, which does not describe a part of them. */
+  /** True if the title was generated instead of written by the user. An export of fewer topics drops such a title. */
   readonly hasDefaultTitle?: boolean | undefined;
   /** Oldest first. */
   readonly recipes?: readonly StoryRecipe[] | undefined;

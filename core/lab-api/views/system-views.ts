@@ -6,7 +6,7 @@ import type { ProtocolView, SystemNode } from './protocol-views.ts';
 
 export type { SystemNode };
 
-/** The number of lanes of a topic with more partitions. A step that concerns more of them has those. */
+/** The maximum number of lanes drawn for a topic, unless a step concerns more of the topic's partitions. */
 export const TOPIC_LANES_MAX = 4;
 
 /** A lab process or an external client. */
@@ -136,6 +136,6 @@ export type SystemView = {
   readonly skippedMs: number;
   /** Set while stepping is on or a message is held. In a lesson, `showsState` decides instead. */
   readonly protocol: ProtocolView | null;
-  /** The reasons for the latest results. A lesson has its text instead. */
+  /** The reasons for the latest results. Not set in a lesson, whose own text explains the results. */
   readonly causes?: readonly Cause[];
 };

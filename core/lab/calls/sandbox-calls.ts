@@ -77,7 +77,10 @@ function listNamedClients({ history, cluster }: Lab): readonly string[] {
   return [...owners, ...history.externalClients.list().map(({ id }) => id)];
 }
 
-/** Keeps the steps of a set-up's producers in one order. The wait is limited, because a fault can hold a producer's first request. */
+/**
+ * Waits until a producer has started, so that a set-up's producers always start in the same order. The wait is limited, because a fault
+ * can hold a producer's first request.
+ */
 async function waitForStart({ clock, processes }: Lab, process: ProcessView | undefined): Promise<void> {
   const untilMs = clock.nowMs() + START_WAIT.maxMs;
   while (process && processes.get(process.id).state === 'starting' && clock.nowMs() < untilMs)
@@ -87,7 +90,7 @@ async function waitForStart({ clock, processes }: Lab, process: ProcessView | un
 async function loadSetup(lab: Lab, { topics, producers }: InputOf<'sandbox.load'>): Promise<ProcessView[]> {
   const topicNames = new Map<string, string>();
   for (const { name, partitions, ...options } of topics) {
-    // With a hyphen, the topic would look like a partition.
+    // The suffix has no hyphen, because a topic named `orders-2` would look like a partition.
     const freeName = findFreeName(name, (candidate) => lab.cluster.metadata.isTopicNameTaken(candidate), '');
     topicNames.set(name, freeName);
     await createSandboxTopic(lab, freeName, partitions, options);
@@ -99,7 +102,7 @@ async function loadSetup(lab: Lab, { topics, producers }: InputOf<'sandbox.load'
     const topic = topicNames.get(settings.topic) ?? settings.topic;
     const transactionalId = settings.transactionalId && findFreeName(settings.transactionalId, isIdTaken);
     const view = await startProcess(lab, { ...settings, topic, transactionalId }, 'sandbox');
-    // Otherwise the letters of their records would depend on which producer is ready first.
+    // Assign the record letter now, so that it does not depend on which producer is ready first.
     lab.processes.recordNumbers.takeOver(lab.processes.get(view.id));
     views.push(view);
   }

@@ -13,7 +13,10 @@ import { listTopicOwners } from './run-scope.ts';
 /** Records are counted only in the first few small topics, because that reads their logs. */
 const COUNTED_MAX = { topics: 50, bytes: 64 * 1024 };
 
-/** A history names every topic since its first position, so the internal topics are read again only when that changes. */
+/**
+ * Caches the topic names found in the internal topics. The history records every later topic, so an entry is valid until the history's
+ * first position changes.
+ */
 const COORDINATED = new WeakMap<History, { readonly first: number; readonly topics: readonly string[] }>();
 
 /** The facts that only the user's own lab has about its topics. */

@@ -51,7 +51,7 @@ export class SavedRuns {
   readonly externalTopicIds: ReadonlySet<string>;
   readonly #lab: SavingLab;
   readonly #host: SnapshotPlatform;
-  /** A copy has the cluster ID and the topic IDs of its original, so it must not share what is stored under them. */
+  /** The store for state that is keyed by cluster ID or topic ID. A copy has its own store, because its IDs equal those of the original. */
   readonly #clusterState: StateStore;
   readonly #lastVisitKey: string;
   readonly #queue = new SerialQueue();
@@ -252,7 +252,8 @@ export class SavedRuns {
     const lab = this.#lab;
     const topics = listTopicVersions(lab);
     const unchanged = this.#listUnchanged();
-    // A copy's logs are deleted with it, so even a new empty topic is saved. The notes on records otherwise stay with their topics.
+    // A temporary copy is deleted afterwards, so even a new empty topic or a note on a record must be saved. In the user's own lab, those
+    // stay on disk without a saved run.
     const isCopyChanged = lab.copy && topics.some(({ name, isOfDemo }) => !isOfDemo && !unchanged.has(name));
     const text = readRunText(lab);
     const notes = text.notes.filter((note) => lab.copy || 'seq' in note);

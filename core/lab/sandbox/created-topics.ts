@@ -1,4 +1,7 @@
-/** Remembers which topics the user created in the sandbox and which external applications changed. Start afresh asks about the latter. */
+/**
+ * Records which topics the user created in the sandbox and which topics external applications changed. Start afresh needs confirmation to
+ * delete the latter.
+ */
 import * as v from 'valibot';
 import type { Scope } from '#core/base/scope.ts';
 import type { Exchange } from '#core/protocol/interceptor.ts';

@@ -48,7 +48,7 @@ export class Stepper {
     this.#lab = lab;
   }
 
-  /** Whether it is on for one producer, and turns to no other. */
+  /** Whether stepping is limited to one producer, and never switches to another producer. */
   get isExclusive(): boolean {
     return this.#isExclusive;
   }

@@ -56,7 +56,7 @@ export function createLabSource(
     async readStory(subject, task, includesTopic, scope) {
       lab.stateReporter.flush();
       const histories = listHistories(lab);
-      // Without a subject, a selection of topics has the steps of all of them, which the demo's own story would not.
+      // An export of selected topics has no subject. It needs the moments of both workspaces, so it cannot use the demo's own story.
       const includesDemo = subject === undefined && includesTopic !== undefined;
       const story = findStory(includesDemo ? 'sandbox' : subject) ?? {
         ...(await projectStory(

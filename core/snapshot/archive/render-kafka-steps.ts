@@ -7,7 +7,7 @@ import { CLUSTER_FILE, parseClusterState } from '#core/log/directory/cluster-fil
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { isCoordinatorTopic, type LogSnapshot } from '../source/log-snapshot.ts';
 
-/** Not 9092, where the commands would change the recipient's own broker. */
+/** The broker's address. It avoids port 9092, so that the commands cannot change a broker that the recipient already runs. */
 const BROKER = '127.0.0.1:29592';
 const CONTROLLER = '127.0.0.1:29593';
 const BOOTSTRAP = `--bootstrap-server ${BROKER}`;

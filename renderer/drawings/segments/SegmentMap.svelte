@@ -1,11 +1,12 @@
 <script lang="ts">
+  /** Draws a partition's segments as cards, each with its batches and its other files. It needs only the translator. */
+
   import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
   import type { SegmentView } from '#core/inspect/views/log-views.ts';
   import type { SegmentedLog } from '#core/lab-api/views/disk-views.ts';
   import { formatBytes } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
-  /** Draws a partition's segments as cards, each with its batches and its other files. It needs only the translator. */
   import Omitted from '../../ui/Omitted.svelte';
   import { attachRovingRow } from '../../ui/roving-buttons.ts';
   import Glyph from '../glyphs/Glyph.svelte';

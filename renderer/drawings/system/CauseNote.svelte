@@ -33,7 +33,7 @@
     /* A sentence wraps instead of widening its card. */
     contain: inline-size;
   }
-  /* Both sendings of a batch start at its producer's card. */
+  /* Leaves room for the arrows of a batch's first attempt and of its retry, which both start at this card. */
   .sender {
     align-content: start;
     min-height: 76px;

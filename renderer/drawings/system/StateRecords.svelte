@@ -1,10 +1,11 @@
 <script lang="ts">
+  /** A transactional ID's latest records in `__transaction_state`. The decision of its current transaction is the strongest mark. */
+
   import { joinFirst } from '#core/base/join-first.ts';
   import type { TopicPartition } from '#core/base/topic-partition.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { StateRecord } from '#core/lab-api/views/protocol-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  /** A transactional ID's latest records in `__transaction_state`. The decision of its current transaction is the strongest mark. */
   import Omitted from '../../ui/Omitted.svelte';
   import { getStateStyle } from '../glyphs/state-style.ts';
 

@@ -173,7 +173,7 @@
   const previewRows = $derived.by(() => {
     if (script || (slide?.isPreviewBelow && (controls || producers.length > 1))) return 2;
     if (slide) return comparesIsolation ? 3 : 4;
-    // These take their height from their content.
+    // In these layouts the diagram's height depends on its content, so the number of rows cannot depend on the height.
     if (!controls || isStacked || imageCapture.isActive) return 5;
     const rows = Math.floor((height - PREVIEW_HEIGHTS.empty) / PREVIEW_HEIGHTS.row);
     return Math.max(2, rows - Math.sign(consumers.length));

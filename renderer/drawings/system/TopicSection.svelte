@@ -87,7 +87,7 @@
     const ranked = lanes.toSorted(
       (a, b) => rank(b) - rank(a) || Math.sign(b.logEndOffset) - Math.sign(a.logEndOffset),
     );
-    // The chosen one is next to its tile, because the last can be scrolled out of view.
+    // The chosen partition is drawn first, directly below the tiles, because the last lane can be scrolled out of view.
     const getOrder = ({ partition }: LaneView) => (partition === chosen ? -1 : partition);
     return ranked.slice(0, isShared ? 1 : TOPIC_LANES_MAX).sort((a, b) => getOrder(a) - getOrder(b));
   });

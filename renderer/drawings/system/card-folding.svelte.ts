@@ -1,7 +1,7 @@
 import { untrack } from 'svelte';
 import type { CardSize } from './system-focus.ts';
 
-/** No column has room for more cards than this, so older ones are lines without being measured. */
+/** No column has room for more cards than this, so older cards are folded to one line without being measured. */
 const CARDS_MAX = 6;
 /** The padding of a column, in CSS pixels. */
 const PADDING = 12;

@@ -172,7 +172,7 @@ function emphasiseLatest(
     ...focused.filter((link) => link.kind === 'revoked' || isHeld(link)),
     ...focused.filter(({ from, to, rate }) => rate && (from === focus.selected || to === focus.selected)),
   ]);
-  // The result of adding or selecting a consumer is its group's assignment.
+  // After a consumer is added or selected, the arrows show its group's assignment.
   const showsAssignment = sent.length === 0 || focused.some(({ to }) => to === focus.selected);
   const isDark = (link: SystemLink) =>
     labelled.has(link) ||
@@ -238,7 +238,10 @@ interface LinkStyle {
   readonly text?: readonly string[];
 }
 
-/** For a delayed EndTxn and its markers, the acceptance is the failure and the rejection is the success. */
+/**
+ * Returns the style of a delayed EndTxn and its markers: a failure if the coordinator accepted the request, and a success if it rejected
+ * it.
+ */
 function styleLateEnd({ from, to, message }: SystemLink, causes: readonly Cause[], t: Translate): LinkStyle {
   const cause = causes.find(({ kind, node }) => kind === 'lateEnd' && (node === from || node === to));
   if (!message || cause?.kind !== 'lateEnd' || cause.outcome === 'waiting') return {};

@@ -44,7 +44,7 @@
       !labWindow.isPresenting &&
       untrack(() => selection.record && `calc(100vw - ${innerWidth - width}px)`),
   );
-  // The inspector can take the place of the record itself.
+  // The inspector can cover the selected record, so scroll that record into view.
   $effect(() => {
     if (keptWidth) figure.querySelector(':focus')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   });

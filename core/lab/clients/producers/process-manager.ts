@@ -190,7 +190,7 @@ export class ProcessManager {
   async clear(workspace: Workspace): Promise<void> {
     this.restartLabels(workspace);
     const owned = this.all().filter((process) => process.workspace === workspace);
-    // The end of a demo is not one of its faults.
+    // `discard` is not narrated, so stopping the demo's producers does not appear as a fault.
     await Promise.all(owned.map((each) => (workspace === 'demo' ? this.discard(each) : this.remove(each))));
   }
 

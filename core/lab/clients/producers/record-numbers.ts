@@ -71,7 +71,7 @@ export class RecordNumbers {
     const progress = id === null ? undefined : this.#byId.get(id);
     const earlier = id === null ? this.#byProcess.get(holder) : progress?.series;
     const series = earlier?.topic === topic ? earlier : this.#startSeries(topic);
-    // A new letter starts at 1, or its lower numbers would seem lost.
+    // Numbering restarts with a new letter. If the first record were y-4, records y-1 to y-3 would seem lost.
     const number = progress?.committed ?? (series === earlier ? holder.generatedCount : 0);
     if (id === null) this.#byProcess.set(holder, series);
     else {

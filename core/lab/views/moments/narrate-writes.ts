@@ -96,7 +96,7 @@ export function narrateBuffering(
     processId,
     partition: { topic, partition },
     values: { partition: partitionName(record), count: recordIndex + 1 },
-    // The totals end each report, so the records of one Send are one moment.
+    // Each report from the producer ends with new totals, so this key merges the records of one Send into one moment.
     key: totals.at(at) ?? accumulator,
   };
 }

@@ -94,7 +94,7 @@ export async function projectStory(
       ...(!isOwn && figure.panels.some(({ topics }) => topics.some(findRecipe)) && { isOutsideRecipe: true }),
     });
   }
-  // The steps of other topics are not missing from a story that is named after whole recipes.
+  // A story that consists of whole recipes is not marked as partial merely because other topics are excluded.
   const isOfRecipes =
     steps.length > 0 && steps.every((step) => findStepRecipe(step, recipes)?.topics.every(includesTopic));
   return createStory(
@@ -153,7 +153,7 @@ function narrowMoment(moment: Moment, includesTopic: (topic: string) => boolean)
   return { ...moment, partition, values };
 }
 
-/** Returns the topics that a change of a broker affects, once the sandbox has any. A crash is no part of a topic that was created later. */
+/** Returns the topics that existed when a broker changed state, or none if the sandbox had no topic yet. */
 function listBrokerTopics({ history, name, entry }: Moment): readonly string[] {
   const topics =
     name === 'broker' ? history.cluster.listTopics(entry.seq).filter(({ isInternal }) => !isInternal) : [];

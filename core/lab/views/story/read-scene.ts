@@ -29,7 +29,7 @@ import { toTransactionView } from '../transaction-views.ts';
 /** The default number of offsets at the end of a log that its lane shows. */
 export const LANE_RECORDS = 200;
 const LANES_MAX = 64;
-/** No figure lists the epoch history. */
+/** Limits the size of a scene. No figure draws the epoch history, so the omitted entries need no count. */
 const EPOCHS_MAX = 10;
 /** Diagrams keep their lifelines in place from step to step for any named source, which a story needs of the lab's cluster too. */
 const RECORDED_SOURCE = 'story';

@@ -11,7 +11,7 @@ import type { LabState } from '../../sources/lab-state.ts';
 import { splitIntoCells } from '../write-views.ts';
 import { findOvertaken, findResult, findSending } from './recorded-requests.ts';
 
-/** Returns a system view and its lanes with their causes. A cause lasts until its producer or its log moves on. */
+/** Returns a system view and its lanes with their causes. A cause is listed until its producer sends again or its log grows. */
 export function addCauses(
   state: LabState,
   view: SystemView,
@@ -33,7 +33,7 @@ export function addCauses(
 
 /** Returns the sandbox's view with the causes that the broker's boxes draw. A note on a client's card would move the cards below it. */
 export function addBrokerCauses(state: LabState, view: SystemView): SystemView {
-  // Under load, which lists no messages, a note would pass before it could be read.
+  // Under heavy load the view has no messages, and a cause would disappear before the user could read it.
   if (view.messages.length === 0) return view;
   const { causes = [] } = addCauses(state, view, []).system;
   return { ...view, causes: causes.filter(({ node }) => !node.startsWith('client:')) };

@@ -31,7 +31,7 @@ export function listDeliveries({ history, at }: LabState, { id }: SystemClient):
       to: `client:${id}`,
       name: 'Fetch',
       outcome: 'delivered',
-      // The limit can have cut the first report.
+      // `REPORTS_MAX` may have truncated the oldest report, whose record count is then unknown.
       recordCount:
         runs.length === REPORTS_MAX && seq === runs[0]?.seq
           ? undefined

@@ -59,7 +59,7 @@
     if (process) void sandbox.sendDraft(process, 'producers.send');
   }
 
-  /** The diagram draws the requests of the selected client. A signal sends none. */
+  /** Selects this client so that the diagram draws its requests, unless the action is a signal, which causes no request. */
   function selectSender(action: ProcessAction): void {
     if (size === 'buttons' && !['pause', 'resume', 'kill'].includes(action)) sandbox.selectClient(client);
   }

@@ -75,7 +75,7 @@ export class RecipeStore {
       // Inspecting the logs is part of a run, so its fault stays.
       if (workspace !== 'sandbox' && !isInspectTab(area)) untrack(() => this.#leave(workspace !== null));
     });
-    // The story follows the picture, in which the user can open another topic.
+    // The story is limited to the recipe only while the diagram shows the recipe's topic. The user can open another topic.
     $effect(() => {
       const scope = this.#scope;
       if (this.starting) return;

@@ -128,7 +128,7 @@ export const RECIPES: readonly Recipe[] = [
     id: 'batch',
     subject: 'storage',
     topic: 'clicks',
-    // Three records fit and never fill it exactly, whatever the time between them.
+    // Three records fit into this batch.size but never fill it exactly, whatever the size of their timestamp deltas.
     config: { 'batch.size': '110', 'linger.ms': '600000' },
     template: { key: null, value: 'item-{n}', headers: [] },
     partitionCount: 4,

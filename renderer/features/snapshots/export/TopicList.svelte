@@ -7,14 +7,14 @@
   import TextField from '../../../ui/controls/TextField.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
 
-  /** More rows than these scroll. */
+  /** The number of rows that are visible without scrolling. */
   const VISIBLE_ROWS = 5;
 
   const { snapshots, source } = useLabWindow();
   const { t } = useText();
   let filter = $state('');
   const all = $derived(snapshots.topics.value);
-  // The order follows the default, so that a row does not move from under the pointer.
+  // Sort by the default ticks instead of the current ones, so that a row does not move when the user ticks it.
   const shown = $derived(
     all
       .filter(({ name }) => name.toLowerCase().includes(filter.trim().toLowerCase()))

@@ -62,7 +62,10 @@
   let isDetailsRequested = $state(false);
   const selected = $derived(selection.current);
   const hasDetails = $derived(isDetailsRequested || selected !== null);
-  /** The panel of a record that was selected in the figure covers its other side, because a narrower figure would move the record. */
+  /**
+   * Whether the details overlay the figure, on the side opposite the selected record. Docking them would narrow the figure and move the
+   * record.
+   */
   const coversFigure = $derived(
     hasDetails && !isDetailsRequested && untrack(() => picture?.matches(':focus-within')),
   );

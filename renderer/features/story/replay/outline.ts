@@ -183,7 +183,7 @@ export function listHeadings(steps: readonly OutlineStep[], t: Translate): reado
   });
 }
 
-/** Returns what a step's recipe sets out to show, with the recipe's name unless that is the title. Empty outside a recipe. */
+/** Returns the description of a step's recipe, after the recipe's name unless that is the title. Empty outside a recipe. */
 export function describeRecipe(step: OutlineStep | undefined, title: string, t: Translate): string {
   const id = findRecipeId(step);
   if (id === undefined) return '';
