@@ -12,6 +12,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { listReceived } from '#core/lab-api/views/delivery-views.ts';
 import { chooseAction, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
+import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import {
   CommandError,
@@ -88,7 +89,7 @@ async function saveRun(
   // A remote cluster's other topics are not part of the run.
   const topics = selectsCluster(args) ? (lab.demo.currentRun?.topics ?? []) : [];
   const exported = await requireSnapshots(lab).export(
-    { topics, transactionalIds: [], fromMs: null, toMs: null },
+    { ...FULL_SELECTION, topics },
     { ...file, scenario: null, story: { subject: 'demo' } },
   );
   if (!args.json) printLine(`\n${formatExportedFile(out, exported)}`);

@@ -23,6 +23,9 @@ export type SnapshotSelection = {
   readonly parts?: readonly SnapshotArchivePart[] | undefined;
 };
 
+/** The selection of all topics, without a time range. */
+export const FULL_SELECTION = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+
 /** The runs that share the lab's cluster, each of which can be exported without the other. */
 export const EXPORTED_RUNS = ['demo', 'sandbox'] as const;
 export type ExportedRun = (typeof EXPORTED_RUNS)[number];

@@ -61,10 +61,7 @@ export async function createOpenedExport(
         (view) =>
           partitionFilter(view) && !isMetadataTopic(view.topic) && (!view.isInternal || view.sizeBytes > 0),
       );
-      return {
-        partitions,
-        checks: listOmissions(partitionFilter),
-      };
+      return { partitions, checks: listOmissions(partitionFilter) };
     },
     async snapshot(partitionFilter, task) {
       const snapshot = await snapshotDirectory({

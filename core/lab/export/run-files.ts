@@ -175,15 +175,12 @@ export class RunFiles {
 
   /** Returns undefined for a corrupt or unreadable file. */
   #read(path: string, task: Task): Promise<Contents | undefined> {
-    return describeArchive({
-      disk: this.#lab.platform.disk,
-      codecs: this.#codecs,
-      path,
-      task,
-    }).catch((error: unknown) => {
-      if (error instanceof InvalidSnapshotError || isDiskError(error)) return undefined;
-      throw error;
-    });
+    return describeArchive({ disk: this.#lab.platform.disk, codecs: this.#codecs, path, task }).catch(
+      (error: unknown) => {
+        if (error instanceof InvalidSnapshotError || isDiskError(error)) return undefined;
+        throw error;
+      },
+    );
   }
 }
 

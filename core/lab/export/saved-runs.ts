@@ -12,7 +12,12 @@ import { SerialQueue } from '#core/base/serial-queue.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { ExportedRun, SavedRunNotice, SavedRunsView } from '#core/lab-api/views/snapshot-views.ts';
+import {
+  type ExportedRun,
+  FULL_SELECTION,
+  type SavedRunNotice,
+  type SavedRunsView,
+} from '#core/lab-api/views/snapshot-views.ts';
 import { hasText } from '#core/lab-api/views/story-views.ts';
 import type { Demo } from '../runs/demo/demo.ts';
 import type { LabContext } from '../runs/lab-context.ts';
@@ -29,7 +34,6 @@ import { SnapshotService, type SnapshotServiceContext, toSnapshotError } from '.
 
 /** Exists while a run is not saved. It is empty, so that it can also be created on a full disk. */
 const UNSAVED_FILE = 'fencepost-run.unsaved';
-const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 /** The file that the last visit saved, and the versions of the topics in it. The name is empty if that run is lost or was reset. */
 const LAST_VISIT = v.object({ name: v.string(), versions: v.array(v.string()) });
 /** The notices that no window has received yet. */
@@ -287,7 +291,7 @@ export class SavedRuns {
     const path = `${folder}/${baseName(target)}`;
     try {
       // The lab's own service closes with it.
-      await new SnapshotService(lab, this.#host).export(EVERYTHING, {
+      await new SnapshotService(lab, this.#host).export(FULL_SELECTION, {
         path,
         control: { signal },
         run,

@@ -22,7 +22,7 @@ export async function startAfresh(lab: Lab, confirmed: readonly ResetLoss[]): Pr
   const isConfirmed = ({ kind, name }: ResetLoss) => accepted.has(`${kind} ${name}`);
   const ownIds = listOwnTopicIds(lab);
   const isDemoUnfinished = nameRun(lab.demo.findStory(undefined) ?? null).ending === 'unfinished';
-  const demo = toLosses('demo', isDemoUnfinished && savedRuns ? [{ name: '' }] : []);
+  const demo: ResetLoss[] = isDemoUnfinished && savedRuns ? [{ kind: 'demo', name: '' }] : [];
   let unsaved = savedRuns ? listOversizedLogs(lab) : listTemporaryData(lab);
   const listLosses = () => [...listExternalData(lab, ownIds), ...demo, ...unsaved];
   if (savedRuns && listLosses().every(isConfirmed)) unsaved = await saveRuns(lab, savedRuns, ownIds);

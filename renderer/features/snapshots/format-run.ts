@@ -4,14 +4,14 @@ import type { MomentText } from '#core/lab-api/views/moment-views.ts';
 import type { SavedRunNotice, SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
 import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
 import { formatBytes, formatDateTime } from '../../i18n/format-units.ts';
-import type { Translator } from '../../i18n/use-text.svelte.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { RECIPES } from '../sandbox/recipes/recipes.ts';
 import { formatHeadline } from '../story/moments/format-moment.ts';
 
 const NAMED_RECIPES_MAX = 2;
 
 /** Returns a run's name, or an empty text if nothing in it is worth naming. */
-export function formatRunName({ title, ending, recipes, moment }: RunName, t: Translator['t']): string {
+export function formatRunName({ title, ending, recipes, moment }: RunName, t: Translate): string {
   if (title !== '') return title;
   if (ending !== null) return t('runName.demo', { ending });
   const names = recipes
@@ -27,19 +27,19 @@ export function formatRunName({ title, ending, recipes, moment }: RunName, t: Tr
     .slice(0, STORY_LIMITS.title);
 }
 
-function formatMomentName(moment: MomentText, t: Translator['t']): string {
+function formatMomentName(moment: MomentText, t: Translate): string {
   // The headline of a write is about the latest records, but a name describes the whole run.
   if (moment.name === 'stored') return t('runName.stored', moment.values);
   return formatHeadline(moment, t).replace(/\.$/, '');
 }
 
 /** Joins names, and adds the number of those that are left out. */
-export function formatNames({ names, more }: SavedRunView['topics'], t: Translator['t']): string {
+export function formatNames({ names, more }: SavedRunView['topics'], t: Translate): string {
   return t('export.names.list', { names: names.join(', '), more });
 }
 
 /** Returns the texts that identify a saved run. `warning` is empty unless the run lacks something. */
-export function describeSavedRun(run: SavedRunView, t: Translator['t']) {
+export function describeSavedRun(run: SavedRunView, t: Translate) {
   const { name, path, savedAtMs, topics, omittedLogs, isCorrupt } = run;
   const time = formatDateTime(savedAtMs).slice(0, 'YYYY-MM-DD hh:mm'.length);
   const omission =
@@ -55,7 +55,7 @@ export function describeSavedRun(run: SavedRunView, t: Translator['t']) {
 }
 
 /** Returns the sentences that report a loss. */
-export function formatNotice(notice: SavedRunNotice, t: Translator['t']): string {
+export function formatNotice(notice: SavedRunNotice, t: Translate): string {
   return t(`savedRun.notice.${notice.kind}`, {
     ...('run' in notice && describeSavedRun(notice.run, t)),
     ...('topics' in notice && { topics: formatNames(notice.topics, t) }),

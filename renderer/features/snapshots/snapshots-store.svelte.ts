@@ -7,6 +7,7 @@ import {
   type ExportedRun,
   type ExportScope,
   type ExportTopicView,
+  FULL_SELECTION,
   REDACTABLE_PARTS,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchivePart,
@@ -215,13 +216,7 @@ export class SnapshotsStore {
 
   /** Ticks only the topics that a transactional ID wrote to. */
   async tickTopicsOf(transactionalId: string): Promise<void> {
-    const input = {
-      source: this.#source.id,
-      topics: [],
-      transactionalIds: [transactionalId],
-      fromMs: null,
-      toMs: null,
-    };
+    const input = { ...FULL_SELECTION, source: this.#source.id, transactionalIds: [transactionalId] };
     const { selection } = await this.#session.call('snapshots.plan', input);
     for (const { name } of this.topics.value) this.#ticks.set(name, selection.topics.includes(name));
     this.#replan();
