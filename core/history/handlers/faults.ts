@@ -38,6 +38,8 @@ export class Faults {
   readonly lastCompleted = new TimelineMap<string | null, Request>();
   /** The transaction that each held WriteTxnMarkers request was sent to end. */
   readonly markerTransactions = new WeakMap<Request, Transaction | undefined>();
+  /** The position at which a fault was last applied to a request, or −1. */
+  lastAppliedSeq = -1;
   readonly #add: AddEntry;
   readonly #sources: Sources;
   /** The latest stepped request of each instance with the same contents. */
@@ -76,6 +78,7 @@ export class Faults {
 
   #onApplied({ seq, data: applied }: LabEvent<'fault.applied'>): void {
     const { requests, transactions } = this.#sources;
+    this.lastAppliedSeq = seq;
     const rule = this.rules.get(applied.id ?? 0);
     if (rule) this.rules.set(rule.id, seq, { ...rule, appliedCount: rule.appliedCount + 1 });
     const request = requests.findOpen(applied.frame);

@@ -19,10 +19,12 @@ export function addCauses(
 ): { readonly system: SystemView; readonly lanes: readonly LaneView[] } {
   const requests = state.history
     .listEntries(state.at)
-    .flatMap((entry) => (entry.kind === 'requestReceived' ? entry.request : []));
+    .filter((entry) => entry.kind === 'requestReceived')
+    .map(({ request }) => request);
+  const faulted = requests.filter(({ faults }) => faults.length > 0);
   const causes = [
     ...view.clients.flatMap((client) => explainWrite(state, client, requests)),
-    ...view.transactions.flatMap(({ transactionalId }) => explainLateEnd(state, transactionalId, requests)),
+    ...view.transactions.flatMap(({ transactionalId }) => explainLateEnd(state, transactionalId, faulted)),
     ...lanes.flatMap((lane) => explainCompaction(state, lane)),
   ];
   return {
@@ -35,6 +37,8 @@ export function addCauses(
 export function addBrokerCauses(state: LabState, view: SystemView): SystemView {
   // Under heavy load the view has no messages, and a cause would disappear before the user could read it.
   if (view.messages.length === 0) return view;
+  // Each of these causes follows from a fault, so a history without faults need not be scanned.
+  if (state.history.faults.lastAppliedSeq < state.history.first) return { ...view, causes: [] };
   const { causes = [] } = addCauses(state, view, []).system;
   return { ...view, causes: causes.filter(({ node }) => !node.startsWith('client:')) };
 }
@@ -77,8 +81,8 @@ function explainLateEnd(state: LabState, transactionalId: string, requests: read
   const { history, metadata, at } = state;
   const latest = history.transactions.findLatest(transactionalId, at);
   const causes = requests.flatMap((request) => {
-    const { arrival, faults } = request;
-    if (!latest || arrival?.transactionalId !== transactionalId || faults.length === 0) return [];
+    const { arrival } = request;
+    if (!latest || arrival?.transactionalId !== transactionalId) return [];
     const intended = findOvertaken(state, request);
     const result = intended && findLateResult(state, request, latest);
     if (!result) return [];
