@@ -34,17 +34,18 @@ export async function saveTrial(
   const { lab, instances, context } = trial;
   const { workload, commands } = context;
   const options = COMMAND_OPTIONS.filter((option) => commands[option] !== undefined);
-  const panel = {
-    clientIds: instances.map(({ clientId }) => clientId),
-    topics: listFigureTopics(trial, explanation?.input?.id),
-  };
+  const { topics, omittedCount: count } = selectFigureTopics(trial, explanation?.input?.id);
+  const panel = { clientIds: instances.map(({ clientId }) => clientId), topics };
+  const addOmission = (line: Message) =>
+    count > 0 ? verifyMessage('verify.page.omittedTopics', { line, count }) : line;
   const faults = describeSchedule(schedule);
   const lines = explanation?.story ?? [describeEnd(trial, schedule)];
   const conclusion = [explanation?.cause, explanation?.fix].flatMap((message) => message ?? []);
   const steps = lines.map(
     ({ seq, text }, index): StoryStep => ({
       seq,
-      narration: toNarration(text, index === lines.length - 1 ? conclusion : []),
+      narration:
+        index === lines.length - 1 ? toNarration(addOmission(text), conclusion) : toNarration(text, []),
       figure: { diagram: 'sequence', panels: [panel] },
     }),
   );
@@ -85,19 +86,18 @@ function describeEnd(
  * Returns the topics to draw, with the outputs first because they show the anomaly. They include any other topic, such as a retry
  * topic, that the affected input passed through or, if that is unknown, that any input did.
  */
-function listFigureTopics({ topics, context }: Trial, inputId: string | undefined): string[] {
+function selectFigureTopics({ topics, context }: Trial, inputId: string | undefined) {
   const { inputs, outputs, deadLetters } = context.workload;
   const passed = topics.records
     .filter((record) => findInputIds(record).some((id) => inputId === undefined || id === inputId))
     .map(({ topic }) => topic);
   const toNames = (list: typeof inputs) => list.map(({ name }) => name);
   const others = [...new Set(passed)].filter((name) => !toNames([...outputs, ...deadLetters]).includes(name));
-  return [
-    ...toNames(outputs),
-    ...toNames(deadLetters),
-    ...others.slice(0, FIGURE_NAMES_MAX - outputs.length - deadLetters.length - inputs.length),
-    ...toNames(inputs),
-  ];
+  const omitted = others.splice(FIGURE_NAMES_MAX - outputs.length - deadLetters.length - inputs.length);
+  return {
+    topics: [...toNames(outputs), ...toNames(deadLetters), ...others, ...toNames(inputs)],
+    omittedCount: omitted.length,
+  };
 }
 
 /**
