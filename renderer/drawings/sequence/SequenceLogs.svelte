@@ -70,7 +70,7 @@
     if (status === 'marker-abort') return 'ABORT';
     const count = lastOffset - offset + 1;
     // The cell shows its offset range, so the count is omitted to save space.
-    return record ? formatRecord(record, count > 1) : text.t('sequence.records', { count });
+    return record ? formatRecord(record, view, count > 1) : text.t('sequence.records', { count });
   }
 
   function formatStatus({ duplicate, status }: LogCell): string {
@@ -88,7 +88,7 @@
 
   function toParams(outcome: DeliveryOutcome): MessageParams {
     if (!('batch' in outcome)) return outcome;
-    return { records: formatRecords(outcome.batch.records[0], outcome.batch.recordCount, text.t) };
+    return { records: formatRecords(outcome.batch.records[0], outcome.batch.recordCount, view, text.t) };
   }
 </script>
 

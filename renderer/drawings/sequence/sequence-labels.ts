@@ -1,6 +1,6 @@
 import { joinFirst } from '#core/base/join-first.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { formatContent } from '#core/format/record-content.ts';
+import { formatContent, formatRecordName } from '#core/format/record-content.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { BrokerRole, LogCell, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import { formatCount } from '../../i18n/format.ts';
@@ -26,6 +26,9 @@ export interface SequenceLabel {
   readonly isFailure?: boolean;
 }
 
+type DrawnRecord = NonNullable<LogCell['record']>;
+type DrawnContents = Pick<SequenceView, 'items' | 'logs'>;
+
 const RECORD_CHARACTERS_MAX = 22;
 const PROCESS_GLYPHS = {
   began: 'plain',
@@ -47,23 +50,45 @@ const BROKER_GLYPHS = {
 
 const join = (...parts: readonly (string | false | null | undefined)[]) => parts.filter(Boolean).join(', ');
 
-/**
- * Formats a record as `key=value`, or as its value if the key adds nothing. An ellipsis follows if `hasMore` is set.
- */
-export function formatRecord({ key, value }: NonNullable<LogCell['record']>, hasMore = false): string {
-  const content = formatContent(stripPadding(value));
+/** Returns true if a diagram has another record with the same key and a different value. */
+function isKeyAmbiguous({ key, value }: DrawnRecord, { items, logs }: DrawnContents): boolean {
+  const differs = (other: LogCell['record']) => other?.key === key && other.value !== value;
+  return (
+    logs.some(({ cells }) => cells.some(({ record }) => differs(record))) ||
+    items.some(
+      (item) => item.kind === 'request' && item.details?.batches.some(({ records }) => records.some(differs)),
+    )
+  );
+}
+
+function formatKeyAndValue({ key, value }: DrawnRecord): string {
+  const content = formatContent(value);
   // Each side is shortened by itself, because keys often differ only at their end.
   const keyColumns = Math.max(RECORD_CHARACTERS_MAX / 2, RECORD_CHARACTERS_MAX - content.length - 1);
-  const prefix = key === null || key === value ? '' : `${fitColumns(formatContent(key), keyColumns)}=`;
-  const text = prefix + fitColumns(content, RECORD_CHARACTERS_MAX - prefix.length);
+  const prefix = `${fitColumns(formatContent(key), keyColumns)}=`;
+  return prefix + fitColumns(content, RECORD_CHARACTERS_MAX - prefix.length);
+}
+
+/** Returns a record's name, or `key=value` for a tombstone or an ambiguous key. An ellipsis follows if `hasMore` is set. */
+export function formatRecord(record: DrawnRecord, view: DrawnContents, hasMore = false): string {
+  const shown = { key: record.key, value: stripPadding(record.value) };
+  const needsValue = record.key !== null && (record.value === null || isKeyAmbiguous(record, view));
+  const text = needsValue
+    ? formatKeyAndValue(shown)
+    : fitColumns(formatRecordName(shown), RECORD_CHARACTERS_MAX);
   return hasMore && !text.endsWith('…') ? `${text}…` : text;
 }
 
 /** Formats records by the first one and their count. */
-export function formatRecords(first: LogCell['record'] | undefined, count: number, t: Translate): string {
+export function formatRecords(
+  first: LogCell['record'] | undefined,
+  count: number,
+  view: DrawnContents,
+  t: Translate,
+): string {
   const total = t('sequence.records', { count });
   if (!first) return total;
-  return count === 1 ? formatRecord(first) : `${formatRecord(first, true)} (${total})`;
+  return count === 1 ? formatRecord(first, view) : `${formatRecord(first, view, true)} (${total})`;
 }
 
 /** Returns the sentences that state which events and clients a diagram leaves out. */
@@ -108,23 +133,23 @@ export function describeLifelines({ clients, roles }: SequenceView, t: Translate
 /** Returns the text of an item. It names the partition or transactional ID if the lifeline stands for several. */
 export function describeItem(
   item: SequenceItem,
-  { roles }: SequenceView,
+  view: SequenceView,
   t: Translate,
   hasErrorCodes = true,
 ): SequenceLabel {
   const isShared = (lifeline: BrokerRole) =>
-    roles.some(({ role, subjects }) => role === lifeline && subjects.length > 1);
+    view.roles.some(({ role, subjects }) => role === lifeline && subjects.length > 1);
   const detail = isShared('leader') && 'topic' in item ? partitionName(item) : undefined;
   switch (item.kind) {
     case 'request': {
-      const label = describeRequest(item, t);
+      const label = describeRequest(item, view, t);
       const target =
         item.nodeId === undefined ? '' : ` → ${t('sequence.brokers', { count: 1, nodeIds: item.nodeId })}`;
       return { ...label, title: label.title + target, remark: describeDelivery(item, t) };
     }
     case 'response': {
       const label = describeResponse(item, t, hasErrorCodes);
-      const subject = item.inReplyTo ? `${formatRecord(item.inReplyTo)}: ` : '';
+      const subject = item.inReplyTo ? `${formatRecord(item.inReplyTo, view)}: ` : '';
       return { ...label, title: subject + label.title, remark: describeDelivery(item, t) };
     }
     case 'verification':
@@ -182,7 +207,7 @@ export function describeItem(
         glyph: item.change === 'up' ? 'plain' : 'fails',
       };
     default:
-      return describeNotice(item, t);
+      return describeNotice(item, view, t);
   }
 }
 
@@ -237,6 +262,7 @@ function describeNotice(
     | 'gap'
     | 'fold'
   >,
+  view: SequenceView,
   t: Translate,
 ): SequenceLabel {
   switch (item.kind) {
@@ -258,7 +284,7 @@ function describeNotice(
       };
     case 'pipelined':
       return {
-        title: t('sequence.pipelined', { record: formatRecord(item.record) }),
+        title: t('sequence.pipelined', { record: formatRecord(item.record, view) }),
         remark: t('sequence.pipelined.detail'),
         glyph: 'plain',
       };
@@ -301,7 +327,11 @@ function describeNotice(
   }
 }
 
-function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, t: Translate): SequenceLabel {
+function describeRequest(
+  { api, to, details, resend }: SequenceItem<'request'>,
+  view: SequenceView,
+  t: Translate,
+): SequenceLabel {
   if (details === null) return { title: api };
   const { producerId, producerEpoch, batches, isCommit } = details;
   const pidEpoch = producerId >= 0 && t('sequence.pidEpoch', { producerId, producerEpoch });
@@ -324,7 +354,7 @@ function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, 
       : '');
   const sequence = join(pidEpoch, t(pidEpoch ? 'sequence.sequence' : 'sequence.noSequence', { range }));
   return {
-    title: `${resend === 'certain' ? t('sequence.retry') : api}: ${formatRecords(batches[0]?.records[0], count, t)}`,
+    title: `${resend === 'certain' ? t('sequence.retry') : api}: ${formatRecords(batches[0]?.records[0], count, view, t)}`,
     detail: details.acks === 0 ? t('sequence.noAck') : [sequence, transaction].filter(Boolean).join('\n'),
   };
 }

@@ -1,13 +1,24 @@
 import { expect, test } from 'vitest';
+import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import { formatRecord } from '../../../../renderer/drawings/sequence/sequence-labels.ts';
 
+/** Formats a record in a diagram whose log has a record with the same key and `storedValue`. */
+function format(key: string | null, value: string | null, storedValue = value): string {
+  const view = { items: [], logs: [{ cells: [{ record: { key, value: storedValue } }] }] };
+  return formatRecord({ key, value }, view as unknown as SequenceView);
+}
+
+test('labels a record with its key, and adds the value only to a tombstone or an ambiguous key', () => {
+  expect(format('x-1', 'item-1')).toBe('x-1');
+  expect(format('alice', 'v2', 'v1')).toBe('alice=v2');
+  expect(format('alice', null)).toBe('alice=null');
+});
+
 test('a shortened record keeps the ends of its key and its value', () => {
-  expect(formatRecord({ key: 'customer-order-0001', value: 'status-of-order-paid' })).toMatch(
-    /^c.+001=s.+aid$/,
-  );
-  expect(formatRecord({ key: 'customer-order-1', value: 'paid' })).toBe('customer-order-1=paid');
+  expect(format('customer-order-0001', 'status-of-order-paid', 'new')).toMatch(/^c.+001=s.+aid$/);
+  expect(format('customer-order-1', 'paid', 'new')).toBe('customer-order-1=paid');
 });
 
 test.each(['paid'.padEnd(20), `${'paid'.padEnd(32)}…`])('marks the omitted padding of %j', (value) => {
-  expect(formatRecord({ key: null, value })).toBe('paid…');
+  expect(format(null, value, 'new')).toBe('paid…');
 });
