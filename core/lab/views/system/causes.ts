@@ -53,6 +53,10 @@ function explainWrite(
   const request = requests.findLast(({ processId, api }) => processId === id && api === 'Produce');
   const attempt = request?.attempts[0];
   if (!request?.arrival || !attempt || history.processes.hasRestarted(id, request.seq, at)) return [];
+  // The note does not name its producer, so it would seem to describe another producer's later write.
+  const { topic } = attempt.sent;
+  if (requests.findLast(({ attempts }) => attempts.some(({ sent }) => sent.topic === topic)) !== request)
+    return [];
   const { acks, producerId } = request.arrival;
   const { outcome } = findResult(request, at, attempt);
   const [client, node] = [`client:${id}`, `partition:${partitionName(attempt.sent)}`] as const;

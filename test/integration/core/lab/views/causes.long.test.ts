@@ -12,17 +12,17 @@ import { RecipeUser } from '../../../../support/recipes/recipe-user.ts';
 
 const [{ t }, ko] = [createTranslator(() => 'en'), createTranslator(() => 'ko')];
 
+const findRecipe = (id: Recipe['id']) =>
+  requireNonNull(
+    RECIPES.find((each) => each.id === id),
+    'the recipe',
+  );
+
 /** Follows a recipe to its end. Each step's picture must be the same afterwards, when it is read at its position. */
 async function follow(id: Recipe['id'], version: 1 | 2 = 2) {
   const lab = new StepLab(await SimLab.start(1));
   lab.sim.lab.cluster.control?.setTransactionVersion(version);
-  const user = await RecipeUser.start(
-    lab,
-    requireNonNull(
-      RECIPES.find((each) => each.id === id),
-      'the recipe',
-    ),
-  );
+  const user = await RecipeUser.start(lab, findRecipe(id));
   const { process } = user.run;
   const panels = [{ clientIds: [process.clientId], topics: [process.settings.topic] }];
   async function read(at?: number) {
@@ -80,6 +80,20 @@ it.each([
   const { shown, afterSend } = await follow(id);
   expect(shown.notes).toEqual(notes);
   expect(afterSend.notes).toEqual([]);
+});
+
+it('drops the explanation of a duplicate when another producer writes to the topic', async () => {
+  const lab = new StepLab(await SimLab.start(1));
+  const user = await RecipeUser.start(lab, findRecipe('duplicate'));
+  while ((await user.pressNext(1)).status === 'running');
+  const other = await lab.sim.settle(
+    Promise.resolve(lab.calls['producers.start'](user.run.process.settings)),
+  );
+  await lab.think(1_000);
+  expect((await lab.calls['diagrams.system']({}))?.causes).toHaveLength(1);
+  await lab.press('producers.send', { process: other.id, ...getDefaultRecords(other) });
+  await lab.think(1_000);
+  expect((await lab.calls['diagrams.system']({}))?.causes).toEqual([]);
 });
 
 it('draws the commit of a late EndTxn under TV1 as the failure', async () => {
