@@ -125,7 +125,8 @@ export const verifyEn = {
   'verify.nextViolation': 'Next violation ({number} of {count})',
   'verify.fix': 'Fix:',
   'verify.lesson': 'Open the lesson',
-  'verify.replay': 'To repeat only this trial, save and extract the results, then run:',
+  'verify.replay':
+    'To repeat only this trial, save the results and extract them into your application’s working folder. Then run this command there:',
   'verify.risks': 'Untested risks',
   'verify.notTried': 'Not tried',
   'verify.notes': 'How the search ran',

@@ -128,7 +128,8 @@ export const verifyKo: Record<keyof typeof verifyEn, string> = {
   'verify.nextViolation': '다음 위반 ({number}/{count})',
   'verify.fix': '해결:',
   'verify.lesson': '관련 레슨 열기',
-  'verify.replay': '이 시도만 반복하려면 결과를 저장해 압축을 풀고 다음을 실행하세요.',
+  'verify.replay':
+    '이 시도만 반복하려면 결과를 저장해 애플리케이션의 작업 폴더에 압축을 풀고, 그 폴더에서 다음 명령을 실행하세요.',
   'verify.risks': '확인하지 못한 위험',
   'verify.notTried': '시도하지 않은 것',
   'verify.notes': '탐색 방법',
