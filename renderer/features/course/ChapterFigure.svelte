@@ -32,7 +32,7 @@
   {/each}
 {/snippet}
 
-<svg width="320" height="132" aria-hidden="true">
+<svg width="320" height="132" viewBox="0 0 320 132" aria-hidden="true">
   {#each from as sender, i (sender)}
     {#each to as receiver, j (receiver)}
       {@const start = getY(i, from)}
@@ -46,6 +46,9 @@
 </svg>
 
 <style>
+  svg {
+    max-width: 100%;
+  }
   rect {
     fill: var(--bg-3);
     stroke: var(--line-strong);

@@ -96,8 +96,5 @@
     .columns {
       min-height: 24rem;
     }
-    .columns + :global(.panel) {
-      min-height: 16rem;
-    }
   }
 </style>

@@ -66,4 +66,9 @@
     flex-direction: column;
     min-height: 0;
   }
+  @media (max-width: 939px) {
+    .settings {
+      min-height: 16rem;
+    }
+  }
 </style>
