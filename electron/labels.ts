@@ -69,7 +69,7 @@ const en = {
   discardAndQuit: 'Discard and Quit',
   unsavedCopy: 'Some logs in this copy of a log snapshot are too large to save',
   unsavedCopyDetail:
-    'If you quit, the largest logs of the copy are deleted and the other logs are saved. To keep all logs, press Cancel and then Export.',
+    'If you quit, the largest logs in the sandbox are deleted and the other logs are saved. To keep all logs, press Cancel and then Export.',
   unsavedSearch: 'The results of your fault search are not saved',
   unsavedSearchDetail:
     'If you quit, the results are deleted. To keep them, press Cancel, go to Verify and press Save results.',

@@ -147,7 +147,8 @@ export const labMessage = defineMessages({
   'hint.checkDisk': 'Check that the data folder is writable and has free space, then try again.',
   'hint.fullPath': 'Enter the full path.',
   'hint.restartProcess': 'Restart it or remove it.',
-  'hint.pauseBeforeSkip': 'Wait for the producer to finish, or pause or kill it. Then skip again.',
+  'hint.pauseBeforeSkip':
+    'Wait for the producer to finish, or pause or kill it. Then press “Skip to the timeout” again.',
   'hint.stopOneProducer': 'Kill one of the running producers first.',
   'hint.stopProducer': 'Kill it first.',
   'hint.closePrograms': 'Close some programs, then start the producer again.',
@@ -172,6 +173,6 @@ export const labMessage = defineMessages({
   'hint.demoNotSaved':
     'The demo was not saved. To keep it, export it now. If you try again and saving still fails, the demo is discarded.',
   'hint.exportCopy':
-    'If you leave the temporary copy, these logs are deleted and the rest of your work is saved. To keep these logs too, press Cancel and export the copy.',
+    'If you leave this temporary copy of the log snapshot, these logs are deleted and the rest of your work is saved. To keep these logs too, press Cancel and export the copy.',
   'hint.otherLocation': 'Choose another location.',
 });

@@ -17,7 +17,8 @@ export const abortMessage = defineMessages({
     'The coordinator aborts the open transaction of {transactionalId} in {partitions}. This cannot be undone.',
   'abort.coordinatorOffline':
     'Cannot determine whether a transaction is hanging: a partition of __transaction_state has no leader.',
-  'abort.fence': 'Its producer (PID {producerId}, epoch {producerEpoch}) is fenced and must be restarted.',
+  'abort.fence':
+    'Aborting also fences the transaction’s producer (PID {producerId}, epoch {producerEpoch}), so you will have to restart that producer.',
   'abort.twoPhaseSink':
     'A job that uses two-phase commit, such as a Flink sink, may still need to commit this transaction when it recovers, even if its producer has stopped. Aborting the transaction would lose that job’s data, so restore the job first.',
   'abort.notOpen':

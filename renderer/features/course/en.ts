@@ -125,7 +125,7 @@ export const courseEn = {
   'program.sandbox': 'Go to the sandbox',
   'program.lostAck': 'Try it: lose an ACK',
   'program.lostAck.1':
-    'In OrderProducer.java, add the line props.put("enable.idempotence", false); below the comment [settings], in place of any lines that you pasted there. Turn on “Step by step” in the sandbox, and then run the command.',
+    'In OrderProducer.java, add the line props.put("enable.idempotence", false); below the comment [settings]. If you have pasted settings from a lesson there, delete them. Turn on “Step by step” in the sandbox, and then run the command.',
   'program.lostAck.2':
     'Press “Deliver next” until an ACK is waiting, and press “Lose” on that ACK. Then turn “Step by step” off. The producer sends that request again, and the broker stores its orders a second time.',
   'program.lostAck.3':

@@ -60,7 +60,7 @@ export const snapshotsEn = {
   'snapshots.check.notesOmitted':
     '{count, plural, one {# note is omitted, because it is} other {# notes are omitted, because they are}} attached to a moment or a topic that the file does not include.',
   'snapshots.check.redacted':
-    'Keys, values and header values are redacted. The file omits requests, process output and lesson results. It still contains topic names, client IDs, transactional IDs, group names, header keys, host addresses and settings other than passwords. It also keeps the record sizes in the timeline, a lesson’s text, and your title, description and notes.',
+    'Keys, values and header values are redacted. The file omits requests, process output and lesson results. It still contains topic names, client IDs, transactional IDs, group names, header keys, host addresses and settings other than passwords. It also keeps your title, description and notes, the text of an exported lesson, and the original record sizes that the timeline shows.',
   'snapshots.check.notRedactable':
     '{file}: omitted {bytes, plural, one {# byte} other {# bytes}}, because corrupt or unreadable data cannot be redacted.',
   'snapshots.check.noSteps':
@@ -151,7 +151,7 @@ export const snapshotsEn = {
   'export.names.expand': 'Show more names',
   'export.names.collapse': 'Show fewer names',
   'export.names.unavailable':
-    'The names cannot be listed here, because the internal topics are too large to preview or a partition is offline. Your selection of topics still applies to the exported file.',
+    'The transactional IDs and consumer groups cannot be listed here, because the internal topics are too large to preview or a partition is offline. Your selection of topics still applies to the exported file.',
   'export.save': 'Save',
   'export.filter': 'Filter topics',
   'export.selectAll': 'Select all',

@@ -36,7 +36,7 @@ export const sourcesEn = {
   'savedRun.open': 'Saved run: {title}',
   'savedRun.space': '{count, plural, one {# run} other {# runs}}, {size} of {max} MiB',
   'savedRun.space.hint':
-    'When the saved runs exceed this limit, the largest run is deleted first. The latest run and runs with a title or a note are never deleted automatically.',
+    'When the saved runs exceed their size limit, the largest run is deleted first. The latest run and runs with a title or a note are never deleted automatically.',
   'savedRun.omitted': 'Without the logs of {topics}',
   'savedRun.corrupt': 'The file is corrupt or unreadable',
   'savedRun.delete': 'Delete',

@@ -12,7 +12,7 @@ export const copyEn = {
   'copy.transactions':
     'If the snapshot has an open transaction, its timeout starts again from zero. The transaction stays open until it times out or you restart its producer. Injected faults are not restored.',
   'copy.lab':
-    'Your own lab keeps its topics, and you can return to it later. Before switching to the copy, Fencepost saves your sandbox run, stops your lab’s clients and closes the files that you opened.',
+    'Your own lab keeps its topics, and you can return to it later. Before the sandbox switches to the snapshot’s logs, Fencepost saves your sandbox run, stops your lab’s clients and closes the files that you opened.',
   'copy.replaces':
     'The copy of {name} that you are using now will be deleted. Your work on that copy is first saved as a run, which you can open from the Source menu.',
   'copy.confirm': 'Continue on a copy',
