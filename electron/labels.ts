@@ -69,14 +69,14 @@ const en = {
   discardAndQuit: 'Discard and Quit',
   unsavedCopy: 'Some logs in this copy of a log snapshot are too large to save',
   unsavedCopyDetail:
-    'If you quit, the largest logs in the sandbox are deleted and the other logs are saved. To keep all logs, press Cancel and then Export.',
+    'If you quit Fencepost, the largest logs in the sandbox are deleted and the other logs are saved. To keep all logs, press Cancel and then Export.',
   unsavedSearch: 'The results of your fault search are not saved',
   unsavedSearchDetail:
-    'If you quit, the results are deleted. To keep them, press Cancel, go to Verify and press Save results.',
+    'If you quit Fencepost, the search results are deleted. To keep them, press Cancel, go to Verify and press Save results.',
   saveDiagnostics: 'Save Diagnostics…',
   cannotSave: 'The diagnostics could not be saved',
   internalError: 'Fencepost encountered an internal error',
-  internalErrorDetail: 'You can continue, but restart Fencepost if it stops working correctly.',
+  internalErrorDetail: 'You can continue to use Fencepost, but restart it if it stops working correctly.',
   pageCrashed: 'The window has crashed',
   pageHung: 'The window is not responding',
   pageFailedDetail:
@@ -129,9 +129,10 @@ const ko: DesktopLabels = {
   discardAndQuit: '버리고 종료',
   unsavedCopy: '복사본의 일부 로그가 너무 커서 저장할 수 없습니다',
   unsavedCopyDetail:
-    '종료하면 용량이 큰 로그는 삭제되고 나머지만 저장됩니다. 모두 보관하려면 취소한 뒤 내보내기를 누르세요.',
+    'Fencepost를 종료하면 용량이 큰 로그는 삭제되고 나머지만 저장됩니다. 모두 보관하려면 취소한 뒤 내보내기를 누르세요.',
   unsavedSearch: '장애 탐색 결과를 저장하지 않았습니다',
-  unsavedSearchDetail: '종료하면 결과가 삭제됩니다. 보관하려면 취소한 뒤 검증 화면에서 결과 저장을 누르세요.',
+  unsavedSearchDetail:
+    'Fencepost를 종료하면 탐색 결과가 삭제됩니다. 보관하려면 취소한 뒤 검증 화면에서 결과 저장을 누르세요.',
   snapshot: '로그 스냅샷',
   page: '웹 페이지',
   log: 'Kafka 로그 세그먼트',

@@ -43,7 +43,7 @@ export const labMessage = defineMessages({
   'lab.brokerRestarted': 'The broker restarted while its logs were being exported.',
   'lab.abortFailed': 'The coordinator could not abort the transaction of {transactionalId} ({error}).',
   'lab.skipWhileWorking':
-    'Cannot skip to the timeout while {process} is still working, because it would commit or reach its own time limit first.',
+    'Cannot skip to the timeout while the process {process} is still working, because it would commit or reach its own time limit first.',
   'lab.sourceNotOpen': 'Log source {id} is not open.',
   'lab.relativePath': '{path} is not an absolute path.',
   'lab.cancelled': 'The operation was cancelled.',
@@ -89,7 +89,7 @@ export const labMessage = defineMessages({
   'lab.outputInSource':
     'the file would be inside {directory}, which is open read-only. Choose another folder',
   'lab.tooManySnapshots': 'Cannot open another log snapshot: {count} are already open.',
-  'lab.copyTooLarge': 'The logs of {topics} are too large to include in a saved run.',
+  'lab.copyTooLarge': 'The logs of some topics ({topics}) are too large to include in a saved run.',
   'lab.processorLoop': 'Records written to {topic} would return to the processor’s input in an endless loop.',
   'lab.versionNotInProfile':
     'Kafka {profile} has no transaction.version {version}. Start the lab without --profile.',
@@ -173,6 +173,6 @@ export const labMessage = defineMessages({
   'hint.demoNotSaved':
     'The demo was not saved. To keep it, export it now. If you try again and saving still fails, the demo is discarded.',
   'hint.exportCopy':
-    'If you leave this temporary copy of the log snapshot, these logs are deleted and the rest of your work is saved. To keep these logs too, press Cancel and export the copy.',
+    'If you leave this temporary copy of the log snapshot, the logs that are too large are deleted and the rest of your work is saved. To keep these logs too, press Cancel and export the copy.',
   'hint.otherLocation': 'Choose another location.',
 });

@@ -104,7 +104,7 @@ test('aborts an open transaction after a preview and confirmation', async ({ pag
   const blocked = page.getByRole('article', { name: 'Blocked LSO' });
   await blocked.getByRole('button', { name: 'Abort…' }).click();
   await expect(page.getByRole('dialog')).toContainText(
-    'The coordinator aborts the open transaction of pay-tx',
+    'The coordinator aborts the open transaction of the transactional ID pay-tx',
   );
   await expectNoViolations(page, 'Abort');
   await ui.button('Abort transaction').click();

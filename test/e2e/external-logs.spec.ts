@@ -21,7 +21,7 @@ async function dropFile(page: Page, name: string): Promise<void> {
     transfer.items.add(new File(['x'], fileName));
     return transfer;
   }, name);
-  const hint = page.getByText('Drop to open read-only. Files are not modified.');
+  const hint = page.getByText('Drop a file or folder to open it read-only. Files are not modified.');
   await page.dispatchEvent('main', 'dragenter', { dataTransfer: data });
   await page.dispatchEvent('main', 'dragenter', { dataTransfer: data });
   await expect(hint).toBeVisible();
@@ -59,7 +59,7 @@ test('opens and inspects a corrupt .log file without modifying it (INV-16)', asy
   await test.step('prompt for the path of the dropped file', async () => {
     await dropFile(page, '00000000000000000027.log');
     await expect(
-      page.getByText(/The browser does not provide the path of 00000000000000000027\.log/),
+      page.getByText(/The browser does not provide the path of the file or folder 00000000000000000027\.log/),
     ).toBeVisible();
     await openPath(page, path.join(folder, 'invoices.txt'));
     await expect(page.getByText(/does not exist\. Specify/)).toBeVisible();

@@ -192,7 +192,7 @@ test.describe('the sandbox', () => {
     await expect(form.getByRole('radio', { name: 'true' })).toBeChecked();
     await form.getByRole('radio', { name: 'false' }).click();
     await form.getByLabel('additional producer.properties').fill('transaction.timeout.ms=900001');
-    await expect(form).toContainText('Remove that line.');
+    await expect(form).toContainText('Remove the line that sets it.');
     await form.getByLabel('additional producer.properties').fill('retries=many');
     await expect(form).toContainText('Invalid value many');
     await expect(form.getByRole('button', { name: 'Start the producer' })).toBeDisabled();

@@ -173,7 +173,7 @@ export class DesktopWindow {
     const send = (type: 'dragEnter' | 'drop') =>
       debug.send('Input.dispatchDragEvent', { type, x: 600, y: 400, data });
     const dropOverlay = this.page.getByText(
-      /^(Drop to open read-only\.|여기에 놓으면 읽기 전용으로 엽니다\.)/,
+      /^(Drop a file or folder to open it read-only\.|파일이나 폴더를 여기에 놓으면 읽기 전용으로 엽니다\.)/,
     );
     await send('dragEnter');
     await expect(dropOverlay).toBeVisible();

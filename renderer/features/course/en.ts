@@ -101,7 +101,7 @@ export const courseEn = {
   'lesson.selectable': 'Select a record in the figure to see its details.',
   'program.folder': 'Save in',
   'program.save': 'Save project',
-  'program.saved': 'The project is in {directory}. Saving it again does not overwrite your changes.',
+  'program.saved': 'The project is in {directory}. Saving the project again does not overwrite your changes.',
   'program.open': 'Whole program',
   'program.title': 'The example {project}',
   'program.needs':
@@ -129,7 +129,7 @@ export const courseEn = {
   'program.lostAck.2':
     'Press “Deliver next” until an ACK is waiting, and press “Lose” on that ACK. Then turn “Step by step” off. The producer sends that request again, and the broker stores its orders a second time.',
   'program.lostAck.3':
-    'Change false to true, and repeat the exercise. This time the broker recognises the retry, and stores each order only once.',
+    'Change enable.idempotence from false to true, and repeat the exercise. This time the broker recognises the retry, and stores each order only once.',
   'program.twice': 'Try it: start it twice',
   'program.twice.1': 'Run the command, and leave the program waiting at “Press Enter”.',
   'program.twice.2':

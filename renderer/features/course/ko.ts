@@ -106,8 +106,8 @@ export const courseKo: typeof courseEn = {
   'program.open': '전체 프로그램',
   'program.title': '{project} 예제',
   'program.needs':
-    '실행하려면 JDK 17 이상(adoptium.net)과 Maven(maven.apache.org)이 필요합니다. 학습은 설치하지 않아도 계속할 수 있습니다.',
-  'program.readme': '빌드하고 실행하는 방법은 프로젝트의 README.md에 있습니다.',
+    '이 프로젝트를 실행하려면 JDK 17 이상(adoptium.net)과 Maven(maven.apache.org)이 필요합니다. 두 도구가 없어도 학습은 계속할 수 있습니다.',
+  'program.readme': '프로젝트를 빌드하고 실행하는 방법은 README.md에 있습니다.',
   'program.choice': '프로그램',
   'program.producer': '프로듀서',
   'program.producer.about':
@@ -129,7 +129,7 @@ export const courseKo: typeof courseEn = {
   'program.lostAck.2':
     'ACK가 나타날 때까지 “다음 메시지 전달”을 누르고, 그 ACK에서 “유실”을 누른 뒤 “단계별 실행”을 끄세요. 프로듀서가 그 요청을 재전송하고, 브로커는 같은 주문을 한 번 더 저장합니다.',
   'program.lostAck.3':
-    'false를 true로 바꾸고 같은 과정을 반복하세요. 이번에는 브로커가 재전송을 걸러 내므로 주문이 한 번씩만 저장됩니다.',
+    'enable.idempotence를 false에서 true로 바꾸고 같은 과정을 반복하세요. 이번에는 브로커가 재전송을 걸러 내므로 주문이 한 번씩만 저장됩니다.',
   'program.twice': '해 보기: 두 번 실행해 펜싱하기',
   'program.twice.1': '명령을 실행하고 “Press Enter”가 나오면 그대로 두세요.',
   'program.twice.2': '터미널을 하나 더 열어 같은 명령을 실행하고 “Press Enter”가 나올 때까지 기다리세요.',
@@ -139,7 +139,7 @@ export const courseKo: typeof courseEn = {
   'program.kill.1':
     '“Press Enter”가 나오면 샌드박스에서 이 프로그램의 카드를 선택해 “단계별 실행”을 켜고, 터미널에서 Enter를 누르세요.',
   'program.kill.2':
-    '코디네이터가 PrepareCommit이 될 때까지 “다음 메시지 전달”을 누른 뒤, 터미널에서 Ctrl-C를 누르세요.',
+    '코디네이터에 PrepareCommit이 표시될 때까지 “다음 메시지 전달”을 누른 뒤, 터미널에서 Ctrl-C를 누르세요.',
   'program.kill.3':
     '남은 메시지를 전달하세요. 프로그램이 죽어도 커밋은 완료됩니다. COMMIT 마커를 눌러 확인하고, “내보내기”로 이 과정을 저장하세요. 끝나면 “단계별 실행”을 꺼야 다음 실행이 멈추지 않습니다.',
   'ending.title': '이제 실제 프로그램을 검증해 보세요',

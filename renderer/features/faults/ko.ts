@@ -45,7 +45,8 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'fault.trigger':
     '{kind, select, once {조건에 맞는 다음 요청만} nth {조건에 맞는 {n}번째 요청만} always {조건에 맞는 모든 요청(지금까지 {count}회 적용)} other {요청마다 확률 {probability}(지금까지 {count}회 적용)}}',
   'fault.add': '장애 추가',
-  'fault.about': '샌드박스와 외부 클라이언트의 요청 중 입력한 조건을 모두 만족하는 요청에 장애를 주입합니다.',
+  'fault.about':
+    '입력한 조건을 모두 만족하는 요청에만 장애를 주입합니다. 샌드박스 클라이언트와 외부 클라이언트에 모두 적용됩니다.',
   'fault.any': '전체',
   'fault.anyApi': '모든 API',
   'fault.field.topic': '토픽',

@@ -34,7 +34,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
     '{term:은/는} 올바른 필터가 아닙니다. 텍스트로 검색하려면 Enter를 누르세요. 필터 항목: pid, epoch, status, key, offset, txn(예: pid:1000)',
   'search.title': '레코드 검색',
   'search.description':
-    '저장된 키, 값, 헤더에서 대소문자 구분 없이 찾습니다. 바이너리로 저장된 숫자와 손상된 배치는 검색하지 않습니다.',
+    '저장된 키, 값, 헤더에서 대소문자 구분 없이 텍스트를 찾습니다. 바이너리로 저장된 숫자와 손상된 배치는 검색하지 않습니다.',
   'search.text': '검색어',
   'search.topic': '토픽',
   'search.allTopics': '모든 사용자 토픽',

@@ -122,7 +122,7 @@ export const processesEn = {
   'writes.creates':
     'The demo and the sandbox create topics, groups and transactional IDs, by default with the prefix “{prefix}”. Topics get the cluster’s default replication factor.',
   'writes.deletes':
-    'The lab deletes only topics that it created. It deletes the demo’s topic when you disable writing or disconnect, unless another client has written to that topic. A sandbox topic stays until you delete it or reset the lab. All its records are then deleted, including those that other clients wrote.',
+    'The lab deletes only topics that it created. It deletes the demo’s topic when you disable writing or disconnect from the cluster, unless another client has written to that topic. A sandbox topic stays until you delete it or reset the lab. All its records are then deleted, including those that other clients wrote.',
   'writes.warns':
     'You are asked to confirm again before Fencepost writes to another application’s topic, fences that application’s producer or aborts its transaction.',
   'writes.confirm': 'Enable writing',

@@ -12,7 +12,8 @@ export const sandboxEn = {
   'producer.ok': 'The configuration is valid.',
   'producer.problem.topic': 'The topic name must be 1 to 249 letters, digits, dots, underscores or hyphens.',
   'producer.problem.line': 'Line {line} is not in the form key=value.',
-  'producer.problem.reserved': '{name} is set by the lab or by a field above. Remove that line.',
+  'producer.problem.reserved':
+    'The value of {name} is set by the lab or by a field above. Remove the line that sets it.',
 
   'producer.problem.name': 'Enter a name of 1 to {max, number} characters.',
   'producer.problem.id': 'Enter a transactional.id of 1 to {max, number} characters.',
@@ -104,9 +105,9 @@ export const sandboxEn = {
   'cleanup.cleanLog.hint': 'Runs retention or compaction now, according to the topic’s cleanup.policy',
   'cleanup.confirm': 'Allow deletion',
   'cleanup.confirm.title': 'Allow deleting records from {name}?',
-  'cleanup.confirm.external': 'An external client has written to {name}.',
+  'cleanup.confirm.external': 'An external client has written to the topic {name}.',
   'cleanup.confirm.unknown':
-    'The lab cannot determine which client wrote some of the records in {name}. They may belong to an external client.',
+    'The lab cannot determine which client wrote some of the records in the topic {name}. They may belong to an external client.',
   'cleanup.confirm.rollSegment':
     'Once the segment is closed, compaction may permanently delete its records within seconds.',
   'cleanup.confirm.cleanLog':

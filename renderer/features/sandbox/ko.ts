@@ -37,7 +37,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'producer.configure': '설정 변경',
   'producer.configureTitle': '프로듀서 {process} 설정',
   'producer.configureWarning':
-    '적용하면 프로세스를 강제 종료하고 재시작합니다. 보내지 않은 레코드는 사라지고, 진행 중인 트랜잭션은 커밋할 수 없습니다.',
+    '설정을 적용하면 프로듀서를 강제 종료하고 재시작합니다. 보내지 않은 레코드는 사라지고, 진행 중인 트랜잭션은 커밋할 수 없습니다.',
   'producer.apply': '적용하고 재시작',
 
   'guarantee.atMostOnce': '최대 한 번 전송',
@@ -84,7 +84,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'topic.create': '토픽 만들기',
   'topic.create.title': '토픽 추가',
   'topic.create.about':
-    '여기서 만든 토픽에는 크기 제한(retention.bytes)이 있습니다. 제한을 넘으면 브로커가 오래된 세그먼트부터 주기적으로 삭제합니다.',
+    '여기서 만든 토픽에는 크기 제한(retention.bytes)이 있습니다. 제한을 넘으면 오래된 세그먼트부터 브로커가 주기적으로 삭제합니다.',
   'topic.save': '저장',
   'topic.save.title': '{topic} 수정',
   'topic.grow.about':
@@ -105,12 +105,12 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'cleanup.cleanLog.hint': '토픽의 cleanup.policy에 따라 세그먼트 삭제나 컴팩션을 지금 실행합니다',
   'cleanup.confirm': '삭제 허용',
   'cleanup.confirm.title': '{name}의 레코드 삭제를 허용할까요?',
-  'cleanup.confirm.external': '외부 클라이언트가 {name}에 레코드를 기록했습니다.',
+  'cleanup.confirm.external': '외부 클라이언트가 {name} 토픽에 레코드를 기록했습니다.',
   'cleanup.confirm.unknown':
-    '{name}의 일부 레코드는 누가 썼는지 기록이 없어, 외부 클라이언트의 레코드일 수 있습니다.',
+    '{name} 토픽의 일부 레코드는 누가 썼는지 기록이 없어, 외부 클라이언트의 레코드일 수 있습니다.',
   'cleanup.confirm.rollSegment':
     '세그먼트를 닫으면 그 안의 레코드가 몇 초 안에 컴팩션으로 영구 삭제될 수 있습니다.',
-  'cleanup.confirm.cleanLog': '로그를 정리하면 cleanup.policy의 정리 대상인 레코드가 영구 삭제됩니다.',
+  'cleanup.confirm.cleanLog': '로그를 정리하면 cleanup.policy에 따라 레코드가 영구 삭제됩니다.',
   'cleanup.confirm.configure': '이 설정을 적용하면 브로커가 몇 초 안에 레코드를 영구 삭제할 수 있습니다.',
   'cleanup.policy.delete': '보존 기간이나 크기를 넘으면 오래된 세그먼트부터 삭제합니다.',
   'cleanup.policy.compact': '키마다 마지막 레코드만 남기므로 모든 레코드에 키가 있어야 합니다.',
@@ -183,11 +183,11 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '{transactionalId}의 트랜잭션은 아직 열려 있으며, 그 프로듀서를 재시작하면 중단됩니다.',
   'afresh.action': '새로 시작',
   'afresh.hint':
-    '이번 실행을 저장한 뒤 실습 환경을 비웁니다. 저장된 실행은 소스 메뉴에서 열 수 있습니다. 사라지는 항목이 있으면 먼저 확인합니다.',
+    '이번 실행을 저장한 뒤 실습 환경을 비웁니다. 저장된 실행은 소스 메뉴에서 열 수 있습니다. 사라지는 항목이 있으면 먼저 확인을 요청합니다.',
   'afresh.title': '새로 시작할까요?',
   'afresh.warning': '실습 환경을 비우면서 다음 항목도 삭제합니다. 따로 보관하려면 취소하고 먼저 내보내세요.',
   'afresh.saved':
-    '비우기 전에 이번 실행을 저장하므로 나중에 소스 메뉴에서 열 수 있습니다. 저장한 뒤 비우기 전까지 프로그램이 쓴 레코드는 사라집니다.',
+    '실습 환경을 비우기 전에 이번 실행을 저장하므로 나중에 소스 메뉴에서 열 수 있습니다. 저장과 비우기 사이에 프로그램이 레코드를 쓰면 그 레코드는 사라집니다.',
   'afresh.loss.external': '다른 프로그램이 만들거나 사용한 토픽과 커밋된 오프셋',
   'afresh.loss.transactionalId': '다른 프로그램의 transactional.id',
   'afresh.loss.topic': '로그를 저장할 수 없는 토픽. 레코드가 영구 삭제됩니다.',

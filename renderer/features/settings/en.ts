@@ -43,7 +43,7 @@ export const settingsEn = {
     'Three brokers replicate every partition, so you can kill a leader and watch the in-sync replicas (ISR) change. The one-broker lab and the three-broker lab have separate topics.',
   'brokerCount.title': 'Restart the lab with {count, plural, one {# broker} other {# brokers}}?',
   'brokerCount.warning':
-    'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline. The sandbox’s run and the demo are saved first.',
+    'Restarting the lab stops its producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline. The sandbox’s run and the demo are saved first.',
   'brokerCount.kept':
     'Your topics, offsets and client settings stay on disk and return when you switch back to {count, plural, one {# broker} other {# brokers}}.',
   'brokerCount.confirm': 'Restart',
@@ -57,7 +57,7 @@ export const settingsEn = {
 
   'reset.action': 'Reset lab',
   'reset.title': 'Reset the lab?',
-  'reset.warning': 'Resetting stops everything that runs in the lab and permanently deletes:',
+  'reset.warning': 'Resetting the lab stops everything that runs in it and permanently deletes:',
   'reset.topics': 'All topics and their records in {directory}, including those of external clients',
   'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
   'reset.history':

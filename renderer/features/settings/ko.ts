@@ -18,10 +18,10 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'settings.logFolder.help':
     '지금 실행 중인 브로커가 로그를 저장하는 폴더입니다. 브로커 수에 따라 다른 폴더를 씁니다.',
   'settings.dataFolder.helpWithoutLogs':
-    '설정과 학습 진도, 그리고 다른 브로커 수로 실행할 때의 로그를 저장하는 폴더입니다.',
+    '설정과 학습 진도를 저장하는 폴더입니다. 브로커 수가 지금과 다를 때 쓴 로그도 여기에 있습니다.',
   'settings.dataFolder': '데이터 폴더',
   'settings.dataFolder.help':
-    '로그, 설정, 학습 진도를 저장하는 폴더입니다. 다른 폴더를 쓰려면 --data 옵션으로 시작하세요.',
+    '로그, 설정, 학습 진도를 저장하는 폴더입니다. 다른 폴더를 쓰려면 --data 옵션으로 Fencepost를 시작하세요.',
   'settings.reset.help': '확인을 거친 뒤 실습 환경의 토픽, 클라이언트, 요청 기록을 삭제합니다.',
   'settings.help': '도움말',
   'settings.about.help': '버전, 라이선스, 오픈 소스 고지를 확인합니다.',
@@ -61,7 +61,7 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'reset.warning': '실행 중인 작업을 모두 멈추고 다음 항목을 영구 삭제합니다.',
   'reset.topics': '{directory} 폴더의 모든 토픽과 레코드(외부 클라이언트가 쓴 것 포함)',
   'reset.clients': '모든 프로듀서 프로세스, transactional.id, 컨슈머 그룹, 커밋된 오프셋',
-  'reset.history': '타임라인, 데모 실행 기록, 현재 브로커 수로 저장된 실행(제목이 있는 실행 포함)',
+  'reset.history': '타임라인, 데모 실행 기록, 브로커 수가 지금과 같을 때 저장한 실행(제목이 있는 실행 포함)',
   'reset.progress': '학습 진도도 삭제',
   'reset.kept': '설정, 내보낸 파일, 다른 폴더에서 연 로그는 그대로 유지됩니다.',
   'reset.confirm': '삭제하고 초기화',

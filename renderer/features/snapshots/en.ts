@@ -8,7 +8,7 @@ export const snapshotsEn = {
   'snapshots.check.openTransactions':
     '{count, plural, one {# transaction is open at export time and stays} other {# transactions are open at export time and stay}} open in the snapshot.',
   'snapshots.check.decidedTransactions':
-    '{count, plural, one {# transaction has} other {# transactions have}} a decision to commit or abort, but some markers are not written yet ({ids}). A broker that starts on these logs writes the missing markers. After that, read_committed consumers receive the committed records and skip the aborted records.',
+    '{count, plural, one {# transaction has} other {# transactions have}} a decision to commit or abort, but some markers are not written yet (transactional IDs: {ids}). A broker that starts on these logs writes the missing markers. After that, read_committed consumers receive the committed records and skip the aborted records.',
   'snapshots.check.unknownTransactionalId': 'Transactional ID {transactionalId} was not found.',
   'snapshots.check.unknownTopic': 'There is no topic {topic}.',
   'snapshots.check.damagedFile': '{file} is corrupt and is included unchanged: {reason}.',
@@ -16,13 +16,13 @@ export const snapshotsEn = {
   'snapshots.check.indexesMissing':
     'Index files are missing. No records are affected, and Kafka rebuilds the files on startup.',
   'snapshots.check.damageNotListed':
-    '{partition} has {count, plural, one {# more corrupt region} other {# more corrupt regions}}.',
+    'The partition {partition} has {count, plural, one {# more corrupt region} other {# more corrupt regions}}.',
   'snapshots.check.topicIdMade':
-    '{topic} has no topic ID, which recent Kafka versions require, so an ID is generated from the topic name.',
+    'The topic {topic} has no topic ID, which recent Kafka versions require, so an ID is generated from the topic name.',
   'snapshots.check.cutTail':
     '{file}: omitted {bytes, plural, one {# byte} other {# bytes}} after the last valid batch: {reason}.',
   'snapshots.check.segmentsLeftOut':
-    'In {partition}, {segments, plural, one {# segment is omitted because it follows} other {# segments are omitted because they follow}} a corrupt segment. Kafka’s log recovery also discards such segments.',
+    'In the partition {partition}, {segments, plural, one {# segment is omitted because it follows} other {# segments are omitted because they follow}} a corrupt segment. Kafka’s log recovery also discards such segments.',
   'snapshots.check.recordsEnd':
     'Only the records before byte {position} of {file} are included, because the log is corrupt there: {reason}.',
   'snapshots.check.leftOut': '{file} is omitted from the snapshot: {reason}.',
@@ -47,15 +47,15 @@ export const snapshotsEn = {
   'snapshots.check.fetchedAtomically':
     'The index files are rebuilt from the downloaded records. Transaction status is consistent across partitions, because no transaction ended while the end offsets were read.',
   'snapshots.check.fetchIncomplete':
-    '{partition} could be fetched only up to offset {offset}, below its high watermark {highWatermark}. The remaining records are compacted, corrupt or unavailable.',
+    'The partition {partition} could be fetched only up to offset {offset}, below its high watermark {highWatermark}. The remaining records are compacted, corrupt or unavailable.',
   'snapshots.check.partitionsOffline':
-    '{count, plural, one {{first} has} other {# partitions, including {first}, have}} no reachable leader. Start the brokers, or choose other topics.',
+    '{count, plural, one {The partition {first} has} other {# partitions, including {first}, have}} no reachable leader. Start the brokers, or choose other topics.',
   'snapshots.check.topicUnreadable':
-    '{topic} is omitted: you lack Read permission on the topic, or a partition is offline.',
+    'The topic {topic} is omitted: you lack Read permission on the topic, or a partition is offline.',
   'snapshots.check.topicTooLarge':
-    '{topic} is omitted because of its size. Export it separately with “fencepost export --topic”.',
+    'The topic {topic} is omitted because of its size. Export it separately with “fencepost export --topic”.',
   'snapshots.check.logOmitted':
-    'This run was saved without the log of {topic}, because the log was too large. If the topic is still in the lab, export it from there.',
+    'This run was saved without the log of the topic {topic}, because the log was too large. If the topic is still in the lab, export it from there.',
   'snapshots.check.onlyLogs': 'The source has only logs, so the snapshot has no timeline or requests.',
   'snapshots.check.notesOmitted':
     '{count, plural, one {# note is omitted, because it is} other {# notes are omitted, because they are}} attached to a moment or a topic that the file does not include.',

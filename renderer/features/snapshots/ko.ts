@@ -9,20 +9,20 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.openTransactions':
     '내보내는 시점에 트랜잭션 {count, number}개가 열려 있으며, 로그 스냅샷에서도 열린 채로 남습니다.',
   'snapshots.check.decidedTransactions':
-    '트랜잭션 {count, number}개({ids})는 커밋 또는 중단이 결정되었지만 마커가 아직 다 기록되지 않았습니다. 이 로그로 브로커를 시작하면 빠진 마커가 기록됩니다.',
+    '트랜잭션 {count, number}개(트랜잭션 ID: {ids})는 커밋 또는 중단이 결정되었지만 마커가 아직 다 기록되지 않았습니다. 이 로그로 브로커를 시작하면 빠진 마커가 기록됩니다.',
   'snapshots.check.unknownTransactionalId': 'transactional.id {transactionalId:을/를} 찾을 수 없습니다.',
   'snapshots.check.unknownTopic': '토픽 {topic:이/가} 없습니다.',
   'snapshots.check.damagedFile': '손상된 {file} 파일을 그대로 포함합니다: {reason}.',
   'snapshots.check.damage': '{file} 파일은 손상된 상태로 포함됩니다. 원인: {reason}. {starts}',
   'snapshots.check.indexesMissing':
     '인덱스 파일이 없습니다. 레코드에는 영향이 없으며 Kafka가 시작할 때 다시 만듭니다.',
-  'snapshots.check.damageNotListed': '{partition}: 손상된 곳이 {count, number}곳 더 있습니다.',
+  'snapshots.check.damageNotListed': '{partition} 파티션에 손상된 곳이 {count, number}곳 더 있습니다.',
   'snapshots.check.topicIdMade':
-    '{topic}에 토픽 ID가 없습니다. 최신 브로커는 토픽 ID를 요구하므로 토픽 이름을 바탕으로 ID를 생성합니다.',
+    '{topic} 토픽에는 토픽 ID가 없습니다. 최신 브로커는 토픽 ID를 요구하므로 토픽 이름을 바탕으로 ID를 생성합니다.',
   'snapshots.check.cutTail':
     '{file} 파일에서 마지막 정상 배치 뒤의 {bytes, number}바이트는 제외됩니다. 원인: {reason}.',
   'snapshots.check.segmentsLeftOut':
-    '{partition}: Kafka의 로그 복구와 마찬가지로 손상된 세그먼트 뒤의 세그먼트 {segments, number}개는 제외됩니다.',
+    '{partition} 파티션의 세그먼트 {segments, number}개는 손상된 세그먼트 뒤에 있어 제외됩니다. Kafka도 로그를 복구할 때 이런 세그먼트를 삭제합니다.',
   'snapshots.check.recordsEnd':
     '{file} 파일이 바이트 위치 {position}에서 손상되어 그 앞의 레코드만 포함됩니다. 원인: {reason}.',
   'snapshots.check.leftOut': '{file} 파일은 스냅샷에서 제외됩니다: {reason}.',
@@ -31,9 +31,9 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.sensitiveRequestsOmitted':
     '비밀번호가 들어 있을 수 있는 요청 {count, number}개는 스냅샷에서 제외됩니다.',
   'snapshots.check.mixedRequestsOmitted':
-    '선택하지 않은 이름이나 레코드가 담길 수 있는 요청 {count, number}개는 스냅샷에서 제외됩니다.',
+    '요청 {count, number}개는 선택 범위 밖의 이름이나 레코드를 포함할 수 있어 스냅샷에서 제외됩니다.',
   'snapshots.check.internalTopicsRewritten':
-    '파일에 담기는 Kafka 내부 토픽에는 선택한 범위의 트랜잭션 ID와 컨슈머 그룹만 남깁니다.',
+    'Kafka 내부 토픽을 파일에 담을 때는 선택한 범위의 트랜잭션 ID와 컨슈머 그룹만 남깁니다.',
   'snapshots.check.notFilterable':
     '{file}: 손상되었거나 읽을 수 없는 데이터는 필터링할 수 없어 {bytes, number}바이트가 제외됩니다.',
   'snapshots.check.itemsSkipped':
@@ -47,19 +47,19 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.fetchedAtomically':
     '인덱스는 다시 만들었습니다. 끝 오프셋을 조회하는 동안 끝난 트랜잭션이 없으므로 트랜잭션 상태는 모든 파티션에서 일치합니다.',
   'snapshots.check.fetchIncomplete':
-    '{partition} 로그를 하이 워터마크({highWatermark})까지 가져오지 못하고 오프셋 {offset}에서 멈췄습니다. 나머지 레코드는 컴팩션되었거나 손상되었거나 읽을 수 없는 상태입니다.',
+    '{partition} 파티션의 로그를 하이 워터마크({highWatermark})까지 가져오지 못하고 오프셋 {offset}에서 멈췄습니다. 나머지 레코드는 컴팩션되었거나 손상되었거나 읽을 수 없는 상태입니다.',
   'snapshots.check.partitionsOffline':
     '{count, plural, =1 {{first} 파티션} other {{first} 등 파티션 #개}}의 리더에 연결할 수 없습니다. 브로커를 시작하거나 다른 토픽을 선택하세요.',
   'snapshots.check.topicUnreadable': '읽기 권한이 없거나 오프라인 파티션이 있어 {topic} 토픽은 제외합니다.',
   'snapshots.check.topicTooLarge':
     '{topic} 토픽은 너무 커서 제외합니다. “fencepost export --topic”으로 따로 내보내세요.',
   'snapshots.check.logOmitted':
-    '{topic}의 로그는 용량 제한 때문에 이 실행에 저장되지 않았습니다. 실습 환경에 토픽이 남아 있다면 그곳에서 내보내세요.',
+    '{topic} 토픽의 로그는 용량 제한 때문에 이 실행에 저장되지 않았습니다. 실습 환경에 토픽이 남아 있다면 그곳에서 내보내세요.',
   'snapshots.check.onlyLogs': '원본에 로그만 있어 스냅샷에는 타임라인과 요청이 없습니다.',
   'snapshots.check.notesOmitted':
     '메모 {count, number}개는 메모를 붙인 시점이나 토픽이 파일에 없어 제외됩니다.',
   'snapshots.check.redacted':
-    '키, 값, 헤더 값은 마스킹되고 요청, 프로세스 출력, 레슨 결과는 제외됩니다. 토픽 이름, 클라이언트 ID, 트랜잭션 ID, 그룹 이름, 헤더 키, 호스트 주소, 비밀번호를 뺀 설정은 그대로 남습니다. 타임라인의 레코드 크기와 레슨 본문, 직접 입력한 제목·설명·메모도 남습니다.',
+    '키, 값, 헤더 값은 마스킹되고 요청, 프로세스 출력, 레슨 결과는 제외됩니다. 토픽 이름, 클라이언트 ID, 트랜잭션 ID, 그룹 이름, 헤더 키, 호스트 주소, 설정(비밀번호 제외)은 그대로 남습니다. 타임라인의 레코드 크기와 레슨 본문, 직접 입력한 제목·설명·메모도 남습니다.',
   'snapshots.check.notRedactable':
     '{file}: 손상되었거나 읽을 수 없는 {bytes, number}바이트는 마스킹할 수 없어 제외됩니다.',
   'snapshots.check.noSteps': '선택한 범위에 재생할 기록이 없어 페이지에는 파티션만 표시됩니다.',
@@ -145,7 +145,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.names.expand': '이름 더 보기',
   'export.names.collapse': '이름 접기',
   'export.names.unavailable':
-    '내부 토픽이 너무 크거나 오프라인 파티션이 있어 이름을 미리 볼 수 없습니다. 토픽 선택은 내보내는 파일에 그대로 적용됩니다.',
+    '내부 토픽이 너무 크거나 오프라인 파티션이 있어 트랜잭션 ID와 컨슈머 그룹을 미리 볼 수 없습니다. 토픽 선택은 내보내는 파일에 그대로 적용됩니다.',
   'export.save': '저장',
   'export.filter': '토픽 검색',
   'export.selectAll': '모두 선택',
@@ -163,7 +163,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.summary':
     '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}',
   'export.rewound': '지금은 지난 시점을 보고 있지만, 파일에는 그 뒤에 일어난 일까지 모두 담깁니다.',
-  'export.wholeRun': '파일에는 화면에 보이는 단계 이후의 단계도 담깁니다.',
+  'export.wholeRun': '지금 보고 있는 단계뿐 아니라 이후 단계도 파일에 담깁니다.',
   'export.stepLimit':
     '리플레이에는 최대 {count}단계만 담기므로 반복된 단계는 오래된 것부터 빠집니다. 토픽을 적게 선택하면 그 토픽의 단계가 더 많이 담깁니다.',
   'export.earlierSteps':
@@ -175,11 +175,11 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'runName.stored': '브로커가 {client}의 레코드를 저장했습니다',
   'unsavedRun.title': '이번 실행을 저장하지 못했습니다',
   'unsavedRun.warning':
-    '실습 환경을 재시작하면 이번 실행의 단계와 데모, 임시 복사본에서 바꾼 내용이 사라집니다. 보관하려면 취소하고 원인을 해결한 뒤 다시 시도하세요.',
+    '실습 환경을 재시작하면 이번 실행과 데모의 단계 기록이 사라집니다. 로그 스냅샷의 복사본에서 작업 중이라면 바꾼 내용도 사라집니다. 작업 내용을 보관하려면 취소하고 원인을 해결한 뒤 다시 시도하세요.',
   'unsavedRun.confirm': '저장하지 않고 재시작',
 
   'notes.title': '메모',
-  'notes.purpose': '내보낸 파일을 연 사람이 이 단계나 레코드를 볼 때 메모가 표시됩니다.',
+  'notes.purpose': '내보낸 파일에서 이 단계나 레코드를 보면 메모가 표시됩니다.',
   'notes.list': '메모',
   'notes.empty': '아직 메모가 없습니다. 타임라인이나 레코드 인스펙터의 메모 버튼으로 추가하세요.',
   'notes.atPosition': '이 위치에 메모 추가',
@@ -191,7 +191,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'notes.undo': '되돌리기',
   'notes.pin.record': '{partition}, 오프셋 {offset}',
   'notes.pin.start': '기록된 첫 이벤트 이전',
-  'notes.unsaved': '데이터 폴더에 메모를 저장할 수 없습니다. 창을 새로 고치거나 닫기 전에 내보내세요.',
+  'notes.unsaved':
+    '데이터 폴더에 메모를 저장할 수 없습니다. 창을 새로 고치거나 닫기 전에 이번 실행을 내보내세요.',
   'notes.unexported': '다른 소스나 실행에서 작성한 뒤 내보내지 않은 메모 {count, number}개({time})',
   'notes.attach': '같은 오프셋의 레코드에 붙이기',
   'notes.discard': '이 메모 모두 삭제',

@@ -9,8 +9,9 @@ export const sourcesEn = {
   'open.go': 'Open',
   'open.chooseFile': 'Choose a file',
   'open.chooseDirectory': 'Choose a directory',
-  'open.noPath': 'The browser does not provide the path of {name}. Enter its path on this machine.',
-  'open.drop': 'Drop to open read-only. Files are not modified.',
+  'open.noPath':
+    'The browser does not provide the path of the file or folder {name}. Enter its path on this machine.',
+  'open.drop': 'Drop a file or folder to open it read-only. Files are not modified.',
   'open.close': 'Close {name}',
   'recent.title': 'Recent',
   'recent.clear': 'Clear recent files',
@@ -51,7 +52,7 @@ export const sourcesEn = {
     'The saved run {title} ({time}) is corrupt or unreadable, and cannot be replayed.',
   'savedRun.notice.removed': 'The saved run “{title}” ({time}, {size}) was deleted to make room.',
   'savedRun.notice.logsOmitted':
-    'The last run was saved without the logs of {topics}, because they were too large. The run’s steps are saved, and no topic of your lab was deleted.',
+    'The last run was saved without the logs of some topics ({topics}), because those logs were too large. The run’s steps are saved, and no topic of your lab was deleted.',
   'savedRun.notice.clients': 'The saved settings of some clients are corrupt. Add those clients again.',
   'source.disconnect': 'Disconnect from {name}',
   'source.readOnly': 'read-only',
@@ -108,7 +109,7 @@ export const sourcesEn = {
   'connect.name': 'Save as (optional)',
   'connect.storage':
     '{storage, select, file {The path is saved, not the contents of the file.} keychain {Passwords and pasted properties are saved encrypted by the system keychain.} browser {In browser mode, passwords and pasted properties are not saved. Enter them each time, or use a file.} other {No system keychain is available, so passwords and pasted properties are not saved.}}',
-  'connect.replaces': 'Connecting closes the current connection to {name}.',
+  'connect.replaces': 'Connecting to this cluster closes the current connection to the cluster at {name}.',
   'connect.cancelled': 'The connection attempt was cancelled.',
   'connect.running': 'Connecting…',
   'connect.go': 'Connect',

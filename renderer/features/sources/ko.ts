@@ -11,8 +11,8 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'open.go': '열기',
   'open.chooseFile': '파일 선택',
   'open.chooseDirectory': '디렉터리 선택',
-  'open.noPath': '브라우저에서는 {name}의 경로를 알 수 없습니다. 경로를 직접 입력하세요.',
-  'open.drop': '여기에 놓으면 읽기 전용으로 엽니다. 파일은 수정하지 않습니다.',
+  'open.noPath': '브라우저에서는 파일이나 폴더({name})의 경로를 알 수 없습니다. 경로를 직접 입력하세요.',
+  'open.drop': '파일이나 폴더를 여기에 놓으면 읽기 전용으로 엽니다. 파일은 수정하지 않습니다.',
   'open.close': '{name} 닫기',
   'recent.title': '최근 항목',
   'recent.clear': '최근 항목 지우기',
@@ -38,7 +38,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'savedRun.open': '저장된 실행: {title}',
   'savedRun.space': '{count, number}개, {max} MiB 중 {size}',
   'savedRun.space.hint':
-    '한도를 넘으면 가장 큰 실행부터 삭제합니다. 가장 최근 실행과 제목이나 메모가 있는 실행은 삭제하지 않습니다.',
+    '저장된 실행이 용량 한도를 넘으면 가장 큰 실행부터 삭제합니다. 제목이나 메모가 있는 실행과 가장 최근 실행은 삭제하지 않습니다.',
   'savedRun.omitted': '로그가 빠진 토픽: {topics}',
   'savedRun.corrupt': '파일이 손상되었거나 읽을 수 없음',
   'savedRun.delete': '삭제',
@@ -51,9 +51,9 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
     'Fencepost가 강제 종료되었거나 저장할 디스크 공간 또는 시간이 부족해 마지막 실행을 다시 볼 수 없습니다. 그보다 앞선 실행은 남아 있습니다. 디스크가 가득 찬 동안 추가한 클라이언트는 빠져 있을 수 있습니다.',
   'savedRun.notice.corrupt':
     '저장된 실행 {title}({time}) 파일이 손상되었거나 읽을 수 없어 다시 볼 수 없습니다.',
-  'savedRun.notice.removed': '공간을 확보하려고 저장된 실행을 삭제했습니다: “{title}”({time}, {size}).',
+  'savedRun.notice.removed': '저장된 실행을 공간 확보를 위해 삭제했습니다: “{title}”({time}, {size}).',
   'savedRun.notice.logsOmitted':
-    '용량 제한 때문에 마지막 실행에 다음 토픽의 로그를 저장하지 못했습니다: {topics}. 단계는 저장했고, 내 실습 환경의 토픽은 삭제하지 않았습니다.',
+    '마지막 실행에서 다음 토픽의 로그는 너무 커서 저장하지 못했습니다: {topics}. 단계는 저장했고, 내 실습 환경의 토픽은 삭제하지 않았습니다.',
   'savedRun.notice.clients':
     '일부 클라이언트의 저장된 설정이 손상되었습니다. 해당 클라이언트를 다시 추가하세요.',
   'source.disconnect': '{name} 연결 끊기',
@@ -110,7 +110,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'connect.name': '저장할 이름(선택)',
   'connect.storage':
     '{storage, select, file {파일 내용은 저장하지 않고 경로만 저장합니다.} keychain {비밀번호와 붙여넣은 설정은 시스템 키체인으로 암호화해 저장합니다.} browser {브라우저 모드에서는 비밀번호와 붙여넣은 설정을 저장하지 않습니다. 매번 입력하거나 파일을 사용하세요.} other {시스템 키체인을 사용할 수 없어 비밀번호와 붙여넣은 설정은 저장하지 않습니다.}}',
-  'connect.replaces': '연결하면 기존 연결({name})은 끊어집니다.',
+  'connect.replaces': '이 클러스터에 연결하면 기존 클러스터({name})의 연결은 끊어집니다.',
   'connect.cancelled': '연결을 취소했습니다.',
   'connect.running': '연결 중…',
   'connect.go': '연결',

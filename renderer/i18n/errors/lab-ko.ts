@@ -42,7 +42,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.brokerStartFailed': '브로커를 시작하지 못했습니다: {reason}',
   'lab.brokerRestarted': '로그를 내보내는 동안 브로커가 재시작되었습니다.',
   'lab.abortFailed': '코디네이터가 {transactionalId}의 트랜잭션을 중단하지 못했습니다({error}).',
-  'lab.skipWhileWorking': '{process} 프로세스가 아직 작업 중이어서 자체 커밋이나 타임아웃이 먼저 일어납니다.',
+  'lab.skipWhileWorking':
+    '{process} 프로세스가 아직 작업 중이어서 타임아웃까지 건너뛸 수 없습니다. 그 전에 프로세스가 커밋하거나 자체 제한 시간에 도달하기 때문입니다.',
   'lab.sourceNotOpen': '로그({id})가 열려 있지 않습니다.',
   'lab.relativePath': '절대 경로가 아닙니다: {path}',
   'lab.cancelled': '작업을 취소했습니다.',
@@ -98,13 +99,13 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.internalTopic': '{topic} 토픽은 Kafka 내부 토픽이며, 필요할 때 브로커가 생성합니다.',
   'lab.reservedTopic': '{topic} 토픽은 데모에서 사용 중이며 데모를 정리할 때 함께 삭제됩니다.',
   'lab.reservedTransactionalId':
-    '데모에서 사용 중인 transactional.id({transactionalId})입니다. 사용하면 해당 프로듀서가 펜싱됩니다.',
+    '데모에서 사용 중인 transactional.id({transactionalId})입니다. 이 ID를 사용하면 데모의 프로듀서가 펜싱됩니다.',
   'lab.readOnly': '{bootstrap} 연결은 읽기 전용입니다.',
   'lab.notConnected': '연결된 원격 클러스터가 없습니다.',
   'lab.foreign.topicId':
-    '{name} 토픽은 이 실습에서 만든 것이 아닙니다. 변경하거나 레코드를 쓰면 이 토픽을 사용하는 애플리케이션에 영향을 줍니다.',
+    '{name} 토픽은 이 실습에서 만든 것이 아닙니다. 토픽을 변경하거나 레코드를 쓰면 이 토픽을 사용하는 애플리케이션에 영향을 줍니다.',
   'lab.foreign.transactionalId':
-    '이 실습에서 만들지 않은 transactional.id입니다({name}). 사용하면 기존 프로듀서가 펜싱되고 열린 트랜잭션이 중단됩니다.',
+    '이 실습에서 만들지 않은 transactional.id입니다({name}). 이 ID를 사용하면 기존 프로듀서가 펜싱되고 열린 트랜잭션이 중단됩니다.',
   'lab.foreign.groupId':
     '{name} 그룹은 이 실습에서 만든 것이 아닙니다. 참여하면 기존 컨슈머의 파티션을 가져오고 오프셋을 덮어씁니다.',
   'lab.noTopic': '{topic} 토픽이 없습니다.',
@@ -146,7 +147,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.fullPath': '전체 경로를 입력하세요.',
   'hint.restartProcess': '다시 시작하거나 제거하세요.',
   'hint.pauseBeforeSkip':
-    '작업이 끝나기를 기다리거나, 프로세스를 일시 정지 또는 강제 종료한 뒤 다시 건너뛰세요.',
+    '작업이 끝나기를 기다리거나, 프로세스를 일시 정지 또는 강제 종료한 뒤 다시 타임아웃까지 건너뛰세요.',
   'hint.stopOneProducer': '먼저 실행 중인 프로듀서 하나를 강제 종료하세요.',
   'hint.stopProducer': '먼저 강제 종료하세요.',
   'hint.closePrograms': '다른 프로그램을 종료한 뒤 프로듀서를 다시 시작하세요.',
@@ -170,6 +171,6 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.demoNotSaved':
     '데모를 저장하지 못했습니다. 보관하려면 지금 내보내세요. 다시 시도했을 때도 저장에 실패하면 데모는 삭제됩니다.',
   'hint.exportCopy':
-    '복사본에서 나가면 이 로그는 삭제되고 나머지만 저장됩니다. 보관하려면 취소한 뒤 복사본을 내보내세요.',
+    '로그 스냅샷의 임시 복사본에서 나가면 용량이 너무 큰 로그는 삭제되고 나머지만 저장됩니다. 그 로그도 보관하려면 취소한 뒤 복사본을 내보내세요.',
   'hint.otherLocation': '다른 위치를 선택하세요.',
 };

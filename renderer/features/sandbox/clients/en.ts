@@ -18,7 +18,8 @@ export const clientsEn = {
   'member.commitMode': 'When to commit',
   'member.commitMode.auto': 'Every poll',
   'member.commitMode.manual': 'Manually',
-  'member.commitHint': 'With manual commits, you can pause or kill the process before it commits.',
+  'member.commitHint':
+    'With manual commits, you can pause or kill the process before it commits its offsets.',
   'hint.brokerDown': 'Waiting for a broker.',
   'hint.wouldFence': 'Restarting would fence the newer instance.',
   'hint.bufferLost':

@@ -21,7 +21,7 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'member.commitMode.auto': 'poll()마다 자동',
   'member.commitMode.manual': '수동',
   'member.commitHint':
-    '수동 커밋을 선택하면 커밋하기 전에 프로세스를 일시 정지하거나 강제 종료해 볼 수 있습니다.',
+    '수동 커밋을 선택하면 오프셋을 커밋하기 전에 프로세스를 일시 정지하거나 강제 종료해 볼 수 있습니다.',
   'hint.brokerDown': '브로커를 기다리는 중입니다.',
   'hint.wouldFence': '재시작하면 새 인스턴스를 펜싱합니다.',
   'hint.bufferLost': 'ACK를 받지 못한 레코드 {count, number}개가 버퍼와 함께 사라졌습니다.',

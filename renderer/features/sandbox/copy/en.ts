@@ -2,7 +2,7 @@
 export const copyEn = {
   'copy.action': 'Continue in the sandbox',
   'copy.description':
-    'The sandbox starts with one broker and a temporary copy of the logs in {name}. The original file is not changed.',
+    'The sandbox starts with one broker and a temporary copy of the logs in the log snapshot {name}. The original file is not changed.',
   'copy.topics': 'These topics are copied, with their records, markers and committed offsets:',
   'copy.clients': 'These clients are restored, but stay stopped until you restart them:',
   'copy.noClients':
@@ -14,15 +14,16 @@ export const copyEn = {
   'copy.lab':
     'Your own lab keeps its topics, and you can return to it later. Before the sandbox switches to the snapshot’s logs, Fencepost saves your sandbox run, stops your lab’s clients and closes the files that you opened.',
   'copy.replaces':
-    'The copy of {name} that you are using now will be deleted. Your work on that copy is first saved as a run, which you can open from the Source menu.',
+    'The copy of the log snapshot {name} that you are using now will be deleted. Your work on that copy is first saved as a run, which you can open from the Source menu.',
   'copy.confirm': 'Continue on a copy',
   'copy.impossible': 'The sandbox cannot continue from this snapshot.',
   'copy.copying': 'Copying the logs',
   'copy.banner': 'Temporary copy of {name}',
-  'copy.banner.hint': 'When you leave or quit, your work is saved as a run in the Source menu.',
+  'copy.banner.hint':
+    'When you return to your lab or quit Fencepost, your work is saved as a run in the Source menu.',
   'copy.showDescription': 'Description',
   'copy.leave': 'Return to my lab',
   'copy.leave.confirm': 'Return',
   'copy.notSaved':
-    'This lab is temporary, so it does not save runs. To keep your work on {name}, export it first.',
+    'This lab is temporary, so it does not save runs. To keep your work on the log snapshot {name}, export that work first.',
 } as const;
