@@ -17,7 +17,7 @@ import { CompressionError } from '#core/protocol/compression/compression-error.t
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { type BatchInit, buildBatch, buildBatchAsync } from '#core/protocol/records/batch-builder.ts';
 import { nextBatchSize, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import type { LogConfig } from './log-config.ts';
 import type { AppendOrigin, RecordError } from './log-types.ts';
@@ -57,9 +57,8 @@ export function checkStructure(
   const fits = sizeInBytes <= config['max.message.bytes'];
   checks?.record('batchSize', fits, { sizeInBytes, 'max.message.bytes': config['max.message.bytes'] });
   if (!fits) return messageTooLarge(batch, config);
-  const hasHeader = sizeInBytes >= BATCH_HEADER_SIZE;
-  checks?.record('headerSize', hasHeader, { sizeInBytes });
-  if (!hasHeader) return BAD_CHECKSUM;
+  // `readSingleBatch` has already rejected a batch that is shorter than its header.
+  checks?.record('headerSize', true, { sizeInBytes });
   const { crc } = batch;
   const computedCrc = batch.computeCrc();
   checks?.record('crc', crc === computedCrc, { crc, computedCrc });
