@@ -101,10 +101,12 @@ test('a follower that restarts inside a batch stores the whole batch', async () 
 
 test('a follower that restarts above its log keeps no producer state', async () => {
   const follower = createFollower(1, 4);
-  follower.roll();
+  // A truncation leaves a producer snapshot that belongs to no segment.
+  await truncate(follower, 3);
+  expect(readdirSync(follower.directory)).toContain('00000000000000000003.snapshot');
   await truncate(follower, 100);
   expect([follower.activeProducers(), follower.lastStableOffset]).toEqual([[], 100]);
-  expect(readdirSync(follower.directory)).not.toContain('00000000000000000004.snapshot');
+  expect(readdirSync(follower.directory)).not.toContain('00000000000000000003.snapshot');
 });
 
 test('a follower rejects a batch with a CRC mismatch', () => {

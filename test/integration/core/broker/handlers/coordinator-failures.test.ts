@@ -1,9 +1,10 @@
 /**
- * The responses of transactional APIs while a coordinator is missing or cannot replicate its records.
+ * The responses of transactional APIs while a coordinator is missing, or an append or its replication fails.
  * @see Kafka's `TransactionStateManager.appendTransactionToLog`, `CoordinatorOperationExceptionHelper`
  */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { LogPartitionWriter } from '#core/broker/replica/log-partition-writer.ts';
+import { PartitionLog } from '#core/log/partition-log.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
@@ -90,3 +91,26 @@ test('a transactional write is retriable before __transaction_state exists', asy
     errorMessage: expect.stringContaining('Underlying error: COORDINATOR_NOT_AVAILABLE'),
   });
 });
+
+test.each([
+  [{ code: 'EIO', errno: -5, syscall: 'write' }, 'KAFKA_STORAGE_ERROR', 0],
+  [{}, 'UNKNOWN_SERVER_ERROR', 1],
+])(
+  'an asynchronous append that throws %o returns %s and can be retried',
+  async (fields, error, reportCount) => {
+    const { harness } = await start();
+    const producer = await WireProducer.openAndInit(harness, 'tx');
+    await producer.add('orders');
+    const append = vi
+      .spyOn(PartitionLog.prototype, 'append')
+      .mockRejectedValueOnce(Object.assign(new Error('failed'), fields));
+    onTestFinished(() => append.mockRestore());
+    expect([await producer.produce('orders', ['a']), await producer.produce('orders', ['a'])]).toEqual([
+      error,
+      0,
+    ]);
+    expect(harness.events.splice(0).filter(({ type }) => type === 'broker.handlerFailed')).toHaveLength(
+      reportCount,
+    );
+  },
+);
