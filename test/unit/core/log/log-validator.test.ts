@@ -173,6 +173,12 @@ describe('record validation', () => {
       });
   });
 
+  test('quotes the first three record errors in its message', () => {
+    const records = Array.from({ length: 4 }, () => ({ timestamp: START_MS, key: null, value: null }));
+    const { message } = append(createLog({ 'cleanup.policy': 'compact' }), buildBatch({ records }));
+    expect(message?.match(/(?<=batchIndex=)\d/g)).toEqual(['0', '1', '2']);
+  });
+
   test('rejects timestamps outside the configured range', () => {
     expect(append(log, buildTestBatch({ timestamp: START_MS + 3_600_000 })).error).toBe('NONE');
     const late = append(log, buildTestBatch({ timestamp: START_MS + 3_600_001 }));
@@ -285,9 +291,11 @@ describe('compression', () => {
       valueSize: 100,
     });
     const expected = await readRecordsAsync(new RecordBatch(Buffer.from(sent)));
-    expect((await appendAsClient(target, sent)).error).toBe('NONE');
+    expect(await appendAsClient(target, sent)).toMatchObject({ error: 'NONE', logAppendTimeMs: -1 });
     const batch = readFirstBatch(target);
     expect(batch).toMatchObject({
+      isLogAppendTime: false,
+      maxTimestamp: START_MS + 4,
       codec: to,
       producerId: 3,
       producerEpoch: 2,

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { splitIntoTombstoneBatches } from '#core/coordinator/transaction/timeouts.ts';
 import type { ProducerIdResult } from '#core/coordinator/transaction/transaction-requests.ts';
 import type { TransactionVersion } from '../../../../support/coordinator/transaction-harness.ts';
@@ -48,6 +48,18 @@ describe('the transaction timeout', () => {
     await harness.clock.advance(200);
     expect(getState(harness)).toBe('CompleteAbort');
     expect(harness.markers.written.map(({ partition }) => partition)).toEqual(['orders-0', 'orders-1']);
+  });
+
+  test.each([
+    [1000, 0],
+    [1001, 1001],
+  ])('after the clock is set back by %i ms, starts %i ms earlier', async (setBackMs, earlierMs) => {
+    const harness = await new TransactionHarness(1).start();
+    init(harness, 2000);
+    open(harness);
+    const startMs = harness.clock.nowMs();
+    vi.spyOn(harness.clock, 'nowMs').mockReturnValue(startMs - setBackMs);
+    expect(harness.coordinator.describe('tx').transaction?.startedAtMs).toBe(startMs - earlierMs);
   });
 
   test('is checked every 10 s by default', async () => {

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { CheckRecorder } from '#core/events/check-recorder.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import {
@@ -393,5 +394,46 @@ describe('producer ID expiration', () => {
     send(0);
     log.deleteRecordsBefore(-1);
     expect(send(0)).toMatchObject({ isDuplicate: true, baseOffset: 0 });
+  });
+});
+
+describe('the recorded checks of an append', () => {
+  const BEFORE_PRODUCER_STATE = ['baseOffset', 'batchSize', 'headerSize', 'crc', 'records', 'segmentSize'];
+
+  test.each([
+    [{ sequence: 0 }, ['duplicate'], { baseSequence: 0 }],
+    [{ epoch: 0 }, ['duplicate', 'producerEpoch'], { producerEpoch: 0, currentEpoch: 1 }],
+    [{ epoch: 2, isTransactional: true }, ['duplicate', 'producerEpoch', 'transactionVerified'], {}],
+    [
+      { sequence: 5 },
+      ['duplicate', 'producerEpoch', 'sequence'],
+      { baseSequence: 5, lastSequence: 0, error: expect.stringContaining('Out of order') },
+    ],
+    [
+      { producerId: 7, sequence: 5 },
+      ['duplicate', 'producerEpoch', 'sequence'],
+      { baseSequence: 5, earliestSequence: 3, error: expect.stringContaining('earliest seen') },
+    ],
+    [
+      { sequence: 1 },
+      ['duplicate', 'producerEpoch', 'sequence', 'noOpenTransaction'],
+      { currentTxnFirstOffset: 0 },
+    ],
+  ])('end with the check that stopped %o, and its inputs', (overrides, names, inputs) => {
+    appendVerified(log, { producerId: PRODUCER_ID, epoch: 1 });
+    log.startVerification({ producerId: 7, producerEpoch: 1, baseSequence: 3, supportsEpochBump: false });
+    const checks = new CheckRecorder(1);
+    append(log, buildTestBatch({ producerId: PRODUCER_ID, epoch: 1, ...overrides }), { checks });
+    expect(checks.list().map(({ check }) => check)).toEqual([...BEFORE_PRODUCER_STATE, ...names]);
+    expect(checks.list().filter(({ outcome }) => outcome === 'failed')).toEqual([
+      { check: names.at(-1), outcome: 'failed', inputs },
+    ]);
+  });
+
+  test('include the reason why the records are invalid', () => {
+    const checks = new CheckRecorder(1);
+    append(log, buildTestBatch({ producerId: PRODUCER_ID, sequence: -1 }), { checks });
+    const inputs = { recordCount: 1, error: expect.stringContaining('Invalid sequence number -1') };
+    expect(checks.list().at(-1)).toEqual({ check: 'records', outcome: 'failed', inputs });
   });
 });
