@@ -170,6 +170,21 @@ test('counts the lanes that are scrolled out of view, and scrolls to them', asyn
   await expect(sign).toBeHidden();
 });
 
+test('keeps the position of a lane whose topic moves in the list', async ({ page, lab, ui, kafka }) => {
+  await lab.call('topics.create', { topic, partitions: 1 });
+  await produce(kafka, 1, 0, 30);
+  const last = ui.lane(`${topic}-0`).getByRole('gridcell', { name: 'k-30' });
+  await expect(last).toBeInViewport();
+  // Svelte reorders a list in this way, after the pending scroll event has been delivered.
+  await last.evaluate(async (cell) => {
+    await new Promise(requestAnimationFrame);
+    const section = cell.closest('section');
+    section?.nextSibling?.before(section);
+  });
+  await expect(last).toBeInViewport();
+  await expectToAddUp(page.getByRole('main'), lab);
+});
+
 test('draws the end of a lane after each long transaction that was folded', async ({
   page,
   lab,

@@ -128,7 +128,6 @@
       const widths = `${scene.trackWidth} ${visibleWidth}`;
       if (widths !== previousWidths) {
         scroller.scrollLeft = scene.trackWidth;
-        // A lane that becomes scrollable again gets its earlier position back without a scroll event.
         scrollLeft = scroller.scrollLeft;
       }
       previousWidths = widths;
@@ -166,6 +165,23 @@
     const isAtEnd = scroller.scrollLeft + scroller.clientWidth >= scroller.scrollWidth - 8;
     if (isFollowing && !isAtEnd) lastFollowedEndOffset = lane.logEndOffset;
     isFollowing = isAtEnd;
+  }
+
+  /**
+   * Keeps the drawn part of the track in view. The browser changes the scroll position without a scroll event in several cases, such as
+   * when the lane is moved in the document, and the lane would then be blank.
+   */
+  function keepInView(drawnPart: HTMLElement): (() => void) | undefined {
+    const root = scroller;
+    if (!root) return undefined;
+    const restore = (entries: IntersectionObserverEntry[]) => {
+      if (entries.at(-1)?.intersectionRatio === 1 || root.clientWidth === 0) return;
+      root.scrollLeft = scrollLeft;
+      scrollLeft = root.scrollLeft;
+    };
+    const observer = new IntersectionObserver(restore, { root, rootMargin: '2px', threshold: 1 });
+    observer.observe(drawnPart);
+    return () => observer.disconnect();
   }
 
   function follow(): void {
@@ -215,6 +231,14 @@
     <div class={['scroller', { scrolls }]} bind:this={scroller} onscroll={onScroll}>
       <div class="track" style:width="{scene.trackWidth}px" style:height="{scene.height}px">
         <LaneDrawing {visiblePart} width={visibleWidth} {scrollLeft} />
+        {#if scrolls}
+          <div
+            class="drawn-part"
+            style:left="{Math.min(scrollLeft, scene.trackWidth - visibleWidth)}px"
+            style:width="{visibleWidth}px"
+            {@attach keepInView}
+          ></div>
+        {/if}
         <LaneGrid
           {name}
           describedBy={descriptionId}
@@ -281,6 +305,11 @@
   }
   .track {
     position: relative;
+  }
+  .drawn-part {
+    position: absolute;
+    top: 0;
+    height: 1px;
   }
   .pointer {
     contain: inline-size;
