@@ -43,7 +43,7 @@ export const labMessage = defineMessages({
   'lab.brokerRestarted': 'The broker restarted while its logs were being exported.',
   'lab.abortFailed': 'The coordinator could not abort the transaction of {transactionalId} ({error}).',
   'lab.skipWhileWorking':
-    'Cannot skip to the timeout while the process {process} is still working, because it would commit or reach its own time limit first.',
+    'Cannot skip to the transaction timeout while the process {process} is still working, because the process would commit or give up before that time.',
   'lab.sourceNotOpen': 'Log source {id} is not open.',
   'lab.relativePath': '{path} is not an absolute path.',
   'lab.cancelled': 'The operation was cancelled.',
@@ -97,7 +97,7 @@ export const labMessage = defineMessages({
   'lab.emptySegment':
     'The active segment of {partition} is empty, so there is nothing to roll. Send a record first.',
   'lab.internalTopic': 'Topic {topic} is internal to Kafka. The broker creates it when needed.',
-  'lab.reservedTopic': 'Topic {topic} belongs to the demo, and will be deleted with it.',
+  'lab.reservedTopic': 'Topic {topic} belongs to the demo, and is deleted when the demo starts over.',
   'lab.reservedTransactionalId':
     'The transactional.id {transactionalId} belongs to the demo. Using it would fence the demo’s producer.',
   'lab.readOnly': 'The connection to {bootstrap} is read-only.',

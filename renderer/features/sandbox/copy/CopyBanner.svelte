@@ -25,7 +25,7 @@
 
 <section aria-label={t('copy.banner', { name: copy.name })}>
   <b class="truncate">{t('copy.banner', { name: copy.name })}</b>
-  <span class="space truncate"
+  <span class="space"
     >{t(session.lab?.savesRuns ? 'copy.banner.hint' : 'copy.notSaved', { name: copy.name })}</span
   >
   {#if copy.description}
