@@ -9,6 +9,8 @@ import packageJson from '../package.json' with { type: 'json' };
 export const EXIT_USAGE = 2;
 /** The commands of the command-line tool, which has the same name as the packaged executable. */
 const CLI_COMMAND = /^(broker|lab|demo|verify|inspect|dump|doctor|export|open|scenario|transactions|help)$/;
+/** A word that may be a mistyped command, unlike `typo.fence` or `orders-0`. */
+const COMMAND_LIKE = /^[a-z]+$/i;
 const CLI_REMEDY = `This executable is the desktop application. Commands such as "fencepost verify" need the command-line tool.
 To install it, run "npm run build" and then "npm link" in Fencepost's source folder, and put npm's
 folder of commands first on your PATH. See "Command line" in docs/guide.md.`;
@@ -73,13 +75,20 @@ export function findTerminalResponse(
       /^[^-]/.test(argument) &&
       !command.options.some(({ long, required }) => required && long === own[i - 1]),
   );
-  const reject = (reason: string) => ({ text: `fencepost: ${reason}.\n${CLI_REMEDY}`, status: EXIT_USAGE });
+  const reject = (reason: string, mayBeCommand = true) => ({
+    text: `fencepost: ${reason}.${mayBeCommand ? `\n${CLI_REMEDY}` : ''}`,
+    status: EXIT_USAGE,
+  });
   if (CLI_COMMAND.test(operands[0] ?? '')) return reject(`the command "${operands[0]}" was not run`);
   // A file manager passes absolute paths or URLs and has no terminal, so the window reports their errors.
   const missing = operands.find(
     (operand) => !path.isAbsolute(operand) && !operand.includes('://') && !existsSync(operand),
   );
-  if (missing !== undefined) return reject(`cannot find a file or directory named "${missing}"`);
+  if (missing !== undefined)
+    return reject(
+      `cannot find a file or directory named "${missing}"`,
+      missing === operands[0] && COMMAND_LIKE.test(missing),
+    );
   if (own.includes('--help') || own.includes('-h'))
     return { text: `${command.helpInformation()}\n${CLI_REMEDY}`, status: 0 };
   if (own.includes('--version') || own.includes('-V')) return { text: packageJson.version, status: 0 };

@@ -1,4 +1,5 @@
 /** Entry point of the desktop application. The main process runs the lab and its broker, and opens one window. */
+import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { app, type BrowserWindow, Menu } from 'electron';
 import { EXIT_USAGE, findTerminalResponse, parseCommandLine } from './command-line.ts';
@@ -122,15 +123,21 @@ function extractPaths(additionalData: unknown): readonly string[] {
   return typeof paths === 'string' && paths !== '' ? paths.split(',').map(decodeURIComponent) : [];
 }
 
-/** Exits after the first instance has received the paths. The status is 0 only if no argument was ignored. */
+/**
+ * Exits after the first instance has received the paths. The status is 2 for a lab option, invalid arguments or a missing path.
+ * Unknown switches do not affect the status, because they may be Chromium's.
+ */
 function exitSecondInstance(): void {
-  const { flags, usageError } = commandLine;
+  const { flags, paths, usageError } = commandLine;
+  const missing = paths.filter((path) => !existsSync(path));
+  for (const path of missing)
+    process.stderr.write(`fencepost: cannot find a file or directory named "${path}".\n`);
   const outcome =
     flags.length > 0
       ? `ignores ${flags.join(', ')}. Quit it first to change its options`
       : 'uses its open window';
   process.stderr.write(`Fencepost is already running, so it ${outcome}.\n`);
-  if (flags.length > 0 || usageError !== undefined) exitWithoutFallback(EXIT_USAGE);
+  if (flags.length > 0 || missing.length > 0 || usageError !== undefined) exitWithoutFallback(EXIT_USAGE);
   else app.quit();
 }
 

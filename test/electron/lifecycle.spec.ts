@@ -44,7 +44,7 @@ test('Reset lab reloads the window and returns to the demo', async ({ desktop })
 });
 
 test("a second instance shows the first instance's window and exits", async ({ desktop }) => {
-  const { app } = await desktop.start();
+  const { app, page } = await desktop.start();
   await app.evaluate(({ app: first, BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows();
     window?.hide();
@@ -62,6 +62,9 @@ test("a second instance shows the first instance's window and exits", async ({ d
     expect
       .soft((await desktop.run({ args })).status, `the status of ${args[0]}, which has no effect`)
       .toBe(2);
+
+  expect((await desktop.run({ args: [desktop.path('typo.fence')] })).status).toBe(2);
+  await expect(page.getByRole('dialog')).toContainText('typo.fence');
 });
 
 test('shows an error dialog for an invalid data directory and leaves it unchanged', async ({ desktop }) => {

@@ -59,6 +59,8 @@ describe('findTerminalResponse', () => {
     ['--no-sandbox doctor --data', 2, /"doctor" was not run/],
     ['verify --help', 2, /"verify" was not run/],
     ['verfy --version', 2, /named "verfy".*npm link/s],
+    ['typo.fence', 2, /named "typo\.fence"\.$/],
+    ['logs/typo', 2, /named "logs\/typo"\.$/],
     ['--help', 0, /--brokers.*npm link/s],
     ['--version', 0, /^\d+\.\d+\.\d+$/],
   ])('responds to "%s" with status %i', (line, status, text) => {
