@@ -86,6 +86,11 @@ test.describe('two findings of one kind', () => {
     await expect(command).toBeHidden();
     await findings.nth(1).getByText('Kafka command').click();
     await expect(command).toBeVisible();
+
+    await findings.nth(1).getByRole('button', { name: /@\d/ }).first().click();
+    await expect(findings).toHaveCount(0);
+    await ui.goTo('Doctor');
+    await expect(findings, 'the group is still open').toHaveCount(4);
   });
 });
 

@@ -73,7 +73,7 @@
       result.findings,
       ({ severity, title }) => `${severity} ${title.text}`,
     ) as [key, findings] (key)}
-      <FindingGroup {findings} onAbort={(finding) => (abortTarget = finding.openTransaction)} />
+      <FindingGroup {key} {findings} onAbort={(finding) => (abortTarget = finding.openTransaction)} />
     {:else}
       <EmptyState
         title={text.t(emptyTitle)}

@@ -1,18 +1,21 @@
 <script lang="ts">
-  /** Findings of one kind, folded into a row that counts them and names their subjects. Errors start unfolded. */
+  /** Findings of one kind, folded into a row that counts them and names their subjects. Errors and a lone group start unfolded. */
   import { untrack } from 'svelte';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { FindingView } from '#core/lab-api/views/diagnosis-views.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { useDiagnosis } from './diagnosis-store.svelte.ts';
   import FindingCard from './FindingCard.svelte';
   import SeverityIcon from './SeverityIcon.svelte';
 
   interface Props {
+    readonly key: string;
     readonly findings: readonly FindingView[];
     readonly onAbort: (finding: FindingView) => void;
   }
 
-  const { findings, onAbort }: Props = $props();
+  const { key, findings, onAbort }: Props = $props();
+  const diagnosis = useDiagnosis();
   const text = useText();
   const [first] = $derived(findings);
   const subjects = $derived(
@@ -20,8 +23,14 @@
       findings.flatMap(({ transactionalId, evidence }) => transactionalId ?? evidence.map(partitionName)),
     ),
   );
+  const isAlone = $derived(findings.length === diagnosis.result?.findings.length);
   // A single finding that the user may be reading stays visible when a second one joins it.
-  let isOpen = $state(untrack(() => first?.severity === 'error' || findings.length === 1));
+  let isOpen = $state(
+    untrack(
+      () =>
+        findings.length === 1 || (diagnosis.openGroups.get(key) ?? (first?.severity === 'error' || isAlone)),
+    ),
+  );
 </script>
 
 {#snippet cards()}
@@ -34,7 +43,10 @@
   {@render cards()}
 {:else if first}
   {@const { severity, title } = first}
-  <details bind:open={isOpen}>
+  <details
+    bind:open={isOpen}
+    ontoggle={({ currentTarget }) => diagnosis.openGroups.set(key, currentTarget.open)}
+  >
     <summary>
       <b><SeverityIcon {severity} />{text.t(`findings.severity.${severity}`)}: {text.format(title)}</b>
       {text.t('findings.count', { count: findings.length })}

@@ -29,6 +29,8 @@ export class DiagnosisStore {
   job = $state.raw(new BackgroundJob());
   /** True if the latest run is an automatic refresh, which shows no progress bar. */
   isAutoRefresh = $state(false);
+  /** Whether each group of findings is open, which outlasts a visit to another screen. */
+  readonly openGroups = new Map<string, boolean>();
   readonly #window: Pick<LabWindow, 'session' | 'source'>;
   /** The latest job, or undefined once stopped. Results of other jobs are discarded. */
   #active: BackgroundJob | undefined;
@@ -104,6 +106,7 @@ export class DiagnosisStore {
   clear(): void {
     this.#stop();
     this.result = null;
+    this.openGroups.clear();
     this.failure = null;
   }
 
