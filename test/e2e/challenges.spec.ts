@@ -55,6 +55,8 @@ test('plays by keyboard at 200% zoom, undoes a move, and exports the attack with
 }, testInfo) => {
   const game = new ChallengePage(page, 'lost-ack');
   await game.open();
+  await page.setViewportSize({ width: 683, height: 675 });
+  await expect(game.button('challenge.move.deliver'), 'in half of a screen').toBeInViewport({ ratio: 1 });
   await page.setViewportSize({ width: 683, height: 384 });
   expect((await game.main.getByRole('figure').boundingBox())?.height, 'at 200% zoom').toBeGreaterThan(250);
   await page.reload();

@@ -66,6 +66,13 @@ test('works in half of a screen, in high contrast and from the keyboard', async 
   const producer = await ui.addProducer();
   await expect.soft(ui.area('Sandbox')).toHaveCSS('outline-style', 'solid');
 
+  await test.step('the clients below a diagram do not scroll it out of view', async () => {
+    await page.getByRole('tab', { name: 'Sequence' }).click();
+    await expect(page.getByRole('region', { name: 'Clients' })).toBeVisible();
+    await expect(ui.status).toBeInViewport();
+    await page.getByRole('tab', { name: 'System' }).click();
+  });
+
   await test.step('Esc keeps the text of a field that is not a search', async () => {
     await producer.nextRecord.click();
     const key = producer.region.getByLabel('Key', { exact: true });

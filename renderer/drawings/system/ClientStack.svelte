@@ -90,8 +90,20 @@
   $effect(() => {
     if (!onSelect || selectedId === untrack(() => pinned?.pressedId)) return;
     pinned = null;
-    stack?.querySelector('.selected')?.scrollIntoView({ block: 'nearest' });
+    untrack(revealSelected);
   });
+
+  function revealSelected(): void {
+    const [card, parent] = [stack?.querySelector('.selected'), stack?.parentElement];
+    if (card && parent && fillsParent && !hasConnectors) {
+      // The stack may be below a diagram, which would leave the view if the page scrolled too.
+      const [inner, outer] = [card.getBoundingClientRect(), parent.getBoundingClientRect()];
+      parent.scrollTop += Math.min(
+        inner.top - outer.top,
+        Math.max(0, Math.ceil(inner.bottom - outer.bottom)),
+      );
+    } else card?.scrollIntoView({ block: 'nearest' });
+  }
 
   function pinAbove(pressed: SystemClient): void {
     const all = frames.flatMap(({ members }) => members);

@@ -62,7 +62,7 @@
   </div>
 </header>
 <div class="columns">
-  <div class="side">
+  <div class="side" class:playing={part === 'break'}>
     <div class="card parts">
       {#each PARTS as each, index (each)}
         <button
@@ -232,15 +232,27 @@
       align-items: stretch;
       gap: var(--gutter);
     }
+    .side {
+      display: contents;
+    }
     .parts {
+      display: grid;
+      grid-template-columns: auto auto;
       max-height: none;
+    }
+    .parts > div {
+      grid-column: 1 / -1;
     }
     .side > :global(section) {
       flex: none;
     }
+    /* The read-only program goes below the game, so that the moves are in view. */
+    .playing > :global(section) {
+      order: 1;
+    }
     .board :global(figure) {
       flex: none;
-      height: 19rem;
+      height: 16rem;
     }
   }
 </style>
