@@ -53,7 +53,7 @@ const LESSON_CELL_WIDTH_MIN = 54;
 /** Fits the label of a segment, a tombstone or a wrong commit. */
 const LABELLED_CELL_WIDTH_MIN = 76;
 /** A lesson's cells shrink to this share of their width if the whole log then fits beside a rejected write's caption. */
-const LESSON_CELL_SHARE_MIN = 0.9;
+const LESSON_CELL_SHARE_MIN = 0.85;
 /** Width of a cell's glyph and padding. */
 const KEY_MARGIN = 25;
 /** A slide makes room for this many offsets. A longer log scrolls. */

@@ -33,51 +33,58 @@
   </button>
 {/snippet}
 
-<Button
-  size="small"
-  name="add-{kind}"
-  icon={Plus}
-  aria-label={t(`sandbox.add.${kind}`)}
-  title={t(`sandbox.add.${kind}.hint`)}
-  disabled={cursor.isPast}
-  isBusy={sandbox.isAdding}
-  onclick={() => (kind === 'producer' ? sandbox.addProducer() : sandbox.addConsumer())}
-  >{t('sandbox.add')}</Button
->
-<Popover label={t(`sandbox.add.${kind}.other`)} bind:isOpen={isMenuOpen} align="end">
-  {#snippet trigger(props)}
-    <Button
-      {...props}
-      kind="quiet"
-      size="small"
-      aria-label={t(`sandbox.add.${kind}.other`)}
-      disabled={cursor.isPast}
-    >
-      <ChevronDown size={14} display="block" aria-hidden="true" />
-    </Button>
-  {/snippet}
-  <div>
-    {#if kind === 'producer'}
-      {#each OTHER_GUARANTEES as guarantee (guarantee)}
-        {@render item(
-          t(`guarantee.${guarantee}`),
-          () => sandbox.addProducer(guarantee),
-          t(`guarantee.${guarantee}.about`),
-        )}
-      {/each}
-      {@render item(t('sandbox.add.custom'), () => void sandbox.openProducerDialog())}
-    {:else}
-      {@render item(t('sandbox.add.custom'), () => (dialog = 'consumer'))}
-    {/if}
-    {@render item(t('sandbox.add.processor'), () => (dialog = 'processor'), t('member.about.processor'))}
-  </div>
-</Popover>
+<div class="pair">
+  <Button
+    size="small"
+    name="add-{kind}"
+    icon={Plus}
+    aria-label={t(`sandbox.add.${kind}`)}
+    title={t(`sandbox.add.${kind}.hint`)}
+    disabled={cursor.isPast}
+    isBusy={sandbox.isAdding}
+    onclick={() => (kind === 'producer' ? sandbox.addProducer() : sandbox.addConsumer())}
+    >{t('sandbox.add')}</Button
+  >
+  <Popover label={t(`sandbox.add.${kind}.other`)} bind:isOpen={isMenuOpen} align="end">
+    {#snippet trigger(props)}
+      <Button
+        {...props}
+        kind="quiet"
+        size="small"
+        aria-label={t(`sandbox.add.${kind}.other`)}
+        disabled={cursor.isPast}
+      >
+        <ChevronDown size={14} display="block" aria-hidden="true" />
+      </Button>
+    {/snippet}
+    <div class="menu">
+      {#if kind === 'producer'}
+        {#each OTHER_GUARANTEES as guarantee (guarantee)}
+          {@render item(
+            t(`guarantee.${guarantee}`),
+            () => sandbox.addProducer(guarantee),
+            t(`guarantee.${guarantee}.about`),
+          )}
+        {/each}
+        {@render item(t('sandbox.add.custom'), () => void sandbox.openProducerDialog())}
+      {:else}
+        {@render item(t('sandbox.add.custom'), () => (dialog = 'consumer'))}
+      {/if}
+      {@render item(t('sandbox.add.processor'), () => (dialog = 'processor'), t('member.about.processor'))}
+    </div>
+  </Popover>
+</div>
 {#if dialog !== null}
   <AddConsumerDialog kind={dialog} onClose={() => (dialog = null)} />
 {/if}
 
 <style>
-  div {
+  .pair {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+  }
+  .menu {
     display: grid;
     margin: -6px;
   }

@@ -525,6 +525,12 @@ describe('a rejected write', () => {
     expect(collectTexts(rejections.flatMap(({ marks }) => marks))).toEqual(lines);
   });
 
+  it('leaves room for two offsets on a slide with controls and a scroll bar', () => {
+    const rejectedWrites = [rejectedWrite({ keys: ['o-2'], recordCount: 1, logEndOffset: 2 })];
+    const view = lane([batch(0), batch(1)], { rejectedWrites });
+    expect(layoutLane(view, { t, size: 'lesson', width: 288 }).trackWidth).toBe(288);
+  });
+
   it('shows the number of earlier rejections', () => {
     const scene = layoutLane(
       demoLane({ rejectedWrites: [rejectedWrite(), rejectedWrite({ ordinal: 2, atMs: 2 })] }),
