@@ -15,7 +15,7 @@ export const appEn = {
   'area.course': 'Course',
 
   'start.headline':
-    'See how Kafka loses, duplicates and protects records, on a real broker on this computer.',
+    'See how Kafka loses, duplicates and protects records, on a built-in Kafka-compatible broker.',
   'start.course': 'Study the course',
   'start.course.body': 'Short lessons, from partitioning to transactions.',
   'start.demo': 'Watch the fencing demo',

@@ -17,7 +17,7 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'area.course': '학습',
 
   'start.headline':
-    'Kafka에서 레코드가 유실되고 중복되는 이유와 이를 막는 방법을 내 컴퓨터의 실제 브로커로 확인하세요.',
+    'Kafka에서 레코드가 유실되고 중복되는 이유와 이를 막는 방법을 내장된 Kafka 호환 브로커로 확인하세요.',
   'start.course': '학습 시작하기',
   'start.course.body': '파티셔닝부터 트랜잭션까지 짧은 레슨으로 배웁니다.',
   'start.demo': '펜싱 데모 보기',

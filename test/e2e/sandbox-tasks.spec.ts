@@ -214,7 +214,7 @@ test.describe('from an empty sandbox', () => {
       }
       await ui.click('Clean up');
       // The cleaner's own timer can fire between the last two clicks.
-      await expect(ui.status).toContainText(/had a later record with the same key|already compacted/);
+      await expect(ui.status).toContainText(/newer records? with the same key|already compacted/);
       await expect(ui.cells(/offset gap/)).toHaveCount(hasRecipe ? 2 : 1);
       await expect(ui.inspector).toBeHidden();
       await expect(ui.cells(/tombstone/)).toHaveCount(1);

@@ -258,9 +258,8 @@ export const momentsEn = {
   'moment.compacted':
     'Compaction removed {count, plural, =0 {no records} one {# record} other {# records}} from {partition}.',
   'moment.compacted.detail':
-    '{superseded, plural, =0 {} one {# had a later record with the same key. } other {# had a later record with the same key. }}{aborted, plural, =0 {} one {# was aborted. } other {# were aborted. }}{keyless, plural, =0 {} one {# had no key. } other {# had no key. }}{tombstones, plural, =0 {} one {# was an expired tombstone. } other {# were expired tombstones. }}{markers, plural, =0 {} one {# was an expired marker. } other {# were expired markers. }}{count, plural, =0 {It keeps the latest record of each key, and no key repeats below offset {offset}.} other {Offsets never change, so gaps remain.}}',
-  'moment.tombstone':
-    'The tombstone at offset {tombstone} can be removed after {horizon}; lowering delete.retention.ms no longer changes that.',
+    '{superseded, plural, =0 {} one {# record was replaced by a newer record with the same key. } other {# records were replaced by newer records with the same key. }}{aborted, plural, =0 {} one {# record was aborted. } other {# records were aborted. }}{keyless, plural, =0 {} one {# record had no key. } other {# records had no key. }}{tombstones, plural, =0 {} one {# tombstone had expired. } other {# tombstones had expired. }}{markers, plural, =0 {} one {# marker had expired. } other {# markers had expired. }}{count, plural, =0 {Compaction keeps the latest record of each key, and no key repeats below offset {offset}.} other {Offsets never change, so gaps remain.}}',
+  'moment.tombstone': 'The tombstone at offset {tombstone} can be removed after {horizon}.',
   'moment.segmentsDeleted':
     'Retention deleted {count, plural, one {# segment} other {# segments}} of {partition}.',
   'moment.segmentsDeleted.detail':

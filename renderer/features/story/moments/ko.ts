@@ -250,9 +250,8 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.compacted':
     '{count, plural, =0 {{partition}에서 컴팩션으로 삭제된 레코드가 없습니다} other {컴팩션으로 {partition}의 레코드 #개가 삭제되었습니다}}.',
   'moment.compacted.detail':
-    '{superseded, plural, =0 {} other {#개는 같은 키의 새 레코드로 대체되었습니다. }}{aborted, plural, =0 {} other {#개는 중단된 레코드입니다. }}{keyless, plural, =0 {} other {#개는 키가 없었습니다. }}{tombstones, plural, =0 {} other {#개는 만료된 툼스톤입니다. }}{markers, plural, =0 {} other {#개는 만료된 마커입니다. }}{count, plural, =0 {컴팩션은 키마다 마지막 레코드를 남기는데, 오프셋 {offset} 앞에는 겹치는 키가 없습니다.} other {오프셋은 바뀌지 않으므로 갭이 남습니다.}}',
-  'moment.tombstone':
-    '오프셋 {tombstone}의 툼스톤은 {horizon}부터 삭제될 수 있으며, delete.retention.ms를 낮춰도 이 시각은 바뀌지 않습니다.',
+    '{superseded, plural, =0 {} other {레코드 #개는 같은 키의 새 레코드로 대체되었습니다. }}{aborted, plural, =0 {} other {#개는 중단된 레코드입니다. }}{keyless, plural, =0 {} other {#개는 키가 없었습니다. }}{tombstones, plural, =0 {} other {#개는 만료된 툼스톤입니다. }}{markers, plural, =0 {} other {#개는 만료된 마커입니다. }}{count, plural, =0 {컴팩션은 키마다 마지막 레코드를 남기는데, 오프셋 {offset} 앞에는 겹치는 키가 없습니다.} other {오프셋은 바뀌지 않으므로 갭이 남습니다.}}',
+  'moment.tombstone': '오프셋 {tombstone}의 툼스톤은 {horizon}부터 삭제될 수 있습니다.',
   'moment.segmentsDeleted': '보존 정책에 따라 {partition}의 세그먼트 {count, number}개가 삭제되었습니다.',
   'moment.segmentsDeleted.detail':
     '{cause, select, time {레코드가 retention.ms보다 오래되었습니다} size {로그 크기가 retention.bytes를 넘었습니다} other {레코드가 로그 시작 오프셋보다 앞에 있었습니다}}. 오프셋 {offset} 앞의 레코드는 컨슈머가 읽었는지와 관계없이 모두 사라졌습니다.',

@@ -50,7 +50,7 @@ test('lists only the reasons that applied, and where compaction stopped', () => 
       { type: 'log.cleaned', data: { endOffset: 5, effect: { retainedTombstones: 0, removed } } },
     ),
   ).toMatch(
-    /3 records from orders-0\. 1 had a later record with the same key\. 2 were aborted\. Offsets .+ remain\. .+ offset 5, where an open/,
+    /3 records from orders-0\. 1 record was replaced by a newer record with the same key\. 2 records were aborted\. Offsets .+ remain\. .+ offset 5, where an open/,
   );
 });
 
