@@ -44,6 +44,7 @@ const OLD_CLIENT = '3.9.1';
 const LANGUAGES = ['en', 'ko'] as const;
 const TIMEOUT_MS = 300_000;
 
+let checkCount = 0;
 const directory = await mkdtemp(join(tmpdir(), 'compat-boxes-'));
 const oldJars = fetchJars(`kafka-clients-${OLD_CLIENT}`, [`org.apache.kafka:kafka-clients:${OLD_CLIENT}`]);
 const starterLessons = CODE_BOXES.filter(({ boxes }) =>
@@ -200,6 +201,7 @@ async function check(
 ): Promise<void> {
   const selected = process.argv.slice(2);
   if (selected.length > 0 && !selected.some((part) => name.includes(part))) return;
+  checkCount++;
   const trial = new Trial(true, bootstrap, await FaultProxy.start(bootstrap), directory);
   const failure = await Promise.race([
     run(trial).catch(String),
@@ -227,6 +229,7 @@ try {
     const cluster = await start();
     await checkAll(cluster).finally(cluster.stop);
   }
+  if (checkCount === 0) throw new Error('No check has that name. Run without arguments to see all names.');
 } finally {
   await rm(directory, { recursive: true, force: true });
 }
