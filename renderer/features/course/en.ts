@@ -127,7 +127,7 @@ export const courseEn = {
   'program.lostAck.1':
     'In OrderProducer.java, add the line props.put("enable.idempotence", false); below the comment [settings]. If you have pasted settings from a lesson there, delete them. Turn on “Step by step” in the sandbox, and then run the command.',
   'program.lostAck.2':
-    'Press “Deliver next” until an ACK is waiting, and press “Lose” on that ACK. Then turn “Step by step” off. The producer sends that request again, and the broker stores its orders a second time.',
+    'Press “Deliver next” until an ACK is waiting, and press “Lose” on that ACK. Then turn “Step by step” off. The producer sends that request again, and the broker stores its orders a second time. The producer also retries if you wait more than 30 seconds.',
   'program.lostAck.3':
     'Change enable.idempotence from false to true, and repeat the exercise. This time the broker recognises the retry, and stores each order only once.',
   'program.twice': 'Try it: start it twice',

@@ -127,7 +127,7 @@ export const courseKo: typeof courseEn = {
   'program.lostAck.1':
     'OrderProducer.java의 [settings] 주석 아래에 props.put("enable.idempotence", false); 한 줄을 넣고, 전에 붙여 넣은 코드는 지우세요. 샌드박스에서 “단계별 실행”을 켠 다음 명령을 실행하세요.',
   'program.lostAck.2':
-    'ACK가 나타날 때까지 “다음 메시지 전달”을 누르고, 그 ACK에서 “유실”을 누른 뒤 “단계별 실행”을 끄세요. 프로듀서가 그 요청을 재전송하고, 브로커는 같은 주문을 한 번 더 저장합니다.',
+    'ACK가 나타날 때까지 “다음 메시지 전달”을 누르고, 그 ACK에서 “유실”을 누른 뒤 “단계별 실행”을 끄세요. 프로듀서가 그 요청을 재전송하고, 브로커는 같은 주문을 한 번 더 저장합니다. 30초 넘게 기다려도 프로듀서가 재전송합니다.',
   'program.lostAck.3':
     'enable.idempotence를 false에서 true로 바꾸고 같은 과정을 반복하세요. 이번에는 브로커가 재전송을 걸러 내므로 주문이 한 번씩만 저장됩니다.',
   'program.twice': '해 보기: 두 번 실행해 펜싱하기',
