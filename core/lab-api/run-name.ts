@@ -5,7 +5,7 @@ import type { Story, StoryRecipe, StoryStep } from './views/story-views.ts';
 /** The last result of a demo: none yet, a commit after an abort, a zombie's rejected write, or the run without fencing after that. */
 export const DEMO_ENDINGS = ['unfinished', 'recovered', 'rejected', 'compared'] as const;
 
-/** A run is named by its title, otherwise by the demo's ending, otherwise by its recipes and the main moment outside them. */
+/** A run is named by its title, otherwise by its ending if it is only a demo, otherwise by its recipes and the main moment outside them. */
 export type RunName = {
   readonly title: string;
   readonly ending: (typeof DEMO_ENDINGS)[number] | null;
@@ -46,7 +46,7 @@ export function nameRun(story: Story | null): RunName {
   return {
     title: title.trim(),
     ending:
-      situations.length === 0
+      situations.length === 0 || situations.length < steps.length
         ? null
         : (DEMO_ENDINGS.findLast((each) => situations.includes(each)) ?? 'unfinished'),
     recipes: [...new Set(recipes.map(({ id }) => id))],

@@ -64,6 +64,15 @@ test('exports the demo and two recipes of a talk after a relaunch', { tag: '@ful
   await expect(presenter.main).toBeVisible();
   await page.keyboard.press('Escape');
 
+  await dialog.open();
+  await expect(dialog.root).toContainText('Not included: demo-orders');
+  await ui.button('Select all').click();
+  await dialog.root.getByRole('radio', { name: FORMATS.html }).click();
+  await (await dialog.download()).saveAs(test.info().outputPath('talk.html'));
+  const viewer = await page.context().newPage();
+  const whole = await readHeadlines(viewer, test.info().outputPath('talk.html'));
+  expect(whole.flatMap((each) => HANDOUTS.filter(({ headline }) => each.match(headline)))).toEqual(HANDOUTS);
+
   await lab.quit();
   await lab.launch();
   await page.goto(lab.url);
@@ -79,7 +88,6 @@ test('exports the demo and two recipes of a talk after a relaunch', { tag: '@ful
     await dialog.close();
   }
 
-  const viewer = await page.context().newPage();
   for (const [index, handout] of HANDOUTS.entries()) {
     const headlines = await readHeadlines(viewer, test.info().outputPath(`${index}.html`));
     expect(HANDOUTS.filter(({ headline }) => headlines.some((each) => each.match(headline)))).toEqual([

@@ -56,12 +56,20 @@ export function createLabSource(
     async readStory(subject, task, includesTopic, scope) {
       lab.stateReporter.flush();
       const histories = listHistories(lab);
-      // An export of selected topics has no subject. It needs the moments of both workspaces, so it cannot use the demo's own story.
+      // An export of selected topics has no subject. It has the steps of both workspaces.
       const includesDemo = subject === undefined && includesTopic !== undefined;
+      const demoSteps = includesDemo ? findStory(undefined)?.steps : undefined;
       const story = findStory(includesDemo ? 'sandbox' : subject) ?? {
         ...(await projectStory(
           histories,
-          { includesDemo, includesTopic, scope, recipes: lab.recipes, pinned: listNotedPositions(lab) },
+          {
+            includesDemo,
+            demoSteps,
+            includesTopic,
+            scope,
+            recipes: lab.recipes,
+            pinned: listNotedPositions(lab),
+          },
           task,
         )),
         ...(lab.recipes.length > 0 && { recipes: lab.recipes }),

@@ -50,14 +50,15 @@ export async function createOpenedSource(
         return whole && projectStory(histories, { includesDemo: true, includesTopic }, task);
       // The stored steps were chosen among those of all topics, so a selection of fewer topics chooses again.
       const isNarrowed =
-        story.steps.every(({ narration }) => narration.kind === 'moment') &&
+        story.steps.every(({ narration }) => narration.kind !== 'text') &&
         !story.steps.flatMap(listDrawnTopics).every(includesTopic);
       if (story.subject !== 'sandbox' || (story.steps.length > 0 && !isNarrowed) || whole === null)
         return selectSteps(story, (step) => isStepWithin(step, histories[0]?.first ?? Infinity, PRESENT));
       const pinned = story.notes.flatMap((note) => ('seq' in note ? note.seq : []));
+      const demoSteps = story.steps.filter(({ narration }) => narration.kind === 'demo');
       const { steps, isPartial } = await projectStory(
         histories,
-        { includesDemo: isNarrowed, includesTopic, pinned, recipes: story.recipes },
+        { includesDemo: isNarrowed, demoSteps, includesTopic, pinned, recipes: story.recipes },
         task,
       );
       return { ...story, steps, isPartial: isPartial || story.isPartial };

@@ -158,6 +158,7 @@ export const snapshotsEn = {
   'export.selectNone': 'Select none',
   'export.topicsOfId': 'Select the topics of a transactional ID',
   'export.chooseId': 'choose an ID',
+  'export.unticked': 'Not included: {topics}',
   'export.origin':
     '{origin, select, recipe {this recipe} external {external{count, plural, =0 { program} other {: {programs}}}} demo {demo} other {sandbox}}',
   'export.counts':

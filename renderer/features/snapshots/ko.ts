@@ -152,6 +152,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.selectNone': '모두 해제',
   'export.topicsOfId': 'transactional.id로 토픽 선택',
   'export.chooseId': 'ID 선택',
+  'export.unticked': '포함하지 않는 토픽: {topics}',
   'export.origin':
     '{origin, select, recipe {이 실습} external {외부{count, plural, =0 { 프로그램} other {: {programs}}}} demo {데모} other {샌드박스}}',
   'export.counts': '레코드 {records, number}개{markers, plural, =0 {} other {, 마커 #개}}',

@@ -1,7 +1,6 @@
 /** Chooses the steps of a story. The preview of an export, a log snapshot, a replay page and the presenter view all show this choice. */
 import { groupBy } from '#core/base/group-by.ts';
 import type { Seq } from '#core/history/timeline.ts';
-import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
 import { classifyMoment, type Moment } from '../moments/list-moments.ts';
 
 /** The moments between two that are kept. */
@@ -18,7 +17,7 @@ const ROUTINE_STEPS_MIN = 10;
 
 /**
  * Returns the faults and their consequences, and a few steps for each routine stretch between them, oldest first. `isPartial` is true
- * if they exceed `STORY_LIMITS.steps`.
+ * if they exceed `stepsMax`.
  * @param pinned The positions of the user's notes, whose moments are kept like faults.
  * @param isOfRecipe At the limit, the routine steps of recipes are kept before the others.
  */
@@ -26,6 +25,7 @@ export function chooseMoments(
   all: readonly Moment[],
   pinned: readonly Seq[],
   isOfRecipe: (moment: Moment) => boolean,
+  stepsMax: number,
 ): {
   readonly chosen: readonly Moment[];
   readonly isPartial: boolean;
@@ -39,9 +39,7 @@ export function chooseMoments(
   const incidents = all.filter(
     (moment) => !moment.isRoutine || noted.has(moment) || outcomes.get(moment.processId)?.[0] === moment,
   );
-  const kept = new Set(
-    rankIncidents(incidents, classifyMoment).slice(0, STORY_LIMITS.steps - ROUTINE_STEPS_MIN),
-  );
+  const kept = new Set(rankIncidents(incidents, classifyMoment).slice(0, stepsMax - ROUTINE_STEPS_MIN));
   const stretches: Stretch[] = [{ moments: [] }];
   for (const moment of all) {
     if (kept.has(moment)) stretches.push({ after: moment, moments: [] });
@@ -53,7 +51,7 @@ export function chooseMoments(
     .filter(({ values }) => values['topic'] !== '')
     .sort(compareMoments);
   const ranked = [...routine.filter((moment) => !isOfRecipe(moment)), ...routine.filter(isOfRecipe)];
-  const chosen = [...kept, ...ranked.slice(kept.size - STORY_LIMITS.steps)].sort(compareMoments);
+  const chosen = [...kept, ...ranked.slice(kept.size - stepsMax)].sort(compareMoments);
   return {
     chosen,
     isPartial: chosen.length < incidents.length + routine.length,

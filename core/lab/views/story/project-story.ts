@@ -10,12 +10,13 @@ import {
 import type { Transaction } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
 import { type Seq, sliceBy } from '#core/history/timeline.ts';
-import { findStepRecipe } from '#core/lab-api/run-name.ts';
+import { findStepRecipe, listDrawnTopics } from '#core/lab-api/run-name.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
 import {
   createStory,
   FIGURE_NAMES_MAX,
   type FigureSpec,
+  STORY_LIMITS,
   type Story,
   type StoryRecipe,
   type StoryScope,
@@ -37,10 +38,14 @@ const SEQUENCE_MOMENTS: readonly MomentName[] = [
 const REPLICA_MOMENTS: readonly MomentName[] = ['broker', 'leader', 'isr', 'truncated', 'lostInFailover'];
 /** A recipe's own client, and a second instance or another producer. */
 const RECIPE_CLIENTS_MAX = 2;
+/** The time that the demo's producers get to report the result of a step. */
+const DEMO_SETTLE_MS = 250;
 
 /** The moments from which a story is chosen. */
 interface StoryOptions {
   readonly includesDemo: boolean;
+  /** The steps of a run of the demo. If all their topics are included, they replace that run's moments, which lack its conclusion. */
+  readonly demoSteps?: readonly StoryStep[] | undefined;
   /** By default every topic is included. */
   readonly includesTopic?: ((topic: string) => boolean) | undefined;
   /** Replaces `includesTopic`. */
@@ -62,15 +67,20 @@ export async function projectStory(
   const { includesDemo, scope, recipes = [], pinned = [] } = options;
   const includesTopic = (topic: string) =>
     scope?.topics.includes(topic) ?? options.includesTopic?.(topic) ?? true;
-  const all = histories
-    .flatMap((history) => (scope ? listScopedMoments(history, scope) : listMoments(history)))
-    .filter(({ isOfDemo }) => includesDemo || !isOfDemo);
+  const demoSteps = selectDemoSteps(options.demoSteps ?? [], includesTopic);
+  const recorded = histories.flatMap((history) =>
+    scope ? listScopedMoments(history, scope) : listMoments(history),
+  );
+  const all = recorded.filter((moment) => !moment.isOfDemo || (includesDemo && !isDuring(moment, demoSteps)));
   const included = options.includesTopic
     ? all.flatMap((moment) => narrowMoment(moment, includesTopic) ?? [])
     : all;
   const findRecipe = (name = '') => recipes.findLast(({ topics }) => topics.includes(name));
-  const { chosen, isPartial } = chooseMoments(included, pinned, (moment) =>
-    isPartOf(moment, findRecipe(listMomentTopics(moment)[0])),
+  const { chosen, isPartial } = chooseMoments(
+    included,
+    pinned,
+    (moment) => isPartOf(moment, findRecipe(listMomentTopics(moment)[0])),
+    STORY_LIMITS.steps - demoSteps.length,
   );
   const steps: StoryStep[] = [];
   let topic: string | undefined;
@@ -99,11 +109,35 @@ export async function projectStory(
     steps.length > 0 && steps.every((step) => findStepRecipe(step, recipes)?.topics.every(includesTopic));
   return createStory(
     'sandbox',
-    steps,
+    demoSteps.length > 0
+      ? [...trimDemoSteps(demoSteps, recorded), ...steps].sort((a, b) => a.seq - b.seq)
+      : steps,
     isPartial ||
       (included.length < all.length && !isOfRecipes) ||
       histories.some(({ isComplete }) => !isComplete),
   );
+}
+
+/** Returns all steps of a demo, or none if one of its topics is excluded or if they would take most of the story's room. */
+function selectDemoSteps(steps: readonly StoryStep[], includesTopic: (topic: string) => boolean) {
+  return steps.length <= STORY_LIMITS.steps / 2 && steps.flatMap(listDrawnTopics).every(includesTopic)
+    ? steps
+    : [];
+}
+
+/** A step of the demo lasts for as long as its screen is read, also during later work in the sandbox. Ends each step before that work. */
+function trimDemoSteps(steps: readonly StoryStep[], moments: readonly Moment[]): readonly StoryStep[] {
+  return steps.map((step, index) => {
+    const during = moments.filter((moment) => isDuring(moment, [steps[index - 1] ?? step, step]));
+    const settledAtMs =
+      (during.findLast(({ isOfDemo }) => isOfDemo)?.entry.atMs ?? Infinity) + DEMO_SETTLE_MS;
+    const next = during.find(({ entry }) => entry.atMs > settledAtMs);
+    return next ? { ...step, seq: next.entry.seq - 1 } : step;
+  });
+}
+
+function isDuring({ entry }: Moment, steps: readonly StoryStep[]): boolean {
+  return entry.seq > (steps[0]?.seq ?? Infinity) && entry.seq <= (steps.at(-1)?.seq ?? 0);
 }
 
 /** Returns the moments of a scope, oldest first. A client, ID or group without a known topic is not in the scope's picture. */

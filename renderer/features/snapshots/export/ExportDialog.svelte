@@ -54,9 +54,10 @@
   );
   const lacksEarlierSteps = $derived(
     source.capabilities.hasBrokerControl &&
-      snapshots.selection?.run !== 'demo' &&
       !snapshots.recipe &&
-      Boolean(opener.savedRuns.value?.runs.length),
+      opener.savedRuns.value?.runs.some(
+        ({ name }) => name.ending !== null || snapshots.selection?.run !== 'demo',
+      ),
   );
   // The internal topics of a directory or a remote cluster can be too large to search for the list's deleted topics.
   const hasUnlistedNames = $derived(

@@ -1,14 +1,16 @@
 <script lang="ts">
-  /** Every topic that an export can hold, each with a checkbox. */
   import type { ExportTopicView } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import TextField from '../../../ui/controls/TextField.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
+  /** Every topic that an export can hold, each with a checkbox. */
+  import { formatNames } from '../format-run.ts';
 
   /** The number of rows that are visible without scrolling. */
   const VISIBLE_ROWS = 5;
+  const UNTICKED_NAMES_MAX = 2;
 
   const { snapshots, source } = useLabWindow();
   const { t } = useText();
@@ -20,6 +22,7 @@
       .filter(({ name }) => name.toLowerCase().includes(filter.trim().toLowerCase()))
       .sort((a, b) => Number(snapshots.isDefault(b)) - Number(snapshots.isDefault(a))),
   );
+  const unticked = $derived(all.map(({ name }) => name).filter((name) => !snapshots.ticked.has(name)));
   const areAllTicked = $derived(shown.every(({ name }) => snapshots.ticked.has(name)));
 
   function formatOrigin({ name, run, isExternal, programs }: ExportTopicView): string {
@@ -73,6 +76,14 @@
         <p>{t('word.none')}</p>
       {/each}
     </div>
+    <!-- The unticked rows come last, where they can be scrolled out of view. -->
+    <p class="unticked truncate">
+      {#if unticked.length > 0}
+        {@const names = unticked.slice(0, UNTICKED_NAMES_MAX)}
+
+        {t('export.unticked', { topics: formatNames({ names, more: unticked.length - names.length }, t) })}
+      {/if}
+    </p>
   </KnownContent>
 </section>
 
@@ -105,6 +116,11 @@
   :checked + span {
     color: var(--text-1);
     font-weight: var(--fw-strong);
+  }
+  /* The line keeps its height, so that the rows do not move when the user ticks one. */
+  .unticked {
+    height: 22px;
+    padding: 4px 4px 0;
   }
   .contents {
     text-align: end;

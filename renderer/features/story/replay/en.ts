@@ -6,6 +6,7 @@ export const replayEn = {
   'replay.next': 'Next',
   'replay.restart': 'Replay',
   'replay.otherSteps': 'Other steps',
+  'replay.demoSteps': 'Demo',
   'replay.client': 'Client',
   'replay.point.wrongEnd': 'Wrongly ended',
   'replay.point.rejected': 'Rejected',

@@ -8,6 +8,7 @@ export const replayKo: Record<keyof typeof replayEn, string> = {
   'replay.next': '다음',
   'replay.restart': '다시 보기',
   'replay.otherSteps': '그 밖의 단계',
+  'replay.demoSteps': '데모',
   'replay.client': '클라이언트',
   'replay.point.wrongEnd': '잘못된 종료',
   'replay.point.rejected': '거부',

@@ -172,12 +172,15 @@ function findRecipeId(step: OutlineStep | undefined) {
   return RECIPES.find(({ id }) => id === step?.recipe?.id)?.id;
 }
 
-/** Returns the heading above each step at which another recipe begins. A run that is all of one recipe, or of none, has no headings. */
+/** Returns the heading above each step at which the demo or another recipe begins. A run that is all of one recipe, or of none, has no headings. */
 export function listHeadings(steps: readonly OutlineStep[], t: Translate): readonly (string | undefined)[] {
-  const runs = steps.map(({ recipe }) => `${recipe?.id} ${recipe?.topics}`);
+  const runs = steps.map(({ recipe, narration }) =>
+    narration?.kind === 'demo' ? 'demo' : `${recipe?.id} ${recipe?.topics}`,
+  );
   if (new Set(runs).size < 2) return [];
   return steps.map((step, index) => {
     if (runs[index] === runs[index - 1]) return undefined;
+    if (runs[index] === 'demo') return t('replay.demoSteps');
     const id = findRecipeId(step);
     return id ? t(`recipe.${id}`) : t('replay.otherSteps');
   });

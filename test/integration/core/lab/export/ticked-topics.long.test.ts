@@ -145,6 +145,25 @@ test('lists a topic that only the internal topics still name, and exports its na
   }
 });
 
+test('keeps the demo’s own steps and its comparison beside other topics, also in a second export', async () => {
+  const driver = await useLab();
+  await driver.user.playDemo('pause');
+  await driver.sim.settle(driver.sim.lab.demo.act({ kind: 'compare', producer: 'A' }));
+  const demoTopics = driver.sim.lab.demo.currentRun?.topics ?? [];
+  const read = async (ticked: readonly string[], source?: string) => {
+    const { input } = await plan(driver, ticked, source ? null : 'sandbox', source);
+    const opened = await driver.open(await driver.export(input));
+    return { ...opened, headlines: (await driver.read(opened)).steps.map(({ en }) => en.headline) };
+  };
+  const { headlines } = await read(demoTopics);
+  expect(headlines.at(-1)).toMatch(/without fencing/i);
+  const talk = await read([...demoTopics, 'payments', EXTERNAL_APP.topic]);
+  for (const each of [talk, await read([...demoTopics, 'payments'], talk.source)]) {
+    expect(each.headlines.slice(-headlines.length)).toEqual(headlines);
+    expect(each.headlines.join()).toMatch(/rejected A’s write/);
+  }
+});
+
 test('tells the demo’s producers from the sandbox’s, and does not narrate the demo’s removal as a kill', async () => {
   const driver = await useLab();
   await driver.sim.settle(driver.sim.lab.demo.reset());
