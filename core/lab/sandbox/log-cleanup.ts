@@ -63,7 +63,8 @@ export async function cleanSandboxLog(
   const control = requireCapability(lab.cluster, 'control');
   const log = lab.cluster.metadata.partition(partition);
   const foreign = isConfirmed || log === undefined ? null : findForeignRecords(lab, [log]);
-  if (foreign === null) await lab.removals.ignoreDuring(() => control.cleanLog(partition));
+  if (foreign === null)
+    await lab.removals.ignoreDuring(() => control.cleanLog(partition), partitionName(partition));
   return foreign;
 }
 

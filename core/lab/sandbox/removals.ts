@@ -13,8 +13,8 @@ export class Removals {
   readonly #lab: ObservedLab;
   /** By ID, so that a size limit that keeps deleting segments is reported once. */
   readonly #items = new Map<string, RemovalView>();
-  /** The number of running operations whose deletions the user has requested. */
-  #requestedCount = 0;
+  /** The running operations whose deletions the user has requested. */
+  readonly #requests = new Set<{ readonly name: string | undefined }>();
 
   constructor(lab: ObservedLab) {
     this.#lab = lab;
@@ -29,10 +29,14 @@ export class Removals {
     this.#items.clear();
   }
 
-  /** Runs an operation that deletes data at the user's request, and lists no removals meanwhile. */
-  ignoreDuring<T>(operation: () => Promise<T>): Promise<T> {
-    this.#requestedCount++;
-    return operation().finally(() => this.#requestedCount--);
+  /**
+   * Runs an operation that deletes data at the user's request, without listing its removals.
+   * @param name The partition or transactional ID that it affects. Omit it if the operation deletes everything.
+   */
+  ignoreDuring<T>(operation: () => Promise<T>, name?: string): Promise<T> {
+    const request = { name };
+    this.#requests.add(request);
+    return operation().finally(() => this.#requests.delete(request));
   }
 
   /** Adds the removal that an event reports, if any. */
@@ -66,7 +70,8 @@ export class Removals {
 
   #add(kind: RemovalView['kind'], name: string, nodeId: number | null = null): void {
     const id = `${kind} ${nodeId} ${name}`;
-    if (this.#requestedCount > 0 || this.#items.has(id)) return;
+    const isRequested = [...this.#requests].some((each) => each.name === undefined || each.name === name);
+    if (isRequested || this.#items.has(id)) return;
     this.#items.set(id, { id, kind, name, nodeId });
     // The other listeners must receive the current event first.
     queueMicrotask(() => this.#lab.bus.publish('lab.dataRemoved', {}));

@@ -83,7 +83,7 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
   const isStepping = writers.some(({ id }) => isStepped(lab.history, id, PRESENT));
   await Promise.all(writers.map((process) => lab.processes.remove(process)));
   if (isStepping) lab.stepper.stop('dropped');
-  await lab.removals.ignoreDuring(() => abortTransactions(lab, topic, writers));
+  await abortTransactions(lab, topic, writers);
   if (lab.cluster.metadata.topic(topic) !== undefined) await lab.cluster.admin.deleteTopics([topic]);
 }
 
@@ -92,7 +92,7 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
  * arrive in a new topic of the same name.
  */
 async function abortTransactions(
-  { cluster, workspaces }: Lab,
+  { cluster, removals, workspaces }: Lab,
   topic: string,
   writers: readonly LabProcess[],
 ): Promise<void> {
@@ -102,7 +102,10 @@ async function abortTransactions(
     const holder = workspaces.findEpochHolder(transactionalId);
     if (holder === null ? !workspaces.isHeldBySandbox(transactionalId) : isExternalProcess(holder)) continue;
     if (partitions.some((partition) => partition.topic === topic) || writers.some(({ id }) => id === holder))
-      await cluster.admin.releaseTransactionalId(transactionalId);
+      await removals.ignoreDuring(
+        () => cluster.admin.releaseTransactionalId(transactionalId),
+        transactionalId,
+      );
   }
 }
 

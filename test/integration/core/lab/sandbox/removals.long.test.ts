@@ -1,9 +1,10 @@
 import fs from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { isRestored } from '#core/lab/sandbox/is-restored.ts';
 import { cleanSandboxLog } from '#core/lab/sandbox/log-cleanup.ts';
 import { createSandboxTopic } from '#core/lab/sandbox/sandbox-topics.ts';
+import { requireCapability } from '#core/lab/sources/cluster.ts';
 import { createPresentState } from '#core/lab/sources/lab-state.ts';
 import { listLaneMembers } from '#core/lab/views/consumer-views.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
@@ -71,6 +72,22 @@ test.each([
     ]);
   },
 );
+
+test("reports another partition's removal during a requested clean-up", async () => {
+  const { sim } = await start();
+  const { lab } = sim;
+  await sim.settle(createSandboxTopic(lab, 'orders', 2, { configs: { 'retention.bytes': '0' } }));
+  await sim.settle(lab.writeSeedRecords('orders', [RECORD, { ...RECORD, partition: 1 }]));
+  const control = requireCapability(lab.cluster, 'control');
+  const { cleanLog } = control;
+  vi.spyOn(control, 'cleanLog').mockImplementation(async (requested) => {
+    await cleanLog({ topic: 'orders', partition: 1 });
+    return cleanLog(requested);
+  });
+  await sim.settle(cleanSandboxLog(lab, { topic: 'orders', partition: 0, isConfirmed: true }));
+  expect(getClusterPartition(lab, 'orders', 0).logStartOffset).toBe(1);
+  expect(list(sim)).toEqual(['size orders-1']);
+});
 
 test('shows the same sandbox after a producer ID has expired', async () => {
   const { sim, user, calls } = await start(1, { 'producer.id.expiration.ms': '90000' });
