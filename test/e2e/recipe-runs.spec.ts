@@ -4,6 +4,7 @@ import kafkajs from 'kafkajs';
 import { DEFAULT_SETTINGS } from '../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { recipesEn } from '../../renderer/features/sandbox/recipes/en.ts';
 import { RECIPES } from '../../renderer/features/sandbox/recipes/recipes.ts';
+import { toHeadline } from '../support/headline.ts';
 import { CallGate } from './call-gate.ts';
 import { test as base } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
@@ -91,6 +92,7 @@ for (const { id } of RECIPES)
     lab,
     ui,
     recipe,
+    gate,
   }) => {
     test.slow();
     const presenter = new PresenterPage(page);
@@ -124,6 +126,12 @@ for (const { id } of RECIPES)
     expect(await follow()).toEqual(first);
 
     await presenter.open();
+    // The bar and the headline load separately, so the bar can show the result first.
+    await expect(async () => {
+      const { input } = JSON.parse(gate.sent.findLast((call) => call.includes('"story.headline"')) ?? '');
+      const { moment } = await lab.call('story.headline', input);
+      expect(await presenter.headline.textContent()).toBe(moment && toHeadline(moment.name, moment.values));
+    }).toPass({ timeout: 30_000 });
     const headline = String(await presenter.headline.textContent());
     await page.keyboard.press('PageUp');
     await expect(recipe.bar).toContainText('earlier moment');
