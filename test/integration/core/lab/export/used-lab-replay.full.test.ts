@@ -71,7 +71,10 @@ test('keeps every kill and fencing, and summarises the routine transactions', as
   expect(ofB).toContain(`${300 - single} more transactions were committed to payments.`);
 });
 
-test('keeps the faults that precede the retained events, also when the snapshot is exported again', async () => {
+// Filling the history takes most of a minute, and several times as long on a busy machine.
+test('keeps the faults that precede the retained events, also when the snapshot is exported again', {
+  timeout: 600_000,
+}, async () => {
   const driver = await startUsedLab({ transactions: 50 });
   await driver.user.killAndRestart('B');
   const fromMs = driver.sim.lab.clock.nowMs() + 1;
