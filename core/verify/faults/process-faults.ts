@@ -61,8 +61,13 @@ export function runZombie(injection: Injection): Promise<void> {
 }
 
 export function expireSession(injection: Injection): Promise<void> {
+  const { trial, instance } = injection;
   return whilePaused(injection, async () => {
-    if (!injection.trial.expireSessions(injection.instance)) injection.abandon();
+    // The coordinator removes a member on a timer, and a heartbeat that arrives first renews the session.
+    const hasExpired =
+      trial.expireSessions(instance) &&
+      (await trial.waitUntil(() => !trial.expireSessions(instance), BROKER_WAIT_MS));
+    if (!hasExpired) injection.abandon();
   });
 }
 

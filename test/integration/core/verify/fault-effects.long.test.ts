@@ -1,5 +1,5 @@
 /** A search of a correct application also passes if a fault does nothing, so this checks what each one leaves in the recording. */
-import { expect, test } from 'vitest';
+import { expect, type TestContext, test, vi } from 'vitest';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { findErrorCode } from '#core/history/request.ts';
 import { type Phase, SEARCH_FAULTS, type SearchFault } from '#core/lab-api/views/verify-views.ts';
@@ -107,7 +107,7 @@ function recordWords({ lab, traffic, database }: Trial): readonly string[] {
   return words;
 }
 
-test.concurrent.for(sample(SEARCH_FAULTS, { long: 6 }))('%s has its effect', async (kind, context) => {
+async function expectEffect(kind: SearchFault, context: TestContext, prepare?: (trial: Trial) => void) {
   const [place, mode, effect] = EFFECTS[kind];
   const schedule = [toFault(`${kind} ${place}`)];
   const command = await findConsumer(context, 'KafkaJS', mode);
@@ -117,6 +117,7 @@ test.concurrent.for(sample(SEARCH_FAULTS, { long: 6 }))('%s has its effect', asy
     SHAPES[mode],
     { schedule, settleMs: 1_000 },
     async (trial, baseline) => {
+      prepare?.(trial);
       const words = recordWords(trial);
       const { missed } = await new ScheduleRunner(trial, baseline).run(schedule);
       // Without /proc, the owners of sockets may be unknown.
@@ -130,4 +131,13 @@ test.concurrent.for(sample(SEARCH_FAULTS, { long: 6 }))('%s has its effect', asy
       });
     },
   );
-});
+}
+
+test.concurrent.for(sample(SEARCH_FAULTS, { long: 6 }))('%s has its effect', (kind, context) =>
+  expectEffect(kind, context),
+);
+
+test.concurrent('session-timeout has its effect if the session survives the first attempt', (context) =>
+  expectEffect('session-timeout', context, ({ control }) => {
+    vi.spyOn(control, 'skipToSessionTimeout').mockReturnValueOnce();
+  }));
