@@ -67,14 +67,20 @@ test('explains the faulty example, and keeps its results until they are saved', 
   const marked = verify.trial.getByLabel(/part of the violation/);
   await verify.trial.getByRole('button', { name: 'has more output' }).click();
   await expect(marked).not.toHaveCount(0);
+  // A scroll event arrives a frame after the scroll, so the lane must not depend on it for its own moves.
+  await verify.trial.evaluate((panel) =>
+    panel.addEventListener('scroll', (event) => event.stopPropagation(), { capture: true }),
+  );
   // In a narrow window, the end of even a short log is beyond the duplicate.
   await page.setViewportSize({ width: 1024, height: 900 });
-  const isAnyShown = (cells: Element[]) =>
+  const isAnyCentred = (cells: Element[]) =>
     cells.some((cell) => {
       const { x, y, width, height } = cell.getBoundingClientRect();
-      return document.elementsFromPoint(x + width / 2, y + height / 2).includes(cell);
+      const lane = cell.closest('.scroller')?.getBoundingClientRect() ?? new DOMRect();
+      const isShown = document.elementsFromPoint(x + width / 2, y + height / 2).includes(cell);
+      return isShown && Math.abs(x - lane.x - lane.width / 2) < width / 2;
     });
-  await expect.poll(() => marked.evaluateAll(isAnyShown)).toBe(true);
+  await expect.poll(() => marked.evaluateAll(isAnyCentred)).toBe(true);
   await verify.trial.getByRole('button', { name: 'writes output' }).first().click();
   await expect(marked).toHaveCount(0);
 

@@ -126,14 +126,11 @@
       // Setting scrollLeft forces a synchronous layout, so set it only when a width changes. Their difference is not
       // enough: the browser scrolls back while a wider lane still has its narrower track.
       const widths = `${scene.trackWidth} ${visibleWidth}`;
-      if (widths !== previousWidths) {
-        scroller.scrollLeft = scene.trackWidth;
-        scrollLeft = scroller.scrollLeft;
-      }
+      if (widths !== previousWidths) scrollTo(scene.trackWidth);
       previousWidths = widths;
     } else {
       previousWidths = '';
-      if (moved !== 0) scroller.scrollLeft -= moved;
+      if (moved !== 0) scrollTo(scroller.scrollLeft - moved);
     }
   });
 
@@ -153,9 +150,16 @@
   });
   $effect(() => {
     if (violationX === undefined) return undefined;
-    scroller?.scrollTo({ left: violationX - visibleWidth / 2 });
+    scrollTo(violationX - visibleWidth / 2);
     return follow;
   });
+
+  /** Stores the position at once. The scroll event comes a frame later, and until then `keepInView` would undo the move. */
+  function scrollTo(left: number): void {
+    if (!scroller) return;
+    scroller.scrollLeft = left;
+    scrollLeft = scroller.scrollLeft;
+  }
 
   function onScroll(): void {
     if (!scroller) return;
@@ -176,8 +180,7 @@
     if (!root) return undefined;
     const restore = (entries: IntersectionObserverEntry[]) => {
       if (entries.at(-1)?.intersectionRatio === 1 || root.clientWidth === 0) return;
-      root.scrollLeft = scrollLeft;
-      scrollLeft = root.scrollLeft;
+      scrollTo(scrollLeft);
     };
     const observer = new IntersectionObserver(restore, { root, rootMargin: '2px', threshold: 1 });
     observer.observe(drawnPart);
@@ -186,19 +189,19 @@
 
   function follow(): void {
     isFollowing = true;
-    scroller?.scrollTo({ left: scroller.scrollWidth });
+    scrollTo(scroller?.scrollWidth ?? 0);
   }
 
   function scrollTowards(side: keyof typeof omitted): void {
     const distance =
       Math.max(1, Math.floor((visibleWidth - 2 * EDGE_WIDTH) / scene.cellWidth)) * scene.cellWidth;
-    scroller?.scrollBy(side === 'earlier' ? -distance : distance, 0);
+    scrollTo(scrollLeft + (side === 'earlier' ? -distance : distance));
   }
 
   function reveal(cell: LaneCell): void {
     if (!scroller) return;
     const [left, right] = [cell.x - EDGE_WIDTH, cell.x + cell.width + EDGE_WIDTH];
-    scroller.scrollLeft = Math.min(left, Math.max(scroller.scrollLeft, right - scroller.clientWidth));
+    scrollTo(Math.min(left, Math.max(scroller.scrollLeft, right - scroller.clientWidth)));
   }
 </script>
 
