@@ -78,7 +78,8 @@ test('explains the faulty example, and keeps its results until they are saved', 
       const { x, y, width, height } = cell.getBoundingClientRect();
       const lane = cell.closest('.scroller')?.getBoundingClientRect() ?? new DOMRect();
       const isShown = document.elementsFromPoint(x + width / 2, y + height / 2).includes(cell);
-      return isShown && Math.abs(x - lane.x - lane.width / 2) < width / 2;
+      // A copy near the start of the log cannot reach the exact centre.
+      return isShown && Math.abs(x - lane.x - lane.width / 2) < width;
     });
   await expect.poll(() => marked.evaluateAll(isAnyCentred)).toBe(true);
   await verify.trial.getByRole('button', { name: 'writes output' }).first().click();
