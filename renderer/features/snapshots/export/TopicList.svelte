@@ -1,11 +1,12 @@
 <script lang="ts">
+  /** Every topic that an export can hold, each with a checkbox. */
+
   import type { ExportTopicView } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import TextField from '../../../ui/controls/TextField.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
-  /** Every topic that an export can hold, each with a checkbox. */
   import { formatNames } from '../format-run.ts';
 
   /** The number of rows that are visible without scrolling. */
