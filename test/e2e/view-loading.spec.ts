@@ -87,6 +87,7 @@ function listEntrances(ui: LabPage, areas: readonly string[]): [string, () => Pr
 /** Returns an element's text without the ages, which differ between two readings. */
 async function readText(element: Locator): Promise<string> {
   await expect(element.getByRole('status', { name: 'Loading' })).toHaveCount(0);
+  // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text is compared
   return (await element.innerText()).replace(/\d+:\d\d(:[\d.]+)?|[\d.]+ (ms|s|min)\b/g, '…');
 }
 
