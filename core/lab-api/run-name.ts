@@ -9,21 +9,24 @@ export const DEMO_ENDINGS = ['unfinished', 'recovered', 'rejected', 'compared'] 
 export type RunName = {
   readonly title: string;
   readonly ending: (typeof DEMO_ENDINGS)[number] | null;
-  /** Recipe IDs. */
+  /** Recipe IDs. The first is `demo` if the run has the demo's steps beside other steps. */
   readonly recipes: readonly string[];
   readonly moment: MomentText | null;
 };
 
 /**
  * The moments that can name a run, in order of preference: results of faults, faults, commits and ordinary work. Their headlines contain
- * no record, topic or group, so the name is safe in a filtered or redacted export.
+ * no record contents, so the name is safe in a redacted export.
  */
 const NAMING_MOMENTS: readonly (readonly MomentName[])[] = [
   [
     ...(['fenced', 'groupFenced', 'lateApplied', 'lateRejected', 'commitSurvived', 'decisionLost'] as const),
     ...(['duplicated', 'deduplicated', 'outputDuplicated', 'recordsLost', 'lostInFailover'] as const),
   ],
-  ['zombie', 'replaced', 'restarted', 'aborted', 'process', 'broker', 'ackLost', 'requestLost', 'rejected'],
+  [
+    ...(['zombie', 'replaced', 'restarted', 'aborted', 'process', 'broker'] as const),
+    ...(['ackLost', 'requestLost', 'rejected', 'gaveUp'] as const),
+  ],
   ['committed', 'processed'],
   ['stored', 'offsetsCommitted'],
 ];
@@ -43,13 +46,14 @@ export function nameRun(story: Story | null): RunName {
   const situations = steps.flatMap(({ narration }): string[] =>
     narration.kind === 'demo' ? [narration.situation] : [],
   );
+  const isMixed = situations.length > 0 && situations.length < steps.length;
   return {
     title: title.trim(),
     ending:
-      situations.length === 0 || situations.length < steps.length
+      situations.length === 0 || isMixed
         ? null
         : (DEMO_ENDINGS.findLast((each) => situations.includes(each)) ?? 'unfinished'),
-    recipes: [...new Set(recipes.map(({ id }) => id))],
+    recipes: [...(isMixed ? ['demo'] : []), ...new Set(recipes.map(({ id }) => id))],
     // The effect on the LSO is a detail that a name does not need.
     moment: main ? { name: main.name, values: { ...main.values, unblocks: 'nothing' } } : null,
   };

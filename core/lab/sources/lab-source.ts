@@ -58,7 +58,7 @@ export function createLabSource(
       const histories = listHistories(lab);
       // An export of selected topics has no subject. It has the steps of both workspaces.
       const includesDemo = subject === undefined && includesTopic !== undefined;
-      const demoSteps = includesDemo ? findStory(undefined)?.steps : undefined;
+      const demoSteps = includesDemo ? findStory('demo')?.steps : undefined;
       const story = findStory(includesDemo ? 'sandbox' : subject) ?? {
         ...(await projectStory(
           histories,

@@ -163,11 +163,11 @@ export const snapshotsEn = {
     '{origin, select, recipe {this recipe} external {external{count, plural, =0 { program} other {: {programs}}}} demo {demo} other {sandbox}}',
   'export.counts':
     '{records, plural, one {# record} other {# records}}{markers, plural, =0 {} one {, # marker} other {, # markers}}',
-  'export.deleted': 'deleted; names and requests only',
+  'export.deleted': 'deleted, but the file can show its records',
   'export.unfiltered':
     'When all topics are ticked, Kafka’s internal topics are copied unchanged. The file can then contain the names of deleted topics, and of the transactional IDs and consumer groups that used those topics.',
   'export.nothingTicked': 'Tick at least one topic.',
-  'export.noLog': 'no log in this file',
+  'export.noLog': 'no log, but the file can show its records',
   'export.summary':
     '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}',
   'export.rewound':

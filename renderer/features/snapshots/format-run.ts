@@ -17,6 +17,7 @@ export function formatRunName({ title, ending, recipes, moment }: RunName, t: Tr
   const names = recipes
     .flatMap((id) => RECIPES.find((recipe) => recipe.id === id) ?? [])
     .map(({ id }) => t(`recipe.${id}`));
+  if (recipes[0] === 'demo') names.unshift(t('replay.demoSteps'));
   const more = Math.max(0, names.length - NAMED_RECIPES_MAX);
   return [
     formatNames({ names: names.slice(0, NAMED_RECIPES_MAX), more }, t),

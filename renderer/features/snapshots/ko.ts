@@ -156,11 +156,11 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.origin':
     '{origin, select, recipe {이 실습} external {외부{count, plural, =0 { 프로그램} other {: {programs}}}} demo {데모} other {샌드박스}}',
   'export.counts': '레코드 {records, number}개{markers, plural, =0 {} other {, 마커 #개}}',
-  'export.deleted': '삭제됨, 이름과 요청만 남음',
+  'export.deleted': '삭제됨, 파일에는 레코드가 남을 수 있음',
   'export.unfiltered':
     '모든 토픽을 선택하면 Kafka 내부 토픽을 그대로 복사합니다. 그래서 삭제된 토픽의 이름과 그 토픽을 사용한 트랜잭션 ID, 컨슈머 그룹이 파일에 남을 수 있습니다.',
   'export.nothingTicked': '토픽을 하나 이상 선택하세요.',
-  'export.noLog': '이 파일에 로그 없음',
+  'export.noLog': '로그 없음, 파일에는 레코드가 남을 수 있음',
   'export.summary':
     '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}',
   'export.rewound': '지금은 지난 시점을 보고 있지만, 파일에는 그 뒤에 일어난 일까지 모두 담깁니다.',

@@ -44,7 +44,10 @@ const DEMO_SETTLE_MS = 250;
 /** The moments from which a story is chosen. */
 interface StoryOptions {
   readonly includesDemo: boolean;
-  /** The steps of a run of the demo. If all their topics are included, they replace that run's moments, which lack its conclusion. */
+  /**
+   * The steps of the demo's latest run. If all their topics are included, they replace that run's moments, which lack its conclusion.
+   * Earlier runs of the demo are left out, because each is a saved run of its own.
+   */
   readonly demoSteps?: readonly StoryStep[] | undefined;
   /** By default every topic is included. */
   readonly includesTopic?: ((topic: string) => boolean) | undefined;
@@ -71,7 +74,11 @@ export async function projectStory(
   const recorded = histories.flatMap((history) =>
     scope ? listScopedMoments(history, scope) : listMoments(history),
   );
-  const all = recorded.filter((moment) => !moment.isOfDemo || (includesDemo && !isDuring(moment, demoSteps)));
+  const demoStartSeq = options.demoSteps?.[0]?.seq ?? 0;
+  const all = recorded.filter(
+    (moment) =>
+      !moment.isOfDemo || (includesDemo && moment.entry.seq > demoStartSeq && !isDuring(moment, demoSteps)),
+  );
   const included = options.includesTopic
     ? all.flatMap((moment) => narrowMoment(moment, includesTopic) ?? [])
     : all;
@@ -118,11 +125,10 @@ export async function projectStory(
   );
 }
 
-/** Returns all steps of a demo, or none if one of its topics is excluded or if they would take most of the story's room. */
+/** Returns all steps of a demo, or none if it has not begun, one of its topics is excluded, or they would take most of the story's room. */
 function selectDemoSteps(steps: readonly StoryStep[], includesTopic: (topic: string) => boolean) {
-  return steps.length <= STORY_LIMITS.steps / 2 && steps.flatMap(listDrawnTopics).every(includesTopic)
-    ? steps
-    : [];
+  const fits = steps.length > 1 && steps.length <= STORY_LIMITS.steps / 2;
+  return fits && steps.flatMap(listDrawnTopics).every(includesTopic) ? steps : [];
 }
 
 /** A step of the demo lasts for as long as its screen is read, also during later work in the sandbox. Ends each step before that work. */

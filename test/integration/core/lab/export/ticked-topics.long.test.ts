@@ -73,7 +73,8 @@ test('lists every topic with its origin and its contents, and names each selecti
   expect(await name('payments', EXTERNAL_APP.topic)).toMatch(
     /^Fence a zombie; \w+ C committed its transaction$/,
   );
-  expect(await name('demo-orders', EXTERNAL_APP.topic)).not.toMatch(/demo/i);
+  expect(await name('demo-orders', 'payments')).toBe('Demo, Fence a zombie');
+  expect(await name('demo-orders', EXTERNAL_APP.topic)).toMatch(/^Demo; \w+ C committed its transaction$/);
   await driver.relaunch();
   expect(await driver.calls['snapshots.listTopics']({})).toMatchObject([
     { name: EXTERNAL_APP.topic, isExternal: true },
@@ -164,14 +165,29 @@ test('keeps the demo’s own steps and its comparison beside other topics, also 
   }
 });
 
-test('tells the demo’s producers from the sandbox’s, and does not narrate the demo’s removal as a kill', async () => {
+test('tells the demo’s producers from the sandbox’s', async () => {
   const driver = await useLab();
   await driver.sim.settle(driver.sim.lab.demo.reset());
-  const { steps } = await driver.read(await driver.open(await driver.export()));
+  await driver.user.playDemo('pause');
+  await driver.sim.settle(driver.sim.lab.demo.act({ kind: 'compare', producer: 'A' }));
+  // Without the topic of its comparison, the demo is narrated like the sandbox.
+  const { input } = await plan(driver, ['demo-orders', 'payments'], 'sandbox');
+  const { steps } = await driver.read(await driver.open(await driver.export(input)));
   expect(steps.flatMap(({ en }) => /.* was (killed|paused)/.exec(en.headline)?.[0] ?? [])).toEqual([
     'Producer A was paused',
-    'Demo: Producer A was killed',
+    'Demo: Producer A was paused',
   ]);
+});
+
+test('has no steps of an earlier run of the demo, as the dialog states', async () => {
+  const driver = await useLab();
+  const listHeadlines = async () =>
+    (await driver.read(await driver.open(await driver.export()))).steps.map(({ en }) => en.headline).join();
+  expect(await listHeadlines()).toMatch(/killed/);
+  await driver.sim.settle(driver.sim.lab.demo.reset());
+  expect(await listHeadlines()).not.toMatch(/killed|Demo: /);
+  await driver.user.playDemo('pause');
+  expect(await listHeadlines()).not.toMatch(/killed|Demo: /);
 });
 
 test.each([

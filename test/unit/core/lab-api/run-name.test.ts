@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { nameRun } from '#core/lab-api/run-name.ts';
+import type { MomentName } from '#core/lab-api/views/moment-views.ts';
+import { createStory, type StoryStep } from '#core/lab-api/views/story-views.ts';
+
+function toStep(name: MomentName, seq: number): StoryStep {
+  return { seq, narration: { kind: 'moment', name, values: {} }, figure: { diagram: 'system', panels: [] } };
+}
+
+test('names a run after the program that ended during its commit, not after its writes', () => {
+  const steps = (['stored', 'gaveUp', 'stored'] as const).map(toStep);
+  expect(nameRun(createStory('sandbox', steps, false)).moment?.name).toBe('gaveUp');
+});
