@@ -104,7 +104,7 @@ test.describe('the sandbox', () => {
 
     await ui.goTo('Settings');
     await ui.button('Reset lab').click();
-    await expect(page.getByRole('dialog')).toContainText('payments');
+    await expect(page.getByRole('dialog')).toContainText(/payments.+runs that were saved/s);
     await ui.button('Cancel').click();
     await ui.goTo('Sandbox');
     await expect(marker).toBeVisible();

@@ -54,6 +54,14 @@ test('continues from a snapshot in the sandbox and returns to the lab', async ({
   await new ProcessCard(page, 'A').press('Restart');
   await expect(page.getByRole('gridcell', { name: /ABORT/ }).first()).toBeVisible();
 
+  await test.step('Reset lab does not list the saved runs, which it keeps', async () => {
+    await ui.goTo('Settings');
+    await ui.button('Reset lab').click();
+    await expect(dialog).toContainText('The timeline');
+    await expect(dialog).not.toContainText('runs that were saved');
+    await ui.button('Cancel').click();
+  });
+
   await banner.getByRole('button', { name: 'Return to my lab' }).click();
   await Promise.all([
     page.waitForEvent('load'),

@@ -35,6 +35,9 @@
       </li>
       <li>{text.t(session.isRemote ? 'writes.reset.clients' : 'reset.clients')}</li>
       <li>{text.t('reset.history')}</li>
+      {#if session.lab?.savesRuns && !session.lab.snapshotCopy}
+        <li>{text.t('reset.savedRuns')}</li>
+      {/if}
     </ul>
     {#if !session.isRemote}
       <label><input type="checkbox" bind:checked={includeProgress}>{text.t('reset.progress')}</label>

@@ -60,8 +60,9 @@ export const settingsEn = {
   'reset.warning': 'Resetting the lab stops everything that runs in it and permanently deletes:',
   'reset.topics': 'All topics and their records in {directory}, including those of external clients',
   'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
-  'reset.history':
-    'The timeline, the demo run and all runs that were saved with the current number of brokers, even if you gave them a title',
+  'reset.history': 'The timeline and the demo run',
+  'reset.savedRuns':
+    'All runs that were saved with the current number of brokers, even if you gave them a title',
   'reset.progress': 'Also delete my lesson progress',
   'reset.kept': 'Settings, exported files and logs opened from other folders are kept.',
   'reset.confirm': 'Delete and reset',
