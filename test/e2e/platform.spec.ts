@@ -81,8 +81,28 @@ test('works in half of a screen, in high contrast and from the keyboard', async 
     await expect.soft(key).toHaveValue('주문');
   });
 
+  await test.step('a switch that is on has a knob, and Deliver next stays under the pointer', async () => {
+    await producer.press('Send');
+    await expect(page.getByRole('gridcell').first()).toBeVisible();
+    await ui.stepSwitch.click();
+    const readColours = (input: Element) =>
+      [null, '::after'].map((part) => getComputedStyle(input, part).backgroundColor);
+    const [track, knob] = await ui.stepSwitch.evaluate(readColours);
+    expect.soft(knob).not.toBe(track);
+
+    const deliver = ui.button('Deliver next');
+    const tops = new Set<number | undefined>();
+    await producer.press('Commit');
+    for (const headline of ['sent EndTxn', 'decided to commit', 'EndTxn response', 'has the COMMIT marker']) {
+      await expect(ui.status).toContainText(headline);
+      tops.add((await deliver.boundingBox())?.y);
+      await deliver.click();
+    }
+    expect.soft([...tops]).toHaveLength(1);
+    await ui.stepSwitch.click();
+  });
+
   await test.step("the inspector covers neither the selected marker nor the marker's bytes", async () => {
-    for (const action of ['Send', 'Commit']) await producer.press(action);
     const marker = page.getByRole('gridcell', { name: /COMMIT/ });
     await marker.click();
     const openHexView = ui.inspector.getByRole('button', { name: 'Open in hex view' });

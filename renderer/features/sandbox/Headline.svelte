@@ -74,7 +74,7 @@
   }
 </script>
 
-<div class="status">
+<div class="status" class:stepped={sandbox.stepping.isActive}>
   <div class="space" role="status" aria-label={t('sandbox.status')}>
     <h2>{headline}</h2>
     <p>
@@ -133,6 +133,12 @@
     .buttons {
       display: grid;
       gap: 4px;
+    }
+  }
+  /* Room for a step's longest text, so that Deliver next stays under the pointer. */
+  @media (max-width: 799px) {
+    .stepped {
+      min-height: 8.5rem;
     }
   }
 </style>

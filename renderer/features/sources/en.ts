@@ -18,7 +18,7 @@ export const sourcesEn = {
   'recent.clear.hint': 'The files themselves are kept',
 
   'source.label': 'Source',
-  'source.choose': 'Choose the source',
+  'source.choose': 'choose the source',
   'source.switchTo': 'Switch source: {name}',
   'source.kind.lab': 'This lab',
   'source.kind.run': 'Temporary cluster',

@@ -50,7 +50,8 @@
     background: var(--brand-text);
   }
   @media (forced-colors: active) {
-    input::after {
+    input::after,
+    input:checked::after {
       background: CanvasText;
     }
   }
