@@ -11,6 +11,8 @@ export const EXIT_USAGE = 2;
 const CLI_COMMAND = /^(broker|lab|demo|verify|inspect|dump|doctor|export|open|scenario|transactions|help)$/;
 /** A word that may be a mistyped command, unlike `typo.fence` or `orders-0`. */
 const COMMAND_LIKE = /^[a-z]+$/i;
+/** The options of `fencepost lab` that have no effect on the desktop window. */
+const BROWSER_OPTIONS = ['--ui-port', '--no-open', '--json'];
 const CLI_REMEDY = `This executable is the desktop application. Commands such as "fencepost verify" need the command-line tool.
 To install it, run "npm run build" and then "npm link" in Fencepost's source folder, and put npm's
 folder of commands first on your PATH. See "Command line" in docs/guide.md.`;
@@ -70,6 +72,7 @@ export function findTerminalResponse(
 ): { readonly text: string; readonly status: number } | undefined {
   const own = dropElectronArguments(args, appPath);
   const command = addLabOptions(new Command('fencepost')).version(packageJson.version);
+  for (const option of command.options) option.hideHelp(BROWSER_OPTIONS.includes(option.long ?? ''));
   const operands = own.filter(
     (argument, i) =>
       /^[^-]/.test(argument) &&

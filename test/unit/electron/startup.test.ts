@@ -61,7 +61,7 @@ describe('findTerminalResponse', () => {
     ['verfy --version', 2, /named "verfy".*npm link/s],
     ['typo.fence', 2, /named "typo\.fence"\.$/],
     ['logs/typo', 2, /named "logs\/typo"\.$/],
-    ['--help', 0, /--brokers.*npm link/s],
+    ['--help', 0, /^(?!.*--ui-port).*--brokers.*npm link/s],
     ['--version', 0, /^\d+\.\d+\.\d+$/],
   ])('responds to "%s" with status %i', (line, status, text) => {
     expect(respond(line)).toEqual({ status, text: expect.stringMatching(text) });
