@@ -19,7 +19,7 @@ import type { LabContext } from '../runs/lab-context.ts';
 import type { StateStore } from '../state-store.ts';
 
 const STATE_KEY = 'drafts';
-/** Older drafts are deleted, unless they have unexported notes. */
+/** Older drafts are deleted, unless they have unexported notes, or belong to a log snapshot and have text. */
 export const RECENT_DRAFTS_MAX = 20;
 /** The notes on records are kept for longer, because the records may still exist in the cluster of either broker count. */
 const TOPIC_DRAFTS_MAX = 200;

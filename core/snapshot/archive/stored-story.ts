@@ -8,6 +8,7 @@ import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import type { SnapshotCheck, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import {
+  hasText,
   isStepWithin,
   STORY_LIMITS,
   type Story,
@@ -64,7 +65,7 @@ export function selectStory(
       listTopics(step).every(isSelected) &&
       (names === undefined || listNames(step).every(names.allows)),
   );
-  if (steps.length + notes.length === 0 && story.title + story.description === '') return null;
+  if (steps.length === 0 && !hasText({ ...story, notes })) return null;
   const scope = createExportScope(selection);
   const exported = steps.map((step) => STORY_STEP.toExported(step, { ...scope, topic: listTopics(step)[0] }));
   const recipes = story.recipes
