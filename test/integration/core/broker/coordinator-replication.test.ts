@@ -3,7 +3,7 @@ import { BrokerCluster } from '#core/broker/broker-cluster.ts';
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
-import { errorCode, errorName } from '#core/protocol/errors.ts';
+import { type ErrorName, errorCode, errorName } from '#core/protocol/errors.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
@@ -284,4 +284,19 @@ test("a held marker of an isolated producer does not delay another producer's co
   await expect.poll(listMarkers, POLL).toEqual([['COMMIT', 0]]);
   release();
   await expect.poll(getState, POLL).toBe('CompleteAbort');
+});
+
+test('Produce names the current leader only with NOT_LEADER_OR_FOLLOWER (KIP-951)', async () => {
+  const { second, third } = nodes;
+  await createOrders(second, third);
+  const send = (nodeId: number) =>
+    request(nodeId, Produce, 10, { ...buildProduceRequest('orders', buildValueBatch(['a'])), acks: 1 });
+  const toResponse = (error: ErrorName, leaderId: number, leaderEpoch: number) => ({
+    partitionResponses: [{ errorCode: errorCode(error), currentLeader: { leaderId, leaderEpoch } }],
+  });
+  expect(await send(third)).toMatchObject({
+    responses: [toResponse('NOT_LEADER_OR_FOLLOWER', second, 0)],
+    nodeEndpoints: [{ nodeId: second, port: cluster.node(second).port }],
+  });
+  expect(await send(second)).toMatchObject({ responses: [toResponse('NONE', -1, -1)], nodeEndpoints: [] });
 });

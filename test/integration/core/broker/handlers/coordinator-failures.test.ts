@@ -73,6 +73,16 @@ test.each([
   }
 });
 
+test('TxnOffsetCommit for only unknown topics does not add the group to the transaction', async () => {
+  const { harness, request } = await start();
+  await waitForGroupCoordinator(harness, 'g');
+  const producer = await WireProducer.openAndInit(harness, 'tx', CLIENT_VERSIONS.tv2);
+  expect(await producer.commitOffset('g', 'unknown', 1)).toBe('UNKNOWN_TOPIC_OR_PARTITION');
+  expect(await request(DescribeTransactions, 0, { transactionalIds: ['tx'] })).toMatchObject({
+    transactionStates: [{ transactionState: 'Empty', topics: [] }],
+  });
+});
+
 test('a transactional write is retriable before __transaction_state exists', async () => {
   const { request } = await start();
   const batch = buildValueBatch(['a'], {
