@@ -4,7 +4,8 @@ import type { MomentName } from '#core/lab-api/views/moment-views.ts';
 import { createStory, type StoryStep } from '#core/lab-api/views/story-views.ts';
 
 function toStep(name: MomentName, seq: number): StoryStep {
-  return { seq, narration: { kind: 'moment', name, values: {} }, figure: { diagram: 'system', panels: [] } };
+  const narration = { kind: 'moment', name, values: {}, condition: null } as const;
+  return { seq, narration, figure: { diagram: 'system', panels: [] } };
 }
 
 test('names a run after the program that ended during its commit, not after its writes', () => {
