@@ -66,7 +66,7 @@ export const sourcesEn = {
   'source.stale': 'refresh failed',
   'source.asOf': 'data as of {time}',
   'source.asOf.hint':
-    'Transaction ages are calculated as of this time: the end of a lesson, the export time for a snapshot of a running broker, or the newest record’s timestamp for other sources.',
+    'Transaction ages are calculated as of this time: the end of a lesson, the export time for a snapshot of a running broker, or the time of the newest record or event for other sources.',
   'source.openAt': 'The transaction was still open at {time}, when the recorded data ends.',
   'source.lacksData':
     'No {area, select, requests {requests} groups {consumer groups} other {transaction states}} to show',

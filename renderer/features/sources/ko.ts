@@ -68,7 +68,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.stale': '갱신 실패',
   'source.asOf': '{time} 기준',
   'source.asOf.hint':
-    '트랜잭션 경과 시간은 이 시각을 기준으로 계산합니다. 임시 클러스터면 레슨이 끝난 시각을, 실행 중인 브로커의 스냅샷이면 스냅샷을 만든 시각을, 그 외에는 최신 레코드의 타임스탬프를 사용합니다.',
+    '트랜잭션 경과 시간은 이 시각을 기준으로 계산합니다. 임시 클러스터면 레슨이 끝난 시각을, 실행 중인 브로커의 스냅샷이면 스냅샷을 만든 시각을, 그 외에는 가장 최근 레코드나 이벤트의 시각을 사용합니다.',
   'source.openAt': '로그의 마지막 시점({time})까지 트랜잭션이 열려 있었습니다.',
   'source.lacksData':
     '표시할 {area, select, requests {요청이} groups {컨슈머 그룹이} other {트랜잭션 상태가}} 없습니다',

@@ -273,13 +273,13 @@ export class DirectoryLogSource implements LogSource {
   });
 
   /**
-   * Returns the time of the source's contents: the export time of a snapshot from a running broker, otherwise the newest
-   * timestamp at the end of any partition.
+   * Returns the time of the source's contents: the export time of a snapshot from a running broker, otherwise the time of the
+   * last recorded event or the newest timestamp at the end of any partition, whichever is later.
    */
   readonly readTimeMs = this.#cachePerRevision(async (task) => {
     const archive = this.#options.archive?.view;
     if (archive && isFromRunningCluster(archive)) return archive.createdAtMs;
-    let timeMs = -1;
+    let timeMs = archive?.timeline.lastMs ?? -1;
     for (const listed of this.#listing.partitions) {
       const { logEndOffset } = await this.#getOrLoad(listed).endView;
       const from = findLogPosition(this.#options.disk, listed.files, logEndOffset - 1);

@@ -41,7 +41,7 @@ export interface LogSource {
 /** The state of a log directory as a whole. */
 export interface LoadedDirectory
   extends Pick<LogSourceView, 'isCleanlyStopped' | 'files' | 'skippedFolders'> {
-  /** The newest timestamp at a log end, or null if there is none. */
+  /** The time up to which the source has data, or null if it has no timestamp. */
   readonly timeMs: number | null;
 }
 

@@ -47,6 +47,19 @@ test('names a visit with only an external program after its rejected commit', as
   expect(await listTitles(driver)).toEqual(['The broker rejected A’s commit, because B has replaced A']);
 });
 
+test('dates a saved run by its last event, which can follow its last write', async () => {
+  const { driver, sim, launch } = await startProgramLab();
+  const [zombie, successor] = [await launch().openTransaction(), await launch().openTransaction()];
+  await sim.settle(successor.commitTransaction());
+  await new StepLab(sim).think(5_000);
+  const rejectedAtMs = sim.lab.clock.nowMs();
+  await expect(sim.settle(zombie.commitTransaction())).rejects.toThrow();
+  await driver.relaunch();
+  const { path } = requireNonNull((await list(driver)).lastVisit, 'a saved run');
+  const { source } = await driver.open(path);
+  expect(await driver.calls['opened.time']({ id: source })).toBeGreaterThanOrEqual(rejectedAtMs);
+});
+
 test.each([1, 3] as const)(
   'saves no run of a launch of %i brokers in which nothing was done',
   async (count) => {
