@@ -75,7 +75,7 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
     const opened = await runInterruptibly((signal) =>
       extractAndVerify(file, folder, { ...args, task: new Task({ clock, signal }) }),
     );
-    writeStdout(args.json ? formatJson(file, opened) : formatText(file, opened, args.language));
+    writeStdout(args.json ? formatJson(file, opened) : formatText(file, opened, args));
     return EXIT_OK;
   } catch (error) {
     disk.removeDirectory(folder);
@@ -143,7 +143,7 @@ function formatJson(file: string, { manifest, statusCounts, scenario }: Verified
 function formatText(
   file: string,
   { manifest, statusCounts, scenario }: VerifiedArchive,
-  language: ScenarioLanguage,
+  { language, extract }: OpenArguments,
 ): string {
   const { timeline, frames, selection } = manifest;
   const lines = [
@@ -157,6 +157,7 @@ function formatText(
     `timeline: ${pluralize(timeline.events, 'event')}${timeline.firstMs === null ? '' : `, ${(((timeline.lastMs ?? 0) - timeline.firstMs) / 1000).toFixed(1)} s`}${formatCountsSuffix(timeline.byType)}`,
     `packet capture: ${pluralize(frames.count, 'request')} in ${pluralize(frames.packets, 'packet')}${formatCountsSuffix(frames.byApi)}`,
     ...(scenario === null ? [] : formatScenario(scenario, language)),
+    ...(extract === undefined ? [] : [`extracted to ${extract}`]),
   ];
   return `${lines.map(escapeUnprintable).join('\n')}\n`;
 }

@@ -110,7 +110,8 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
 
   it('extracts into a new directory but rejects an existing one', async () => {
     const kept = join(folder, 'kept');
-    expect((await fencepost('open', archive, '--extract', kept)).status).toBe(0);
+    const opened = await fencepost('open', archive, '--extract', kept);
+    expect(opened).toMatchObject({ status: 0, out: expect.stringContaining(`\nextracted to ${kept}\n`) });
     expect(readdirSync(kept).sort()).toEqual(['README.md', 'SHA256SUMS', 'logs', 'pack.json']);
     const again = await fencepost('open', archive, '--extract', kept);
     expect(again).toMatchObject({ status: 1, out: '', err: `open: ${kept} exists; choose a new folder\n` });
