@@ -9,7 +9,9 @@ export const DEMO_ENDINGS = ['unfinished', 'recovered', 'rejected', 'compared'] 
 export type RunName = {
   readonly title: string;
   readonly ending: (typeof DEMO_ENDINGS)[number] | null;
-  /** Recipe IDs. The first is `demo` if the run has the demo's steps beside other steps. */
+  /** True if the run has the demo's steps beside other steps. */
+  readonly includesDemo: boolean;
+  /** Recipe IDs. */
   readonly recipes: readonly string[];
   readonly moment: MomentText | null;
 };
@@ -53,7 +55,8 @@ export function nameRun(story: Story | null): RunName {
       situations.length === 0 || isMixed
         ? null
         : (DEMO_ENDINGS.findLast((each) => situations.includes(each)) ?? 'unfinished'),
-    recipes: [...(isMixed ? ['demo'] : []), ...new Set(recipes.map(({ id }) => id))],
+    includesDemo: isMixed,
+    recipes: [...new Set(recipes.map(({ id }) => id))],
     // The effect on the LSO is a detail that a name does not need.
     moment: main ? { name: main.name, values: { ...main.values, unblocks: 'nothing' } } : null,
   };

@@ -11,13 +11,14 @@ import { formatHeadline } from '../story/moments/format-moment.ts';
 const NAMED_RECIPES_MAX = 2;
 
 /** Returns a run's name, or an empty text if nothing in it is worth naming. */
-export function formatRunName({ title, ending, recipes, moment }: RunName, t: Translate): string {
+export function formatRunName(name: RunName, t: Translate): string {
+  const { title, ending, includesDemo, recipes, moment } = name;
   if (title !== '') return title;
   if (ending !== null) return t('runName.demo', { ending });
   const names = recipes
     .flatMap((id) => RECIPES.find((recipe) => recipe.id === id) ?? [])
     .map(({ id }) => t(`recipe.${id}`));
-  if (recipes[0] === 'demo') names.unshift(t('replay.demoSteps'));
+  if (includesDemo) names.unshift(t('replay.demoSteps'));
   const more = Math.max(0, names.length - NAMED_RECIPES_MAX);
   return [
     formatNames({ names: names.slice(0, NAMED_RECIPES_MAX), more }, t),
