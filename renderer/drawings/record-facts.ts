@@ -29,11 +29,15 @@ export function labelRecord(record: Content | null): string {
   return record === null || (record.key ?? record.value) === null ? '' : formatRecordName(record);
 }
 
-/** Returns `=value` for a tombstone, and if another drawn record has the same key and a different value, which would seem a duplicate. */
+/** Returns true if another drawn record has the same key and a different value. By their keys alone, the two would seem duplicates. */
+export function isKeyAmbiguous({ key, value }: Content, drawn: readonly (Content | null)[]): boolean {
+  return drawn.some((other) => other?.key === key && other.value !== value);
+}
+
+/** Returns `=value` for a tombstone and for a record whose key is ambiguous, and otherwise an empty text. */
 export function distinguishRecord(record: Content | null, drawn: readonly (Content | null)[]): string {
   if (record === null || record.key === null) return '';
-  const hasNamesake = drawn.some((other) => other?.key === record.key && other.value !== record.value);
-  return hasNamesake || isTombstone(record)
+  return isKeyAmbiguous(record, drawn) || isTombstone(record)
     ? `=${fitColumns(formatContent(stripPadding(record.value)), VALUE_COLUMNS_MAX)}`
     : '';
 }

@@ -12,7 +12,7 @@ import type { GlyphName } from '../glyphs/glyph-name.ts';
 import { getStateGlyph } from '../glyphs/state-style.ts';
 import { fitColumns } from '../marks/text-width.ts';
 import { joinNames } from '../object-names.ts';
-import { stripPadding } from '../record-facts.ts';
+import { isKeyAmbiguous, stripPadding } from '../record-facts.ts';
 import { formatSkip } from '../skip-label.ts';
 
 /** The text of a message, note or lifeline. */
@@ -50,13 +50,15 @@ const BROKER_GLYPHS = {
 
 const join = (...parts: readonly (string | false | null | undefined)[]) => parts.filter(Boolean).join(', ');
 
-/** Returns true if a diagram has another record with the same key and a different value. */
-function isKeyAmbiguous({ key, value }: DrawnRecord, { items, logs }: DrawnContents): boolean {
-  const differs = (other: LogCell['record']) => other?.key === key && other.value !== value;
+/** Returns true if a record's key is ambiguous among the records in a diagram's logs and requests. */
+function isAmbiguousInDiagram(record: DrawnRecord, { items, logs }: DrawnContents): boolean {
+  const stored = logs.flatMap(({ cells }) => cells.map((cell) => cell.record));
   return (
-    logs.some(({ cells }) => cells.some(({ record }) => differs(record))) ||
+    isKeyAmbiguous(record, stored) ||
     items.some(
-      (item) => item.kind === 'request' && item.details?.batches.some(({ records }) => records.some(differs)),
+      (item) =>
+        item.kind === 'request' &&
+        item.details?.batches.some(({ records }) => isKeyAmbiguous(record, records)),
     )
   );
 }
@@ -72,7 +74,7 @@ function formatKeyAndValue({ key, value }: DrawnRecord): string {
 /** Returns a record's name, or `key=value` for a tombstone or an ambiguous key. An ellipsis follows if `hasMore` is set. */
 export function formatRecord(record: DrawnRecord, view: DrawnContents, hasMore = false): string {
   const shown = { key: record.key, value: stripPadding(record.value) };
-  const needsValue = record.key !== null && (record.value === null || isKeyAmbiguous(record, view));
+  const needsValue = record.key !== null && (record.value === null || isAmbiguousInDiagram(record, view));
   const text = needsValue
     ? formatKeyAndValue(shown)
     : fitColumns(formatRecordName(shown), RECORD_CHARACTERS_MAX);
