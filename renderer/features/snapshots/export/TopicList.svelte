@@ -101,14 +101,19 @@
     font-size: var(--fs-dense);
   }
   .rows {
+    display: grid;
+    grid-template-columns: auto minmax(0, 4fr) minmax(0, 3fr) minmax(max-content, 4fr);
+    column-gap: 8px;
     max-height: calc(var(--rows) * 32px);
     overflow-y: auto;
   }
+  .rows > * {
+    grid-column: 1 / -1;
+  }
   label {
     display: grid;
-    grid-template-columns: auto minmax(0, 4fr) minmax(0, 3fr) minmax(max-content, 4fr);
+    grid-template-columns: subgrid;
     align-items: center;
-    gap: 8px;
     height: 32px;
     padding: 0 4px;
     border-bottom: 1px solid var(--line);
