@@ -9,8 +9,8 @@ export const DEMO_ENDINGS = ['unfinished', 'recovered', 'rejected', 'compared'] 
 export type RunName = {
   readonly title: string;
   readonly ending: (typeof DEMO_ENDINGS)[number] | null;
-  /** True if the run has the demo's steps beside other steps. */
-  readonly includesDemo: boolean;
+  /** True if the run contains both demo steps and other steps. */
+  readonly isMixed: boolean;
   /** Recipe IDs. */
   readonly recipes: readonly string[];
   readonly moment: MomentText | null;
@@ -55,7 +55,7 @@ export function nameRun(story: Story | null): RunName {
       situations.length === 0 || isMixed
         ? null
         : (DEMO_ENDINGS.findLast((each) => situations.includes(each)) ?? 'unfinished'),
-    includesDemo: isMixed,
+    isMixed,
     recipes: [...new Set(recipes.map(({ id }) => id))],
     // The effect on the LSO is a detail that a name does not need.
     moment: main ? { name: main.name, values: { ...main.values, unblocks: 'nothing' } } : null,

@@ -29,7 +29,7 @@ const SUMMARY = v.object({
   name: v.object({
     title: v.string(),
     ending: v.nullable(v.picklist(DEMO_ENDINGS)),
-    includesDemo: v.boolean(),
+    isMixed: v.boolean(),
     recipes: v.array(v.string()),
     moment: v.nullable(v.object(MOMENT_TEXT)),
   }),

@@ -12,13 +12,13 @@ const NAMED_RECIPES_MAX = 2;
 
 /** Returns a run's name, or an empty text if nothing in it is worth naming. */
 export function formatRunName(name: RunName, t: Translate): string {
-  const { title, ending, includesDemo, recipes, moment } = name;
+  const { title, ending, isMixed, recipes, moment } = name;
   if (title !== '') return title;
   if (ending !== null) return t('runName.demo', { ending });
   const names = recipes
     .flatMap((id) => RECIPES.find((recipe) => recipe.id === id) ?? [])
     .map(({ id }) => t(`recipe.${id}`));
-  if (includesDemo) names.unshift(t('replay.demoSteps'));
+  if (isMixed) names.unshift(t('replay.demoSteps'));
   const more = Math.max(0, names.length - NAMED_RECIPES_MAX);
   return [
     formatNames({ names: names.slice(0, NAMED_RECIPES_MAX), more }, t),
