@@ -12,7 +12,7 @@ import type { GlyphName } from '../glyphs/glyph-name.ts';
 import { getStateGlyph } from '../glyphs/state-style.ts';
 import { fitColumns } from '../marks/text-width.ts';
 import { joinNames } from '../object-names.ts';
-import { isKeyAmbiguous, stripPadding } from '../record-facts.ts';
+import { isKeyAmbiguous, isTombstone, stripPadding } from '../record-facts.ts';
 import { formatSkip } from '../skip-label.ts';
 
 /** The text of a message, note or lifeline. */
@@ -74,7 +74,7 @@ function formatKeyAndValue({ key, value }: DrawnRecord): string {
 /** Returns a record's name, or `key=value` for a tombstone or an ambiguous key. An ellipsis follows if `hasMore` is set. */
 export function formatRecord(record: DrawnRecord, view: DrawnContents, hasMore = false): string {
   const shown = { key: record.key, value: stripPadding(record.value) };
-  const needsValue = record.key !== null && (record.value === null || isAmbiguousInDiagram(record, view));
+  const needsValue = isTombstone(record) || (record.key !== null && isAmbiguousInDiagram(record, view));
   const text = needsValue
     ? formatKeyAndValue(shown)
     : fitColumns(formatRecordName(shown), RECORD_CHARACTERS_MAX);
