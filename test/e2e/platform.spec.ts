@@ -95,6 +95,8 @@ test('works in half of a screen, in high contrast and from the keyboard', async 
     await producer.press('Commit');
     for (const headline of ['sent EndTxn', 'decided to commit', 'EndTxn response', 'has the COMMIT marker']) {
       await expect(ui.status).toContainText(headline);
+      // Playwright scrolls the page when it retries a click on a button that is still busy.
+      await expect(deliver).toBeEnabled();
       tops.add((await deliver.boundingBox())?.y);
       await deliver.click();
     }
