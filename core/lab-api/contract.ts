@@ -55,7 +55,7 @@ import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
 import { snapshotContract } from './snapshot-contract.ts';
-import { FIGURE, STORY_RECIPE, STORY_SCOPE } from './story-schema.ts';
+import { FIGURE, RECORDED_RUN } from './story-schema.ts';
 import { verifyContract } from './verify-contract.ts';
 import {
   type ForeignRecords,
@@ -395,13 +395,13 @@ export const labContract = {
       producers: pipe(array(producerSettings), readonly()),
     }),
   ).returns<readonly ProcessView[]>(),
-  /** Records that a recipe has started on these topics. Exports and saved runs are named after it. */
-  'sandbox.recordRecipe': command(STORY_RECIPE).returns<null>(),
+  /** Records the start of a recipe. */
+  'sandbox.recordRecipe': command(RECORDED_RUN).returns<null>(),
   /** Turns exclusive stepping off, and records the end of the open recipe, if any. */
   'sandbox.endRecipe': command(noInput).returns<null>(),
   /**
-   * Removes the clients with these process IDs without narrating their deaths, and turns stepping off. Their topics stay, and their
-   * labels can be used again.
+   * Removes the clients with these process IDs, aborts their open transactions and turns stepping off. Neither the deaths nor the aborts
+   * are narrated. The clients' topics stay, and their labels can be used again.
    */
   'sandbox.unload': command(object({ processes: pipe(array(string()), readonly()) })).returns<null>(),
 
@@ -571,13 +571,13 @@ export const labContract = {
 
   /**
    * Returns a source's story, or null if it has no history. `subject` chooses between the demo and the sandbox of the lab's cluster;
-   * the default is the demo once it has been started. Cancellable.
+   * the default is the demo once it has been started. `run` limits the sandbox's story to a recipe. Cancellable.
    */
   'story.read': query(
     object({
       ...presentSourceRef,
       subject: optional(picklist(STORY_SUBJECTS)),
-      scope: optional(STORY_SCOPE),
+      run: optional(RECORDED_RUN),
     }),
   ).returns<Story | null>(),
   /** Returns everything that a figure draws at a position. With `previous`, the step before it or null, it has its `motion`. */
@@ -590,9 +590,9 @@ export const labContract = {
   ).returns<Scene>(),
   /** Returns the sandbox's latest moment or, with `isLive`, the one that a live view shows now. */
   'story.headline': query(
-    object({ ...sourceRef, isLive: optional(boolean()), scope: optional(STORY_SCOPE) }),
+    object({ ...sourceRef, isLive: optional(boolean()), run: optional(RECORDED_RUN) }),
   ).returns<HeadlineView>(),
-  /** Returns the moments that end at or after `sinceSeq`, of all clients, of one or of a `StoryScope`, oldest first. */
+  /** Returns the moments that end at or after `sinceSeq`, of all clients, of one client or of some topics, oldest first. */
   'story.moments': query(
     object({
       ...presentSourceRef,

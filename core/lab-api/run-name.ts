@@ -1,18 +1,20 @@
 /** Derives the default name of a run. The name is data instead of text, so that the window can show it in either language. */
 import type { MomentName, MomentText } from './views/moment-views.ts';
-import type { Story, StoryRecipe, StoryStep } from './views/story-views.ts';
+import type { RecordedRun, Story, StoryStep } from './views/story-views.ts';
 
 /** The last result of a demo: none yet, a commit after an abort, a zombie's rejected write, or the run without fencing after that. */
 export const DEMO_ENDINGS = ['unfinished', 'recovered', 'rejected', 'compared'] as const;
 
-/** A run is named by its title, otherwise by its ending if it is only a demo, otherwise by its recipes and the main moment outside them. */
+/** A run is named by its title, otherwise by its ending if it is only a demo, otherwise by its recipes, otherwise by its main moment. */
 export type RunName = {
   readonly title: string;
   readonly ending: (typeof DEMO_ENDINGS)[number] | null;
   /** True if the run contains both demo steps and other steps. */
   readonly isMixed: boolean;
-  /** Recipe IDs. */
+  /** The IDs of the recipes without a title. */
   readonly recipes: readonly string[];
+  /** The titles of the other recipes. Absent in names that version 0.7.0 stored. */
+  readonly recipeTitles?: readonly string[] | undefined;
   readonly moment: MomentText | null;
 };
 
@@ -38,7 +40,6 @@ const HARMLESS_CHANGES: readonly unknown[] = ['starting', 'started', 'restarted'
 export function nameRun(story: Story | null): RunName {
   const { title = '', steps = [], recipes = [] } = story ?? {};
   const moments = steps
-    .filter((step) => !findStepRecipe(step, recipes))
     .flatMap(({ narration }) => (narration.kind === 'moment' ? narration : []))
     .filter(({ name, values }) => name === 'zombie' || values['abortEpoch'] !== 'none')
     .filter(({ values }) => values['workspace'] !== 'demo' && !HARMLESS_CHANGES.includes(values['change']));
@@ -56,7 +57,8 @@ export function nameRun(story: Story | null): RunName {
         ? null
         : (DEMO_ENDINGS.findLast((each) => situations.includes(each)) ?? 'unfinished'),
     isMixed,
-    recipes: [...new Set(recipes.map(({ id }) => id))],
+    recipes: [...new Set(recipes.flatMap(({ id, title }) => (title ? [] : id)))],
+    recipeTitles: recipes.flatMap(({ title }) => title || []),
     // The effect on the LSO is a detail that a name does not need.
     moment: main ? { name: main.name, values: { ...main.values, unblocks: 'nothing' } } : null,
   };
@@ -68,9 +70,18 @@ export function nameExportedRun(story: Story | null): RunName {
 }
 
 /** Returns the run of a recipe to which a step belongs. */
-export function findStepRecipe(step: StoryStep, recipes: Story['recipes']): StoryRecipe | undefined {
+export function findStepRecipe(step: StoryStep, recipes: Story['recipes']): RecordedRun | undefined {
   if (step.isOutsideRecipe) return undefined;
-  return recipes?.findLast(({ topics }) => listDrawnTopics(step).some((topic) => topics.includes(topic)));
+  return findRecipe(recipes ?? [], listDrawnTopics(step), step.seq);
+}
+
+/** Returns the latest run of a recipe that had started on one of the topics by a position. */
+export function findRecipe(
+  recipes: readonly RecordedRun[],
+  topics: readonly string[],
+  seq: number,
+): RecordedRun | undefined {
+  return recipes.findLast((run) => run.sinceSeq < seq && topics.some((topic) => run.topics.includes(topic)));
 }
 
 /** Returns the topics in a step's figure. */

@@ -55,7 +55,7 @@ const name = pipe(string(), minLength(1), maxLength(64));
 const target = { path: nullable(path) };
 const selection = {
   ...presentSourceRef,
-  /** Leaves out the rest of the lab. Selected topics and IDs are included whichever run they belong to. */
+  /** Leaves out the events before a run, and its topics are the default. Selected topics and IDs are included whichever run they belong to. */
   run: optional(picklist(EXPORTED_RUNS)),
   topics: pipe(array(topic), maxLength(LIST_ITEMS_MAX), readonly()),
   transactionalIds: pipe(array(transactionalId), maxLength(LIST_ITEMS_MAX), readonly()),
@@ -75,6 +75,12 @@ export const snapshotContract = {
   'snapshots.deleteSavedRun': command(object({ path })).returns<null>(),
   /** Returns every topic of which an export can hold data, by name. */
   'snapshots.listTopics': query(object(presentSourceRef)).returns<readonly ExportTopicView[]>(),
+  /** Returns the topics of a source that the user has unticked in the Export dialog since the launch. */
+  'snapshots.listUnticked': query(object(presentSourceRef)).returns<readonly string[]>(),
+  /** Adds topics to that list, or removes them from it. */
+  'snapshots.setTicked': command(
+    object({ ...presentSourceRef, topics: pipe(array(string()), readonly()), isTicked: boolean() }),
+  ).returns<null>(),
   /** Returns the text that the user has written for exports, of every source. */
   'snapshots.listDrafts': query(null_()).returns<readonly Draft[]>(),
   /** Returns the cluster's topics, by whose IDs the notes on records are stored. */
@@ -83,7 +89,9 @@ export const snapshotContract = {
   'snapshots.saveDraft': command(DRAFT).returns<null>(),
   'snapshots.deleteDraft': command(object({ key: DRAFT.entries.key })).returns<null>(),
   /** Returns the name, contents and checks of a planned snapshot without writing it. */
-  'snapshots.plan': query(object(selection)).returns<SnapshotPlanView>(),
+  'snapshots.plan': query(
+    object({ ...selection, notes: optional(STORY_TEXT.notes) }),
+  ).returns<SnapshotPlanView>(),
   /** Returns the names in a planned snapshot, or null if that needs too large a download. Unlike the plan, it reads the logs. */
   'snapshots.listNames': query(object(selection)).returns<ExportedNamesView | null>(),
   /** Writes and verifies a snapshot of a source, and responds when done. */

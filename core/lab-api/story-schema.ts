@@ -137,17 +137,21 @@ export const STORY_TEXT = {
 /** The schema of `Draft`. */
 export const DRAFT = v.object({ ...STORY_TEXT, key: text, editedAtMs: integer, isExported: flag });
 
-/** The schema of `StoryRecipe`. */
-export const STORY_RECIPE = struct({
+/** Version 0.7.0 and earlier did not record the start of a run. */
+const start = metadata(v.optional(integerBetween(0, OFFSET_MAX), 0));
+
+/** The schema of `RecordedRun`. */
+export const RECORDED_RUN = struct({
   id: name,
   topics: list(name, FIGURE_NAMES_MAX),
+  sinceSeq: start,
+  startedAtMs: start,
+  endSeq: optional(position),
   diagram: optional(oneOf('system', 'producer', 'replicas')),
   processIds: optional(list(name, FIGURE_NAMES_MAX)),
-  endSeq: optional(position),
+  title: optional(STORY_TEXT.title),
+  description: optional(STORY_TEXT.description),
 });
-
-/** The schema of `StoryScope`. */
-export const STORY_SCOPE = struct({ topics: list(name, FIGURE_NAMES_MAX), sinceSeq: integer });
 
 /** The schema of `Story`. */
 export const STORY: Field<Story> = struct({
@@ -156,5 +160,5 @@ export const STORY: Field<Story> = struct({
   steps: list(STORY_STEP, STORY_LIMITS.steps),
   isPartial: flag,
   hasDefaultTitle: optional(flag),
-  recipes: optional(list(STORY_RECIPE, STORY_LIMITS.steps)),
+  recipes: optional(list(RECORDED_RUN, STORY_LIMITS.steps)),
 });

@@ -23,7 +23,7 @@ import type {
   SnapshotCopyView,
   TransactionVersion,
 } from '#core/lab-api/views/lab-views.ts';
-import type { StoryRecipe } from '#core/lab-api/views/story-views.ts';
+import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
@@ -37,7 +37,7 @@ import {
 } from './clients/lab-clients.ts';
 import type { ProcessLauncher } from './clients/producers/launcher.ts';
 import { ProcessManager } from './clients/producers/process-manager.ts';
-import { listNotedPositions } from './export/drafts.ts';
+import { listPositionNotes } from './export/drafts.ts';
 import type { SnapshotPlatform } from './export/export-source.ts';
 import { SavedRuns } from './export/saved-runs.ts';
 import { SnapshotService } from './export/snapshot-service.ts';
@@ -170,10 +170,9 @@ export class Lab implements LabContext {
   readonly snapshots: SnapshotService | undefined;
   readonly searches: LabOptions['searches'];
   readonly history: History;
-  readonly #excerptKeeper = new ExcerptKeeper(this, () => [
-    ...(this.demo.findStory('demo')?.steps.map(({ seq }) => seq) ?? []),
-    ...listNotedPositions(this),
-  ]);
+  readonly #excerptKeeper = new ExcerptKeeper(this, () =>
+    [...(this.demo.findStory('demo')?.steps ?? []), ...listPositionNotes(this)].map(({ seq }) => seq),
+  );
   readonly processes: ProcessManager;
   readonly workspaces: Workspaces;
   readonly stateReporter: StateReporter;
@@ -184,6 +183,8 @@ export class Lab implements LabContext {
   /** The opened external log directories. */
   readonly opened: LogSourceRegistry;
   readonly recentPaths: RecentPaths;
+  /** The topics that the user has unticked in the Export dialog, by source. A restart within the process keeps them. */
+  readonly untickedTopics: Map<string, Set<string>>;
   readonly installation: Installation;
   readonly scanWorker: ScanWorker;
   readonly demo: Demo;
@@ -204,7 +205,7 @@ export class Lab implements LabContext {
   brokerFallback: LabView['brokerFallback'] = null;
   /** Set by the host if a default port was unavailable. */
   portFallback: LabView['portFallback'] = null;
-  recipes: readonly StoryRecipe[] = [];
+  recipes: readonly RecordedRun[] = [];
   /** The logs that recovery truncated while the lab started, for the host's warnings. */
   truncations: readonly LabEvent<'log.recovered'>[] = [];
   /** Set if `keepsSandbox` is. The host saves the run once the lab has stopped. */
@@ -357,6 +358,7 @@ export class Lab implements LabContext {
     this.scanWorker = options.scanWorker ?? new InlineScanWorker(platform);
     this.opened = local?.opened ?? new LogSourceRegistry({ disk, clock, bus, scanWorker: this.scanWorker });
     this.recentPaths = (local ?? options.previous)?.recentPaths ?? new RecentPaths(this.state, disk);
+    this.untickedTopics = (local ?? options.previous)?.untickedTopics ?? new Map();
     this.installation = installation;
     this.demo = new Demo(this, () => this.savedRuns?.saveDemo());
     this.scenarios = new ScenarioRunner(this, options.scenarios ?? []);
@@ -413,7 +415,9 @@ export class Lab implements LabContext {
     this.scope.add(
       bus.subscribe(({ type, data, nodeId }) => {
         if (type === 'broker.stateChanged' && data.state === 'stopping') this.faults.dropHeld(nodeId);
-        if (type === 'topic.deleted') this.lanes.forgetTopic(data.topic);
+        if (type !== 'topic.deleted') return;
+        this.lanes.forgetTopic(data.topic);
+        if (this.recipes.at(-1)?.topics.includes(data.topic)) this.endRecipe();
       }),
     );
     for (const each of [journal, this.#idleJournal]) this.#recording.add(() => each.close());
@@ -472,6 +476,11 @@ export class Lab implements LabContext {
         labMessage('lab.readOnly', { bootstrap: this.cluster.bootstrap }),
         'hint.enableWriting',
       );
+  }
+
+  /** Records the end of the open recipe, if there is one. */
+  endRecipe(): void {
+    this.recipes = this.recipes.map((run) => ({ ...run, endSeq: run.endSeq ?? this.history.last }));
   }
 
   /** Cancels the lessons and scenarios, deletes the saved runs and empties the lab. */

@@ -4,7 +4,7 @@ import type { CommandTarget } from '#core/doctor/kafka-commands.ts';
 import type { ChallengeId, LessonId } from '#core/lab-api/course-outline.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
-import type { StoryScope, StorySubject } from '#core/lab-api/views/story-views.ts';
+import type { RecordedRun, StorySubject } from '#core/lab-api/views/story-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { CourseStore } from '../features/course/course-store.svelte.ts';
 import { DemoStore } from '../features/demo/demo-store.svelte.ts';
@@ -66,8 +66,8 @@ export class LabWindow {
   readonly diagnostics: DiagnosticsStore;
   /** Whether the presenter view covers the screens that have a story. */
   isPresenting = $state(this.savedView?.isPresenting ?? false);
-  /** The part of the sandbox's story that the headline, Back and Next follow while a recipe is on screen. */
-  storyScope: StoryScope | undefined = $state.raw();
+  /** The run of the recipe on screen, to which the headline, Back and Next are limited. */
+  storyRun: RecordedRun | undefined = $state.raw();
   /** Undefined in a new window until `resume` or the user chooses one. */
   #area: Area | undefined = $state(this.savedView?.area);
   /** The demo or the sandbox, whichever was left last. */
@@ -168,10 +168,10 @@ export class LabWindow {
         Number.POSITIVE_INFINITY
       );
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
-    const demoStartMs = this.isDemoShown ? (this.demo.run.value?.startedAtMs ?? null) : null;
+    const demoStartMs = this.isDemoShown ? this.demo.currentRun?.startedAtMs : undefined;
     const run = this.course.lesson?.run;
     if (this.source.capabilities.isScripted && run) return run.startedAtMs - RUN_LEAD_MS;
-    if (demoStartMs === null) return labStartMs;
+    if (demoStartMs === undefined) return labStartMs;
     return Math.max(labStartMs, demoStartMs - RUN_LEAD_MS);
   });
 
@@ -275,11 +275,10 @@ export class LabWindow {
 
   /** Opens the Export dialog. The demo, the sandbox and a recipe tick their own topics, and the other areas all. */
   async openExport(recipe?: SnapshotsStore['recipe']): Promise<void> {
-    // The dialog focuses the title, which it shows only once that has loaded.
-    await loadViews(...this.snapshots.draft.views);
     const { workspace } = this;
-    const isRun = workspace === 'sandbox' || workspace === 'demo';
-    this.snapshots.openDialog(isRun && !this.session.isReadOnly ? workspace : undefined, recipe);
+    const isRun = (workspace === 'sandbox' || workspace === 'demo') && !this.session.isReadOnly;
+    const openTopic = this.area === 'logs' ? this.logs.partition?.topic : undefined;
+    await this.attempt(() => this.snapshots.openDialog(isRun ? workspace : undefined, { recipe, openTopic }));
   }
 
   /** Selects a request by its number. */

@@ -1,5 +1,6 @@
 /** View types for the fencing demo. Offsets refer to partition 0 of the demo topic. */
 import type { DEMO_TEXT } from '../demo-text.ts';
+import type { RecordedRun } from './story-views.ts';
 
 type KeysUnder<Prefix extends string, Key = keyof typeof DEMO_TEXT> = Key extends `${Prefix}.${infer Name}`
   ? Name
@@ -103,7 +104,7 @@ export type DemoStep = {
 /** The current run of the demo. */
 export type DemoView = DemoNarration & {
   /** Null before the first run, when the topic does not exist yet. */
-  readonly startedAtMs: number | null;
+  readonly currentRun: RecordedRun | null;
   /** Process ID by role; null before the producer is started. */
   readonly processIds: { readonly [Role in DemoRole]: string | null };
   /** Keys of the records that the `send` action would write; empty unless it is offered. */

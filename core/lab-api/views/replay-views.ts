@@ -1,6 +1,6 @@
 /** The data of a replay page: one HTML file that shows a story without Fencepost. */
 import type { RunName } from '../run-name.ts';
-import type { Bilingual, Narration, Scene, StoryRecipe, StoryText } from './story-views.ts';
+import type { Bilingual, Narration, RecordedRun, Scene, StoryText } from './story-views.ts';
 
 /** A step of a story with everything that its figure draws. */
 export type ReplayStep = {
@@ -8,7 +8,7 @@ export type ReplayStep = {
   /** Null in the only step of a source without a story, which shows its logs. */
   readonly narration: Narration | null;
   readonly scene: Scene;
-  readonly recipe?: StoryRecipe | undefined;
+  readonly recipe?: RecordedRun | undefined;
 };
 
 /** A part of a report: paragraphs, a list, a shell command, lines that a process printed, or a list that is shown on request. */

@@ -6,6 +6,7 @@
 import type { Message } from '#core/base/message.ts';
 import type { Json } from '#core/events/events.ts';
 import type { RunName } from '../run-name.ts';
+import type { Note } from './story-views.ts';
 
 /**
  * The contents to include in a snapshot. Logs are included in full, because a record's status depends on earlier
@@ -26,9 +27,11 @@ export type SnapshotSelection = {
 /** The selection of all topics, without a time range. */
 export const FULL_SELECTION = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 
-/** The runs that share the lab's cluster, each of which can be exported without the other. */
-export const EXPORTED_RUNS = ['demo', 'sandbox'] as const;
+/** The parts of a lab that can be exported alone: the demo's current run, everything but the demo, and the latest recipe. */
+export const EXPORTED_RUNS = ['demo', 'sandbox', 'recipe'] as const;
 export type ExportedRun = (typeof EXPORTED_RUNS)[number];
+/** The two runs into which a visit is divided, each of which is saved in a file of its own. */
+export type SavedRunKind = Exclude<ExportedRun, 'recipe'>;
 
 /** The files that a source can be exported as, named after their extensions: a log snapshot and a replay page. */
 export const EXPORT_FORMATS = ['fence', 'html'] as const;
@@ -174,6 +177,8 @@ export type SnapshotPlanView = {
   /** The name of the selection, and the number of steps that it keeps. */
   readonly name: RunName;
   readonly stepCount: number;
+  /** The notes whose step or record it does not have. */
+  readonly omittedNotes: readonly Note[];
   readonly checks: readonly SnapshotCheck[];
 };
 
@@ -181,7 +186,16 @@ export type SnapshotPlanView = {
 export type ExportTopicView = {
   readonly name: string;
   /** The run that includes it by default. Null in a file or a lesson, and for a topic of an earlier demo or of a remote cluster's applications. */
-  readonly run: ExportedRun | null;
+  readonly run: SavedRunKind | null;
+  /** True for another application's topic on a remote cluster. */
+  readonly isForeign: boolean;
+  /** True if no topic has this name any more. */
+  readonly isDeleted: boolean;
+  /**
+   * The latest position at which a topic of this name lost records that the recording may still have, or 0. Deleting the topic,
+   * DeleteRecords, retention and compaction all leave the recording unchanged.
+   */
+  readonly removedSeq: number;
   /** True if an external program used it, also before this launch. */
   readonly isExternal: boolean;
   /** The transactional ID, or else the client ID, of each recorded external program that used it. */

@@ -190,21 +190,29 @@ export type Draft = StoryText & {
 /** A topic of a running cluster. The notes on its records are one draft, whose key is derived from the topic ID. */
 export type NoteTopic = { readonly topic: string; readonly key: string; readonly isOfDemo: boolean };
 
-/** One run of a recipe, with the topics that were created for it. */
-export type StoryRecipe = {
+/**
+ * One run of a recipe or of the demo, recorded when it starts. The live story, the export and the draft all take this value. A topic's
+ * name identifies the topic only between the run's positions, because a topic can be deleted and created again.
+ */
+export type RecordedRun = {
+  /** The recipe's ID, or `demo`. */
   readonly id: string;
-  /** A processor's input comes first. */
+  /** The topics that were created for it. A processor's input comes first. */
   readonly topics: readonly string[];
-  /** The figure of its steps. Defaults to `system`. */
-  readonly diagram?: 'system' | 'producer' | 'replicas' | undefined;
-  /** The process IDs of the clients that it started. Older files lack them, so every client of its topics counts. */
-  readonly processIds?: readonly string[] | undefined;
-  /** The position at which it was closed or replaced. */
+  /** The position before its first event, which also identifies it. It is 0 in files of version 0.7.0 and earlier. */
+  readonly sinceSeq: number;
+  /** The time of its start (epoch ms), because the records of Kafka's internal topics have timestamps instead of positions. */
+  readonly startedAtMs: number;
+  /** The position at which a recipe was closed or replaced, or one of its topics was deleted. */
   readonly endSeq?: number | undefined;
+  /** The figure of a recipe's steps. Defaults to `system`. */
+  readonly diagram?: 'system' | 'producer' | 'replicas' | undefined;
+  /** The process IDs of the clients that a recipe started. Older files lack them, so every client of its topics counts. */
+  readonly processIds?: readonly string[] | undefined;
+  /** The user's text for a recipe. Only the saved run of a visit has it. */
+  readonly title?: string | undefined;
+  readonly description?: string | undefined;
 };
-
-/** The part of the sandbox's story that an open recipe shows: the moments of its topics and of the brokers, after a position. */
-export type StoryScope = { readonly topics: readonly string[]; readonly sinceSeq: number };
 
 /** A narrated walk through a source's history. */
 export type Story = StoryText & {
@@ -216,7 +224,7 @@ export type Story = StoryText & {
   /** True if the title was generated instead of written by the user. An export of fewer topics drops such a title. */
   readonly hasDefaultTitle?: boolean | undefined;
   /** Oldest first. */
-  readonly recipes?: readonly StoryRecipe[] | undefined;
+  readonly recipes?: readonly RecordedRun[] | undefined;
 };
 
 type ScenePanels<View> = {
@@ -282,14 +290,14 @@ export type Scene = {
   | ({ readonly diagram: 'replicas' } & ScenePanels<ReplicaDiagramView | null>)
 );
 
-/** Returns the key of the draft with the sandbox's title and the notes on its positions, which belong to one start of the lab. */
-export function toRunDraftKey(sourceKind: string, startedAtMs: number | undefined, source = ''): string {
+/** Returns the key of the draft with the sandbox's title and all notes on positions, which belong to one start of the lab. */
+export function toVisitDraftKey(sourceKind: string, startedAtMs: number | undefined, source = ''): string {
   return `${sourceKind} ${startedAtMs} ${source}`;
 }
 
-/** Returns the key of the draft with the title and the notes of one run of the demo. `runKey` is from `toRunDraftKey`. */
-export function toDemoDraftKey(runKey: string, startedAtMs: number | null | undefined): string {
-  return `${runKey} demo ${startedAtMs}`;
+/** Returns the key of the draft with the title and the description of a recipe or the demo. `visitKey` is from `toVisitDraftKey`. */
+export function toRunDraftKey(visitKey: string, { id, sinceSeq }: RecordedRun): string {
+  return `${visitKey} ${id} ${sinceSeq}`;
 }
 
 /** Returns the key of a log snapshot's draft, which is the same wherever the file is. */
@@ -297,9 +305,9 @@ export function toArchiveDraftKey(createdAtMs: number, sizeBytes: number): strin
   return `${createdAtMs} ${sizeBytes}`;
 }
 
-/** Returns true if the author has written anything. */
-export function hasText({ title, description, notes }: StoryText): boolean {
-  return title + description !== '' || notes.length > 0;
+/** Returns true if the author has written anything, also for one of the recipes. */
+export function hasText({ notes, recipes = [], ...text }: StoryText & Pick<Story, 'recipes'>): boolean {
+  return notes.length > 0 || [text, ...recipes].some(({ title, description }) => title || description);
 }
 
 /** Returns true if deleting a draft would lose notes. */

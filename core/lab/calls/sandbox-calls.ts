@@ -47,34 +47,43 @@ export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'top
     'topics.delete': ({ topic }) => deleteSandboxTopic(lab, topic),
     'sandbox.load': (setup) => loadSetup(lab, setup),
     'sandbox.recordRecipe': (recipe) => {
+      lab.endRecipe();
       lab.recipes = [...lab.recipes, recipe].slice(-STORY_LIMITS.steps);
     },
     'sandbox.endRecipe': () => {
       if (lab.stepper.isExclusive) lab.stepper.stop('released');
-      lab.recipes = lab.recipes.map((recipe) => ({ ...recipe, endSeq: recipe.endSeq ?? lab.history.last }));
+      lab.endRecipe();
     },
-    'sandbox.unload': async ({ processes: processIds }) => {
-      const clients = lab.processes
-        .all()
-        .filter(({ id, workspace }) => workspace === 'sandbox' && processIds.includes(id));
-      await Promise.all(clients.map((client) => lab.processes.discard(client)));
-      lab.stepper.stop('released');
-      lab.processes.reuseLabels(listNamedClients(lab));
-    },
+    'sandbox.unload': ({ processes }) => unloadClients(lab, processes),
   };
 }
 
-/** Returns the process IDs of the external clients, and of the producers whose open transactions a headline will still name. */
-function listNamedClients({ history, cluster }: Lab): readonly string[] {
-  const owners = cluster.metadata
-    .transactions()
-    .filter(({ state }) => state === 'Ongoing')
-    .flatMap(
-      ({ transactionalId }) =>
-        history.transactions.findLatest(transactionalId, history.last)?.processId ?? [],
-    )
-    .filter((id) => history.processes.find(id)?.workspace !== 'demo');
-  return [...owners, ...history.externalClients.list().map(({ id }) => id)];
+async function unloadClients(lab: Lab, processIds: readonly string[]): Promise<void> {
+  const { processes, cluster, history, workspaces } = lab;
+  const clients = processes
+    .all()
+    .filter(({ id, workspace }) => workspace === 'sandbox' && processIds.includes(id));
+  await Promise.all(clients.map((client) => processes.discard(client)));
+  // A write that still waits would open another transaction.
+  lab.stepper.stop('released', clients);
+  await cluster.refresh?.();
+  // A headline can still name an external client, and the producer of a transaction that stays open.
+  const named = history.externalClients.list().map(({ id }) => id);
+  for (const { transactionalId: id, state } of cluster.metadata.transactions()) {
+    const owner =
+      history.transactions.findLatest(id, history.last)?.processId ?? workspaces.findEpochHolder(id);
+    if (state !== 'Ongoing' || owner === null || history.processes.find(owner)?.workspace === 'demo')
+      continue;
+    // Its timeout would otherwise take the headline during later work. If the coordinator is down, the next recipe must still start.
+    const isAborted =
+      clients.some((client) => client.id === owner) &&
+      (await cluster.admin.releaseTransactionalId(id, { keepsId: true }).then(
+        () => true,
+        () => false,
+      ));
+    if (!isAborted) named.push(owner);
+  }
+  processes.reuseLabels(named);
 }
 
 /**

@@ -1,6 +1,7 @@
 import { Task, type TaskControl } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { deleteDraft, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
 import { listExportTopics } from '../export/list-topics.ts';
@@ -29,11 +30,17 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
           : undefined,
         new Task({ clock: lab.platform.clock, signal: control?.signal }),
       ),
+    'snapshots.listUnticked': ({ source }) => [...getUntickedTopics(lab, source)],
+    'snapshots.setTicked': ({ source, topics, isTicked }) => {
+      const unticked = getUntickedTopics(lab, source);
+      for (const topic of topics) unticked[isTicked ? 'delete' : 'add'](topic);
+    },
     'snapshots.listDrafts': () => listDrafts(lab.state),
     'snapshots.listNoteTopics': () => listNoteTopics(lab),
-    'snapshots.saveDraft': (draft) => saveDraft(lab.state, draft),
+    'snapshots.saveDraft': (draft) => saveDraft(lab, draft),
     'snapshots.deleteDraft': ({ key }) => deleteDraft(lab.state, key),
-    'snapshots.plan': ({ source, run, ...selection }) => getService().plan(selection, { source, run }),
+    'snapshots.plan': ({ source, run, notes, ...selection }) =>
+      getService().plan(selection, { source, run, story: notes && { notes } }),
     'snapshots.listNames': ({ source, run, ...selection }, control) =>
       getService().listNames(selection, { source, run }, control),
     'snapshots.export': (
@@ -80,13 +87,26 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   };
 }
 
+/** A source is identified by its cluster ID or its file, because a file gets a new source ID whenever it is opened. */
+function getUntickedTopics(
+  { untickedTopics, cluster, opened }: Lab,
+  source: string | undefined,
+): Set<string> {
+  const { archive, path } = opened.list().find(({ id }) => id === source) ?? {};
+  const fileKey = archive ? toArchiveDraftKey(archive.createdAtMs, archive.sizeBytes) : path;
+  const key = fileKey ?? source ?? cluster.metadata.clusterId();
+  const topics = untickedTopics.get(key) ?? new Set<string>();
+  untickedTopics.set(key, topics);
+  return topics;
+}
+
 function createCopy(lab: Lab, source: string, control: TaskControl | undefined): Promise<SnapshotCopy> {
   const { platform } = lab;
   return requireSnapshots(lab)
     .jobs.run(control, async (task) => {
       const plan = await Lab.planCopy(platform.disk, lab.opened.get(source));
       const { title = '', description = '' } =
-        (await (await lab.getSource({ source })).readStory(undefined, task)) ?? {};
+        (await (await lab.getSource({ source })).readStory(task)) ?? {};
       const directory = lab.createClusterDirectory();
       await Lab.writeCopy(platform, plan, directory, task);
       return { ...directory, clients: plan.clients, view: { name: plan.archive.name, title, description } };

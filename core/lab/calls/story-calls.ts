@@ -12,18 +12,18 @@ import type { SourceQueries } from './source-queries.ts';
 
 /** The queries that narrate a source's history. */
 export const STORY_QUERIES: SourceQueries<'story'> = {
-  'story.read': ({ subject, scope }, { read }, control) =>
-    read((_, task, source) => source.readStory(subject, task, undefined, scope), control),
+  'story.read': ({ subject, run }, { read }, control) =>
+    read((_, task, source) => source.readStory(task, { subject, run }), control),
   'story.scene': ({ figure, previous, ...ref }, { read, getSource }) =>
     read(async () => {
       const seek = (at = ref.at) => getSource({ at });
       const scene = await readScene(seek, figure);
       return previous === undefined ? scene : { ...scene, motion: await readMotion(seek, figure, previous) };
     }),
-  'story.headline': async ({ at = PRESENT, isLive, scope }, { clock, readRecording, getSource }) => {
+  'story.headline': async ({ at = PRESENT, isLive, run }, { clock, readRecording, getSource }) => {
     const history = (await readRecording())?.history;
     if (history === undefined) return { moment: null, condition: null };
-    const headlines = scope ? Headlines.from(listScopedMoments(history, scope)) : getHeadlines(history);
+    const headlines = run ? Headlines.from(listScopedMoments(history, run)) : getHeadlines(history);
     const found = isLive
       ? headlines.findLive(at, clock.nowMs())
       : { moment: headlines.latest.at(at) ?? null };
@@ -32,7 +32,7 @@ export const STORY_QUERIES: SourceQueries<'story'> = {
       return { ...found, isRestored: true, condition: findCondition(history, at, null) };
     return {
       ...found,
-      condition: findCondition(history, at, found.moment, scope && ((topic) => scope.topics.includes(topic))),
+      condition: findCondition(history, at, found.moment, run && ((topic) => run.topics.includes(topic))),
     };
   },
   'story.moments': async ({ sinceSeq, process: processId, topics }, { readRecording }) => {

@@ -1,14 +1,17 @@
 import { groupBy } from '#core/base/group-by.ts';
 import type { Task } from '#core/base/task.ts';
 import type { History } from '#core/history/history.ts';
+import type { Seq } from '#core/history/timeline.ts';
 import type { ExportTopicView, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import { CONSUMER_OFFSETS, isUserTopic, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { listRecordNames, scanBatches, visitTopic } from '#core/snapshot/scope/coordinator-records.ts';
 import { NameSet } from '#core/snapshot/scope/names.ts';
+import { listRecordTopics } from '#core/snapshot/scope/narrow-history.ts';
+import type { Recording } from '../sources/recording.ts';
 import type { Source } from '../sources/source.ts';
 import { createLogScanner } from './export-source.ts';
 import { sumSizesIfAllKnown } from './remote-export.ts';
-import { listTopicOwners } from './run-scope.ts';
+import { listLastTopicStates } from './run-scope.ts';
 
 /** Records are counted only in the first few small topics, because that reads their logs. */
 const COUNTED_MAX = { topics: 50, bytes: 64 * 1024 };
@@ -36,7 +39,9 @@ export async function listExportTopics(
   const { logs, lab, cluster } = source;
   lab?.stateReporter.flush();
   const recording = await source.readRecording();
-  const owners = recording && listTopicOwners(recording);
+  const states = recording && listLastTopicStates(recording);
+  // A lesson's script removes only its own records, and the export of a remote cluster has no history.
+  const removals = recording && !source.isLesson && !cluster?.fetcher ? findRemovals(recording) : undefined;
   const partitions = groupBy(await logs.listPartitions(task), ({ topic }) => topic);
   const names = new Set([...partitions.keys(), ...(await listRecordedTopics(source, task))]);
   const configured = lab?.processes
@@ -46,27 +51,54 @@ export async function listExportTopics(
   const views: ExportTopicView[] = [];
   for (const name of [...names].filter(isUserTopic).sort()) {
     const own = partitions.get(name);
-    const isOfDemo = owners?.get(name) === 'demo';
+    const isOfDemo = states?.get(name)?.workspace === 'demo';
     const sizeBytes = sumSizesIfAllKnown(own ?? []);
     // An opened directory, which has no recording, is not counted, because its end offsets load later.
     const isCheap =
       recording && logs.files && views.length < COUNTED_MAX.topics && sizeBytes <= COUNTED_MAX.bytes;
     const users = programs.filter(({ topics }) => topics.includes(name));
+    const id = cluster?.metadata.topic(name)?.id ?? '';
+    const isForeign = lab?.workspaces.isForeign('topicId', id) === true;
+    const isOfLab = known && !isForeign && (states?.has(name) || configured?.includes(name));
     views.push({
       name,
-      run: known?.demoTopics?.includes(name)
-        ? 'demo'
-        : known && (owners?.has(name) || configured?.includes(name)) && !isOfDemo
-          ? 'sandbox'
-          : null,
-      isExternal:
-        users.length > 0 || known?.externalIds?.has(cluster?.metadata.topic(name)?.id ?? '') === true,
+      run: isOfDemo ? (known?.demoTopics?.includes(name) ? 'demo' : null) : isOfLab ? 'sandbox' : null,
+      isForeign,
+      // A file can also name a topic whose log was not selected.
+      isDeleted: !own && !recording?.history.cluster.findTopic(name) && Boolean(lab || states?.has(name)),
+      removedSeq: removals?.get(name) ?? 0,
+      isExternal: users.length > 0 || known?.externalIds?.has(id) === true,
       programs: [...new Set(users.map(({ transactionalId, clientId }) => transactionalId ?? clientId))],
       sizeBytes: own ? sizeBytes : null,
       counts: own && isCheap ? await countRecords(source, own, task).catch(() => null) : null,
     });
   }
   return views;
+}
+
+/** Returns `ExportTopicView.removedSeq` by topic. A topic that no client used during the recording has no records in it. */
+function findRemovals({ excerpts, history, journal, frames }: Recording): ReadonlyMap<string, Seq> {
+  const [used, removals] = [new Set<string>(), new Map<string, Seq>()];
+  const periods = [...excerpts, { history, events: journal.since(0) }];
+  for (const [index, period] of periods.entries()) {
+    const { cluster, first } = period.history;
+    // The deletion may be among the events that were discarded before this period.
+    for (const topic of used)
+      if (periods[index - 1]?.history.cluster.findTopic(topic)?.id !== cluster.findTopic(topic, first)?.id)
+        removals.set(topic, first);
+    for (const { type, data, seq } of period.events) {
+      const frame = type === 'frame.exchanged' ? frames.get(data.frame) : undefined;
+      if (frame) for (const topic of listRecordTopics(frame)) used.add(topic);
+      if (type === 'process.configured' || (type === 'log.appended' && data.marker === ''))
+        used.add(data.topic);
+      const isRemoval =
+        type === 'topic.deleted' ||
+        type === 'log.startRaised' ||
+        (type === 'log.cleaned' && data.recordsAfter < data.recordsBefore);
+      if (isRemoval && used.has(data.topic)) removals.set(data.topic, seq);
+    }
+  }
+  return removals;
 }
 
 /**
@@ -84,7 +116,7 @@ export async function listRecordedTopics(source: Source, task: Task): Promise<re
     const topics = await listCoordinatedTopics(source, task).catch(() => undefined);
     if (topics) COORDINATED.set(history, { first, topics });
   }
-  return [...listTopicOwners(recording).keys(), ...(COORDINATED.get(history)?.topics ?? [])];
+  return [...listLastTopicStates(recording).keys(), ...(COORDINATED.get(history)?.topics ?? [])];
 }
 
 async function listCoordinatedTopics({ logs }: Source, task: Task): Promise<readonly string[]> {

@@ -31,6 +31,7 @@ const SUMMARY = v.object({
     ending: v.nullable(v.picklist(DEMO_ENDINGS)),
     isMixed: v.boolean(),
     recipes: v.array(v.string()),
+    recipeTitles: v.optional(v.array(v.string())),
     moment: v.nullable(v.object(MOMENT_TEXT)),
   }),
   savedAtMs: v.number(),

@@ -1,12 +1,12 @@
-/** Separates the current run of the demo from the sandbox, which share the lab's cluster and history. */
+/** Separates a recipe, the demo and the sandbox, which share the lab's cluster and history. */
 
 import { isExternalProcess } from '#core/base/external-process.ts';
+import type { TopicState } from '#core/events/cluster-fields.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
-import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
+import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { listNames } from '#core/snapshot/scope/names.ts';
 import { listEventNames } from '#core/snapshot/scope/narrow-history.ts';
 import type { NameSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { LabContext } from '../runs/lab-context.ts';
@@ -19,46 +19,20 @@ export interface RunScope extends NameSelection {
   readonly afterSeq: Seq;
 }
 
-/** The names and the start time (epoch ms) of the demo's current run. */
-export interface DemoRunStart {
-  readonly topics: readonly string[];
-  readonly transactionalIds: readonly string[];
-  readonly startedAtMs: number;
-}
-
-/** Returns the scope of a run, or undefined for the demo if it has none. */
-export function findRunScope(
-  lab: LabContext,
-  run: ExportedRun,
-  demo: DemoRunStart | undefined,
-): RunScope | undefined {
+/** Returns the scope of a recipe, of the demo or of the whole sandbox. */
+export function findRunScope(lab: LabContext, run: RecordedRun | 'sandbox'): RunScope {
   lab.stateReporter.flush();
-  return run === 'demo' ? demo && findDemoScope(lab, demo) : findSandboxScope(lab);
-}
-
-function findDemoScope(lab: LabContext, { topics, transactionalIds, startedAtMs }: DemoRunStart): RunScope {
-  const earlier = lab.listEvents().filter(({ atMs }) => atMs < startedAtMs);
-  const hasOtherActivity = earlier.some(({ data }) =>
-    listNames(data).some(
-      ([kind, name]) => kind === 'process' || (kind === 'topic' && !isInternalTopic(name)),
-    ),
-  );
-  return {
-    afterSeq: hasOtherActivity ? (earlier.at(-1)?.seq ?? 0) : 0,
-    topics,
-    transactionalIds,
-    sinceMs: startedAtMs,
-    // The demo's clients use only its topics and IDs, which already relate them.
-    ownsEvent: () => false,
-  };
+  if (run === 'sandbox') return findSandboxScope(lab);
+  const { topics, sinceSeq, startedAtMs } = run;
+  return { afterSeq: sinceSeq, topics, transactionalIds: [], start: { sinceSeq, startedAtMs } };
 }
 
 /** The sandbox's run is what the sandbox shows: everything that the demo does not own, including external programs. */
 function findSandboxScope(lab: LabContext): RunScope {
   const histories = listHistories(lab);
   const events = lab.listEvents();
-  const owners = listTopicOwners(lab);
-  const includesTopic = (topic: string) => owners.get(topic) !== 'demo';
+  const topics = listLastTopicStates(lab);
+  const includesTopic = (topic: string) => topics.get(topic)?.workspace !== 'demo';
   const isOfDemo = (event: AnyEvent) =>
     findWorkspace(lab, event) === 'demo' ||
     listEventNames(event, { findFrame: (frame) => lab.frames.get(frame) }).some(([kind, name]) =>
@@ -70,7 +44,7 @@ function findSandboxScope(lab: LabContext): RunScope {
   const startSeq = Math.min(...histories.map((history) => findSandboxStart(history, includesTopic)));
   return {
     afterSeq: events.findLast((event) => event.seq < startSeq && isOfDemo(event))?.seq ?? 0,
-    topics: [...owners.keys()].filter((topic) => includesTopic(topic) && !isInternalTopic(topic)),
+    topics: [...topics.keys()].filter((topic) => includesTopic(topic) && !isInternalTopic(topic)),
     ownsEvent: (event) =>
       (event.type === 'fault.added' || findWorkspace(lab, event) !== undefined) && !isOfDemo(event),
     // The IDs and groups follow from the topics and clients, so those of a topic that an earlier visit deleted are left out.
@@ -86,16 +60,16 @@ function findWorkspace(recording: Recording, { data, seq }: AnyEvent): string | 
 }
 
 /**
- * Returns the last workspace of each recorded topic, including the deleted ones. A topic of the demo that an external client wrote to
+ * Returns the last recorded state of each topic by name, including the deleted ones. A topic of the demo that an external client wrote to
  * moves to the sandbox when that demo ends.
  */
-export function listTopicOwners(recording: Recording): ReadonlyMap<string, string> {
+export function listLastTopicStates(recording: Recording): ReadonlyMap<string, TopicState> {
   const histories = listHistories(recording);
   const events = listRecordedEvents(recording);
   const initial = histories.flatMap(({ cluster, first }) => cluster.listTopics(first));
   const described = events.flatMap(({ type, data }) => (type === 'topic.described' && data.state) || []);
   const topics = [...initial, ...described, ...(histories.at(-1)?.cluster.listTopics() ?? [])];
-  return new Map(topics.map(({ name, workspace }) => [name, workspace]));
+  return new Map(topics.map((state) => [state.name, state]));
 }
 
 /** Returns the position at which a client or a fault first acted outside the demo, or Infinity. */

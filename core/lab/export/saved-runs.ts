@@ -13,8 +13,8 @@ import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import {
-  type ExportedRun,
   FULL_SELECTION,
+  type SavedRunKind,
   type SavedRunNotice,
   type SavedRunsView,
 } from '#core/lab-api/views/snapshot-views.ts';
@@ -62,11 +62,11 @@ export class SavedRuns {
   readonly #listing = new AbortController();
   readonly #launchVersions: ReadonlySet<string>;
   /** The files of the runs in progress. */
-  readonly #paths = new Map<ExportedRun, string>();
+  readonly #paths = new Map<SavedRunKind, string>();
   #notices: SavedRunNotice[];
   #isUsed = false;
-  /** The run of the demo whose failed save has been reported. */
-  #unsavedDemo: Demo['currentRun'];
+  /** The `sinceSeq` of the demo's run whose failed save has been reported. */
+  #unsavedDemoSeq: number | undefined;
 
   /** Restores the clients, and follows the lab until `scope` is closed. `sibling` is the directory of the other broker count. */
   constructor(
@@ -190,7 +190,7 @@ export class SavedRuns {
       const versions = this.#listVersions(omitted);
       const isSaved =
         !this.#checkUsed() &&
-        !hasText(readRunText(this.#lab)) &&
+        !hasText(this.#readText('sandbox')) &&
         versions.every((version) => saved.has(version));
       if (!isSaved) await this.#export('sandbox', omitted);
       return versions;
@@ -211,8 +211,8 @@ export class SavedRuns {
     if (currentRun === undefined) return Promise.resolve();
     return this.#queue.enqueue(async () => {
       await this.#writeDemo().catch((cause: unknown) => {
-        if (this.#unsavedDemo === currentRun) return;
-        this.#unsavedDemo = currentRun;
+        if (this.#unsavedDemoSeq === currentRun.sinceSeq) return;
+        this.#unsavedDemoSeq = currentRun.sinceSeq;
         throw labError('NOT_SAVED', describeFailure(cause), 'hint.demoNotSaved');
       });
       this.#paths.delete('demo');
@@ -259,7 +259,7 @@ export class SavedRuns {
     // A temporary copy is deleted afterwards, so even a new empty topic or a note on a record must be saved. In the user's own lab, those
     // stay on disk without a saved run.
     const isCopyChanged = lab.copy && topics.some(({ name, isOfDemo }) => !isOfDemo && !unchanged.has(name));
-    const text = readRunText(lab);
+    const text = this.#readText('sandbox');
     const notes = text.notes.filter((note) => lab.copy || 'seq' in note);
     if (!this.#checkUsed() && !isCopyChanged && !hasText({ ...text, notes })) return;
     const omitted = listOversizedTopics(lab, 'sandbox', unchanged);
@@ -281,7 +281,7 @@ export class SavedRuns {
   }
 
   /** Writes the file of the sandbox or the demo, and returns its path. */
-  async #export(run: ExportedRun, omittedLogs: readonly string[], signal?: AbortSignal): Promise<string> {
+  async #export(run: SavedRunKind, omittedLogs: readonly string[], signal?: AbortSignal): Promise<string> {
     const lab = this.#lab;
     const { disk } = lab.platform;
     const demo = run === 'demo' ? lab.demo.currentRun : undefined;
@@ -297,7 +297,7 @@ export class SavedRuns {
         run,
         omittedLogs,
         originMs: demo?.startedAtMs,
-        story: readRunText(lab, demo),
+        story: this.#readText(run),
         scenario: null,
         onWritten: (written) => this.files.write(target, disk.readFile(path), written),
       });
@@ -306,6 +306,10 @@ export class SavedRuns {
     }
     this.#paths.set(run, target);
     return target;
+  }
+
+  #readText(run: SavedRunKind) {
+    return readRunText(this.#lab, run, this.#lab.demo.currentRun);
   }
 
   #listUnchanged(): ReadonlySet<string> {

@@ -73,14 +73,17 @@ interface OpenOptions {
 }
 
 /** The author's text for an export, and the part of the lab that it narrates. Any `steps` replace the source's own. */
-type AuthoredStory = Partial<StoryText & Pick<Story, 'steps' | 'isPartial' | 'hasDefaultTitle'>> & {
+type AuthoredStory = Partial<
+  StoryText & Pick<Story, 'steps' | 'isPartial' | 'hasDefaultTitle' | 'recipes'>
+> & {
   readonly subject?: StorySubject | undefined;
 };
 
-/** The source to export, by default the lab's cluster, and the run to which it is limited. */
+/** The source to export, by default the lab's cluster, the run to which it is limited, and the author's text. */
 interface ExportedSource {
   readonly source?: string | undefined;
   readonly run?: ExportedRun | undefined;
+  readonly story?: AuthoredStory | undefined;
 }
 
 /** The inputs of `snapshots.export`, apart from the selection. */
@@ -94,7 +97,6 @@ interface ExportOptions extends ExportedSource {
   /** Receives the contents of a log snapshot once it is verified. */
   readonly onWritten?: (written: WrittenArchive) => void;
   readonly redact?: boolean | undefined;
-  readonly story?: AuthoredStory | undefined;
   /** Shown at the top of a replay page. It is not redacted. */
   readonly report?: ReplayReport | undefined;
   readonly scenario: SnapshotScenario | null;
@@ -105,6 +107,8 @@ interface PreparedExport {
   readonly source: ExportSource;
   readonly selected: ResolvedSelection;
   readonly story: Story;
+  /** The number of notes that the file should have. It reports those that its selection leaves out. */
+  readonly noteCount: number;
   readonly options: ExportOptions;
   readonly task: Task;
 }
@@ -158,7 +162,7 @@ export class SnapshotService {
       history && scope ? await narrowHistory(history, scope, task) : history,
       selected.selection,
     );
-    const story = await this.#readStory(exported, selected, task);
+    const { story } = await this.#readStory(exported, selected, task);
     const timelineEvents = hasPart(selected.selection, 'timeline') ? events : [];
     const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
     const kept = selectStory(story, { ...selected, scope: scope ?? undefined }, range);
@@ -167,6 +171,7 @@ export class SnapshotService {
       partitions: logs.partitions,
       name: nameRun(kept),
       stepCount: kept?.steps.length ?? 0,
+      omittedNotes: exported.story?.notes?.filter((note) => !kept?.notes.includes(note)) ?? [],
       checks: [
         ...selected.checks,
         // The number of internal partitions that remain is not known yet.
@@ -218,14 +223,19 @@ export class SnapshotService {
       );
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
-      const story = await this.#readStory(options, selected, task);
-      const prepared = { source, selected, story, options, task };
+      const prepared = {
+        source,
+        selected,
+        options,
+        task,
+        ...(await this.#readStory(options, selected, task)),
+      };
       return format === 'html' ? this.#writePage(prepared, path) : this.#writeSnapshot(prepared, path);
     });
   }
 
   async #writeSnapshot(
-    { source, selected, story, options, task }: PreparedExport,
+    { source, selected, story, noteCount, options, task }: PreparedExport,
     path: string,
   ): Promise<readonly SnapshotCheck[]> {
     const omitted = new Set(options.omittedLogs);
@@ -246,6 +256,7 @@ export class SnapshotService {
           redact: options.redact === true,
           history: history && { ...history, originMs: options.originMs ?? history.originMs },
           story,
+          noteCount,
           scenario: options.scenario,
           checks: [
             ...source.checks,
@@ -272,12 +283,11 @@ export class SnapshotService {
    * without steps are read in place, because they can be very large.
    */
   async #writePage(prepared: PreparedExport, path: string): Promise<readonly SnapshotCheck[]> {
-    const { source, selected, options, task } = prepared;
+    const { source, selected, noteCount, options, task } = prepared;
     const { platform, clock, installation } = this.#lab;
     const page = await installation.readReplayPage();
     const isRedacted = options.redact === true || source.checks.some(({ check }) => check === 'redacted');
     const origin = { writtenBy: this.#host.writtenBy, createdAtMs: clock.nowMs(), isRedacted };
-    const noteCount = prepared.story.notes.length;
     const write = (getSource: ReplayContents['getSource'], story: Story | null) =>
       writeReplay(
         { disk: platform.disk, path, task },
@@ -290,7 +300,7 @@ export class SnapshotService {
       (temporary) => this.#writeSnapshot(prepared, temporary),
       async (getSource, checks) => [
         ...checks.filter(({ check, outcome }) => check === 'redacted' || outcome === 'bad'),
-        ...(await write(getSource, await (await getSource()).readStory(undefined, task))),
+        ...(await write(getSource, await (await getSource()).readStory(task))),
       ],
     );
   }
@@ -407,18 +417,32 @@ export class SnapshotService {
 
   /** Returns a source's story with its author's text. A source without a history has only that text. */
   async #readStory(
-    { source, run, story: authored }: Pick<ExportOptions, 'source' | 'run' | 'story'>,
+    { source: id, run, story: authored }: ExportedSource,
     { partitionFilter, filter }: ResolvedSelection,
     task: Task,
-  ): Promise<Story> {
-    const { subject = run, ...text } = authored ?? {};
-    // A run also has the steps of clients whose topic was never created.
-    const includesTopic = (topic: string) => run !== undefined || partitionFilter({ topic, partition: 0 });
-    const story = await (await this.#lab.getSource({ source })).readStory(subject, task, includesTopic);
+  ): Promise<Pick<PreparedExport, 'story' | 'noteCount'>> {
+    const source = await this.#lab.getSource({ source: id });
+    const { subject = run === 'recipe' ? 'sandbox' : run, notes: written, ...text } = authored ?? {};
+    const all = written ?? (source.lab ? [] : ((await source.readStory(task))?.notes ?? []));
+    const isSelected = (topic: string) => partitionFilter({ topic, partition: 0 });
+    const notes = all.filter((note) => 'seq' in note || isSelected(note.topic));
+    const story = (await source.readStory(task, {
+      subject,
+      run: run === 'recipe' ? source.lab?.recipes.at(-1) : undefined,
+      // The sandbox also has the steps of clients whose topic was never created.
+      includesTopic: (topic) => run === 'sandbox' || isSelected(topic),
+      notes,
+    })) ?? { ...createStory('sandbox', []), notes };
     return {
-      ...(story ?? createStory('sandbox', [])),
-      ...(filter && story?.hasDefaultTitle && { title: '' }),
-      ...text,
+      story: {
+        ...story,
+        // The dialog does not show the text that a saved run has for its recipes.
+        recipes: story.recipes?.map(({ title, description, ...recipe }) => recipe),
+        ...(filter && story.hasDefaultTitle && { title: '' }),
+        ...text,
+      },
+      // The notes of other runs are not missing from the file of a run.
+      noteCount: (run ? story.notes : all).length,
     };
   }
 

@@ -2,7 +2,7 @@ import type { Platform } from '#core/base/platform.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { Journal } from '#core/events/journal.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import type { StoryRecipe } from '#core/lab-api/views/story-views.ts';
+import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import type { PartitionedRecord } from '../clients/lab-clients.ts';
 import type { ProcessManager } from '../clients/producers/process-manager.ts';
 import type { ObservedLab } from '../sources/lab-state.ts';
@@ -54,7 +54,7 @@ export interface LabContext extends ObservedLab, Recording {
   /** Set while the lab runs on a copy of a log snapshot. */
   readonly copy: { readonly path: string } | undefined;
   /** The recipes that were started since the launch or the last reset, oldest first. */
-  readonly recipes: readonly StoryRecipe[];
+  readonly recipes: readonly RecordedRun[];
   /** Starts reading a topic with the lab's consumers. */
   watch(topic: string): void;
 }

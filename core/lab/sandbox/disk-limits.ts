@@ -1,5 +1,5 @@
 /** The settings that limit the lab's logs: by size, which auto mode needs, and not by age. */
-import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
+import type { SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
 import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 
@@ -30,7 +30,7 @@ const PARTITION_BYTES = 32 * 1024;
  */
 export function listOversizedTopics(
   { history: { cluster }, stateReporter }: LabContext,
-  run: ExportedRun,
+  run: SavedRunKind,
   unchanged: ReadonlySet<string> = new Set(),
 ): readonly string[] {
   stateReporter.catchUp();

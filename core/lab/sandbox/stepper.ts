@@ -102,8 +102,11 @@ export class Stepper {
     return present.map(toTarget).findLast((each) => isSameProducer(each, selected)) ?? null;
   }
 
-  /** Stops stepping, and delivers or drops the messages that wait, oldest first. */
-  stop(outcome: 'released' | 'dropped'): void {
+  /**
+   * Stops stepping, and delivers or drops the messages that wait, oldest first.
+   * @param removed The clients whose messages are dropped in either case.
+   */
+  stop(outcome: 'released' | 'dropped', removed: readonly { readonly clientId: string }[] = []): void {
     const { bus, faults } = this.#lab;
     if (this.#scope === undefined) return;
     this.#scope.close();
@@ -111,7 +114,11 @@ export class Stepper {
     this.#isExclusive = false;
     bus.publish('fault.steppingChanged', { isOn: false, target: null });
     for (const { faultId, exchange } of faults.held)
-      if (faultId === undefined) faults.release(exchange.frame, outcome);
+      if (faultId === undefined)
+        faults.release(
+          exchange.frame,
+          removed.some(({ clientId }) => clientId === exchange.clientId) ? 'dropped' : outcome,
+        );
     this.#updateClocks();
   }
 

@@ -98,8 +98,8 @@ export interface ClusterAdmin {
   getMinInSyncReplicas(topic: string): Promise<number>;
   /** Returns a setting of one broker. Absent on embedded brokers, which fit their internal topics to the size of the cluster. */
   getBrokerConfig?(key: string): Promise<string | null>;
-  /** Aborts an ID's transaction if `metadata` shows it as open and, if the cluster allows it, expires the ID. */
-  releaseTransactionalId(transactionalId: string): Promise<void>;
+  /** Aborts an ID's transaction if `metadata` shows it as open. Also expires the ID, if the cluster allows that and `keepsId` is not set. */
+  releaseTransactionalId(transactionalId: string, options?: { readonly keepsId: boolean }): Promise<void>;
   listGroups(): Promise<readonly string[]>;
   /** Deletes those of the groups that have no members. */
   deleteGroups(groupIds: readonly string[]): Promise<void>;

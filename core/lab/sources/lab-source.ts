@@ -1,14 +1,23 @@
+import type { Task } from '#core/base/task.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
-import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/lab-api/views/story-views.ts';
+import {
+  isStepWithin,
+  type RecordedRun,
+  type Story,
+  type StorySubject,
+  selectSteps,
+} from '#core/lab-api/views/story-views.ts';
 import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import { captureHistory } from '../export/capture-history.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';
-import { listNotedPositions } from '../export/drafts.ts';
+import { listPositionNotes } from '../export/drafts.ts';
 import { createLogScanner, type ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
-import { type DemoRunStart, findRunScope, type RunScope } from '../export/run-scope.ts';
+import { findRunScope, type RunScope } from '../export/run-scope.ts';
 import type { LabContext } from '../runs/lab-context.ts';
+import { listMoments } from '../views/moments/list-moments.ts';
+import { isDemoPosition } from '../views/story/noted-moment.ts';
 import { projectStory } from '../views/story/project-story.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { requireCapability } from './cluster.ts';
@@ -16,25 +25,21 @@ import { createPresentState } from './lab-state.ts';
 import { toLogSource } from './logs/cluster-source.ts';
 import { createPastState, type RecordedCluster } from './past-state.ts';
 import { listHistories, seekRecording } from './recording.ts';
-import type { Source } from './source.ts';
+import type { Source, StoryRequest } from './source.ts';
 
 /** The run that narrates a lab's cluster: the demo or a lesson. */
 interface Narrator {
   readonly isLesson: boolean;
   /** Returns undefined if the run has no story about the subject, which is then projected from the history. */
   findStory(subject: StorySubject | undefined): Story | undefined;
-  readonly demoRun?: DemoRunStart | undefined;
+  readonly demoRun?: RecordedRun | undefined;
 }
 
 /**
  * Returns the source of a lab's cluster, whether embedded, remote or a lesson's, at a position or by default in the present.
  * @throws {LabError} EVICTED if the position is no longer recorded.
  */
-export function createLabSource(
-  lab: LabContext,
-  { isLesson, findStory, demoRun }: Narrator,
-  at?: Seq,
-): Source {
+export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): Source {
   if (at === undefined) lab.stateReporter.flushGroups();
   const recording = seekRecording(lab, at);
   const state =
@@ -52,39 +57,57 @@ export function createLabSource(
     stoppedAtMs: lab.isStopped ? lab.history.timeAt(lab.history.last) : undefined,
     lab,
     lanes: lab.lanes,
-    isLesson,
-    async readStory(subject, task, includesTopic, scope) {
-      lab.stateReporter.flush();
-      const histories = listHistories(lab);
-      // An export of selected topics has no subject. It has the steps of both workspaces.
-      const includesDemo = subject === undefined && includesTopic !== undefined;
-      const demoSteps = includesDemo ? findStory('demo')?.steps : undefined;
-      const story = findStory(includesDemo ? 'sandbox' : subject) ?? {
-        ...(await projectStory(
-          histories,
-          {
-            includesDemo,
-            demoSteps,
-            includesTopic,
-            scope,
-            recipes: lab.recipes,
-            pinned: listNotedPositions(lab),
-          },
-          task,
-        )),
-        ...(lab.recipes.length > 0 && { recipes: lab.recipes }),
-      };
-      return selectSteps(story, (step) =>
-        histories.some(({ first, last }) => isStepWithin(step, first, last)),
-      );
-    },
+    isLesson: narrator.isLesson,
+    readStory: (task, request = {}) => readStory(lab, narrator, request, task),
     readRecording: async () => recording,
     readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),
-    prepareExport: async ({ createTempDirectory }, run) =>
-      fetcher
-        ? createRemoteExport({ platform, cluster, fetcher, createTempDirectory })
-        : createEmbeddedExport(lab, run && findRunScope(lab, run, demoRun)),
+    async prepareExport({ createTempDirectory }, exported) {
+      if (fetcher) return createRemoteExport({ platform, cluster, fetcher, createTempDirectory });
+      const run =
+        exported === 'demo' ? narrator.demoRun : exported === 'recipe' ? lab.recipes.at(-1) : exported;
+      return createEmbeddedExport(lab, run && findRunScope(lab, run));
+    },
   };
+}
+
+async function readStory(
+  lab: LabContext,
+  { isLesson, findStory, demoRun }: Narrator,
+  { subject, run, includesTopic, notes = listPositionNotes(lab) }: StoryRequest,
+  task: Task,
+): Promise<Story> {
+  lab.stateReporter.flush();
+  const histories = listHistories(lab);
+  const moments = histories.flatMap((history) => listMoments(history));
+  const selectNotes = (matches: (position: Seq) => boolean) =>
+    notes.filter((note) => !('seq' in note) || matches(note.seq));
+  const isOfDemo = (position: Seq) => isDemoPosition(moments, demoRun, position);
+  // An export of selected topics has no subject. It has the steps of both workspaces.
+  const includesDemo = subject === undefined && includesTopic !== undefined;
+  const narrated = findStory(includesDemo ? 'sandbox' : subject);
+  const story = narrated
+    ? {
+        ...narrated,
+        notes: isLesson
+          ? notes
+          : selectNotes((seq) => seq > (demoRun?.sinceSeq ?? Infinity) && isOfDemo(seq)),
+      }
+    : await projectStory(
+        histories,
+        {
+          includesDemo,
+          demoSteps: includesDemo ? findStory('demo')?.steps : undefined,
+          includesTopic,
+          run,
+          recipes: run ? [run] : lab.recipes,
+          notes:
+            includesDemo && demoRun?.topics.some(includesTopic)
+              ? notes
+              : selectNotes((seq) => !isOfDemo(seq)),
+        },
+        task,
+      );
+  return selectSteps(story, (step) => histories.some(({ first, last }) => isStepWithin(step, first, last)));
 }
 
 function toRecordedCluster(lab: LabContext, history: History): RecordedCluster {

@@ -44,24 +44,26 @@ export async function createOpenedSource(
     logs: past ? toLogSource(past) : opened,
     ...(state && { state, lanes: new LaneViews({ clock: platform.clock, getState: () => state }) }),
     isLesson: story?.subject === 'lesson',
-    async readStory(_, task, includesTopic = () => true) {
+    async readStory(task, { includesTopic = () => true, notes = story?.notes ?? [] } = {}) {
       const histories = whole ? listHistories(whole) : [];
       if (story === null)
-        return whole && projectStory(histories, { includesDemo: true, includesTopic }, task);
+        return whole && projectStory(histories, { includesDemo: true, includesTopic, notes }, task);
       // The stored steps were chosen among those of all topics, so a selection of fewer topics chooses again.
       const isNarrowed =
         story.steps.every(({ narration }) => narration.kind !== 'text') &&
         !story.steps.flatMap(listDrawnTopics).every(includesTopic);
       if (story.subject !== 'sandbox' || (story.steps.length > 0 && !isNarrowed) || whole === null)
-        return selectSteps(story, (step) => isStepWithin(step, histories[0]?.first ?? Infinity, PRESENT));
-      const pinned = story.notes.flatMap((note) => ('seq' in note ? note.seq : []));
+        return selectSteps({ ...story, notes }, (step) =>
+          isStepWithin(step, histories[0]?.first ?? Infinity, PRESENT),
+        );
       const demoSteps = story.steps.filter(({ narration }) => narration.kind === 'demo');
-      const { steps, isPartial } = await projectStory(
+      const projected = await projectStory(
         histories,
-        { includesDemo: isNarrowed, demoSteps, includesTopic, pinned, recipes: story.recipes },
+        { includesDemo: isNarrowed, demoSteps, includesTopic, notes, recipes: story.recipes },
         task,
       );
-      return { ...story, steps, isPartial: isPartial || story.isPartial };
+      const { steps, isPartial } = projected;
+      return { ...story, steps, notes: projected.notes, isPartial: isPartial || story.isPartial };
     },
     readRecording: async () => recording,
     readTransactionRecords: (id, task) =>

@@ -5,7 +5,7 @@ import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
-import type { Story, StoryScope, StorySubject } from '#core/lab-api/views/story-views.ts';
+import type { Note, RecordedRun, Story, StorySubject } from '#core/lab-api/views/story-views.ts';
 import type { ExportSource, SnapshotPlatform } from '../export/export-source.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { LaneViews } from '../views/lane-views.ts';
@@ -13,6 +13,18 @@ import type { Cluster } from './cluster.ts';
 import type { LabState } from './lab-state.ts';
 import type { LogSource } from './logs/log-source.ts';
 import type { Recording } from './recording.ts';
+
+/** The part of a source that `Source.readStory` narrates. */
+export interface StoryRequest {
+  /** By default the most relevant one. */
+  readonly subject?: StorySubject | undefined;
+  /** The recipe to which the sandbox's story is limited. */
+  readonly run?: RecordedRun | undefined;
+  /** Set for an export, so that the steps of other topics do not use up `STORY_LIMITS.steps`. */
+  readonly includesTopic?: ((topic: string) => boolean) | undefined;
+  /** Replaces the stored notes. The story lacks the notes on the steps of other topics and runs. */
+  readonly notes?: readonly Note[] | undefined;
+}
 
 /**
  * Anything that the window can show: the lab's cluster, a lesson's cluster, a remote cluster, or an opened directory or log snapshot.
@@ -36,16 +48,8 @@ export interface Source {
   readonly lanes?: LaneViews;
   /** True for a lesson's run, live or reopened. */
   readonly isLesson?: boolean;
-  /**
-   * Returns the story of a subject, or by default of the most relevant one. Null if there are only logs.
-   * @param includesTopic Set for an export, so that the steps of other topics do not use up `STORY_LIMITS.steps`.
-   */
-  readStory(
-    subject: StorySubject | undefined,
-    task: Task,
-    includesTopic?: (topic: string) => boolean,
-    scope?: StoryScope,
-  ): Promise<Story | null>;
+  /** Returns a story, or null if there are only logs. */
+  readStory(task: Task, request?: StoryRequest): Promise<Story | null>;
   /** Returns the recorded events and requests, or null if there are only logs. */
   readRecording(): Promise<Recording | null>;
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */

@@ -8,6 +8,7 @@ import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import type { SnapshotCheck, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import {
+  findStepIndex,
   hasText,
   isStepWithin,
   STORY_LIMITS,
@@ -52,19 +53,18 @@ export function selectStory(
 ): Story | null {
   const isSelected = (topic: string) =>
     names === undefined || names.isWhole(topic) || isCoordinatorTopic(topic);
-  const notes = story.notes.filter((note) =>
-    'seq' in note
-      ? range !== null && range.first <= note.seq && note.seq <= range.last
-      : isSelected(note.topic),
-  );
-  const { steps, ...rest } = selectSteps(
-    { ...story, steps: story.steps.map((step) => narrowStep(step, isSelected, names)) },
-    (step) =>
-      range !== null &&
-      isStepWithin(step, range.first, range.last) &&
-      listTopics(step).every(isSelected) &&
-      (names === undefined || listNames(step).every(names.allows)),
-  );
+  const narrowed = story.steps.map((step) => narrowStep(step, isSelected, names));
+  const isKept = (step: StoryStep) =>
+    range !== null &&
+    isStepWithin(step, range.first, range.last) &&
+    listTopics(step).every(isSelected) &&
+    (names === undefined || listNames(step).every(names.allows));
+  const notes = story.notes.filter((note) => {
+    if (!('seq' in note)) return isSelected(note.topic);
+    const step = narrowed[findStepIndex(story, note.seq)];
+    return range !== null && range.first <= note.seq && note.seq <= range.last && (!step || isKept(step));
+  });
+  const { steps, ...rest } = selectSteps({ ...story, steps: narrowed }, isKept);
   if (steps.length === 0 && !hasText({ ...story, notes })) return null;
   const scope = createExportScope(selection);
   const exported = steps.map((step) => STORY_STEP.toExported(step, { ...scope, topic: listTopics(step)[0] }));

@@ -63,6 +63,8 @@ export interface ArchiveContents {
   readonly scenario: SnapshotScenario | null;
   /** The source's whole story, to which the selection is applied. */
   readonly story?: Story | null | undefined;
+  /** The number of notes that the author wrote, if `story` already lacks some. */
+  readonly noteCount?: number | undefined;
   /** Additional checks to record in the manifest. */
   readonly checks: readonly SnapshotCheck[];
   readonly writtenBy: string;
@@ -124,7 +126,8 @@ class ArchiveWriter {
     const { checks: historyChecks, range, ...history } = await this.#writeHistory(contents);
     const story = contents.story && selectStory(contents.story, contents, range);
     if (story) await this.#addText(ARCHIVE_FILES.story, [JSON.stringify(story, null, 1), '\n']);
-    const omittedNotes = (contents.story?.notes.length ?? 0) - (story?.notes.length ?? 0);
+    const omittedNotes =
+      (contents.noteCount ?? contents.story?.notes.length ?? 0) - (story?.notes.length ?? 0);
     const scenario = hasPart(contents.selection, 'scenario') ? contents.scenario : null;
     if (scenario !== null) {
       const { verdicts, ...rest } = scenario;

@@ -53,7 +53,7 @@ export interface RedactedArchiveTarget extends ArchiveTarget {
 /** Like `writeArchive`, but replaces record contents with tokens, and omits the packet capture and a lesson's results. */
 export async function writeRedactedArchive(
   target: RedactedArchiveTarget,
-  { snapshot, selection, scope, history, story, checks, writtenBy }: ArchiveContents,
+  { snapshot, selection, scope, history, story, noteCount, checks, writtenBy }: ArchiveContents,
 ): Promise<WrittenArchive> {
   const redactor = new Redactor(target.codecs, target.random);
   const directory = target.createTempDirectory();
@@ -76,6 +76,7 @@ export async function writeRedactedArchive(
       selection: { ...selection, parts: REDACTABLE_PARTS.filter((part) => hasPart(selection, part)) },
       history: history && (await redactHistory(history, redactor, target.task)),
       story: story && STORY.toExported(story, { allowsContents: () => true, redactor }),
+      noteCount,
       scope,
       scenario: null,
       checks: [{ check: 'redacted', outcome: 'note', params: {} }, ...redactChecks(checks)],

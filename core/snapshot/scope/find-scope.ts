@@ -28,7 +28,8 @@ export async function findScope(
   task: Task,
 ): Promise<NameScope | null> {
   if (filter === null) return null;
-  const { sinceMs = -Infinity, ownsEvent } = filter;
+  const { start, ownsEvent } = filter;
+  const sinceMs = start?.startedAtMs ?? -Infinity;
   const topics = new Set(filter.topics);
   const names = new NameSet();
   names.add(listNames(filter));
@@ -41,11 +42,11 @@ export async function findScope(
       if (head.isTransactional) names.add([['producerId', String(head.producerId)]]);
   }
   await addFromCoordinators(search, logs, { sinceMs, selectedIds: new Set(selection.transactionalIds) });
-  if (history !== null) await addFromHistory(search, history, ownsEvent);
+  if (history !== null) await addFromHistory(search, history, filter);
   return {
     sinceMs,
     allows: (name) => names.has(name) || (name[0] === 'topic' && isCoordinatorTopic(name[1])),
-    // A run also owns the topics that its clients name, even if they were never created.
+    // The sandbox also owns the topics that its clients name, even if they were never created.
     isWhole: (topic) =>
       topics.has(topic) ||
       (ownsEvent !== undefined && !isCoordinatorTopic(topic) && names.has(['topic', topic])),
@@ -81,10 +82,11 @@ async function addFromCoordinators(
 async function addFromHistory(
   { names, isSelectedTopic, task }: Search,
   history: SnapshotHistory,
-  ownsEvent: NameSelection['ownsEvent'],
+  { start, ownsEvent }: NameSelection,
 ): Promise<void> {
   const unrelated: (readonly Name[])[] = [];
   for (const event of [...history.baseline, ...history.events]) {
+    if (start && event.seq <= start.sinceSeq) continue;
     const found = listEventNames(event, history);
     if (ownsEvent?.(event)) names.add(found);
     else if (found.some(isSelectedTopic)) names.add(omitTopics(found));

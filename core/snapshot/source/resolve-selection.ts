@@ -9,6 +9,7 @@ import type {
   SnapshotCheck,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import { assertPartitionReadable } from './assert-readable.ts';
 import { isCoordinatorTopic, type PartitionFilter } from './log-snapshot.ts';
 
@@ -16,9 +17,9 @@ import { isCoordinatorTopic, type PartitionFilter } from './log-snapshot.ts';
 export interface NameSelection {
   readonly topics: readonly string[];
   readonly transactionalIds: readonly string[];
-  /** See `NameScope.sinceMs`. */
-  readonly sinceMs?: number;
-  /** Set for a run. Returns true for an event of one of its clients, all of whose names are selected. */
+  /** Set for a recipe or the demo. Before its start, the same names belonged to other topics and transactional IDs. */
+  readonly start?: Pick<RecordedRun, 'sinceSeq' | 'startedAtMs'> | undefined;
+  /** Set for the sandbox. Returns true for an event of one of its clients, all of whose names are selected. */
   readonly ownsEvent?: (event: AnyEvent) => boolean;
 }
 
@@ -69,7 +70,7 @@ export async function resolveSelection(
     for (const topic of found ?? []) if (!isCoordinatorTopic(topic)) topics.add(topic);
   }
   const chosen = isFiltered(selection)
-    ? { topics: [...topics].sort(), transactionalIds: selection.transactionalIds }
+    ? { topics: [...topics].sort(), transactionalIds: selection.transactionalIds, start: known.run?.start }
     : undefined;
   const stored = chosen ?? known.exportedSelection ?? selection;
   const filter = chosen ?? known.run ?? null;

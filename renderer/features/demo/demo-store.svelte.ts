@@ -7,7 +7,7 @@ import {
   isInProgress,
 } from '#core/lab-api/views/demo-views.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-import { type Scene, toDemoFigure } from '#core/lab-api/views/story-views.ts';
+import { type RecordedRun, type Scene, toDemoFigure } from '#core/lab-api/views/story-views.ts';
 import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, loadViews, SourceView, toKnown } from '../../app/connection/live-view.svelte.ts';
@@ -58,13 +58,13 @@ export class DemoStore {
     this.#dependencies = dependencies;
     // `demo.describe` reads the broker's settings, so on a remote cluster it waits until the demo is shown.
     this.summary = new LiveView(null, async () => (dependencies.session.isRemote ? null : this.#describe()));
-    let startedAtMs: number | null | undefined;
+    let startedAtMs: number | undefined;
     this.live = new LiveView<DrawnDemo | null>(null, async () => {
       if (dependencies.session.isReadOnly) return null;
       const value = await this.#describe();
       // Detect a new run by its start time, because another window may have started it.
-      if (value?.startedAtMs !== startedAtMs) this.prediction = null;
-      startedAtMs = value?.startedAtMs;
+      if (value?.currentRun?.startedAtMs !== startedAtMs) this.prediction = null;
+      startedAtMs = value?.currentRun?.startedAtMs;
       return value && this.#addScene(value);
     });
     this.past = new SourceView<DrawnDemo | null>(dependencies.source.cluster, null, async ({ at }) => {
@@ -104,8 +104,12 @@ export class DemoStore {
   }
 
   /** The view that identifies the latest run. */
-  get run(): LiveView<Pick<DemoView, 'startedAtMs' | 'situation'> | null> {
+  get run(): LiveView<Pick<DemoView, 'currentRun' | 'situation'> | null> {
     return this.#dependencies.isDemoShown ? this.live : this.summary;
+  }
+
+  get currentRun(): RecordedRun | undefined {
+    return this.run.value?.currentRun ?? undefined;
   }
 
   /** The figure of `view`, if it is known. */

@@ -93,6 +93,8 @@ export const sandboxEn = {
   'topic.delete': 'Delete permanently',
   'topic.delete.title': 'Delete {topic}?',
   'topic.delete.about': 'All records in the topic are deleted. This cannot be undone.',
+  'topic.delete.recorded':
+    'The timeline and the saved runs keep copies of the records. To remove those too, {isCopy, select, true {delete the saved runs in the Source menu, and } other {}}press Reset lab in Settings, which empties the whole lab.',
   'topic.delete.clients':
     'The lab clients that write to this topic are also removed: {clients}. Their open transactions are aborted.',
   'topic.problem.partitions': 'Enter a partition count from {min} to {max}.',

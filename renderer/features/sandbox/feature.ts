@@ -1,5 +1,6 @@
 import FlaskConical from '@lucide/svelte/icons/flask-conical';
 import Plus from '@lucide/svelte/icons/plus';
+import { listDeletedTopics } from '../../app/connection/event-batch.ts';
 import type { FeatureFactory } from '../../app/feature.ts';
 import LabScreen from '../processes/LabScreen.svelte';
 import ContinueDialog from './copy/ContinueDialog.svelte';
@@ -38,10 +39,11 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
       { view: recipes.moments, invalidatedBy: STORY_EVENTS },
       { view: recipes.progress, invalidatedBy: STORY_EVENTS },
     ],
-    onEvents({ isIdle }) {
+    onEvents(batch) {
+      recipes.closeIfDeleted(listDeletedTopics(batch));
       // An empty Fetch can be the first sign of an external client's topic.
       if (
-        !isIdle ||
+        !batch.isIdle ||
         labWindow.cursor.isPast ||
         !sandbox.externalClients.value.some(({ isConnected }) => isConnected)
       )

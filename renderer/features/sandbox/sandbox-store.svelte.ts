@@ -70,7 +70,7 @@ export class SandboxStore {
         const headline = await session.call('story.headline', {
           ...ref,
           isLive: ref.at === undefined,
-          scope: labWindow.storyScope,
+          run: labWindow.storyRun,
         });
         expiresAtMs = headline.untilMs;
         return headline;

@@ -163,13 +163,17 @@ export const snapshotsEn = {
     '{origin, select, recipe {this recipe} external {external{count, plural, =0 { program} other {: {programs}}}} demo {demo} other {sandbox}}',
   'export.counts':
     '{records, plural, one {# record} other {# records}}{markers, plural, =0 {} one {, # marker} other {, # markers}}',
-  'export.deleted': 'deleted, but the file can show its records',
+  'export.deleted': 'deleted',
+  'export.deleted.shown': 'deleted, but the file can show its records',
+  'export.removed': '{contents}; can show removed records',
+  'export.removed.advice':
+    'The recorded steps still contain records that were removed from a ticked topic. To keep them out of the file, untick that topic or turn on redaction.{isLab, select, true { You can also start afresh and repeat your experiment.} other {}}',
   'export.unfiltered':
     'When all topics are ticked, Kafka’s internal topics are copied unchanged. The file can then contain the names of deleted topics, and of the transactional IDs and consumer groups that used those topics.',
   'export.nothingTicked': 'Tick at least one topic.',
   'export.noLog': 'no log, but the file can show its records',
   'export.summary':
-    '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}',
+    '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}{hasDescription, select, true {, a description} other {}}',
   'export.rewound':
     'You are viewing an earlier moment, but the file also includes everything that has happened since then.',
   'export.wholeRun': 'The file also includes the steps that come after the step that you are viewing.',
@@ -205,6 +209,8 @@ export const snapshotsEn = {
     'Your notes could not be saved in the data folder. To keep them, export this run before you reload or close the window.',
   'notes.unexported':
     '{count, plural, one {# note} other {# notes}} of another source or run, never exported ({time})',
+  'notes.omitted':
+    '{count, plural, one {# note is} other {# notes are}} about a step or a record that is not in this file',
   'notes.attach': 'Attach to the records at the same offsets',
   'notes.discard': 'Delete these notes',
   'notes.discard.confirm': 'Delete permanently',

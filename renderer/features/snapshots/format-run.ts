@@ -12,21 +12,19 @@ const NAMED_RECIPES_MAX = 2;
 
 /** Returns a run's name, or an empty text if nothing in it is worth naming. */
 export function formatRunName(name: RunName, t: Translate): string {
-  const { title, ending, isMixed, recipes, moment } = name;
+  const { title, ending, isMixed, recipes, recipeTitles = [], moment } = name;
   if (title !== '') return title;
   if (ending !== null) return t('runName.demo', { ending });
-  const names = recipes
-    .flatMap((id) => RECIPES.find((recipe) => recipe.id === id) ?? [])
-    .map(({ id }) => t(`recipe.${id}`));
-  if (isMixed) names.unshift(t('replay.demoSteps'));
+  const names = [
+    ...recipeTitles,
+    ...recipes
+      .flatMap((id) => RECIPES.find((recipe) => recipe.id === id) ?? [])
+      .map(({ id }) => t(`recipe.${id}`)),
+  ];
+  if (isMixed) names.unshift(t('replay.demoSteps'), ...(names.length === 0 ? [t('runName.sandbox')] : []));
   const more = Math.max(0, names.length - NAMED_RECIPES_MAX);
-  return [
-    formatNames({ names: names.slice(0, NAMED_RECIPES_MAX), more }, t),
-    moment && formatMomentName(moment, t),
-  ]
-    .filter(Boolean)
-    .join('; ')
-    .slice(0, STORY_LIMITS.title);
+  const listed = formatNames({ names: names.slice(0, NAMED_RECIPES_MAX), more }, t);
+  return (listed || (moment ? formatMomentName(moment, t) : '')).slice(0, STORY_LIMITS.title);
 }
 
 function formatMomentName(moment: MomentText, t: Translate): string {

@@ -156,13 +156,17 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.origin':
     '{origin, select, recipe {이 실습} external {외부{count, plural, =0 { 프로그램} other {: {programs}}}} demo {데모} other {샌드박스}}',
   'export.counts': '레코드 {records, number}개{markers, plural, =0 {} other {, 마커 #개}}',
-  'export.deleted': '삭제됨, 파일에는 레코드가 남을 수 있음',
+  'export.deleted': '삭제됨',
+  'export.deleted.shown': '삭제됨, 파일에는 레코드가 남을 수 있음',
+  'export.removed': '{contents}, 지운 레코드도 남을 수 있음',
+  'export.removed.advice':
+    '선택한 토픽에서 지운 레코드가 기록된 단계에는 아직 남아 있습니다. 파일에 넣지 않으려면 그 토픽의 선택을 해제하거나 마스킹을 켜세요.{isLab, select, true { 새로 시작한 뒤 실험을 다시 해도 됩니다.} other {}}',
   'export.unfiltered':
     '모든 토픽을 선택하면 Kafka 내부 토픽을 그대로 복사합니다. 그래서 삭제된 토픽의 이름과 그 토픽을 사용한 트랜잭션 ID, 컨슈머 그룹이 파일에 남을 수 있습니다.',
   'export.nothingTicked': '토픽을 하나 이상 선택하세요.',
   'export.noLog': '로그 없음, 파일에는 레코드가 남을 수 있음',
   'export.summary':
-    '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}',
+    '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}{hasDescription, select, true {, 설명 포함} other {}}',
   'export.rewound': '지금은 지난 시점을 보고 있지만, 파일에는 그 뒤에 일어난 일까지 모두 담깁니다.',
   'export.wholeRun': '지금 보고 있는 단계뿐 아니라 이후 단계도 파일에 담깁니다.',
   'export.stepLimit':
@@ -195,6 +199,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'notes.unsaved':
     '데이터 폴더에 메모를 저장할 수 없습니다. 창을 새로 고치거나 닫기 전에 이번 실행을 내보내세요.',
   'notes.unexported': '다른 소스나 실행에서 작성한 뒤 내보내지 않은 메모 {count, number}개({time})',
+  'notes.omitted': '이 파일에 없는 단계나 레코드에 붙인 메모 {count, number}개',
   'notes.attach': '같은 오프셋의 레코드에 붙이기',
   'notes.discard': '이 메모 모두 삭제',
   'notes.discard.confirm': '영구 삭제',

@@ -4,15 +4,16 @@ import type { TaskControl } from '#core/base/task.ts';
 import {
   type ExportedFileView,
   type ExportedNamesView,
-  type ExportedRun,
   type ExportScope,
   type ExportTopicView,
   FULL_SELECTION,
   REDACTABLE_PARTS,
+  type SavedRunKind,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchivePart,
   type SnapshotPlanView,
 } from '#core/lab-api/views/snapshot-views.ts';
+import type { Note, RecordedRun } from '#core/lab-api/views/story-views.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
@@ -21,6 +22,7 @@ import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { selectTopics } from './export/select-topics.ts';
 import { downloadFile } from './file-transfer.ts';
 import { type DraftDependencies, DraftStore } from './notes/draft-store.svelte.ts';
+import { getPinKey } from './notes/note-pin.ts';
 
 const PLAN_INTERVAL_MS = 1000;
 /** The pause before the names are listed again, as a multiple of the time that their scan took. */
@@ -63,8 +65,8 @@ export class SnapshotsStore {
   isSelectionShown = $state(false);
   format: 'fence' | 'html' = $state('fence');
   isRedacted = $state(false);
-  /** The topics and the result of the recipe whose button opened the dialog. */
-  recipe: { readonly topics: readonly string[]; readonly result: string } | undefined = $state.raw();
+  /** The run and the result of the recipe whose button opened the dialog. */
+  recipe: { readonly run: RecordedRun; readonly result: string } | undefined = $state.raw();
   /** Set while `restartLab` waits for the user's decision. */
   failedSave: {
     readonly message: Message;
@@ -80,7 +82,11 @@ export class SnapshotsStore {
   /** Name of the file being saved. */
   savingName = $state('');
   /** The run that was on screen when the dialog opened. */
-  #place: ExportedRun | undefined = $state();
+  #place: SavedRunKind | undefined = $state();
+  /** The topic that was open in Logs when the dialog opened. */
+  #openTopic: string | undefined = $state();
+  /** The topics that the user had unticked before the dialog opened. */
+  #unticked: readonly string[] = $state.raw([]);
   /** The user's changes to the default, by topic. */
   readonly #ticks = new SvelteMap<string, boolean>();
   readonly #session: LabSession;
@@ -100,7 +106,7 @@ export class SnapshotsStore {
     );
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
     this.names = new LiveView<ExportedNamesView | null>(null, () => this.#readNames(), PLAN_INTERVAL_MS);
-    this.draft = new DraftStore(dependencies, () => (this.isDialogOpen ? this.#textRun : undefined));
+    this.draft = new DraftStore(dependencies);
   }
 
   /** The names of the topics to export. */
@@ -116,26 +122,39 @@ export class SnapshotsStore {
   /** The result of `selectTopics`. Null until the topics are known. */
   get selection(): ReturnType<typeof selectTopics> {
     const place = this.#source.capabilities.hasBrokerControl ? this.#place : null;
-    return this.topics.isLoaded ? selectTopics(this.topics.value, this.ticked, place) : null;
+    return this.topics.isLoaded
+      ? selectTopics(this.topics.value, this.ticked, place, this.recipe?.run)
+      : null;
   }
 
-  /** The run whose notes the export gets. Undefined if it has the whole source, or topics of both runs. */
-  get #textRun(): ExportedRun | undefined {
-    if (this.#place === undefined && this.ticked.size === this.topics.value.length) return undefined;
-    const runs = new Set(this.topics.value.flatMap(({ name, run }) => (this.ticked.has(name) && run) || []));
-    return runs.size > 1 ? undefined : ([...runs][0] ?? this.#place);
+  /** The notes whose step or record the file has. */
+  get includedNotes(): readonly Note[] {
+    const omitted = new Set(this.plan.value?.omittedNotes.map(getPinKey));
+    return this.draft.text.notes.filter((note) => !omitted.has(getPinKey(note)));
   }
 
-  /** Returns true if a topic is ticked until the user decides otherwise. */
-  isDefault({ name, run }: ExportTopicView): boolean {
-    return this.recipe?.topics.includes(name) ?? (this.#place === undefined || run === this.#place);
+  /** Returns true if a topic is ticked when the dialog opens. */
+  isDefault({ name, run, isDeleted, isForeign }: ExportTopicView): boolean {
+    if (isDeleted) return false;
+    if (this.recipe) return this.recipe.run.topics.includes(name);
+    if (this.#place === 'demo') return run === 'demo';
+    if (this.#unticked.includes(name)) return false;
+    return isForeign ? name === this.#openTopic : this.#place === undefined || run === this.#place;
+  }
+
+  /** Returns true if the file can show records that are no longer in a topic's log. */
+  showsRemovedRecords({ name, removedSeq }: ExportTopicView): boolean {
+    const { run } = this.selection ?? {};
+    const start =
+      run === 'demo' ? this.#dependencies.demo.currentRun : run === 'recipe' ? this.recipe?.run : undefined;
+    return this.ticked.has(name) && !this.isRedacted && removedSeq > (start?.sinceSeq ?? 0);
   }
 
   /** The recipe's result, while the export has exactly its run. A result can name a record's key, so redaction removes it. */
   get defaultDescription(): string {
-    const { topics = [], result = '' } = this.recipe ?? {};
+    const { run, result = '' } = this.recipe ?? {};
     const hasOwnTopics =
-      this.ticked.size === topics.length && topics.every((topic) => this.ticked.has(topic));
+      this.ticked.size === run?.topics.length && run.topics.every((topic) => this.ticked.has(topic));
     return hasOwnTopics && this.timeRange.kind === 'all' && !this.isRedacted ? result : '';
   }
 
@@ -159,6 +178,7 @@ export class SnapshotsStore {
   /** Discards the export selection and result. */
   clear(): void {
     this.#ticks.clear();
+    this.draft.run = undefined;
     this.timeRange = { kind: 'all' };
     this.parts = SNAPSHOT_ARCHIVE_PARTS;
     this.exportedFile = null;
@@ -168,12 +188,28 @@ export class SnapshotsStore {
     this.draft.editedPin = null;
   }
 
-  /** Opens the dialog on the topics of a recipe, of a run, or by default of the whole source. */
-  openDialog(place: ExportedRun | undefined, recipe?: SnapshotsStore['recipe']): void {
-    // An earlier choice would narrow this export unnoticed.
+  /**
+   * Opens the dialog on the topics of a recipe, of the demo or the sandbox, or by default of the whole source.
+   * @throws {LabError} If the unticked topics cannot be read.
+   */
+  async openDialog(
+    place: SavedRunKind | undefined,
+    { recipe, openTopic }: Pick<SnapshotsStore, 'recipe'> & { readonly openTopic: string | undefined },
+  ): Promise<void> {
+    // The dialog focuses the title, which it shows only once that has loaded.
+    await loadViews(...this.draft.views);
+    this.#unticked = await this.#session.call('snapshots.listUnticked', { source: this.#source.id });
+    // Other applications' topics start unticked, so a second file of the same incident would otherwise lack them.
+    const isRepeated =
+      this.#source.capabilities.isPolled && !place && !this.#place && openTopic === this.#openTopic;
+    const kept = isRepeated ? [...this.#ticks] : [];
+    // An earlier time range or choice of parts would narrow this export unnoticed.
     this.clear();
+    for (const [name, isTicked] of kept) this.#ticks.set(name, isTicked);
     this.#place = place;
+    this.#openTopic = openTopic;
     this.recipe = recipe;
+    this.draft.run = recipe?.run ?? (place === 'demo' ? this.#dependencies.demo.currentRun : undefined);
     this.isDialogOpen = true;
     this.isSelectionShown = this.draft.isUnsaved;
     this.topics.clear();
@@ -210,7 +246,9 @@ export class SnapshotsStore {
   }
 
   tick(topics: readonly ExportTopicView[], isTicked: boolean): void {
-    for (const { name } of topics) this.#ticks.set(name, isTicked);
+    const input = { source: this.#source.id, topics: topics.map(({ name }) => name), isTicked };
+    for (const name of input.topics) this.#ticks.set(name, isTicked);
+    void this.#dependencies.attempt(() => this.#session.call('snapshots.setTicked', input));
     this.#replan();
   }
 
@@ -218,8 +256,11 @@ export class SnapshotsStore {
   async tickTopicsOf(transactionalId: string): Promise<void> {
     const input = { ...FULL_SELECTION, source: this.#source.id, transactionalIds: [transactionalId] };
     const { selection } = await this.#session.call('snapshots.plan', input);
-    for (const { name } of this.topics.value) this.#ticks.set(name, selection.topics.includes(name));
-    this.#replan();
+    for (const isTicked of [false, true])
+      this.tick(
+        this.topics.value.filter(({ name }) => selection.topics.includes(name) === isTicked),
+        isTicked,
+      );
   }
 
   chooseTimeRange(timeRange: ExportTimeRange): void {
@@ -258,6 +299,7 @@ export class SnapshotsStore {
   async export(name: string, title: string): Promise<ExportedFileView | null> {
     this.draft.finishEditing();
     const { current, text } = this.draft;
+    const { includedNotes } = this;
     // Files count their times from the first recorded event.
     if (this.#source.openedId !== undefined) await loadViews(this.#dependencies.timeline.view);
     const { runStartMs } = this.#dependencies;
@@ -284,8 +326,7 @@ export class SnapshotsStore {
       (control) => this.#session.call('snapshots.export', { ...input, path }, control),
       name,
     );
-    if (written?.checks.every(({ check }) => check !== 'notesOmitted'))
-      await this.draft.markExported(current);
+    if (written) await this.draft.markExported(current, includedNotes);
     if (input.source === this.#source.id) this.exportedFile = written;
     return written;
   }
@@ -363,6 +404,7 @@ export class SnapshotsStore {
 
   async #readPlan(): Promise<SnapshotPlanView | null> {
     const selection = await this.#buildSelection();
-    return selection && this.#session.call('snapshots.plan', selection);
+    const { notes } = this.draft.text;
+    return selection && this.#session.call('snapshots.plan', { ...selection, notes });
   }
 }

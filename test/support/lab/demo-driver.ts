@@ -74,7 +74,7 @@ function checkNarration(lab: Lab, view: DemoView): void {
     expect(toTextParams(values), text).toHaveProperty(name);
   const context = JSON.stringify(view);
   expect(evaluateHeadlines(lab, view)[situation], `headline of ${context}`).toBe(true);
-  if (view.startedAtMs === null) {
+  if (view.currentRun === null) {
     expect(sentences, 'only the introduction needs no log').toEqual(['intro']);
     return;
   }

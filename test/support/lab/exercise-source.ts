@@ -232,6 +232,8 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
     { ...selectAll(source), scenario: null, path: exercise.createOutputPath('fence') },
   ],
   'snapshots.listTopics': ({ source }) => [{ source }],
+  'snapshots.listUnticked': ({ source }) => [{ source }],
+  'snapshots.setTicked': ({ source }) => [{ source, topics: ['orders'], isTicked: true }],
   'snapshots.planCopy': ({ source }) => [{ source }],
   'snapshots.save': ({ exercise, partitions }) =>
     partitions.flatMap(({ ref, view }) => [

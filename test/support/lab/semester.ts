@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'pathe';
 import { expect } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { toRunDraftKey } from '#core/lab-api/views/story-views.ts';
+import { toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { RECIPES } from '../../../renderer/features/sandbox/recipes/recipes.ts';
 import { RecipeUser } from '../recipes/recipe-user.ts';
@@ -187,7 +187,7 @@ export class Semester {
     ]);
     await this.#driver.calls['snapshots.saveDraft']({
       ...draft,
-      key: toRunDraftKey('lab', startedAtMs),
+      key: toVisitDraftKey('lab', startedAtMs),
       description: '',
       editedAtMs: clock.nowMs(),
       isExported: false,

@@ -39,7 +39,11 @@ function readBatches(folder: string) {
   return batches;
 }
 
-function collectEvidence(lab: Lab, directories: readonly string[], { process, sinceSeq }: RecipeRun) {
+function collectEvidence(
+  lab: Lab,
+  directories: readonly string[],
+  { process, recorded: { sinceSeq } }: RecipeRun,
+) {
   const { topic } = process.settings;
   const events = lab.listEvents().filter(({ seq }) => seq > sinceSeq);
   const list = <Type extends EventType>(wanted: Type) =>

@@ -15,7 +15,7 @@ function createStep(name: MomentName, topic?: string): OutlineStep {
   return {
     headline: name,
     narration: { kind: 'moment', name, values: { client: 'A' }, condition: null },
-    recipe: topic ? { id: 'zombie', topics: [topic] } : undefined,
+    recipe: topic ? { id: 'zombie', topics: [topic], sinceSeq: 0, startedAtMs: 0 } : undefined,
   };
 }
 

@@ -2,6 +2,7 @@ import { assert, unreachable } from '#core/base/assert.ts';
 import { PRESENT, type Seq, Timeline } from '#core/history/timeline.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { DemoAction, DemoRole } from '#core/lab-api/views/demo-views.ts';
+import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import type { LabProcess } from '../../clients/producers/lab-process.ts';
 import { skipToTransactionTimeout } from '../../clients/skip-time.ts';
 import { runTransaction, sendOrAbort } from '../producer-actions.ts';
@@ -19,6 +20,8 @@ interface StepProgress {
   readonly failure?: { readonly exception: string; readonly osPid: number | null } | undefined;
 }
 
+type RunStart = Pick<RecordedRun, 'sinceSeq' | 'startedAtMs'>;
+
 interface DemoProducer {
   readonly role: DemoRole;
   readonly process: LabProcess;
@@ -33,10 +36,9 @@ export function formatTransactionalId(runNumber: number): string {
 /** One run of the demo: its topic, transactional ID and producers. Performs actions and reports the observed state. */
 export class DemoRun {
   readonly run: Run;
-  /** The run's start time. It is taken after the previous run's data was deleted, because both runs use the same topic name. */
-  readonly startedAtMs: number;
   readonly topic: string;
   readonly transactionalId: string;
+  readonly #runStart: RunStart;
   readonly #roles = new Map<string, DemoRole>();
   readonly #runNumber: number;
   readonly #scope: DemoScope;
@@ -54,9 +56,9 @@ export class DemoRun {
    *
    * @param runNumber Counts from 1.
    */
-  constructor(run: Run, startedAtMs: number, topic: string, runNumber: number) {
+  constructor(run: Run, start: RunStart, topic: string, runNumber: number) {
     this.run = run;
-    this.startedAtMs = startedAtMs;
+    this.#runStart = start;
     this.topic = topic;
     this.#runNumber = runNumber;
     this.transactionalId = run.lab.workspaces.reserveDemoTransactionalId(formatTransactionalId(runNumber));
@@ -74,9 +76,9 @@ export class DemoRun {
     return this.#unfenced ? [this.topic, this.#unfenced.topic] : [this.topic];
   }
 
-  /** The transactional IDs of both runs. */
-  get transactionalIds(): readonly string[] {
-    return [this.transactionalId, ...(this.#unfenced?.transactionalIds ?? [])];
+  /** The value by which stories, exports and drafts refer to the run. */
+  get recorded(): RecordedRun {
+    return { id: 'demo', topics: this.topics, ...this.#runStart };
   }
 
   /** Returns the process in a role, or undefined if it has not been started. */

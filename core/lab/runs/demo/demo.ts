@@ -10,6 +10,7 @@ import {
 } from '#core/lab-api/views/demo-views.ts';
 import {
   createStory,
+  type RecordedRun,
   type Story,
   type StorySubject,
   toDemoFigure,
@@ -42,8 +43,8 @@ export class Demo {
   }
 
   /** The run that is on screen, if there is one. */
-  get currentRun(): Pick<DemoRun, 'topics' | 'transactionalIds' | 'startedAtMs'> | undefined {
-    return this.#demoRun;
+  get currentRun(): RecordedRun | undefined {
+    return this.#demoRun?.recorded;
   }
 
   /** Returns the current state. Creates nothing: a run begins with `act` or `reset`. @throws {LabError} READ_ONLY, CONFIG */
@@ -124,7 +125,7 @@ export class Demo {
         topic: workspaces.chooseDemoTopic(TOPIC.name),
         transactionalId: workspaces.chooseDemoTransactionalId(formatTransactionalId(this.#runNumber)),
       }),
-      startedAtMs: null,
+      currentRun: null,
       processIds: { A: null, B: null },
       pendingKeys: [],
       steps: [{ situation: 'ready', producer: 'A', seq: bus.seq }],
@@ -151,10 +152,12 @@ export class Demo {
     await this.#saveRun();
     const run = await this.#removeRun();
     run.task.throwIfCancelled();
-    const startedAtMs = lab.clock.nowMs();
+    // The run starts after the previous run's data was deleted, because both runs use the same topic name.
+    lab.stateReporter.flush();
+    const start = { sinceSeq: lab.bus.seq, startedAtMs: lab.clock.nowMs() };
     const topic = await lab.workspaces.createDemoTopic(TOPIC);
     run.task.throwIfCancelled();
-    const demoRun = new DemoRun(run, startedAtMs, topic, this.#runNumber);
+    const demoRun = new DemoRun(run, start, topic, this.#runNumber);
     this.#demoRun = demoRun;
     lab.bus.publish('demo.changed', {});
     return demoRun;
@@ -191,7 +194,7 @@ function toView(demoRun: DemoRun, at: Seq, steps: readonly DemoStep[]): DemoView
   const narration = narrate(observed);
   return {
     ...narration,
-    startedAtMs: demoRun.startedAtMs,
+    currentRun: demoRun.recorded,
     processIds: { A: demoRun.findProcess('A')?.id ?? null, B: demoRun.findProcess('B')?.id ?? null },
     pendingKeys: narration.situation === 'zombie' ? ZOMBIE_ORDERS.map(({ key }) => key) : [],
     ...(narration.situation === 'compared' && { unfencedTopic: demoRun.topics[1] }),

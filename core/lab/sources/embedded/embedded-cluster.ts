@@ -107,12 +107,12 @@ export class EmbeddedCluster implements Cluster {
       );
     },
     getMinInSyncReplicas: async (topic) => this.control.getMinIsr(topic),
-    releaseTransactionalId: async (id) => {
+    releaseTransactionalId: async (id, options) => {
       // The coordinator writes markers asynchronously, and an ID cannot expire before they are written.
       for (let poll = 0; poll < MARKER_POLLS_MAX; poll++) {
         const { transactions } = this.#requireCoordinator(TRANSACTION_STATE, id);
-        transactions.abortNow(id, 'admin');
-        const error = transactions.expireNow(id);
+        const abortError = transactions.abortNow(id, 'admin');
+        const error = options?.keepsId ? abortError : transactions.expireNow(id);
         if (error !== 'CONCURRENT_TRANSACTIONS' && error !== 'COORDINATOR_LOAD_IN_PROGRESS') return;
         await sleep(this.clientPlatform.clock, MARKER_POLL_MS);
       }

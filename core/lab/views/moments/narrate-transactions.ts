@@ -26,7 +26,8 @@ import { type Change, type Context, findFirstPartition, isAlive, locate, type Po
  */
 export function narrateState(entry: Entry<'transactionChanged'>, context: Context): Change | undefined {
   const { transaction, change, seq, decision = entry.lostDecision } = entry;
-  if (transaction === undefined || decision === undefined) return undefined;
+  if (transaction === undefined || decision === undefined || isCleanup(transaction, context))
+    return undefined;
   const { completed, processId } = transaction;
   const base = describeTransaction(transaction, context, decision);
   if (change.to === 'Ongoing')
@@ -59,7 +60,8 @@ export function narrateState(entry: Entry<'transactionChanged'>, context: Contex
 export function narrateDecision(
   { transaction, decision }: Pick<Entry<'decisionReplicated'>, 'transaction' | 'decision'>,
   context: Context,
-): Change {
+): Change | undefined {
+  if (isCleanup(transaction, context)) return undefined;
   const base = {
     ...describeTransaction(transaction, context, decision),
     key: decision.request ?? decision,
@@ -73,6 +75,16 @@ export function narrateDecision(
   };
 }
 
+/** Returns true if the lab aborted a transaction because it had removed the producer, as it does when the next recipe starts. */
+function isCleanup({ decision, processId }: Transaction, { history, at }: Position): boolean {
+  return (
+    decision?.cause === 'admin' &&
+    isBy(decision, at) &&
+    processId !== null &&
+    !history.processes.find(processId, at)
+  );
+}
+
 function describeBump({ epoch }: Transaction, newEpoch: number): NarrationValues {
   return newEpoch > epoch ? { newEpoch } : {};
 }
@@ -80,6 +92,7 @@ function describeBump({ epoch }: Transaction, newEpoch: number): NarrationValues
 /** Narrates a marker. The next marker or the completion of its transaction replaces it. */
 export function narrateMarker({ copy }: Entry<'appended'>, context: Context): Change | undefined {
   const { append, transaction } = copy;
+  if (transaction && isCleanup(transaction, context)) return undefined;
   if (hasSteppedMarkers(context.history, append.producerId, context.at))
     return narrateSteppedMarker(copy, context);
   if (isInternalTopic(append.topic)) return undefined;

@@ -10,16 +10,16 @@ import {
 import type { Transaction } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
 import { type Seq, sliceBy } from '#core/history/timeline.ts';
-import { findStepRecipe, listDrawnTopics } from '#core/lab-api/run-name.ts';
+import { findRecipe, findStepRecipe, listDrawnTopics } from '#core/lab-api/run-name.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
 import {
   createStory,
   FIGURE_NAMES_MAX,
   type FigureSpec,
+  type Note,
+  type RecordedRun,
   STORY_LIMITS,
   type Story,
-  type StoryRecipe,
-  type StoryScope,
   type StoryStep,
 } from '#core/lab-api/views/story-views.ts';
 import { TOPIC_LANES_MAX } from '#core/lab-api/views/system-views.ts';
@@ -27,6 +27,7 @@ import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { findCondition } from '../moments/find-condition.ts';
 import { listMoments, type Moment } from '../moments/list-moments.ts';
 import { chooseMoments } from './choose-moments.ts';
+import { findNotedMoment } from './noted-moment.ts';
 
 /** The moments that are about the order of requests, which the system view shows only while stepping. */
 const SEQUENCE_MOMENTS: readonly MomentName[] = [
@@ -51,11 +52,11 @@ interface StoryOptions {
   readonly demoSteps?: readonly StoryStep[] | undefined;
   /** By default every topic is included. */
   readonly includesTopic?: ((topic: string) => boolean) | undefined;
-  /** Replaces `includesTopic`. */
-  readonly scope?: StoryScope | undefined;
-  readonly recipes?: readonly StoryRecipe[] | undefined;
-  /** See `chooseMoments`. */
-  readonly pinned?: readonly Seq[];
+  /** The recipe to which the story is limited. */
+  readonly run?: RecordedRun | undefined;
+  readonly recipes?: readonly RecordedRun[] | undefined;
+  /** The story keeps a note on a position if it has that position's moment, which `chooseMoments` then prefers. */
+  readonly notes?: readonly Note[] | undefined;
 }
 
 /**
@@ -67,26 +68,30 @@ export async function projectStory(
   options: StoryOptions,
   task: YieldingTask,
 ): Promise<Story> {
-  const { includesDemo, scope, recipes = [], pinned = [] } = options;
+  const { includesDemo, run, recipes = [] } = options;
   const includesTopic = (topic: string) =>
-    scope?.topics.includes(topic) ?? options.includesTopic?.(topic) ?? true;
+    (run?.topics.includes(topic) ?? true) && (options.includesTopic?.(topic) ?? true);
   const demoSteps = selectDemoSteps(options.demoSteps ?? [], includesTopic);
-  const recorded = histories.flatMap((history) =>
-    scope ? listScopedMoments(history, scope) : listMoments(history),
-  );
+  const recorded = histories.flatMap((history) => listMoments(history));
   const demoStartSeq = options.demoSteps?.[0]?.seq ?? 0;
-  const all = recorded.filter(
+  const all = (run ? histories.flatMap((history) => listScopedMoments(history, run)) : recorded).filter(
     (moment) =>
       !moment.isOfDemo || (includesDemo && moment.entry.seq > demoStartSeq && !isDuring(moment, demoSteps)),
   );
   const included = options.includesTopic
     ? all.flatMap((moment) => narrowMoment(moment, includesTopic) ?? [])
     : all;
-  const findRecipe = (name = '') => recipes.findLast(({ topics }) => topics.includes(name));
+  const notes = (options.notes ?? []).filter((note) => {
+    const noted = 'seq' in note ? findNotedMoment(recorded, note.seq) : undefined;
+    if (noted === undefined) return !('seq' in note && run);
+    return (
+      included.some(({ entry }) => entry === noted.entry) || (noted.isOfDemo && isDuring(noted, demoSteps))
+    );
+  });
   const { chosen, isPartial } = chooseMoments(
     included,
-    pinned,
-    (moment) => isPartOf(moment, findRecipe(listMomentTopics(moment)[0])),
+    notes.flatMap((note) => ('seq' in note ? note.seq : [])),
+    (moment) => isPartOf(moment, findRecipe(recipes, listMomentTopics(moment).slice(0, 1), moment.entry.seq)),
     STORY_LIMITS.steps - demoSteps.length,
   );
   const steps: StoryStep[] = [];
@@ -99,30 +104,31 @@ export async function projectStory(
     const values = moment.isOfDemo ? { ...moment.values, workspace: 'demo' } : moment.values;
     const found = findCondition(history, seq, { processId, topic: partition?.topic ?? null }, includesTopic);
     const condition = found && { name: found.name, values: found.values };
-    const recipe = findRecipe(topic);
+    const recipe = findRecipe(recipes, [topic ?? ''], moment.entry.seq);
     const isOwn = isPartOf(moment, recipe);
     const figure =
       (recipe && isOwn ? findRecipeFigure(moment, recipe, includesTopic) : undefined) ??
       chooseFigure(moment, topic, includesTopic);
-    steps.push({
+    const step: StoryStep = {
       seq,
       narration: { kind: 'moment', name, values, condition },
       figure: { ...figure, atMs: history.timeAt(seq) },
-      ...(!isOwn && figure.panels.some(({ topics }) => topics.some(findRecipe)) && { isOutsideRecipe: true }),
-    });
+    };
+    steps.push(!isOwn && findStepRecipe(step, recipes) ? { ...step, isOutsideRecipe: true } : step);
   }
   // A story that consists of whole recipes is not marked as partial merely because other topics are excluded.
   const isOfRecipes =
     steps.length > 0 && steps.every((step) => findStepRecipe(step, recipes)?.topics.every(includesTopic));
-  return createStory(
+  const story = createStory(
     'sandbox',
     demoSteps.length > 0
       ? [...trimDemoSteps(demoSteps, recorded), ...steps].sort((a, b) => a.seq - b.seq)
       : steps,
     isPartial ||
       (included.length < all.length && !isOfRecipes) ||
-      histories.some(({ isComplete }) => !isComplete),
+      histories.some(({ isComplete, first }) => !isComplete && first > (run?.sinceSeq ?? -1)),
   );
+  return { ...story, notes, ...(recipes.length > 0 && { recipes }) };
 }
 
 /** Returns all steps of a demo, or none if it has not begun, one of its topics is excluded, or they would take most of the story's room. */
@@ -146,8 +152,11 @@ function isDuring({ entry }: Moment, steps: readonly StoryStep[]): boolean {
   return entry.seq > (steps[0]?.seq ?? Infinity) && entry.seq <= (steps.at(-1)?.seq ?? 0);
 }
 
-/** Returns the moments of a scope, oldest first. A client, ID or group without a known topic is not in the scope's picture. */
-export function listScopedMoments(history: History, { topics, sinceSeq }: StoryScope): readonly Moment[] {
+/** Returns the moments of a run's topics and of the brokers, oldest first. A client, ID or group without a known topic is not in its picture. */
+export function listScopedMoments(
+  history: History,
+  { topics, sinceSeq }: Pick<RecordedRun, 'topics' | 'sinceSeq'>,
+): readonly Moment[] {
   return listMoments(history, sinceSeq)
     .filter(
       (moment) =>
@@ -244,7 +253,7 @@ function findClient({ history, processId, seq }: Moment) {
 }
 
 /** Returns true if a moment on a recipe's topic precedes its end, and is about no client but its own and their second instances. */
-function isPartOf(moment: Moment, recipe: StoryRecipe | undefined): boolean {
+function isPartOf(moment: Moment, recipe: RecordedRun | undefined): boolean {
   const { history, processId, startSeq } = moment;
   if (recipe === undefined || startSeq > (recipe.endSeq ?? Infinity)) return false;
   if (!processId || !recipe.processIds || recipe.processIds.includes(processId)) return true;
@@ -255,7 +264,7 @@ function isPartOf(moment: Moment, recipe: StoryRecipe | undefined): boolean {
 /** Returns the figure that a recipe shows live, unless it has no room for the moment's client. */
 function findRecipeFigure(
   { history, processId, seq }: Moment,
-  { diagram = 'system', ...recipe }: StoryRecipe,
+  { diagram = 'system', ...recipe }: RecordedRun,
   includesTopic: (topic: string) => boolean,
 ): FigureSpec | undefined {
   const topics = recipe.topics.filter(

@@ -8,7 +8,6 @@
   import IconButton from '../../../ui/controls/IconButton.svelte';
   import NextButton from '../next/NextButton.svelte';
   import { formatAction, formatProgress } from './format-progress.ts';
-  import { listTopics } from './recipe-run.ts';
   import { useRecipes } from './recipe-store.svelte.ts';
   import type { Recipe } from './recipes.ts';
 
@@ -67,7 +66,7 @@
             >{t('recipe.showMarker')}</Button
           >
         {/if}
-        <Button onclick={() => labWindow.openExport({ topics: listTopics(run), result })}
+        <Button onclick={() => labWindow.openExport({ run: run.recorded, result })}
           >{t('recipe.export')}</Button
         >
       {/if}

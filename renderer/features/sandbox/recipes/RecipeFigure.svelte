@@ -6,18 +6,18 @@
   import SceneFigure from '../../story/figure/SceneFigure.svelte';
   import { useDiagrams } from '../diagrams/diagrams-store.svelte.ts';
   import { createClientScope, useSandbox } from '../sandbox-store.svelte.ts';
-  import { getDiagram, listTopics, type RecipeRun } from './recipe-run.ts';
+  import type { RecipeRun } from './recipe-run.ts';
 
   const { run }: { readonly run: RecipeRun } = $props();
   const labWindow = useLabWindow();
   const { session, selection } = labWindow;
   const { headline } = useSandbox();
   const scene = useDiagrams().watch(
-    () => ({ ...createClientScope(run.process), topics: listTopics(run) }),
+    () => ({ ...createClientScope(run.process), topics: run.recorded.topics }),
     ({ at, ...panel }) =>
       session.call('story.scene', {
         at,
-        figure: { diagram: getDiagram(run.recipe), panels: [panel] },
+        figure: { diagram: run.recorded.diagram ?? 'system', panels: [panel] },
       }),
   );
 

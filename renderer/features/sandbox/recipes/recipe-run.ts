@@ -3,7 +3,7 @@ import { findFreeName } from '#core/base/free-name.ts';
 import { isSameProducer } from '#core/base/same-producer.ts';
 import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import type { StoryScope } from '#core/lab-api/views/story-views.ts';
+import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import { findPreset, holdsReplication } from '../../faults/fault-rules.ts';
 import type { CallLab } from '../next/sandbox-action.ts';
 import { command, deliver, miss, type RecipeProgress, type RecipeState, step } from './recipe-progress.ts';
@@ -15,8 +15,7 @@ const RECORDS_MAX = 200;
 /** A recipe, with its clients as they were started. */
 export interface RecipeRun extends Pick<RecipeState, 'process' | 'producer'> {
   readonly recipe: Recipe;
-  /** The position before its first event. */
-  readonly sinceSeq: number;
+  readonly recorded: RecordedRun;
 }
 
 /**
@@ -29,7 +28,7 @@ export async function startRun(
   defaults: ProducerSettings,
 ): Promise<RecipeRun> {
   const { template = defaults.template, config, partitionCount = 1, topicConfigs, replication } = recipe;
-  const { seq: sinceSeq } = await call('producers.list', {});
+  const { seq: sinceSeq, nowMs: startedAtMs } = await call('lab.describe', null);
   const settings = { ...defaults, template, config: { ...defaults.config, ...config } };
   const plain = { ...settings, name: 'web-shop', transactionalId: null };
   const [first, second] = await call('sandbox.load', {
@@ -38,14 +37,17 @@ export async function startRun(
   });
   if (first === undefined) throw new Error('The lab started no producer for the recipe.');
   const process = recipe.hasProcessor ? await startProcessor(call, first.settings.topic) : first;
-  const run = { recipe, producer: second ?? first, process, sinceSeq };
-  await call('sandbox.recordRecipe', {
+  const producer = second ?? first;
+  const recorded: RecordedRun = {
     id: recipe.id,
-    topics: listTopics(run),
-    diagram: getDiagram(recipe),
-    processIds: [...new Set([process.id, run.producer.id])],
-  });
-  return run;
+    topics: [...new Set([producer.settings.topic, process.settings.topic])],
+    sinceSeq,
+    startedAtMs,
+    diagram: recipe.tab === 'batches' ? 'producer' : (recipe.tab ?? 'system'),
+    processIds: [...new Set([process.id, producer.id])],
+  };
+  await call('sandbox.recordRecipe', recorded);
+  return { recipe, producer, process, recorded };
 }
 
 async function startProcessor(call: CallLab, topic: string): Promise<ProcessView> {
@@ -61,21 +63,6 @@ async function startProcessor(call: CallLab, topic: string): Promise<ProcessView
   });
 }
 
-/** Returns a run's topics, a processor's input first. */
-export function listTopics({ producer, process }: RecipeRun): readonly string[] {
-  return [...new Set([producer.settings.topic, process.settings.topic])];
-}
-
-/** Returns the figure of a recipe's slides. */
-export function getDiagram({ tab }: Recipe) {
-  return tab === 'batches' ? 'producer' : (tab ?? 'system');
-}
-
-/** Returns the part of the sandbox's story that belongs to a run. */
-export function toStoryScope(run: RecipeRun): StoryScope {
-  return { topics: listTopics(run), sinceSeq: run.sinceSeq };
-}
-
 /** Releases the replication if a run holds it. Its other faults and its stepping apply only to its own clients, so they can stay. */
 export async function releaseOthers(call: CallLab, run: RecipeRun): Promise<void> {
   if (run.recipe.fault === 'holdReplication') await removeOwnRules(call, run);
@@ -87,7 +74,7 @@ export async function closeRun(call: CallLab, run: RecipeRun): Promise<void> {
   await call('sandbox.endRecipe', null);
 }
 
-/** Turns stepping off, and removes the previous run's clients, their second instances and the fault that it left. Its topics stay. */
+/** Turns stepping off, and removes the previous run's clients, their second instances, their open transactions and the fault that it left. Its topics stay. */
 export async function endRun(call: CallLab, run: RecipeRun | undefined): Promise<void> {
   if (run) await removeOwnRules(call, run);
   const { value: processes } = await call('producers.list', {});
@@ -103,11 +90,11 @@ async function removeOwnRules(call: CallLab, { recipe, process }: RecipeRun): Pr
 
 /** Returns a run's progress in the present. It reads everything at once, because the window's views reload at different times. */
 export async function readProgress(call: CallLab, run: RecipeRun): Promise<RecipeProgress> {
-  const { recipe, sinceSeq } = run;
+  const { recipe, recorded } = run;
   const { id, clientId, settings } = run.process;
   const [processes, moments, diagram, faults, { brokers }, system, lanes] = await Promise.all([
     call('producers.list', {}),
-    call('story.moments', { sinceSeq, process: id }),
+    call('story.moments', { sinceSeq: recorded.sinceSeq, process: id }),
     recipe.tab === 'batches' ? call('diagrams.producer', { clientIds: [clientId], topics: [] }) : null,
     call('faults.list', {}),
     call('lab.describe', null),

@@ -8,15 +8,7 @@ import type { Bookmark } from '../../course/course-store.svelte.ts';
 import type { CallLab, SandboxAction } from '../next/sandbox-action.ts';
 import type { SandboxStore } from '../sandbox-store.svelte.ts';
 import type { RecipeProgress } from './recipe-progress.ts';
-import {
-  closeRun,
-  endRun,
-  type RecipeRun,
-  readProgress,
-  releaseOthers,
-  startRun,
-  toStoryScope,
-} from './recipe-run.ts';
+import { closeRun, endRun, type RecipeRun, readProgress, releaseOthers, startRun } from './recipe-run.ts';
 import { RECIPES, type Recipe } from './recipes.ts';
 
 /** The sessionStorage key of the recipe to start, and of the lesson or the presenter view to return to, after the page reloads with three brokers. */
@@ -45,9 +37,8 @@ export class RecipeStore {
   readonly progress: LiveView<RecipeProgress | null> = new LiveView(null, () => this.#loadProgress());
   /** The moments of `run`, for the slider. */
   readonly moments: LiveView<readonly MomentView[]> = new LiveView([], async () =>
-    this.#scope ? (await this.#call('story.moments', this.#scope)).value : [],
+    this.run ? (await this.#call('story.moments', this.run.recorded)).value : [],
   );
-  readonly #scope = $derived(this.run ? toStoryScope(this.run) : undefined);
   /** The latest run, whose clients outlast its bar. */
   #latest: RecipeRun | undefined;
   /** The last progress of each run, which outlasts the view's value. */
@@ -77,17 +68,17 @@ export class RecipeStore {
     });
     // The story is limited to the recipe only while the diagram shows the recipe's topic. The user can open another topic.
     $effect(() => {
-      const scope = this.#scope;
+      const run = this.run?.recorded;
       if (this.starting) return;
-      if (scope === undefined || labWindow.workspace !== 'sandbox') this.#setScope(undefined);
-      else if (this.isAloneOnSlide) this.#setScope(scope);
+      if (run === undefined || labWindow.workspace !== 'sandbox') this.#narrate(undefined);
+      else if (this.isAloneOnSlide) this.#narrate(run);
       else if (!labWindow.cursor.isPast) {
-        const isElsewhere = sandbox.topic && !scope.topics.includes(sandbox.topic.name);
-        this.#setScope(isElsewhere || this.#hasLaterProgram ? undefined : scope);
+        const isElsewhere = sandbox.topic && !run.topics.includes(sandbox.topic.name);
+        this.#narrate(isElsewhere || this.#hasLaterProgram ? undefined : run);
       }
     });
     $effect(() => {
-      labWindow.slider.recipeMoments = labWindow.storyScope && this.moments;
+      labWindow.slider.recipeMoments = labWindow.storyRun && this.moments;
     });
   }
 
@@ -197,6 +188,13 @@ export class RecipeStore {
     void this.#labWindow.attempt(() => closeRun(this.#call, run));
   }
 
+  /** Closes a finished run whose topic was deleted, because its buttons would lead to a later topic of the same name. */
+  closeIfDeleted(deleted: readonly string[]): void {
+    const { run } = this;
+    const isFinished = run !== null && this.#verdicts.get(run)?.status === 'reached';
+    if (isFinished && run.recorded.topics.some((topic) => deleted.includes(topic))) this.close();
+  }
+
   #hide(): void {
     this.run = null;
     this.progress.clear();
@@ -211,10 +209,10 @@ export class RecipeStore {
     else if (isForOtherWorkspace) this.close();
   }
 
-  #setScope(scope: LabWindow['storyScope']): void {
+  #narrate(run: LabWindow['storyRun']): void {
     untrack(() => {
-      if (this.#labWindow.storyScope === scope) return;
-      this.#labWindow.storyScope = scope;
+      if (this.#labWindow.storyRun === run) return;
+      this.#labWindow.storyRun = run;
       this.moments.clear();
       void this.#sandbox.headline.reload();
     });
@@ -254,7 +252,7 @@ export class RecipeStore {
     this.#remember(run, true);
     await labStore.reloadClients();
     this.run = run;
-    this.#setScope(this.#scope);
+    this.#narrate(run.recorded);
     await Promise.all([this.progress.reload(), labStore.sandboxTopics.reload()]);
     selection.clear();
     this.#show(recipe);

@@ -154,6 +154,11 @@
         {text.t('topic.delete.about')}
         {clients.length > 0 ? text.t('topic.delete.clients', { clients: clients.join(', ') }) : ''}
       </p>
+      {#if !session.isRemote}
+        <p class="prose">
+          {text.t('topic.delete.recorded', { isCopy: String(Boolean(session.lab?.snapshotCopy)) })}
+        </p>
+      {/if}
     {:else if savedConfigs}
       <LogConfigFields
         saved={savedConfigs}

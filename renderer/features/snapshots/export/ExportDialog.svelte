@@ -81,7 +81,9 @@
       // The default title must describe the latest ticks.
       await loadViews(snapshots.plan);
       const title = draft.text.title.trim() || defaultTitle;
-      const fallback = snapshots.selection?.topics.length === 0 ? (source.name ?? 'sandbox') : '';
+      const topics = snapshots.selection?.topics ?? [];
+      const fallback =
+        topics.length === 0 ? (source.name ?? 'sandbox') : topics.length === 1 ? String(topics) : '';
       const name = toFileName(
         [title, fallback.replace(/\.fence$/i, '')],
         snapshots.isRedacted ? `redacted.${format}` : format,
@@ -147,6 +149,9 @@
         />
       </KnownContent>
       <TopicList />
+      {#if snapshots.topics.value.some((topic) => snapshots.showsRemovedRecords(topic))}
+        <b>{t('export.removed.advice', { isLab: String(source.isLive) })}</b>
+      {/if}
       {#if hasUnlistedNames}
         <p>{t('export.unfiltered')}</p>
       {/if}
@@ -228,7 +233,8 @@
             count: ticked.size,
             total: snapshots.topics.value.length,
             steps: plan?.stepCount ?? -1,
-            notes: draft.text.notes.length,
+            notes: plan ? snapshots.includedNotes.length : 0,
+            hasDescription: String(draft.text.description.trim() !== ''),
           })}
         </span>
       {/if}

@@ -13,7 +13,7 @@
   const VISIBLE_ROWS = 5;
   const UNTICKED_NAMES_MAX = 2;
 
-  const { snapshots, source } = useLabWindow();
+  const { snapshots } = useLabWindow();
   const { t } = useText();
   let filter = $state('');
   const all = $derived(snapshots.topics.value);
@@ -26,10 +26,10 @@
   const unticked = $derived(all.map(({ name }) => name).filter((name) => !snapshots.ticked.has(name)));
   const areAllTicked = $derived(shown.every(({ name }) => snapshots.ticked.has(name)));
 
-  function formatOrigin({ name, run, isExternal, programs }: ExportTopicView): string {
-    const origin = snapshots.recipe?.topics.includes(name)
+  function formatOrigin({ name, run, isExternal, isForeign, isDeleted, programs }: ExportTopicView): string {
+    const origin = snapshots.recipe?.run.topics.includes(name)
       ? 'recipe'
-      : run !== 'demo' && isExternal
+      : run !== 'demo' && (isExternal || (isForeign && !isDeleted))
         ? 'external'
         : run;
     return origin
@@ -37,10 +37,14 @@
       : '';
   }
 
-  function formatContents({ counts, sizeBytes }: ExportTopicView): string {
-    if (sizeBytes === null) return t(source.isLive ? 'export.deleted' : 'export.noLog');
-    if (counts !== null) return t('export.counts', counts);
-    return sizeBytes < 0 ? t('known.unknown') : formatBytes(sizeBytes);
+  function formatContents(topic: ExportTopicView): string {
+    const { counts, sizeBytes, isDeleted } = topic;
+    const showsRemoved = snapshots.showsRemovedRecords(topic);
+    if (isDeleted) return t(showsRemoved ? 'export.deleted.shown' : 'export.deleted');
+    if (sizeBytes === null) return t('export.noLog');
+    const size = sizeBytes < 0 ? t('known.unknown') : formatBytes(sizeBytes);
+    const contents = counts === null ? size : t('export.counts', counts);
+    return showsRemoved ? t('export.removed', { contents }) : contents;
   }
 </script>
 

@@ -1,19 +1,25 @@
-import type { ExportedRun, ExportTopicView } from '#core/lab-api/views/snapshot-views.ts';
+import type { ExportedRun, ExportTopicView, SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
+import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 
 /**
  * Returns the input that exports exactly the ticked topics, or null if none is ticked. If those are a whole run or the whole source,
  * it selects that instead, which also has the clients that never used a topic.
  * @param place The run on screen: undefined in Inspect, and null for a source that has no runs.
+ * @param recipe The run whose button opened the dialog. If only its topics are ticked, the file starts where it does.
  */
 export function selectTopics(
   all: readonly ExportTopicView[],
   ticked: ReadonlySet<string>,
-  place: ExportedRun | undefined | null,
+  place: SavedRunKind | undefined | null,
+  recipe?: RecordedRun,
 ): { readonly run: ExportedRun | undefined; readonly topics: readonly string[] } | null {
-  const isRun = (run: ExportedRun) =>
+  const topics = [...ticked];
+  if (place && topics.length > 0 && topics.every((topic) => recipe?.topics.includes(topic)))
+    return { run: 'recipe', topics };
+  const isRun = (run: SavedRunKind) =>
     place !== null && all.every((topic) => ticked.has(topic.name) === (topic.run === run));
   if (ticked.size > 0 && isRun('demo')) return { run: 'demo', topics: [] };
   if (place === 'sandbox' && isRun(place)) return { run: place, topics: [] };
   if (ticked.size === all.length) return { run: undefined, topics: [] };
-  return ticked.size > 0 ? { run: undefined, topics: [...ticked] } : null;
+  return ticked.size > 0 ? { run: undefined, topics } : null;
 }

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The notes of the selected source, to edit or delete, and the unexported notes of other sources. */
   import Trash from '@lucide/svelte/icons/trash-2';
-  import { type Note, STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+  import { type Draft, type Note, STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatDateTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -18,6 +18,8 @@
   const { draft } = snapshots;
   const { t } = useText();
   const formatPin = $derived(createPinFormatter(labWindow, t));
+  const included = $derived(snapshots.includedNotes);
+  const omitted = $derived(draft.text.notes.filter((note) => !included.includes(note)));
   let deleted: Note | null = $state.raw(null);
   let keyToDiscard: string | null = $state(null);
 
@@ -32,15 +34,20 @@
     keyToDiscard = key;
   }
 
+  function attach(other: Draft): void {
+    draft.attach(other);
+    void snapshots.plan.reload();
+  }
+
   function restore(note: Note): void {
     draft.setNote(note, note.text);
     deleted = null;
+    void snapshots.plan.reload();
   }
 </script>
 
-<section aria-label={t('notes.list')}>
-  <h3>{t('notes.list')}</h3>
-  {#each keyBy(draft.text.notes, (note) => getPinKey(note)) as [key, note] (key)}
+{#snippet list(notes: readonly Note[])}
+  {#each keyBy(notes, (note) => getPinKey(note)) as [key, note] (key)}
     <div class="note">
       <TextArea
         label={formatPin(note)}
@@ -51,9 +58,20 @@
       />
       <IconButton size="small" icon={Trash} label={t('notes.delete')} onclick={() => deleteNote(note)} />
     </div>
-  {:else}
-    <p>{t('notes.empty')}</p>
   {/each}
+{/snippet}
+
+<section aria-label={t('notes.list')}>
+  <h3>{t('notes.list')}</h3>
+  {@render list(included)}
+  {#if omitted.length > 0}
+    <details>
+      <summary>{t('notes.omitted', { count: omitted.length })}</summary>
+      {@render list(omitted)}
+    </details>
+  {:else if included.length === 0}
+    <p>{t('notes.empty')}</p>
+  {/if}
   {#if deleted !== null}
     {@const note = deleted}
     <p role="status">
@@ -72,7 +90,7 @@
         <blockquote>{text}</blockquote>
       {/each}
       {#if draft.listAttachable(other).length > 0}
-        <Button size="small" onclick={() => draft.attach(other)}>{t('notes.attach')}</Button>
+        <Button size="small" onclick={() => attach(other)}>{t('notes.attach')}</Button>
       {/if}
       <Button size="small" kind={keyToDiscard === key ? 'danger' : 'normal'} onclick={() => discard(key)}>
         {t(keyToDiscard === key ? 'notes.discard.confirm' : 'notes.discard')}

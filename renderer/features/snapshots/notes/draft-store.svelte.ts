@@ -1,15 +1,15 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
 import {
   type Draft,
   hasUnexportedNotes,
   type Note,
   type NoteTopic,
+  type RecordedRun,
   STORY_LIMITS,
   type StoryText,
   toArchiveDraftKey,
-  toDemoDraftKey,
   toRunDraftKey,
+  toVisitDraftKey,
 } from '#core/lab-api/views/story-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { LabSession } from '../../../app/connection/lab-session.svelte.ts';
@@ -23,7 +23,7 @@ import { getPinKey, type NotePin, putNote } from './note-pin.ts';
 
 const NO_TEXT: StoryText = { title: '', description: '', notes: [] };
 
-/** The parts of the window that decide to which draft a note belongs. */
+/** The parts of the window that drafts and exports depend on. */
 export interface DraftDependencies {
   readonly session: LabSession;
   readonly source: SourceStore;
@@ -32,15 +32,17 @@ export interface DraftDependencies {
   readonly demo: DemoStore;
   readonly timeline: TimelineStore;
   readonly workspace: Workspace | null;
+  readonly storyRun: RecordedRun | undefined;
   readonly runStartMs: number;
+  attempt(action: () => Promise<unknown>): Promise<boolean>;
 }
 
 /**
  * The title, description and notes that the user writes for each source, which the lab stores. A draft outlives its source, so that a
  * reset of the lab or a new run does not discard notes that were never exported.
  *
- * A file has one draft. A cluster's text is divided by what it lasts for: a note on a record follows the topic ID, and a title or a note
- * on a position belongs to one start of the lab or one run of the demo.
+ * A file has one draft. A cluster's text is divided by what it lasts for: a note on a record follows the topic ID, a note on a
+ * position belongs to the visit, and a title belongs to the visit or to one run. The lab decides which notes a file has.
  */
 export class DraftStore {
   /** The drafts of all sources. An edit appears here at once. */
@@ -50,16 +52,17 @@ export class DraftStore {
   readonly topics: LiveView<readonly NoteTopic[]>;
   /** The note that the note dialog edits, or null while it is closed. */
   editedPin: NotePin | null = $state.raw(null);
+  /** The run whose title and description `text` has, or undefined for those of the whole source. */
+  run: RecordedRun | undefined = $state.raw();
+  /** The notes that the files of this window contain. The notes of one draft can be in several files. */
+  readonly #exportedNotes = new Set<string>();
   /** The drafts whose last change could not be stored, by key. */
   readonly #unsaved = new SvelteMap<string, Draft>();
   readonly #dependencies: DraftDependencies;
-  readonly #getRun: () => ExportedRun | undefined;
 
-  /** @param getRun Returns the run to which the notes are limited, if any. */
-  constructor(dependencies: DraftDependencies, getRun: () => ExportedRun | undefined) {
+  constructor(dependencies: DraftDependencies) {
     const { session, source } = dependencies;
     this.#dependencies = dependencies;
-    this.#getRun = getRun;
     this.topics = new LiveView<readonly NoteTopic[]>([], () =>
       session.call('snapshots.listNoteTopics', null),
     );
@@ -164,10 +167,31 @@ export class DraftStore {
 
   /** Opens the note dialog for the position on screen. @throws {LabError} If the position cannot be read. */
   async editNoteAtPosition(): Promise<void> {
-    const { source, at } = this.#dependencies.source.ref;
-    const seq = at ?? (await this.#dependencies.session.call('source.describe', { source })).range?.last;
     await loadViews(...this.views);
+    const seq = await this.#findShownPosition();
     if (seq !== undefined) this.editedPin = { seq };
+  }
+
+  /** The demo and the sandbox can show a step that another client's work has since followed, so the latest position would not do. */
+  async #findShownPosition(): Promise<number | undefined> {
+    const { session, source, workspace, storyRun, demo } = this.#dependencies;
+    const { ref } = source;
+    const at = ref.at ?? (await session.call('source.describe', { source: ref.source })).range?.last;
+    if (workspace === 'sandbox') {
+      const { moment } = await session.call('story.headline', {
+        ...ref,
+        isLive: ref.at === undefined,
+        run: storyRun,
+      });
+      return moment?.startSeq ?? at;
+    }
+    if (workspace !== 'demo' || demo.currentRun === undefined || at === undefined) return at;
+    const sinceSeq = demo.currentRun.sinceSeq + 1;
+    const { value } = await session.call('story.moments', { sinceSeq });
+    const shown = value.findLast(
+      ({ isOfDemo, startSeq }) => isOfDemo && sinceSeq <= startSeq && startSeq <= at,
+    );
+    return Math.min(at, shown?.seq ?? sinceSeq);
   }
 
   /** Ends the editing of notes, and deletes those that were left blank. */
@@ -176,11 +200,16 @@ export class DraftStore {
     for (const note of this.text.notes) if (note.text.trim() === '') this.deleteNote(note);
   }
 
-  /** Records that a file holds these drafts, except those that have been edited since. */
-  async markExported(drafts: readonly Draft[]): Promise<void> {
+  /** Records that a file holds these notes and the title of these drafts. A draft that has been edited since is not marked. */
+  async markExported(drafts: readonly Draft[], notes: readonly Note[]): Promise<void> {
+    const identify = (note: Note) => `${getPinKey(note)} ${note.text}`;
+    for (const note of notes) this.#exportedNotes.add(identify(note));
     await loadViews(this.all);
-    for (const draft of drafts)
-      if (this.#find(draft.key)?.editedAtMs === draft.editedAtMs) this.#store({ ...draft, isExported: true });
+    for (const draft of drafts) {
+      const isWhole = draft.notes.every((note) => this.#exportedNotes.has(identify(note)));
+      if (isWhole && this.#find(draft.key)?.editedAtMs === draft.editedAtMs)
+        this.#store({ ...draft, isExported: true });
+    }
   }
 
   /** Deletes a draft. A log snapshot then has its own text again. */
@@ -190,37 +219,23 @@ export class DraftStore {
     await this.all.reload();
   }
 
-  /** Positions are valid for one run of the lab, whereas files can be opened again. */
+  /** Positions are valid for one start of the lab, whereas files can be opened again. */
   get #sourceKey(): string {
     const { view, kind, id } = this.#dependencies.source;
     if (view?.archive) return toArchiveDraftKey(view.archive.createdAtMs, view.archive.sizeBytes);
-    return view?.path ?? toRunDraftKey(kind, this.#dependencies.session.lab?.startedAtMs, id);
-  }
-
-  /** Each run of the demo has its own text. */
-  get #demoKey(): string {
-    return toDemoDraftKey(this.#sourceKey, this.#dependencies.demo.run.value?.startedAtMs);
+    return view?.path ?? toVisitDraftKey(kind, this.#dependencies.session.lab?.startedAtMs, id);
   }
 
   get #titleKey(): string {
-    const { demo, workspace } = this.#dependencies;
-    return workspace === 'demo' && demo.hasStarted ? this.#demoKey : this.#sourceKey;
+    return this.run ? toRunDraftKey(this.#sourceKey, this.run) : this.#sourceKey;
   }
 
   get #noteKeys(): readonly string[] {
-    if (!this.#dependencies.source.isLive) return [this.#sourceKey];
-    const run = this.#getRun();
-    return [
-      ...(run === 'demo' ? [] : [this.#sourceKey]),
-      ...(run === 'sandbox' ? [] : [this.#demoKey]),
-      ...this.#noteTopics.map(({ key }) => key),
-    ];
+    return [this.#sourceKey, ...this.#noteTopics.map(({ key }) => key)];
   }
 
   get #noteTopics(): readonly NoteTopic[] {
-    const run = this.#getRun();
-    if (!this.#dependencies.source.isLive) return [];
-    return this.topics.value.filter(({ isOfDemo }) => run === undefined || isOfDemo === (run === 'demo'));
+    return this.#dependencies.source.isLive ? this.topics.value : [];
   }
 
   #findTopicKey(pin: NotePin): string | undefined {
@@ -229,12 +244,8 @@ export class DraftStore {
 
   /** Returns the key of the draft that has a note, or else of the one to which it is added. */
   #chooseKey(pin: NotePin): string {
-    const { demo, source, workspace } = this.#dependencies;
     const owner = this.current.find(({ notes }) => notes.some((note) => getPinKey(note) === getPinKey(pin)));
-    const isOfDemo = 'seq' in pin && (workspace === 'demo' || (workspace === null && demo.hasStarted));
-    return (
-      owner?.key ?? this.#findTopicKey(pin) ?? (source.isLive && isOfDemo ? this.#demoKey : this.#sourceKey)
-    );
+    return owner?.key ?? this.#findTopicKey(pin) ?? this.#sourceKey;
   }
 
   #find(key: string): Draft | undefined {

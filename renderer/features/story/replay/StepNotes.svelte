@@ -12,9 +12,23 @@
   const replay = useReplay();
   const { t } = useText();
   const shown = $derived(replay.shown.value);
-  const notes = $derived(
-    listNotes({ notes: draft.text.notes, steps: replay.steps }, shown?.index ?? replay.index, shown?.scene),
+  // The lab's notes can be about the steps of another run, which its story leaves out.
+  const own = $derived(
+    draft.text.notes.filter(
+      (note) =>
+        !labWindow.source.isLive ||
+        !('seq' in note) ||
+        replay.story.value?.notes.some((each) => 'seq' in each && each.seq === note.seq),
+    ),
   );
+  const notes = $derived(
+    listNotes({ notes: own, steps: replay.steps }, shown?.index ?? replay.index, shown?.scene),
+  );
+
+  $effect(() => {
+    if (draft.editedPin && labWindow.source.isLive) return () => replay.story.invalidate();
+    return undefined;
+  });
 
   function open(note: RecordNote): void {
     const { topic, partition, offset } = note;

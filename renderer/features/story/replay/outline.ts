@@ -2,7 +2,7 @@
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
 import type { DemoSituation } from '#core/lab-api/views/demo-views.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
-import type { Narration, StoryRecipe, StoryStep } from '#core/lab-api/views/story-views.ts';
+import type { Narration, RecordedRun, StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { Translate, Translator } from '../../../i18n/use-text.svelte.ts';
 import { RECIPES } from '../../sandbox/recipes/recipes.ts';
 import { formatCaption } from '../format-caption.ts';
@@ -11,7 +11,7 @@ import { formatCaption } from '../format-caption.ts';
 export interface OutlineStep {
   readonly headline: string;
   readonly narration: Narration | null;
-  readonly recipe?: StoryRecipe | undefined;
+  readonly recipe?: RecordedRun | undefined;
 }
 
 /** A labelled step. `left` and `width` are those of its label, in pixels along the track. */
@@ -107,7 +107,7 @@ const TRACK_INSET = 28;
 export function toOutline(
   steps: readonly StoryStep[],
   text: Translator,
-  recipes?: readonly StoryRecipe[],
+  recipes?: readonly RecordedRun[],
 ): readonly OutlineStep[] {
   return steps.map((step) => ({
     headline: formatCaption(step.narration, text).headline,
@@ -159,12 +159,17 @@ export function chooseTurningPoints(
       const width = measureLabel(label);
       const centred = locateStep(index, steps.length, trackWidth) - width / 2;
       const left = Math.max(0, Math.min(centred, trackWidth - width));
-      const key = `${kind} ${recipe?.topics}`;
+      const key = `${kind} ${identifyRun(recipe)}`;
       const overlaps = (other: TurningPoint) => left < other.left + other.width && other.left < left + width;
       if (!points.has(key) && ![...points.values()].some(overlaps))
         points.set(key, { index, label, color: `var(--${COLORS[kind]})`, left, width });
     }
   return [...points.values()];
+}
+
+/** Files of version 0.7.0 do not have a run's first position. */
+function identifyRun(run: RecordedRun | undefined): string {
+  return `${run?.sinceSeq} ${run?.topics}`;
 }
 
 /** A file can name a recipe that this version does not have. */
@@ -175,14 +180,14 @@ function findRecipeId(step: OutlineStep | undefined) {
 /** Returns the heading above each step at which the demo or another recipe begins. A run that is all of one recipe, or of none, has no headings. */
 export function listHeadings(steps: readonly OutlineStep[], t: Translate): readonly (string | undefined)[] {
   const runs = steps.map(({ recipe, narration }) =>
-    narration?.kind === 'demo' ? 'demo' : `${recipe?.id} ${recipe?.topics}`,
+    narration?.kind === 'demo' ? 'demo' : identifyRun(recipe),
   );
   if (new Set(runs).size < 2) return [];
   return steps.map((step, index) => {
     if (runs[index] === runs[index - 1]) return undefined;
     if (runs[index] === 'demo') return t('replay.demoSteps');
     const id = findRecipeId(step);
-    return id ? t(`recipe.${id}`) : t('replay.otherSteps');
+    return id ? step.recipe?.title || t(`recipe.${id}`) : t('replay.otherSteps');
   });
 }
 
@@ -190,6 +195,6 @@ export function listHeadings(steps: readonly OutlineStep[], t: Translate): reado
 export function describeRecipe(step: OutlineStep | undefined, title: string, t: Translate): string {
   const id = findRecipeId(step);
   if (id === undefined) return '';
-  const [name, about] = [t(`recipe.${id}`), t(`recipe.${id}.about`)];
+  const [name, about] = [t(`recipe.${id}`), step?.recipe?.description || t(`recipe.${id}.about`)];
   return name === title ? about : `${name}: ${about}`;
 }

@@ -32,17 +32,17 @@ export class ReplayStore {
     const { session, source, cursor } = labWindow;
     this.#labWindow = labWindow;
     this.story = createAdaptiveView(source, async (ref) => {
-      const scope = labWindow.storyScope;
+      const run = labWindow.storyRun;
       // While a recipe is rewound, a busy producer on its topic could add steps faster than Next passes them.
-      if (scope && cursor.target !== null && this.story.value) return this.story.value;
+      if (run && cursor.target !== null && this.story.value) return this.story.value;
       return await session.call('story.read', {
         source: ref.source,
-        ...(source.isLive && { subject: 'sandbox', scope }),
+        ...(source.isLive && { subject: 'sandbox', run }),
       });
     });
     this.shown = new SourceView(source, null, (ref) => this.#readStep(ref));
     $effect(() => {
-      void labWindow.storyScope;
+      void labWindow.storyRun;
       untrack(() => this.clear());
     });
     // The step on screen depends on the steps.

@@ -5,12 +5,7 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { findStepRecipe, nameRun } from '#core/lab-api/run-name.ts';
 import type { Story, StoryStep } from '#core/lab-api/views/story-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
-import {
-  closeRun,
-  getDiagram,
-  releaseOthers,
-  toStoryScope,
-} from '../../../../renderer/features/sandbox/recipes/recipe-run.ts';
+import { closeRun, releaseOthers } from '../../../../renderer/features/sandbox/recipes/recipe-run.ts';
 import { RECIPES, type Recipe } from '../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { startProgramLab } from '../../../support/lab/external-programs.ts';
 import { StepLab } from '../../../support/lab/step-lab.ts';
@@ -37,11 +32,14 @@ async function startLab({ tab }: Recipe) {
 
 /** Returns the headline, the steps and the live picture of a run. */
 async function readSlide({ call, run }: RecipeUser) {
-  const scope = toStoryScope(run);
-  const { moment, condition } = await call('story.headline', { scope, isLive: true });
-  const { steps } = requireNonNull(await call('story.read', { scope, subject: 'sandbox' }), 'a story');
+  const { recorded } = run;
+  const { moment, condition } = await call('story.headline', { run: recorded, isLive: true });
+  const { steps } = requireNonNull(
+    await call('story.read', { run: recorded, subject: 'sandbox' }),
+    'a story',
+  );
   const scene = await call('story.scene', {
-    figure: { diagram: 'system', panels: [{ clientIds: [], topics: scope.topics }] },
+    figure: { diagram: 'system', panels: [{ clientIds: [], topics: recorded.topics }] },
   });
   return { moment, condition, steps, system: scene.diagram === 'system' ? scene.system : undefined };
 }
@@ -69,7 +67,7 @@ describe.each(sample(RECIPES, { long: 4 }))('$id', (recipe) => {
     });
     await lab.send();
     const user = await RecipeUser.start(lab, recipe);
-    const { topics } = toStoryScope(user.run);
+    const { topics, diagram } = user.run.recorded;
     for (let isRunning = true; isRunning; ) {
       isRunning = (await user.pressNext(1)).status === 'running';
       launch()
@@ -86,16 +84,34 @@ describe.each(sample(RECIPES, { long: 4 }))('$id', (recipe) => {
         expect(drawn).toContain(told?.values['process']);
         expect(JSON.stringify(told)).not.toMatch(/"(pay|slow|busy|billing)\b/);
       }
-      expect(steps.map(outline).filter((line) => !line.endsWith(getDiagram(recipe)))).toEqual([]);
+      expect(steps.map(outline).filter((line) => !line.endsWith(` ${diagram}`))).toEqual([]);
     }
     expect((await user.look()).status).toBe('reached');
     await lab.press('producers.kill', { process: 'B' });
     const { steps, moment, system } = await sim.settle(readSlide(user));
     if (recipe.isStepped && moment?.values['checker']) expect(system?.protocol?.comparison).toBeTruthy();
-    const exported = await lab.calls['story.read'](await driver.open(await driver.export({ topics })));
-    expect(exported?.steps.map(outline)).toEqual(steps.map(outline));
-    expect(outlineRecipes(exported)).toEqual(steps.map(outline));
-    expect(exported?.isPartial).toBe(false);
+    for (const run of ['recipe', undefined] as const) {
+      const exported = await lab.calls['story.read'](await driver.open(await driver.export({ run, topics })));
+      expect(exported?.steps.map(outline)).toEqual(steps.map(outline));
+      expect(outlineRecipes(exported)).toEqual(steps.map(outline));
+      expect(exported?.isPartial).toBe(false);
+    }
+  });
+
+  it('leaves no transaction that ends in a later headline, after any of its steps', async () => {
+    for (let presses = 1, isRunning = true; isRunning; presses++) {
+      const { lab, sim } = await startLab(recipe);
+      const user = await RecipeUser.start(lab, recipe);
+      isRunning = (await user.pressNext(presses)).status === 'running';
+      const sinceSeq = sim.lab.history.last;
+      await user.leave();
+      await lab.think(TALK_MS);
+      const { value: moments } = await user.call('story.moments', { sinceSeq });
+      expect(moments.filter(({ values }) => values['cause'] === 'admin')).toEqual([]);
+      const open = sim.lab.cluster.metadata.transactions().filter(({ state }) => state === 'Ongoing');
+      expect(open, `after ${presses} steps`).toEqual([]);
+      await sim.settle(sim.lab.stop());
+    }
   });
 
   it('has the headlines of the whole lab if it is alone', async () => {
@@ -178,7 +194,12 @@ it('does not reuse the label of an open transaction’s producer, or of a progra
     await user.leave();
     return toProcessLabel(user.run.process.id);
   };
-  expect([await visit(0), await visit(1), await visit(0)]).toEqual(['A', 'A', 'B']);
+  expect([await visit(0), await visit(1), await visit(0)]).toEqual(['A', 'A', 'A']);
+  await lab.press('producers.start', { ...OTHER, transactionalId: 'own' });
+  const owner = requireNonNull(sim.lab.processes.all()[0], 'the producer').id;
+  await lab.send(0, owner);
+  for (const name of ['kill', 'dismiss'] as const) await lab.press(`producers.${name}`, { process: owner });
+  expect([await visit(0), await visit(0)]).toEqual(['B', 'B']);
   await sim.settle((await launch().openTransaction()).commitTransaction());
   expect([await visit(0), await visit(0)]).toEqual(['C', 'C']);
 });
@@ -241,6 +262,6 @@ it('starts the producers of the LSO recipe one after the other', async () => {
   const { lab } = await startLab(LSO);
   const user = await RecipeUser.start(lab, LSO);
   await user.look();
-  const { value } = await user.call('story.moments', toStoryScope(user.run));
+  const { value } = await user.call('story.moments', user.run.recorded);
   expect(value.map(({ processId, name }) => `${processId} ${name}`)).toEqual(['A readyToBegin', 'B ready']);
 });

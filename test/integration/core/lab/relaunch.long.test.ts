@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { SAVED_LOG_BYTES_MAX } from '#core/lab/sandbox/disk-limits.ts';
-import { toDemoDraftKey, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
+import { toRunDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { listLanes } from '../../../../renderer/features/story/step-notes.ts';
 import { failSavingRuns } from '../../../support/lab/fail-saving-runs.ts';
@@ -57,7 +57,7 @@ test.each([1, 3] as const)(
     const { sim } = driver;
     await sim.settle(sim.lab.processes.remove(sim.lab.processes.get('A')));
     const notes = [{ seq: sim.lab.bus.seq, text: 'B has taken over' }];
-    const key = toRunDraftKey('lab', sim.lab.startedAtMs);
+    const key = toVisitDraftKey('lab', sim.lab.startedAtMs);
     await driver.calls['snapshots.saveDraft']({
       key,
       title: '',
@@ -176,10 +176,16 @@ test.each([
   const driver = await startUsedLab(SHORT, brokerCount);
   const { sim, user } = driver;
   await user.playDemo('pause');
-  const { startedAtMs, steps } = await sim.settle(sim.lab.demo.act({ kind: 'compare', producer: 'A' }));
+  const { currentRun, steps } = await sim.settle(sim.lab.demo.act({ kind: 'compare', producer: 'A' }));
   const text = { title: 'My talk', description: '', notes: [{ seq: steps[2]?.seq ?? 0, text: 'paused' }] };
-  const key = toDemoDraftKey(toRunDraftKey('lab', sim.lab.startedAtMs), startedAtMs);
-  await driver.calls['snapshots.saveDraft']({ key, ...text, editedAtMs: 0, isExported: false });
+  const key = toVisitDraftKey('lab', sim.lab.startedAtMs);
+  const draft = { key, ...text, editedAtMs: 0, isExported: false };
+  await driver.calls['snapshots.saveDraft']({ ...draft, title: '' });
+  await driver.calls['snapshots.saveDraft']({
+    ...draft,
+    key: toRunDraftKey(key, requireNonNull(currentRun, 'a run')),
+    notes: [],
+  });
   const exportedAtOnce = await driver.read(await driver.open(await driver.export({ run: 'demo' })));
   await (way === 'a relaunch' ? driver.relaunch() : user.playDemo('kill'));
 

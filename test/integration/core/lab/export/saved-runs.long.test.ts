@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { SAVED_BYTES_MAX } from '#core/lab-api/views/snapshot-views.ts';
-import { STORY_LIMITS, toArchiveDraftKey, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
+import { STORY_LIMITS, toArchiveDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { describeSavedRun } from '../../../../../renderer/features/snapshots/format-run.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
@@ -23,7 +23,7 @@ const listTitles = async (driver: ReplayLab) =>
 const setTitle = async (
   { calls, sim }: ReplayLab,
   title: string,
-  key = toRunDraftKey('lab', sim.lab.startedAtMs),
+  key = toVisitDraftKey('lab', sim.lab.startedAtMs),
 ) =>
   calls['snapshots.saveDraft']({ key, title, description: '', notes: [], editedAtMs: 0, isExported: false });
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
+import type { SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
 import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { selectTopics } from '../../../../../renderer/features/snapshots/export/select-topics.ts';
 import { formatRunName } from '../../../../../renderer/features/snapshots/format-run.ts';
@@ -45,7 +45,7 @@ async function useLab(): Promise<ReplayLab> {
 async function plan(
   { calls }: ReplayLab,
   ticked: readonly string[],
-  place: ExportedRun | undefined | null,
+  place: SavedRunKind | undefined | null,
   source?: string,
 ) {
   const selection = selectTopics(await calls['snapshots.listTopics']({ source }), new Set(ticked), place);
@@ -70,11 +70,10 @@ test('lists every topic with its origin and its contents, and names each selecti
   const name = async (...ticked: string[]) => (await plan(driver, ticked, undefined)).title;
   expect(await name('payments')).toBe('Fence a zombie');
   expect(await name('demo-orders')).toBe('Demo: recovery');
-  expect(await name('payments', EXTERNAL_APP.topic)).toMatch(
-    /^Fence a zombie; \w+ C committed its transaction$/,
-  );
+  expect(await name('payments', EXTERNAL_APP.topic)).toBe('Fence a zombie');
+  expect(await name(EXTERNAL_APP.topic)).toMatch(/^\w+ C committed its transaction$/);
   expect(await name('demo-orders', 'payments')).toBe('Demo, Fence a zombie');
-  expect(await name('demo-orders', EXTERNAL_APP.topic)).toMatch(/^Demo; \w+ C committed its transaction$/);
+  expect(await name('demo-orders', EXTERNAL_APP.topic)).toBe('Demo, Sandbox run');
   await driver.relaunch();
   expect(await driver.calls['snapshots.listTopics']({})).toMatchObject([
     { name: EXTERNAL_APP.topic, isExternal: true },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
-import { findStepIndex, STORY_LIMITS, toRunDraftKey } from '#core/lab-api/views/story-views.ts';
+import { findStepIndex, STORY_LIMITS, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { listLanes } from '../../../../../renderer/features/story/step-notes.ts';
 import { toHeadline } from '../../../../support/headline.ts';
 import { USED_TOPIC } from '../../../../support/lab/lab-user.ts';
@@ -149,7 +149,7 @@ test('does not let a fault that repeats displace a kill or the position of a not
   const { bus, startedAtMs, cluster } = driver.sim.lab;
   const note = { seq: bus.seq, text: 'Here' };
   const logEndOffset = cluster.metadata.partition({ topic: USED_TOPIC, partition: 1 })?.logEndOffset;
-  const key = toRunDraftKey('lab', startedAtMs);
+  const key = toVisitDraftKey('lab', startedAtMs);
   await driver.calls['snapshots.saveDraft']({
     key,
     title: '',

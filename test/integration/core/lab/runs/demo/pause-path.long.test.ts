@@ -183,9 +183,9 @@ describe.each<TransactionVersion>([1, 2])(
       expect(new Set(epochHistory?.map(({ processId }) => processId))).toEqual(
         new Set(Object.values((await running.lab.demo.describe()).processIds)),
       );
-      const { startedAtMs } = (await client.call('demo.describe', {})).value;
+      const { currentRun } = (await client.call('demo.describe', {})).value;
       const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
-      const shown = items.filter((item) => item.atMs >= Number(startedAtMs));
+      const shown = items.filter((item) => item.atMs >= Number(currentRun?.startedAtMs));
       const firstAppends = shown.filter(
         (item) => item.kind === 'append' && item.baseOffset === 0 && item.topic === 'demo-orders',
       );

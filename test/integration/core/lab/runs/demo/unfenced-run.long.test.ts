@@ -73,7 +73,7 @@ test("a used lab's export of a rehearsed demo has both runs and no other names",
   const reopened = await driver.open(await driver.export({ run: 'demo' }));
   expect(listRows(await driver.read(reopened))).toMatchObject(ROWS);
   const ids = (await driver.calls['transactions.list'](reopened)).value?.map((each) => each.transactionalId);
-  expect(ids?.toSorted()).toEqual(driver.sim.lab.demo.currentRun?.transactionalIds);
+  expect(ids?.toSorted()).toEqual(['', '-a', '-b'].map((suffix) => `demo-order-service-3${suffix}`));
   const page = await driver.export({ run: 'demo', format: 'html', redact: true });
   expect(listRows(readReplayPage(page))).toMatchObject(ROWS);
 });

@@ -1,0 +1,178 @@
+/** The file of a recipe or the demo holds its own run, although names are used again and other clients are busy. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { RECENT_DRAFTS_MAX } from '#core/lab/export/drafts.ts';
+import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
+import { findStepRecipe } from '#core/lab-api/run-name.ts';
+import { toRunDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
+import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
+import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
+import { formatRunName } from '../../../../../renderer/features/snapshots/format-run.ts';
+import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { startProgramLab } from '../../../../support/lab/external-programs.ts';
+import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { StepLab } from '../../../../support/lab/step-lab.ts';
+import { RecipeUser } from '../../../../support/recipes/recipe-user.ts';
+import { readEntries } from '../../../../support/snapshot/edit-archive.ts';
+
+const { t } = createTranslator(() => 'en');
+const NO_TEXT = { title: '', description: '', notes: [] };
+
+async function runRecipe({ sim }: ReplayLab, id: string): Promise<RecipeUser> {
+  const recipe = requireNonNull(
+    RECIPES.find((each) => each.id === id),
+    id,
+  );
+  const user = await RecipeUser.start(new StepLab(sim), recipe);
+  await user.pressNext();
+  return user;
+}
+
+async function findTopic({ calls }: ReplayLab, name: string, source?: string) {
+  return (await calls['snapshots.listTopics']({ source })).find((topic) => topic.name === name);
+}
+
+test.each([
+  ['recipe', 'payments'],
+  ['demo', 'demo-orders'],
+] as const)(
+  'leaves out all names and records of an earlier topic named like that of the %s',
+  async (run, topic) => {
+    const { driver, sim, launch } = await startProgramLab();
+    const producer = await launch().openTransaction('MARKED-id', topic);
+    await sim.settle(producer.send({ topic, partition: 0, key: 'MARKED-key', value: 'MARKED-value' }));
+    const group = { groupId: 'MARKED-group', generationId: -1, memberId: '', groupInstanceId: null };
+    await sim.settle(
+      producer.sendOffsetsToTransaction([{ topic, partition: 0, offset: 1, metadata: 'MARKED' }], group),
+    );
+    await sim.settle(producer.commitTransaction());
+    const lab = new StepLab(sim);
+    await lab.press('topics.delete', { topic });
+    expect(await findTopic(driver, topic)).toMatchObject({ isDeleted: true });
+    await lab.think(10);
+    const recorded = run === 'recipe' ? (await runRecipe(driver, 'duplicate')).run.recorded : undefined;
+    if (run === 'demo') await driver.user.playDemo('kill');
+    const { removedSeq = 0, isDeleted } = (await findTopic(driver, topic)) ?? {};
+    const { sinceSeq = 0 } = recorded ?? sim.lab.demo.currentRun ?? {};
+    expect([isDeleted, removedSeq > 0, removedSeq <= sinceSeq]).toEqual([false, true, true]);
+    const search = async (input: Parameters<ReplayLab['export']>[0]) => [
+      [...(await readEntries(await driver.export(input)))].join().includes('MARKED'),
+      readFileSync(await driver.export({ ...input, format: 'html' }), 'utf8').includes('MARKED'),
+    ];
+    expect(await search({ run, topics: recorded?.topics ?? [] })).toEqual([false, false]);
+    expect(await search({ topics: [topic] })).toEqual([true, true]);
+  },
+);
+
+test('names and outlines two recipes on topics of one name, and saves the text of each', async () => {
+  const driver = await ReplayLab.start();
+  const { sim, calls } = driver;
+  const first = await runRecipe(driver, 'zombie');
+  const key = toRunDraftKey(toVisitDraftKey('lab', sim.lab.startedAtMs), first.run.recorded);
+  const draft = { ...NO_TEXT, editedAtMs: 0, isExported: true };
+  await calls['snapshots.saveDraft']({ ...draft, key, title: 'Part 1', description: 'A is replaced.' });
+  for (let index = 0; index < RECENT_DRAFTS_MAX; index++)
+    await calls['snapshots.saveDraft']({ ...draft, key: `/logs/${index}` });
+  await new StepLab(sim).press('topics.delete', { topic: 'payments' });
+  const { topics } = (await runRecipe(driver, 'duplicate')).run.recorded;
+  expect(topics).toEqual(['payments']);
+  const { name } = await calls['snapshots.plan']({ ...EVERYTHING, run: 'recipe', topics });
+  expect(formatRunName(name, t)).toBe('Cause a duplicate');
+
+  await driver.relaunch();
+  const saved = requireNonNull(
+    (await driver.calls['snapshots.listSavedRuns'](null)).lastVisit,
+    'the saved run',
+  );
+  expect([formatRunName(saved.name, t), saved.hasText]).toEqual(['Part 1, Cause a duplicate', true]);
+  const opened = await driver.open(saved.path);
+  const story = requireNonNull(await driver.calls['story.read'](opened), 'a story');
+  expect(story.recipes?.[0]).toMatchObject({ title: 'Part 1', description: 'A is replaced.' });
+  expect([...new Set(story.steps.map((step) => findStepRecipe(step, story.recipes)?.id))]).toEqual([
+    'zombie',
+    undefined,
+    'duplicate',
+  ]);
+  expect((await findTopic(driver, 'payments', opened.source))?.removedSeq).toBeGreaterThan(0);
+  // The Export dialog does not show that text, so another file must not have it.
+  expect([...(await readEntries(await driver.export(opened)))].join()).not.toMatch(/Part 1|A is replaced/);
+});
+
+test('exports a note exactly when it exports the note’s step, also from a log snapshot', async () => {
+  const driver = await ReplayLab.start();
+  const { sim, calls } = driver;
+  const notes: { seq: number; text: string }[] = [];
+  const note = (text: string) => notes.push({ seq: sim.lab.history.last, text });
+  await runRecipe(driver, 'zombie');
+  note('zombie');
+  await sim.settle(sim.lab.demo.reset());
+  note('introduction');
+  await sim.settle(sim.lab.demo.act({ kind: 'start', producer: 'A' }));
+  note('demo');
+  await driver.user.runExternalApp();
+  note('program');
+  await runRecipe(driver, 'duplicate');
+  note('duplicate');
+  const story = { ...NO_TEXT, notes };
+  const whole = await driver.open(await driver.export({ story }));
+  for (const [input, expected, omitted] of [
+    [{}, ['zombie', 'introduction', 'demo', 'program', 'duplicate'], 0],
+    [{ run: 'recipe' }, ['duplicate'], 0],
+    [{ run: 'demo' }, ['introduction', 'demo'], 0],
+    [{ run: 'sandbox' }, ['zombie', 'program', 'duplicate'], 0],
+    [{ topics: ['payments'] }, ['zombie'], 4],
+    [{ topics: ['PRIVATE-topic'], redact: true }, ['program'], 4],
+    [{ ...whole, topics: ['payments2'], story: undefined }, ['duplicate'], 4],
+  ] as const) {
+    const path = await driver.export({ story, ...input });
+    const opened = await calls['snapshots.open']({ path, upload: null });
+    const stored = await calls['story.read']({ source: opened.archiveId });
+    const reported = opened.checks.find(({ check }) => check === 'notesOmitted')?.params['count'] ?? 0;
+    const plan = await calls['snapshots.plan']({ ...EVERYTHING, notes, ...input });
+    expect
+      .soft(
+        [stored?.notes.map(({ text }) => text), reported, plan.omittedNotes.length],
+        JSON.stringify(input),
+      )
+      .toEqual([expected, omitted, notes.length - expected.length]);
+  }
+});
+
+test('reports each way of removing records that the recording keeps, until the next launch', async () => {
+  const driver = await ReplayLab.start();
+  const { sim } = driver;
+  const listRemoved = async () =>
+    (await driver.calls['snapshots.listTopics']({})).flatMap(({ name, removedSeq }) =>
+      removedSeq > 0 ? name : [],
+    );
+  await driver.user.playDemo('kill');
+  await driver.user.runExternalApp();
+  await (await runRecipe(driver, 'zombie')).leave();
+  expect(await listRemoved()).toEqual([]);
+  await runRecipe(driver, 'compaction');
+  const body = {
+    topics: [{ name: 'PRIVATE-topic', partitions: [{ partitionIndex: 0, offset: 1 }] }],
+    timeoutMs: 1_000,
+  };
+  const { platform, cluster } = sim.lab;
+  await sim.settle(
+    sendRawRequest(platform, { api: DeleteRecords, version: 2, body, port: cluster.port, clientId: 'admin' }),
+  );
+  expect(await listRemoved()).toEqual(['PRIVATE-topic', 'payments2']);
+  await driver.relaunch();
+  expect([await listRemoved(), (await findTopic(driver, 'demo-orders'))?.isDeleted]).toEqual([[], true]);
+});
+
+test('keeps the unticked topics of each source, also of a file that is opened again', async () => {
+  const driver = await ReplayLab.start();
+  await driver.user.runExternalApp();
+  const path = await driver.export();
+  const opened = await driver.open(path);
+  await driver.calls['snapshots.setTicked']({ topics: ['a', 'b'], isTicked: false });
+  await driver.calls['snapshots.setTicked']({ topics: ['a'], isTicked: true });
+  await driver.calls['snapshots.setTicked']({ ...opened, topics: ['c'], isTicked: false });
+  await driver.calls['opened.close']({ id: opened.source });
+  expect(await driver.calls['snapshots.listUnticked']({})).toEqual(['b']);
+  expect(await driver.calls['snapshots.listUnticked'](await driver.open(path))).toEqual(['c']);
+});
