@@ -1,6 +1,8 @@
 /** Derives the default name of a run. The name is data instead of text, so that the window can show it in either language. */
+
+import type { RecordedRun } from './recorded-run.ts';
 import type { MomentName, MomentText } from './views/moment-views.ts';
-import type { RecordedRun, Story, StoryStep } from './views/story-views.ts';
+import type { Story, StoryStep } from './views/story-views.ts';
 
 /** The last result of a demo: none yet, a commit after an abort, a zombie's rejected write, or the run without fencing after that. */
 export const DEMO_ENDINGS = ['unfinished', 'recovered', 'rejected', 'compared'] as const;

@@ -16,6 +16,7 @@ import { formatDiagnostics } from '#core/lab-api/diagnostics.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type {
   BrokerCount,
   LabView,
@@ -23,7 +24,6 @@ import type {
   SnapshotCopyView,
   TransactionVersion,
 } from '#core/lab-api/views/lab-views.ts';
-import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';

@@ -1,6 +1,8 @@
 /** The data of a replay page: one HTML file that shows a story without Fencepost. */
+
+import type { RecordedRun } from '../recorded-run.ts';
 import type { RunName } from '../run-name.ts';
-import type { Bilingual, Narration, RecordedRun, Scene, StoryText } from './story-views.ts';
+import type { Bilingual, Narration, Scene, StoryText } from './story-views.ts';
 
 /** A step of a story with everything that its figure draws. */
 export type ReplayStep = {

@@ -3,6 +3,7 @@
  * There is one draft per file or visit, one per run of a recipe or the demo, and one per topic ID for the notes on a cluster's records.
  */
 import * as v from 'valibot';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import { DRAFT } from '#core/lab-api/story-schema.ts';
 import type { SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
 import {
@@ -11,7 +12,6 @@ import {
   hasUnexportedNotes,
   type Note,
   type NoteTopic,
-  type RecordedRun,
   STORY_LIMITS,
   type Story,
   type StoryText,

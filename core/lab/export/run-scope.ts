@@ -5,7 +5,7 @@ import type { TopicState } from '#core/events/cluster-fields.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
-import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { listEventNames } from '#core/snapshot/scope/narrow-history.ts';
 import type { NameSelection } from '#core/snapshot/source/resolve-selection.ts';

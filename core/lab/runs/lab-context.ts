@@ -1,8 +1,8 @@
 import type { Platform } from '#core/base/platform.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { Journal } from '#core/events/journal.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import type { PartitionedRecord } from '../clients/lab-clients.ts';
 import type { ProcessManager } from '../clients/producers/process-manager.ts';
 import type { ObservedLab } from '../sources/lab-state.ts';

@@ -1,13 +1,8 @@
 import type { Task } from '#core/base/task.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
-import {
-  isStepWithin,
-  type RecordedRun,
-  type Story,
-  type StorySubject,
-  selectSteps,
-} from '#core/lab-api/views/story-views.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
+import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/lab-api/views/story-views.ts';
 import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import { captureHistory } from '../export/capture-history.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';

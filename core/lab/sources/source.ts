@@ -4,8 +4,9 @@ import type { TransactionRecordView } from '#core/inspect/views/record-views.ts'
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { ExportedRun } from '#core/lab-api/views/snapshot-views.ts';
-import type { Note, RecordedRun, Story, StorySubject } from '#core/lab-api/views/story-views.ts';
+import type { Note, Story, StorySubject } from '#core/lab-api/views/story-views.ts';
 import type { ExportSource, SnapshotPlatform } from '../export/export-source.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { LaneViews } from '../views/lane-views.ts';

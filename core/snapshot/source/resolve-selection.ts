@@ -4,12 +4,12 @@ import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { isTransactionStateLog, readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type {
   SnapshotArchivePart,
   SnapshotCheck,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
-import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import { assertPartitionReadable } from './assert-readable.ts';
 import { isCoordinatorTopic, type PartitionFilter } from './log-snapshot.ts';
 

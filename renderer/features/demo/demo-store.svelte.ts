@@ -1,4 +1,5 @@
 import type { Known } from '#core/base/known.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import {
   chooseAction,
   type DemoAction,
@@ -7,7 +8,7 @@ import {
   isInProgress,
 } from '#core/lab-api/views/demo-views.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-import { type RecordedRun, type Scene, toDemoFigure } from '#core/lab-api/views/story-views.ts';
+import { type Scene, toDemoFigure } from '#core/lab-api/views/story-views.ts';
 import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, loadViews, SourceView, toKnown } from '../../app/connection/live-view.svelte.ts';

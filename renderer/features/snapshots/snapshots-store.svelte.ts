@@ -1,6 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { Message } from '#core/base/message.ts';
 import type { TaskControl } from '#core/base/task.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import {
   type ExportedFileView,
   type ExportedNamesView,
@@ -13,7 +14,7 @@ import {
   type SnapshotArchivePart,
   type SnapshotPlanView,
 } from '#core/lab-api/views/snapshot-views.ts';
-import type { Note, RecordedRun } from '#core/lab-api/views/story-views.ts';
+import type { Note } from '#core/lab-api/views/story-views.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';

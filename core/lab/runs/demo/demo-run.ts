@@ -1,8 +1,8 @@
 import { assert, unreachable } from '#core/base/assert.ts';
 import { PRESENT, type Seq, Timeline } from '#core/history/timeline.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { DemoAction, DemoRole } from '#core/lab-api/views/demo-views.ts';
-import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import type { LabProcess } from '../../clients/producers/lab-process.ts';
 import { skipToTransactionTimeout } from '../../clients/skip-time.ts';
 import { runTransaction, sendOrAbort } from '../producer-actions.ts';

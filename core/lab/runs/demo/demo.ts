@@ -2,6 +2,7 @@ import { describeUncreatable } from '#core/doctor/rules/internal-topic-rules.ts'
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import {
   type DemoAction,
   type DemoStep,
@@ -10,7 +11,6 @@ import {
 } from '#core/lab-api/views/demo-views.ts';
 import {
   createStory,
-  type RecordedRun,
   type Story,
   type StorySubject,
   toDemoFigure,

@@ -1,6 +1,6 @@
 /** Relates a note on a position to the step that it is about. */
 import type { Seq } from '#core/history/timeline.ts';
-import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { Moment } from '../moments/list-moments.ts';
 
 /**

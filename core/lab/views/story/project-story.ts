@@ -10,6 +10,7 @@ import {
 import type { Transaction } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
 import { type Seq, sliceBy } from '#core/history/timeline.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import { findRecipe, findStepRecipe, listDrawnTopics } from '#core/lab-api/run-name.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
 import {
@@ -17,7 +18,6 @@ import {
   FIGURE_NAMES_MAX,
   type FigureSpec,
   type Note,
-  type RecordedRun,
   STORY_LIMITS,
   type Story,
   type StoryStep,

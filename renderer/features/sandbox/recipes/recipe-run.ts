@@ -1,9 +1,9 @@
 /** Starts and ends one run of a recipe, and reads its progress. It uses only the lab's calls, so it also runs without a window. */
 import { findFreeName } from '#core/base/free-name.ts';
 import { isSameProducer } from '#core/base/same-producer.ts';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 import { findPreset, holdsReplication } from '../../faults/fault-rules.ts';
 import type { CallLab } from '../next/sandbox-action.ts';
 import { command, deliver, miss, type RecipeProgress, type RecipeState, step } from './recipe-progress.ts';

@@ -1,5 +1,5 @@
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type { ExportedRun, ExportTopicView, SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
-import type { RecordedRun } from '#core/lab-api/views/story-views.ts';
 
 /**
  * Returns the input that exports exactly the ticked topics, or null if none is ticked. If those are a whole run or the whole source,

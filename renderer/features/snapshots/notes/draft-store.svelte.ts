@@ -1,10 +1,10 @@
 import { SvelteMap } from 'svelte/reactivity';
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import {
   type Draft,
   hasUnexportedNotes,
   type Note,
   type NoteTopic,
-  type RecordedRun,
   STORY_LIMITS,
   type StoryText,
   toArchiveDraftKey,

@@ -1,8 +1,10 @@
 /** The outline of a replay: its steps under the names of their recipes, and the turning points that its track labels. */
+
+import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
 import type { DemoSituation } from '#core/lab-api/views/demo-views.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
-import type { Narration, RecordedRun, StoryStep } from '#core/lab-api/views/story-views.ts';
+import type { Narration, StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { Translate, Translator } from '../../../i18n/use-text.svelte.ts';
 import { RECIPES } from '../../sandbox/recipes/recipes.ts';
 import { formatCaption } from '../format-caption.ts';
