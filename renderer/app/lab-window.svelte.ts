@@ -278,7 +278,7 @@ export class LabWindow {
   async openExport(recipe?: SnapshotsStore['recipe']): Promise<void> {
     const { workspace } = this;
     const isRun = (workspace === 'sandbox' || workspace === 'demo') && !this.session.isReadOnly;
-    const openTopic = this.area === 'logs' ? this.logs.partition?.topic : undefined;
+    const openTopic = isInspectTab(this.area) ? this.logs.open?.topic : undefined;
     await this.attempt(() => this.snapshots.openDialog(isRun ? workspace : undefined, { recipe, openTopic }));
   }
 

@@ -130,11 +130,20 @@ test('filters many topics by keyboard in the partition tree and the export picke
   await ui.goTo('Groups');
   const dialog = new ExportDialog(page);
   await dialog.open();
-  await ui.button('Select none').click();
+  await dialog.expectTicked(['Events.27']);
+  for (const name of ['Select all', 'Select none']) await ui.button(name).click();
   await expect(dialog.saveButton).toBeDisabled();
-  await dialog.topics.getByRole('searchbox').fill('s.27');
+  await dialog.topics.getByRole('searchbox').fill('s.28');
   await expect(page.getByRole('checkbox')).toHaveCount(1);
   for (const key of ['Tab', 'Tab', 'Space']) await page.keyboard.press(key);
   await dialog.topics.getByRole('searchbox').clear();
-  await dialog.expectTicked(['Events.27']);
+  await dialog.expectTicked(['Events.28']);
+  await dialog.close();
+  await dialog.open();
+  await dialog.expectTicked(['Events.28']);
+  await dialog.close();
+  // Selecting a cluster reloads the page.
+  await page.reload();
+  await dialog.open();
+  await expect(dialog.root).toContainText('Tick at least one topic');
 });

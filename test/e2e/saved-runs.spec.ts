@@ -69,7 +69,7 @@ test('ticks the topics of each place, saves on Enter, and keeps the run until it
   await ui.open(lab.url);
   for (const [area, topics, fileName] of [
     ['Demo', ['demo-orders'], 'demo-recovery'],
-    ['Logs', [EXTERNAL_APP.topic, 'demo-orders', 'payments'], 'the-broker-rejected'],
+    ['Logs', [EXTERNAL_APP.topic, 'demo-orders', 'payments'], 'demo-sandbox-run'],
     ['Sandbox', [EXTERNAL_APP.topic, 'payments'], 'the-broker-rejected'],
   ] as const) {
     await ui.goTo(area);

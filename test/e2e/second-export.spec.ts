@@ -184,3 +184,30 @@ for (const { first, second, change } of sample(CASES, { long: 6 }))
         runs.filter((run) => run.hasText && JSON.stringify(run.name).includes(`${name}-title`)),
       ).toHaveLength(1);
   });
+
+test('pins a note to the step on screen, although other work has followed that step', async ({
+  page,
+  lab,
+}) => {
+  const author = new Author(page, lab);
+  const { ui, dialog } = author;
+  const recipe = new RecipePage(page);
+  await ui.open(lab.url);
+  await ui.step('Start producer A').click();
+  await expect(ui.step('Pause A')).toBeEnabled();
+  const other = await lab.user.startProducer();
+  await ui.openSandbox();
+  await recipe.choose('Fence a zombie');
+  await recipe.finish();
+  await lab.user.commitRoutinely(other, 1);
+  await ui.addNote('Add a note at this position', 'ONE-step');
+  await ui.button('Export this run').click();
+  expect(await author.save()).toEqual([['ONE-step'], ['ONE-step']]);
+  await dialog.close();
+  await ui.goTo('Demo');
+  await ui.addNote('Add a note at this position', 'TWO-step');
+  await dialog.open();
+  expect(await author.save()).toEqual([['TWO-step'], ['TWO-step']]);
+  const { notes } = (await lab.call('story.read', { subject: 'sandbox' })) ?? {};
+  expect(notes?.map(({ text }) => text)).toEqual(['ONE-step']);
+});

@@ -157,10 +157,13 @@ test('does not pin the notes of one run of the demo to the next', async ({ page,
   await dialog.close();
   await ui.button('Start over').click();
   await expect(ui.step('Start producer A')).toBeEnabled();
-  await ui.goTo('Logs');
+  await ui.openSandbox();
   await dialog.openExpanded();
+  await expect(notes.getByText(/^1 note is about a step or a record that is not in this file/)).toBeVisible();
   await expect(notes.getByRole('textbox')).toHaveValue('About the sandbox');
-  for (const text of ['About the first run', 'About its record']) await expect(notes).toContainText(text);
+  await notes.getByText(/^1 note is about/).click();
+  await expect(notes.getByRole('textbox').last()).toHaveValue('About the first run');
+  await expect(notes).toContainText('About its record');
   await expect(dialog.root.getByLabel('Title')).toHaveValue('');
   await dialog.close();
   await ui.goTo('Demo');

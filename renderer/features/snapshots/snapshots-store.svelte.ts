@@ -84,7 +84,7 @@ export class SnapshotsStore {
   savingName = $state('');
   /** The run that was on screen when the dialog opened. */
   #place: SavedRunKind | undefined = $state();
-  /** The topic that was open in Logs when the dialog opened. */
+  /** The topic that was open in Inspect when the dialog opened. */
   #openTopic: string | undefined = $state();
   /** The topics that the user had unticked before the dialog opened. */
   #unticked: readonly string[] = $state.raw([]);

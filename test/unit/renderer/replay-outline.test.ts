@@ -28,6 +28,19 @@ it('labels the result rather than its cause where only one label fits', () => {
   expect(listLabels(250)).toEqual(['Duplicate', 'A writes']);
 });
 
+it('labels other kinds too in a run of many recipes', () => {
+  const steps = [...'abcdefgh'].flatMap((topic) => [
+    createStep('stored', topic),
+    createStep('fenced', topic),
+  ]);
+  expect(chooseTurningPoints(steps, 2000, t).map(({ label }) => label)).toEqual([
+    'Rejected',
+    'Rejected',
+    'A writes',
+    'A writes',
+  ]);
+});
+
 it('has a heading for each run of a recipe, unless that is the whole story', () => {
   const steps = ['a', 'a', 'b', undefined].map((topic) => createStep('stored', topic));
   expect(listHeadings(steps, t)).toEqual(['Fence a zombie', undefined, 'Fence a zombie', 'Other steps']);

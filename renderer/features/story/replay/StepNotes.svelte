@@ -2,6 +2,7 @@
   /** The notes of the step on screen, including those that are not exported yet. */
   import StickyNote from '@lucide/svelte/icons/sticky-note';
   import { partitionName } from '#core/base/topic-partition.ts';
+  import type { Note } from '#core/lab-api/views/story-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import { findBatch, listNotes, type RecordNote } from '../step-notes.ts';
@@ -12,19 +13,17 @@
   const replay = useReplay();
   const { t } = useText();
   const shown = $derived(replay.shown.value);
-  // The lab's notes can be about the steps of another run, which its story leaves out.
-  const own = $derived(
-    draft.text.notes.filter(
-      (note) =>
-        !labWindow.source.isLive ||
-        !('seq' in note) ||
-        replay.story.value?.notes.some((each) => 'seq' in each && each.seq === note.seq),
-    ),
-  );
+  // The lab's notes can be about another run, which its story leaves out.
+  const isInStory = (note: Note) =>
+    'seq' in note
+      ? replay.story.value?.notes.some((each) => 'seq' in each && each.seq === note.seq)
+      : (labWindow.storyRun?.topics.includes(note.topic) ?? true);
+  const own = $derived(draft.text.notes.filter((note) => !labWindow.source.isLive || isInStory(note)));
   const notes = $derived(
     listNotes({ notes: own, steps: replay.steps }, shown?.index ?? replay.index, shown?.scene),
   );
 
+  // The story must be read again to include a note that was just written.
   $effect(() => {
     if (draft.editedPin && labWindow.source.isLive) return () => replay.story.invalidate();
     return undefined;

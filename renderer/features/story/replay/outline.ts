@@ -100,6 +100,8 @@ const DEMO_KINDS: { readonly [Situation in DemoSituation]?: Kind } = {
 };
 
 const POINTS_MAX = 6;
+/** A long run would otherwise use all its labels for one kind. */
+const EQUAL_LABELS_MAX = 2;
 /** Generous advances of a label's characters, and the space around it, in pixels. */
 const LABEL_WIDTHS = { latin: 7.2, hangul: 13, margin: 12 };
 /** The distance of the first and the last step from the ends of the track, in pixels. */
@@ -158,6 +160,7 @@ export function chooseTurningPoints(
     for (const [index, { narration, recipe }] of steps.entries()) {
       if (kinds[index] !== kind || points.size === POINTS_MAX) continue;
       const label = formatLabel(kind, narration, t);
+      if ([...points.values()].filter((other) => other.label === label).length === EQUAL_LABELS_MAX) continue;
       const width = measureLabel(label);
       const centred = locateStep(index, steps.length, trackWidth) - width / 2;
       const left = Math.max(0, Math.min(centred, trackWidth - width));
