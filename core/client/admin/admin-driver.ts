@@ -137,6 +137,11 @@ export class AdminDriver {
     return { clusterId: response.clusterId, brokers, controller, topics };
   }
 
+  /** Discards the cached leaders of a topic, so that the next request for it fetches metadata first. */
+  forgetTopic(name: string): void {
+    this.#topics.delete(name);
+  }
+
   /** Returns the coordinator of a group or transactional ID. Kafka creates the internal topic if it is missing. */
   async findCoordinator(type: keyof typeof KEY_TYPES, key: string): Promise<Node> {
     const keyType = KEY_TYPES[type];

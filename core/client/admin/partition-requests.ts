@@ -16,8 +16,11 @@ import { groupByTopic } from '../group-by-topic.ts';
 import type { AdminDriver } from './admin-driver.ts';
 import { type AdminResult, type ErrorFields, throwIfError, toResult, unwrap } from './admin-result.ts';
 
-/** The last Fetch version that addresses topics by name, and so also suits clusters without topic IDs. */
-const FETCH_VERSION_MAX = 12;
+/**
+ * The last Fetch version that only the leader serves. A follower serves later versions (KIP-392) up to its own high watermark, which
+ * can be older, so an outdated leader in the cache would go unnoticed. This version also suits clusters without topic IDs.
+ */
+const FETCH_VERSION_MAX = 10;
 
 /** The partition leader's state for a producer. */
 export interface ProducerState {

@@ -21,6 +21,8 @@ export interface StateLogAccess {
 
 interface RecordSearch {
   readonly transactionalId: string;
+  /** Changes if `__transaction_state` is deleted and created again. */
+  readonly topicId: string;
   readonly views: readonly TransactionRecordView[];
   /** The offset up to which the partition was read, exclusive. */
   readonly end: number;
@@ -41,10 +43,12 @@ export async function readTransactionRecords(
   downloadBytesMax = DOWNLOAD_BYTES_MAX,
 ): Promise<readonly TransactionRecordView[]> {
   const log = { topic: TRANSACTION_STATE, partition: metadata.coordinatorPartition(transactionalId) };
-  const end = metadata.partition(log)?.logEndOffset;
-  if (end === undefined) return [];
+  const described = metadata.partition(log);
+  if (described === undefined) return [];
+  const { topicId, logEndOffset: end } = described;
   const last = fetcher && lastSearches.get(fetcher);
-  const known = last?.transactionalId === transactionalId && last.end <= end ? last : { views: [], end: 0 };
+  const isSameLog = last?.transactionalId === transactionalId && last.topicId === topicId;
+  const known = isSameLog && last.end <= end ? last : { views: [], end: 0 };
   if (known.end === end) return known.views;
   const reader = await logs.openPartition(log);
   const start = Math.max(reader.logStartOffset, known.end);
@@ -77,7 +81,7 @@ export async function readTransactionRecords(
     found.unshift(...range);
   }
   const views = [...(bytesLeft < 0 ? [] : known.views), ...found].slice(-STATE_RECORDS_MAX);
-  if (fetcher) lastSearches.set(fetcher, { transactionalId, views, end });
+  if (fetcher) lastSearches.set(fetcher, { transactionalId, topicId, views, end });
   return views;
 }
 

@@ -212,6 +212,9 @@ export class RemoteCluster implements Cluster {
       const { state, errors } = await pollCluster(this.#poller, previous);
       const outage = errors.find(isOutage);
       this.#state = state;
+      // The old leader may follow the new topic of that name, and a follower responds to DescribeProducers without an error.
+      for (const topic of listDeletedTopics(previous, state))
+        for (const reader of [this.#reader, this.#onlineReader]) reader.forgetTopic(topic);
       this.#outage = undefined;
       this.#failure = outage === undefined ? null : describeOutage(outage, [...state.offline.keys()]);
     } catch (thrown) {
@@ -260,11 +263,17 @@ export class RemoteCluster implements Cluster {
     const isChanged = serialised !== this.#published;
     this.#published = serialised;
     if (previous === INITIAL_STATE) return;
-    for (const [topic, { topicId }] of previous.topics)
-      if (topics.get(topic)?.topicId !== topicId) bus.publish('topic.deleted', { topic });
+    for (const topic of listDeletedTopics(previous, this.#state)) bus.publish('topic.deleted', { topic });
     for (const [topic, { topicId, partitions: created }] of topics)
       if (previous.topics.get(topic)?.topicId !== topicId)
         bus.publish('topic.created', { topic, topicId, partitions: created.length });
     if (isChanged) bus.publish('cluster.refreshed', {});
   }
+}
+
+/** Returns the names of the topics that were deleted between two polls, including those that were created again. */
+function listDeletedTopics(previous: RemoteState, { topics }: RemoteState): string[] {
+  return [...previous.topics.values()]
+    .filter(({ name, topicId }) => topics.get(name)?.topicId !== topicId)
+    .map(({ name }) => name);
 }
