@@ -9,7 +9,7 @@
   import DiskUsage from '../settings/DiskUsage.svelte';
 
   const labWindow = useLabWindow();
-  const { session, cursor } = labWindow;
+  const { session, source, cursor } = labWindow;
   const text = useText();
   const { t } = text;
   let losses: readonly ResetLoss[] = $state.raw([]);
@@ -27,11 +27,20 @@
   }
 </script>
 
-<Button size="small" title={t('afresh.hint')} disabled={cursor.isPast} {isBusy} onclick={() => void start([])}
+<Button
+  size="small"
+  title={t('afresh.hint', { savesRuns: String(session.lab?.savesRuns) })}
+  disabled={cursor.isPast}
+  {isBusy}
+  onclick={() => void start([])}
   >{t('afresh.action')}</Button
 >
 {#if isOpen}
-  <Dialog bind:isOpen title={t('afresh.title')} description={t('afresh.warning')}>
+  <Dialog
+    bind:isOpen
+    title={t('afresh.title')}
+    description={t('afresh.warning', { isBuiltIn: String(source.capabilities.isBuiltIn) })}
+  >
     <ul>
       {#each groupBy(losses, ({ kind }) => kind) as [kind, items] (kind)}
         <li>

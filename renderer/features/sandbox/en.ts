@@ -189,10 +189,10 @@ export const sandboxEn = {
     'The transaction of {transactionalId} is still open, and restarting its producer will abort it.',
   'afresh.action': 'Start afresh',
   'afresh.hint':
-    'Saves this run and then empties the lab. You can open the saved run from the Source menu. If anything would be lost, you are asked to confirm first.',
+    '{savesRuns, select, true {Saves this run and then empties the lab. You can open the saved run from the Source menu. If anything would be lost, you are asked to confirm first.} other {Empties the lab without saving this run. You are asked to confirm first.}}',
   'afresh.title': 'Start afresh?',
   'afresh.warning':
-    'Starting afresh empties the lab, and that also deletes the items below. If you want to keep them in a file, press Cancel and then Export.',
+    'Starting afresh empties the lab, and that also deletes the items below. {isBuiltIn, select, true {If you want to keep them in a file, press Cancel and then Export.} other {If you want to keep the logs in a file, press Cancel and then Export. The timeline of a remote cluster cannot be exported.}}',
   'afresh.saved':
     'Before the lab is emptied, this run is saved, and you can open it later from the Source menu. Any records that a program writes between the saving and the emptying are lost.',
   'afresh.loss.external': 'Topics that other programs created or used, with their committed offsets',

@@ -134,9 +134,9 @@ export const snapshotsEn = {
   'export.format.fence': 'Log snapshot',
   'export.format.html': 'Web page',
   'export.format.fence.hint':
-    'A ZIP file with Kafka’s log files and a replay of the recorded steps. It opens in Fencepost.',
+    'A ZIP file with Kafka’s log files{hasHistory, select, true { and a replay of the recorded steps} other {, but no steps to replay}}. It opens in Fencepost.',
   'export.format.html.hint':
-    'A replay of the recorded steps, without the log files. It opens in any browser, even offline.',
+    '{hasHistory, select, true {A replay of the recorded steps, without the log files.} other {A diagram of the logs, but no steps to replay.}} It opens in any browser, even offline.',
   'export.storyTitle': 'Title',
   'export.description': 'Description',
   'export.redact': 'Redact keys, values and headers',

@@ -135,7 +135,7 @@
               onchange={() => snapshots.chooseFormat(value)}
             >
             <b>{t(`export.format.${value}`)}</b>
-            <p>{t(`export.format.${value}.hint`)}</p>
+            <p>{t(`export.format.${value}.hint`, { hasHistory: String(snapshots.hasHistory) })}</p>
           </label>
         {/each}
       </div>
