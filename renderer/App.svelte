@@ -53,9 +53,9 @@
   );
   const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
   const TIMELINE_HEIGHT_PX = 32;
-  /** The demo has its step bar instead of the timeline, and a lesson has its pages. */
+  /** The demo and a replay have their step bars instead of the timeline, and a lesson has its pages. */
   const timelineHeight = $derived(
-    labWindow.slider.isPresentOnly || labWindow.isDemoShown || labWindow.area === 'course'
+    labWindow.slider.isPresentOnly || labWindow.isDemoShown || ['course', 'replay'].includes(labWindow.area)
       ? 0
       : TIMELINE_HEIGHT_PX,
   );

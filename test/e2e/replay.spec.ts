@@ -43,7 +43,11 @@ test('opens a log snapshot on its replay and steps through it', async ({ page, l
 
   await test.step('does not narrate the end of a step at a position inside it', async () => {
     const paused = /A is paused/;
-    await page.getByRole('slider').press('ArrowLeft');
+    await expect(ui.timeline).toHaveCount(0);
+    await ui.goTo('Logs');
+    await ui.slider.press('ArrowLeft');
+    await ui.addNote('Add a note at this position', 'Inside the step');
+    await ui.goTo('Replay');
     await expect(headline).toHaveText(/^Partway through step/);
     await new StepControl(page).show(paused);
     await expect(headline).toHaveText(paused);
@@ -62,6 +66,16 @@ test('opens a log snapshot on its replay and steps through it', async ({ page, l
   await test.step('shows a note that the reader adds', async () => {
     await ui.addNote('Add a note at this position', 'Who aborts it?');
     await expect(notes).toContainText('Who aborts it?');
+  });
+
+  await test.step('edits a note at a position that no step has', async () => {
+    const note = notes.getByRole('listitem').filter({ hasText: 'Inside the step' });
+    await note.getByRole('button', { name: 'Edit note' }).click();
+    const field = page.getByRole('dialog', { name: 'Note' }).getByRole('textbox');
+    await expect(field).toHaveValue('Inside the step');
+    await field.fill('Inside the step, edited');
+    await field.press('Escape');
+    await expect(note).toHaveText('Inside the step, edited');
   });
 
   await test.step('shows the same position in the other areas', async () => {

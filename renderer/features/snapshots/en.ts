@@ -195,7 +195,7 @@ export const snapshotsEn = {
   'notes.purpose': 'Anyone who opens your exported file sees this note when they reach this step or record.',
   'notes.list': 'Notes',
   'notes.empty':
-    'There are no notes yet. To add a note, press the note button on the timeline or in a record’s inspector.',
+    'There are no notes yet. To add a note, press the note button on the timeline, above a replay or in a record’s inspector.',
   'notes.atPosition': 'Add a note at this position',
   'notes.add': 'Add note',
   'notes.edit': 'Edit note',

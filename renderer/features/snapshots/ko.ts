@@ -129,8 +129,10 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.format': '형식',
   'export.format.fence': '로그 스냅샷',
   'export.format.html': '웹 페이지',
-  'export.format.fence.hint': '{hasHistory, select, true {Kafka 로그 파일과 리플레이를 담은 ZIP입니다.} other {리플레이 없이 Kafka 로그 파일만 담은 ZIP입니다.}} Fencepost에서 엽니다.',
-  'export.format.html.hint': '{hasHistory, select, true {로그 파일 없이 리플레이만 담습니다.} other {리플레이 없이 로그 그림만 담습니다.}} 어느 브라우저에서나 오프라인으로 열립니다.',
+  'export.format.fence.hint':
+    '{hasHistory, select, true {Kafka 로그 파일과 리플레이를 담은 ZIP입니다.} other {리플레이 없이 Kafka 로그 파일만 담은 ZIP입니다.}} Fencepost에서 엽니다.',
+  'export.format.html.hint':
+    '{hasHistory, select, true {로그 파일 없이 리플레이만 담습니다.} other {리플레이 없이 로그 그림만 담습니다.}} 어느 브라우저에서나 오프라인으로 열립니다.',
   'export.storyTitle': '제목',
   'export.description': '설명',
   'export.redact': '키, 값, 헤더 마스킹',
@@ -186,7 +188,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'notes.title': '메모',
   'notes.purpose': '내보낸 파일에서 이 단계나 레코드를 보면 메모가 표시됩니다.',
   'notes.list': '메모',
-  'notes.empty': '아직 메모가 없습니다. 타임라인이나 레코드 인스펙터의 메모 버튼으로 추가하세요.',
+  'notes.empty': '아직 메모가 없습니다. 타임라인, 리플레이, 레코드 인스펙터의 메모 버튼으로 추가하세요.',
   'notes.atPosition': '이 위치에 메모 추가',
   'notes.add': '메모 추가',
   'notes.edit': '메모 수정',

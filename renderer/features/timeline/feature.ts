@@ -2,7 +2,7 @@ import { loadViews } from '../../app/connection/live-view.svelte.ts';
 import type { FeatureFactory } from '../../app/feature.ts';
 import { findSelectedItem } from './timeline-selection.ts';
 
-/** Registers the timeline, which is docked below every area. */
+/** Registers the timeline, which is docked below the areas that have no steps of their own. */
 export const createTimelineFeature: FeatureFactory = ({ timeline, slider, cursor, selection, source }) => ({
   onLoaded: (isFirstLoad) => (isFirstLoad ? undefined : timeline.reload()),
   onSourceChanged: () => void timeline.reload(),

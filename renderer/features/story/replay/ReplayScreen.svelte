@@ -8,6 +8,7 @@
   import KnownContent from '../../../ui/KnownContent.svelte';
   import ImageMenu from '../../images/ImageMenu.svelte';
   import { formatRunName } from '../../snapshots/format-run.ts';
+  import PositionNoteButton from '../../snapshots/notes/PositionNoteButton.svelte';
   import { formatSourceName } from '../../sources/source-choices.ts';
   import { formatCaption } from '../format-caption.ts';
   import { toOutline } from './outline.ts';
@@ -59,6 +60,7 @@
   >
     {#snippet tools()}
       {#if shown}
+        <PositionNoteButton />
         <ImageMenu name="replay" getTarget={() => root.querySelector('figure') ?? undefined} />
       {/if}
     {/snippet}

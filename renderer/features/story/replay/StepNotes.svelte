@@ -1,10 +1,12 @@
 <script lang="ts">
   /** The notes of the step on screen, including those that are not exported yet. */
+  import Pencil from '@lucide/svelte/icons/pencil';
   import StickyNote from '@lucide/svelte/icons/sticky-note';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { Note } from '#core/lab-api/views/story-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
   import { findBatch, listNotes, type RecordNote } from '../step-notes.ts';
   import { useReplay } from './replay-store.svelte.ts';
 
@@ -48,6 +50,12 @@
           </button>
         {/if}
         <p>{note.text}</p>
+        <IconButton
+          size="small"
+          icon={Pencil}
+          label={t('notes.edit')}
+          onclick={() => (draft.editedPin = note)}
+        />
       </li>
     {/each}
   </ul>

@@ -35,8 +35,7 @@ export const replayEn = {
   'replay.partial': 'Some steps of the original run are not included.',
   'replay.noLogs': 'This file has no logs, so only recorded writes are drawn.',
   'replay.partway': 'Partway through step {step}',
-  'replay.partway.body':
-    'The diagram shows the position on the timeline. At the end of this step: {headline}',
+  'replay.partway.body': 'The diagram shows a position before the end of this step. At its end: {headline}',
   'replay.notes': 'Author’s notes',
   'replay.record': '{partition}, offset {offset}',
   'replay.empty': 'Nothing to replay',

@@ -37,7 +37,7 @@ export const replayKo: Record<keyof typeof replayEn, string> = {
   'replay.partial': '원래 실행의 일부 단계는 포함되지 않았습니다.',
   'replay.noLogs': '로그가 없는 파일이라 이벤트에 기록된 쓰기만 표시합니다.',
   'replay.partway': '{step}단계 진행 중',
-  'replay.partway.body': '그림은 타임라인에서 선택한 시점의 상태입니다. 이 단계의 결과: {headline}',
+  'replay.partway.body': '그림은 이 단계가 끝나기 전의 상태입니다. 이 단계의 결과: {headline}',
   'replay.notes': '작성자 메모',
   'replay.record': '{partition}, 오프셋 {offset}',
   'replay.empty': '다시 볼 내용이 없습니다',
