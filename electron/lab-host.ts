@@ -18,6 +18,7 @@ import {
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import { showMessageBox } from './error-dialogs.ts';
 import { getCurrentLabels } from './language.ts';
+import { announceQuit } from './single-instance.ts';
 import { exitWithoutFallback, monitorStartup, showStartFailure } from './startup.ts';
 import { terminationSignal } from './termination.ts';
 
@@ -119,6 +120,7 @@ export class LabHost {
       this.#isQuitting = false;
       return;
     }
+    announceQuit();
     await this.#running.stop().finally(() => {
       this.#isStopped = true;
       app.quit();

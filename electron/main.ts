@@ -14,6 +14,7 @@ import { keepChromiumOffline } from './offline.ts';
 import { offerPageRecovery } from './page-recovery.ts';
 import { PageStart } from './page-start.ts';
 import { registerSecretHandlers } from './secrets.ts';
+import { acquireInstanceLock, serveLaunches } from './single-instance.ts';
 import {
   abandonStart,
   exitWithoutFallback,
@@ -64,6 +65,7 @@ function reportCorruptState(): void {
 async function start(): Promise<void> {
   registerScheme();
   keepChromiumOffline();
+  if (!(await acquireInstanceLock(commandLine.paths))) return exitSecondInstance();
   await app.whenReady();
   if (commandLine.usageError !== undefined) {
     // The terminal already shows the error, and Ctrl-C could not close the dialog.
@@ -109,18 +111,12 @@ async function start(): Promise<void> {
   reportCorruptState();
 }
 
-/** Focuses the existing window and opens the paths passed to a second instance. */
-function handleSecondInstance(paths: readonly string[]): void {
+/** Focuses the existing window and opens the paths of another launch. */
+function handleLaunch(paths: readonly string[]): void {
   if (mainWindow?.isMinimized() === true) mainWindow.restore();
   mainWindow?.show();
   mainWindow?.focus();
   openRequests.open(paths);
-}
-
-/** Extracts the paths from a second instance's `additionalData`. */
-function extractPaths(additionalData: unknown): readonly string[] {
-  const { paths } = (additionalData ?? {}) as { readonly paths?: unknown };
-  return typeof paths === 'string' && paths !== '' ? paths.split(',').map(decodeURIComponent) : [];
 }
 
 /**
@@ -143,21 +139,10 @@ function exitSecondInstance(): void {
 
 function runApplication(): void {
   if (commandLine.usageError !== undefined) process.stderr.write(`fencepost: ${commandLine.usageError}\n`);
-  // Each instance parses its own arguments, because Chromium reorders the argv that it forwards to the first instance.
-  // The paths are percent-encoded, because older Electron loses data with spaces and non-Latin text (electron/electron#49801).
-  if (app.requestSingleInstanceLock({ paths: commandLine.paths.map(encodeURIComponent).join(',') })) {
-    app.on('second-instance', (_event, _argv, _directory, additionalData) =>
-      handleSecondInstance(extractPaths(additionalData)),
-    );
-    // On macOS, fires for files dropped on the application's icon or opened with it.
-    app.on('open-file', (event, path) => {
-      event.preventDefault();
-      openRequests.open([path]);
-    });
-    app.on('window-all-closed', () => app.quit());
-    reportUncaughtErrors();
-    start().catch(abandonStart);
-  } else exitSecondInstance();
+  serveLaunches(appPath, handleLaunch);
+  app.on('window-all-closed', () => app.quit());
+  reportUncaughtErrors();
+  start().catch(abandonStart);
 }
 
 // Standard error can close first, together with the launcher or the terminal.

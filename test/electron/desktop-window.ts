@@ -1,4 +1,5 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -49,6 +50,8 @@ export interface StartOptions {
   readonly data?: string;
   /** Name of the user data directory. Instances with the same one share a single-instance lock. */
   readonly user?: string;
+  /** The working directory of an instance that runs without Playwright. */
+  readonly cwd?: string;
 }
 
 /** The result of running the application without Playwright. */
@@ -191,6 +194,7 @@ export class DesktopWindow {
 export class Desktop {
   readonly folder: string;
   readonly #apps: ElectronApplication[] = [];
+  readonly #children: ChildProcess[] = [];
 
   constructor() {
     this.folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-electron-'));
@@ -220,22 +224,30 @@ export class Desktop {
     return window;
   }
 
-  /** Runs the application without Playwright and resolves when it exits. */
-  run(options: StartOptions & { readonly cwd?: string } = {}): Promise<AppExit> {
+  /** Starts the application without Playwright. */
+  spawn(options: StartOptions): ChildProcess {
     const sandbox = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
     const args = [...sandbox, ...this.#arguments(options)];
     const child = spawn(findInstalledElectron() as string, args, {
       env: this.#environment(options),
       cwd: options.cwd,
     });
+    this.#children.push(child);
+    return child;
+  }
+
+  /** Runs the application without Playwright and resolves when it exits. */
+  run(options: StartOptions = {}): Promise<AppExit> {
+    const child = this.spawn(options);
     let output = '';
-    child.stdout.on('data', (chunk) => {
+    child.stdout?.on('data', (chunk) => {
       output += chunk;
     });
     return new Promise((resolve) => child.once('close', (status) => resolve({ status, output })));
   }
 
   async end(): Promise<void> {
+    for (const child of this.#children) if (child.kill('SIGKILL')) await once(child, 'exit');
     for (const app of this.#apps) await app.close().catch(() => undefined);
     // On Windows, Chromium's helper processes keep the profile's files locked until they have exited.
     await fs.promises.rm(this.folder, { recursive: true, force: true, maxRetries: 10 });

@@ -1,0 +1,87 @@
+/**
+ * Keeps the application to one instance. A launch normally passes its paths to the running instance. An instance that is saving its run
+ * before it quits cannot show them, so the launch then opens a window after that instance has exited.
+ */
+import { existsSync, unlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { app } from 'electron';
+import { HAS_LAUNCHER } from './startup.ts';
+import { terminationSignal } from './termination.ts';
+
+const LOCK_RETRY_MS = 200;
+
+let isQuitting = false;
+
+/** Returns the path of an empty file that exists from the moment an instance begins to quit until the next instance has the lock. */
+function getQuitMarker(): string {
+  return join(app.getPath('userData'), 'fencepost-quitting');
+}
+
+function setQuitMarker(exists: boolean): void {
+  try {
+    if (exists) writeFileSync(getQuitMarker(), '');
+    else unlinkSync(getQuitMarker());
+  } catch {
+    // The first launch finds no marker, and a read-only or full disk must prevent neither the start nor the save.
+  }
+}
+
+/**
+ * Takes the single-instance lock, and waits for it if its holder is quitting. Waiting here, instead of letting the holder restart, keeps
+ * this launch's options, environment and terminal, and its own mount of an AppImage.
+ * @param paths Absolute paths. Each instance parses its own arguments, because Chromium reorders the argv that it forwards.
+ * @returns False if a running instance has received `paths` instead.
+ */
+export async function acquireInstanceLock(paths: readonly string[]): Promise<boolean> {
+  // The paths are percent-encoded, because older Electron loses data with spaces and non-Latin text (electron/electron#49801).
+  const data = { paths: paths.map(encodeURIComponent).join(',') };
+  for (let attempt = 1; ; attempt++) {
+    // Another waiting launch can remove the marker just after the quitting instance has ignored this request.
+    const wasQuitting = existsSync(getQuitMarker());
+    if (app.requestSingleInstanceLock(data)) break;
+    if (!wasQuitting && !existsSync(getQuitMarker())) return false;
+    if (attempt === 1)
+      process.stderr.write('Fencepost is still saving its last run, and opens afterwards.\n');
+    await delay(LOCK_RETRY_MS);
+  }
+  setQuitMarker(false);
+  return true;
+}
+
+/**
+ * Handles the launches that follow this one. Call it before the application is ready, when macOS reports the files of the first launch.
+ * @param appPath The application's folder if it is not packaged.
+ * @param show Shows the window and opens absolute paths. It is not called after `announceQuit`.
+ */
+export function serveLaunches(appPath: string | undefined, show: (paths: readonly string[]) => void): void {
+  app.on('second-instance', (_event, _argv, _directory, data) => isQuitting || show(extractPaths(data)));
+  // On macOS, a launch from the Finder or the Dock starts no process that could wait, so this one starts again.
+  let relaunchPaths: readonly string[] | undefined;
+  const relaunchWith = (...paths: string[]): void => {
+    relaunchPaths = [...(relaunchPaths ?? []), ...paths];
+  };
+  app.on('activate', () => isQuitting && relaunchWith());
+  app.on('open-file', (event, path) => {
+    event.preventDefault();
+    if (isQuitting) relaunchWith(path);
+    else show([path]);
+  });
+  app.on('will-quit', () => {
+    // A new process would delay a system shutdown, and `npm start` could not stop it.
+    if (relaunchPaths === undefined || terminationSignal.aborted || HAS_LAUNCHER) return;
+    app.relaunch({ args: [...(appPath === undefined ? [] : [appPath]), ...relaunchPaths] });
+  });
+}
+
+/** Makes later launches wait until this instance has exited. Call it once the user can no longer cancel quitting. */
+export function announceQuit(): void {
+  isQuitting = true;
+  setQuitMarker(true);
+}
+
+/** Extracts the paths from a second instance's `additionalData`. */
+function extractPaths(additionalData: unknown): readonly string[] {
+  const { paths } = (additionalData ?? {}) as { readonly paths?: unknown };
+  return typeof paths === 'string' && paths !== '' ? paths.split(',').map(decodeURIComponent) : [];
+}
