@@ -17,6 +17,7 @@ import {
   noUnsafeElectronApis,
   noVariablesInTextDecoration,
   skipsUseProbes,
+  subgridHasFallback,
   suppressionsHaveReasons,
   testPathsArePortable,
   viewsUseHistory,
@@ -104,6 +105,11 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     name: 'underlines work in WebKit',
     rule: noVariablesInTextDecoration,
     broken: createFile('renderer/A.svelte', 'text-decoration: underline dotted var(--text-3);'),
+  },
+  {
+    name: 'subgrid has a fallback',
+    rule: subgridHasFallback,
+    broken: createFile('renderer/A.svelte', 'grid-template-columns: subgrid;'),
   },
   {
     name: 'documents have one title',

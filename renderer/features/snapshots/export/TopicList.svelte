@@ -107,21 +107,31 @@
   .rows {
     display: grid;
     grid-template-columns: auto minmax(0, 4fr) minmax(0, 3fr) minmax(max-content, 4fr);
-    column-gap: 8px;
+    align-items: center;
     max-height: calc(var(--rows) * 32px);
     overflow-y: auto;
   }
-  .rows > * {
+  .rows > p,
+  label::after {
     grid-column: 1 / -1;
   }
+  /* The cells of all rows are items of one grid, because a subgrid needs Chromium 117. */
   label {
-    display: grid;
-    grid-template-columns: subgrid;
-    align-items: center;
-    height: 32px;
-    padding: 0 4px;
-    border-bottom: 1px solid var(--line);
+    display: contents;
     cursor: pointer;
+  }
+  label::after {
+    content: "";
+    border-bottom: 1px solid var(--line);
+  }
+  label > input {
+    margin-inline: 4px;
+  }
+  /* Padding instead of gaps, so that a click anywhere on a row reaches its label. */
+  label > span {
+    height: 31px;
+    padding: 0 4px;
+    line-height: 31px;
   }
   :checked + span {
     color: var(--text-1);
