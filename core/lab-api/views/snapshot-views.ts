@@ -328,7 +328,7 @@ export type SavedRunView = {
   readonly isCorrupt: boolean;
 };
 
-/** A loss to report: the last run was not saved, a client's settings are unreadable, a run was deleted for space or is corrupt, or lacks logs. */
+/** A loss to report: the last run was not saved, a client's settings are unreadable, a run was deleted for space or is corrupt, or a copy's logs did not fit. */
 export type SavedRunNotice =
   | { readonly kind: 'notSaved' | 'clients' }
   | { readonly kind: 'removed' | 'corrupt'; readonly run: SavedRunView }

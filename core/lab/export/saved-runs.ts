@@ -266,8 +266,9 @@ export class SavedRuns {
     const path = await this.#export('sandbox', omitted, signal);
     if (!lab.isStopped) return;
     if (this.#isUsed) this.#setLastVisit(baseName(path), this.#listVersions(omitted));
-    const changed = omitted.filter((topic) => !unchanged.has(topic));
-    if (changed.length > 0) this.#notify({ kind: 'logsOmitted', topics: toNameSample(changed) });
+    // The user's own lab still has the omitted logs, but a copy is deleted.
+    const lost = lab.copy ? omitted.filter((topic) => !unchanged.has(topic)) : [];
+    if (lost.length > 0) this.#notify({ kind: 'logsOmitted', topics: toNameSample(lost) });
   }
 
   async #writeDemo(signal?: AbortSignal): Promise<void> {

@@ -111,7 +111,7 @@ test.each([
   const topics = { names: [topic], more: 0 };
   expect(await describeSaved(driver)).toMatchObject({
     lastVisit: { omittedLogs: topics },
-    notices: [{ kind: 'logsOmitted', topics }],
+    notices: [],
   });
 });
 

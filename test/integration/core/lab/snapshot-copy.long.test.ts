@@ -138,6 +138,7 @@ test('leaves a copy whose changed logs do not fit into a saved run only after a 
   await client.call('snapshots.discardCopy', { discardsRun: true });
   expect(await client.call('snapshots.listSavedRuns', null)).toMatchObject({
     runs: [{ omittedLogs: { names: ['load'] } }],
+    notices: [{ kind: 'logsOmitted', topics: { names: ['load'] } }],
   });
 });
 
