@@ -14,5 +14,8 @@ function toStem(title: string): string {
       .normalize()
       .toLowerCase()
       .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu) ?? [];
-  return [...words.join('-')].slice(0, STEM_LENGTH_MAX).join('').replace(/-$/, '');
+  const stem = [...words.join('-')];
+  // Only a first word that is too long by itself is cut.
+  const end = stem.length > STEM_LENGTH_MAX ? stem.lastIndexOf('-', STEM_LENGTH_MAX) : -1;
+  return stem.slice(0, end < 0 ? STEM_LENGTH_MAX : end).join('');
 }

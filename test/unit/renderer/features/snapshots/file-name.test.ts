@@ -7,6 +7,9 @@ it.each([
   [['../..\\C:<orders>|*.exe'], 'c-orders-exe.fence'],
   [['', '?!', 'NUL', 'sandbox'], 'sandbox.fence'],
   [['🙂'], 'snapshot.fence'],
+  [[`${'a'.repeat(58)} word`], `${'a'.repeat(58)}.fence`],
+  [[`${'a'.repeat(55)} word b`], `${'a'.repeat(55)}-word.fence`],
+  [['가'.repeat(70)], `${'가'.repeat(60)}.fence`],
   [[`${'a'.repeat(59)} b`], `${'a'.repeat(59)}.fence`],
 ])('names the file of %j %s', (titles, name) => {
   expect(toFileName(titles, 'fence')).toBe(name);
