@@ -6,7 +6,7 @@ import { expectNoViolations } from './accessibility.ts';
 import { test as base } from './lab-fixture.ts';
 import { LabPage, ProcessCard } from './pages/lab-page.ts';
 
-/** Starts the lab with a snapshot that has one producer and its open transaction. */
+/** Starts the lab with a snapshot that has two producers of one name, and the open transaction of the first. */
 const test = base.extend({
   paths: async ({ brokerCount: _ }, use, testInfo) => {
     const path = testInfo.outputPath('exercise.fence');
@@ -14,7 +14,7 @@ const test = base.extend({
     const [windowEnd, labEnd] = createTransportPair();
     running.serveWindow(labEnd);
     const client = new LabClient(windowEnd);
-    const { id: processId } = await client.call('producers.start', {
+    const settings = {
       name: 'till',
       topic: 'orders',
       transactionalId: 'till-1',
@@ -22,7 +22,9 @@ const test = base.extend({
       transactionsPerSecond: 0,
       transactionTimeoutMs: 600_000,
       config: {},
-    });
+    };
+    const { id: processId } = await client.call('producers.start', settings);
+    await client.call('producers.start', { ...settings, transactionalId: 'till-2' });
     await expect(() => client.call('producers.begin', { process: processId })).toPass();
     await client.call('producers.send', { process: processId, count: 3 });
     await client.call('producers.flush', { process: processId });
@@ -41,7 +43,7 @@ test('continues from a snapshot in the sandbox and returns to the lab', async ({
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(lab.url);
   await ui.button('Continue in the sandbox').click();
-  await expect(dialog).toContainText(/orders.+till.+Your own lab keeps its topics/s);
+  await expect(dialog).toContainText(/orders.+till \(2 instances\).+Your own lab keeps its topics/s);
   await expectNoViolations(page, 'confirmation');
   await ui.button('Continue on a copy').click();
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Lists the contents of a snapshot's copy and the effect on the lab, or the reason why there can be no copy. */
+  import { groupBy } from '#core/base/group-by.ts';
   import { BackgroundJob } from '../../../app/connection/background-job.svelte.ts';
   import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
@@ -29,6 +30,12 @@
     };
   });
 
+  /** Instances of one application have the same name. */
+  const formatClients = (names: readonly string[]): string =>
+    [...groupBy(names, (name) => name)]
+      .map(([name, { length }]) => (length > 1 ? t('copy.instances', { name, count: length }) : name))
+      .join(', ');
+
   /** On success the lab notifies every window, and each reloads. */
   const start = () =>
     job.run((control) =>
@@ -54,7 +61,7 @@
       </li>
       <li>
         {t(clients.length > 0 ? 'copy.clients' : 'copy.noClients')}
-        <p class="mono">{clients.join(', ')}</p>
+        <p class="mono">{formatClients(clients)}</p>
         {#if omittedClients > 0}
           <p>{t('copy.omittedClients', { count: omittedClients })}</p>
         {/if}

@@ -5,6 +5,7 @@ export const copyEn = {
     'The sandbox starts with one broker and a temporary copy of the logs in the log snapshot {name}. The original file is not changed.',
   'copy.topics': 'These topics are copied, with their records, markers and committed offsets:',
   'copy.clients': 'These clients are restored, but stay stopped until you restart them:',
+  'copy.instances': '{name} ({count, number} instances)',
   'copy.noClients':
     'The snapshot has no client settings, so no clients are restored. You can add your own clients.',
   'copy.omittedClients':

@@ -7,6 +7,7 @@ export const copyKo: Record<keyof typeof copyEn, string> = {
     '로그 스냅샷 {name}의 임시 복사본으로 샌드박스를 시작합니다. 브로커는 1대이며 원본 파일은 바뀌지 않습니다.',
   'copy.topics': '토픽(레코드, 마커, 커밋된 오프셋 포함):',
   'copy.clients': '클라이언트(재시작하기 전에는 실행되지 않음):',
+  'copy.instances': '{name}(인스턴스 {count, number}개)',
   'copy.noClients': '스냅샷에 클라이언트 설정이 없습니다. 클라이언트는 직접 추가할 수 있습니다.',
   'copy.omittedClients':
     '클라이언트 {count}개는 토픽이 없거나, 설정이 잘못되었거나, 프로세스 수 제한을 넘어 제외합니다.',
