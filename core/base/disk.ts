@@ -11,6 +11,8 @@ export interface DiskStat {
   readonly isFile: boolean;
   /** True for a symbolic link that was not followed. */
   readonly isLink?: boolean;
+  /** True for a regular file that has more than one name. */
+  readonly isHardLink?: boolean;
 }
 
 /** Whether a symbolic link in the last component of a path, or among a directory's entries, is followed. Defaults to true. */

@@ -16,16 +16,19 @@ import {
   readMetaProperties,
 } from '#core/log/directory/meta-properties.ts';
 import { hasRecords, holdsPartition } from '#core/log/directory/partition-directory.ts';
+import { rejectLinks } from '#core/log/directory/reject-links.ts';
 import { requireSingleBroker } from './controller/cluster-directory.ts';
 
 /**
- * Checks, without writing, that a directory holds no logs other than Fencepost's. A missing directory passes.
+ * Checks, without writing, that a directory holds no links, and no logs other than Fencepost's. A missing directory passes.
  * @throws {ForeignDirectoryError}
- * @throws {LogDirectoryError} If it is unreadable or belongs to one broker of a cluster.
+ * @throws {LogDirectoryError} If it is unreadable, holds a link or belongs to one broker of a cluster.
  */
 export function requireOwnDirectory(disk: Disk, directory: string): void {
   try {
     if (disk.stat(directory)?.isDirectory !== true) return;
+    // This comes first, because reading a pipe would block.
+    rejectLinks(disk, directory);
     const state = readClusterState(disk, directory);
     if (state?.members === undefined) requireSingleBroker(disk, directory, state);
     if (isFormattedByKafka(disk, directory) || (state !== undefined && isImported(disk, directory, state)))

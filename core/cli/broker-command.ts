@@ -67,7 +67,7 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
     if (args.events) options.bus.subscribe((event) => printLine(JSON.stringify(event)));
     const rules =
       args.faults === undefined ? [] : (await import('./read-fault-rules.ts')).readFaultRules(args.faults);
-    warnIfForeign(options);
+    checkDirectory(options);
     const progress = new ProgressLine(process.stderr);
     const reporter = new StartupReporter(options.bus, options.directory, {
       print: (line) => {
@@ -107,13 +107,12 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   return EXIT_OK;
 }
 
-/** Announces that the broker will write to logs that Fencepost did not create, which the lab would reject. */
-function warnIfForeign({ platform, directory }: BrokerClusterOptions): void {
+/** Checks the directory as the lab does, but only warns about logs that Fencepost did not create. */
+function checkDirectory({ platform, directory }: BrokerClusterOptions): void {
   try {
     requireOwnDirectory(platform.disk, directory);
   } catch (error) {
-    // Starting the broker reports any other problem.
-    if (!(error instanceof ForeignDirectoryError)) return;
+    if (!(error instanceof ForeignDirectoryError)) throw error;
     printError(
       'broker',
       `notice: ${directory} holds Kafka logs that Fencepost did not create, and this broker writes to it. To only read logs, use fencepost inspect`,

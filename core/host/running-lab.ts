@@ -57,11 +57,13 @@ export class RunningLab {
 
   /**
    * @throws {ForeignDirectoryError} Before anything is written.
+   * @throws {LogDirectoryError} If the directory holds a link. Nothing is written in that case either.
    * @throws The error of `options.startLab`.
    */
   static async start(options: RunningLabOptions): Promise<RunningLab> {
     const { disk, directory, brokerCount } = options;
     requireOwnDirectory(disk, directory);
+    Lab.rejectLinkedSiblings(disk, directory);
     const running = new RunningLab(options);
     const chosen = new StateStore(disk, directory, LAUNCH_SETTINGS).read(
       BROKER_COUNT_KEY,

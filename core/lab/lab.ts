@@ -61,6 +61,7 @@ import {
   claimClusterDirectory,
   getClusterDirectory,
   readBrokerCount,
+  rejectLinkedSiblings,
 } from './sources/embedded/cluster-directories.ts';
 import { COORDINATOR_STATES } from './sources/embedded/coordinator-states.ts';
 import { EmbeddedCluster } from './sources/embedded/embedded-cluster.ts';
@@ -224,6 +225,8 @@ export class Lab implements LabContext {
   static readonly readBrokerCount = readBrokerCount;
   /** Returns the directory in which a number of brokers run: the data directory or its sibling. */
   static readonly getClusterDirectory = getClusterDirectory;
+  /** Checks that no sibling of the data directory is a link. */
+  static readonly rejectLinkedSiblings = rejectLinkedSiblings;
   /** Selects the parts of a log snapshot that a lab can continue from. */
   static readonly planCopy = planCopy;
   /** Writes those parts to a data directory. */

@@ -74,7 +74,7 @@ async function createUncleanDirectory(): Promise<string> {
   await stop();
   fs.rmSync(path.join(lab.directory, '.kafka_cleanshutdown'));
   fs.mkdirSync(path.join(data, 'big-0'));
-  fs.linkSync(path.join(resolveFolder('large'), 'big-0', LOG), path.join(data, 'big-0', LOG));
+  fs.copyFileSync(path.join(resolveFolder('large'), 'big-0', LOG), path.join(data, 'big-0', LOG));
   claimDirectory(data);
   return data;
 }

@@ -12,6 +12,12 @@ export const directoryMessage = defineMessages({
     '{directory} holds Kafka logs that Fencepost did not create, and the lab would modify or delete them',
   'directory.foreignPartition':
     '{directory} holds the partition {partition}, which Fencepost did not create, and the lab would modify or delete it',
+  'directory.symbolicLink':
+    '{path} is a symbolic link, through which Fencepost could change files outside the data directory. Remove the link or use another directory. If you created the link yourself, replace it with a copy of its target',
+  'directory.hardLink':
+    '{path} is a hard link, so writing to it would also change another file. Replace it with a copy or use another directory',
+  'directory.specialFile':
+    '{path} is a pipe, socket or device, not a regular file. Remove it or use another directory',
   'directory.locked': '{directory} is in use',
   'directory.lockedBy': '{directory} is in use by process {holder}',
   'directory.invalidMetadata': '{path} cannot be used: {reason}',
@@ -37,6 +43,12 @@ export const directoryMessagesKo: Translation<typeof directoryMessage> = {
     '{directory} 디렉터리에는 Fencepost가 만들지 않은 Kafka 로그가 있어, 실습에 사용하면 로그가 변경되거나 삭제될 수 있습니다',
   'directory.foreignPartition':
     '{directory} 디렉터리에는 Fencepost가 만들지 않은 파티션({partition})이 있어, 실습에 사용하면 그 파티션이 변경되거나 삭제될 수 있습니다',
+  'directory.symbolicLink':
+    '{path} 경로는 심볼릭 링크여서 데이터 디렉터리 밖의 파일이 변경될 수 있습니다. 링크를 삭제하거나 다른 디렉터리를 사용하세요. 직접 만든 링크라면 링크 대상의 복사본으로 바꾸세요',
+  'directory.hardLink':
+    '{path} 파일은 하드 링크여서 여기에 쓰면 다른 파일도 함께 바뀝니다. 복사본으로 바꾸거나 다른 디렉터리를 사용하세요',
+  'directory.specialFile':
+    '{path} 경로는 일반 파일이 아닌 파이프, 소켓 또는 장치입니다. 삭제하거나 다른 디렉터리를 사용하세요',
   'directory.locked': '다른 프로세스에서 {directory} 디렉터리를 사용 중입니다',
   'directory.lockedBy': 'OS 프로세스 {holder}에서 {directory} 디렉터리를 사용 중입니다',
   'directory.invalidMetadata': '{path} 파일을 사용할 수 없습니다: {reason}',

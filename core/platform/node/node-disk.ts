@@ -150,6 +150,7 @@ export class NodeDisk implements Disk {
       isDirectory: stat.isDirectory(),
       isFile: stat.isFile(),
       isLink: stat.isSymbolicLink(),
+      isHardLink: stat.isFile() && stat.nlink > 1,
     };
   }
 

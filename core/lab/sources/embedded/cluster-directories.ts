@@ -5,7 +5,9 @@
 import type { Disk } from '#core/base/disk.ts';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { BROKER_COUNTS, type BrokerCount } from '#core/lab-api/views/lab-views.ts';
+import { directoryMessage } from '#core/log/directory/directory-messages.ts';
 import { lockDirectory } from '#core/log/directory/log-directory.ts';
+import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
 import { tryReadClusterState } from '#core/snapshot/source/directory-files.ts';
 
@@ -21,7 +23,23 @@ export function readBrokerCount(disk: Disk, directory: string): BrokerCount | un
 /** Returns the directory in which `brokerCount` brokers run: the data directory or its sibling. */
 export function getClusterDirectory(disk: Disk, dataDirectory: string, brokerCount: BrokerCount): string {
   if ((readBrokerCount(disk, dataDirectory) ?? brokerCount) === brokerCount) return dataDirectory;
+  return getSiblingDirectory(dataDirectory, brokerCount);
+}
+
+function getSiblingDirectory(dataDirectory: string, brokerCount: BrokerCount): string {
   return `${dataDirectory}-${brokerCount === 1 ? '1-broker' : `${brokerCount}-brokers`}`;
+}
+
+/**
+ * Checks that no sibling is a link, unless the data directory is one too. The user did not name the sibling, and the lab deletes saved
+ * runs in it even while the brokers run in the data directory.
+ * @throws {LogDirectoryError}
+ */
+export function rejectLinkedSiblings(disk: Disk, dataDirectory: string): void {
+  const isLink = (path: string) => ignoreDiskError(() => disk.stat(path, { followsLinks: false }))?.isLink;
+  const path = BROKER_COUNTS.map((count) => getSiblingDirectory(dataDirectory, count)).find(isLink);
+  if (path !== undefined && !isLink(dataDirectory))
+    throw new LogDirectoryError('unsafe', directoryMessage('directory.symbolicLink', { path }));
 }
 
 /**

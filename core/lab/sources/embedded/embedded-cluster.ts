@@ -14,7 +14,7 @@ import { type ProfileName, VERSION_PROFILES } from '#core/broker/version-profile
 import { LOOPBACK_HOST } from '#core/config/broker/listeners.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { ForeignDirectoryError } from '#core/log/directory/log-directory-error.ts';
+import { ForeignDirectoryError, LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { BrokerControl, Cluster, ClusterAdmin, ClusterCapabilities } from '../cluster.ts';
 import { BrokerRouter } from './broker-router.ts';
@@ -201,9 +201,13 @@ function throwStartFailure(error: unknown): never {
   const cause = findStorageError(error);
   if (cause !== undefined)
     throw labError('BROKER_DOWN', labMessage('lab.brokerStartFailed', { reason: describeDiskError(cause) }));
+  const message = labMessage('lab.brokerStartFailed', { reason: describeError(error) });
+  // This message already has a remedy.
+  if (error instanceof LogDirectoryError && error.problem === 'unsafe')
+    throw labError('BROKER_DOWN', message);
   throw labError(
     'BROKER_DOWN',
-    labMessage('lab.brokerStartFailed', { reason: describeError(error) }),
+    message,
     error instanceof ForeignDirectoryError ? 'hint.moveForeignLogs' : 'hint.freeBrokerPort',
   );
 }
