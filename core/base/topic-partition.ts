@@ -12,6 +12,14 @@ export function partitionName({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
+/**
+ * Returns true if a topic's partition directories stay inside the log directory on every system. This is weaker than `TOPIC_NAME`,
+ * because a broker also loads the partitions that it finds on disk under other names.
+ */
+export function isPathSafeTopic(topic: string): boolean {
+  return !/[/\\\0]/.test(topic);
+}
+
 /** Parses a name such as `orders-0`, splitting at the last `-`. Returns undefined if it is malformed. */
 export function parsePartitionName(name: string): TopicPartition | undefined {
   const dash = name.lastIndexOf('-');

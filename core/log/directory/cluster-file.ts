@@ -3,6 +3,7 @@
  * next producer ID block. Every change replaces the file atomically before it is acknowledged.
  */
 import type { Disk } from '#core/base/disk.ts';
+import { isPathSafeTopic } from '#core/base/topic-partition.ts';
 import { directoryMessage } from './directory-messages.ts';
 import { LogDirectoryError } from './log-directory-error.ts';
 
@@ -148,7 +149,7 @@ export function formatClusterState({ topics, ...rest }: ClusterState): string {
 
 /**
  * Parses the contents of a cluster file.
- * @throws {LogDirectoryError} If they are malformed.
+ * @throws {LogDirectoryError} If they are malformed, or a topic's name could lead outside the data directory.
  */
 export function parseClusterState(path: string, bytes: Buffer): ClusterState {
   let value: Partial<ClusterState> & { readonly version?: number };
@@ -170,6 +171,12 @@ export function parseClusterState(path: string, bytes: Buffer): ClusterState {
       (Array.isArray(value.groupConfigs) && value.groupConfigs.every(isStoredGroup)));
   if (!isValid)
     throw new LogDirectoryError('unreadable', directoryMessage('directory.unknownFormat', { path }));
+  const topic = value.topics?.find(({ name }) => !isPathSafeTopic(name))?.name;
+  if (topic !== undefined)
+    throw new LogDirectoryError(
+      'unreadable',
+      directoryMessage('directory.unsafeTopic', { path, topic: JSON.stringify(topic) }),
+    );
   // Older files lack `hasUnknownDefaults`. Default it to true, because their logs may come from an export or from
   // Kafka.
   return { ...EMPTY_CLUSTER_STATE, hasUnknownDefaults: true, ...pickKnownFields(value) };
@@ -206,7 +213,7 @@ function isStoredPartition(partition: unknown): boolean {
   const { replicas, isr, elr, leader, lastKnownLeader, partitionEpoch } = (partition ??
     {}) as Partial<StoredPartition>;
   return (
-    [replicas, isr, elr].every(Array.isArray) &&
+    [replicas, isr, elr].every((nodeIds) => Array.isArray(nodeIds) && nodeIds.every(Number.isInteger)) &&
     [leader, lastKnownLeader, partitionEpoch].every(Number.isInteger)
   );
 }

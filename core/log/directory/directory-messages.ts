@@ -4,6 +4,7 @@ import { defineMessages, type Translation } from '#core/base/message.ts';
 export const directoryMessage = defineMessages({
   'directory.invalidJson': '{path} is corrupt: it is not JSON',
   'directory.unknownFormat': '{path} has an unsupported format',
+  'directory.unsafeTopic': '{path} lists the topic {topic}, whose name could lead outside the data directory',
   'directory.unreadable': '{path} cannot be read: {reason}',
   'directory.notADirectory': '{directory} is not a directory',
   'directory.notKafka':
@@ -35,6 +36,7 @@ export const directoryMessage = defineMessages({
 export const directoryMessagesKo: Translation<typeof directoryMessage> = {
   'directory.invalidJson': '{path} 파일이 손상되었습니다. 올바른 JSON이 아닙니다',
   'directory.unknownFormat': '{path} 파일은 지원하지 않는 형식입니다',
+  'directory.unsafeTopic': '{path} 파일에 데이터 디렉터리 밖을 가리킬 수 있는 토픽 이름({topic})이 있습니다',
   'directory.unreadable': '{path} 경로를 읽을 수 없습니다: {reason}',
   'directory.notADirectory': '{directory} 경로는 디렉터리가 아닙니다',
   'directory.notKafka':

@@ -1,6 +1,6 @@
 import { Task } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import { isPathSafeTopic, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { isDeletedDirectoryName } from '#core/format/file-names.ts';
 import { readTopicId, writeTopicId } from '#core/format/partition-metadata.ts';
 import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
@@ -54,7 +54,7 @@ export async function loadLogs(options: LoadLogsOptions): Promise<void> {
       if (isDeletedDirectoryName(name)) removePartitionFiles(disk, currentPath);
       const partition = parsePartitionName(name);
       if (partition === undefined || partition.topic === CLUSTER_METADATA) continue;
-      if (!holdsPartition(disk, currentPath)) continue;
+      if (!isPathSafeTopic(partition.topic) || !holdsPartition(disk, currentPath)) continue;
       current = { ...partition, number: i + 1, count: folders.length };
       task.beginPhase('read');
       options.onLoaded(

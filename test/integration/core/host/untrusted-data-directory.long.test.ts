@@ -3,9 +3,12 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'pathe';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { Broker } from '#core/broker/broker.ts';
+import { EventBus } from '#core/events/event-bus.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { runCli } from '../../../support/system/cli.ts';
 import { copyRecursively, createTestDirectory, listRecursively } from '../../../support/system/files.ts';
@@ -143,6 +146,16 @@ describe('the lab rejects a data directory in which', () => {
     requireFeature(context, 'specialFiles');
     await expectEachRejected('file', 'is a pipe', (entry) => execFileSync('mkfifo', [entry]));
   });
+
+  it.each(['../outside/planted', 'orders-0/../../outside/planted', '..\\outside\\planted', 'a\0b'])(
+    'a stored topic has the name %j',
+    async (name) => {
+      const topic = { name, id: 'AAAAAAAAAAAAAAAAAAAABQ', leaderEpochs: [0], configs: {} };
+      editClusterFile((state) => ({ ...state, topics: [...state.topics, topic] }));
+      expect(await readStartFailure()).toMatch(/fencepost\.json lists the topic .* use another directory/);
+      expectOutsideUnchanged();
+    },
+  );
 });
 
 describe('the lab', () => {
@@ -210,5 +223,18 @@ describe('fencepost broker', () => {
     const { status, err } = await runCli('broker', '--data', directory, '--brokers', count, '--port', '0');
     expect([status, err]).toEqual([1, expect.stringContaining(`${file} is a hard link`)]);
     expectOutsideUnchanged();
+  });
+
+  it('starts twice on partition folders whose names Kafka does not allow', async (context) => {
+    requireFeature(context, 'specialFiles');
+    for (const name of ['주문-0', '..\\copy-0']) {
+      fs.mkdirSync(`${data}/${name}`);
+      fs.writeFileSync(`${data}/${name}/${SEGMENT}.log`, '');
+    }
+    const platform = createNodePlatform();
+    for (let i = 0; i < 2; i++) {
+      const bus = new EventBus(platform.clock);
+      await (await Broker.start({ platform, bus, directory: data, port: 0, config: {} })).stop();
+    }
   });
 });
