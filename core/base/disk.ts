@@ -20,6 +20,12 @@ export interface LinkOptions {
   readonly followsLinks: boolean;
 }
 
+/** Options for a new directory. They do not apply to its parents. */
+export interface DirectoryOptions {
+  /** Whether only its owner may enter it. Windows ignores this, and uses the parent's permissions. */
+  readonly isPrivate: boolean;
+}
+
 /**
  * An open file. Positions and sizes are in bytes. On failure, methods throw a system error with a `code` such as
  * ENOSPC.
@@ -71,7 +77,8 @@ export interface Disk {
   realPath(path: string): string;
   /** Returns the entries of a directory, sorted by name. */
   list(path: string, options?: LinkOptions): readonly DiskEntry[];
-  makeDirectory(path: string): void;
+  /** Creates a directory and any missing parents. An existing directory is left unchanged. */
+  makeDirectory(path: string, options?: DirectoryOptions): void;
   rename(from: string, to: string): void;
   /** Sets the modification time, in ms since the Unix epoch. */
   setModified(path: string, modifiedMs: number): void;

@@ -90,7 +90,8 @@ export function createRevocableDisk(
     statVolume: (path) => disk.statVolume(path),
     lockHolder: (path) => disk.lockHolder(path),
     replace: (path, contents) => reportFailure(path, () => requireWritable(disk).replace(path, contents)),
-    makeDirectory: (path) => reportFailure(path, () => requireWritable(disk).makeDirectory(path)),
+    makeDirectory: (path, options) =>
+      reportFailure(path, () => requireWritable(disk).makeDirectory(path, options)),
     rename,
     setModified: (path, modifiedMs) => requireWritable(disk).setModified(path, modifiedMs),
     remove: (path) => requireWritable(disk).remove(path),

@@ -60,7 +60,7 @@ export function openClusterDirectory(
     const isNew = stored === undefined && needsInitialization(disk, directory);
     const storedCount = stored?.members?.brokers.length ?? 1;
     if (!isNew && storedCount !== brokerCount) throw createCountError(directory, storedCount, brokerCount);
-    if (isNew) disk.makeDirectory(directory);
+    if (isNew) disk.makeDirectory(directory, { isPrivate: true });
     lock = lockDirectory(disk, directory);
     const state = stored ?? EMPTY_CLUSTER_STATE;
     const topics = state.topics.map((topic) =>

@@ -72,7 +72,7 @@ export function openDirectory(
 ): OpenedDirectory {
   try {
     const isNew = needsInitialization(disk, directory);
-    if (isNew) disk.makeDirectory(directory);
+    if (isNew) disk.makeDirectory(directory, { isPrivate: true });
     const lock = lockDirectory(disk, directory);
     try {
       const { random, nodeId, clusterId } = init;

@@ -23,7 +23,7 @@ import {
 } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { promisify } from 'node:util';
-import type { Disk, DiskEntry, DiskFile, DiskStat, LinkOptions } from '#core/base/disk.ts';
+import type { DirectoryOptions, Disk, DiskEntry, DiskFile, DiskStat, LinkOptions } from '#core/base/disk.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { acquireLock, findLockHolder } from './lock-file.ts';
 import { makeDirectory } from './make-directory.ts';
@@ -171,8 +171,8 @@ export class NodeDisk implements Disk {
       .sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
-  makeDirectory(path: string): void {
-    makeDirectory(path);
+  makeDirectory(path: string, options?: DirectoryOptions): void {
+    makeDirectory(path, options);
   }
 
   rename(from: string, to: string): void {

@@ -1,4 +1,4 @@
-import type { Disk, DiskEntry, DiskFile, LinkOptions } from '#core/base/disk.ts';
+import type { DirectoryOptions, Disk, DiskEntry, DiskFile, LinkOptions } from '#core/base/disk.ts';
 
 /** A disk operation that can be made to fail. */
 export type DiskOperation =
@@ -57,8 +57,8 @@ export class FailingDisk implements Disk {
     this.check('list', path);
     return this.#disk.list(path, options);
   }
-  makeDirectory(path: string): void {
-    this.#disk.makeDirectory(path);
+  makeDirectory(path: string, options?: DirectoryOptions): void {
+    this.#disk.makeDirectory(path, options);
   }
   rename(from: string, to: string): void {
     this.check('rename', from);

@@ -210,6 +210,12 @@ describe('the lab', () => {
     editClusterFile((state) => ({ ...state, brokerConfigs: configs, brokerDefaultConfigs: configs }));
     expect((await start()).lab.cluster.control?.exposedAddresses()).toEqual([]);
   });
+
+  it.for([1, 3] as const)('creates a private directory for %i brokers', async (brokerCount, context) => {
+    requireFeature(context, 'permissions');
+    const { lab } = await start({ data: path.join(root, 'new/data'), brokerCount });
+    expect(fs.statSync(lab.directory).mode & 0o777).toBe(0o700);
+  });
 });
 
 describe('fencepost broker', () => {
