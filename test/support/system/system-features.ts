@@ -7,6 +7,7 @@ import { createTestDirectory, ROOT } from './files.ts';
 
 /** A probe receives an empty directory. If the feature is missing, it returns false or throws. */
 const FEATURES = {
+  bash: { needs: '/bin/bash', probe: () => readOutput('/bin/bash', '-c', 'echo $((1 + 1))') === '2' },
   caseSensitiveDisk: {
     needs: 'a disk that distinguishes upper and lower case',
     probe(directory) {
