@@ -50,6 +50,8 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   sensitiveRequestsOmitted: ({ count }) =>
     `${pluralize(count, 'request is', 'requests are')} omitted from the packet capture for possibly containing a password`,
   itemsSkipped: ({ file, count }) => `${file}: ${pluralize(count, 'item')} skipped as invalid or unsupported`,
+  entriesSkipped: ({ count, names }) =>
+    `${pluralize(count, 'file was', 'files were')} not extracted, because Fencepost does not export such files: ${names}`,
   timelineForgotten: () => 'the oldest timeline events are no longer retained',
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',
   notesOmitted: ({ count }) =>

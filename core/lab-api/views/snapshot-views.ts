@@ -108,6 +108,8 @@ export type SnapshotCheckName =
   | 'sensitiveRequestsOmitted'
   /** `file`, `count`: events, checks or results in this entry of an opened snapshot are invalid, unknown or beyond a limit. */
   | 'itemsSkipped'
+  /** `count`, `names`: entries of an opened snapshot were not extracted, because no export writes them. */
+  | 'entriesSkipped'
   /** The event journal no longer covers the start of the selected time range. */
   | 'timelineForgotten'
   /** There are no frames and no timeline: the source has only logs. */

@@ -37,7 +37,8 @@ const SYSTEM_FILES = new Set([
   '$recycle.bin',
   'system volume information',
 ]);
-const CHECKPOINT_FILES = [
+/** The offset checkpoint files of a data directory. */
+export const CHECKPOINT_FILES = [
   RECOVERY_POINT_CHECKPOINT,
   LOG_START_CHECKPOINT,
   HIGH_WATERMARK_CHECKPOINT,

@@ -1,5 +1,10 @@
 /** The entries of a snapshot archive and their size limits. */
 import type { Disk } from '#core/base/disk.ts';
+import { parsePartitionName, TOPIC_NAME } from '#core/base/topic-partition.ts';
+import { LEADER_EPOCH_FILE, PARTITION_METADATA_FILE, parseSegmentFileName } from '#core/format/file-names.ts';
+import { CLUSTER_FILE } from '#core/log/directory/cluster-file.ts';
+import { CHECKPOINT_FILES, CLEAN_SHUTDOWN_FILE } from '#core/log/directory/log-directory.ts';
+import { META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
 import { readPrefix } from '../source/log-snapshot.ts';
 
 /** Entry names in a snapshot archive. */
@@ -15,6 +20,30 @@ export const ARCHIVE_FILES = {
   readme: 'README.md',
   checksums: 'SHA256SUMS',
 } as const;
+
+const FIXED_ENTRIES = new Set<string>([
+  ...Object.values(ARCHIVE_FILES).filter((name) => name !== ARCHIVE_FILES.logs),
+  ...[META_PROPERTIES_FILE, CLUSTER_FILE, CLEAN_SHUTDOWN_FILE, ...CHECKPOINT_FILES].map(
+    (name) => `${ARCHIVE_FILES.logs}/${name}`,
+  ),
+]);
+
+/**
+ * Returns true for the kinds of entry that an export writes. No other entry is extracted, because other programs act on files such as
+ * `.git/config` or `.envrc` as soon as the user works in their folder.
+ */
+export function isExportedEntry(name: string): boolean {
+  if (FIXED_ENTRIES.has(name)) return true;
+  const [root, folder = '', file = '', ...rest] = name.split('/');
+  return (
+    root === ARCHIVE_FILES.logs &&
+    rest.length === 0 &&
+    TOPIC_NAME.test(parsePartitionName(folder)?.topic ?? '') &&
+    (file === LEADER_EPOCH_FILE ||
+      file === PARTITION_METADATA_FILE ||
+      parseSegmentFileName(file) !== undefined)
+  );
+}
 
 const MIB = 1024 * 1024;
 

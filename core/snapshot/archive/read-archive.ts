@@ -1,5 +1,6 @@
-import type { Disk } from '#core/base/disk.ts';
+import type { Disk, DiskFile } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { joinFirst } from '#core/base/join-first.ts';
 import type { Task } from '#core/base/task.ts';
 import type { SnapshotCheck, SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
 import type { Story } from '#core/lab-api/views/story-views.ts';
@@ -17,6 +18,7 @@ import {
   ENTRY_BYTES_MAX,
   FREE_SPACE_FACTOR,
   getExtractedBytesMax,
+  isExportedEntry,
 } from './entries.ts';
 import { parseManifest, type SnapshotManifest } from './manifest.ts';
 import { checkSkipped } from './stored-checks.ts';
@@ -28,6 +30,8 @@ import { type VerifiedLogs, verifyExtractedLogs } from './verify-logs.ts';
 
 /** Typical file system block size, in bytes. */
 const BLOCK_SIZE = 4096;
+/** The number of skipped entries that are reported by name. */
+const SKIPPED_NAMES_MAX = 20;
 const CHECKSUM_LIMITS = { name: ARCHIVE_FILES.checksums, linesMax: ENTRIES_MAX, lineBytesMax: 2048 };
 const CHECKSUM_LINE = /^([0-9a-f]{64}) [ *](.+)$/;
 
@@ -96,7 +100,8 @@ export async function openArchive(archive: ArchiveSource, folder: string): Promi
 }
 
 /**
- * Extracts an archive into `folder` and returns its manifest. The directory is created, and removed again on failure.
+ * Extracts an archive into `folder` and returns its manifest. The directory is created, and removed again on failure. Entries that no
+ * export writes are skipped, and reported by a check in the manifest.
  * @throws {InvalidSnapshotError} If the archive is invalid.
  * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
  */
@@ -108,12 +113,19 @@ export async function extractArchive(archive: ArchiveSource, folder: string): Pr
       const manifest = await readManifest(reader);
       disk.makeDirectory(`${folder}/${ARCHIVE_FILES.logs}`);
       for (const entry of reader.entries) await extractEntry(archive, reader, { entry, sums, folder });
-      return manifest;
+      return { ...manifest, checks: [...manifest.checks, ...checkSkippedEntries(reader.entries)] };
     });
   } catch (error) {
     disk.removeDirectory(folder);
     throw error;
   }
+}
+
+function checkSkippedEntries(entries: readonly ZipEntry[]): readonly SnapshotCheck[] {
+  const names = entries.map(({ name }) => name).filter((name) => !isExportedEntry(name));
+  if (names.length === 0) return [];
+  const params = { count: names.length, names: joinFirst(names, SKIPPED_NAMES_MAX) };
+  return [{ check: 'entriesSkipped', outcome: 'note', params }];
 }
 
 /**
@@ -228,29 +240,32 @@ async function extractEntry(
 ): Promise<void> {
   const { entry, sums, folder } = options;
   const path = `${folder}/${entry.name}`;
-  disk.makeDirectory(path.slice(0, path.lastIndexOf('/')));
-  if (disk.exists(path)) {
-    throw new InvalidSnapshotError(snapshotMessage('snapshot.nameCollision', { name: entry.name }));
-  }
-  const file = disk.open(path, 'write');
+  // A skipped entry is still read, so that every checksum is compared.
+  const file = isExportedEntry(entry.name) ? createEntryFile(disk, path, entry.name) : undefined;
   const digest = codecs.sha256();
   try {
     let position = 0;
     for await (const chunk of reader.read(entry)) {
       task.advance(chunk.length);
       digest.update(chunk);
-      file.write(position, chunk);
+      file?.write(position, chunk);
       position += chunk.length;
       await task.yieldIfDue();
     }
   } finally {
-    file.close();
+    file?.close();
   }
   const expected = sums.get(entry.name);
   if (expected !== undefined && digest.hex() !== expected) {
     throw new InvalidSnapshotError(snapshotMessage('snapshot.checksumMismatch', { name: entry.name }));
   }
-  disk.setModified(path, entry.modifiedMs);
+  if (file !== undefined) disk.setModified(path, entry.modifiedMs);
+}
+
+function createEntryFile(disk: Disk, path: string, name: string): DiskFile {
+  disk.makeDirectory(path.slice(0, path.lastIndexOf('/')));
+  if (disk.exists(path)) throw new InvalidSnapshotError(snapshotMessage('snapshot.nameCollision', { name }));
+  return disk.open(path, 'write');
 }
 
 function readEntry(reader: ZipReader, name: string): AsyncIterable<Buffer> {

@@ -51,6 +51,7 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   partitionsOmitted: { count: number },
   indexesMissing: {},
   checksumsAgree: { files: number },
+  entriesSkipped: { count: number, names: text },
   itemsSkipped: { file: text, count: number },
 };
 

@@ -38,6 +38,8 @@ export const snapshotsEn = {
     '{file}: {bytes, plural, one {# byte is} other {# bytes are}} omitted, because corrupt or unreadable data cannot be filtered.',
   'snapshots.check.itemsSkipped':
     '{file}: skipped {count, plural, one {# item} other {# items}}, such as events or steps, that this version of Fencepost cannot read. The snapshot may be from another version or may have been edited.',
+  'snapshots.check.entriesSkipped':
+    '{count, plural, one {# file was} other {# files were}} skipped, because Fencepost does not export such files: {names}. The snapshot may be from a newer version or may have been edited.',
   'snapshots.check.framesForgotten':
     'The bytes of {count, plural, one {# request} other {# requests}} are no longer retained and are omitted from the snapshot.',
   'snapshots.check.timelineForgotten':

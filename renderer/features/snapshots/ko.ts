@@ -38,6 +38,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '{file}: 손상되었거나 읽을 수 없는 데이터는 필터링할 수 없어 {bytes, number}바이트가 제외됩니다.',
   'snapshots.check.itemsSkipped':
     '{file}에서 읽을 수 없는 항목 {count, number}개를 건너뛰었습니다. 다른 버전에서 만들었거나 수정된 스냅샷일 수 있습니다.',
+  'snapshots.check.entriesSkipped':
+    'Fencepost가 내보내지 않는 종류의 파일 {count, number}개를 건너뛰었습니다: {names}. 더 새로운 버전에서 만들었거나 수정된 스냅샷일 수 있습니다.',
   'snapshots.check.framesForgotten':
     '요청 {count, number}개는 원본 데이터가 남아 있지 않아 스냅샷에 포함되지 않습니다.',
   'snapshots.check.timelineForgotten':

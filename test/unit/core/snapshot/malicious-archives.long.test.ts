@@ -1,10 +1,10 @@
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
 import { buildZip, buildZip64End, buildZip64Field } from '../../../support/snapshot/build-zip.ts';
-import { listRecursively } from '../../../support/system/files.ts';
+import { fixturePath, listRecursively } from '../../../support/system/files.ts';
 import { hasFeature } from '../../../support/system/system-features.ts';
 
 const PARTITION = {
@@ -59,6 +59,47 @@ describe('extraction of an untrusted snapshot archive', () => {
       'logs/orders-0/00000000000000000000.log',
       'pack.json',
     ]);
+  });
+
+  it.each([
+    '.git/config',
+    '.envrc',
+    'fencepost.cmd',
+    'readme.md',
+    'kafka.properties',
+    'README.md/a',
+    'logs',
+    'logs/.git/config',
+    'logs/fencepost-lab.json',
+    'logs/fencepost.json.tmp',
+    'logs/orders/00000000000000000000.log',
+    'logs/$(id)-0/00000000000000000000.log',
+    'logs/orders-0/run.sh',
+    'logs/orders-0/partition.metadata/a',
+    'other/orders-0/00000000000000000000.log',
+  ])('skips and reports the entry %j, which no export writes', async (name) => {
+    harness.forge('added.fence', [{ name }]);
+    const { checks } = await harness.extract('added.fence');
+    expect(listRecursively(harness.path('out')).sort()).toEqual(['SHA256SUMS', 'logs', 'pack.json']);
+    expect(checks).toEqual([{ check: 'entriesSkipped', outcome: 'note', params: { count: 1, names: name } }]);
+  });
+
+  it.each(readdirSync(fixturePath('snapshots')).filter((name) => name.endsWith('.fence')))(
+    'extracts every entry of %s',
+    async (name) => {
+      copyFileSync(fixturePath(`snapshots/${name}`), harness.path(name));
+      await harness.extract(name);
+      const files = harness.readFiles('out');
+      const listed = String(files.get('SHA256SUMS')).match(/(?<= {2}).+/g) ?? [];
+      expect([...files.keys()].sort()).toEqual([...listed, 'SHA256SUMS'].sort());
+    },
+  );
+
+  it('extracts the files of an interrupted segment swap', async () => {
+    const name = 'logs/orders-0/00000000000000000000.log.swap';
+    harness.forge('swap.fence', [{ name }]);
+    await harness.extract('swap.fence');
+    expect(existsSync(harness.path(`out/${name}`))).toBe(true);
   });
 
   it.each([
@@ -153,9 +194,9 @@ describe('extraction of an untrusted snapshot archive', () => {
     const flagged = (header: Buffer): void => {
       header.writeUInt16LE(0x0808, 8);
     };
-    harness.forge('streamed.fence', [{ name: 'logs/a', local: streamed, central: flagged }]);
+    harness.forge('streamed.fence', [{ name: 'README.md', local: streamed, central: flagged }]);
     await harness.extract('streamed.fence');
-    expect(harness.readFiles('out').get('logs/a')?.toString()).toBe('contents');
+    expect(harness.readFiles('out').get('README.md')?.toString()).toBe('contents');
   });
 
   it('rejects a second end record in the comment, and extra bytes before or after the end record', async () => {
@@ -271,10 +312,13 @@ describe('extraction of an untrusted snapshot archive', () => {
   });
 
   it('accepts topic names that differ only in case, as Kafka does, if the disk can hold both', async () => {
-    harness.forge('case.fence', [{ name: 'logs/Orders-0/a' }, { name: 'logs/orders-0/a' }]);
+    harness.forge('case.fence', [
+      { name: 'logs/Orders-0/partition.metadata' },
+      { name: 'logs/orders-0/partition.metadata' },
+    ]);
     if (hasFeature('caseSensitiveDisk')) {
       await harness.extract('case.fence');
-      expect(harness.readFiles('out').has('logs/Orders-0/a')).toBe(true);
+      expect(harness.readFiles('out').has('logs/Orders-0/partition.metadata')).toBe(true);
     } else {
       expect(await expectRejection('case.fence')).toContain(
         'collides with another entry on this file system',
@@ -377,7 +421,7 @@ describe('extraction of an untrusted snapshot archive', () => {
   });
 
   it('either rejects an archive with a flipped bit or extracts the original contents', async () => {
-    harness.forge('whole.fence', [{ name: 'logs/a' }]);
+    harness.forge('whole.fence', [{ name: 'README.md' }]);
     const original = readFileSync(harness.path('whole.fence'));
     for (let bit = 0; bit < original.length * 8; bit += 37) {
       const flipped = Buffer.from(original);
@@ -385,7 +429,7 @@ describe('extraction of an untrusted snapshot archive', () => {
       writeFileSync(harness.path('flip.fence'), flipped);
       try {
         await harness.extract('flip.fence');
-        expect(harness.readFiles('out').get('logs/a')?.toString()).toBe('contents');
+        expect(harness.readFiles('out').get('README.md')?.toString()).toBe('contents');
         harness.disk.removeDirectory(harness.path('out'));
       } catch (error) {
         expect((error as Error).name).toBe('InvalidSnapshotError');

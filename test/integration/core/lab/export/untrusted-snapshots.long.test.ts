@@ -148,13 +148,15 @@ describe('a snapshot with invalid contents', () => {
     expect(listSkipped(result)).toEqual([{ file: 'scenario.json', count: 1 }]);
   });
 
-  it('reports a directory in place of an index when an export is planned', async () => {
-    const { failures } = await exerciseEdited((entries) => {
+  it('skips and reports a directory in place of an index', async () => {
+    const { responses } = await exerciseEdited((entries) => {
       const index = [...entries.keys()].find((name) => /__transaction_state.+\.index$/.test(name)) ?? '';
       entries.delete(index);
       entries.set(`${index}/entry`, Buffer.alloc(0));
     });
-    expect(failures.find(({ call }) => call === 'snapshots.plan')?.failure.code).toBe('NOT_A_LOG');
+    const archive = responses[0]?.value as SnapshotArchiveView;
+    expect(archive.checks.map(({ check }) => check)).toContain('entriesSkipped');
+    expect(responses.map(({ call }) => call)).toContain('snapshots.plan');
   });
 
   it('reads transactions whose causes are the name of an object property', async () => {
