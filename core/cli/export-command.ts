@@ -275,7 +275,7 @@ function printExportResult(
   const hasProblems = manifest.checks.some(({ check, outcome }) => outcome === 'bad' || check === 'cutTail');
   const problemNote = hasProblems ? '; the source logs have problems, listed below' : '';
   const lines = [
-    `${out}: ${pluralize(sizeBytes, 'byte')}, ${pluralize(manifest.partitions.length, 'partition')}, ${pluralize(files, 'file')}; archive verified${problemNote}`,
+    `${out}: ${pluralize(sizeBytes, 'byte')}, ${pluralize(manifest.partitions.length, 'partition')}, ${pluralize(files, 'file')}; checksums match${problemNote}`,
     ...manifest.checks.map((check) => `  ${formatSnapshotCheck(check)}`),
   ];
   printLine(lines.map(escapeUnprintable).join('\n'));

@@ -70,7 +70,7 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   noSteps: () => 'no history to replay: the page shows the partitions',
   partitionsOmitted: ({ count }) =>
     `${pluralize(count, 'partition')} omitted; select fewer topics with --topic`,
-  checksumsAgree: ({ files }) => `${pluralize(files, 'file checksum')} verified`,
+  checksumsAgree: ({ files }) => `the checksums of ${pluralize(files, 'file')} match`,
 };
 
 /** Formats a log snapshot check for the terminal. The UI has its own localised messages. */

@@ -351,7 +351,7 @@ function addExport(fencepost: Command): void {
 function addOpen(fencepost: Command): void {
   fencepost
     .command('open')
-    .description('Verify a log snapshot and summarise its contents')
+    .description('Check a log snapshot for corruption and summarise its contents')
     .argument('<file>', '.fence file')
     .option('--extract <dir>', 'extract the files into a new directory')
     .option('--max-size <bytes>', 'maximum extracted size (default: based on the archive size)')

@@ -147,7 +147,7 @@ function formatText(
 ): string {
   const { timeline, frames, selection } = manifest;
   const lines = [
-    `${file}: written by ${manifest.writtenBy} at ${new Date(manifest.createdAtMs).toISOString()}, cluster ${manifest.clusterId || 'unknown'}; archive verified`,
+    `${file}: written by ${manifest.writtenBy} at ${new Date(manifest.createdAtMs).toISOString()}, cluster ${manifest.clusterId || 'unknown'}; checksums match`,
     ...manifest.checks.map((check) => `  ${formatSnapshotCheck(check)}`),
     ...(isFiltered(selection) ? [`selected topics: ${selection.topics.join(', ') || 'none'}`] : []),
     ...manifest.partitions.map(

@@ -32,7 +32,7 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
     expect(download.suggestedFilename()).toBe('who-fenced-a.fence');
     await download.saveAs(file);
     expect([...(await readEntries(file))].join()).not.toContain('PRIVATE');
-    await expect(page.getByText(/Archive verified/)).toBeVisible();
+    await expect(page.getByText(/The checksums of \d+ files match/)).toBeVisible();
   });
 
   await test.step('show the checks of a changed selection instead of the saved file', async () => {

@@ -73,8 +73,7 @@ export const snapshotsEn = {
     '{count, plural, one {# folder is omitted because it is} other {# folders are omitted because they are}} not named like a partition. An example is a folder whose name ends in -stray.',
   'snapshots.check.filesOmitted':
     '{count, plural, one {# file that Kafka would not load is} other {# files that Kafka would not load are}} omitted.',
-  'snapshots.check.checksumsAgree':
-    'Archive verified: the checksums of {files, plural, one {# file} other {# files}} match.',
+  'snapshots.check.checksumsAgree': 'The checksums of {files, plural, one {# file} other {# files}} match.',
   'snapshots.topics': 'Topics',
   'snapshots.span.between': 'custom time range',
   'snapshots.span.from': 'start time',
@@ -100,7 +99,7 @@ export const snapshotsEn = {
   'snapshots.phase.logs': 'Saving the logs',
   'snapshots.phase.timeline': 'Saving the timeline',
   'snapshots.phase.frames': 'Saving the requests',
-  'snapshots.phase.verify': 'Verifying checksums',
+  'snapshots.phase.verify': 'Comparing checksums',
   'snapshots.phase.read': 'Reading the logs',
   'snapshots.phase.records': 'Saving the records',
   'snapshots.phase.redact': 'Redacting the records',

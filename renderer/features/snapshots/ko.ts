@@ -70,7 +70,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.foldersOmitted':
     '…-stray처럼 이름이 파티션 형식이 아닌 폴더 {count, number}개는 제외됩니다.',
   'snapshots.check.filesOmitted': 'Kafka가 읽지 않는 파일 {count, number}개는 제외됩니다.',
-  'snapshots.check.checksumsAgree': '아카이브 검증 완료: 파일 {files, number}개의 체크섬이 일치합니다.',
+  'snapshots.check.checksumsAgree': '파일 {files, number}개의 체크섬이 일치합니다.',
   'snapshots.topics': '토픽',
   'snapshots.span.between': '시간 범위 직접 지정',
   'snapshots.span.from': '시작 시각',
@@ -96,7 +96,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.phase.logs': '로그를 파일에 저장 중',
   'snapshots.phase.timeline': '타임라인을 파일에 저장 중',
   'snapshots.phase.frames': '요청을 파일에 저장 중',
-  'snapshots.phase.verify': '체크섬 검증 중',
+  'snapshots.phase.verify': '체크섬 비교 중',
   'snapshots.phase.read': '로그를 읽는 중',
   'snapshots.phase.records': '레코드를 파일에 저장 중',
   'snapshots.phase.redact': '레코드를 마스킹하는 중',

@@ -86,7 +86,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
       err: expect.stringContaining('--force'),
     });
     expect(readFileSync(out, 'utf8')).toBe('earlier');
-    expect((await fencepost('export', data, '--out', out, '--force')).out).toContain('archive verified\n');
+    expect((await fencepost('export', data, '--out', out, '--force')).out).toContain('checksums match\n');
   });
 
   it('reports corrupt source logs in the first line, and why a CSV export stopped', async () => {

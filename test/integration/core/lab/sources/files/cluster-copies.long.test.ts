@@ -206,7 +206,7 @@ it('reads an archive in doctor, inspect and export', async () => {
   expect(inspect.out).toContain(
     'read from copies/node-1/data: the only copy\n  the LSO is blocked by tx-open',
   );
-  expect(exported).toMatchObject({ status: 0, out: expect.stringContaining('archive verified') });
+  expect(exported).toMatchObject({ status: 0, out: expect.stringContaining('checksums match') });
 });
 
 it.for([['a'], ['a', 'b']])(
