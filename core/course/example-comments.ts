@@ -134,6 +134,8 @@ export const COMMENTS_KO: { readonly [comment: string]: string } = {
     '실제로는 리스너가 자기 DB를 가진 별도 서비스인 경우가 많습니다.',
   'After a fatal error, the web server would keep running without a consumer. Exit, so that a supervisor restarts both.':
     '복구할 수 없는 오류가 나면 컨슈머 없이 웹 서버만 남습니다. 둘 다 재시작되도록 프로세스를 끝냅니다.',
+  'The API has no authentication, so accept requests only from this machine.':
+    'API에 인증이 없으므로 이 컴퓨터에서 보낸 요청만 받습니다.',
   'Choose the file with --database=PATH. Instances can share it. For PostgreSQL, replace the URL.':
     '파일은 --database=PATH로 지정합니다. 여러 인스턴스가 함께 써도 됩니다. PostgreSQL을 쓰려면 URL을 바꾸세요.',
   'A dead letter is the whole order and a stack trace. Give orders-dlt the same max.message.bytes.':
