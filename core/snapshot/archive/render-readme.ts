@@ -32,6 +32,15 @@ const REPLAY_ENTRIES = [
   [ARCHIVE_FILES.story, "the author's title and notes, and the narrated steps"],
 ] as const;
 
+const EXTRACTION_STEPS = `Anyone can edit a log snapshot, including this README and the checksums, so read each command before you run it.
+
+Extract the snapshot with \`fencepost open FILE.fence --extract DIR\`, which writes only the kinds of files that are listed above. It is also a
+standard ZIP file, which \`unzip FILE.fence -d DIR\` extracts into a new directory. However, \`unzip\` also creates any links and other files that
+someone has added, and the commands below would write through such links. Do not continue if \`find DIR -type l\` lists any.
+
+Run the commands in the extracted directory, in one POSIX shell such as bash.
+`;
+
 const FENCEPOST_COMMANDS = `Its command line can also list the records, and start a broker on a copy of the logs:
 
 \`\`\`sh
@@ -85,8 +94,7 @@ ${renderExcludedFiles(manifest)}| file | contents |
 ${hasLogs ? `| \`logs/\` | a log directory in Apache Kafka's layout |\n` : ''}${hasTimeline ? `| \`timeline.ndjson\` | ${pluralize(timeline.events, 'event')} of the lab, one JSON object per line |\n` : ''}${replayRows.join('')}${hasFrames ? `| \`frames.pcap\` | ${pluralize(frames.count, 'request')} with ${frames.count === 1 ? 'its response' : 'their responses'}, as a packet capture |\n` : ''}${scenario === null ? '' : `| \`scenario.json\`, \`verdicts.ndjson\` | the scenario ${escapeMarkdown(scenario)} and its results |\n`}| \`pack.json\` | machine-readable manifest |
 | \`SHA256SUMS\` | checksums of everything else: \`sha256sum -c SHA256SUMS\` |
 
-A log snapshot is a standard ZIP file; \`unzip\` opens it. Run the commands in the extracted directory, in one POSIX shell such as bash.
-
+${EXTRACTION_STEPS}
 ${renderCorruptionSection(manifest.checks)}${renderPreparedSection(manifest.decided)}${hasPartitions ? renderKafkaSteps(logs) : ''}${hasFrames ? renderWiresharkSection(frames.brokerPort) : ''}## With Fencepost
 
 Drop the \`.fence\` file on Fencepost's window.
