@@ -63,6 +63,7 @@ function listCreateCommands({ partitions, files }: LogSnapshot): readonly string
   });
 }
 
+/** The commands write only to a directory with a new name, because a sender could add a link under any fixed name. */
 function renderBrokerSteps(logs: LogSnapshot): string {
   const hasFile = (name: string) => logs.files.some(({ path }) => path === name);
   return `## With an Apache Kafka broker
@@ -73,20 +74,21 @@ They get Kafka's default settings, but no retention time.${hasFile(CLUSTER_FILE)
 The tools log connection warnings until the broker has started.
 
 \`\`\`sh
-cat > kafka.properties <<EOF
+KAFKA_RUN=$(mktemp -d kafka.XXXXXX)
+cat > $KAFKA_RUN/kafka.properties <<EOF
 process.roles=broker,controller
 node.id=1
 listeners=PLAINTEXT://${BROKER},CONTROLLER://${CONTROLLER}
 controller.listener.names=CONTROLLER
 controller.quorum.voters=1@${CONTROLLER}
-log.dirs=kafka-data
+log.dirs=$KAFKA_RUN/data
 log.retention.ms=-1
 offsets.topic.replication.factor=1
 transaction.state.log.replication.factor=1
 transaction.state.log.min.isr=1
 EOF
-kafka-storage.sh format --config kafka.properties --cluster-id "$(kafka-storage.sh random-uuid)"
-kafka-server-start.sh kafka.properties > kafka.log 2>&1 &
+kafka-storage.sh format --config $KAFKA_RUN/kafka.properties --cluster-id "$(kafka-storage.sh random-uuid)"
+kafka-server-start.sh $KAFKA_RUN/kafka.properties > $KAFKA_RUN/kafka.log 2>&1 &
 KAFKA_PID=$!
 ${listCreateCommands(logs).join('\n')}
 kafka-get-offsets.sh ${BOOTSTRAP} > /dev/null
@@ -97,11 +99,11 @@ Stop the broker, replace its empty partitions with those of the snapshot, and st
 \`\`\`sh
 kill $KAFKA_PID; wait $KAFKA_PID || true
 for dir in logs/*/; do
-  find "kafka-data/\${dir#logs/}" -type f ! -name partition.metadata -delete
-  find "$dir" -type f ! -name partition.metadata -exec cp {} "kafka-data/\${dir#logs/}" \\;
+  find "$KAFKA_RUN/data/\${dir#logs/}" -type f ! -name partition.metadata -delete
+  find "$dir" -type f ! -name partition.metadata -exec cp {} "$KAFKA_RUN/data/\${dir#logs/}" \\;
 done
-${hasFile(LOG_START_CHECKPOINT) ? `cp logs/${LOG_START_CHECKPOINT} kafka-data/\n` : ''}rm -f kafka-data/.kafka_cleanshutdown
-kafka-server-start.sh kafka.properties >> kafka.log 2>&1 &
+${hasFile(LOG_START_CHECKPOINT) ? `cp logs/${LOG_START_CHECKPOINT} $KAFKA_RUN/data/\n` : ''}rm -f $KAFKA_RUN/data/.kafka_cleanshutdown
+kafka-server-start.sh $KAFKA_RUN/kafka.properties >> $KAFKA_RUN/kafka.log 2>&1 &
 KAFKA_PID=$!
 kafka-get-offsets.sh ${BOOTSTRAP} --exclude-internal-topics
 \`\`\`

@@ -36,17 +36,17 @@ const EXTRACTION_STEPS = `Anyone can edit a log snapshot, including this README 
 
 Extract the snapshot with \`fencepost open FILE.fence --extract DIR\`, which writes only the kinds of files that are listed above. It is also a
 standard ZIP file, which \`unzip FILE.fence -d DIR\` extracts into a new directory. However, \`unzip\` also creates any links and other files that
-someone has added, and the commands below would write through such links. Do not continue if \`find DIR -type l\` lists any.
+someone has added.
 
-Run the commands in the extracted directory, in one POSIX shell such as bash.
+Run the commands in the extracted directory, in one POSIX shell such as bash. They write only to new directories, which \`mktemp\` creates there.
 `;
 
 const FENCEPOST_COMMANDS = `Its command line can also list the records, and start a broker on a copy of the logs:
 
 \`\`\`sh
 fencepost inspect logs
-cp -R logs fencepost-data
-fencepost broker --data fencepost-data --port 0
+LOGS_COPY=$(mktemp -d fencepost-data.XXXXXX) && cp -R logs/. "$LOGS_COPY"
+fencepost broker --data "$LOGS_COPY" --port 0
 \`\`\`
 `;
 

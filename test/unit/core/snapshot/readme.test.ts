@@ -1,3 +1,5 @@
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { CLUSTER_FILE, EMPTY_CLUSTER_STATE, formatClusterState } from '#core/log/directory/cluster-file.ts';
 import {
@@ -6,6 +8,8 @@ import {
   type LogSnapshot,
 } from '#core/snapshot/source/log-snapshot.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { listRecursively } from '../../../support/system/files.ts';
+import { requireFeature } from '../../../support/system/system-features.ts';
 
 let harness: ArchiveHarness;
 beforeEach(() => {
@@ -68,6 +72,25 @@ it('prints commands only for files that have data', async () => {
   expect(readme).toContain('--topic orders --partitions 2\n');
   expect(readme).toContain('--topic __transaction_state --partitions 50 ');
   expect(readme).not.toMatch(/log-start-offset-checkpoint|fencepost\.json/);
+});
+
+it('prints commands that do not write through the links that a sender added', async (context) => {
+  requireFeature(context, 'shell');
+  const readme = await render({ partitions: [createPartition('orders', 0, 80)] });
+  const commands = [...readme.matchAll(/^```sh\n(.*?)^```$/gms)].map(([, block]) => block).join('');
+  const [bin, cwd, outside] = [harness.path('bin'), harness.path('received'), harness.path('outside')];
+  for (const folder of [bin, cwd, `${outside}/orders-0`]) fs.mkdirSync(folder, { recursive: true });
+  fs.writeFileSync(`${outside}/orders-0/essay`, 'essay');
+  for (const tool of commands.match(/kafka-[\w-]+\.sh/g) ?? [])
+    fs.writeFileSync(`${bin}/${tool}`, '#!/bin/sh\n', { mode: 0o755 });
+  fs.writeFileSync(`${bin}/fencepost`, '#!/bin/sh\n[ $1 = broker ] && touch "$3/.lock"', { mode: 0o755 });
+  for (const name of ['logs', 'kafka-data', 'fencepost-data']) fs.symlinkSync(outside, `${cwd}/${name}`);
+  for (const name of ['kafka.properties', 'kafka.log'])
+    fs.symlinkSync(`${outside}/${name}`, `${cwd}/${name}`);
+
+  const env = { PATH: `${bin}:${process.env['PATH']}` };
+  expect(spawnSync('/bin/sh', ['-c', commands], { cwd, env }).status).toBe(0);
+  expect(listRecursively(outside).sort()).toEqual(['orders-0', 'orders-0/essay']);
 });
 
 it('prints no command for logs without partitions', async () => {
