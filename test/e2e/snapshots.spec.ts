@@ -145,6 +145,7 @@ test('does not pin the notes of one run of the demo to the next', async ({ page,
   const notes = dialog.root.getByRole('region', { name: 'Notes' });
   await ui.open(lab.url);
   await ui.openSandbox();
+  await ui.addProducer();
   await ui.addNote('Add a note at this position', 'About the sandbox');
   await ui.goTo('Demo');
   await ui.step('Start producer A').click();
