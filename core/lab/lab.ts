@@ -513,6 +513,12 @@ export class Lab implements LabContext {
   async #empty(beforeDeletion: () => void): Promise<void> {
     await this.cluster.control?.start();
     this.faults.clear();
+    // A program creates its topic again, with the same private data. The lab's next topic of a name is unrelated to the last one.
+    const programTopics = this.cluster.metadata
+      .topics()
+      .flatMap(({ id, name }) =>
+        this.workspaces.isForeign('topicId', id) || this.savedRuns?.externalTopicIds.has(id) ? name : [],
+      );
     await this.workspaces.clearAll(beforeDeletion).catch(async (error: unknown) => {
       // The demo's processes have already been removed.
       await this.demo.stop();
@@ -525,6 +531,8 @@ export class Lab implements LabContext {
     this.removals.clear();
     this.processes.recordNumbers.clear();
     this.recipes = [];
+    const unticked = this.untickedTopics.get(this.cluster.metadata.clusterId());
+    for (const name of unticked ?? []) if (!programTopics.includes(name)) unticked?.delete(name);
     this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
     await Promise.all([this.savedRuns?.beginRun(), this.demo.clear()]);

@@ -176,3 +176,12 @@ test('keeps the unticked topics of each source, also of a file that is opened ag
   expect(await driver.calls['snapshots.listUnticked']({})).toEqual(['b']);
   expect(await driver.calls['snapshots.listUnticked'](await driver.open(path))).toEqual(['c']);
 });
+
+test('keeps only a program’s topic unticked once the lab is emptied', async () => {
+  const driver = await ReplayLab.start();
+  await driver.user.runExternalApp();
+  await runRecipe(driver, 'zombie');
+  await driver.calls['snapshots.setTicked']({ topics: ['payments', 'PRIVATE-topic'], isTicked: false });
+  await driver.sim.settle(driver.sim.lab.empty(() => undefined));
+  expect(await driver.calls['snapshots.listUnticked']({})).toEqual(['PRIVATE-topic']);
+});
