@@ -168,7 +168,7 @@ export const snapshotsEn = {
   'export.deleted.shown': 'deleted, but the file can show its records',
   'export.removed': '{contents}; can show removed records',
   'export.removed.advice':
-    'The recorded steps still contain records that were removed from a ticked topic. To keep them out of the file, untick that topic or turn on redaction.{isLab, select, true { You can also start afresh and repeat your experiment.} other {}}',
+    'The recording can still contain records that were removed from a ticked topic. To keep them out of the file, untick that topic or turn on redaction.{isLab, select, true { You can also start afresh and repeat your experiment.} other {}}',
   'export.unfiltered':
     'When all topics are ticked, Kafka’s internal topics are copied unchanged. The file can then contain the names of deleted topics, and of the transactional IDs and consumer groups that used those topics.',
   'export.nothingTicked': 'Tick at least one topic.',
