@@ -14,6 +14,7 @@ import {
   pipe,
   readonly,
   string,
+  union,
   unknown,
   variant,
 } from 'valibot';
@@ -29,14 +30,14 @@ import {
   topic,
   transactionalId,
 } from './common-schemas.ts';
-import { DRAFT, STORY_TEXT } from './story-schema.ts';
+import { DRAFT, RECORDED_RUN, STORY_TEXT } from './story-schema.ts';
 import {
   type CopyPlanView,
   EXPORT_FORMATS,
-  EXPORTED_RUNS,
   type ExportedFileView,
   type ExportedNamesView,
   type ExportTopicView,
+  SAVED_RUN_KINDS,
   type SavedRunsView,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchiveView,
@@ -56,7 +57,7 @@ const target = { path: nullable(path) };
 const selection = {
   ...presentSourceRef,
   /** Leaves out the events before a run, and its topics are the default. Selected topics and IDs are included whichever run they belong to. */
-  run: optional(picklist(EXPORTED_RUNS)),
+  run: optional(union([picklist(SAVED_RUN_KINDS), RECORDED_RUN])),
   topics: pipe(array(topic), maxLength(LIST_ITEMS_MAX), readonly()),
   transactionalIds: pipe(array(transactionalId), maxLength(LIST_ITEMS_MAX), readonly()),
   fromMs: nullable(integerBetween(0, OFFSET_MAX)),

@@ -24,6 +24,7 @@ import type {
   SnapshotCopyView,
   TransactionVersion,
 } from '#core/lab-api/views/lab-views.ts';
+import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
@@ -185,7 +186,7 @@ export class Lab implements LabContext {
   readonly opened: LogSourceRegistry;
   readonly recentPaths: RecentPaths;
   /** The topics that the user has unticked in the Export dialog, by source. A restart within the process keeps them. */
-  readonly untickedTopics: Map<string, Set<string>>;
+  readonly #untickedTopics: Map<string, Set<string>>;
   readonly installation: Installation;
   readonly scanWorker: ScanWorker;
   readonly demo: Demo;
@@ -361,7 +362,8 @@ export class Lab implements LabContext {
     this.scanWorker = options.scanWorker ?? new InlineScanWorker(platform);
     this.opened = local?.opened ?? new LogSourceRegistry({ disk, clock, bus, scanWorker: this.scanWorker });
     this.recentPaths = (local ?? options.previous)?.recentPaths ?? new RecentPaths(this.state, disk);
-    this.untickedTopics = (local ?? options.previous)?.untickedTopics ?? new Map();
+    const earlier = local ?? options.previous;
+    this.#untickedTopics = earlier ? earlier.#untickedTopics : new Map();
     this.installation = installation;
     this.demo = new Demo(this, () => this.savedRuns?.saveDemo());
     this.scenarios = new ScenarioRunner(this, options.scenarios ?? []);
@@ -481,6 +483,22 @@ export class Lab implements LabContext {
       );
   }
 
+  /**
+   * Returns the topics of a source that the user has unticked. The built-in brokers and their saved runs share one set, because the same
+   * programs write to them. Another file has its own, however often it is opened.
+   */
+  getUntickedTopics(source: string | undefined): Set<string> {
+    const { archive, path } = this.opened.list().find(({ id }) => id === source) ?? {};
+    const isSavedRun =
+      source && archive && (this.#local ?? this).savedRuns?.has(this.opened.get(source).filePath);
+    const fileKey = archive ? toArchiveDraftKey(archive.createdAtMs, archive.sizeBytes) : path;
+    const clusterKey = this.#local ? this.cluster.metadata.clusterId() : '';
+    const key = isSavedRun ? '' : (fileKey ?? source ?? clusterKey);
+    const topics = this.#untickedTopics.get(key) ?? new Set<string>();
+    this.#untickedTopics.set(key, topics);
+    return topics;
+  }
+
   /** Records the end of the open recipe, if there is one. */
   endRecipe(): void {
     this.recipes = this.recipes.map((run) => ({ ...run, endSeq: run.endSeq ?? this.history.last }));
@@ -531,8 +549,8 @@ export class Lab implements LabContext {
     this.removals.clear();
     this.processes.recordNumbers.clear();
     this.recipes = [];
-    const unticked = this.untickedTopics.get(this.cluster.metadata.clusterId());
-    for (const name of unticked ?? []) if (!programTopics.includes(name)) unticked?.delete(name);
+    const unticked = this.getUntickedTopics(undefined);
+    for (const name of unticked) if (!programTopics.includes(name)) unticked.delete(name);
     this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
     await Promise.all([this.savedRuns?.beginRun(), this.demo.clear()]);

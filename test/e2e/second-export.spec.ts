@@ -171,6 +171,7 @@ for (const { first, second, change } of sample(CASES, { long: 6 }))
     const expected = [...(isTicked ? listMarks(one, earlier) : []), ...listMarks(two)];
     const notes = expected.filter((mark) => /step|remark/.test(mark));
     await expect(dialog.root.getByText(new RegExp(`, ${notes.length} notes`))).toBeVisible();
+    if (change === 'unticked') await expect(dialog.root.getByText('(2 notes left out)')).toBeVisible();
     // A page draws only the records of its steps.
     const drawn = expected.filter((mark) => first !== 'demo' || mark !== 'ONE-record');
     expect(await author.save()).toEqual([drawn, expected]);
@@ -210,4 +211,24 @@ test('pins a note to the step on screen, although other work has followed that s
   expect(await author.save()).toEqual([['TWO-step'], ['TWO-step']]);
   const { notes } = (await lab.call('story.read', { subject: 'sandbox' })) ?? {};
   expect(notes?.map(({ text }) => text)).toEqual(['ONE-step']);
+});
+
+test('exports a recipe’s handout again after a reload', async ({ page, lab }) => {
+  const author = new Author(page, lab);
+  const recipe = new RecipePage(page);
+  const work = { kind: 'recipe', name: 'ONE', topic: 'payments' } as const;
+  await author.ui.open(lab.url);
+  await author.ui.openSandbox();
+  await recipe.choose('Compact a key away');
+  await recipe.finish();
+  await author.openDialog(work);
+  await expect(author.dialog.topics).not.toContainText(WARNING);
+  await author.write(work);
+  const marks = await author.save();
+  expect(marks[0]).toEqual(listMarks(work, ['title', 'description']));
+  await page.reload();
+  await author.dialog.open();
+  await expect(author.dialog.root.getByLabel('Title')).toHaveAttribute('placeholder', 'ONE-title');
+  await expect(author.dialog.root).toContainText(', a description');
+  expect(await author.save()).toEqual(marks);
 });

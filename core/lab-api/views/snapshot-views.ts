@@ -5,8 +5,9 @@
 
 import type { Message } from '#core/base/message.ts';
 import type { Json } from '#core/events/events.ts';
+import type { RecordedRun } from '../recorded-run.ts';
 import type { RunName } from '../run-name.ts';
-import type { Note } from './story-views.ts';
+import type { Note, StoryText } from './story-views.ts';
 
 /**
  * The contents to include in a snapshot. Logs are included in full, because a record's status depends on earlier
@@ -27,11 +28,11 @@ export type SnapshotSelection = {
 /** The selection of all topics, without a time range. */
 export const FULL_SELECTION = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 
-/** The parts of a lab that can be exported alone: the demo's current run, everything but the demo, and the latest recipe. */
-export const EXPORTED_RUNS = ['demo', 'sandbox', 'recipe'] as const;
-export type ExportedRun = (typeof EXPORTED_RUNS)[number];
-/** The two runs into which a visit is divided, each of which is saved in a file of its own. */
-export type SavedRunKind = Exclude<ExportedRun, 'recipe'>;
+/** The runs into which a visit is divided, each of which is saved in a file of its own: the demo's current run, and everything else. */
+export const SAVED_RUN_KINDS = ['demo', 'sandbox'] as const;
+export type SavedRunKind = (typeof SAVED_RUN_KINDS)[number];
+/** A part of a lab that can be exported alone: one of those runs, or a recipe. */
+export type ExportedRun = SavedRunKind | RecordedRun;
 
 /** The files that a source can be exported as, named after their extensions: a log snapshot and a replay page. */
 export const EXPORT_FORMATS = ['fence', 'html'] as const;
@@ -181,6 +182,8 @@ export type SnapshotPlanView = {
   readonly stepCount: number;
   /** The notes whose step or record it does not have. */
   readonly omittedNotes: readonly Note[];
+  /** The text that the user wrote for a recipe, if the selection has nothing but that recipe. Otherwise both are empty. */
+  readonly recipeText: Pick<StoryText, 'title' | 'description'>;
   readonly checks: readonly SnapshotCheck[];
 };
 

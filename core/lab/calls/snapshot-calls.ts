@@ -1,7 +1,6 @@
 import { Task, type TaskControl } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { deleteDraft, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
 import { listExportTopics } from '../export/list-topics.ts';
@@ -30,9 +29,9 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
           : undefined,
         new Task({ clock: lab.platform.clock, signal: control?.signal }),
       ),
-    'snapshots.listUnticked': ({ source }) => [...getUntickedTopics(lab, source)],
+    'snapshots.listUnticked': ({ source }) => [...lab.getUntickedTopics(source)],
     'snapshots.setTicked': ({ source, topics, isTicked }) => {
-      const unticked = getUntickedTopics(lab, source);
+      const unticked = lab.getUntickedTopics(source);
       for (const topic of topics) unticked[isTicked ? 'delete' : 'add'](topic);
     },
     'snapshots.listDrafts': () => listDrafts(lab.state),
@@ -85,19 +84,6 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
         : lab.recentPaths.track(input.path, open);
     },
   };
-}
-
-/** A source is identified by its cluster ID or its file, because a file gets a new source ID whenever it is opened. */
-function getUntickedTopics(
-  { untickedTopics, cluster, opened }: Lab,
-  source: string | undefined,
-): Set<string> {
-  const { archive, path } = opened.list().find(({ id }) => id === source) ?? {};
-  const fileKey = archive ? toArchiveDraftKey(archive.createdAtMs, archive.sizeBytes) : path;
-  const key = fileKey ?? source ?? cluster.metadata.clusterId();
-  const topics = untickedTopics.get(key) ?? new Set<string>();
-  untickedTopics.set(key, topics);
-  return topics;
 }
 
 function createCopy(lab: Lab, source: string, control: TaskControl | undefined): Promise<SnapshotCopy> {

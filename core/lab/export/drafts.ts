@@ -63,11 +63,6 @@ export function readRunText(
 ): StoryText & Pick<Story, 'recipes'> {
   const drafts = listDrafts(lab.state);
   const isDemo = kind === 'demo';
-  const read = (run: RecordedRun | undefined) => {
-    const key = run ? toRunDraftKey(getVisitKey(lab), run) : getVisitKey(lab);
-    const { title = '', description = '' } = drafts.find((draft) => draft.key === key) ?? {};
-    return { title: title.trim(), description };
-  };
   const moments = listHistories(lab).flatMap((history) => listMoments(history));
   const topicKeys = listNoteTopics(lab).flatMap(({ key, isOfDemo }) => (isOfDemo === isDemo ? key : []));
   const notes = [
@@ -75,10 +70,23 @@ export function readRunText(
     ...drafts.flatMap((draft) => (topicKeys.includes(draft.key) ? draft.notes : [])),
   ];
   return {
-    ...read(isDemo ? demo : undefined),
+    ...readTitle(lab, drafts, isDemo ? demo : undefined),
     notes: notes.slice(0, STORY_LIMITS.notes),
-    ...(!isDemo && { recipes: lab.recipes.map((run) => ({ ...run, ...read(run) })) }),
+    ...(!isDemo && { recipes: listTitledRecipes(lab) }),
   };
+}
+
+/** Returns the recipes of the visit, each with the title and the description of its draft. */
+export function listTitledRecipes(lab: LabContext): readonly RecordedRun[] {
+  const drafts = listDrafts(lab.state);
+  return lab.recipes.map((run) => ({ ...run, ...readTitle(lab, drafts, run) }));
+}
+
+/** Returns the title and the description of a run, or by default of the visit. */
+function readTitle(lab: LabContext, drafts: readonly Draft[], run: RecordedRun | undefined) {
+  const key = run ? toRunDraftKey(getVisitKey(lab), run) : getVisitKey(lab);
+  const { title = '', description = '' } = drafts.find((draft) => draft.key === key) ?? {};
+  return { title: title.trim(), description };
 }
 
 /** Returns the notes on the positions of the lab's current history. */

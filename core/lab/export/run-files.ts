@@ -87,9 +87,11 @@ export class RunFiles {
     const runs: SavedRunView[] = [];
     for (const { key, path, sizeBytes, modifiedMs } of this.listFiles()) {
       const known = cached[key];
-      // A file that could not be read is tried again, because a virus scanner may only have locked it.
+      // A file that could not be read is tried again, because a virus scanner may only have locked it. Version 0.7.0 omits the titles.
       const summary =
-        known?.isCorrupt === false ? known : summarize(await this.#read(path, task), modifiedMs);
+        known?.isCorrupt === false && known.name.recipeTitles
+          ? known
+          : summarize(await this.#read(path, task), modifiedMs);
       summaries[key] = summary;
       const run = { ...summary, path, sizeBytes };
       if (summary.isCorrupt && known === undefined) this.#onCorrupt(run);

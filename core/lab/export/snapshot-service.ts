@@ -7,7 +7,7 @@ import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName, NotALogError } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { nameRun } from '#core/lab-api/run-name.ts';
+import { findStepRecipe, nameRun } from '#core/lab-api/run-name.ts';
 import type { ReplayReport } from '#core/lab-api/views/replay-views.ts';
 import type {
   ExportedFileView,
@@ -162,7 +162,7 @@ export class SnapshotService {
       history && scope ? await narrowHistory(history, scope, task) : history,
       selected.selection,
     );
-    const { story } = await this.#readStory(exported, selected, task);
+    const { story, recipes } = await this.#readStory(exported, selected, task);
     const timelineEvents = hasPart(selected.selection, 'timeline') ? events : [];
     const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
     const kept = selectStory(story, { ...selected, scope: scope ?? undefined }, range);
@@ -171,6 +171,7 @@ export class SnapshotService {
       partitions: logs.partitions,
       name: nameRun(kept),
       stepCount: kept?.steps.length ?? 0,
+      recipeText: findRecipeText(kept?.steps ?? [], recipes, logs.partitions),
       omittedNotes: exported.story?.notes?.filter((note) => !kept?.notes.includes(note)) ?? [],
       checks: [
         ...selected.checks,
@@ -420,15 +421,15 @@ export class SnapshotService {
     { source: id, run, story: authored }: ExportedSource,
     { partitionFilter, filter }: ResolvedSelection,
     task: Task,
-  ): Promise<Pick<PreparedExport, 'story' | 'noteCount'>> {
+  ): Promise<Pick<PreparedExport, 'story' | 'noteCount'> & Pick<Story, 'recipes'>> {
     const source = await this.#lab.getSource({ source: id });
-    const { subject = run === 'recipe' ? 'sandbox' : run, notes: written, ...text } = authored ?? {};
+    const { subject = typeof run === 'object' ? 'sandbox' : run, notes: written, ...text } = authored ?? {};
     const all = written ?? (source.lab ? [] : ((await source.readStory(task))?.notes ?? []));
     const isSelected = (topic: string) => partitionFilter({ topic, partition: 0 });
     const notes = all.filter((note) => 'seq' in note || isSelected(note.topic));
     const story = (await source.readStory(task, {
       subject,
-      run: run === 'recipe' ? source.lab?.recipes.at(-1) : undefined,
+      run: typeof run === 'object' ? run : undefined,
       // The sandbox also has the steps of clients whose topic was never created.
       includesTopic: (topic) => run === 'sandbox' || isSelected(topic),
       notes,
@@ -436,11 +437,12 @@ export class SnapshotService {
     return {
       story: {
         ...story,
-        // The dialog does not show the text that a saved run has for its recipes.
+        // A file has only the text that the dialog shows.
         recipes: story.recipes?.map(({ title, description, ...recipe }) => recipe),
         ...(filter && story.hasDefaultTitle && { title: '' }),
         ...text,
       },
+      recipes: story.recipes,
       // The notes of other runs are not missing from the file of a run.
       noteCount: (run ? story.notes : all).length,
     };
@@ -462,6 +464,20 @@ export class SnapshotService {
         throw new UnsafeOutputPathError(labMessage('lab.outputInSource', { directory }));
     }
   }
+}
+
+/** Returns `SnapshotPlanView.recipeText`. */
+function findRecipeText(
+  steps: Story['steps'],
+  recipes: Story['recipes'],
+  partitions: SnapshotPlanView['partitions'],
+) {
+  const [recipe, ...others] = new Set(steps.map((step) => findStepRecipe(step, recipes)));
+  const isAlone =
+    others.length === 0 &&
+    partitions.every(({ topic, isInternal }) => isInternal || recipe?.topics.includes(topic));
+  const { title = '', description = '' } = (isAlone && recipe) || {};
+  return { title, description };
 }
 
 /** Returns the error message for a selected topic or transactional ID that does not exist. */

@@ -6,7 +6,7 @@ import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/
 import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import { captureHistory } from '../export/capture-history.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';
-import { listPositionNotes } from '../export/drafts.ts';
+import { listPositionNotes, listTitledRecipes } from '../export/drafts.ts';
 import { createLogScanner, type ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
 import { findRunScope, type RunScope } from '../export/run-scope.ts';
@@ -58,8 +58,7 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
     readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),
     async prepareExport({ createTempDirectory }, exported) {
       if (fetcher) return createRemoteExport({ platform, cluster, fetcher, createTempDirectory });
-      const run =
-        exported === 'demo' ? narrator.demoRun : exported === 'recipe' ? lab.recipes.at(-1) : exported;
+      const run = exported === 'demo' ? narrator.demoRun : exported;
       return createEmbeddedExport(lab, run && findRunScope(lab, run));
     },
   };
@@ -94,7 +93,7 @@ async function readStory(
           demoSteps: includesDemo ? findStory('demo')?.steps : undefined,
           includesTopic,
           run,
-          recipes: run ? [run] : lab.recipes,
+          recipes: run ? [run] : listTitledRecipes(lab),
           notes:
             includesDemo && demoRun?.topics.some(includesTopic)
               ? notes

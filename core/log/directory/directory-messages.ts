@@ -16,7 +16,7 @@ export const directoryMessage = defineMessages({
   'directory.symbolicLink':
     '{path} is a symbolic link, through which Fencepost could change files outside the data directory. Remove the link or use another directory. If you created the link yourself, replace it with a copy of its target',
   'directory.hardLink':
-    '{path} is a hard link, so writing to it would also change another file. Replace it with a copy or use another directory',
+    '{path} is a hard link, so writing to it would also change another file. Use an ordinary copy of the whole directory, or use another directory',
   'directory.specialFile':
     '{path} is a pipe, socket or device, not a regular file. Remove it or use another directory',
   'directory.locked': '{directory} is in use',
@@ -48,7 +48,7 @@ export const directoryMessagesKo: Translation<typeof directoryMessage> = {
   'directory.symbolicLink':
     '{path} 경로는 심볼릭 링크여서 데이터 디렉터리 밖의 파일이 변경될 수 있습니다. 링크를 삭제하거나 다른 디렉터리를 사용하세요. 직접 만든 링크라면 링크 대상의 복사본으로 바꾸세요',
   'directory.hardLink':
-    '{path} 파일은 하드 링크여서 여기에 쓰면 다른 파일도 함께 바뀝니다. 복사본으로 바꾸거나 다른 디렉터리를 사용하세요',
+    '{path} 파일은 하드 링크여서 여기에 쓰면 다른 파일도 함께 바뀝니다. 디렉터리 전체를 일반적인 방법으로 복사해서 쓰거나 다른 디렉터리를 사용하세요',
   'directory.specialFile':
     '{path} 경로는 일반 파일이 아닌 파이프, 소켓 또는 장치입니다. 삭제하거나 다른 디렉터리를 사용하세요',
   'directory.locked': '다른 프로세스에서 {directory} 디렉터리를 사용 중입니다',

@@ -168,13 +168,13 @@ export const snapshotsEn = {
   'export.deleted.shown': 'deleted, but the file can show its records',
   'export.removed': '{contents}; can show removed records',
   'export.removed.advice':
-    'The recording can still contain records that were removed from a ticked topic. To keep them out of the file, untick that topic or turn on redaction.{isLab, select, true { You can also start afresh and repeat your experiment.} other {}}',
+    'The recording can still contain records that were removed from a ticked topic. To keep them out of the file, untick that topic or turn on redaction.{isLab, select, true { You can also start afresh and repeat your experiment without those records.} other {}}',
   'export.unfiltered':
     'When all topics are ticked, Kafka’s internal topics are copied unchanged. The file can then contain the names of deleted topics, and of the transactional IDs and consumer groups that used those topics.',
   'export.nothingTicked': 'Tick at least one topic.',
   'export.noLog': 'no log, but the file can show its records',
   'export.summary':
-    '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}{hasDescription, select, true {, a description} other {}}',
+    '{count, number} of {total, plural, one {# topic} other {# topics}}{steps, plural, =-1 {} =0 {, no steps} one {, # step} other {, # steps}}{notes, plural, =0 {} one {, # note} other {, # notes}}{omitted, plural, =0 {} one { (1 note left out)} other { (# notes left out)}}{hasDescription, select, true {, a description} other {}}',
   'export.rewound':
     'You are viewing an earlier moment, but the file also includes everything that has happened since then.',
   'export.wholeRun': 'The file also includes the steps that come after the step that you are viewing.',

@@ -164,13 +164,13 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.deleted.shown': '삭제됨, 파일에는 레코드가 남을 수 있음',
   'export.removed': '{contents}, 지운 레코드도 남을 수 있음',
   'export.removed.advice':
-    '선택한 토픽에서 지운 레코드가 실행 기록에는 아직 남아 있을 수 있습니다. 파일에 넣지 않으려면 그 토픽의 선택을 해제하거나 마스킹을 켜세요.{isLab, select, true { 새로 시작한 뒤 실험을 다시 해도 됩니다.} other {}}',
+    '실행 기록에는 선택한 토픽에서 지운 레코드가 아직 남아 있을 수 있습니다. 파일에 넣지 않으려면 그 토픽의 선택을 해제하거나 마스킹을 켜세요.{isLab, select, true { 새로 시작한 뒤 그 레코드 없이 실험을 다시 해도 됩니다.} other {}}',
   'export.unfiltered':
     '모든 토픽을 선택하면 Kafka 내부 토픽을 그대로 복사합니다. 그래서 삭제된 토픽의 이름과 그 토픽을 사용한 트랜잭션 ID, 컨슈머 그룹이 파일에 남을 수 있습니다.',
   'export.nothingTicked': '토픽을 하나 이상 선택하세요.',
   'export.noLog': '로그 없음, 파일에는 레코드가 남을 수 있음',
   'export.summary':
-    '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}{hasDescription, select, true {, 설명 포함} other {}}',
+    '토픽 {total, number}개 중 {count, number}개{steps, plural, =-1 {} =0 {, 단계 없음} other {, #단계}}{notes, plural, =0 {} other {, 메모 #개}}{omitted, plural, =0 {} other { (메모 #개 제외)}}{hasDescription, select, true {, 설명 포함} other {}}',
   'export.rewound': '지금은 지난 시점을 보고 있지만, 파일에는 그 뒤에 일어난 일까지 모두 담깁니다.',
   'export.wholeRun': '지금 보고 있는 단계뿐 아니라 이후 단계도 파일에 담깁니다.',
   'export.stepLimit':

@@ -146,16 +146,24 @@ export class SnapshotsStore {
   /** Returns true if the file can show records that are no longer in a topic's log. */
   showsRemovedRecords({ name, removedSeq }: ExportTopicView): boolean {
     const { run } = this.selection ?? {};
-    const start =
-      run === 'demo' ? this.#dependencies.demo.currentRun : run === 'recipe' ? this.recipe?.run : undefined;
-    return this.ticked.has(name) && !this.isRedacted && removedSeq > (start?.sinceSeq ?? 0);
+    const recorded =
+      run === 'demo' ? this.#dependencies.demo.currentRun : run === 'sandbox' ? undefined : run;
+    // The handout of that recipe is about the records that compaction removed.
+    if (recorded?.id === 'compaction') return false;
+    return this.ticked.has(name) && !this.isRedacted && removedSeq > (recorded?.sinceSeq ?? 0);
   }
 
-  /** The recipe's result, while the export has exactly its run. A result can name a record's key, so redaction removes it. */
+  /** The text of a recipe that the ticks select alone, so that its handout can be exported again after the recipe was closed. */
+  get recipeText(): SnapshotPlanView['recipeText'] {
+    return (!this.recipe && this.plan.value?.recipeText) || { title: '', description: '' };
+  }
+
+  /** The recipe's text or result, while the export has exactly its run. A result can name a record's key, so redaction removes it. */
   get defaultDescription(): string {
-    const { run, result = '' } = this.recipe ?? {};
+    if (!this.recipe) return this.recipeText.description;
+    const { run, result } = this.recipe;
     const hasOwnTopics =
-      this.ticked.size === run?.topics.length && run.topics.every((topic) => this.ticked.has(topic));
+      this.ticked.size === run.topics.length && run.topics.every((topic) => this.ticked.has(topic));
     return hasOwnTopics && this.timeRange.kind === 'all' && !this.isRedacted ? result : '';
   }
 
@@ -300,7 +308,7 @@ export class SnapshotsStore {
   async export(name: string, title: string): Promise<ExportedFileView | null> {
     this.draft.finishEditing();
     const { current, text } = this.draft;
-    const { includedNotes } = this;
+    const { includedNotes, recipeText, defaultDescription } = this;
     // Files count their times from the first recorded event.
     if (this.#source.openedId !== undefined) await loadViews(this.#dependencies.timeline.view);
     const { runStartMs } = this.#dependencies;
@@ -314,8 +322,8 @@ export class SnapshotsStore {
       story: {
         ...text,
         title,
-        description: text.description || this.defaultDescription,
-        hasDefaultTitle: text.title.trim() === '',
+        description: text.description || defaultDescription,
+        hasDefaultTitle: text.title.trim() === '' && recipeText.title === '',
       },
       scenario: this.#source.view?.archive?.scenario ?? null,
     };

@@ -47,7 +47,9 @@
   const id = $props.id();
   const { format, exportedFile, ticked } = $derived(snapshots);
   const plan = $derived(snapshots.plan.value);
-  const defaultTitle = $derived(plan ? formatRunName({ ...plan.name, title: '' }, t) : '');
+  const defaultTitle = $derived(
+    plan ? formatRunName({ ...plan.name, title: snapshots.recipeText.title }, t) : '',
+  );
   const checks = $derived(exportedFile?.checks ?? plan?.checks ?? []);
   const omissions = $derived(
     checks.filter(({ check, outcome }) => outcome === 'bad' || OMISSIONS.includes(check)),
@@ -234,7 +236,10 @@
             total: snapshots.topics.value.length,
             steps: plan?.stepCount ?? -1,
             notes: plan ? snapshots.includedNotes.length : 0,
-            hasDescription: String(draft.text.description.trim() !== ''),
+            omitted: plan ? draft.text.notes.length - snapshots.includedNotes.length : 0,
+            hasDescription: String(
+              (draft.text.description || snapshots.recipeText.description).trim() !== '',
+            ),
           })}
         </span>
       {/if}

@@ -15,7 +15,7 @@ export function selectTopics(
 ): { readonly run: ExportedRun | undefined; readonly topics: readonly string[] } | null {
   const topics = [...ticked];
   if (place && topics.length > 0 && topics.every((topic) => recipe?.topics.includes(topic)))
-    return { run: 'recipe', topics };
+    return { run: recipe, topics };
   const isRun = (run: SavedRunKind) =>
     place !== null && all.every((topic) => ticked.has(topic.name) === (topic.run === run));
   if (ticked.size > 0 && isRun('demo')) return { run: 'demo', topics: [] };

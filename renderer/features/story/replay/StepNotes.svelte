@@ -50,12 +50,14 @@
           </button>
         {/if}
         <p>{note.text}</p>
-        <IconButton
-          size="small"
-          icon={Pencil}
-          label={t('notes.edit')}
-          onclick={() => (draft.editedPin = note)}
-        />
+        {#if !labWindow.isPresenting}
+          <IconButton
+            size="small"
+            icon={Pencil}
+            label={t('notes.edit')}
+            onclick={() => (draft.editedPin = note)}
+          />
+        {/if}
       </li>
     {/each}
   </ul>

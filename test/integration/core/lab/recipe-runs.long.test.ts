@@ -90,7 +90,7 @@ describe.each(sample(RECIPES, { long: 4 }))('$id', (recipe) => {
     await lab.press('producers.kill', { process: 'B' });
     const { steps, moment, system } = await sim.settle(readSlide(user));
     if (recipe.isStepped && moment?.values['checker']) expect(system?.protocol?.comparison).toBeTruthy();
-    for (const run of ['recipe', undefined] as const) {
+    for (const run of [user.run.recorded, undefined]) {
       const exported = await lab.calls['story.read'](await driver.open(await driver.export({ run, topics })));
       expect(exported?.steps.map(outline)).toEqual(steps.map(outline));
       expect(outlineRecipes(exported)).toEqual(steps.map(outline));

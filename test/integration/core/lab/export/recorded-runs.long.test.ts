@@ -60,7 +60,7 @@ test.each([
       [...(await readEntries(await driver.export(input)))].join().includes('MARKED'),
       readFileSync(await driver.export({ ...input, format: 'html' }), 'utf8').includes('MARKED'),
     ];
-    expect(await search({ run, topics: recorded?.topics ?? [] })).toEqual([false, false]);
+    expect(await search({ run: recorded ?? 'demo', topics: recorded?.topics ?? [] })).toEqual([false, false]);
     expect(await search({ topics: [topic] })).toEqual([true, true]);
   },
 );
@@ -75,9 +75,10 @@ test('names and outlines two recipes on topics of one name, and saves the text o
   for (let index = 0; index < RECENT_DRAFTS_MAX; index++)
     await calls['snapshots.saveDraft']({ ...draft, key: `/logs/${index}` });
   await new StepLab(sim).press('topics.delete', { topic: 'payments' });
-  const { topics } = (await runRecipe(driver, 'duplicate')).run.recorded;
+  const second = (await runRecipe(driver, 'duplicate')).run.recorded;
+  const { topics } = second;
   expect(topics).toEqual(['payments']);
-  const { name } = await calls['snapshots.plan']({ ...EVERYTHING, run: 'recipe', topics });
+  const { name } = await calls['snapshots.plan']({ ...EVERYTHING, run: second, topics });
   expect(formatRunName(name, t)).toBe('Cause a duplicate');
 
   await driver.relaunch();
@@ -104,7 +105,7 @@ test('exports a note exactly when it exports the note’s step, also from a log 
   const { sim, calls } = driver;
   const notes: { seq: number; text: string }[] = [];
   const note = (text: string) => notes.push({ seq: sim.lab.history.last, text });
-  await runRecipe(driver, 'zombie');
+  const zombie = await runRecipe(driver, 'zombie');
   note('zombie');
   await sim.settle(sim.lab.demo.reset());
   note('introduction');
@@ -112,13 +113,14 @@ test('exports a note exactly when it exports the note’s step, also from a log 
   note('demo');
   await driver.user.runExternalApp();
   note('program');
-  await runRecipe(driver, 'duplicate');
+  const duplicate = await runRecipe(driver, 'duplicate');
   note('duplicate');
   const story = { ...NO_TEXT, notes };
   const whole = await driver.open(await driver.export({ story }));
   for (const [input, expected, omitted] of [
     [{}, ['zombie', 'introduction', 'demo', 'program', 'duplicate'], 0],
-    [{ run: 'recipe' }, ['duplicate'], 0],
+    [{ run: duplicate.run.recorded }, ['duplicate'], 0],
+    [{ run: zombie.run.recorded }, ['zombie'], 0],
     [{ run: 'demo' }, ['introduction', 'demo'], 0],
     [{ run: 'sandbox' }, ['zombie', 'program', 'duplicate'], 0],
     [{ topics: ['payments'] }, ['zombie'], 4],
@@ -184,4 +186,27 @@ test('keeps only a program’s topic unticked once the lab is emptied', async ()
   await driver.calls['snapshots.setTicked']({ topics: ['payments', 'PRIVATE-topic'], isTicked: false });
   await driver.sim.settle(driver.sim.lab.empty(() => undefined));
   expect(await driver.calls['snapshots.listUnticked']({})).toEqual(['PRIVATE-topic']);
+});
+
+test('offers a recipe’s text for its topics alone, and shares the unticked topics with the saved run', async () => {
+  const driver = await ReplayLab.start();
+  const { sim, calls } = driver;
+  const first = await runRecipe(driver, 'zombie');
+  const key = toRunDraftKey(toVisitDraftKey('lab', sim.lab.startedAtMs), first.run.recorded);
+  const text = { title: 'Part 1', description: 'A is replaced.' };
+  await calls['snapshots.saveDraft']({ ...NO_TEXT, ...text, key, editedAtMs: 0, isExported: true });
+  await first.leave();
+  await runRecipe(driver, 'duplicate');
+  await driver.user.runExternalApp();
+  await calls['snapshots.setTicked']({ topics: ['PRIVATE-topic'], isTicked: false });
+  await sim.settle(sim.lab.savedRuns?.saveBeforeRestart() ?? Promise.resolve());
+  const saved = await driver.open((await calls['snapshots.listSavedRuns'](null)).runs[0]?.path ?? '');
+  expect(await calls['snapshots.listUnticked'](saved)).toEqual(['PRIVATE-topic']);
+  for (const source of [{}, saved]) {
+    const plan = async (...topics: string[]) =>
+      (await calls['snapshots.plan']({ ...EVERYTHING, ...source, topics })).recipeText;
+    expect(await plan('payments')).toEqual(text);
+    for (const topics of [[], ['payments2'], ['payments', 'PRIVATE-topic']])
+      expect(await plan(...topics)).toEqual({ title: '', description: '' });
+  }
 });
