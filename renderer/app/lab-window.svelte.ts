@@ -279,7 +279,7 @@ export class LabWindow {
     const { workspace } = this;
     const isRun = (workspace === 'sandbox' || workspace === 'demo') && !this.session.isReadOnly;
     const openTopic = isInspectTab(this.area) ? this.logs.open?.topic : undefined;
-    await this.attempt(() => this.snapshots.openDialog(isRun ? workspace : undefined, { recipe, openTopic }));
+    await this.snapshots.openDialog(isRun ? workspace : undefined, { recipe, openTopic });
   }
 
   /** Selects a request by its number. */

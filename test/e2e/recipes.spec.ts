@@ -95,7 +95,7 @@ test('performs one step for a double or held press, none when rewound, and repor
   await ui.button('Stop broker').click();
   await expect(ui.button('Start broker')).toBeEnabled();
   await ui.button('Again').click();
-  await recipe.press('Send from B');
+  await recipe.press('Send from A');
 });
 
 base(
@@ -114,7 +114,7 @@ base(
     await recipe.choose('Deliver a late EndTxn');
     await expect.poll(() => gate.heldCount).toBeGreaterThan(heldCount);
     gate.release();
-    await recipe.press('Send from B');
+    await recipe.press('Send from A');
     await expect(page.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
   },
 );

@@ -242,21 +242,20 @@ test.describe('from an empty sandbox', () => {
     expect(lanes[0]?.batches).toHaveLength(2);
   });
 
-  test('the timeout of an abandoned recipe does not take the next one’s headline', async ({ ui, lab }) => {
+  test('the transaction of an abandoned recipe is aborted without a headline', async ({ ui, lab }) => {
     await ui.choose('Fence a zombie');
     await ui.follow('Send');
     await expect(ui.status).toContainText('stored a new record');
     await ui.choose('Cause a duplicate');
-    await expect(ui.status).toContainText('B is ready to send');
-    await lab.call('transactions.skipToTimeout', { transactionalId: 'payment-service-1' });
+    await expect(ui.status).toContainText('A is ready to send');
     await expect
       .poll(() => lab.call('transactions.list', {}))
       .toMatchObject({ value: [{ state: 'CompleteAbort' }] });
-    await ui.follow('Lose next ACK');
-    await expect(ui.recipe.next).toContainText('Send');
-    await expect(ui.status).toContainText('B is ready to send');
     await ui.click('Close the recipe');
-    await expect(ui.status).toContainText('timed out');
+    await expect(ui.recipe.bar).toBeHidden();
+    const { value: moments } = await lab.call('story.moments', { sinceSeq: 0 });
+    expect(moments.map(({ name }) => name)).toEqual(['readyToBegin', 'stored', 'ready']);
+    await expect(ui.status).toContainText('A is ready to send');
   });
 
   test('the next recipe shows its own topic, not the one that was edited', async ({ page, ui }) => {

@@ -86,8 +86,8 @@ export class SnapshotsStore {
   #place: SavedRunKind | undefined = $state();
   /** The topic that was open in Inspect when the dialog opened. */
   #openTopic: string | undefined = $state();
-  /** The topics that the user had unticked before the dialog opened. */
-  #unticked: readonly string[] = $state.raw([]);
+  /** The topics that the user had unticked before the dialog opened. They are read once, so that rows do not move. */
+  #unticked: readonly string[] | undefined = $state.raw();
   /** The user's changes to the default, by topic. */
   readonly #ticks = new SvelteMap<string, boolean>();
   readonly #session: LabSession;
@@ -102,7 +102,11 @@ export class SnapshotsStore {
     this.#dependencies = dependencies;
     this.topics = new LiveView<readonly ExportTopicView[]>(
       [],
-      () => session.call('snapshots.listTopics', { source: source.id }),
+      async () => {
+        const input = { source: source.id };
+        this.#unticked ??= await session.call('snapshots.listUnticked', input);
+        return session.call('snapshots.listTopics', input);
+      },
       PLAN_INTERVAL_MS,
     );
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
@@ -139,7 +143,7 @@ export class SnapshotsStore {
     if (isDeleted) return false;
     if (this.recipe) return this.recipe.run.topics.includes(name);
     if (this.#place === 'demo') return run === 'demo';
-    if (this.#unticked.includes(name)) return false;
+    if (this.#unticked?.includes(name)) return false;
     return isForeign ? name === this.#openTopic : this.#place === undefined || run === this.#place;
   }
 
@@ -187,6 +191,7 @@ export class SnapshotsStore {
   /** Discards the export selection and result. */
   clear(): void {
     this.#ticks.clear();
+    this.#unticked = undefined;
     this.draft.run = undefined;
     this.timeRange = { kind: 'all' };
     this.parts = SNAPSHOT_ARCHIVE_PARTS;
@@ -197,17 +202,13 @@ export class SnapshotsStore {
     this.draft.editedPin = null;
   }
 
-  /**
-   * Opens the dialog on the topics of a recipe, of the demo or the sandbox, or by default of the whole source.
-   * @throws {LabError} If the unticked topics cannot be read.
-   */
+  /** Opens the dialog on the topics of a recipe, of the demo or the sandbox, or by default of the whole source. */
   async openDialog(
     place: SavedRunKind | undefined,
     { recipe, openTopic }: Pick<SnapshotsStore, 'recipe'> & { readonly openTopic: string | undefined },
   ): Promise<void> {
     // The dialog focuses the title, which it shows only once that has loaded.
     await loadViews(...this.draft.views);
-    this.#unticked = await this.#session.call('snapshots.listUnticked', { source: this.#source.id });
     // Other applications' topics start unticked, so a second file of the same incident would otherwise lack them.
     const isRepeated =
       this.#source.capabilities.isPolled && !place && !this.#place && openTopic === this.#openTopic;
