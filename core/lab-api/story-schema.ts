@@ -127,7 +127,14 @@ export const STORY_TEXT = {
     metadata(
       v.union([
         v.object({ text, seq: position }),
-        v.object({ text, topic: name, partition: partitionNumber, offset: position }),
+        v.object({
+          text,
+          topic: name,
+          partition: partitionNumber,
+          offset: position,
+          sinceSeq: v.optional(position),
+          endSeq: v.optional(position),
+        }),
       ]),
     ),
     STORY_LIMITS.notes,

@@ -569,6 +569,7 @@ export class Lab implements LabContext {
           isLesson: false,
           findStory: (subject) => this.demo.findStory(subject),
           demoRun: this.demo.currentRun,
+          demoRunStarts: this.demo.runStarts,
         },
         at,
       );

@@ -166,8 +166,8 @@ for (const { first, second, change } of sample(CASES, { long: 6 }))
     const isTicked = !isRun(two) && (change === 'created again' || (change === 'kept' && first !== 'demo'));
     if (one.topic !== two.topic) await expect(row.getByRole('checkbox')).toBeChecked({ checked: isTicked });
     expect(WARNING.test(String(await row.textContent()))).toBe(isTicked && isRemoved);
-    // The notes of a topic that was created again are not about its new records, and an earlier demo has no steps.
-    const earlier = ['record', ...(first === 'demo' ? [] : ['step']), ...(isRemoved ? [] : ['remark'])];
+    // An earlier demo has no steps.
+    const earlier = ['record', 'remark', ...(first === 'demo' ? [] : ['step'])];
     const expected = [...(isTicked ? listMarks(one, earlier) : []), ...listMarks(two)];
     const notes = expected.filter((mark) => /step|remark/.test(mark));
     await expect(dialog.root.getByText(new RegExp(`, ${notes.length} notes`))).toBeVisible();

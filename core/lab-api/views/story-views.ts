@@ -167,10 +167,18 @@ export type StoryStep = {
   readonly isOutsideRecipe?: boolean | undefined;
 };
 
+/** The positions at which a name means one topic: after `sinceSeq`, up to `endSeq`. Each is set only if another topic has had the name. */
+export type TopicSpan = { readonly sinceSeq?: number | undefined; readonly endSeq?: number | undefined };
+
+/** The record that a note is about. */
+export type RecordPin = TopicSpan & {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+};
+
 /** An author's remark, pinned to a position or to a record. */
-export type Note =
-  | { readonly text: string; readonly seq: number }
-  | { readonly text: string; readonly topic: string; readonly partition: number; readonly offset: number };
+export type Note = { readonly text: string } & ({ readonly seq: number } | RecordPin);
 
 /** The parts of a story that its author writes. Each may be empty. */
 export type StoryText = {
@@ -189,7 +197,11 @@ export type Draft = StoryText & {
 };
 
 /** A topic of a running cluster. The notes on its records are one draft, whose key is derived from the topic ID. */
-export type NoteTopic = { readonly topic: string; readonly key: string; readonly isOfDemo: boolean };
+export type NoteTopic = TopicSpan & {
+  readonly topic: string;
+  readonly key: string;
+  readonly isOfDemo: boolean;
+};
 
 /** A narrated walk through a source's history. */
 export type Story = StoryText & {
@@ -285,6 +297,25 @@ export function toArchiveDraftKey(createdAtMs: number, sizeBytes: number): strin
 /** Returns true if the author has written anything, also for one of the recipes. */
 export function hasText({ notes, recipes = [], ...text }: StoryText & Pick<Story, 'recipes'>): boolean {
   return notes.length > 0 || [text, ...recipes].some(({ title, description }) => title || description);
+}
+
+/** Returns true if a name means the topic with this span at a position, by default in the present. */
+export function isInSpan({ sinceSeq = -1, endSeq = Infinity }: TopicSpan, position = Infinity): boolean {
+  return sinceSeq < position && position <= endSeq;
+}
+
+/** Returns true if a record is in a topic of a run, and not in another topic of the same name. */
+export function isNoteOfRun(pin: RecordPin, { topics, endSeq }: RecordedRun): boolean {
+  return topics.includes(pin.topic) && isInSpan(pin, endSeq);
+}
+
+/** Returns the notes of a topic's draft, each with the span that the topic has in the current history. */
+export function listTopicNotes(
+  drafts: readonly Draft[],
+  { key, sinceSeq, endSeq }: NoteTopic,
+): readonly Note[] {
+  const { notes = [] } = drafts.find((draft) => draft.key === key) ?? {};
+  return notes.map((note) => ({ ...note, sinceSeq, endSeq }));
 }
 
 /** Returns true if deleting a draft would lose notes. */

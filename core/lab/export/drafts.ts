@@ -10,6 +10,7 @@ import {
   type Draft,
   hasText,
   hasUnexportedNotes,
+  listTopicNotes,
   type Note,
   type NoteTopic,
   STORY_LIMITS,
@@ -19,12 +20,12 @@ import {
   toVisitDraftKey,
 } from '#core/lab-api/views/story-views.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
+import type { Demo } from '../runs/demo/demo.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { listHistories } from '../sources/recording.ts';
 import type { StateStore } from '../state-store.ts';
-import { listMoments } from '../views/moments/list-moments.ts';
-import { isDemoPosition } from '../views/story/noted-moment.ts';
-import { listLastTopicStates } from './run-scope.ts';
+import { createDemoRunFinder } from '../views/story/noted-moment.ts';
+import { listTopicLifetimes } from './run-scope.ts';
 
 const STATE_KEY = 'drafts';
 /** Older drafts are deleted, unless they have unexported notes, belong to the current visit, or belong to a log snapshot and have text. */
@@ -35,16 +36,17 @@ const TOPIC_KEY_PREFIX = 'topic ';
 /** Matches `toArchiveDraftKey`. Such a draft is kept, because it can be the title of a saved run. */
 const ARCHIVE_KEY = /^[\d.]+ \d+$/;
 
-/** Returns the latest recorded topic of each name. It can be deleted, because a file can still show its records. */
+/**
+ * Returns the recorded topics, including the deleted ones, because a file can still show their records. Those of the demo's earlier runs
+ * are left out once their name is used again, because each of those runs has its own file.
+ */
 export function listNoteTopics(lab: LabContext): readonly NoteTopic[] {
   lab.stateReporter.flush();
-  return [...listLastTopicStates(lab).values()]
-    .filter(({ id }) => id !== ZERO_UUID)
-    .map(({ name, id, workspace }) => ({
-      topic: name,
-      key: TOPIC_KEY_PREFIX + id,
-      isOfDemo: workspace === 'demo',
-    }));
+  return listTopicLifetimes(lab).flatMap(({ name, id, workspace, sinceSeq, endSeq }) => {
+    const isOfDemo = workspace === 'demo';
+    if (id === ZERO_UUID || (isOfDemo && endSeq !== undefined)) return [];
+    return { topic: name, key: TOPIC_KEY_PREFIX + id, isOfDemo, sinceSeq, endSeq };
+  });
 }
 
 /** Returns the drafts, most recently saved first. */
@@ -52,33 +54,30 @@ export function listDrafts(state: StateStore): readonly Draft[] {
   return state.read(STATE_KEY, v.array(DRAFT)) ?? [];
 }
 
-/**
- * Returns the text of a saved run. The sandbox's also has the title and the description of each recipe.
- * @param demo The demo's current run, if there is one.
- */
+/** Returns the text of a saved run. The sandbox's also has the title and the description of each recipe. */
 export function readRunText(
   lab: LabContext,
   kind: SavedRunKind,
-  demo: RecordedRun | undefined,
+  { currentRun, runStarts }: Pick<Demo, 'currentRun' | 'runStarts'>,
 ): StoryText & Pick<Story, 'recipes'> {
   const drafts = listDrafts(lab.state);
   const isDemo = kind === 'demo';
-  const moments = listHistories(lab).flatMap((history) => listMoments(history));
-  const topicKeys = listNoteTopics(lab).flatMap(({ key, isOfDemo }) => (isOfDemo === isDemo ? key : []));
+  const run = isDemo ? currentRun : undefined;
+  const topics = listNoteTopics(lab).filter(({ isOfDemo }) => isOfDemo === isDemo);
+  const findDemoRun = createDemoRunFinder(listHistories(lab), runStarts);
   const notes = [
-    ...listPositionNotes(lab).filter(({ seq }) => isDemoPosition(moments, demo, seq) === isDemo),
-    ...drafts.flatMap((draft) => (topicKeys.includes(draft.key) ? draft.notes : [])),
+    ...listPositionNotes(lab, drafts).filter(({ seq }) => findDemoRun(seq) === run?.sinceSeq),
+    ...topics.flatMap((topic) => listTopicNotes(drafts, topic)),
   ];
   return {
-    ...readTitle(lab, drafts, isDemo ? demo : undefined),
+    ...readTitle(lab, drafts, run),
     notes: notes.slice(0, STORY_LIMITS.notes),
-    ...(!isDemo && { recipes: listTitledRecipes(lab) }),
+    ...(!isDemo && { recipes: listTitledRecipes(lab, drafts) }),
   };
 }
 
 /** Returns the recipes of the visit, each with the title and the description of its draft. */
-export function listTitledRecipes(lab: LabContext): readonly RecordedRun[] {
-  const drafts = listDrafts(lab.state);
+export function listTitledRecipes(lab: LabContext, drafts: readonly Draft[]): readonly RecordedRun[] {
   return lab.recipes.map((run) => ({ ...run, ...readTitle(lab, drafts, run) }));
 }
 
@@ -90,8 +89,11 @@ function readTitle(lab: LabContext, drafts: readonly Draft[], run: RecordedRun |
 }
 
 /** Returns the notes on the positions of the lab's current history. */
-export function listPositionNotes(lab: LabContext): readonly Extract<Note, { seq: number }>[] {
-  const { notes = [] } = listDrafts(lab.state).find(({ key }) => key === getVisitKey(lab)) ?? {};
+export function listPositionNotes(
+  lab: LabContext,
+  drafts = listDrafts(lab.state),
+): readonly Extract<Note, { seq: number }>[] {
+  const { notes = [] } = drafts.find(({ key }) => key === getVisitKey(lab)) ?? {};
   return notes.filter((note) => 'seq' in note);
 }
 

@@ -6,6 +6,7 @@ import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
+import type { TopicSpan } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { listEventNames } from '#core/snapshot/scope/narrow-history.ts';
 import type { NameSelection } from '#core/snapshot/source/resolve-selection.ts';
@@ -59,17 +60,48 @@ function findWorkspace(recording: Recording, { data, seq }: AnyEvent): string | 
   return isExternalProcess(id) ? 'external' : findHistory(recording, seq)?.processes.find(id, seq)?.workspace;
 }
 
+/** A recorded topic in its last state. */
+type RecordedTopic = TopicState & TopicSpan;
+
 /**
- * Returns the last recorded state of each topic by name, including the deleted ones. A topic of the demo that an external client wrote to
- * moves to the sandbox when that demo ends.
+ * Returns each recorded topic, including the deleted ones. Topics of the same name are listed oldest first. A topic of the demo that an
+ * external client wrote to moves to the sandbox when that demo ends.
  */
-export function listLastTopicStates(recording: Recording): ReadonlyMap<string, TopicState> {
+export function listTopicLifetimes(recording: Recording): readonly RecordedTopic[] {
   const histories = listHistories(recording);
   const events = listRecordedEvents(recording);
-  const initial = histories.flatMap(({ cluster, first }) => cluster.listTopics(first));
-  const described = events.flatMap(({ type, data }) => (type === 'topic.described' && data.state) || []);
-  const topics = [...initial, ...described, ...(histories.at(-1)?.cluster.listTopics() ?? [])];
-  return new Map(topics.map((state) => [state.name, state]));
+  const { cluster, last } = recording.history;
+  const states = [
+    ...histories.flatMap(({ cluster, first }) =>
+      cluster.listTopics(first).map((state) => ({ state, seq: first })),
+    ),
+    ...events.flatMap(({ type, data, seq }) =>
+      type === 'topic.described' && data.state ? { state: data.state, seq } : [],
+    ),
+    ...cluster.listTopics().map((state) => ({ state, seq: last })),
+  ].sort((a, b) => a.seq - b.seq);
+  const deletions = events.flatMap(({ type, data, seq }) =>
+    type === 'topic.deleted' ? { ...data, seq } : [],
+  );
+  const replaced: RecordedTopic[] = [];
+  const latest = new Map<string, RecordedTopic>();
+  for (const { state, seq } of states) {
+    const previous = latest.get(state.name);
+    let sinceSeq = previous?.sinceSeq;
+    if (previous !== undefined && previous.id !== state.id) {
+      // The deletion itself may have left the recording.
+      const deletion = deletions.findLast((each) => each.topic === state.name && each.seq <= seq);
+      sinceSeq = deletion !== undefined && deletion.seq > (sinceSeq ?? 0) ? deletion.seq : seq;
+      replaced.push({ ...previous, endSeq: sinceSeq });
+    }
+    latest.set(state.name, { ...state, sinceSeq });
+  }
+  return [...replaced, ...latest.values()];
+}
+
+/** Returns the latest recorded topic of each name. */
+export function listLastTopicStates(recording: Recording): ReadonlyMap<string, TopicState> {
+  return new Map(listTopicLifetimes(recording).map((topic) => [topic.name, topic]));
 }
 
 /** Returns the position at which a client or a fault first acted outside the demo, or Infinity. */

@@ -310,7 +310,7 @@ export class SavedRuns {
   }
 
   #readText(run: SavedRunKind) {
-    return readRunText(this.#lab, run, this.#lab.demo.currentRun);
+    return readRunText(this.#lab, run, this.#lab.demo);
   }
 
   #listUnchanged(): ReadonlySet<string> {

@@ -2,17 +2,22 @@ import type { Task } from '#core/base/task.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
-import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/lab-api/views/story-views.ts';
+import {
+  isNoteOfRun,
+  isStepWithin,
+  type Story,
+  type StorySubject,
+  selectSteps,
+} from '#core/lab-api/views/story-views.ts';
 import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import { captureHistory } from '../export/capture-history.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';
-import { listPositionNotes, listTitledRecipes } from '../export/drafts.ts';
+import { listDrafts, listPositionNotes, listTitledRecipes } from '../export/drafts.ts';
 import { createLogScanner, type ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
 import { findRunScope, type RunScope } from '../export/run-scope.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-import { listMoments } from '../views/moments/list-moments.ts';
-import { isDemoPosition } from '../views/story/noted-moment.ts';
+import { createDemoRunFinder } from '../views/story/noted-moment.ts';
 import { projectStory } from '../views/story/project-story.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { requireCapability } from './cluster.ts';
@@ -28,6 +33,7 @@ interface Narrator {
   /** Returns undefined if the run has no story about the subject, which is then projected from the history. */
   findStory(subject: StorySubject | undefined): Story | undefined;
   readonly demoRun?: RecordedRun | undefined;
+  readonly demoRunStarts?: readonly Seq[];
 }
 
 /**
@@ -66,26 +72,27 @@ export function createLabSource(lab: LabContext, narrator: Narrator, at?: Seq): 
 
 async function readStory(
   lab: LabContext,
-  { isLesson, findStory, demoRun }: Narrator,
-  { subject, run, includesTopic, notes = listPositionNotes(lab) }: StoryRequest,
+  { isLesson, findStory, demoRun, demoRunStarts = [] }: Narrator,
+  { subject, run, includesTopic, notes }: StoryRequest,
   task: Task,
 ): Promise<Story> {
   lab.stateReporter.flush();
   const histories = listHistories(lab);
-  const moments = histories.flatMap((history) => listMoments(history));
-  const selectNotes = (matches: (position: Seq) => boolean) =>
-    notes.filter((note) => !('seq' in note) || matches(note.seq));
-  const isOfDemo = (position: Seq) => isDemoPosition(moments, demoRun, position);
+  const drafts = listDrafts(lab.state);
+  const findDemoRun = createDemoRunFinder(histories, demoRunStarts);
   // An export of selected topics has no subject. It has the steps of both workspaces.
   const includesDemo = subject === undefined && includesTopic !== undefined;
   const narrated = findStory(includesDemo ? 'sandbox' : subject);
+  const onlyRun = narrated ? demoRun : run;
+  const hasDemoSteps = narrated !== undefined || (includesDemo && demoRun?.topics.some(includesTopic));
+  const ownNotes = (notes ?? listPositionNotes(lab, drafts)).filter((note) => {
+    if (isLesson) return true;
+    if (!('seq' in note)) return onlyRun === undefined || isNoteOfRun(note, onlyRun);
+    const demoStart = findDemoRun(note.seq);
+    return demoStart === undefined ? !narrated : hasDemoSteps && demoStart === demoRun?.sinceSeq;
+  });
   const story = narrated
-    ? {
-        ...narrated,
-        notes: isLesson
-          ? notes
-          : selectNotes((seq) => seq > (demoRun?.sinceSeq ?? Infinity) && isOfDemo(seq)),
-      }
+    ? { ...narrated, notes: ownNotes }
     : await projectStory(
         histories,
         {
@@ -93,11 +100,8 @@ async function readStory(
           demoSteps: includesDemo ? findStory('demo')?.steps : undefined,
           includesTopic,
           run,
-          recipes: run ? [run] : listTitledRecipes(lab),
-          notes:
-            includesDemo && demoRun?.topics.some(includesTopic)
-              ? notes
-              : selectNotes((seq) => !isOfDemo(seq)),
+          recipes: run ? [run] : listTitledRecipes(lab, drafts),
+          notes: ownNotes,
         },
         task,
       );

@@ -205,6 +205,7 @@ export const snapshotsEn = {
   'notes.deleted': 'The note was deleted.',
   'notes.undo': 'Undo',
   'notes.pin.record': '{partition}, offset {offset}',
+  'notes.pin.replaced': '{partition}, offset {offset}, before the topic was deleted',
   'notes.pin.start': 'Before the first recorded event',
   'notes.unsaved':
     'Your notes could not be saved in the data folder. To keep them, export this run before you reload or close the window.',

@@ -199,6 +199,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'notes.deleted': '메모를 삭제했습니다.',
   'notes.undo': '되돌리기',
   'notes.pin.record': '{partition}, 오프셋 {offset}',
+  'notes.pin.replaced': '토픽 삭제 전의 {partition}, 오프셋 {offset}',
   'notes.pin.start': '기록된 첫 이벤트 이전',
   'notes.unsaved':
     '데이터 폴더에 메모를 저장할 수 없습니다. 창을 새로 고치거나 닫기 전에 이번 실행을 내보내세요.',

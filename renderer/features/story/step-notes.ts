@@ -1,7 +1,13 @@
 /** Finds the notes that belong to a step, for the window and the replay page alike. */
 import { isSamePartition } from '#core/base/topic-partition.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
-import { findStepIndex, type Note, type Scene, type StoryStep } from '#core/lab-api/views/story-views.ts';
+import {
+  findStepIndex,
+  isInSpan,
+  type Note,
+  type Scene,
+  type StoryStep,
+} from '#core/lab-api/views/story-views.ts';
 
 /** A note that is pinned to a record. */
 export type RecordNote = Exclude<Note, { seq: number }>;
@@ -21,7 +27,7 @@ export function findBatch(scene: Scene | undefined, note: RecordNote) {
 }
 
 /**
- * Returns the notes on a step's positions and on the records that it draws. The last step has every record's note.
+ * Returns the notes on a step's positions and on the records that it draws. A record's note is also on the last step at which its topic has its name.
  * @param index −1 if there are no steps, which returns all notes.
  */
 export function listNotes(
@@ -29,9 +35,10 @@ export function listNotes(
   index: number,
   scene: Scene | undefined,
 ): readonly Note[] {
-  return notes.filter((note) =>
-    'seq' in note
-      ? steps[findStepIndex({ steps }, note.seq)]?.seq === steps[index]?.seq
-      : index === steps.length - 1 || findBatch(scene, note),
-  );
+  const position = steps[index]?.seq;
+  return notes.filter((note) => {
+    if ('seq' in note) return steps[findStepIndex({ steps }, note.seq)]?.seq === position;
+    const last = steps.findLast(({ seq }) => isInSpan(note, seq)) ?? steps.at(-1);
+    return last === steps[index] || (isInSpan(note, position) && findBatch(scene, note));
+  });
 }

@@ -26,6 +26,8 @@ import { TOPIC, ZOMBIE_ORDERS } from './order-service.ts';
 
 /** The fencing demo. Owns the current run and the narration of its steps, so that all windows share them and a reload loses nothing. */
 export class Demo {
+  /** The `sinceSeq` of each run, oldest first. The notes on an earlier run's steps belong only to that run's file. */
+  readonly runStarts: Seq[] = [];
   readonly #lab: LabContext;
   #demoRun: DemoRun | undefined;
   /** The last view of each step. */
@@ -159,6 +161,7 @@ export class Demo {
     run.task.throwIfCancelled();
     const demoRun = new DemoRun(run, start, topic, this.#runNumber);
     this.#demoRun = demoRun;
+    this.runStarts.push(start.sinceSeq);
     lab.bus.publish('demo.changed', {});
     return demoRun;
   }

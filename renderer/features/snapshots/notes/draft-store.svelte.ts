@@ -3,6 +3,7 @@ import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import {
   type Draft,
   hasUnexportedNotes,
+  listTopicNotes,
   type Note,
   type NoteTopic,
   STORY_LIMITS,
@@ -206,7 +207,7 @@ export class DraftStore {
     for (const note of notes) this.#exportedNotes.add(identify(note));
     await loadViews(this.all);
     for (const draft of drafts) {
-      const isWhole = draft.notes.every((note) => this.#exportedNotes.has(identify(note)));
+      const isWhole = this.#read(draft.key).notes.every((note) => this.#exportedNotes.has(identify(note)));
       if (isWhole && this.#find(draft.key)?.editedAtMs === draft.editedAtMs)
         this.#store({ ...draft, isExported: true });
     }
@@ -239,13 +240,17 @@ export class DraftStore {
   }
 
   #findTopicKey(pin: NotePin): string | undefined {
-    return 'seq' in pin ? undefined : this.#noteTopics.find(({ topic }) => topic === pin.topic)?.key;
+    return 'seq' in pin
+      ? undefined
+      : this.#noteTopics.find(({ topic, endSeq }) => topic === pin.topic && endSeq === pin.endSeq)?.key;
   }
 
   /** Returns the key of the draft that has a note, or else of the one to which it is added. */
   #chooseKey(pin: NotePin): string {
-    const owner = this.current.find(({ notes }) => notes.some((note) => getPinKey(note) === getPinKey(pin)));
-    return owner?.key ?? this.#findTopicKey(pin) ?? this.#sourceKey;
+    const owner = this.#noteKeys.find((key) =>
+      this.#read(key).notes.some((note) => getPinKey(note) === getPinKey(pin)),
+    );
+    return owner ?? this.#findTopicKey(pin) ?? this.#sourceKey;
   }
 
   #find(key: string): Draft | undefined {
@@ -253,6 +258,8 @@ export class DraftStore {
   }
 
   #read(key: string): StoryText {
+    const topic = this.#noteTopics.find((each) => each.key === key);
+    if (topic) return { ...NO_TEXT, notes: listTopicNotes(this.all.value, topic) };
     return this.#find(key) ?? (key === this.#sourceKey ? this.#initialText : NO_TEXT);
   }
 

@@ -11,7 +11,7 @@ export function createPinFormatter(
 ): (pin: NotePin) => string {
   return (pin) => {
     if (!('seq' in pin))
-      return t('notes.pin.record', {
+      return t(pin.endSeq === undefined ? 'notes.pin.record' : 'notes.pin.replaced', {
         partition: `${pin.topic}-${pin.partition}`,
         offset: String(pin.offset),
       });

@@ -3,7 +3,7 @@
   import Pencil from '@lucide/svelte/icons/pencil';
   import StickyNote from '@lucide/svelte/icons/sticky-note';
   import { partitionName } from '#core/base/topic-partition.ts';
-  import type { Note } from '#core/lab-api/views/story-views.ts';
+  import { isNoteOfRun, type Note } from '#core/lab-api/views/story-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import IconButton from '../../../ui/controls/IconButton.svelte';
@@ -19,7 +19,7 @@
   const isInStory = (note: Note) =>
     'seq' in note
       ? replay.story.value?.notes.some((each) => 'seq' in each && each.seq === note.seq)
-      : (labWindow.storyRun?.topics.includes(note.topic) ?? true);
+      : !labWindow.storyRun || isNoteOfRun(note, labWindow.storyRun);
   const own = $derived(draft.text.notes.filter((note) => !labWindow.source.isLive || isInStory(note)));
   const notes = $derived(
     listNotes({ notes: own, steps: replay.steps }, shown?.index ?? replay.index, shown?.scene),

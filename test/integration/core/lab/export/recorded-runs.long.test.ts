@@ -2,13 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
-import { RECENT_DRAFTS_MAX } from '#core/lab/export/drafts.ts';
+import { RECENT_DRAFTS_MAX, readRunText } from '#core/lab/export/drafts.ts';
 import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
-import { toRunDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
+import { type Scene, toRunDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { formatRunName } from '../../../../../renderer/features/snapshots/format-run.ts';
+import { listNotes } from '../../../../../renderer/features/story/step-notes.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { startProgramLab } from '../../../../support/lab/external-programs.ts';
 import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
@@ -139,6 +140,50 @@ test('exports a note exactly when it exports the note’s step, also from a log 
       )
       .toEqual([expected, omitted, notes.length - expected.length]);
   }
+});
+
+test('keeps the note on a record with its own topic, although the name is used again', async () => {
+  const driver = await ReplayLab.start();
+  const { sim } = driver;
+  const pin = { topic: 'payments', partition: 0, offset: 0 };
+  const runAndNote = async (id: string) => {
+    const { recorded } = (await runRecipe(driver, id)).run;
+    const topics = await driver.calls['snapshots.listNoteTopics'](null);
+    const { key = '' } = topics.findLast(({ topic }) => topic === pin.topic) ?? {};
+    const notes = [{ ...pin, text: id }];
+    await driver.calls['snapshots.saveDraft']({ ...NO_TEXT, key, notes, editedAtMs: 0, isExported: true });
+    return recorded;
+  };
+  await runAndNote('zombie');
+  await new StepLab(sim).press('topics.delete', { topic: pin.topic });
+  const run = await runAndNote('duplicate');
+  const { notes } = readRunText(sim.lab, 'sandbox', sim.lab.demo);
+  const plan = await driver.calls['snapshots.plan']({ ...EVERYTHING, run, notes });
+  expect(plan.omittedNotes.map(({ text }) => text)).toEqual(['zombie']);
+
+  await driver.relaunch();
+  const { lastVisit } = await driver.calls['snapshots.listSavedRuns'](null);
+  const opened = await driver.open(lastVisit?.path ?? '');
+  const story = requireNonNull(await driver.calls['story.read'](opened), 'a story');
+  const lanes = [{ ...pin, batches: [{ baseOffset: 0, lastOffset: 0 }] }];
+  const scene = { diagram: 'system', lanes } as unknown as Scene;
+  const shown = story.steps.flatMap((step, index) => {
+    const { id } = findStepRecipe(step, story.recipes) ?? {};
+    return id ? `${id}: ${listNotes(story, index, scene).map(({ text }) => text)}` : [];
+  });
+  expect([...new Set(shown)]).toEqual(['zombie: zombie', 'duplicate: duplicate']);
+});
+
+test('leaves a note on the introduction of an earlier demo out of every later file', async () => {
+  const driver = await ReplayLab.start();
+  const { sim, calls } = driver;
+  const { recorded } = (await runRecipe(driver, 'zombie')).run;
+  await sim.settle(sim.lab.demo.reset());
+  const notes = [{ seq: sim.lab.history.last, text: 'introduction' }];
+  await sim.settle(sim.lab.demo.reset());
+  await driver.user.playDemo('kill');
+  for (const run of [undefined, 'sandbox', 'demo', recorded] as const)
+    expect((await calls['snapshots.plan']({ ...EVERYTHING, run, notes })).omittedNotes).toEqual(notes);
 });
 
 test('reports each way of removing records that the recording keeps, until the next launch', async () => {
