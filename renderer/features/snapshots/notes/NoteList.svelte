@@ -19,7 +19,8 @@
   const { t } = useText();
   const formatPin = $derived(createPinFormatter(labWindow, t));
   const included = $derived(snapshots.includedNotes);
-  const omitted = $derived(draft.text.notes.filter((note) => !included.includes(note)));
+  const includedKeys = $derived(new Set(included.map(getPinKey)));
+  const omitted = $derived(draft.text.notes.filter((note) => !includedKeys.has(getPinKey(note))));
   let deleted: Note | null = $state.raw(null);
   let keyToDiscard: string | null = $state(null);
 
