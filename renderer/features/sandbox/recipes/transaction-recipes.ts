@@ -22,6 +22,8 @@ export function followLso(state: RecipeState): RecipeProgress {
   const { process, producer, lanes, instances } = state;
   const kill = findKill(state);
   const batch = listBatches(state, kill?.atMs).at(-1);
+  // The other producer's start would take the headline from the first write.
+  if (!batch && producer.state === 'starting') return step('open');
   // A remote cluster's log arrives with the next poll.
   if (kill === undefined)
     return openTransaction('open', state) ?? (batch ? command('abandon', 'kill', process) : step('open'));
