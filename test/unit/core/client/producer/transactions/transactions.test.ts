@@ -160,6 +160,9 @@ describe.each([1, 2])('a transactional producer with transaction.version %i', (t
     await world.send(producer, { topic: 't', partition: 0, value: 'again' });
     const last = world.broker.logs.get('t-0')?.at(-1);
     expect([last?.producerEpoch, last?.baseSequence]).toEqual([1, 0]);
+    // The recovery is over, so under TV1 this commit keeps the epoch.
+    await world.settle(producer.commitTransaction());
+    expect(producer.producerIdAndEpoch.epoch).toBe(isV2 ? 2 : 1);
   });
 
   test.each([
