@@ -37,9 +37,9 @@ export function determineVisibility(
   if (offset < partition.logStartOffset) return 'belowLogStart';
   if (offset >= partition.highWatermark) return 'aboveHw';
   if (batch.verdict === 'aborted' && !batch.isAbortUnindexed) return 'aborted';
+  if ((batch.markerOffset ?? offset) >= partition.highWatermark) return 'markerAboveHw';
   if (offset >= partition.lastStableOffset) return 'aboveLso';
-  if (batch.verdict === 'open') return 'unknown';
-  return (batch.markerOffset ?? offset) >= partition.highWatermark ? 'markerAboveHw' : 'both';
+  return batch.verdict === 'open' ? 'unknown' : 'both';
 }
 
 function isRemoved({ recordCount, records, slice }: BatchView, offset: number): boolean {

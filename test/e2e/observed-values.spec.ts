@@ -37,7 +37,7 @@ test('explains a blocked record and a fenced write of an external client', async
   const consumer = page.getByRole('img', { name: 'pay-0, lab consumer read_committed' });
   await expect(consumer).toHaveAccessibleName(/received 0, waits at LSO 0$/);
   await ui.lane('pay-0').getByRole('gridcell', { name: 'offset 1,' }).click();
-  await expect(ui.inspector).toContainText('an open transaction (pay-1) holds the LSO at 0');
+  await expect(ui.inspector).toContainText('a transaction (pay-1) still holds the LSO at 0');
 
   const successor = await connectProducer(page, 'pay-new', 'pay-1');
   await successor.transaction();

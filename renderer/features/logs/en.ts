@@ -109,7 +109,7 @@ export const logsEn = {
   'inspector.visibility.aborted':
     'read_committed consumers skip this record; read_uncommitted consumers receive it.',
   'inspector.visibility.aboveLso':
-    'read_committed cannot read this record yet: an open transaction ({holder}) holds the LSO at {lso}. read_uncommitted receives it.',
+    'read_committed cannot read this record yet: a transaction ({holder}) still holds the LSO at {lso}. read_uncommitted receives it.',
   'inspector.visibility.markerAboveHw':
     'read_committed cannot read this record until the high watermark, last recorded at {hw}, passes the transaction’s marker. read_uncommitted receives it.',
   'inspector.visibility.aboveHw':
@@ -310,9 +310,9 @@ export const logsEn = {
   'offsetSummary.noSequence': 'no sequence yet',
 
   'markerCause.label': 'cause',
-  'markerCause.commit': 'the producer committed',
-  'markerCause.abort': 'the producer aborted',
-  'markerCause.fence': 'fenced by a new instance',
+  'markerCause.commit': 'commit request (EndTxn)',
+  'markerCause.abort': 'abort request (EndTxn)',
+  'markerCause.fence': 'fenced by InitProducerId',
   'markerCause.timeout': 'transaction timeout',
   'markerCause.admin': 'administrative action',
   'markerCause.unknown': 'unknown (log files do not store it)',

@@ -106,7 +106,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'inspector.visibility.aborted':
     '이 레코드는 read_committed 컨슈머가 건너뛰고 read_uncommitted 컨슈머만 받습니다.',
   'inspector.visibility.aboveLso':
-    '진행 중인 트랜잭션({holder}) 때문에 LSO가 {lso}에 멈춰 있어 read_committed 컨슈머는 아직 이 레코드를 읽을 수 없습니다. read_uncommitted 컨슈머는 받습니다.',
+    '트랜잭션({holder}) 때문에 LSO가 아직 {lso}에 멈춰 있어 read_committed 컨슈머는 아직 이 레코드를 읽을 수 없습니다. read_uncommitted 컨슈머는 받습니다.',
   'inspector.visibility.markerAboveHw':
     '하이 워터마크(마지막 저장값 {hw})가 아직 트랜잭션 마커를 지나지 않았습니다. 그래서 이 레코드는 read_uncommitted 컨슈머만 읽을 수 있고 read_committed 컨슈머는 읽을 수 없습니다.',
   'inspector.visibility.aboveHw':
@@ -307,9 +307,9 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'offsetSummary.noSequence': '아직 시퀀스 없음',
 
   'markerCause.label': '원인',
-  'markerCause.commit': '프로듀서가 커밋',
-  'markerCause.abort': '프로듀서가 중단',
-  'markerCause.fence': '같은 ID의 새 프로듀서에 의한 펜싱',
+  'markerCause.commit': '커밋 요청(EndTxn)',
+  'markerCause.abort': '중단 요청(EndTxn)',
+  'markerCause.fence': 'InitProducerId에 의한 펜싱',
   'markerCause.timeout': '트랜잭션 타임아웃',
   'markerCause.admin': '관리 작업',
   'markerCause.unknown': '알 수 없음(로그 파일에는 저장되지 않음)',

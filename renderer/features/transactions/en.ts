@@ -31,8 +31,8 @@ export const transactionsEn = {
   'transactions.note.blocksLso': 'holds {partition} LSO at offset {offset}',
   'transactions.note.empty': 'no transaction in this epoch yet',
   'transactions.note.abortedByTimeout': 'aborted by timeout',
-  'transactions.note.abortedByFence': 'aborted by a new instance',
-  'transactions.note.prepare': 'markers not yet written',
+  'transactions.note.abortedByFence': 'aborted by InitProducerId',
+  'transactions.note.prepare': 'markers not yet confirmed',
   'transactions.note.paused': 'a producer with this ID is paused',
   'transactions.seconds': '{age} s',
 
@@ -47,13 +47,13 @@ export const transactionsEn = {
   'inspector.epoch': 'Epoch {epoch}',
   'inspector.epoch.heldBy': 'last held by',
   'inspector.epoch.initTransactions':
-    '{process} called initTransactions, and InitProducerId returned this epoch.',
+    'InitProducerId returned this epoch to {process}. A producer sends that request in initTransactions(), and to recover from some errors.',
   'inspector.epoch.endTxnCommit':
     '{process} committed its transaction. EndTxn v5 raises the epoch with every transaction, so delayed writes from the previous transaction are rejected.',
   'inspector.epoch.endTxnAbort':
     '{process} aborted its transaction. EndTxn v5 raises the epoch with every transaction.',
   'inspector.epoch.fence':
-    'A new producer instance called initTransactions while the transaction was open. The coordinator raised the epoch to write the ABORT markers; no producer received this epoch.',
+    'InitProducerId arrived while the transaction was open, as it does when a new instance starts. The coordinator raised the epoch to write the ABORT markers; no producer received this epoch.',
   'inspector.epoch.timeout': 'The coordinator raised the epoch to abort the transaction on timeout.',
   'inspector.epoch.producerIdRotated':
     'The epoch reached its maximum, so the coordinator assigned a new producer ID, which starts at epoch 0.',

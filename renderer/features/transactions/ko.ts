@@ -33,8 +33,8 @@ export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'transactions.note.blocksLso': '{partition}의 LSO를 {offset}에 고정',
   'transactions.note.empty': '이 에포크에서는 아직 트랜잭션 없음',
   'transactions.note.abortedByTimeout': '타임아웃으로 중단',
-  'transactions.note.abortedByFence': '같은 ID의 새 프로듀서에 의해 중단됨',
-  'transactions.note.prepare': '마커 기록 대기 중',
+  'transactions.note.abortedByFence': 'InitProducerId 요청으로 중단됨',
+  'transactions.note.prepare': '마커 확인 대기 중',
   'transactions.note.paused': '이 ID의 프로듀서가 일시 정지됨',
   'transactions.seconds': '{age}초',
 
@@ -49,13 +49,13 @@ export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'inspector.epoch': '에포크 {epoch}',
   'inspector.epoch.heldBy': '마지막으로 사용한 프로듀서',
   'inspector.epoch.initTransactions':
-    '{process:이/가} initTransactions를 호출해 InitProducerId로 이 에포크를 발급받았습니다.',
+    '{process:이/가} InitProducerId로 이 에포크를 발급받았습니다. 프로듀서는 initTransactions()를 호출할 때와 일부 오류에서 복구할 때 이 요청을 보냅니다.',
   'inspector.epoch.endTxnCommit':
     '{process:이/가} 커밋했습니다. EndTxn v5는 트랜잭션마다 에포크를 올리므로, 이전 트랜잭션의 쓰기 요청이 뒤늦게 도착하면 거부됩니다.',
   'inspector.epoch.endTxnAbort':
     '{process:이/가} 트랜잭션을 중단했습니다. EndTxn v5는 트랜잭션마다 에포크를 올립니다.',
   'inspector.epoch.fence':
-    '트랜잭션이 열려 있을 때 같은 ID의 새 프로듀서가 initTransactions를 호출했습니다. 코디네이터가 ABORT 마커를 쓰려고 올린 에포크이며, 어느 프로듀서에게도 발급되지 않았습니다.',
+    '트랜잭션이 열려 있을 때 InitProducerId 요청이 도착했습니다. 같은 ID의 새 프로듀서가 시작할 때 이런 일이 생깁니다. 코디네이터가 ABORT 마커를 쓰려고 올린 에포크이며, 어느 프로듀서에게도 발급되지 않았습니다.',
   'inspector.epoch.timeout': '코디네이터가 타임아웃된 트랜잭션을 중단하려고 에포크를 올렸습니다.',
   'inspector.epoch.producerIdRotated':
     '에포크가 최댓값에 도달해 새 프로듀서 ID가 발급되었습니다. 에포크는 0부터 다시 시작합니다.',
