@@ -82,6 +82,16 @@ export const checksum: Field<number> = {
   toExported: (value, scope) => scope.redactor?.redactChecksum(value) ?? value,
 };
 
+/** Declares an optional field that is derived from record contents, and is omitted from an export without them. */
+export function ofContents<T>(field: Field<T>): ReturnType<typeof optional<T>> {
+  const present = optional(field);
+  return {
+    ...present,
+    toExported: (value, scope) =>
+      scope.allowsContents(scope.topic) ? present.toExported(value, scope) : undefined,
+  };
+}
+
 /** Declares a field with a fixed set of values. */
 export function oneOf<const T extends string>(...options: readonly T[]): Field<T> {
   return metadata(v.picklist(options));

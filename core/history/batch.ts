@@ -17,12 +17,22 @@ export interface Fate {
   readonly copies: readonly Copy[];
 }
 
+/** The records at the start of a copy that the leader already had. */
+export interface Duplicate {
+  readonly evidence: Evidence;
+  readonly count: number;
+  /** The batch's first copy. */
+  readonly original: Copy;
+}
+
 /** Returns the fate of a batch at a position. */
 export function getFate(batch: Batch, at: Seq): Fate {
   const copies = listCopies(batch, at);
   const isAcknowledged = hasAck(batch, at);
   const [first, second] = copies;
-  if (first !== undefined)
+  // The copy of a first attempt lacks the records that joined its retry.
+  const sentCount = batch.attempts.findLast((each) => isBy(each.copy, at))?.sent.recordCount ?? 0;
+  if (first !== undefined && copies.some(({ append }) => append.recordCount >= sentCount))
     return { outcome: second ? 'duplicated' : first.partition.getStatus(first, at), isAcknowledged, copies };
   if (isBy(batch.unrecorded, at)) return { outcome: 'unknown', isAcknowledged, copies };
   // With acks=0 the producer has succeeded before the broker handles the request.
@@ -39,13 +49,33 @@ export function hasAck({ attempts }: Batch, at: Seq): boolean {
   );
 }
 
-/** Returns the evidence that a copy repeats an earlier one on the leader at a position, or null if it does not. */
-export function findDuplicateEvidence({ attempt }: Copy, at: Seq): Evidence | null {
-  if (attempt === undefined || attempt.batch.attempts.length === 1) return null;
-  const index = listCopies(attempt.batch, at).findIndex((copy) => copy.attempt === attempt);
-  if (index <= 0) return null;
+/** Returns the records of a copy that repeat an earlier copy on the leader at a position, or null if there are none. */
+export function findDuplicate({ attempt, append }: Copy, at: Seq): Duplicate | null {
+  if (attempt === undefined) return null;
+  const { attempts, earlierCopy } = attempt.batch;
   // An original that was delayed can be appended after its retry.
-  return attempt.evidence ?? attempt.batch.attempts[1]?.evidence ?? null;
+  const evidence = attempt.evidence ?? attempts[1]?.evidence;
+  if (!evidence) return null;
+  const copies = listCopies(attempt.batch, at);
+  if (earlierCopy?.partition.isOnLeader(earlierCopy, at)) copies.unshift(earlierCopy);
+  const earlier = copies.slice(
+    0,
+    Math.max(
+      0,
+      copies.findIndex((copy) => copy.attempt === attempt),
+    ),
+  );
+  const [original] = earlier;
+  if (original === undefined) return null;
+  const count = Math.min(append.recordCount, Math.max(...earlier.map((copy) => copy.append.recordCount)));
+  return { evidence: original === earlierCopy ? 'sameContent' : evidence, count, original };
+}
+
+/** Returns true if, at a position, the producer had an ACK for records that the leader had discarded as a retry of others. */
+export function isLostToReusedSequence({ hasReusedSequence, request, sent }: Attempt, at: Seq): boolean {
+  return (
+    hasReusedSequence === true && isBy(request.completed, at) && getCallerOutcome(request, at, sent) === 'ok'
+  );
 }
 
 /** Returns the evidence that a request is a retry, or null if there is none. */

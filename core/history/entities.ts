@@ -60,7 +60,7 @@ export interface Request extends Stamp {
  * - `reported`: the producer said so, although no broker has read the earlier attempt.
  * - `protocol`: it has the same PID, epoch, sequence numbers and records.
  * - `sameBytes`: it has the CRC of a batch whose producer received no ACK.
- * - `sameContent`: its records equal those of a batch that may not have been acknowledged.
+ * - `sameContent`: it has, or begins with, the records of a batch that may not have been acknowledged.
  */
 export type Evidence = 'reported' | 'protocol' | 'sameBytes' | 'sameContent';
 
@@ -69,8 +69,13 @@ export type UnrecordedReason = 'gap' | 'recovery';
 
 /** One batch of a producer. */
 export interface Batch {
-  /** In the order in which brokers read them, which for a delayed request is not the order of sending. */
+  /**
+   * In the order in which brokers read them, which for a delayed request is not the order of sending. A later attempt can have further
+   * records at its end, because librdkafka without idempotence builds a new batch for each retry.
+   */
   readonly attempts: Attempt[];
+  /** Set if it probably repeats a stored batch that its producer first sent to another partition. */
+  readonly earlierCopy?: Copy | undefined;
   /** Set if it had no ACK when copies without events may have been written. */
   unrecorded?: Pick<Stamp, 'seq'> & { readonly reason: UnrecordedReason };
 }
@@ -80,7 +85,7 @@ export interface Attempt {
   readonly request: Request;
   readonly sent: SentBatch;
   readonly batch: Batch;
-  /** Null for the first attempt that a broker read. */
+  /** Null for the first attempt that a broker read, unless that repeats a batch of another partition. */
   readonly evidence: Evidence | null;
   /** The offset that the leader gave it, by writing a copy or recognising an earlier one. */
   baseOffset?: number;
@@ -88,6 +93,8 @@ export interface Attempt {
   copy?: Copy;
   /** The earlier copy whose offset the leader returned instead of writing another. */
   original?: Copy | undefined;
+  /** True if `original` has other records, and no copy has its own: the client used the sequence numbers twice. */
+  hasReusedSequence?: boolean;
 }
 
 /** The transaction status of a batch according to the markers that follow it, or the type of a marker. */

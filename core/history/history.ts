@@ -100,7 +100,7 @@ export class History {
       new RemoteReports(add, this.accumulators),
       this.producerIds,
       this.requests,
-      new Batches(this.requests, this.partitions),
+      new Batches(this.requests, this.partitions, this.externalClients),
       this.epochs,
       this.responses,
       this.transactions,

@@ -28,6 +28,7 @@ const NAMING_MOMENTS: readonly (readonly MomentName[])[] = [
   [
     ...(['fenced', 'groupFenced', 'lateApplied', 'lateRejected', 'commitSurvived', 'decisionLost'] as const),
     ...(['duplicated', 'deduplicated', 'outputDuplicated', 'recordsLost', 'lostInFailover'] as const),
+    'sequenceReused',
   ],
   [
     ...(['zombie', 'replaced', 'restarted', 'aborted', 'process', 'broker'] as const),

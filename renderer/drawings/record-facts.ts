@@ -3,6 +3,7 @@ import { formatContent, formatRecordName } from '#core/format/record-content.ts'
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+import type { ResendConfidence } from '#core/lab-api/views/sequence-views.ts';
 import { fitColumns } from './marks/text-width.ts';
 
 type Content = Pick<RecordView, 'key' | 'value'>;
@@ -22,6 +23,16 @@ export function hasUnknownRecords({ isRemoved, records, recordCount }: BatchView
 /** Returns true for the batches and the marker of a transaction that an earlier transaction's EndTxn committed. */
 export function isWronglyCommitted({ wrongCommits }: LaneView, batch: BatchView): boolean {
   return wrongCommits?.includes(batch.markerOffset ?? batch.baseOffset) ?? false;
+}
+
+/** Returns how certain it is that a batch's record at an offset is a duplicate, or undefined if it is not marked as one. */
+export function findDuplicateMark(
+  { duplicates }: LaneView,
+  { baseOffset }: BatchView,
+  offset: number,
+): ResendConfidence | undefined {
+  const duplicate = duplicates?.[baseOffset];
+  return duplicate && offset < baseOffset + duplicate.count ? duplicate.confidence : undefined;
 }
 
 /** Returns the name of a record in a lane. An export without record contents has none. */

@@ -3,7 +3,7 @@
 import { groupBy } from '#core/base/group-by.ts';
 import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
 import type { StoredRecord } from '#core/checks/stored-records.ts';
-import { findDuplicateEvidence, getFate } from '#core/history/batch.ts';
+import { findDuplicate, getFate } from '#core/history/batch.ts';
 import type { Batch, Copy } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT } from '#core/history/timeline.ts';
@@ -73,7 +73,7 @@ function describeCopy(copy: Copy): string {
     ...(transaction?.decision
       ? [`transaction ${transaction.decision.isCommit ? 'committed' : 'aborted'}`]
       : []),
-    ...(findDuplicateEvidence(copy, PRESENT) ? ['duplicate'] : []),
+    ...(findDuplicate(copy, PRESENT) ? ['duplicate'] : []),
   ].join(', ');
 }
 

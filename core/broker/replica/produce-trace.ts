@@ -3,14 +3,16 @@ import { preview } from '#core/base/preview.ts';
 import { CheckRecorder } from '#core/events/check-recorder.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { ProduceCheck } from '#core/events/produce-checks.ts';
-import type { RecordPreview, SentBatch } from '#core/events/sent-batch.ts';
+import type { SentBatch } from '#core/events/sent-batch.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
 import type { Produce } from '#core/protocol/messages/00-produce.ts';
 import { canReadSync, openRecords } from '#core/protocol/records/batch-reader.ts';
+import { crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import type { RequestData, ResponseData } from '#core/protocol/schema/api.ts';
 
@@ -19,6 +21,7 @@ type Rejection = EventPayload<'produce.rejected'>;
 
 const REJECTED_KEYS_MAX = 3;
 const PREVIEWED_RECORDS_MAX = 5;
+const RECORD_CRCS_MAX = 32;
 /** Number of leading bytes of a record value that are examined for its preview. */
 const SAMPLE_BYTES = 264;
 /** Larger compressed batches get no previews, because decompressing them twice would distort the measured latency. */
@@ -55,10 +58,16 @@ export class ProduceTrace {
         const batch = readHeader(records);
         if (batch === undefined) return [];
         const { baseSequence, lastSequence, recordCount, crc } = batch;
-        const canPreview = batch.codec === 0 || batch.size <= PREVIEWED_COMPRESSED_BYTES_MAX;
         const topic = name || (topics.findName(topicId) ?? topicId);
-        const previews = canPreview ? previewRecords(batch, PREVIEWED_RECORDS_MAX) : [];
-        return { topic, partition: index, baseSequence, lastSequence, recordCount, crc, records: previews };
+        return {
+          topic,
+          partition: index,
+          baseSequence,
+          lastSequence,
+          recordCount,
+          crc,
+          ...describeContents(batch),
+        };
       }),
     );
   }
@@ -115,21 +124,41 @@ function describeBatch(records: Buffer | null) {
     baseSequence: batch?.baseSequence ?? NONE,
     lastSequence: batch?.lastSequence ?? NONE,
     recordCount: batch?.recordCount ?? null,
-    keys: batch === undefined ? [] : previewRecords(batch, REJECTED_KEYS_MAX).map(({ key }) => key),
+    keys: batch === undefined ? [] : mapRecords(batch, REJECTED_KEYS_MAX, ({ key }) => preview(key)),
   };
 }
 
-function previewRecords(batch: RecordBatch, count: number): readonly RecordPreview[] {
-  const records: RecordPreview[] = [];
+function describeContents(batch: RecordBatch): Pick<SentBatch, 'records' | 'contentCrc' | 'recordCrcs'> {
+  const records: SentBatch['records'][number][] = [];
+  const canPreview = batch.codec === 0 || batch.size <= PREVIEWED_COMPRESSED_BYTES_MAX;
+  const crcs = mapRecords(batch, canPreview ? Infinity : 0, (record) => {
+    if (record.index < PREVIEWED_RECORDS_MAX)
+      records.push({ key: preview(record.key), value: preview(record.value, { sampleBytes: SAMPLE_BYTES }) });
+    return crc32c(record.content);
+  });
+  return crcs.length === batch.recordCount
+    ? {
+        records,
+        contentCrc: crc32c(new Uint8Array(Uint32Array.from(crcs).buffer)),
+        recordCrcs: crcs.slice(0, RECORD_CRCS_MAX),
+      }
+    : { records, contentCrc: crc32c(batch.payload), recordCrcs: [] };
+}
+
+/** Returns a result for each of a batch's first `count` records, or for as many as can be decoded at once. */
+function mapRecords<T>(
+  batch: RecordBatch,
+  count: number,
+  toResult: (record: RecordCursor) => T,
+): readonly T[] {
+  const results: T[] = [];
   try {
-    if (batch.size > batch.bytes.length || !canReadSync(batch)) return records;
+    if (count === 0 || batch.size > batch.bytes.length || !canReadSync(batch)) return results;
     const cursor = openRecords(batch, DECOMPRESSED_BYTES_MAX);
-    while (records.length < count && cursor.next()) {
-      records.push({ key: preview(cursor.key), value: preview(cursor.value, { sampleBytes: SAMPLE_BYTES }) });
-    }
+    while (results.length < count && cursor.next()) results.push(toResult(cursor));
   } catch (error) {
     // Decoding can fail here, because the records have not been validated.
     if (!(error instanceof DecodeError || error instanceof CompressionError)) throw error;
   }
-  return records;
+  return results;
 }

@@ -1,10 +1,12 @@
 import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import { hasOtherRecords, hasSameRecords } from '#core/events/sent-batch.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
+import { hasAck, isLostToReusedSequence } from '../batch.ts';
 import type { Attempt, Copy } from '../entities.ts';
 import type { AddEntry } from '../entry.ts';
 import { Partition } from '../partition.ts';
-import { PRESENT, type Seq, type Stamp, TimelineMap } from '../timeline.ts';
+import { PRESENT, type Seq, type Stamp, TimelineMap, trimList } from '../timeline.ts';
 import type { Requests } from './requests.ts';
 import type { Transactions } from './transactions.ts';
 
@@ -20,6 +22,7 @@ export class Partitions {
   readonly #partitions = new TimelineMap<string, Partition>();
   /** The position at which each topic was created, if that was recorded. */
   readonly #createdSeqs = new TimelineMap<string, Seq>();
+  readonly #reuses: { readonly seq: Seq; readonly attempt: Attempt }[] = [];
 
   constructor(add: AddEntry, requests: Requests, transactions: Transactions) {
     this.#add = add;
@@ -40,6 +43,11 @@ export class Partitions {
   /** Returns the position at which the topic that had a name at `at` was created, if that was recorded. */
   findCreation(topic: string, at: Seq): Seq | undefined {
     return this.#createdSeqs.get(topic, at);
+  }
+
+  /** Returns the attempts for which `isLostToReusedSequence` is true at a position, oldest first. */
+  listSequenceLosses(at: Seq): readonly Attempt[] {
+    return this.#reuses.flatMap(({ attempt }) => (isLostToReusedSequence(attempt, at) ? attempt : []));
   }
 
   handle(event: AnyEvent): void {
@@ -64,6 +72,7 @@ export class Partitions {
 
   trim(firstSeq: Seq): void {
     this.#createdSeqs.trim(firstSeq);
+    trimList(this.#reuses, firstSeq);
     for (const partition of this.#partitions.trim(firstSeq)) partition.trim(firstSeq);
   }
 
@@ -162,10 +171,22 @@ export class Partitions {
     const partition = this.#getOrCreate(seq, duplicate);
     const attempt = this.#findAttempt(duplicate);
     const { baseOffset } = duplicate;
-    if (attempt !== undefined)
+    if (attempt !== undefined) {
       Object.assign(attempt, { original: partition.getReplica(nodeId).find(baseOffset), baseOffset });
+      attempt.hasReusedSequence = this.#hasReusedSequence(attempt, seq);
+      if (attempt.hasReusedSequence) this.#reuses.push({ seq, attempt });
+    }
     const producers = partition.describeProducers(duplicate.producerId);
     this.#add({ kind: 'deduplicated', seq, atMs, partition, attempt, duplicate, producers });
+  }
+
+  /** A copy without an ACK that has the same records can be from an attempt with another sequence number, or in another partition. */
+  #hasReusedSequence({ sent, original, baseOffset }: Attempt, at: Seq): boolean {
+    if (original?.attempt === undefined || original.append.baseOffset !== baseOffset) return false;
+    if (!hasOtherRecords(original.attempt.sent, sent)) return false;
+    const isOwn = ({ attempt }: Copy) =>
+      attempt && hasSameRecords(attempt.sent, sent) && !hasAck(attempt.batch, at);
+    return !this.list().some(({ topic, copies }) => topic === sent.topic && copies.some(isOwn));
   }
 
   #onReplicated({ seq, nodeId, data }: LabEvent<'replica.appended'>): void {

@@ -1,4 +1,5 @@
 /** View types for the reasons that a step's picture gives for its result, so that it can be read without its headline. */
+import type { RecordPreview } from '#core/events/sent-batch.ts';
 import type { SystemNode } from './protocol-views.ts';
 
 /** An EndTxn request that its retry overtook. */
@@ -39,6 +40,8 @@ export type Cause = { readonly node: SystemNode } & (
       readonly repeated: number | null;
     }
   | { readonly kind: 'noProducerState'; readonly isDuplicated: boolean }
+  /** The leader acknowledged records without storing them, because others had their sequence numbers. `record` is the first. */
+  | { readonly kind: 'sequenceReused'; readonly record: RecordPreview | undefined; readonly count: number }
   /** The log ends with a tombstone. */
   | { readonly kind: 'tombstone'; readonly key: string }
   /** The number of records that the latest cleaning round removed because their key had a later one. */

@@ -23,7 +23,7 @@ import type {
   FencingView,
   LaneMemberView,
 } from './client-views.ts';
-import type { ResendConfidence } from './sequence-views.ts';
+import type { DuplicateView } from './sequence-views.ts';
 
 /** A query result with the sequence number of its source's latest event that it reflects. */
 export type Sequenced<T> = { readonly seq: number; readonly value: T };
@@ -371,8 +371,8 @@ export type LaneView = PartitionView & {
   readonly members?: readonly LaneMemberView[];
   /** The number of the partition's consumer groups that `members` leaves out. */
   readonly omittedGroups?: number;
-  /** The duplicate batches of a sandbox or lesson topic, by base offset. */
-  readonly duplicates?: { readonly [baseOffset: string]: ResendConfidence };
+  /** The duplicate records of a sandbox or lesson topic, by the base offset of their batch. */
+  readonly duplicates?: { readonly [baseOffset: string]: DuplicateView };
   /** The offsets of the COMMIT markers that the delayed EndTxn of an earlier transaction caused. */
   readonly wrongCommits?: readonly number[];
   /** In the picture of a step: the `.txnindex` entry of a transaction that was just aborted and began in an earlier segment. */

@@ -6,7 +6,7 @@ export const MOMENT_NAMES = [
   ...['readyToBegin', 'restarted', 'zombie', 'replaced', 'renewed'],
   'buffered',
   ...['stored', 'storedLate', 'retried', 'duplicated', 'deduplicated', 'reprocessing', 'outputDuplicated'],
-  ...['fault', 'ackLost', 'requestLost', 'recordsLost', 'lostInFailover'],
+  ...['fault', 'ackLost', 'requestLost', 'recordsLost', 'lostInFailover', 'sequenceReused'],
   ...['rejected', 'fenced', 'groupFenced', 'sendFailed'],
   ...['prepared', 'decided', 'decisionLost'],
   ...['marker', 'committed', 'aborted', 'processed', 'endReported', 'endRepeated'],

@@ -110,6 +110,8 @@ type ItemFields = {
     readonly baseOffset: number;
     readonly baseSequence: number;
     readonly lastSequence: number | null;
+    /** True if the batch with this sequence number has other records. */
+    readonly hasReusedSequence: boolean;
   };
   rejected: LeaderNote & {
     readonly check: ProduceCheck['check'] | null;
@@ -195,15 +197,23 @@ export type LogCell = {
   readonly duplicate: ResendConfidence | null;
 };
 
-/** The result of a partition's latest lost, rejected or resent batch. */
+/** The first `count` records of a batch, which the log already had. */
+export type DuplicateView = { readonly confidence: ResendConfidence; readonly count: number };
+
+/** The result of a partition's latest lost, rejected or resent batch. `sequenceReused` is a loss despite an ACK, and outlasts the others. */
 export type DeliveryOutcome =
   | { readonly kind: 'lost' | 'rejected'; readonly batch: SentBatch }
+  | { readonly kind: 'sequenceReused'; readonly record: RecordPreview | undefined; readonly count: number }
   | { readonly kind: 'retried' | 'reordered' | 'deduplicated'; readonly offset: number }
   | {
       readonly kind: 'duplicated' | 'likelyDuplicated';
       readonly offset: number;
       readonly originalOffset: number;
+      /** Such as `orders-0`. A `likelyDuplicated` batch can repeat one of another partition. */
+      readonly originalPartition: string;
       readonly copies: number;
+      /** The number of duplicate records from `offset` on. */
+      readonly count: number;
     };
 
 /** The latest records and markers of a partition, from all producers, including those that the diagram omits. */

@@ -65,6 +65,7 @@ export type SystemGroup = {
  * - `sent`: no result is known.
  * - `held`, `delayed`, `lost`: the broker has not handled the request. `responseHeld`, `responseLost`: it has, but the client has no response.
  * - `duplicated`, `deduplicated`: the leader already had the batch, and did or did not append it again.
+ * - `discarded`: the leader acknowledged the batch without storing it, because other records had its sequence numbers.
  */
 export type MessageOutcome =
   | 'sent'
@@ -76,7 +77,8 @@ export type MessageOutcome =
   | 'responseHeld'
   | 'responseLost'
   | 'duplicated'
-  | 'deduplicated';
+  | 'deduplicated'
+  | 'discarded';
 
 /** A recorded request, marker or delivery. */
 export type SystemMessage = {

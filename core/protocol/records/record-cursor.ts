@@ -34,6 +34,7 @@ export class RecordCursor {
   /** Value size in bytes; −1 if the value is null. */
   valueSize = -1;
   headerCount = 0;
+  #contentPosition = 0;
   #headersPosition = 0;
 
   /**
@@ -86,6 +87,7 @@ export class RecordCursor {
     this.#skip(1);
     this.timestampDelta = this.#varlong();
     this.offsetDelta = this.#varint();
+    this.#contentPosition = this.#position;
     this.keySize = this.#varint();
     this.keyPosition = this.#position;
     this.#skip(this.keySize);
@@ -112,6 +114,10 @@ export class RecordCursor {
     }
   }
 
+  /** The encoded key, value and headers as a view. They do not depend on the record's position in its batch. */
+  get content(): Buffer {
+    return this.bytes.subarray(this.#contentPosition, this.end);
+  }
   /** The key as a view; null when the record has none. */
   get key(): Buffer | null {
     return this.keySize < 0 ? null : this.bytes.subarray(this.keyPosition, this.keyPosition + this.keySize);

@@ -6,7 +6,13 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
 import { createCellPath, drawLine, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel, fitMiddle, measureText } from '../marks/text-width.ts';
-import { hasUnknownRecords, isTombstone, isWronglyCommitted, labelRecord } from '../record-facts.ts';
+import {
+  findDuplicateMark,
+  hasUnknownRecords,
+  isTombstone,
+  isWronglyCommitted,
+  labelRecord,
+} from '../record-facts.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { BATCH_GAP, MARKER_TIP, STAGE_TEXT_SIZE, toLegible } from './lane-geometry.ts';
 import { formatWriterLabels } from './lane-labels.ts';
@@ -155,7 +161,6 @@ function drawBatch(
   part: { readonly batchColumns: readonly LaneColumn[]; readonly from: number; readonly count: number },
 ): Mark[] {
   const { batchColumns, from, count } = part;
-  const isDuplicate = context.lane.duplicates?.[batch.baseOffset] !== undefined;
   const isUnknown = hasUnknownRecords(batch);
   const missingText = isUnknown ? '?' : null;
   return batchColumns.slice(from, from + count).flatMap((column, at) => {
@@ -168,7 +173,9 @@ function drawBatch(
       status: column.record === null && !isUnknown ? 'gap' : batch.verdict,
       isFirst,
       isLast,
-      isDuplicate: isDuplicate && (column.record !== null || isUnknown),
+      isDuplicate:
+        findDuplicateMark(context.lane, batch, column.first) !== undefined &&
+        (column.record !== null || isUnknown),
       isViolating:
         context.lane.violatingOffsets?.includes(column.first) || isWronglyCommitted(context.lane, batch),
       text: column.record === null ? missingText : labelRecord(column.record),
@@ -194,7 +201,7 @@ export function drawWriterLabels(context: LaneContext): MarkGroup[] {
           batch.producerId,
           batch.producerEpoch,
           batch.verdict,
-          lane.duplicates?.[batch.baseOffset],
+          findDuplicateMark(lane, batch, column.first),
         ].join()
       : '';
     const run = runs.at(-1);
@@ -206,9 +213,9 @@ export function drawWriterLabels(context: LaneContext): MarkGroup[] {
     const width = count * cellWidth - BATCH_GAP;
     const style = toLegible(geometry, WRITER_STYLE);
     const tone =
-      lane.duplicates?.[batch.baseOffset] || isWronglyCommitted(lane, batch) ? 'fails' : batch.verdict;
+      findDuplicateMark(lane, batch, first) || isWronglyCommitted(lane, batch) ? 'fails' : batch.verdict;
     return createLazyGroup({ key: `w${first}`, x, width }, () => {
-      const labels = formatWriterLabels(context, batch, (name, rest) =>
+      const labels = formatWriterLabels(context, batch, first, (name, rest) =>
         fitMiddle(name, width - measureText(rest, style), style),
       );
       const text = findFittingLabel(labels, width, style) ?? fitMiddle(labels.at(-1) ?? '', width, style);

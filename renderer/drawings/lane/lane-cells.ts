@@ -1,6 +1,7 @@
 import { getErrorName } from '../error-labels.ts';
 import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
 import { joinNames } from '../object-names.ts';
+import { findDuplicateMark } from '../record-facts.ts';
 import { BATCH_GAP, MARKER_TIP } from './lane-geometry.ts';
 import { formatCellName, formatRejectionName } from './lane-labels.ts';
 import { getRejectionBottom, placeRejections } from './lane-rejected-writes.ts';
@@ -17,7 +18,7 @@ export function layoutCells(context: LaneContext): LaneCell[] {
     const isMarker = batch?.marker != null;
     const top = isMarker ? geometry.blockY - MARKER_TIP : geometry.blockY;
     const inset = isFirst && !isMarker ? 1 : 0;
-    const tone = batch && (context.lane.duplicates?.[batch.baseOffset] ? 'fails' : batch.verdict);
+    const tone = batch && (findDuplicateMark(context.lane, batch, column.first) ? 'fails' : batch.verdict);
     return {
       key: `c${column.first}`,
       offset: column.first,

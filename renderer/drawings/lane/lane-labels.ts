@@ -6,7 +6,7 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { fitMiddle } from '../marks/text-width.ts';
-import { hasUnknownRecords, isTombstone, isWronglyCommitted } from '../record-facts.ts';
+import { findDuplicateMark, hasUnknownRecords, isTombstone, isWronglyCommitted } from '../record-facts.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import type { LaneContext } from './lane-scene.ts';
 
@@ -19,15 +19,16 @@ function formatProducer(
 }
 
 /**
- * Returns the candidate labels above a batch's records, longest first.
+ * Returns the candidate labels above a batch's records from an offset on, longest first.
  * @param shorten Fits a name into the room that the rest of its label leaves.
  */
 export function formatWriterLabels(
   { lane, showsValues, draws, t }: LaneContext,
   batch: BatchView,
+  offset: number,
   shorten: (name: string, rest: string) => string,
 ): string[] {
-  const evidence = lane.duplicates?.[batch.baseOffset];
+  const evidence = findDuplicateMark(lane, batch, offset);
   if (evidence !== undefined)
     return [t(`sequence.duplicate.${evidence}`), t('glyph.duplicate') + (evidence === 'certain' ? '' : '?')];
   if (isWronglyCommitted(lane, batch)) return [t('lane.wrongCommit'), t('lane.wrongCommit.short')];
@@ -92,7 +93,7 @@ export function formatCellName({ name: partition, lane, t }: LaneContext, column
     const status = t(batch && hasUnknownRecords(batch) ? 'ui.notKnown' : 'glyph.gap');
     return t('lane.cellName', { partition, offset, status, hasKey: 'no', hasWriter: 'no' });
   }
-  const evidence = lane.duplicates?.[batch.baseOffset];
+  const evidence = findDuplicateMark(lane, batch, column.first);
   const name = t('lane.cellName', {
     partition,
     offset,

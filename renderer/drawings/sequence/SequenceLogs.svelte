@@ -27,6 +27,7 @@
 
   const OUTCOME_GLYPHS = {
     lost: 'fails',
+    sequenceReused: 'fails',
     rejected: 'rejected',
     retried: 'holds',
     reordered: 'fails',
@@ -87,6 +88,8 @@
   }
 
   function toParams(outcome: DeliveryOutcome): MessageParams {
+    if (outcome.kind === 'sequenceReused')
+      return { records: formatRecords(outcome.record, outcome.count, view, text.t) };
     if (!('batch' in outcome)) return outcome;
     return { records: formatRecords(outcome.batch.records[0], outcome.batch.recordCount, view, text.t) };
   }

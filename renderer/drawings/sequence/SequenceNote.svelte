@@ -23,7 +23,10 @@
   // Highlight the row only if the duplicate matches the producer's latest batch. The broker deduplicates against the
   // last five batches, but the row shows only the latest sequence number.
   const isMatch = (row: ProducerStateRow) =>
-    item.kind === 'deduplicated' && row === item.producers[0] && row.lastSequence === item.lastSequence;
+    item.kind === 'deduplicated' &&
+    !item.hasReusedSequence &&
+    row === item.producers[0] &&
+    row.lastSequence === item.lastSequence;
 </script>
 
 <span

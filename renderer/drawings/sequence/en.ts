@@ -50,6 +50,7 @@ export const sequenceEn = {
   'sequence.appended': 'Appended at {count, plural, one {offset} other {offsets}} {offsets}',
   'sequence.appendedAgain': 'Appended again, at {count, plural, one {offset} other {offsets}} {offsets}',
   'sequence.deduplicated': 'Duplicate sequence {sequence}: not appended',
+  'sequence.reused': 'Different records with the used sequence {sequence}: not appended',
   'sequence.rejected': 'Batch rejected: not appended',
   'sequence.earliestSequence':
     'Sequence {sequence} arrived earlier, so the leader expects this transaction to start with it',
@@ -122,6 +123,8 @@ export const sequenceEn = {
   'sequence.duplicate.likely': 'likely duplicate',
   'sequence.outcome.lost': 'Batch not stored',
   'sequence.outcome.lost.detail': 'Lost: {records}',
+  'sequence.outcome.sequenceReused': 'Acknowledged, not stored',
+  'sequence.outcome.sequenceReused.detail': 'Lost: {records}',
   'sequence.outcome.rejected': 'Batch not stored',
   'sequence.outcome.rejected.detail': 'Rejected: {records}',
   'sequence.outcome.retried': 'Stored once, in order',
@@ -134,5 +137,5 @@ export const sequenceEn = {
   'sequence.outcome.duplicated.detail': 'Offset {offset} duplicates offset {originalOffset}.',
   'sequence.outcome.likelyDuplicated': 'Likely duplicate',
   'sequence.outcome.likelyDuplicated.detail':
-    'The batch at offset {offset} matches the unacknowledged one at offset {originalOffset}.',
+    '{count, plural, one {The record at offset {offset} matches the one at} other {The # records from offset {offset} match those from}} offset {originalOffset} of {originalPartition}.',
 } as const;

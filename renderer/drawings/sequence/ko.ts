@@ -52,6 +52,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.appended': '{count, plural, other {오프셋}} {offsets}에 저장',
   'sequence.appendedAgain': '{count, plural, other {오프셋}} {offsets}에 다시 저장',
   'sequence.deduplicated': '이미 받은 시퀀스 {sequence}: 저장 안 함',
+  'sequence.reused': '이미 쓴 시퀀스 {sequence}의 다른 레코드: 저장 안 함',
   'sequence.rejected': '배치 거부: 저장 안 함',
   'sequence.earliestSequence':
     '리더는 먼저 도착한 시퀀스 {sequence}부터 이 트랜잭션이 시작되어야 한다고 판단함',
@@ -120,6 +121,8 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.duplicate.likely': '중복 추정',
   'sequence.outcome.lost': '배치 저장 안 됨',
   'sequence.outcome.lost.detail': '유실됨: {records}',
+  'sequence.outcome.sequenceReused': 'ACK만 받고 저장 안 됨',
+  'sequence.outcome.sequenceReused.detail': '유실: {records}',
   'sequence.outcome.rejected': '배치 저장 안 됨',
   'sequence.outcome.rejected.detail': '거부됨: {records}',
   'sequence.outcome.retried': '순서대로 한 번만 저장됨',
@@ -133,5 +136,5 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
     '같은 배치가 오프셋 {originalOffset:과/와} {offset}에 저장되었습니다.',
   'sequence.outcome.likelyDuplicated': '중복 추정',
   'sequence.outcome.likelyDuplicated.detail':
-    '오프셋 {offset}의 배치는 ACK를 못 받은 배치(오프셋 {originalOffset})와 내용이 같습니다.',
+    '{count, plural, =1 {오프셋 {offset}의 레코드는} other {오프셋 {offset}부터 레코드 #개는}} {originalPartition}의 오프셋 {originalOffset}에 먼저 저장된 내용과 같습니다.',
 };

@@ -180,7 +180,14 @@ export function describeItem(
         : { title: t('sequence.appended', params), detail };
     }
     case 'deduplicated':
-      return { title: t('sequence.deduplicated', { sequence: item.baseSequence }), detail, glyph: 'holds' };
+      return item.hasReusedSequence
+        ? {
+            title: t('sequence.reused', { sequence: item.baseSequence }),
+            detail,
+            glyph: 'fails',
+            isFailure: true,
+          }
+        : { title: t('sequence.deduplicated', { sequence: item.baseSequence }), detail, glyph: 'holds' };
     case 'rejected':
       return {
         title: t('sequence.rejected'),

@@ -6,6 +6,7 @@ import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { fitMiddle } from '../marks/text-width.ts';
+import { labelRecord } from '../record-facts.ts';
 import { shortenFileName } from '../segments/segment-labels.ts';
 
 /** One line of a note. A `value` is recorded state, and a `success` or a `failure` is the result that followed from it. */
@@ -68,6 +69,11 @@ function describeCause(cause: Cause, t: Translate): NoteLine[] {
     case 'noProducerState': {
       const state: NoteLine = ['value', t('cause.noState')];
       return cause.isDuplicated ? [state, ['failure', t('cause.unrecognised')]] : [state];
+    }
+    case 'sequenceReused': {
+      const { record, count } = cause;
+      const name = fitMiddle(labelRecord(record ?? null), KEY_WIDTH_MAX, { size: 13 }) || 'none';
+      return [['failure', t('cause.sequenceReused', { name, count, others: count - 1 })]];
     }
     case 'tombstone':
       return [['caption', t('cause.tombstone', { key: formatKey(cause.key) })]];

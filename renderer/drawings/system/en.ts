@@ -44,7 +44,7 @@ export const systemEn = {
   'system.producerState.hint': 'The leader keeps this in memory. Opens the batch that last changed it.',
   'system.compared.epoch':
     'Rejected: request’s epoch {sent} {sign} {type, select, partition {partition’s} other {current}} epoch {current}',
-  'system.compared.sequence': 'Retry, not stored again: sequence {sent} {sign} last sequence {current}',
+  'system.compared.sequence': 'Not stored again: sequence {sent} {sign} last sequence {current}',
   'system.generation': 'generation {generation}',
   'system.members': '{count, plural, =0 {no members} one {member {members}} other {members {members}}}',
   'system.joined': '{members} joined',
@@ -119,6 +119,8 @@ export const systemEn = {
   'cause.noState': 'Producer state: none without a PID',
   'cause.recognised': 'Sequence {repeated} is already stored, so the retry is not stored again',
   'cause.unrecognised': 'Nothing to compare the retry with: stored again',
+  'cause.sequenceReused':
+    'Acknowledged but not stored, after a reused sequence number: {name, select, none {{count, plural, one {# record} other {# records}}} other {{name}{others, plural, =0 {} other { and # more}}}}',
   'cause.tombstone': 'A tombstone has no value. For compaction, it marks {key} as deleted.',
   'cause.compacted':
     'Compaction keeps only the latest record of each key in closed segments. It removed {count, plural, one {# older record} other {# older records}}.',
@@ -151,6 +153,7 @@ export const systemEn = {
   'message.outcome.responseLost': '{name, select, Produce {ACK} other {response}} lost',
   'message.outcome.duplicated': 'stored again',
   'message.outcome.deduplicated': 'deduplicated',
+  'message.outcome.discarded': 'not stored',
   'system.brokerAbsent':
     'Broker {nodeId} {state, select, crashed {was killed} starting {is starting} stopping {is shutting down} paused {is paused} other {is stopped}}.',
 };

@@ -45,7 +45,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
     '리더가 메모리에 보관하는 상태입니다. 이 상태를 마지막으로 바꾼 배치를 엽니다.',
   'system.compared.epoch':
     '거부: 요청의 에포크 {sent} {sign} {type, select, partition {파티션의} other {현재}} 에포크 {current}',
-  'system.compared.sequence': '재전송이므로 저장하지 않음: 시퀀스 {sent} {sign} 마지막 시퀀스 {current}',
+  'system.compared.sequence': '다시 저장하지 않음: 시퀀스 {sent} {sign} 마지막 시퀀스 {current}',
   'system.generation': '세대 {generation}',
   'system.members': '{count, plural, =0 {멤버 없음} other {멤버 {members}}}',
   'system.joined': '{members} 참여',
@@ -119,6 +119,8 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'cause.noState': '프로듀서 상태: PID가 없어 기록하지 않음',
   'cause.recognised': '시퀀스 {repeated:은/는} 이미 있으므로 다시 저장하지 않음',
   'cause.unrecognised': '재전송인지 비교할 값이 없어 다시 저장함',
+  'cause.sequenceReused':
+    '시퀀스 번호 재사용으로 ACK만 받고 저장되지 않음: {name, select, none {레코드 {count}개} other {{name}{others, plural, =0 {} other { 외 #개}}}}',
   'cause.tombstone': '툼스톤은 값이 없는 레코드로, 컴팩션은 이를 {key} 키의 삭제로 봅니다.',
   'cause.compacted':
     '컴팩션은 닫힌 세그먼트에서 키마다 최신 레코드만 남깁니다. 이전 레코드 {count, number}개를 제거했습니다.',
@@ -151,6 +153,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'message.outcome.responseLost': '{name, select, Produce {ACK} other {응답}} 유실',
   'message.outcome.duplicated': '중복 저장됨',
   'message.outcome.deduplicated': '중복 제거됨',
+  'message.outcome.discarded': '저장 안 됨',
   'system.brokerAbsent':
     '{nodeId}번 브로커가 {state, select, crashed {강제 종료되었습니다} starting {시작하는 중입니다} stopping {종료하는 중입니다} paused {일시 정지되었습니다} other {중지되었습니다}}.',
 };

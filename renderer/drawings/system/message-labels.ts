@@ -26,6 +26,7 @@ const OUTCOME_COLOURS: Readonly<Record<MessageOutcome, string>> = {
   responseLost: 'text-2',
   duplicated: 'status-duplicate',
   deduplicated: 'status-committed',
+  discarded: 'status-aborted',
 };
 
 /** Returns the colour token of a message. */

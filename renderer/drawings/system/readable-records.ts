@@ -1,5 +1,5 @@
 import type { ConsumerView, LaneView } from '#core/lab-api/views/lab-views.ts';
-import { hasUnknownRecords, isWronglyCommitted } from '../record-facts.ts';
+import { findDuplicateMark, hasUnknownRecords, isWronglyCommitted } from '../record-facts.ts';
 import { determineVisibility } from '../record-visibility.ts';
 
 /**
@@ -18,7 +18,10 @@ export function listReadable(lane: LaneView, isolation: ConsumerView['isolation'
           : offset < lane.highWatermark,
       )
       .map((record) => ({
-        status: lane.duplicates?.[batch.baseOffset] === 'certain' ? ('duplicate' as const) : batch.verdict,
+        status:
+          findDuplicateMark(lane, batch, record.offset) === 'certain'
+            ? ('duplicate' as const)
+            : batch.verdict,
         ...(isWronglyCommitted(lane, batch) && { status: 'fails' as const }),
         ...record,
       })),

@@ -171,7 +171,7 @@ export const sandboxEn = {
   'sandbox.status': 'Sandbox state',
   'status.empty': 'Add a producer and send a record.',
   'status.empty.detail':
-    'You can also connect your own application to {bootstrap}. Each of its producers and consumers gets a card.',
+    'You can also connect your own application to {bootstrap}. Each of its producers and consumers that has a client.id gets a card.',
   'removal.title': 'The broker removed data from the sandbox.',
   'removal.recovery':
     'Log recovery found corrupt data in {names}, and truncated {count, plural, one {that log} other {those logs}}. The records from that point on are lost, unless another replica has them.',

@@ -167,7 +167,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'sandbox.status': '샌드박스 상태',
   'status.empty': '프로듀서를 추가하고 레코드를 보내 보세요.',
   'status.empty.detail':
-    '직접 만든 애플리케이션도 {bootstrap}에 연결할 수 있습니다. 프로듀서와 컨슈머마다 카드가 생깁니다.',
+    '직접 만든 애플리케이션도 {bootstrap}에 연결할 수 있습니다. client.id가 있는 프로듀서와 컨슈머마다 카드가 생깁니다.',
   'removal.title': '브로커가 샌드박스의 데이터 일부를 삭제했습니다.',
   'removal.recovery':
     '로그 복구 중 {names}에서 손상된 데이터를 발견해 로그 {count}개를 잘라 냈습니다. 손상 지점부터의 레코드는 다른 레플리카에 없으면 유실됩니다.',

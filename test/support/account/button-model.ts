@@ -239,8 +239,12 @@ export class ButtonModel {
         input.records += openRecords;
         this.#show(`Producer ${name} committed its transaction.`);
       } else {
-        const reads = ['once', 'twice'][input.reads - 1] ?? `${input.reads} times`;
-        this.#show(`The input was read ${reads} and its output committed once.`);
+        const reads = input.reads === 2 ? 'twice' : `${input.reads} times`;
+        this.#show(
+          input.reads === 1
+            ? `Processor ${name} committed its output and its offsets together.`
+            : `The input was read ${reads} and its output committed once.`,
+        );
         Object.assign(input, { records: 0, reads: 0 });
       }
     }

@@ -2,15 +2,21 @@
 
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import { findDuplicateEvidence, findRetryEvidence, getFate } from '#core/history/batch.ts';
-import type { Attempt, Request } from '#core/history/entities.ts';
+import {
+  type Duplicate,
+  findDuplicate,
+  findRetryEvidence,
+  getFate,
+  isLostToReusedSequence,
+} from '#core/history/batch.ts';
+import type { Attempt, Copy, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { isDiscarded } from '#core/history/request.ts';
 import { isStepped } from '#core/history/stepping.ts';
 import { isBy } from '#core/history/timeline.ts';
 import type { MomentName } from '#core/lab-api/views/moment-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { toConfidence } from '../write-views.ts';
+import { countRecords, toConfidence } from '../write-views.ts';
 import { type Change, type Context, isUnattended, locate, type Position, type Weight } from './change.ts';
 
 /** A client's writes are one moment while they follow each other within this time, as the requests of one Send do. */
@@ -39,13 +45,23 @@ type StoredBatch = TopicPartition & { readonly baseOffset: number; readonly reco
  */
 export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Change | undefined {
   const { append, attempt } = copy;
-  if (attempt === undefined || attempt.request.processId === null || isInternalTopic(append.topic))
-    return undefined;
+  if (attempt === undefined || isInternalTopic(append.topic)) return undefined;
   const { request } = attempt;
-  const { processId } = attempt.request;
+  const { processId, clientId } = request;
+  // A card and its faults are matched by client.id. The lab's own clients always have one.
+  if (processId === null) return clientId ? undefined : narrateStored({ ...append, processId }, context);
   const base = { ...describeRequest(request, attempt), values: locate(append) };
-  const evidence = toConfidence(findDuplicateEvidence(copy, context.at));
-  if (evidence) return { ...base, name: 'duplicated', weight: 'fault', values: { ...base.values, evidence } };
+  const duplicate = findDuplicate(copy, context.at);
+  if (duplicate !== null) {
+    const values = {
+      ...base.values,
+      evidence: toConfidence(duplicate.evidence) ?? '',
+      count: duplicate.count,
+      cause: findDuplicateCause(copy, duplicate),
+      ...countEarlierLosses(request, context),
+    };
+    return { ...base, name: 'duplicated', weight: 'fault', values };
+  }
   if (isBy(request.abandoned, context.at)) return { ...base, name: 'storedLate' };
   const reads = context.inputs.findRepeat(copy);
   // A request that repeats input is one moment: after its batch for partition 0, that for partition 1 adds none.
@@ -76,6 +92,28 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
   };
 }
 
+/** Returns the reason why the leader did not recognise a duplicate. */
+function findDuplicateCause({ append }: Copy, { original }: Duplicate): string {
+  if (append.producerId < 0) return 'noPid';
+  if (append.partition !== original.append.partition) return 'otherPartition';
+  if (append.producerId !== original.append.producerId) return 'otherPid';
+  if (append.producerEpoch !== original.append.producerEpoch) return 'otherEpoch';
+  return append.baseSequence === original.append.baseSequence ? 'unknown' : 'otherSequence';
+}
+
+/** Returns the number of records that a request's PID has lost to reused sequence numbers, so that its next headline does not hide them. */
+export function countEarlierLosses(
+  { arrival }: Request,
+  { history, at }: Position,
+): { readonly lostCount?: number } {
+  const lostCount = countRecords(
+    history.partitions
+      .listSequenceLosses(at)
+      .filter(({ request }) => request.arrival?.producerId === arrival?.producerId),
+  );
+  return lostCount > 0 ? { lostCount } : {};
+}
+
 /** Narrates a record that the user sent, and that waits in its batch. If it made a batch leave, that write is the moment instead. */
 export function narrateBuffering(
   { instance, record, atMs }: Entry<'batchChanged'>,
@@ -101,9 +139,9 @@ export function narrateBuffering(
   };
 }
 
-/** Narrates an ordinary write, together with those that directly precede it. */
+/** Narrates an ordinary write, together with those that directly precede it. `processId` is null for a producer without a client.id. */
 export function narrateStored(
-  batch: StoredBatch & { readonly processId: string },
+  batch: StoredBatch & { readonly processId: string | null },
   { history, at, last, sinceLastMs }: Context,
 ): Change {
   const { processId, topic, partition, recordCount } = batch;
@@ -115,13 +153,14 @@ export function narrateStored(
     name: 'stored',
     processId,
     partition: { topic, partition },
-    values: { ...locate(batch), count },
+    values: { ...locate(batch), count, ...(processId === null && { noClientId: 'true' }) },
     key: continued?.key ?? at,
     isRoutine: true,
     // A processor writes whenever it has input, also if the user commits for it.
     weight:
-      history.processes.find(processId, at)?.settings.consumer &&
-      weighUnrequested(processId, { history, at }),
+      processId !== null && history.processes.find(processId, at)?.settings.consumer
+        ? weighUnrequested(processId, { history, at })
+        : undefined,
   };
 }
 
@@ -130,20 +169,35 @@ function weighUnrequested(processId: string, { history, at }: Position): Weight 
   return isExternalProcess(processId) || isStepped(history, processId, at) ? undefined : 'background';
 }
 
-/** Narrates a retry that the leader recognised. */
-export function narrateDeduplication({
-  attempt,
-  duplicate,
-  producers,
-}: Entry<'deduplicated'>): Change | undefined {
-  if (!attempt?.request.processId) return undefined;
+/** Narrates a batch whose sequence numbers the leader already had. If they belong to other records, its ACK is the moment instead. */
+export function narrateDeduplication(
+  { attempt, duplicate, producers }: Entry<'deduplicated'>,
+  context: Context,
+): Change | undefined {
+  if (!attempt?.request.processId || attempt.hasReusedSequence) return undefined;
+  const { request, batch, original } = attempt;
   const [state] = producers.producers;
+  const isRetry = original?.attempt?.batch === batch || request.report?.isRetry === true;
   const values = {
     ...locate(duplicate),
     sequence: duplicate.baseSequence,
     ...(state && { lastSequence: state.lastSequence }),
+    evidence: isRetry ? 'certain' : 'none',
+    ...countEarlierLosses(request, context),
   };
-  return { ...describeRequest(attempt.request, attempt), name: 'deduplicated', weight: 'fault', values };
+  return { ...describeRequest(request, attempt), name: 'deduplicated', weight: 'fault', values };
+}
+
+/** Narrates the ACK of records that the leader took for a retry of others, and therefore did not store. */
+export function narrateSequenceLoss(
+  { request }: Entry<'requestCompleted'>,
+  context: Context,
+): Change | undefined {
+  const attempt = request.attempts.find((each) => isLostToReusedSequence(each, context.at));
+  if (!attempt?.original || request.processId === null) return undefined;
+  const { lostCount: count = 0 } = countEarlierLosses(request, context);
+  const values = { ...locate(attempt.original.append), sequence: attempt.sent.baseSequence, count };
+  return { ...describeRequest(request, attempt), name: 'sequenceReused', weight: 'fault', values };
 }
 
 /** Narrates the loss of acknowledged records when a leader's log loses its end. */
@@ -199,7 +253,9 @@ export function narrateFault(
   const loss = narrateSilentLoss(request, context);
   if (loss !== undefined) return loss;
   if (action === 'loseRequest' && api === 'Produce') return { ...base, name: 'requestLost' };
-  const [stored] = attempts.flatMap(({ copy, original }) => copy ?? original ?? []);
+  const [stored] = attempts.flatMap((each) =>
+    each.hasReusedSequence ? [] : (each.copy ?? each.original ?? []),
+  );
   // The write before a lost ACK can be a duplicate, which keeps its own moment.
   if (action === 'loseResponse' && stored)
     return { ...base, name: 'ackLost', values: locate(stored.append), key: undefined };
@@ -214,7 +270,8 @@ export function describeRequest(
   const { seq: originSeq } = attempt?.batch.attempts[0]?.request ?? request;
   return {
     processId: request.processId,
-    actedSeq: originSeq,
+    // Equal contents can come from a later instance.
+    actedSeq: attempt?.evidence === 'sameContent' ? request.seq : originSeq,
     partition: attempt?.sent,
     key: request,
     originSeq,
@@ -224,11 +281,10 @@ export function describeRequest(
 /** Narrates a write with acks=0 that a fault has discarded. */
 export function narrateSilentLoss(request: Request, { at }: Context): Change | undefined {
   if (request.arrival?.acks !== 0 || !isDiscarded(request, 'request', at)) return undefined;
-  const count = request.attempts.reduce((sum, { sent }) => sum + sent.recordCount, 0);
   return {
     ...describeRequest(request),
     name: 'recordsLost',
     weight: 'fault',
-    values: { count, cause: 'network' },
+    values: { count: countRecords(request.attempts), cause: 'network' },
   };
 }

@@ -43,7 +43,8 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   timeoutPolled: transactions.narratePolledTimeout,
 
   rejected: responses.narrateRejectedWrite,
-  requestCompleted: responses.narrateResponse,
+  requestCompleted: (entry, context) =>
+    writes.narrateSequenceLoss(entry, context) ?? responses.narrateResponse(entry, context),
   responseReported: responses.narrateReportedResponse,
   sendFailed: responses.narrateSendFailure,
 

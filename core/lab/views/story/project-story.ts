@@ -33,7 +33,7 @@ import { findNotedMoment } from './noted-moment.ts';
 const SEQUENCE_MOMENTS: readonly MomentName[] = [
   ...(['sent', 'delivered', 'responded', 'messageLost'] as const),
   ...(['fault', 'ackLost', 'requestLost', 'recordsLost', 'sendFailed'] as const),
-  ...(['retried', 'deduplicated', 'duplicated', 'storedLate'] as const),
+  ...(['retried', 'deduplicated', 'duplicated', 'storedLate', 'sequenceReused'] as const),
   ...(['lateApplied', 'lateIgnored', 'lateRejected'] as const),
 ];
 const REPLICA_MOMENTS: readonly MomentName[] = ['broker', 'leader', 'isr', 'truncated', 'lostInFailover'];

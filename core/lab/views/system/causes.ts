@@ -8,10 +8,10 @@ import type { Cause } from '#core/lab-api/views/cause-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.ts';
 import type { LabState } from '../../sources/lab-state.ts';
-import { splitIntoCells } from '../write-views.ts';
+import { describeSequenceLosses, splitIntoCells } from '../write-views.ts';
 import { findOvertaken, findResult, findSending } from './recorded-requests.ts';
 
-/** Returns a system view and its lanes with their causes. A cause is listed until its producer sends again or its log grows. */
+/** Returns a system view and its lanes with their causes. A cause is listed until its producer sends again or its log grows, unless it is a loss. */
 export function addCauses(
   state: LabState,
   view: SystemView,
@@ -24,6 +24,7 @@ export function addCauses(
   const faulted = requests.filter(({ faults }) => faults.length > 0);
   const causes = [
     ...view.clients.flatMap((client) => explainWrite(state, client, requests)),
+    ...explainSequenceLosses(state),
     ...view.transactions.flatMap(({ transactionalId }) => explainLateEnd(state, transactionalId, faulted)),
     ...lanes.flatMap((lane) => explainCompaction(state, lane)),
   ];
@@ -36,11 +37,22 @@ export function addCauses(
 /** Returns the sandbox's view with the causes that the broker's boxes draw. A note on a client's card would move the cards below it. */
 export function addBrokerCauses(state: LabState, view: SystemView): SystemView {
   // Under heavy load the view has no messages, and a cause would disappear before the user could read it.
-  if (view.messages.length === 0) return view;
-  // Each of these causes follows from a fault, so a history without faults need not be scanned.
-  if (state.history.faults.lastAppliedSeq < state.history.first) return { ...view, causes: [] };
+  if (view.messages.length === 0) return { ...view, causes: explainSequenceLosses(state) };
+  // Each of the other causes follows from a fault, so a history without faults need not be scanned.
+  if (state.history.faults.lastAppliedSeq < state.history.first)
+    return { ...view, causes: explainSequenceLosses(state) };
   const { causes = [] } = addCauses(state, view, []).system;
   return { ...view, causes: causes.filter(({ node }) => !node.startsWith('client:')) };
+}
+
+function explainSequenceLosses({ history, at }: LabState): Cause[] {
+  const partitions = new Map(
+    history.partitions.listSequenceLosses(at).map(({ sent }) => [partitionName(sent), sent]),
+  );
+  return [...partitions].flatMap(([name, partition]) => {
+    const lost = describeSequenceLosses(history, partition, at);
+    return lost ? { kind: 'sequenceReused', node: `partition:${name}`, ...lost } : [];
+  });
 }
 
 function explainWrite(
@@ -152,7 +164,7 @@ function listRemoved({ history, at }: LabState, lane: LaneView): Pick<LaneView, 
   if (!partition) return {};
   const removedRecords = partition
     .read(at)
-    .flatMap(splitIntoCells)
+    .flatMap((copy) => splitIntoCells(copy))
     .filter((cell) => cell.offset >= lane.fromOffset && !partition.retains(cell, at))
     .flatMap(({ offset, record }) => (record ? { offset, ...record } : []));
   return { removedRecords };

@@ -1,6 +1,6 @@
 /** The messages of a system view that the embedded brokers recorded. */
 import { partitionName } from '#core/base/topic-partition.ts';
-import { findDuplicateEvidence } from '#core/history/batch.ts';
+import { findDuplicate, isLostToReusedSequence } from '#core/history/batch.ts';
 import type { Attempt, Request, Transaction } from '#core/history/entities.ts';
 import { findErrorCode, getBrokerOutcome, isDiscarded } from '#core/history/request.ts';
 import { isBy, type Seq, type Stamp, sliceBy } from '#core/history/timeline.ts';
@@ -182,7 +182,7 @@ export function findResult(
   if (errorCode && !copy) return { outcome: 'rejected', errorCode };
   if (isDiscarded(request, 'response', at)) return { outcome: 'responseLost' };
   if (copy) {
-    const evidence = findDuplicateEvidence(copy, at);
+    const evidence = findDuplicate(copy, at)?.evidence;
     return { outcome: evidence && evidence !== 'sameContent' ? 'duplicated' : 'delivered' };
   }
   if (errorCode === undefined) {
@@ -192,5 +192,6 @@ export function findResult(
     return { outcome: isDelayed ? 'delayed' : 'sent' };
   }
   if (attempt === undefined) return { outcome: 'delivered' };
+  if (isLostToReusedSequence(attempt, at)) return { outcome: 'discarded' };
   return { outcome: attempt.baseOffset === undefined ? 'sent' : 'deduplicated' };
 }

@@ -7,12 +7,14 @@ export const momentsEn = {
   'moment.omittedInput': 'the input topic',
   'moment.unreplicated':
     '{headline} The {unreplicated, select, COMMIT {commit} other {abort}} still waits for replication.',
+  'moment.lostCount':
+    '{headline} The producer also lost {lostCount, plural, one {an acknowledged record} other {# acknowledged records}}.',
   'moment.ofDemo': 'Demo: {headline}',
 
   'moment.process':
     '{subject} {change, select, starting {is starting} killed {was killed} exited {exited} failed {received a fatal error} paused {was paused} resumed {was resumed} other {restarted}}.{isOpen, select, true { Its transaction is still open.} other {}}',
   'moment.process.detail':
-    '{change, select, starting {It runs in an OS process of its own.} paused {It sends no requests, as in a long garbage collection pause.} resumed {It continues with the state that it had in memory.} restarted {The new OS process started with an empty buffer.} other {It sends no more requests.}}{isOpen, select, true { The coordinator aborts the transaction only at its timeout or for a new instance.} other {}}',
+    '{change, select, starting {It runs in an OS process of its own.} paused {It sends no requests, as in a long garbage collection pause.} resumed {It continues with the state that it had in memory.} restarted {The new OS process started with an empty buffer.} other {It sends no more requests.}}{isOpen, select, true { The coordinator aborts the transaction at its timeout, or when a new instance starts.} other {}}',
   'moment.ready': '{subject} is ready to send to {topic}.',
   'moment.ready.detail':
     'It sends a batch when the batch reaches batch.size, when linger.ms expires, or at a flush.',
@@ -24,11 +26,11 @@ export const momentsEn = {
   'moment.connection':
     '{subject} {change, select, connected {connected} reconnected {connected again} fenced {disconnected after {by} had fenced it} other {disconnected}}.{isOpen, select, true { Its transaction is still open.} other {}}',
   'moment.connection.detail':
-    '{change, select, fenced {A zombie receives an error only when it next writes or commits.} disconnected {A closed connection does not show whether the program has ended.} other {It runs outside the lab, so only its requests are recorded.}}',
+    '{change, select, fenced {A zombie receives no error until it sends another request for its transaction.} disconnected {A closed connection does not show whether the program has ended.} other {It runs outside the lab, so only its requests are recorded.}}',
   'moment.rebalance':
     '{subject} {change, select, joined {joined} replaced {replaced {previous} in} other {is no longer in}} the group {groupId}.',
   'moment.rebalance.detail':
-    '{count, plural, =0 {The group assigns each partition to at most one member.} other {This rebalance moved {count, plural, one {# partition.} other {# partitions. For example,}} {to} took {partition} from {from}, and continues at the group’s committed offset.}}',
+    '{count, plural, =0 {The group assigns each partition to at most one member.} other {This rebalance moved {count, plural, one {# partition.} other {# partitions. For example,}} {to} took {partition} from {from}. It continues at the group’s committed offset, if there is one.}}',
   'moment.expired': 'The coordinator removed {expired}, whose session had timed out without a heartbeat.',
   'moment.offsetsCommitted': '{subject} committed its offsets.',
   'moment.offsetsCommitted.detail':
@@ -54,6 +56,7 @@ export const momentsEn = {
   // `count` covers only the latest burst of writes. Shown as a number, it would read as the producer's total.
   'moment.stored': 'The broker stored {count, plural, one {a new record} other {new records}} from {client}.',
   'moment.stored.detail': 'The latest batch starts at offset {offset} of {partition}.',
+  'moment.noClientId': 'Set a client.id in the program to give it a card, from which you can inject faults.',
   'moment.buffered':
     '{count, plural, one {# record waits} other {# records wait}} in {client}’s batch for {partition}.',
   'moment.buffered.detail': 'The batch leaves when it is full, when linger.ms expires, or at a flush.',
@@ -64,12 +67,18 @@ export const momentsEn = {
   'moment.retried.detail':
     'The first attempt left nothing in the leader’s log. The retried batch is at offset {offset} of {partition}.',
   'moment.duplicated':
-    '{subject} retried, and the broker {evidence, select, likely {probably stored} other {stored}} a duplicate batch.',
+    '{evidence, select, likely {The broker probably stored a duplicate from {client}} other {{subject} retried, and the broker stored a duplicate batch}}.',
+  // The stored stories of earlier versions have no `cause`.
   'moment.duplicated.detail':
-    'The duplicate starts at offset {offset} of {partition}. Without idempotence, a batch has no PID or sequence number to identify a retry.',
-  'moment.deduplicated': '{subject} retried, and idempotence prevented a duplicate.',
+    'The duplicate starts at offset {offset} of {partition}. {cause, select, noPid {Without idempotence, a batch has no PID or sequence number to identify a retry.} otherPid {It has a different PID from the original. The broker recognises a retry only under the same PID, and a restarted producer gets a new one.} otherPartition {The original is in another partition. The broker recognises a retry only within one partition.} otherEpoch {It has a different epoch from the original. The broker recognises a retry only within one epoch.} otherSequence {The producer gave it a different sequence number from the original, so the broker took it for a new batch.} other {The broker recognises a retry only by the same PID and sequence number.}}',
+  'moment.deduplicated':
+    '{evidence, select, none {The broker took a batch from {client} for a retry, and wrote nothing} other {{subject} retried, and idempotence prevented a duplicate}}.',
   'moment.deduplicated.detail':
-    '{partition} already had the batch with this PID and sequence number {sequence}, so the broker returned its original offset {offset} without writing it again.',
+    '{partition} already had a batch with this PID and sequence number {sequence}, at offset {offset}, so the broker did not append another.',
+  'moment.sequenceReused':
+    '{subject} lost {count, plural, one {an acknowledged record} other {# acknowledged records}} by reusing a sequence number.',
+  'moment.sequenceReused.detail':
+    'It had already used sequence number {sequence} for different records, at offset {offset} of {partition}. The broker took the new batch for a retry, and acknowledged it without storing it.',
   'moment.reprocessing': 'The first output was aborted, and {client} read the input again.',
   'moment.reprocessing.detail':
     'The offsets in {topic} were not committed, so the same records were delivered again.',
@@ -86,7 +95,7 @@ export const momentsEn = {
     'The batch is stored at offset {offset} of {partition}, but the producer gets no ACK. It waits until the request times out or the connection closes.',
   'moment.requestLost': 'The request from {client} was lost.',
   'moment.requestLost.detail':
-    'Nothing was stored. The producer waits for an ACK until the request times out or the connection closes.',
+    'This request stored nothing. The producer waits for an ACK until the request times out or the connection closes.',
   'moment.recordsLost': '{subject} lost a write without an error.',
   'moment.recordsLost.detail':
     '{cause, select, network {The broker never received a request with} rejected {The broker rejected a batch of} other {The leader of {partition} failed before it had replicated}} {count, plural, one {# record} other {# records}}. With acks=0 the producer expects no ACK, so it does not retry.',
@@ -135,9 +144,9 @@ export const momentsEn = {
   'moment.aborted.detail':
     '{markers, plural, =0 {No marker was needed outside Kafka’s internal topics, as for a transaction with only offsets.} one {The {marker} marker was written at offset {offset} of {partition}.} other {It has {marker} markers in # partitions.}}{markers, plural, =0 {} other { read_committed consumers skip aborted records.}}',
   'moment.processed':
-    'The input was read {readCount, plural, =1 {once} =2 {twice} other {# times}} and its output committed once.',
+    '{readCount, plural, =1 {{subject} committed its output and its offsets together} other {The input was read {readCount, plural, =2 {twice} other {# times}} and its output committed once}}.',
   'moment.processed.detail':
-    '{subject} committed its output and its offsets in {topic} in one transaction.{readCount, plural, =1 {} other { Earlier output was aborted, so read_committed consumers skip it.}}',
+    '{readCount, plural, =1 {One transaction contains both the output records and the offsets that were read in {topic}.} other {{subject} committed its output and its offsets in {topic} in one transaction. Earlier output was aborted, so read_committed consumers skip it.}}',
   'moment.endReported':
     '{cause, select, timeout {The transaction of {client} timed out and was aborted} commit {{subject} committed its transaction} other {{subject} aborted its transaction}}.',
   'moment.endReported.detail':
@@ -215,7 +224,7 @@ export const momentsEn = {
   'moment.markersWritten':
     '{total, plural, one {{partition} has} other {{missing, plural, =0 {{total, plural, =2 {Both} other {All #}} partitions have} other {{count} of {total} partitions {count, plural, one {has} other {have}}}}}} the {marker} marker of {client}’s transaction.',
   'moment.markersWritten.detail':
-    'The marker has epoch {epoch}. {missing, plural, =0 {The transaction no longer blocks the LSO.} other {It ends the transaction only in its own partition{marker, select, COMMIT {, so read_committed consumers can see a part of it} other {}}.}}',
+    'The marker has epoch {epoch}. {missing, plural, =0 {Once the high watermark has passed the marker, the transaction no longer blocks the LSO.} other {It ends the transaction only in its own partition{marker, select, COMMIT {, so read_committed consumers can see a part of it} other {}}.}}',
   'moment.markerRepeated':
     '{hasEnded, select, true {{partition} received an unexpected {marker} marker} other {The {marker} marker was written again}}.',
   'moment.markerRepeated.detail':
@@ -245,7 +254,7 @@ export const momentsEn = {
   'moment.leader.detail':
     'The leader epoch is {leaderEpoch} and the ISR is [{isr}].{isUnclean, select, true { The election was unclean, so acknowledged records may be lost.} other {}}',
   'moment.isr': 'The ISR of {partition} became [{isr}].',
-  'moment.isr.detail': 'A write with acks=all waits for these replicas.',
+  'moment.isr.detail': 'If the leader accepts a write with acks=all, it waits for these replicas.',
   'moment.truncated': 'Broker {nodeId} truncated {partition} to match the leader.',
   'moment.truncated.detail':
     'Its LEO fell from {from} to {to}, because the leader’s log does not have those records at these offsets.',
@@ -302,13 +311,13 @@ export const momentsEn = {
   'condition.brokerPaused':
     'Broker {nodeId} is paused. The controller removes it from the ISR and elects new leaders when its session times out.',
   'condition.replicationHeld':
-    'Replication is held. With acks=1 the leader still acknowledges; with acks=all the producer waits. Followers leave the ISR after replica.lag.time.max.ms.',
+    'Replication is held. With acks=1 the leader still acknowledges; with acks=all the producer waits for any followers that are in the ISR. Followers leave the ISR after replica.lag.time.max.ms.',
   'condition.markerHeld':
     'A transaction marker is held. The outcome is decided, but the LSO cannot advance until the marker is written.',
   'condition.held':
     'The {api} {phase, select, request {request from} other {response to}} {client} is still held. A client stops waiting after request.timeout.ms.',
   'condition.overtaken':
-    '{Client} sent another EndTxn, and the first is still held. Delivered during the next transaction, it wrongly ends that one under TV1. TV2 prevents this.',
+    '{Client} sent another EndTxn, and the first is still held. Delivered during the next transaction, it can wrongly end that one under TV1. TV2 prevents this.',
   'condition.blocked':
     'The {isDecided, select, true {} other {open }}transaction of {client} blocks the LSO. read_committed consumers wait at offset {offset} of {partition}.',
   'condition.brokerAbsent':

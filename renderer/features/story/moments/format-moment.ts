@@ -11,8 +11,17 @@ export interface TextPart {
 }
 
 const PHRASE = /(⟪.*?⟫|⟦.*?⟧)/;
-/** The values that add a sentence of their own to any moment. */
-const ADDITIONS = ['expired', 'staleEpoch', 'endedBy', 'newEpoch', 'indexFile', 'tombstone'] as const;
+/** The values that add a sentence of their own to the headline of any moment, and to its explanation. */
+const HEADLINE_ADDITIONS = ['unreplicated', 'lostCount'] as const;
+const ADDITIONS = [
+  'expired',
+  'staleEpoch',
+  'endedBy',
+  'newEpoch',
+  'indexFile',
+  'tombstone',
+  'noClientId',
+] as const;
 const COMPACTION_LIMITS = [
   ...['logEnd', 'activeSegment', 'openTransaction', 'highWatermark'],
   ...['minCompactionLag', 'dirtyRatio', 'suspended', 'failed'],
@@ -21,9 +30,9 @@ const RETENTION_LIMITS = ['logEnd', 'withinRetention', 'highWatermark', 'suspend
 
 /** Returns the headline of a moment. */
 export function formatHeadline({ name, values }: MomentText, t: Translate): string {
-  const change = t(`moment.${name}`, toParams(values, t));
-  const headline =
-    'unreplicated' in values ? t('moment.unreplicated', { ...values, headline: change }) : change;
+  let headline = t(`moment.${name}`, toParams(values, t));
+  for (const value of HEADLINE_ADDITIONS)
+    if (value in values) headline = t(`moment.${value}`, { ...values, headline });
   return values['workspace'] === 'demo' ? t('moment.ofDemo', { headline }) : headline;
 }
 

@@ -9,12 +9,13 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.omittedInput': '입력',
   'moment.unreplicated':
     '{headline} 트랜잭션 {unreplicated, select, COMMIT {커밋} other {중단}}은 아직 복제를 기다리고 있습니다.',
+  'moment.lostCount': '{headline} 이 프로듀서가 ACK를 받은 레코드 {lostCount}개도 유실되었습니다.',
   'moment.ofDemo': '데모: {headline}',
 
   'moment.process':
     '{subject:이/가} {change, select, starting {시작되는 중입니다} killed {강제 종료되었습니다} exited {종료되었습니다} failed {치명적 오류로 멈췄습니다} paused {일시 정지되었습니다} resumed {재개되었습니다} other {재시작했습니다}}.{isOpen, select, true { 트랜잭션은 아직 열려 있습니다.} other {}}',
   'moment.process.detail':
-    '{change, select, starting {별도의 OS 프로세스로 실행됩니다.} paused {긴 GC로 멈췄을 때처럼 요청을 보내지 않습니다.} resumed {메모리에 남아 있던 상태 그대로 이어서 실행합니다.} restarted {새 OS 프로세스는 빈 버퍼로 시작했습니다.} other {더 이상 요청을 보내지 않습니다.}}{isOpen, select, true { 타임아웃되거나 새 인스턴스가 시작되어야 코디네이터가 트랜잭션을 중단합니다.} other {}}',
+    '{change, select, starting {별도의 OS 프로세스로 실행됩니다.} paused {긴 GC로 멈췄을 때처럼 요청을 보내지 않습니다.} resumed {메모리에 남아 있던 상태 그대로 이어서 실행합니다.} restarted {새 OS 프로세스는 빈 버퍼로 시작했습니다.} other {더 이상 요청을 보내지 않습니다.}}{isOpen, select, true { 타임아웃되거나 새 인스턴스가 시작되면 코디네이터가 트랜잭션을 중단합니다.} other {}}',
   'moment.ready': '{subject:이/가} {topic}에 전송할 준비가 되었습니다.',
   'moment.ready.detail':
     '프로듀서는 배치가 batch.size만큼 찼을 때, linger.ms가 지났을 때, 또는 플러시할 때 배치를 보냅니다.',
@@ -25,11 +26,11 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.connection':
     '{change, select, connected {{subject:이/가} 연결되었습니다} reconnected {{subject:이/가} 다시 연결되었습니다} fenced {{by}에게 펜싱된 {subject}의 연결이 끊겼습니다} other {{subject}의 연결이 끊겼습니다}}.{isOpen, select, true { 트랜잭션은 아직 열려 있습니다.} other {}}',
   'moment.connection.detail':
-    '{change, select, fenced {좀비는 다음에 쓰거나 커밋할 때에야 오류를 받습니다.} disconnected {연결이 끊긴 것만으로는 프로그램이 종료되었는지 알 수 없습니다.} other {실습 환경 밖에서 실행되는 프로그램이므로 요청만 기록됩니다.}}',
+    '{change, select, fenced {좀비는 트랜잭션 요청을 다시 보내기 전까지 오류를 받지 않습니다.} disconnected {연결이 끊긴 것만으로는 프로그램이 종료되었는지 알 수 없습니다.} other {실습 환경 밖에서 실행되는 프로그램이므로 요청만 기록됩니다.}}',
   'moment.rebalance':
     '{subject:이/가} {groupId} {change, select, joined {그룹에 참여했습니다} replaced {그룹에서 {previous:을/를} 대체했습니다} other {그룹에서 빠졌습니다}}.',
   'moment.rebalance.detail':
-    '{count, plural, =0 {그룹은 각 파티션을 한 멤버에게만 할당합니다.} other {리밸런스로 파티션 #개가 재할당되었습니다. {count, plural, =1 {} other {그중 }}{from:이/가} 읽던 {partition} 파티션은 {to:이/가} 커밋된 오프셋부터 이어서 읽습니다.}}',
+    '{count, plural, =0 {그룹은 각 파티션을 한 멤버에게만 할당합니다.} other {리밸런스로 파티션 #개가 재할당되었습니다. {count, plural, =1 {} other {그중 }}{from:이/가} 읽던 {partition} 파티션은 {to:이/가} 맡습니다. 커밋된 오프셋이 있으면 거기서부터 이어서 읽습니다.}}',
   'moment.expired': '하트비트가 끊겨 세션이 만료되었기 때문에 코디네이터가 {expired:을/를} 제외했습니다.',
   'moment.offsetsCommitted': '{subject:이/가} 오프셋을 커밋했습니다.',
   'moment.offsetsCommitted.detail': '재시작이나 리밸런스 뒤에 {groupId} 그룹은 이 오프셋부터 읽습니다.',
@@ -53,6 +54,8 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
 
   'moment.stored': '브로커가 {client}의 새 {count, plural, =1 {레코드를} other {레코드들을}} 저장했습니다.',
   'moment.stored.detail': '가장 최근 배치는 {partition}의 오프셋 {offset}부터 저장되었습니다.',
+  'moment.noClientId':
+    '프로그램에 client.id를 설정하면 카드가 생기고, 그 카드에서 장애를 주입할 수 있습니다.',
   'moment.buffered': '{client}의 {partition} 배치에서 레코드 {count, number}개가 기다립니다.',
   'moment.buffered.detail': '배치는 가득 찼을 때, linger.ms가 지났을 때, 또는 플러시할 때 전송됩니다.',
   'moment.storedLate': '{client}의 연결이 끊긴 뒤에 브로커가 배치를 저장했습니다.',
@@ -62,12 +65,17 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.retried.detail':
     '처음 보낸 배치는 리더의 로그에 없습니다. 재전송한 배치는 {partition}의 오프셋 {offset}에 저장되었습니다.',
   'moment.duplicated':
-    '{subject:이/가} 재전송해 {evidence, select, likely {배치가 중복 저장된 것으로 보입니다} other {배치가 중복 저장되었습니다}}.',
+    '{evidence, select, likely {{client}의 레코드가 중복 저장된 것으로 보입니다} other {{subject:이/가} 재전송해 배치가 중복 저장되었습니다}}.',
   'moment.duplicated.detail':
-    '중복 레코드는 {partition}의 오프셋 {offset}부터 저장되었습니다. 멱등성을 켜야 브로커가 PID와 시퀀스 번호로 재전송을 감지합니다.',
-  'moment.deduplicated': '{subject:이/가} 재전송했지만 멱등성 덕분에 중복 저장되지 않았습니다.',
+    '중복 레코드는 {partition}의 오프셋 {offset}부터 저장되었습니다. {cause, select, noPid {멱등성을 끄면 배치에 PID와 시퀀스 번호가 없어 브로커가 재전송을 감지할 수 없습니다.} otherPid {이 배치는 원본과 PID가 다릅니다. 브로커는 PID가 같을 때만 재전송을 감지하는데, 프로듀서는 재시작하면 새 PID를 받습니다.} otherPartition {원본은 다른 파티션에 있습니다. 브로커는 같은 파티션 안에서만 재전송을 감지합니다.} otherEpoch {이 배치는 원본과 에포크가 다릅니다. 브로커는 같은 에포크 안에서만 재전송을 감지합니다.} otherSequence {프로듀서가 원본과 다른 시퀀스 번호를 붙여서 브로커가 새 배치로 처리했습니다.} other {브로커는 PID와 시퀀스 번호가 모두 같을 때만 재전송을 감지합니다.}}',
+  'moment.deduplicated':
+    '{evidence, select, none {브로커가 {client}의 배치를 재전송으로 판단해 저장하지 않았습니다} other {{subject:이/가} 재전송했지만 멱등성 덕분에 중복 저장되지 않았습니다}}.',
   'moment.deduplicated.detail':
-    '{partition}에 이 PID의 시퀀스 번호 {sequence:이/가} 이미 기록되어 있으므로 브로커는 배치를 다시 저장하지 않고 기존 오프셋 {offset:을/를} 반환했습니다.',
+    '{partition}의 오프셋 {offset}에 같은 PID의 시퀀스 번호 {sequence:이/가} 이미 기록되어 있으므로 브로커는 이 배치를 저장하지 않았습니다.',
+  'moment.sequenceReused':
+    '{subject:이/가} 시퀀스 번호를 재사용해, ACK를 받은 레코드 {count}개가 유실되었습니다.',
+  'moment.sequenceReused.detail':
+    '시퀀스 번호 {sequence:은/는} {partition}의 오프셋 {offset}에 있는 다른 레코드에 이미 쓰였습니다. 브로커는 새 배치를 재전송으로 판단해 저장하지 않고 ACK만 보냈습니다.',
   'moment.reprocessing': '첫 출력의 트랜잭션이 중단되어 {client:이/가} 입력을 다시 읽었습니다.',
   'moment.reprocessing.detail': '{topic} 토픽의 오프셋이 커밋되지 않아 같은 레코드를 다시 받았습니다.',
   'moment.outputDuplicated': '입력을 {readCount, plural, =2 {두 번} other {#번}} 읽어 출력이 중복되었습니다.',
@@ -82,7 +90,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '배치는 {partition}의 오프셋 {offset}에 저장되었지만, 프로듀서는 ACK를 받지 못합니다. 요청이 타임아웃되거나 연결이 끊길 때까지 기다립니다.',
   'moment.requestLost': '{client}의 요청이 유실되었습니다.',
   'moment.requestLost.detail':
-    '아무것도 저장되지 않았습니다. 프로듀서는 요청이 타임아웃되거나 연결이 끊길 때까지 ACK를 기다립니다.',
+    '이 요청으로는 아무것도 저장되지 않았습니다. 프로듀서는 요청이 타임아웃되거나 연결이 끊길 때까지 ACK를 기다립니다.',
   'moment.recordsLost': '{subject}의 쓰기가 오류 없이 유실되었습니다.',
   'moment.recordsLost.detail':
     '{cause, select, network {레코드 {count, number}개를 담은 요청이 브로커에 도착하지 않았습니다} rejected {레코드 {count, number}개를 담은 배치를 브로커가 거부했습니다} other {레코드 {count, number}개가 복제되기 전에 {partition}의 리더가 멈췄습니다}}. acks=0에서는 ACK를 기다리지 않으므로 재전송하지 않습니다.',
@@ -128,9 +136,9 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.aborted.detail':
     '{markers, plural, =0 {Kafka 내부 토픽 말고는 마커가 필요한 곳이 없었습니다. 오프셋만 담은 트랜잭션이 그런 경우입니다.} =1 {{marker} 마커는 {partition}의 오프셋 {offset}에 기록되었습니다.} other {파티션 #개에 {marker} 마커가 기록되었습니다.}}{markers, plural, =0 {} other { read_committed 컨슈머는 중단된 레코드를 건너뜁니다.}}',
   'moment.processed':
-    '입력은 {readCount, plural, =1 {한 번} =2 {두 번} other {#번}} 읽었고, 출력은 한 번만 커밋되었습니다.',
+    '{readCount, plural, =1 {{subject:이/가} 출력과 오프셋을 함께 커밋했습니다} other {입력은 {readCount, plural, =2 {두 번} other {#번}} 읽었고, 출력은 한 번만 커밋되었습니다}}.',
   'moment.processed.detail':
-    '{subject:이/가} 출력과 {topic} 토픽의 오프셋을 한 트랜잭션으로 커밋했습니다.{readCount, plural, =1 {} other { 이전 출력은 트랜잭션이 중단되었으므로 read_committed 컨슈머가 건너뜁니다.}}',
+    '{readCount, plural, =1 {출력 레코드와 {topic} 토픽에서 읽은 오프셋이 한 트랜잭션에 들어 있습니다.} other {{subject:이/가} 출력과 {topic} 토픽의 오프셋을 한 트랜잭션으로 커밋했습니다. 이전 출력은 트랜잭션이 중단되었으므로 read_committed 컨슈머가 건너뜁니다.}}',
   'moment.endReported':
     '{cause, select, timeout {{client}의 트랜잭션이 타임아웃되어 중단되었습니다} commit {{subject:이/가} 트랜잭션을 커밋했습니다} other {{subject:이/가} 트랜잭션을 중단했습니다}}.',
   'moment.endReported.detail':
@@ -207,7 +215,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.markersWritten':
     '{total, plural, =1 {{partition}} other {파티션 {total}개 {missing, plural, =0 {모두} other {중 {count}개}}}}에 {client}의 {marker} 마커가 기록되었습니다.',
   'moment.markersWritten.detail':
-    '마커의 에포크는 {epoch}입니다. {missing, plural, =0 {이 트랜잭션은 더 이상 LSO를 막지 않습니다.} other {마커는 기록된 파티션에서만 트랜잭션을 끝냅니다.{marker, select, COMMIT { 그래서 read_committed 컨슈머에게 트랜잭션의 일부만 보일 수 있습니다.} other {}}}}',
+    '마커의 에포크는 {epoch}입니다. {missing, plural, =0 {하이 워터마크가 마커를 지나면 이 트랜잭션은 더 이상 LSO를 막지 않습니다.} other {마커는 기록된 파티션에서만 트랜잭션을 끝냅니다.{marker, select, COMMIT { 그래서 read_committed 컨슈머에게 트랜잭션의 일부만 보일 수 있습니다.} other {}}}}',
   'moment.markerRepeated':
     '{hasEnded, select, true {{partition}에 예정에 없던 {marker} 마커가} other {{marker} 마커가 한 번 더}} 기록되었습니다.',
   'moment.markerRepeated.detail':
@@ -237,7 +245,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.leader.detail':
     '리더 에포크는 {leaderEpoch}, ISR은 [{isr}]입니다.{isUnclean, select, true { 언클린 리더 선출이므로 ACK를 받은 레코드가 유실될 수 있습니다.} other {}}',
   'moment.isr': '{partition}의 ISR이 바뀌어 이제 [{isr}]입니다.',
-  'moment.isr.detail': 'acks=all 쓰기는 이 레플리카들에 복제될 때까지 기다립니다.',
+  'moment.isr.detail': '리더가 받아들인 acks=all 쓰기는 이 레플리카들에 복제될 때까지 기다립니다.',
   'moment.truncated': '{nodeId}번 브로커가 {partition} 로그에서 리더와 다른 부분을 잘라 냈습니다.',
   'moment.truncated.detail':
     '해당 오프셋의 레코드가 리더의 로그에는 없어 LEO가 {from}에서 {to:으로/로} 줄었습니다.',
@@ -293,13 +301,13 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'condition.brokerPaused':
     '{nodeId}번 브로커가 일시 정지 상태입니다. 세션이 만료되면 컨트롤러가 이 브로커를 ISR에서 빼고 새 리더를 선출합니다.',
   'condition.replicationHeld':
-    '복제가 보류 중입니다. acks=1이면 리더가 계속 ACK를 보내고, acks=all이면 프로듀서가 기다립니다. replica.lag.time.max.ms가 지나면 팔로워가 ISR에서 빠집니다.',
+    '복제가 보류 중입니다. acks=1이면 리더가 계속 ACK를 보내고, acks=all이면 ISR에 팔로워가 남아 있는 동안 프로듀서가 기다립니다. replica.lag.time.max.ms가 지나면 팔로워가 ISR에서 빠집니다.',
   'condition.markerHeld':
     '트랜잭션 마커가 보류 중입니다. 결과는 정해졌지만 마커가 쓰이기 전에는 LSO가 올라가지 않습니다.',
   'condition.held':
     '{client}의 {api} {phase, select, request {요청} other {응답}}이 아직 보류 중입니다. 클라이언트는 request.timeout.ms까지만 기다립니다.',
   'condition.overtaken':
-    '{Client:이/가} EndTxn을 한 번 더 보냈고 처음 요청은 아직 보류 중입니다. 보류된 요청이 다음 트랜잭션 도중에 전달되면 TV1에서는 그 트랜잭션이 잘못 종료되지만 TV2에서는 영향이 없습니다.',
+    '{Client:이/가} EndTxn을 한 번 더 보냈고 처음 요청은 아직 보류 중입니다. 보류된 요청이 다음 트랜잭션 도중에 전달되면 TV1에서는 그 트랜잭션이 잘못 종료될 수 있지만 TV2에서는 영향이 없습니다.',
   'condition.blocked':
     '{client}의 {isDecided, select, true {} other {열린 }}트랜잭션이 LSO를 막고 있습니다. read_committed 컨슈머는 {partition}의 오프셋 {offset}에서 기다립니다.',
   'condition.brokerAbsent':

@@ -65,6 +65,7 @@ const MOMENT_KINDS: { readonly [Name in MomentName]?: Kind } = {
   deduplicated: 'noDuplicate',
   recordsLost: 'recordLost',
   lostInFailover: 'recordLost',
+  sequenceReused: 'recordLost',
   reprocessing: 'readAgain',
   compacted: 'cleaned',
   segmentsDeleted: 'cleaned',

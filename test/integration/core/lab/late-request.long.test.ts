@@ -57,6 +57,6 @@ test('marks the duplicate of a request that a resumed broker appends in every di
   }
   await vi.waitFor(async () => {
     const { value: lanes } = await calls['lanes.list']({ topics: ['orders'], recordsMax: 20 });
-    expect(lanes[0]?.duplicates).toEqual({ 3: 'certain' });
+    expect(lanes[0]?.duplicates).toEqual({ 3: { confidence: 'certain', count: 1 } });
   });
 });

@@ -18,7 +18,10 @@ const findAttempt = (offset: number, at = PRESENT) =>
 
 /** Returns the duplicates by offset, after checking that the lane and the sequence diagram agree on them. */
 function findDuplicates() {
-  const inLane = listDuplicates(script.history.partitions.find(ORDERS), 0, PRESENT);
+  const marks = listDuplicates(script.history.partitions.find(ORDERS), 0, PRESENT);
+  const inLane = Object.fromEntries(
+    Object.entries(marks).map(([offset, { confidence }]) => [offset, confidence]),
+  );
   const { logs } = buildSequenceView(script.history, { clientIds: [], topics: [] }, { startedAtMs: 0 });
   const cells = logs[0]?.cells.filter(({ duplicate }) => duplicate !== null) ?? [];
   expect(Object.fromEntries(cells.map(({ offset, duplicate }) => [offset, duplicate]))).toEqual(inLane);
@@ -82,6 +85,12 @@ describe('a batch without a PID', () => {
     script.respond(script.produce('a', 100, { connection: 2 }), { errorCode: 6 });
     write('a', 100, 2, 1);
     expect(findDuplicates()).toEqual({ 1: 'likely' });
+  });
+
+  it('is not duplicated by equal bytes from a client.id whose programs cannot be told apart', () => {
+    const frames = [1, 2].map((connection) => script.produce('a', 100, { clientId: '@app', connection }));
+    for (const [offset, frame] of frames.entries()) script.append(offset, { frame });
+    expect(listDuplicates(script.history.partitions.find(ORDERS), 0, PRESENT)).toEqual({});
   });
 
   it('is lost if log recovery removed it after its ACK', () => {

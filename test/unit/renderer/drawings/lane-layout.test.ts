@@ -194,7 +194,7 @@ describe('a sandbox lane', () => {
 
   it('marks a duplicate', () => {
     const scene = layoutLane(
-      lane([batch(0), batch(1)], { members: [], duplicates: { 1: 'certain' } }),
+      lane([batch(0), batch(1)], { members: [], duplicates: { 1: { confidence: 'certain', count: 1 } } }),
       OPTIONS,
     );
     expect(collectTexts(collectMarks(scene))).toContain('duplicate');

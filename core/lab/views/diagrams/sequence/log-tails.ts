@@ -4,7 +4,7 @@ import {
   partitionName,
   type TopicPartition,
 } from '#core/base/topic-partition.ts';
-import { findDuplicateEvidence, getFate, isOvertaken } from '#core/history/batch.ts';
+import { findDuplicate, getFate, isOvertaken } from '#core/history/batch.ts';
 import type { Attempt, Copy } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
@@ -12,7 +12,7 @@ import type { Partition } from '#core/history/partition.ts';
 import { isDiscarded } from '#core/history/request.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { DeliveryOutcome, LogCell, PartitionLogTail } from '#core/lab-api/views/sequence-views.ts';
-import { splitIntoCells, toConfidence } from '../../write-views.ts';
+import { describeSequenceLosses, splitIntoCells, toDuplicateView } from '../../write-views.ts';
 import { findClient } from '../participants.ts';
 import { findRequest, isDrawn, type SequenceScope } from './message-items.ts';
 
@@ -29,7 +29,7 @@ export function listLogTails(history: History, scope: SequenceScope): readonly P
     .map((partition) => ({
       ...partition,
       ...readTail(history.partitions.find(partition, at), at),
-      outcome: outcomes.get(partitionName(partition)) ?? null,
+      outcome: findSequenceLoss(history, partition, scope) ?? outcomes.get(partitionName(partition)) ?? null,
     }))
     .sort((a, b) => rank(b) - rank(a) || comparePartitions(a, b))
     .slice(0, LOGS_MAX)
@@ -51,8 +51,8 @@ function listCells(partition: Partition | undefined, at: Seq): readonly LogCell[
     .flatMap((copy) => {
       const { baseOffset, producerId, producerEpoch, frame: produceFrame } = copy.append;
       const status = partition.getStatus(copy, at);
-      const duplicate = toConfidence(findDuplicateEvidence(copy, at));
-      return splitIntoCells(copy)
+      const { confidence = null, count = 0 } = toDuplicateView(copy, at) ?? {};
+      return splitIntoCells(copy, count)
         .filter((cell) => partition.retains(cell, at))
         .map((cell) => ({
           ...cell,
@@ -61,7 +61,7 @@ function listCells(partition: Partition | undefined, at: Seq): readonly LogCell[
           producerEpoch,
           produceFrame,
           status,
-          duplicate,
+          duplicate: cell.offset < baseOffset + count ? confidence : null,
         }));
     });
   return cells?.slice(-CELLS_MAX) ?? [];
@@ -72,6 +72,15 @@ function findUnrecorded(partition: Partition | undefined, at: Seq): PartitionLog
   const { logStartOffset, logEndOffset } = partition.getOffsets(at);
   const offset = Math.max((partition.read(at).at(-1)?.append.lastOffset ?? -1) + 1, logStartOffset ?? 0);
   return logEndOffset !== null && offset < logEndOffset ? { offset, lastOffset: logEndOffset - 1 } : null;
+}
+
+function findSequenceLoss(
+  history: History,
+  partition: TopicPartition,
+  scope: SequenceScope,
+): DeliveryOutcome | undefined {
+  const lost = describeSequenceLosses(history, partition, scope.at, (request) => isDrawn(request, scope));
+  return lost && { kind: 'sequenceReused', ...lost };
 }
 
 /** Returns what became of each partition's latest lost, rejected or resent batch, by partition name. */
@@ -117,9 +126,7 @@ function toOutcome(entry: Entry, attempt: Attempt, previous: DeliveryOutcome | n
         ? { kind: 'lost', batch: sent }
         : previous;
     case 'deduplicated':
-      return entry.attempt === attempt
-        ? { kind: 'deduplicated', offset: entry.duplicate.baseOffset }
-        : previous;
+      return entry.attempt === attempt ? toDeduplicationOutcome(entry, attempt, previous) : previous;
     case 'rejected':
       if (entry.attempt !== attempt) return previous;
       // The retry of a late request may already be stored, and without idempotence the two are not linked.
@@ -133,17 +140,34 @@ function toOutcome(entry: Entry, attempt: Attempt, previous: DeliveryOutcome | n
   }
 }
 
+/** The leader compares only sequence numbers, so the batch at the offset that it returns need not be this one. */
+function toDeduplicationOutcome(
+  { seq, duplicate }: Entry<'deduplicated'>,
+  { batch, request, original }: Attempt,
+  previous: DeliveryOutcome | null,
+): DeliveryOutcome | null {
+  const [copy, second] = getFate(batch, seq).copies;
+  if (second !== undefined) return previous;
+  const isStored = copy !== undefined || original?.attempt === undefined || request.report?.isRetry;
+  return isStored ? { kind: 'deduplicated', offset: (copy?.append ?? duplicate).baseOffset } : null;
+}
+
 function toAppendOutcome(
   copy: Copy,
   attempt: Attempt,
   previous: DeliveryOutcome | null,
 ): DeliveryOutcome | null {
   const offset = copy.append.baseOffset;
-  const confidence = toConfidence(findDuplicateEvidence(copy, copy.seq));
-  if (confidence !== null) {
+  const duplicate = findDuplicate(copy, copy.seq);
+  if (duplicate !== null) {
+    const { evidence, count, original } = duplicate;
     const { copies } = getFate(attempt.batch, copy.seq);
-    const kind = confidence === 'certain' ? 'duplicated' : 'likelyDuplicated';
-    return { kind, offset, originalOffset: copies[0]?.append.baseOffset ?? offset, copies: copies.length };
+    const kind = evidence === 'sameContent' ? 'likelyDuplicated' : 'duplicated';
+    const first = {
+      originalOffset: original.append.baseOffset,
+      originalPartition: partitionName(original.append),
+    };
+    return { kind, offset, count, copies: copies.length, ...first };
   }
   if (attempt.evidence !== null) return { kind: isOvertaken(copy) ? 'reordered' : 'retried', offset };
   // An earlier retry's outcome would appear to describe this batch.

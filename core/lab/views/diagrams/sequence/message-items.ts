@@ -1,13 +1,13 @@
 /** Draws requests and responses, and what a request did to a partition or a group. */
 
 import { partitionName } from '#core/base/topic-partition.ts';
-import { findDuplicateEvidence, findRetryEvidence } from '#core/history/batch.ts';
+import { findRetryEvidence } from '#core/history/batch.ts';
 import type { Fault, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { findErrorCode, isDiscarded } from '#core/history/request.ts';
 import { isBy, type Seq, type Stamp } from '#core/history/timeline.ts';
 import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
-import { toConfidence } from '../../write-views.ts';
+import { toConfidence, toDuplicateView } from '../../write-views.ts';
 import { findBrokerRole, findSender, type Participants } from '../participants.ts';
 
 /** The clients, requests and position that a sequence diagram includes. */
@@ -164,10 +164,12 @@ function toLeaderNote(
   if (entry.kind === 'deduplicated') {
     const { topic, partition, baseOffset, baseSequence } = entry.duplicate;
     const lastSequence = entry.attempt?.sent.lastSequence ?? null;
-    return { kind: 'deduplicated', topic, partition, baseOffset, baseSequence, lastSequence, ...note };
+    const hasReusedSequence = entry.attempt?.hasReusedSequence === true;
+    const batch = { baseOffset, baseSequence, lastSequence, hasReusedSequence };
+    return { kind: 'deduplicated', topic, partition, ...batch, ...note };
   }
   const { topic, partition, baseOffset, lastOffset } = entry.copy.append;
-  const duplicate = toConfidence(findDuplicateEvidence(entry.copy, seq));
+  const duplicate = toDuplicateView(entry.copy, seq)?.confidence ?? null;
   return { kind: 'appended', topic, partition, baseOffset, lastOffset, duplicate, ...note };
 }
 

@@ -37,7 +37,9 @@ describe('sequence view', () => {
       expect(view.logs[0]?.cells.map(({ duplicate }) => duplicate)).toEqual(
         outcome === 'duplicated' ? [null, 'certain'] : [null],
       );
-      expect(await lab.readLaneDuplicates()).toEqual(outcome === 'duplicated' ? { 1: 'certain' } : {});
+      expect(await lab.readLaneDuplicates()).toEqual(
+        outcome === 'duplicated' ? { 1: { confidence: 'certain', count: 1 } } : {},
+      );
     },
   );
 
@@ -269,7 +271,7 @@ describe('sequence view', () => {
     await lab.calls['faults.release']({ frame, outcome: 'released' });
     await lab.send(producer, 'B');
     expect(await lab.outline(producer)).toContain('request:released appended response:lost');
-    expect(await lab.readLaneDuplicates()).toEqual({ 1: 'certain' });
+    expect(await lab.readLaneDuplicates()).toEqual({ 1: { confidence: 'certain', count: 1 } });
     expect(await lab.view(producer)).toMatchObject({
       heldFrames: [],
       logs: [{ outcome: { kind: 'duplicated', offset: 1, originalOffset: 0 } }],

@@ -1,0 +1,342 @@
+/** The ways in which other client libraries retry, played by a client that sends exactly the batches that a test names. */
+import { createHash } from 'node:crypto';
+import { describe, expect, it } from 'vitest';
+import { ClientConnection } from '#core/protocol/client-connection.ts';
+import { CODEC } from '#core/protocol/compression/compression.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { type BatchInit, buildBatch } from '#core/protocol/records/batch-builder.ts';
+import { describeCauses } from '../../../../renderer/drawings/system/cause-labels.ts';
+import { formatMoment } from '../../../../renderer/features/story/moments/format-moment.ts';
+import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
+import { startProgramLab } from '../../../support/lab/external-programs.ts';
+import type { ReplayLab } from '../../../support/lab/replay-lab.ts';
+import { readEntries } from '../../../support/snapshot/edit-archive.ts';
+
+const { t } = createTranslator(() => 'en');
+const LONG = 'x'.repeat(400);
+/** Enough incompressible text for a batch that the broker does not decompress for its events. */
+const NOISE = Array.from({ length: 30 }, (_, i) => createHash('sha256').update(`${i}`).digest('hex')).join(
+  '',
+);
+
+type SendOptions = Pick<BatchInit, 'codec'> & {
+  readonly losesAck?: boolean;
+  readonly sequence?: number;
+  readonly producerId?: number;
+  readonly producerEpoch?: number;
+  readonly timestamp?: number;
+  readonly header?: string;
+  readonly acks?: number;
+  readonly partition?: number;
+};
+
+class Program {
+  readonly #driver: ReplayLab;
+  readonly #clientId: string;
+  #connection: ClientConnection | undefined;
+  #sentCount = 0;
+
+  constructor(driver: ReplayLab, clientId = 'app') {
+    this.#driver = driver;
+    this.#clientId = clientId;
+  }
+
+  /** Sends one batch with new timestamps, as KafkaJS does, and waits for its response or for the connection to close. */
+  async send(values: readonly string[], options: SendOptions = {}): Promise<void> {
+    const { sim, calls } = this.#driver;
+    if (options.losesAck)
+      await calls['faults.add']({
+        match: { api: 'Produce' },
+        action: { kind: 'loseResponse' },
+        when: { kind: 'once' },
+      });
+    await sim.settle(this.start(values, options));
+  }
+
+  async start(values: readonly string[], options: SendOptions = {}): Promise<void> {
+    const {
+      codec,
+      sequence,
+      producerId = 7,
+      producerEpoch = 0,
+      header,
+      acks = -1,
+      partition: index = 0,
+    } = options;
+    const timestamp = options.timestamp ?? this.#driver.sim.lab.clock.nowMs() + ++this.#sentCount;
+    const headers = header === undefined ? [] : [{ key: 'id', value: Buffer.from(header) }];
+    const records = buildBatch({
+      codec,
+      records: values.map((value) => ({ key: null, value: Buffer.from(value), headers, timestamp })),
+      producerState:
+        sequence === undefined
+          ? undefined
+          : { producerId, producerEpoch, baseSequence: sequence, isTransactional: false },
+    });
+    const topicData = [{ name: 'pay', partitionData: [{ index, records }] }];
+    const body = { transactionalId: null, acks, timeoutMs: 30_000, topicData };
+    this.#connection ??= await this.#connect();
+    await this.#connection
+      .send({ api: Produce, version: 9, body, timeoutMs: 30_000, expectsResponse: acks !== 0 })
+      .catch(() => (this.#connection = undefined));
+  }
+
+  async #connect(): Promise<ClientConnection> {
+    const { platform, cluster } = this.#driver.sim.lab;
+    const leader = cluster.metadata.partition({ topic: 'pay', partition: 0 })?.leader;
+    const { port = cluster.port } = cluster.control?.brokers().find(({ nodeId }) => nodeId === leader) ?? {};
+    let correlationId = 0;
+    const context = {
+      clock: platform.clock,
+      clientId: this.#clientId,
+      observer: {},
+      nextCorrelationId: () => ++correlationId,
+      topicName: () => undefined,
+    };
+    const socket = await platform.network.connect('127.0.0.1', port);
+    return new ClientConnection(context, socket, { id: -1, host: '127.0.0.1', port }, () => undefined);
+  }
+}
+
+async function start(brokerCount: 1 | 3 = 1) {
+  const { driver } = await startProgramLab(brokerCount);
+  const { calls, sim } = driver;
+  const readLog = async (source?: string) =>
+    (await calls['diagrams.sequence']({ source, clientIds: [], topics: ['pay'] })).logs[0];
+  return {
+    driver,
+    program: new Program(driver),
+    readLog,
+    /** Returns the offsets that the lane marks, after checking that Sequence marks the same ones. */
+    async listMarked(source?: string) {
+      const lanes = await sim.settle(
+        Promise.resolve(calls['lanes.list']({ source, topics: ['pay'], recordsMax: 200 })),
+      );
+      const expand = (first: number, count: number) => Array.from({ length: count }, (_, i) => first + i);
+      const marked = Object.entries(lanes.value[0]?.duplicates ?? {}).flatMap(([first, { count }]) =>
+        expand(Number(first), count),
+      );
+      const { cells = [] } = (await readLog(source)) ?? {};
+      expect(
+        cells.flatMap(({ offset, lastOffset, duplicate }) =>
+          duplicate ? expand(offset, lastOffset - offset + 1) : [],
+        ),
+      ).toEqual(marked);
+      return marked;
+    },
+    async readHeadline() {
+      const { moment } = await calls['story.headline']({ isLive: true });
+      const { headline, detail } = formatMoment(moment ?? { name: 'routine', values: {} }, t);
+      return `${headline} ${detail.map(({ text }) => text).join('')}`;
+    },
+  };
+}
+
+const number = (count: number, prefix = 'm') => Array.from({ length: count }, (_, i) => prefix + i);
+
+describe('a retry without idempotence', () => {
+  it.each([1, 4, 7, 40])(
+    'marks only the %i repeated records when later ones join them, as in librdkafka',
+    async (count) => {
+      const { driver, program, listMarked, readHeadline } = await start();
+      await program.send(number(count), { losesAck: true });
+      await program.send(number(count + 2));
+      const repeated = number(count).map((_, i) => count + i);
+      expect(await listMarked()).toEqual(repeated);
+      expect(await readHeadline()).toMatch(
+        `probably stored a duplicate from A. The duplicate starts at offset ${count} of pay-0. Without idempotence`,
+      );
+      await driver.expectSameWhenReopened();
+      expect(await listMarked((await driver.open(await driver.export({ redact: true }))).source)).toEqual(
+        repeated,
+      );
+    },
+  );
+
+  it('marks the records of a regrouped retry that loses its ACK too', async () => {
+    const { program, listMarked } = await start();
+    for (const count of [1, 2, 3]) await program.send(number(count), { losesAck: count < 3 });
+    expect(await listMarked()).toEqual([1, 3, 4]);
+  });
+
+  it('is recognised after a hundred other batches, as in KafkaJS, but only once', async () => {
+    const { program, listMarked } = await start();
+    await program.send(['lost'], { losesAck: true });
+    for (const value of [...number(100), 'lost', 'lost']) await program.send([value]);
+    expect(await listMarked()).toEqual([101]);
+  });
+
+  it('is recognised in a large compressed batch that has only new timestamps', async () => {
+    const { program, listMarked } = await start();
+    await program.send([`${NOISE}1`], { codec: CODEC.gzip, losesAck: true });
+    for (const value of [`${NOISE}2`, `${NOISE}1`]) await program.send([value], { codec: CODEC.gzip });
+    expect(await listMarked()).toEqual([2]);
+  });
+
+  it('is forgotten after very many later batches without an ACK', async () => {
+    const { driver, program, listMarked } = await start();
+    const action = { kind: 'error', error: 'NOT_LEADER_OR_FOLLOWER' } as const;
+    await program.send(['lost'], { losesAck: true });
+    await driver.calls['faults.add']({ match: { api: 'Produce' }, action, when: { kind: 'always' } });
+    for (const value of number(600)) await program.send([value]);
+    driver.sim.lab.faults.clear();
+    await program.send(['lost']);
+    expect(await listMarked()).toEqual([]);
+  });
+});
+
+describe('a retry in another partition, which KafkaJS chooses anew for a record without a key', () => {
+  it('is marked, but the same record is not when it is sent again later', async () => {
+    const { program, listMarked, readHeadline, readLog } = await start();
+    await program.send(['a'], { partition: 1, losesAck: true });
+    await program.send(['a']);
+    expect(await readHeadline()).toMatch(
+      'probably stored a duplicate from A. The duplicate starts at offset 0 of pay-0.',
+    );
+    expect((await readLog())?.outcome).toMatchObject({
+      kind: 'likelyDuplicated',
+      originalPartition: 'pay-1',
+    });
+    for (const partition of [1, 0]) await program.send(['a'], { partition });
+    expect(await listMarked()).toEqual([0]);
+    expect(await readHeadline()).not.toMatch('of pay-1');
+  });
+
+  it('is not assumed if the program has sent equal records before', async () => {
+    const { program, listMarked } = await start();
+    await program.send(['a'], { partition: 2 });
+    await program.send(['a'], { partition: 1, losesAck: true });
+    await program.send(['a']);
+    expect(await listMarked()).toEqual([]);
+  });
+
+  it('is not lost if it meets a used sequence number, because its first attempt is stored', async () => {
+    const { program, readHeadline } = await start();
+    await program.send(['a'], { sequence: 0 });
+    await program.send(['b'], { sequence: 0, partition: 1, losesAck: true });
+    await program.send(['b'], { sequence: 0 });
+    expect(await readHeadline()).toMatch('for a retry, and wrote nothing.');
+  });
+});
+
+describe('a batch that is no retry', () => {
+  it.each<[string, readonly string[], readonly string[], SendOptions?]>([
+    ['a long value that ends differently', [`${LONG}1`], [`${LONG}2`]],
+    ['a different sixth record', [...number(5), 'a'], [...number(5), 'b']],
+    ['a different sixth record, and more records', [...number(5), 'a'], [...number(5), 'b', 'c']],
+    ['a different header', ['a'], ['a'], { header: '2' }],
+  ])('is not marked after a lost ACK if it has %s', async (_, first, second, options) => {
+    const { program, listMarked } = await start();
+    await program.send(first, { losesAck: true });
+    await program.send(second, options);
+    expect(await listMarked()).toEqual([]);
+  });
+
+  it.each([0, 1, -1])(
+    'is not marked if two programs with one client.id send equal bytes with acks=%i',
+    async (acks) => {
+      const { driver, program, listMarked, readLog } = await start(3);
+      const other = new Program(driver);
+      const options = { acks, timestamp: driver.sim.lab.clock.nowMs() };
+      for (const values of [['a'], ['a'], ['a', 'a']])
+        await driver.sim.settle(Promise.all([program, other].map((each) => each.start(values, options))));
+      await driver.sim.waitFor(async () => expect((await readLog())?.cells).toHaveLength(8));
+      expect(await listMarked()).toEqual([]);
+    },
+  );
+});
+
+describe('an idempotent producer', () => {
+  it.each([
+    [{ producerId: 8 }, 'It has a different PID'],
+    [{ producerEpoch: 1 }, 'It has a different epoch'],
+  ])('has its true cause for a duplicate that was sent with %j', async (options, cause) => {
+    const { program, listMarked, readHeadline } = await start();
+    await program.send(['a'], { sequence: 0, losesAck: true });
+    await program.send(['a'], { sequence: 0, ...options });
+    expect(await listMarked()).toEqual([1]);
+    expect(await readHeadline()).toMatch(`offset 1 of pay-0. ${cause}`);
+  });
+
+  it('loses the record that reuses a sequence number, as in KafkaJS, and the later duplicate does not hide that', async () => {
+    const { driver, program, listMarked, readHeadline, readLog } = await start();
+    await program.send(['m1'], { sequence: 0, losesAck: true });
+    await program.send(['m2'], { sequence: 0 });
+    expect(await readHeadline()).toMatch(
+      'Producer A lost an acknowledged record by reusing a sequence number.',
+    );
+    expect((await driver.calls['diagrams.system']({}))?.messages.at(-1)?.outcome).toBe('discarded');
+    await program.send(['m1'], { sequence: 1 });
+    expect(await listMarked()).toEqual([1]);
+    expect(await readHeadline()).toMatch(
+      /duplicate from A\. The producer also lost an acknowledged record\..*different sequence number/,
+    );
+    const { source } = await driver.open(await driver.export());
+    for (const ref of [undefined, source])
+      expect((await readLog(ref))?.outcome).toMatchObject({
+        kind: 'sequenceReused',
+        record: { value: 'm2' },
+        count: 1,
+      });
+    const system = await driver.calls['diagrams.system']({});
+    expect(system && describeCauses(system, 'partition:pay-0', t).join()).toMatch(
+      /Acknowledged but not stored.*m2/,
+    );
+    const { steps } = await driver.expectSameWhenReopened();
+    expect(steps.map(({ en }) => en.headline).join()).not.toMatch('prevented');
+  });
+
+  it('has lost nothing while the response to a reused sequence number has not been sent', async () => {
+    const { program, readHeadline, readLog } = await start();
+    await program.send(['m1'], { sequence: 0 });
+    await program.send(['m2'], { sequence: 0, losesAck: true });
+    expect(await readHeadline()).not.toMatch(/lost an acknowledged|prevented|is stored/);
+    expect((await readLog())?.outcome).toBeNull();
+  });
+
+  it('has lost nothing if the batch that reuses a sequence number was stored before', async () => {
+    const { program, readHeadline, readLog, listMarked } = await start();
+    await program.send(['m1'], { sequence: 0, losesAck: true });
+    await program.send(['m2'], { sequence: 1 });
+    await program.send(['m1'], { sequence: 1 });
+    expect(await readHeadline()).toMatch('The broker took a batch from A for a retry, and wrote nothing.');
+    expect([(await readLog())?.outcome, await listMarked()]).toEqual([
+      { kind: 'deduplicated', offset: 0 },
+      [],
+    ]);
+  });
+
+  it.each([
+    ['1', 'idempotence prevented a duplicate', 'deduplicated'],
+    ['2', 'for a retry, and wrote nothing', undefined],
+  ])('is not said to lose a large compressed batch that ends in %s', async (end, headline, outcome) => {
+    const { program, readHeadline, readLog } = await start();
+    await program.send([`${NOISE}1`], { codec: CODEC.gzip, sequence: 0, losesAck: true });
+    await program.send([NOISE + end], { codec: CODEC.gzip, sequence: 0 });
+    expect(await readHeadline()).toMatch(headline);
+    expect((await readLog())?.outcome?.kind).toBe(outcome);
+  });
+
+  it('does not mark an equal record that follows a batch with an error', async () => {
+    const { driver, program, listMarked } = await start();
+    const action = { kind: 'error', error: 'REQUEST_TIMED_OUT', phase: 'response' } as const;
+    await driver.calls['faults.add']({ match: { api: 'Produce' }, action, when: { kind: 'once' } });
+    for (const sequence of [0, 1, 0]) await program.send(['a'], { sequence });
+    expect(await listMarked()).toEqual([]);
+  });
+});
+
+it('tells the author of a producer without a client.id what to set', async () => {
+  const { driver, readHeadline } = await start();
+  await new Program(driver, '').send(['a']);
+  expect(await readHeadline()).toMatch(/stored a new record from an unknown client.*Set a client\.id/);
+});
+
+it('exports no checksum of a single record without the record', async () => {
+  const { driver, program } = await start();
+  await program.send(['a']);
+  const read = async (parts: ('logs' | 'timeline')[]) =>
+    [...(await readEntries(await driver.export({ parts }))).values()].join();
+  expect(await read(['logs', 'timeline'])).toMatch('recordCrcs');
+  expect(await read(['timeline'])).not.toMatch(/recordCrcs|contentCrc/);
+});
