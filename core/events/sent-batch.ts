@@ -42,11 +42,6 @@ export function hasSameRecords(a: SentBatch, b: SentBatch): boolean {
   );
 }
 
-/** Returns true if two batches are known to have different records. Unequal compressed bytes do not show that. */
-export function hasOtherRecords(a: SentBatch, b: SentBatch): boolean {
-  return [a, b].every(({ recordCrcs = [] }) => recordCrcs.length > 0) && !hasSameRecords(a, b);
-}
-
 /** Returns true if a batch has more records than `start`, and begins with those of its records that have a CRC. */
 export function beginsWith(batch: SentBatch, { recordCount, recordCrcs = [] }: SentBatch): boolean {
   return (

@@ -93,7 +93,7 @@ export interface Attempt {
   copy?: Copy;
   /** The earlier copy whose offset the leader returned instead of writing another. */
   original?: Copy | undefined;
-  /** True if `original` has other records, and no copy has its own: the client used the sequence numbers twice. */
+  /** True if `original` has other records, and no copy of its producer has one of its own: the client used the sequence numbers twice. */
   hasReusedSequence?: boolean;
 }
 

@@ -194,6 +194,11 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions:
       'topic 1, java1 start till, java1 send, hold replication, stepping on, java1 commit, deliver, wait 31, java1 kill',
   },
+  'program-rebuilds-retry': {
+    actions: `topic 1, inject Produce loseResponse, batch m1, batch m1+m2,
+      inject Produce loseResponse, batch m3 sequence=0, batch m4 sequence=0, batch m3 sequence=1,
+      inject Produce loseResponse, batch m5 sequence=2, batch m5 sequence=0 pid=8`,
+  },
   'program-stepped': {
     actions: `topic 1, java1 start till-1, java1 send, stepping on, java1 commit, deliver, java1 kill, ${deliver(3)},
       java1 start till-2, ${deliver(2)}, java1 send, wait 31, java1 kill, stepping off`,

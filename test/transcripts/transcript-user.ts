@@ -8,6 +8,7 @@ import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { DEFAULT_SETTINGS } from '../../renderer/features/sandbox/producer/producer-defaults.ts';
 import type { attachPrograms } from '../support/lab/external-programs.ts';
+import { ScriptedProducer } from '../support/lab/scripted-producer.ts';
 
 type ProgramLab = ReturnType<typeof attachPrograms>;
 type Program = ReturnType<ProgramLab['launch']> & { readonly producer: KafkaProducer; isOpen?: boolean };
@@ -28,6 +29,7 @@ export class TranscriptUser {
   calls: LabHandlers;
   readonly #lab: ProgramLab;
   readonly #programs = new Map<string, Program>();
+  #scripted: ScriptedProducer | undefined;
   #recordCount = 0;
 
   constructor(lab: ProgramLab) {
@@ -56,6 +58,13 @@ export class TranscriptUser {
 
   readonly #labVerbs: Verbs = {
     wait: ([seconds]) => sleep(this.#lab.lab.clock, Number(seconds) * 1_000),
+    batch: ([values = ''], { sequence, pid = 7 }) => {
+      this.#scripted ??= new ScriptedProducer(this.#lab.driver, topic);
+      return this.#scripted.start(values.split('+'), {
+        ...(sequence && { sequence: Number(sequence) }),
+        producerId: Number(pid),
+      });
+    },
     TV1: () => this.#call('lab.setTransactionVersion', { transactionVersion: 1 }),
     connect: async () => {
       const { remote, cluster } = this.#lab.lab;

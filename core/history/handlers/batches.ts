@@ -46,7 +46,7 @@ export class Batches {
   /** The batches that left `#recent` without an ACK, with their keys there. */
   readonly #older = new BoundedMap<Batch, string>(UNACKNOWLEDGED_MAX);
   /**
-   * The latest attempt by client.id, topic and records. `isRepeated` is true if it followed equal records on its connection without being
+   * The latest attempt by client.id, topic and records. `isRepeated` is true if it followed equal records of its program without being
    * their retry. The contents of such a program do not identify a batch.
    */
   readonly #movable = new BoundedMap<string, { readonly attempt: Attempt; readonly isRepeated: boolean }>(
@@ -114,9 +114,10 @@ export class Batches {
         ),
         1,
       );
+    const previous = equal?.attempt.request;
     const isRepeated = original
       ? equal?.isRepeated === true
-      : equal?.attempt.request.arrival?.connection === arrival.connection;
+      : previous?.processId === request.processId || previous?.arrival?.connection === arrival.connection;
     if (contentKey !== undefined) this.#movable.set(contentKey, { attempt, isRepeated });
     const recent = this.#forget(attempt);
     const oldest = recent.push(batch) > BATCHES_MAX ? recent.shift() : undefined;

@@ -1,8 +1,7 @@
 import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
-import { hasOtherRecords, hasSameRecords } from '#core/events/sent-batch.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
-import { hasAck, isLostToReusedSequence } from '../batch.ts';
+import { isLostToReusedSequence } from '../batch.ts';
 import type { Attempt, Copy } from '../entities.ts';
 import type { AddEntry } from '../entry.ts';
 import { Partition } from '../partition.ts';
@@ -173,20 +172,25 @@ export class Partitions {
     const { baseOffset } = duplicate;
     if (attempt !== undefined) {
       Object.assign(attempt, { original: partition.getReplica(nodeId).find(baseOffset), baseOffset });
-      attempt.hasReusedSequence = this.#hasReusedSequence(attempt, seq);
+      attempt.hasReusedSequence = this.#hasReusedSequence(attempt);
       if (attempt.hasReusedSequence) this.#reuses.push({ seq, attempt });
     }
     const producers = partition.describeProducers(duplicate.producerId);
     this.#add({ kind: 'deduplicated', seq, atMs, partition, attempt, duplicate, producers });
   }
 
-  /** A copy without an ACK that has the same records can be from an attempt with another sequence number, or in another partition. */
-  #hasReusedSequence({ sent, original, baseOffset }: Attempt, at: Seq): boolean {
-    if (original?.attempt === undefined || original.append.baseOffset !== baseOffset) return false;
-    if (!hasOtherRecords(original.attempt.sent, sent)) return false;
-    const isOwn = ({ attempt }: Copy) =>
-      attempt && hasSameRecords(attempt.sent, sent) && !hasAck(attempt.batch, at);
-    return !this.list().some(({ topic, copies }) => topic === sent.topic && copies.some(isOwn));
+  /** KafkaJS can regroup a retry's records, so any batch of the producer in the topic may already have stored one of them. */
+  #hasReusedSequence({ sent, original, baseOffset }: Attempt): boolean {
+    if (!original?.attempt?.sent.recordCrcs?.length || original.append.baseOffset !== baseOffset)
+      return false;
+    const crcs = new Set(sent.recordCrcs);
+    const hasRecord = ({ append, attempt }: Copy) =>
+      append.producerId === original.append.producerId &&
+      attempt?.sent.recordCrcs?.some((crc) => crcs.has(crc));
+    const copies = this.list().flatMap((partition) =>
+      partition.topic === sent.topic ? partition.copies : [],
+    );
+    return crcs.size > 0 && !hasRecord(original) && !copies.some(hasRecord);
   }
 
   #onReplicated({ seq, nodeId, data }: LabEvent<'replica.appended'>): void {

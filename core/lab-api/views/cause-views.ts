@@ -41,7 +41,12 @@ export type Cause = { readonly node: SystemNode } & (
     }
   | { readonly kind: 'noProducerState'; readonly isDuplicated: boolean }
   /** The leader acknowledged records without storing them, because others had their sequence numbers. `record` is the first. */
-  | { readonly kind: 'sequenceReused'; readonly record: RecordPreview | undefined; readonly count: number }
+  | {
+      readonly kind: 'sequenceReused';
+      readonly processId: string | null;
+      readonly record: RecordPreview | undefined;
+      readonly count: number;
+    }
   /** The log ends with a tombstone. */
   | { readonly kind: 'tombstone'; readonly key: string }
   /** The number of records that the latest cleaning round removed because their key had a later one. */

@@ -71,7 +71,7 @@ export function describeSequenceLosses(
   { partitions }: History,
   partition: TopicPartition,
   at: Seq,
-  includes: (request: Request) => boolean = () => true,
+  includes: (request: Request) => boolean,
 ) {
   const createdSeq = partitions.findCreation(partition.topic, at) ?? 0;
   const lost = partitions

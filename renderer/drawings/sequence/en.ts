@@ -50,7 +50,7 @@ export const sequenceEn = {
   'sequence.appended': 'Appended at {count, plural, one {offset} other {offsets}} {offsets}',
   'sequence.appendedAgain': 'Appended again, at {count, plural, one {offset} other {offsets}} {offsets}',
   'sequence.deduplicated': 'Duplicate sequence {sequence}: not appended',
-  'sequence.reused': 'Different records with the used sequence {sequence}: not appended',
+  'sequence.reused': 'Sequence {sequence} reused for different records: not appended',
   'sequence.rejected': 'Batch rejected: not appended',
   'sequence.earliestSequence':
     'Sequence {sequence} arrived earlier, so the leader expects this transaction to start with it',

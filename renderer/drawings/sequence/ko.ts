@@ -52,7 +52,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.appended': '{count, plural, other {오프셋}} {offsets}에 저장',
   'sequence.appendedAgain': '{count, plural, other {오프셋}} {offsets}에 다시 저장',
   'sequence.deduplicated': '이미 받은 시퀀스 {sequence}: 저장 안 함',
-  'sequence.reused': '이미 쓴 시퀀스 {sequence}의 다른 레코드: 저장 안 함',
+  'sequence.reused': '다른 레코드에 시퀀스 {sequence} 재사용: 저장 안 함',
   'sequence.rejected': '배치 거부: 저장 안 함',
   'sequence.earliestSequence':
     '리더는 먼저 도착한 시퀀스 {sequence}부터 이 트랜잭션이 시작되어야 한다고 판단함',

@@ -1,6 +1,7 @@
 /** The text with which the nodes of a system view explain a result. */
 import { segmentFileName } from '#core/format/file-names.ts';
 import { formatContent } from '#core/format/record-content.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { Cause, LateEndCause } from '#core/lab-api/views/cause-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
@@ -71,9 +72,10 @@ function describeCause(cause: Cause, t: Translate): NoteLine[] {
       return cause.isDuplicated ? [state, ['failure', t('cause.unrecognised')]] : [state];
     }
     case 'sequenceReused': {
-      const { record, count } = cause;
+      const { processId, record, count } = cause;
+      const writer = processId === null ? '?' : toProcessLabel(processId);
       const name = fitMiddle(labelRecord(record ?? null), KEY_WIDTH_MAX, { size: 13 }) || 'none';
-      return [['failure', t('cause.sequenceReused', { name, count, others: count - 1 })]];
+      return [['failure', t('cause.sequenceReused', { writer, name, count, others: count - 1 })]];
     }
     case 'tombstone':
       return [['caption', t('cause.tombstone', { key: formatKey(cause.key) })]];

@@ -120,7 +120,7 @@ export const systemEn = {
   'cause.recognised': 'Sequence {repeated} is already stored, so the retry is not stored again',
   'cause.unrecognised': 'Nothing to compare the retry with: stored again',
   'cause.sequenceReused':
-    'Acknowledged but not stored, after a reused sequence number: {name, select, none {{count, plural, one {# record} other {# records}}} other {{name}{others, plural, =0 {} other { and # more}}}}',
+    '{writer}’s {name, select, none {{count, plural, one {record} other {# records}}} other {{name}{others, plural, =0 {} other { and # more}}}} {count, plural, one {was} other {were}} acknowledged but not stored: a sequence number was reused',
   'cause.tombstone': 'A tombstone has no value. For compaction, it marks {key} as deleted.',
   'cause.compacted':
     'Compaction keeps only the latest record of each key in closed segments. It removed {count, plural, one {# older record} other {# older records}}.',

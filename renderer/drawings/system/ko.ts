@@ -120,7 +120,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'cause.recognised': '시퀀스 {repeated:은/는} 이미 있으므로 다시 저장하지 않음',
   'cause.unrecognised': '재전송인지 비교할 값이 없어 다시 저장함',
   'cause.sequenceReused':
-    '시퀀스 번호 재사용으로 ACK만 받고 저장되지 않음: {name, select, none {레코드 {count}개} other {{name}{others, plural, =0 {} other { 외 #개}}}}',
+    '{writer}의 {name, select, none {레코드 {count}개} other {{name}{others, plural, =0 {} other { 외 #개}}}}: 시퀀스 번호를 재사용해 ACK만 받고 저장되지 않음',
   'cause.tombstone': '툼스톤은 값이 없는 레코드로, 컴팩션은 이를 {key} 키의 삭제로 봅니다.',
   'cause.compacted':
     '컴팩션은 닫힌 세그먼트에서 키마다 최신 레코드만 남깁니다. 이전 레코드 {count, number}개를 제거했습니다.',

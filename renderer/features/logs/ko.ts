@@ -106,7 +106,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'inspector.visibility.aborted':
     '이 레코드는 read_committed 컨슈머가 건너뛰고 read_uncommitted 컨슈머만 받습니다.',
   'inspector.visibility.aboveLso':
-    '트랜잭션({holder}) 때문에 LSO가 아직 {lso}에 멈춰 있어 read_committed 컨슈머는 아직 이 레코드를 읽을 수 없습니다. read_uncommitted 컨슈머는 받습니다.',
+    '트랜잭션({holder}) 때문에 LSO가 {lso}에 멈춰 있어 read_committed 컨슈머는 아직 이 레코드를 읽을 수 없습니다. read_uncommitted 컨슈머는 받습니다.',
   'inspector.visibility.markerAboveHw':
     '하이 워터마크(마지막 저장값 {hw})가 아직 트랜잭션 마커를 지나지 않았습니다. 그래서 이 레코드는 read_uncommitted 컨슈머만 읽을 수 있고 read_committed 컨슈머는 읽을 수 없습니다.',
   'inspector.visibility.aboveHw':

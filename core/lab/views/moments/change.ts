@@ -42,6 +42,8 @@ export interface Change {
   readonly key?: unknown;
   /** A request that the broker is handling. Its first effect replaces this change: "reached the broker" becomes "stored 1 record". */
   readonly awaits?: Request;
+  /** The number of records of the writes that a `stored` change stands for. */
+  readonly recordCount?: number;
   /** True for a write or a commit that went as usual. A story summarises long stretches of these. */
   readonly isRoutine?: boolean;
   /** The position of the request, or of the first attempt of its batch, from which the result can be explained. */

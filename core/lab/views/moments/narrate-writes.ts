@@ -2,13 +2,7 @@
 
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import {
-  type Duplicate,
-  findDuplicate,
-  findRetryEvidence,
-  getFate,
-  isLostToReusedSequence,
-} from '#core/history/batch.ts';
+import { type Duplicate, findDuplicate, getFate, isLostToReusedSequence } from '#core/history/batch.ts';
 import type { Attempt, Copy, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { isDiscarded } from '#core/history/request.ts';
@@ -29,6 +23,8 @@ const RETRY_CAUSES: readonly (MomentName | undefined)[] = [
   'messageLost',
   'rejected',
 ];
+
+const REPEATS: readonly MomentName[] = ['reprocessing', 'duplicated', 'deduplicated', 'retried'];
 
 type StoredBatch = TopicPartition & { readonly baseOffset: number; readonly recordCount: number };
 
@@ -58,15 +54,15 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
       evidence: toConfidence(duplicate.evidence) ?? '',
       count: duplicate.count,
       cause: findDuplicateCause(copy, duplicate),
-      ...countEarlierLosses(request, context),
+      ...countLosses(attempt, context),
     };
     return { ...base, name: 'duplicated', weight: 'fault', values };
   }
   if (isBy(request.abandoned, context.at)) return { ...base, name: 'storedLate' };
   const reads = context.inputs.findRepeat(copy);
-  // A request that repeats input is one moment: after its batch for partition 0, that for partition 1 adds none.
-  if (!reads && context.last?.key === request && context.last.name === 'reprocessing') return undefined;
-  if (!reads && findRetryEvidence(request) !== null) {
+  // A request that repeats something is one moment: after its batch for partition 0, an ordinary one for partition 1 adds none.
+  if (!reads && context.last?.key === request && REPEATS.includes(context.last.name)) return undefined;
+  if (!reads && (request.report?.isRetry || (attempt.evidence !== null && !request.isLate))) {
     const cause = context.findPrevious(processId);
     // An earlier copy that is no duplicate was lost with its leader.
     const wasLost = attempt.batch.attempts.some((each) => each.copy && each.copy.seq < copy.seq);
@@ -95,22 +91,21 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
 /** Returns the reason why the leader did not recognise a duplicate. */
 function findDuplicateCause({ append }: Copy, { original }: Duplicate): string {
   if (append.producerId < 0) return 'noPid';
+  if (original.append.producerId < 0) return 'unknown';
   if (append.partition !== original.append.partition) return 'otherPartition';
   if (append.producerId !== original.append.producerId) return 'otherPid';
   if (append.producerEpoch !== original.append.producerEpoch) return 'otherEpoch';
   return append.baseSequence === original.append.baseSequence ? 'unknown' : 'otherSequence';
 }
 
-/** Returns the number of records that a request's PID has lost to reused sequence numbers, so that its next headline does not hide them. */
-export function countEarlierLosses(
-  { arrival }: Request,
-  { history, at }: Position,
-): { readonly lostCount?: number } {
-  const lostCount = countRecords(
-    history.partitions
-      .listSequenceLosses(at)
-      .filter(({ request }) => request.arrival?.producerId === arrival?.producerId),
-  );
+/**
+ * Returns the number of records that an attempt's PID has lost to reused sequence numbers, so that its next headline does not hide them.
+ * Other topics do not count, because an export can exclude them.
+ */
+function countLosses({ request, sent }: Attempt, { history, at }: Position): { readonly lostCount?: number } {
+  const isOwn = (each: Attempt) =>
+    each.sent.topic === sent.topic && each.request.arrival?.producerId === request.arrival?.producerId;
+  const lostCount = countRecords(history.partitions.listSequenceLosses(at).filter(isOwn));
   return lostCount > 0 ? { lostCount } : {};
 }
 
@@ -148,12 +143,13 @@ export function narrateStored(
   const isSameWriter =
     last?.name === 'stored' && last.processId === processId && last.partition?.topic === topic;
   const continued = isSameWriter && sinceLastMs < WRITE_GAP_MS_MAX ? last : undefined;
-  const count = Number(continued?.values?.['count'] ?? 0) + recordCount;
+  const count = (continued?.recordCount ?? 0) + recordCount;
   return {
     name: 'stored',
     processId,
     partition: { topic, partition },
     values: { ...locate(batch), count, ...(processId === null && { noClientId: 'true' }) },
+    recordCount: count,
     key: continued?.key ?? at,
     isRoutine: true,
     // A processor writes whenever it has input, also if the user commits for it.
@@ -183,7 +179,7 @@ export function narrateDeduplication(
     sequence: duplicate.baseSequence,
     ...(state && { lastSequence: state.lastSequence }),
     evidence: isRetry ? 'certain' : 'none',
-    ...countEarlierLosses(request, context),
+    ...countLosses(attempt, context),
   };
   return { ...describeRequest(request, attempt), name: 'deduplicated', weight: 'fault', values };
 }
@@ -195,7 +191,7 @@ export function narrateSequenceLoss(
 ): Change | undefined {
   const attempt = request.attempts.find((each) => isLostToReusedSequence(each, context.at));
   if (!attempt?.original || request.processId === null) return undefined;
-  const { lostCount: count = 0 } = countEarlierLosses(request, context);
+  const { lostCount: count = 0 } = countLosses(attempt, context);
   const values = { ...locate(attempt.original.append), sequence: attempt.sent.baseSequence, count };
   return { ...describeRequest(request, attempt), name: 'sequenceReused', weight: 'fault', values };
 }

@@ -83,7 +83,7 @@ function summarise({ after, moments: stretch }: Stretch): readonly Moment[] {
     const writes = replaced.filter(({ name, partition }) => name === 'stored' && partition?.topic === topic);
     const hasGap = last.history.gaps.list().some((gap) => gap.seq > before.seq && gap.topics.includes(topic));
     const summary = toSummary(last, {
-      records: writes.reduce((sum, { values }) => sum + Number(values['count']), 0),
+      records: writes.reduce((sum, { recordCount = 0 }) => sum + recordCount, 0),
       transactions: replaced.filter((moment) => commitsTo(moment, topic)).length,
       isCounted: String(!hasGap && areAdjacent(after ?? before, moments.at(-1) ?? last)),
     });

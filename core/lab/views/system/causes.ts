@@ -24,7 +24,7 @@ export function addCauses(
   const faulted = requests.filter(({ faults }) => faults.length > 0);
   const causes = [
     ...view.clients.flatMap((client) => explainWrite(state, client, requests)),
-    ...explainSequenceLosses(state),
+    ...explainSequenceLosses(state, view),
     ...view.transactions.flatMap(({ transactionalId }) => explainLateEnd(state, transactionalId, faulted)),
     ...lanes.flatMap((lane) => explainCompaction(state, lane)),
   ];
@@ -37,22 +37,34 @@ export function addCauses(
 /** Returns the sandbox's view with the causes that the broker's boxes draw. A note on a client's card would move the cards below it. */
 export function addBrokerCauses(state: LabState, view: SystemView): SystemView {
   // Under heavy load the view has no messages, and a cause would disappear before the user could read it.
-  if (view.messages.length === 0) return { ...view, causes: explainSequenceLosses(state) };
+  if (view.messages.length === 0) return { ...view, causes: explainSequenceLosses(state, view) };
   // Each of the other causes follows from a fault, so a history without faults need not be scanned.
   if (state.history.faults.lastAppliedSeq < state.history.first)
-    return { ...view, causes: explainSequenceLosses(state) };
+    return { ...view, causes: explainSequenceLosses(state, view) };
   const { causes = [] } = addCauses(state, view, []).system;
   return { ...view, causes: causes.filter(({ node }) => !node.startsWith('client:')) };
 }
 
-function explainSequenceLosses({ history, at }: LabState): Cause[] {
-  const partitions = new Map(
-    history.partitions.listSequenceLosses(at).map(({ sent }) => [partitionName(sent), sent]),
+/** Returns the losses of each partition's latest producer that had one. */
+function explainSequenceLosses({ history, at }: LabState, { topics }: SystemView): Cause[] {
+  const latest = new Map(
+    history.partitions
+      .listSequenceLosses(at)
+      .filter(({ sent }) => topics.some(({ name }) => name === sent.topic))
+      .map((attempt) => [partitionName(attempt.sent), attempt]),
   );
-  return [...partitions].flatMap(([name, partition]) => {
-    const lost = describeSequenceLosses(history, partition, at);
-    return lost ? { kind: 'sequenceReused', node: `partition:${name}`, ...lost } : [];
-  });
+  return [...latest].flatMap(
+    ([
+      name,
+      {
+        sent,
+        request: { processId },
+      },
+    ]) => {
+      const lost = describeSequenceLosses(history, sent, at, (request) => request.processId === processId);
+      return lost ? { kind: 'sequenceReused', node: `partition:${name}`, processId, ...lost } : [];
+    },
+  );
 }
 
 function explainWrite(

@@ -9,7 +9,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.omittedInput': '입력',
   'moment.unreplicated':
     '{headline} 트랜잭션 {unreplicated, select, COMMIT {커밋} other {중단}}은 아직 복제를 기다리고 있습니다.',
-  'moment.lostCount': '{headline} 이 프로듀서가 ACK를 받은 레코드 {lostCount}개도 유실되었습니다.',
+  'moment.lostCount': '{headline} 또한 ACK를 받은 레코드 {lostCount}개가 유실되었습니다.',
   'moment.ofDemo': '데모: {headline}',
 
   'moment.process':

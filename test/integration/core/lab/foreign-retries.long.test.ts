@@ -1,15 +1,12 @@
 /** The ways in which other client libraries retry, played by a client that sends exactly the batches that a test names. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { ClientConnection } from '#core/protocol/client-connection.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
-import { Produce } from '#core/protocol/messages/00-produce.ts';
-import { type BatchInit, buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { describeCauses } from '../../../../renderer/drawings/system/cause-labels.ts';
 import { formatMoment } from '../../../../renderer/features/story/moments/format-moment.ts';
 import { createTranslator } from '../../../../renderer/i18n/messages.svelte.ts';
 import { startProgramLab } from '../../../support/lab/external-programs.ts';
-import type { ReplayLab } from '../../../support/lab/replay-lab.ts';
+import { ScriptedProducer, type SendOptions } from '../../../support/lab/scripted-producer.ts';
 import { readEntries } from '../../../support/snapshot/edit-archive.ts';
 
 const { t } = createTranslator(() => 'en');
@@ -19,85 +16,6 @@ const NOISE = Array.from({ length: 30 }, (_, i) => createHash('sha256').update(`
   '',
 );
 
-type SendOptions = Pick<BatchInit, 'codec'> & {
-  readonly losesAck?: boolean;
-  readonly sequence?: number;
-  readonly producerId?: number;
-  readonly producerEpoch?: number;
-  readonly timestamp?: number;
-  readonly header?: string;
-  readonly acks?: number;
-  readonly partition?: number;
-};
-
-class Program {
-  readonly #driver: ReplayLab;
-  readonly #clientId: string;
-  #connection: ClientConnection | undefined;
-  #sentCount = 0;
-
-  constructor(driver: ReplayLab, clientId = 'app') {
-    this.#driver = driver;
-    this.#clientId = clientId;
-  }
-
-  /** Sends one batch with new timestamps, as KafkaJS does, and waits for its response or for the connection to close. */
-  async send(values: readonly string[], options: SendOptions = {}): Promise<void> {
-    const { sim, calls } = this.#driver;
-    if (options.losesAck)
-      await calls['faults.add']({
-        match: { api: 'Produce' },
-        action: { kind: 'loseResponse' },
-        when: { kind: 'once' },
-      });
-    await sim.settle(this.start(values, options));
-  }
-
-  async start(values: readonly string[], options: SendOptions = {}): Promise<void> {
-    const {
-      codec,
-      sequence,
-      producerId = 7,
-      producerEpoch = 0,
-      header,
-      acks = -1,
-      partition: index = 0,
-    } = options;
-    const timestamp = options.timestamp ?? this.#driver.sim.lab.clock.nowMs() + ++this.#sentCount;
-    const headers = header === undefined ? [] : [{ key: 'id', value: Buffer.from(header) }];
-    const records = buildBatch({
-      codec,
-      records: values.map((value) => ({ key: null, value: Buffer.from(value), headers, timestamp })),
-      producerState:
-        sequence === undefined
-          ? undefined
-          : { producerId, producerEpoch, baseSequence: sequence, isTransactional: false },
-    });
-    const topicData = [{ name: 'pay', partitionData: [{ index, records }] }];
-    const body = { transactionalId: null, acks, timeoutMs: 30_000, topicData };
-    this.#connection ??= await this.#connect();
-    await this.#connection
-      .send({ api: Produce, version: 9, body, timeoutMs: 30_000, expectsResponse: acks !== 0 })
-      .catch(() => (this.#connection = undefined));
-  }
-
-  async #connect(): Promise<ClientConnection> {
-    const { platform, cluster } = this.#driver.sim.lab;
-    const leader = cluster.metadata.partition({ topic: 'pay', partition: 0 })?.leader;
-    const { port = cluster.port } = cluster.control?.brokers().find(({ nodeId }) => nodeId === leader) ?? {};
-    let correlationId = 0;
-    const context = {
-      clock: platform.clock,
-      clientId: this.#clientId,
-      observer: {},
-      nextCorrelationId: () => ++correlationId,
-      topicName: () => undefined,
-    };
-    const socket = await platform.network.connect('127.0.0.1', port);
-    return new ClientConnection(context, socket, { id: -1, host: '127.0.0.1', port }, () => undefined);
-  }
-}
-
 async function start(brokerCount: 1 | 3 = 1) {
   const { driver } = await startProgramLab(brokerCount);
   const { calls, sim } = driver;
@@ -105,7 +23,7 @@ async function start(brokerCount: 1 | 3 = 1) {
     (await calls['diagrams.sequence']({ source, clientIds: [], topics: ['pay'] })).logs[0];
   return {
     driver,
-    program: new Program(driver),
+    program: new ScriptedProducer(driver, 'pay'),
     readLog,
     /** Returns the offsets that the lane marks, after checking that Sequence marks the same ones. */
     async listMarked(source?: string) {
@@ -210,6 +128,29 @@ describe('a retry in another partition, which KafkaJS chooses anew for a record 
     expect(await listMarked()).toEqual([]);
   });
 
+  it('is not assumed if the program has sent equal records on another connection', async () => {
+    const { program, listMarked } = await start();
+    await program.send(['a'], { partition: 2 });
+    await program.reconnect();
+    await program.send(['a'], { partition: 1, losesAck: true });
+    await program.send(['a']);
+    expect(await listMarked()).toEqual([]);
+  });
+
+  it('keeps its headline if the rest of its request is not recognised', async () => {
+    const { driver, program } = await start();
+    await program.send(['a'], { partition: 1, losesAck: true });
+    await program.send(['a'], { alsoToPartition2: ['b'] });
+    expect((await driver.read()).steps.at(-1)?.en.headline).toMatch('probably stored a duplicate');
+  });
+
+  it('is not lost if its records are stored in other batches', async () => {
+    const { program, readHeadline } = await start();
+    await program.send(['a', 'b'], { sequence: 0, alsoToPartition2: ['c', 'd'], losesAck: true });
+    await program.send(['d', 'a'], { sequence: 0 });
+    expect(await readHeadline()).toMatch('for a retry, and wrote nothing.');
+  });
+
   it('is not lost if it meets a used sequence number, because its first attempt is stored', async () => {
     const { program, readHeadline } = await start();
     await program.send(['a'], { sequence: 0 });
@@ -236,7 +177,7 @@ describe('a batch that is no retry', () => {
     'is not marked if two programs with one client.id send equal bytes with acks=%i',
     async (acks) => {
       const { driver, program, listMarked, readLog } = await start(3);
-      const other = new Program(driver);
+      const other = new ScriptedProducer(driver, 'pay');
       const options = { acks, timestamp: driver.sim.lab.clock.nowMs() };
       for (const values of [['a'], ['a'], ['a', 'a']])
         await driver.sim.settle(Promise.all([program, other].map((each) => each.start(values, options))));
@@ -280,7 +221,7 @@ describe('an idempotent producer', () => {
       });
     const system = await driver.calls['diagrams.system']({});
     expect(system && describeCauses(system, 'partition:pay-0', t).join()).toMatch(
-      /Acknowledged but not stored.*m2/,
+      /A’s m2 was acknowledged but not stored/,
     );
     const { steps } = await driver.expectSameWhenReopened();
     expect(steps.map(({ en }) => en.headline).join()).not.toMatch('prevented');
@@ -328,7 +269,7 @@ describe('an idempotent producer', () => {
 
 it('tells the author of a producer without a client.id what to set', async () => {
   const { driver, readHeadline } = await start();
-  await new Program(driver, '').send(['a']);
+  await new ScriptedProducer(driver, 'pay', '').send(['a']);
   expect(await readHeadline()).toMatch(/stored a new record from an unknown client.*Set a client\.id/);
 });
 

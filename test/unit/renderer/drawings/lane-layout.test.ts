@@ -192,13 +192,14 @@ describe('a sandbox lane', () => {
     expect(scenes.flatMap(({ label, flags }) => [...label, ...flags])).toEqual([]);
   });
 
-  it('marks a duplicate', () => {
+  it('marks the duplicate record of a batch, and not the record that follows it', () => {
+    const duplicates = { 1: { confidence: 'certain', count: 1 } } as const;
     const scene = layoutLane(
-      lane([batch(0), batch(1)], { members: [], duplicates: { 1: { confidence: 'certain', count: 1 } } }),
+      lane([batch(0), batch(1, { keys: ['k', 'l'] })], { members: [], duplicates }),
       OPTIONS,
     );
     expect(collectTexts(collectMarks(scene))).toContain('duplicate');
-    expect(scene.cells.map(({ name }) => name.endsWith(', duplicate'))).toEqual([false, true]);
+    expect(scene.cells.map(({ name }) => name.endsWith(', duplicate'))).toEqual([false, true, false]);
   });
 
   it.each([5, 100, 120])(
