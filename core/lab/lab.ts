@@ -140,10 +140,18 @@ export interface LabOptions {
 }
 
 /**
- * The composition root of the lab: a cluster, its producer processes and consumers, and their recorded history.
- * Windows use it through the lab API (see `serveWindow`); the CLI and tests also call it directly.
+ * The composition root of the lab: a cluster, its producer processes and consumers, and their recorded
+ * history. Windows use it through the lab API (see `serveWindow`); the CLI and tests also call it directly.
  *
- * A remote cluster gets a second lab, which shares the stored state, the opened logs and the open snapshots with the local one.
+ * A lab runs from `start` until `stop`, even while its brokers are stopped, and never runs again. To change
+ * the number of brokers or to run on a copy of a log snapshot, the host (`RunningLab`) replaces it with a new
+ * lab. `empty` deletes the data of a running lab. Windows reach it through `reset` and `startAfresh`, which
+ * run one at a time in the `resets` queue. A remote cluster gets a second lab (see `RemoteConnection`), which
+ * shares the stored state, the opened logs and the process launcher with the local lab.
+ *
+ * The order in `stop` matters. A lab that saves its runs stops recording first, so that the shutdown does not
+ * become part of the user's run. The processes are killed before the brokers shut down. Only the local lab
+ * closes the opened logs and the launcher, so disconnecting from a remote cluster leaves them usable.
  */
 export class Lab implements LabContext {
   readonly platform: Platform;

@@ -1,7 +1,3 @@
-/**
- * Saves every visit that has steps, and every demo, as a log snapshot. A rejected write is in no log, so without the recorded events
- * the evidence of a fencing would be lost.
- */
 import * as v from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
@@ -48,7 +44,22 @@ const NOTICES = v.array(
 
 type SavingLab = LabContext & SnapshotServiceContext & { readonly demo: Demo };
 
-/** Decides when the lab's runs are saved, and reports what was not. Saving the same run again replaces its file. */
+/**
+ * Saves each run of the demo, and the rest of each used visit, as a log snapshot. A visit lasts from a launch
+ * or a reset until the lab is stopped or emptied. The logs alone are not enough: a rejected write is in no
+ * log.
+ *
+ * A visit is unused until the user or a client acts. It is then marked as used, and an empty marker file is
+ * created. A successful `save` removes the marker, so a launch that finds it reports that a run was not
+ * saved. The host calls `saveBeforeRestart` before it replaces the lab, and `save` once the lab has stopped.
+ * `startAfresh` calls `saveBeforeReset`, and the demo calls `saveDemo` before it replaces its run.
+ * `Lab.empty` calls `beginRun`, which starts a new, unused visit.
+ *
+ * Saving, listing and the deletion of excess runs share one queue, so they never overlap. A run keeps the
+ * path of its first save, so saving it again replaces its file. The stored reference to the last visit's file
+ * is cleared as soon as the current visit is used, because that file no longer describes the logs. The
+ * reference is set again only after the stopped lab has been saved.
+ */
 export class SavedRuns {
   readonly files: RunFiles;
   /** See `trackExternalTopics`. */

@@ -58,15 +58,19 @@ interface WorkspacesOptions {
 }
 
 /**
- * Tracks which workspace owns each topic, transactional ID and group, and deletes the data of temporary workspaces.
+ * Tracks which workspace owns each topic, transactional ID and group, and deletes a workspace's data.
  *
- * Only the claims of temporary workspaces and the sandbox's transactional IDs are stored. Everything else belongs to the sandbox,
- * so a lost claim can leave data behind but never delete the user's.
- * Topics are claimed by topic ID: a topic recreated under the same name does not inherit the claim.
- * On the built-in broker, a topic that another client has written to moves to the sandbox instead of being deleted.
+ * A resource is either claimed by a workspace or unclaimed. On the built-in brokers, an unclaimed resource
+ * belongs to the sandbox. On a shared cluster it is foreign, which means that it belongs to another
+ * application. This class never deletes a foreign resource, and `admit` rejects a process that would change
+ * one unless the user has accepted the warning. The demo claims its topics and transactional IDs. On the
+ * built-in brokers, the sandbox claims only the transactional IDs that its processes initialise. On a shared
+ * cluster, it claims its new topics and transactional IDs, and the groups that it uses.
  *
- * On a shared cluster the sandbox stores claims too. Everything unclaimed is foreign: it is never changed or deleted, and is read
- * or written only by a process that the user has configured to use it.
+ * `clear` deletes only claimed resources and then releases their claims, so a lost claim can leave data
+ * behind but cannot delete the user's data. If another client has written to a demo topic, `clear` releases
+ * the claim and keeps the topic. An existing topic is claimed by its topic ID, so a new topic with the same
+ * name does not inherit the claim. Each change of the claims is written to disk before it takes effect.
  */
 export class Workspaces {
   /** Whether other applications own the unclaimed resources. */

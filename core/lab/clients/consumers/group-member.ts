@@ -54,8 +54,18 @@ export function createMemberConfig(
 }
 
 /**
- * The poll loop inside a consumer or processor process. Uncommitted work is rolled back after an error and before a
- * rebalance, so that it is repeated from the committed offsets.
+ * The poll loop inside a consumer or processor process. `ProducerWorker` starts it with `run`, passes it
+ * commands through `accept`, and closes it after a fatal producer error.
+ *
+ * The member counts as joined from the time its partitions are assigned until they are revoked. Records that
+ * a poll returns are uncommitted until the next commit or rollback. If the commit mode is `auto`, the loop
+ * commits after each poll; otherwise the user requests each commit. `accept` only stores a request, which the
+ * loop applies between polls. While one commit or abort is pending, further commits and aborts are ignored.
+ *
+ * The loop rolls back when the user aborts, after an error, before a rebalance, and after the input topic was
+ * deleted. A rollback seeks to the first uncommitted offset of each partition and aborts a processor's open
+ * transaction, so the records are read again instead of being skipped. The exception is a transaction whose
+ * commit timed out. That commit may have succeeded, so it is retried instead of aborted.
  */
 export class GroupMember {
   readonly #options: GroupMemberOptions;

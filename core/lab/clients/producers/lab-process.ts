@@ -57,12 +57,19 @@ type Command = DistributiveOmit<ProducerCommand, 'id'>;
 type CommandResult = Extract<ProducerReport, { kind: 'done' }>;
 
 /**
- * The lab's handle on one producer process: its lifecycle state, reported producer state and pending commands. It publishes
- * everything that the window shows about the process.
+ * The lab's handle on one producer or consumer process. It sends commands to the `ProducerWorker` in that
+ * process, and publishes the worker's reports as events for the window.
  *
- *   starting → running ⇄ paused
- *   any → fenced (fatal producer error; the process keeps running)
- *   any → dead → starting (restart)
+ * `ProcessManager` calls `launch`, and the state is `starting` until the client is initialised and then
+ * `running`. The user, the demo or a script can call `pause`, which sets `paused`, and `resume`, which
+ * restores the earlier state. When the worker reports any fatal producer error, the state becomes `fenced`,
+ * although the OS process stays alive. `kill` only sends the signal: the state becomes `dead` when the
+ * launcher calls `onExit`. The state is also `dead` after a failed spawn, and for a restored client that has
+ * not been started.
+ *
+ * A handle has at most one OS process at a time, because `ProcessManager` launches it again only when it is
+ * dead. The ID, the label and the client ID stay the same across launches, but the reported producer state is
+ * discarded. A dead process has no pending commands: its exit rejects them, and new commands are rejected.
  */
 export class LabProcess implements ProcessListener {
   readonly id: string;

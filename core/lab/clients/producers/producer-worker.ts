@@ -49,10 +49,20 @@ const CLOSE_TIMEOUT_MS = 5_000;
 const PENDING_RECORDS_MAX = 10_000;
 
 /**
- * The command-driven application inside a producer process. The lab displays its output unchanged.
+ * The application inside a producer or consumer process. It runs the commands that `LabProcess` sends, and
+ * the lab displays its output.
  *
- * Error handling follows the Kafka documentation. After an abortable error it can only abort. After a fatal error, such
- * as fencing, it closes the producer but keeps running so that its output can be read.
+ * The `start` command creates the producer, the consumer or both, and the process exits if that fails. The
+ * `continueAfter` command follows, and starts auto mode if the settings enable it. After an abortable error
+ * the transaction can only be aborted, which auto mode does by itself. After a fatal error, such as fencing,
+ * the worker closes its clients but keeps running, so that its output can be read. With a `ScriptedMember`
+ * they stay open, so that the script can make its next call. A closed producer is never replaced; a restart
+ * creates a new process.
+ *
+ * Commands and auto-mode transactions run one at a time, in order. Only `flush` and clock commands bypass
+ * that queue, so that they can affect a command that is waiting. The records of `sendAsync` and the loop of a
+ * `GroupMember` continue outside the queue. Every command except a clock command ends with exactly one `done`
+ * report, whether it succeeded or failed.
  */
 export class ProducerWorker {
   readonly #context: ProducerWorkerContext;

@@ -41,9 +41,18 @@ interface BackgroundCheckOptions {
 }
 
 /**
- * Verifies every batch of an opened log source on the scan worker, one partition at a time. A changed partition is
- * rechecked from its first changed segment. Rechecks are throttled, because a running broker changes its files
- * constantly.
+ * Verifies every batch of an opened log source on the scan worker.
+ *
+ * A partition with segments is unchecked until it has a result, which can also record that it was unreadable.
+ * A result becomes outdated when the partition's files change, and the partition is then rechecked from its
+ * first changed segment. Unchecked partitions come first, starting with the one that the user is viewing.
+ * Rechecks are throttled, because a running broker changes its files constantly.
+ *
+ * `DirectoryLogSource` passes each new listing to `update`, and calls `suspend` while it computes an offset
+ * summary, whose findings become results too. No scan starts while the check is suspended, after `close`, or
+ * while the source is larger than `CHECK_BYTES_MAX`. Only one loop runs at a time, and it scans one partition
+ * at a time. Results are kept only for partitions in the current listing, and each result stores the file
+ * signatures from before its scan, so that a change during the scan is detected afterwards.
  */
 export class BackgroundCheck {
   readonly #options: BackgroundCheckOptions;

@@ -87,8 +87,18 @@ interface DirectoryLogSourceOptions {
 }
 
 /**
- * A Kafka log directory, those of one cluster, or a file opened read-only. Partition end offsets load in the background; a partition that is
- * requested explicitly loads immediately.
+ * A Kafka log directory, the log directories of one cluster, or a single file, opened read-only.
+ *
+ * The source holds the latest listing of its files. `LogSourceRegistry` calls `refresh` periodically, unless
+ * the files were extracted from an archive. If the files have changed, `refresh` replaces the listing. If the
+ * path no longer contains logs, it marks the source as missing and keeps the old listing. Both changes
+ * increase `revision`. `close` cancels the scans that are running, and the source cannot be reopened.
+ *
+ * Each partition loads in three stages: the data from the listing, the end offset, and the full state. A
+ * background loop loads all end offsets before any full state, but a requested partition loads immediately. A
+ * cached partition is used only while its file signature matches the listing. Results for the whole source,
+ * such as its transactions, are used only for the revision in which their scan began. A failed load is
+ * removed from the cache, so the next request tries again.
  */
 export class DirectoryLogSource implements LogSource {
   readonly id: string;

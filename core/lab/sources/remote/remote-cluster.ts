@@ -43,7 +43,20 @@ interface RemoteClusterOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** A cluster that is reached only through the Kafka protocol. It has no optional capabilities, and starts read-only. */
+/**
+ * A cluster that is reached only through the Kafka protocol. It has no optional capabilities.
+ *
+ * Its metadata comes from polls, and `connect` returns only after the first poll has loaded it. Callers
+ * request a poll with `refresh`. If the cluster has an event bus, each poll also schedules the next one,
+ * until `close`. Polls never overlap, and only a poll replaces the stored state. While some brokers are
+ * unavailable or a poll is overdue, `failure` gives the reason. If no broker returns metadata, `isDown` is
+ * true as well. In both cases the parts that could not be read keep their last known values, so an outage
+ * does not look like the deletion of a topic or a transaction.
+ *
+ * The cluster starts read-only, and `RemoteConnection` changes that through `setWritable`. Every client that
+ * uses `clientPlatform` checks the setting before it sends a request. Disabling writing also fails the
+ * pending admin requests, so that their retries cannot take effect when writing is enabled again.
+ */
 export class RemoteCluster implements Cluster {
   readonly bootstrap: string;
   readonly port: number;

@@ -21,7 +21,20 @@ interface ConnectedLab extends Pick<LabContext, 'platform' | 'bus' | 'processes'
   stop(): Promise<void>;
 }
 
-/** Owns the second lab, which runs on a remote cluster, and selects the lab that windows show. */
+/**
+ * Owns the second lab, which runs on a remote cluster, and selects the lab that windows show.
+ *
+ * There is either no connection, a read-only connection or a writable connection. The `remote.*` calls and
+ * the CLI change this state through `connect`, `setWritable` and `disconnect`, whose changes are queued and
+ * applied one at a time. The local lab calls `close` when it stops, and no connection can be made after that.
+ * `select` switches the windows between the two labs at once, and does not affect the connection.
+ *
+ * There is at most one remote lab in use, and it always starts read-only. It replaces the previous one only
+ * after its cluster has responded, so a failed attempt changes nothing. Disabling writing, disconnecting and
+ * replacing a writable connection all take the same steps: new writes are rejected, the remote lab's
+ * processes are killed, the demo's data is deleted and the lab's open transactions are aborted. If the last
+ * two steps fail, time out or are skipped, the change still completes and `leftovers` lists what remains.
+ */
 export class RemoteConnection<Lab extends ConnectedLab> {
   readonly #local: Lab;
   readonly #createLab: (cluster: RemoteCluster, bus: EventBus) => Lab;
