@@ -19,7 +19,7 @@ export const pathMessage = defineMessages({
   'path.clusterAssumed':
     '{directory} records no cluster ID, as was usual before Kafka 2.4. All directories are assumed to belong to one cluster.',
   'path.skippedFolders':
-    'Folders that are not named like a partition were not read: {folders}. To read one, open it by its own path.',
+    'Folders that are not named like a partition were not read: {folders}. To read one, copy it elsewhere under a partition’s name, such as orders-0, and open the copy.',
   'path.unsupportedArchive':
     '{name} is an archive that cannot be opened here. Extract it, and open the extracted folder.',
   'path.notALog':

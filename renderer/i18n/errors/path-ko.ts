@@ -20,7 +20,7 @@ export const pathMessagesKo: Translation<typeof pathMessage> = {
   'path.clusterAssumed':
     '{directory}에는 클러스터 ID가 없습니다. Kafka 2.4 이전에는 이 값을 기록하지 않았으므로, 모든 디렉터리가 한 클러스터에 속한다고 가정합니다.',
   'path.skippedFolders':
-    '이름이 파티션 형식이 아닌 폴더는 읽지 않았습니다: {folders}. 내용을 보려면 해당 폴더를 직접 여세요.',
+    '이름이 파티션 형식이 아닌 폴더는 읽지 않았습니다: {folders}. 내용을 보려면 해당 폴더를 orders-0 같은 파티션 이름으로 다른 곳에 복사한 뒤 그 사본을 여세요.',
   'path.unsupportedArchive': '{name} 파일은 바로 열 수 없는 압축 파일입니다. 압축을 푼 뒤 그 폴더를 여세요.',
   'path.notALog':
     '{name} 파일은 Kafka 로그 파일이 아닙니다. 이름이 20자리 오프셋인 .log, .index, .timeindex, .txnindex, .snapshot 파일이나 체크포인트 파일, partition.metadata를 지정하세요.',
