@@ -171,6 +171,8 @@ test('the first lesson saves the starter project, and gives commands that reach 
   await lab.quit();
   await lab.launch();
   await ui.open(lab.url);
+  await ui.goTo('Sandbox');
+  await page.getByRole('radio', { name: 'Batches' }).click();
   await new LessonPage(page).start('record-keys');
   await ui.button('Summary').click();
   await ui.button('Whole program').click();
@@ -179,7 +181,10 @@ test('the first lesson saves the starter project, and gives commands that reach 
   await expect(dialog.getByText('Try it: lose an ACK')).toBeVisible();
   await ui.button('Go to the sandbox').click();
   await expect(dialog).toBeHidden();
+  await expect(page.getByRole('radio', { name: 'System' })).toBeChecked();
   await ui.stepSwitch.click();
+  await ui.button('Back to the lesson').click();
+  await expect(dialog.getByRole('listitem').first()).toBeVisible();
 });
 
 test('the last page saves an example once, and fills in the Verify form for it', async ({

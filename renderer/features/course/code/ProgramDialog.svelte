@@ -9,6 +9,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
+  import { useSandbox } from '../../sandbox/sandbox-store.svelte.ts';
   import CodeLines from './CodeLines.svelte';
   import { readLines } from './excerpts.ts';
   import SaveProject from './SaveProject.svelte';
@@ -18,6 +19,7 @@
     readonly source: ExampleFile;
     /** If set, the file is shown at once, and the lines that contain these texts are marked. */
     readonly marked?: readonly string[];
+    readonly showsExercises?: boolean;
     readonly onClose: () => void;
   }
 
@@ -25,9 +27,10 @@
   const HELPERS = { project: STARTER_PROJECT, file: 'Lab.java' } as const;
   const STEPS = [1, 2, 3] as const;
 
-  const { source, marked, onClose }: Props = $props();
+  const { source, marked, showsExercises, onClose }: Props = $props();
   const labWindow = useLabWindow();
   const { course, session } = labWindow;
+  const sandbox = useSandbox();
   const text = useText();
   const { t } = text;
   const { project } = $derived(source);
@@ -37,10 +40,17 @@
   const lines = $derived(
     readLines({ project, file, marked: marked && file === source.file ? marked : [] }, text.language),
   );
+
+  /** The exercises need the System tab, and their steps are shown again when the learner returns. */
+  function goToSandbox(): void {
+    if (course.lesson) course.lesson.programInUse = { project, file };
+    sandbox.tab = 'system';
+    labWindow.goTo('sandbox');
+  }
 </script>
 
 {#snippet actions()}
-  <Button onclick={() => labWindow.goTo('sandbox')}>{t('program.sandbox')}</Button>
+  <Button onclick={goToSandbox}>{t('program.sandbox')}</Button>
 {/snippet}
 
 <Dialog
@@ -67,7 +77,7 @@
         <p>{t('program.run')}</p>
         <CommandBlock command={formatStarterCommand(directory, program, session.lab.bootstrap)} />
         {#each EXERCISES[program] as exercise (exercise)}
-          <details>
+          <details open={showsExercises}>
             <summary>{t(`program.${exercise}`)}</summary>
             <ol>
               {#each STEPS as step (step)}

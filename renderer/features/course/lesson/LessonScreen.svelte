@@ -12,6 +12,7 @@
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import CodePanel from '../code/CodePanel.svelte';
+  import ProgramDialog from '../code/ProgramDialog.svelte';
   import { FigureObjects } from './figure-objects.svelte.ts';
   import { findPhrases } from './find-phrases.ts';
   import LessonControl from './LessonControl.svelte';
@@ -68,6 +69,8 @@
     });
     return () => (shown.onPage = () => undefined);
   });
+  /** Read once, so that leaving for the sandbox does not open a second dialog. */
+  const resumed = untrack(() => lesson.programInUse);
 </script>
 
 <div class="top" bind:this={controls}>
@@ -151,6 +154,9 @@
     title={t('lesson.running')}
     action={{ label: t('action.cancel'), onSelect: () => course.showChapter() }}
   />
+{/if}
+{#if resumed && lesson.programInUse}
+  <ProgramDialog source={resumed} showsExercises onClose={() => (lesson.programInUse = null)} />
 {/if}
 
 <style>

@@ -1,6 +1,11 @@
 import { isNarrated, type LessonPage, listOptions, listPages } from '#core/lab-api/lesson-pages.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-import type { LessonProgress, LessonRunView, LessonView } from '#core/lab-api/views/lesson-views.ts';
+import type {
+  ExampleFile,
+  LessonProgress,
+  LessonRunView,
+  LessonView,
+} from '#core/lab-api/views/lesson-views.ts';
 import type { Position } from '../../../app/connection/cursor.svelte.ts';
 import { type LabSession, toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
 import { listLessonSlides } from './lesson-slides.ts';
@@ -28,6 +33,8 @@ export class LessonStore {
   failure: LabFailure | null = $state.raw(null);
   /** The run in which the learner killed a process. Its pages replace the lesson's until the learner leaves them. */
   killed: LessonRunView | null = $state.raw(null);
+  /** The Java program whose dialog the learner left for the sandbox. The lesson shows that dialog again. */
+  programInUse: ExampleFile | null = $state.raw(null);
   /** The index of the page's slide in the presenter view. */
   slideIndex = $state(0);
   /** Called when the learner opens a page. */
