@@ -25,7 +25,7 @@ export const producerDiagramKo: Record<keyof typeof producerDiagramEn, string> =
   'batches.leavesIn': '전송까지',
   'batches.leftAfter': '{wait} 뒤 전송: {reason}',
   'batches.waitHint':
-    'Produce 요청을 엽니다. 프로듀서가 연결 중이거나 바쁘면 배치는 linger.ms보다 오래 기다릴 수 있습니다.',
+    'Produce 요청을 엽니다. 프로듀서가 브로커에 연결하는 중이거나 다른 작업을 처리하고 있으면 배치의 대기 시간이 linger.ms보다 길어질 수 있습니다.',
   'batches.sendCount': '{count, number}회 전송',
   'batches.unacknowledged': '({count, number}개는 ACK 없음)',
   'batches.partial': '(일부 배치는 기록되지 않음)',

@@ -16,7 +16,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.damage': '{file} 파일은 손상된 상태로 포함됩니다. 원인: {reason}. {starts}',
   'snapshots.check.indexesMissing':
     '인덱스 파일이 없습니다. 레코드에는 영향이 없으며 Kafka가 시작할 때 다시 만듭니다.',
-  'snapshots.check.damageNotListed': '{partition} 파티션에 손상된 곳이 {count, number}곳 더 있습니다.',
+  'snapshots.check.damageNotListed': '{partition} 파티션에 손상이 {count, number}건 더 있습니다.',
   'snapshots.check.topicIdMade':
     '{topic} 토픽에는 토픽 ID가 없습니다. 최신 브로커는 토픽 ID를 요구하므로 토픽 이름을 바탕으로 ID를 생성합니다.',
   'snapshots.check.cutTail':

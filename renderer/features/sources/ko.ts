@@ -51,7 +51,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
     'Fencepost가 강제 종료되었거나 저장할 디스크 공간 또는 시간이 부족해 마지막 실행을 다시 볼 수 없습니다. 그보다 앞선 실행은 남아 있습니다. 디스크가 가득 찬 동안 추가한 클라이언트는 빠져 있을 수 있습니다.',
   'savedRun.notice.corrupt':
     '저장된 실행 {title}({time}) 파일이 손상되었거나 읽을 수 없어 다시 볼 수 없습니다.',
-  'savedRun.notice.removed': '저장된 실행을 공간 확보를 위해 삭제했습니다: “{title}”({time}, {size}).',
+  'savedRun.notice.removed': '공간을 확보하려고 저장된 실행을 삭제했습니다: “{title}”({time}, {size}).',
   'savedRun.notice.logsOmitted':
     '마지막 실행에서 다음 토픽의 로그는 너무 커서 저장하지 못했습니다: {topics}. 단계는 저장했고, 내 실습 환경의 토픽은 삭제하지 않았습니다.',
   'savedRun.notice.clients':
@@ -68,7 +68,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.stale': '갱신 실패',
   'source.asOf': '{time} 기준',
   'source.asOf.hint':
-    '트랜잭션 경과 시간은 이 시각을 기준으로 계산합니다. 임시 클러스터면 레슨이 끝난 시각을, 실행 중인 브로커의 스냅샷이면 스냅샷을 만든 시각을, 그 외에는 가장 최근 레코드나 이벤트의 시각을 사용합니다.',
+    '트랜잭션 경과 시간은 이 시각을 기준으로 계산합니다. 임시 클러스터에서는 레슨이 끝난 시각이 기준입니다. 실행 중인 브로커의 스냅샷에서는 스냅샷을 만든 시각이, 그 밖의 소스에서는 가장 최근 레코드나 이벤트의 시각이 기준입니다.',
   'source.openAt': '로그의 마지막 시점({time})까지 트랜잭션이 열려 있었습니다.',
   'source.lacksData':
     '표시할 {area, select, requests {요청이} groups {컨슈머 그룹이} other {트랜잭션 상태가}} 없습니다',

@@ -35,7 +35,7 @@ const en = {
   outcome: 'The batches are stored in the order {order}.',
   takeaway: [
     "Idempotence also keeps a partition's records in order",
-    'Without idempotence, retries keep the order only with one request in flight (max.in.flight.requests.per.connection). Idempotence allows five. However, if a new producer’s first batch to a partition fails, the broker can store the later batches and keep rejecting the first.',
+    'Without idempotence, retries keep the order only with one request in flight (max.in.flight.requests.per.connection). Idempotence allows five, because the broker remembers a producer’s last five batches. However, if a new producer’s first batch to a partition fails, the broker can store the later batches and keep rejecting the first.',
   ],
 } satisfies LessonText;
 
@@ -70,7 +70,7 @@ const ko: typeof en = {
   outcome: '배치가 {order} 순서로 저장되었습니다.',
   takeaway: [
     '멱등성은 파티션 안의 순서도 지켜 줍니다',
-    '멱등성 없이 재전송하면서 순서를 지키려면 요청을 하나씩 보내야 하지만, 멱등성을 켜면 5개까지 동시에 보내도 됩니다(max.in.flight.requests.per.connection). 단, 새 프로듀서가 파티션에 보낸 첫 배치가 실패하면 뒤의 배치만 저장되고 첫 배치는 계속 거부될 수 있습니다.',
+    '멱등성 없이 재전송하면서 순서를 지키려면 요청을 하나씩 보내야 하지만, 멱등성을 켜면 브로커가 최근 배치 5개를 기억하므로 5개까지 동시에 보내도 됩니다(max.in.flight.requests.per.connection). 단, 새 프로듀서가 파티션에 보낸 첫 배치가 실패하면 뒤의 배치만 저장되고 첫 배치는 계속 거부될 수 있습니다.',
   ],
 };
 
