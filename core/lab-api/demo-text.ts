@@ -77,7 +77,7 @@ export const DEMO_TEXT = {
   'demo.sentence.rejection':
     '{producer} sent {rejectedApi} with epoch {rejectedEpoch}, but the current epoch was {requiredEpoch}: {rejectedError} ({rejectedCode}).',
   'demo.sentence.endTxnRejected': 'Its EndTxn failed with {endTxnError} ({endTxnCode}).',
-  'demo.sentence.endTxnAccepted': 'The producer then aborted, and the coordinator accepted its EndTxn.',
+  'demo.sentence.endTxnAccepted': '{producer} then aborted its transaction, and now has epoch {epoch}.',
   'demo.sentence.sameSteps':
     'In both runs, A pauses, B redoes its work, and A resumes and sends the rest. With another ID, B leaves A’s epoch valid.',
   'demo.sentence.comparisonError': 'It ended with {comparisonException}.',

@@ -80,7 +80,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
     '현재 에포크는 {requiredEpoch}인데 {producer}가 에포크 {rejectedEpoch:으로/로} {rejectedApi} 요청을 보내 {rejectedError}({rejectedCode}) 오류가 발생했습니다.',
   'demo.sentence.endTxnRejected':
     '이어서 보낸 EndTxn 요청도 {endTxnError}({endTxnCode}) 오류로 실패했습니다.',
-  'demo.sentence.endTxnAccepted': '이어서 보낸 중단 요청(EndTxn)은 코디네이터가 받아들였습니다.',
+  'demo.sentence.endTxnAccepted': '이어서 {producer:은/는} 트랜잭션을 중단했고, 이제 에포크는 {epoch}입니다.',
   'demo.sentence.sameSteps':
     '두 번 모두 A가 멈춘 사이 B가 작업을 대신했고, 깨어난 A는 남은 주문을 보냈습니다. ID가 다르면 B를 띄워도 A의 에포크는 유효합니다.',
   'demo.sentence.comparisonError': '원인은 {comparisonException}입니다.',

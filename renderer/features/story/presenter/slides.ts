@@ -21,5 +21,7 @@ export function formatDemoSlide(narration: Narration, text: Translator): Narrati
   if (narration.kind !== 'demo') return formatNarration(narration, text);
   // This step spans two transactions, and only the replay's caption reports both.
   if (narration.situation === 'open') return formatCaption(narration, text, OPEN_SENTENCES_MAX);
-  return formatNarration({ ...narration, sentences: narration.sentences.slice(0, 1) }, text);
+  // After its abort, the rejected producer's card has the current epoch, which would seem to contradict the rejection.
+  const sentences = narration.sentences.filter((each, index) => index === 0 || each === 'endTxnAccepted');
+  return formatNarration({ ...narration, sentences }, text);
 }
