@@ -47,6 +47,12 @@ for (const [input, press] of Object.entries(INPUTS)) {
     await expect(ui.status).toContainText('then to 2 for the new instance');
     if (isStill) expect(await listTravelled()).toEqual([]);
     await expectStill();
+    await expect(ui.status).toContainText('fenced its old epoch');
+    await expect(page.getByRole('region', { name: 'The earlier A, killed' })).toContainText(
+      'epoch 0 fenced: older than 2',
+    );
+    await press(ui.button('See a late write rejected'));
+    await expect(page.getByText('Deliver a late write', { exact: true })).toBeVisible();
   });
 
   test(`shows a zombie's rejected write after six actions by ${input}`, {

@@ -21,6 +21,8 @@ export type SystemClient = ClientSummary & {
   readonly groupId: string | null;
   /** The topics that it uses, inputs first. */
   readonly topics: readonly string[];
+  /** The instance of a lab process that its restart has fenced, until the new instance begins a transaction. */
+  readonly earlier?: ClientSummary | undefined;
   /** Null for an external client. */
   readonly settings: ProducerSettings | null;
   /** Null for a producer, and for an external client, whose application the lab cannot observe. */

@@ -3,6 +3,7 @@ import type { RejectedWrite } from '#core/history/entry.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { listLanes } from '../views/source-lanes.ts';
+import { addLaneCauses } from '../views/system/causes.ts';
 import { toRejectedWriteView } from '../views/write-views.ts';
 import type { SourceQueries } from './source-queries.ts';
 
@@ -13,7 +14,16 @@ export const LANE_QUERIES: SourceQueries<'lanes' | 'rejectedWrites'> = {
     const listAll = () => source.state?.listTopics().map(({ name }) => name) ?? [];
     if (source.at === PRESENT)
       for (const topic of topics.length === 0 ? listAll() : topics) source.lab?.watch(topic);
-    return { seq: source.lastSeq, value: await listLanes(source, { topics, recordsMax }) };
+    const { lab, state, lastSeq: seq } = source;
+    const lanes = await listLanes(source, { topics, recordsMax });
+    // An open recipe shows its cause as its slides do.
+    const recipe = lab?.recipes.find(({ endSeq }) => endSeq === undefined);
+    return {
+      seq,
+      value: lanes.map((lane) =>
+        state && recipe?.topics.includes(lane.topic) ? addLaneCauses(state, lane) : lane,
+      ),
+    };
   },
   'rejectedWrites.find': async ({ id, at = PRESENT }, { readRecording }) => {
     const write = (await readRecording())?.history.rejections.find(id);

@@ -16,6 +16,7 @@
     formatClientName,
     formatEpochComparison,
     isAbsent,
+    isFencedAfterEnd,
   } from './client-labels.ts';
 
   interface Props {
@@ -75,7 +76,13 @@
 <section
   class={[
     classifyEpoch(client),
-    { absent: isAbsent(client), selected: isSelected, open: !isOneLine, wraps: wrapsHeader },
+    {
+      absent: isAbsent(client),
+      fenced: isFencedAfterEnd(client),
+      selected: isSelected,
+      open: !isOneLine,
+      wraps: wrapsHeader,
+    },
   ]}
   aria-label="{name}, {label}"
   data-node={node}
@@ -127,6 +134,9 @@
     --ring: var(--status-rejected);
     border-color: var(--ring);
     background: var(--process-fenced-tint);
+  }
+  .fenced {
+    --tone: var(--status-rejected);
   }
   .absent {
     border-style: dashed;

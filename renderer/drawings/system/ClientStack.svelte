@@ -18,6 +18,7 @@
   import ClientCard from './ClientCard.svelte';
   import { foldToFit } from './card-folding.svelte.ts';
   import { findLateEnd } from './cause-labels.ts';
+  import { isFencedAfterEnd } from './client-labels.ts';
   import { qualifyGuarantee } from './guarantee.ts';
   import { describeMessage, findLastSent, getMessageColour, isRoutine } from './message-labels.ts';
   import ReceivedRecords from './ReceivedRecords.svelte';
@@ -39,6 +40,8 @@
     readonly programs?: readonly FigureProgram[] | undefined;
     readonly onSelect?: ((client: SystemClient) => void) | undefined;
     readonly controls?: Snippet<[SystemClient, CardSize]> | undefined;
+    /** Ends the card of a killed producer whose epoch is fenced. Without it, a restarted producer's earlier instance has no card. */
+    readonly fenced?: Snippet | undefined;
   }
 
   /** A slide has room for this many open cards in a column. */
@@ -55,6 +58,7 @@
     programs,
     onSelect,
     controls,
+    fenced,
   }: Props = $props();
   const text = useText();
   const { t } = text;
@@ -235,6 +239,9 @@
       {#if controls}
         <div hidden={imageCapture.isActive}>{@render controls(client, size)}</div>
       {/if}
+      {#if isFencedAfterEnd(client)}
+        {@render fenced?.()}
+      {/if}
       <!-- Below the buttons, which a new row would otherwise move. -->
       {@render (showsGroup ? received : input)(client)}
       <CauseNote {view} node="client:{client.id}" />
@@ -243,6 +250,13 @@
       {/if}
     </ClientCard>
   </li>
+  {#if fenced && client.earlier && size === 'open'}
+    <li>
+      <ClientCard client={client.earlier} title={t('client.earlier', { client: toProcessLabel(client.id) })}>
+        {@render fenced()}
+      </ClientCard>
+    </li>
+  {/if}
 {/snippet}
 
 {#snippet programCard(client: SystemClient)}

@@ -58,6 +58,8 @@
     readonly blockingId?: string | undefined;
     /** The partition that the headline names, which is drawn even if its topic has many. */
     readonly namedPartition?: string | undefined;
+    /** The process ID of the client that the headline names, whose arrows are drawn although another card is selected. */
+    readonly namedClientId?: string | null | undefined;
     readonly script?: FigureScript | undefined;
     /** Lays out a view without a script for an audience. */
     readonly isSlide?: boolean;
@@ -70,6 +72,7 @@
       readonly column: Snippet<[SystemColumn]>;
       readonly placeholder: Snippet<[SystemColumn]>;
       readonly client: Snippet<[SystemClient, CardSize]>;
+      readonly fenced: Snippet;
       readonly stoppedBroker: Snippet<[nodeId: number]>;
       readonly transaction: Snippet<[SystemTransaction]>;
       readonly topic: Snippet<[string]>;
@@ -96,6 +99,7 @@
     nowMs,
     blockingId,
     namedPartition,
+    namedClientId,
     script,
     isSlide = false,
     travelling = [],
@@ -180,7 +184,7 @@
   });
   const isUnderLoad = $derived(view.links.some(({ rate }) => rate && nowMs < rate.untilMs));
   const focus = $derived(
-    script ? findStepFocus(view, script.afterSeq) : findFocus(view, selected, !controls),
+    script ? findStepFocus(view, script.afterSeq) : findFocus(view, selected, !controls, namedClientId),
   );
   const linkedView = $derived.by(() => {
     const related = script ? view : omitUnrelatedLinks(view, selected);
@@ -220,6 +224,7 @@
     programs={script?.programs}
     onSelect={controls?.onSelectClient}
     controls={actions ? clientAction : controls?.client}
+    fenced={controls?.fenced}
   />
 {/snippet}
 

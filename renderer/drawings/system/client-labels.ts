@@ -55,6 +55,11 @@ export function isAbsent({ status }: ClientSummary): boolean {
   return ABSENT_STATUSES.includes(status);
 }
 
+/** Returns true if a client has ended, and a newer instance has its transactional ID. */
+export function isFencedAfterEnd(client: ClientSummary): boolean {
+  return isAbsent(client) && client.heldEpoch?.standing === 'replaced';
+}
+
 /** Returns whether the coordinator accepts a client's epoch. An absent client holds none. */
 export function classifyEpoch(client: ClientSummary): 'current' | 'stale' | 'unknown' {
   const standing = client.heldEpoch?.standing ?? 'unknown';
@@ -70,7 +75,10 @@ export function formatEpochComparison(client: ClientSummary, t: Translate): stri
   if (standing === 'current') return t(isAbsent(client) ? 'client.epoch.last' : 'client.epoch.current');
   if (standing === 'renewing')
     return t(isAbsent(client) ? 'client.epoch.last' : 'client.epoch.renewing', { currentEpoch });
-  return t(epoch < currentEpoch ? 'client.epoch.older' : 'client.epoch.otherPid', { currentEpoch });
+  const comparison = t(epoch < currentEpoch ? 'client.epoch.older' : 'client.epoch.otherPid', {
+    currentEpoch,
+  });
+  return isFencedAfterEnd(client) ? t('client.epoch.fenced', { comparison }) : comparison;
 }
 
 /** Returns the reason for an epoch bump, such as `B started as a new instance`. */

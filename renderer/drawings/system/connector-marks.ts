@@ -164,7 +164,10 @@ function emphasiseLatest(
   // Markers share their side of the broker with the deliveries that follow them. An ABORT can precede the retry of the request that caused it.
   const markers = (deliveries.length > 0 ? [] : placed)
     .flatMap(({ route }) => (route.kind === 'marker' ? route : []))
-    .filter(({ message }) => !(name === 'InitProducerId' && message?.name === 'COMMIT' && message.seq < seq));
+    .filter(
+      ({ message }) =>
+        !message || message.seq >= seq || (name === 'InitProducerId' && message.name === 'ABORT'),
+    );
   const labelled = new Set([
     ...latest.filter(({ kind }) => failures.length > 0 || kind === 'request' || markers.length === 0),
     ...deliveries,
@@ -245,7 +248,7 @@ interface LinkStyle {
 function styleLateEnd({ from, to, message }: SystemLink, causes: readonly Cause[], t: Translate): LinkStyle {
   const cause = causes.find(({ kind, node }) => kind === 'lateEnd' && (node === from || node === to));
   if (!message || cause?.kind !== 'lateEnd' || cause.outcome === 'waiting') return {};
-  const colour = cause.outcome === 'applied' ? 'status-aborted' : 'status-committed';
+  const colour = cause.outcome === 'applied' ? 'status-aborted' : 'status-rejected';
   if (from === cause.node) return { colour };
   const text = [t('cause.lateEnd'), t('process.epoch', { epoch: cause.sent })];
   return message.seq === cause.seq ? { colour, text } : {};

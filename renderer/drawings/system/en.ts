@@ -78,6 +78,8 @@ export const systemEn = {
   'client.epoch.current': 'current',
   'client.epoch.last': 'last held',
   'client.epoch.older': 'older than {currentEpoch}',
+  'client.epoch.fenced': 'fenced: {comparison}',
+  'client.earlier': 'The earlier {client}',
   'client.epoch.renewing': 'awaits {currentEpoch}',
   'client.epoch.otherPid': 'of another PID',
   'client.epoch.unknown': 'unconfirmed',
@@ -101,7 +103,8 @@ export const systemEn = {
   'waiting.field':
     '{field, select, producerId {PID} epoch {epoch} sequence {sequence} other {offset}} {value}',
   'waiting.delivered': 'delivered',
-  'waiting.abandoned': 'its {phase, select, request {sender} other {receiver}} no longer waits',
+  'waiting.abandoned':
+    'still in the network, but its {phase, select, request {sender} other {receiver}} no longer waits',
   'waiting.repeated': 'retries until the transaction is complete',
   'message.batch': 'batch of {count, number}',
   'waiting.overtaken': 'delayed; for {transaction}',
@@ -116,7 +119,7 @@ export const systemEn = {
   'cause.noAcks': 'acks=0: it expects no acknowledgement (ACK)',
   'cause.notResent': 'It cannot detect the loss, so it does not send again',
   'cause.state': 'Producer state: PID {producerId}, last sequence {lastSequence}',
-  'cause.noState': 'Producer state: none without a PID',
+  'cause.noState': 'No producer state, because the batch has no PID',
   'cause.recognised': 'Sequence {repeated} is already stored, so the retry is not stored again',
   'cause.unrecognised': 'Nothing to compare the retry with: stored again',
   'cause.sequenceReused':

@@ -79,6 +79,8 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'client.epoch.current': '현재',
   'client.epoch.last': '마지막 에포크',
   'client.epoch.older': '{currentEpoch}보다 낮음',
+  'client.epoch.fenced': '펜싱됨: {comparison}',
+  'client.earlier': '이전 {client}',
   'client.epoch.renewing': '새 에포크 {currentEpoch} 대기 중',
   'client.epoch.otherPid': 'PID가 다름',
   'client.epoch.unknown': '확인되지 않음',
@@ -102,7 +104,8 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'waiting.field':
     '{field, select, producerId {PID} epoch {에포크} sequence {시퀀스} other {오프셋}} {value}',
   'waiting.delivered': '전달됨',
-  'waiting.abandoned': '{phase, select, request {보낸} other {받을}} 쪽은 더 기다리지 않음',
+  'waiting.abandoned':
+    '아직 네트워크에 있지만 {phase, select, request {보낸} other {받을}} 쪽은 더 기다리지 않음',
   'waiting.repeated': '트랜잭션이 완료될 때까지 재시도',
   'message.batch': '{count, number}건 배치',
   'waiting.overtaken': '{transaction}의 지연된 요청',
@@ -111,9 +114,9 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'cause.identity':
     '{producerId, select, null {PID·시퀀스 없음} other {PID {producerId}, 시퀀스 {sequence}}}',
   'cause.producerId': '프로듀서 ID(PID) {producerId, select, null {없음} other {{producerId}}}',
-  'cause.noAck': '쓰기에 대한 확인 응답(ACK)을 받지 못했습니다.',
-  'cause.resent': '확인 응답(ACK)이 오지 않아 다시 보냈습니다.',
-  'cause.noAcks': 'acks=0: 확인 응답을 기다리지 않음',
+  'cause.noAck': '쓰기에 대한 ACK를 받지 못했습니다.',
+  'cause.resent': 'ACK가 오지 않아 다시 보냈습니다.',
+  'cause.noAcks': 'acks=0: ACK를 기다리지 않음',
   'cause.notResent': '유실을 알 수 없으므로 다시 보내지 않음',
   'cause.state': '프로듀서 상태: PID {producerId}, 마지막 시퀀스 {lastSequence}',
   'cause.noState': '프로듀서 상태: PID가 없어 기록하지 않음',

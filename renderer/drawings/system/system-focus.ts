@@ -114,9 +114,19 @@ export function findStepFocus({ links }: SystemView, afterSeq: number): Focus {
   return { selected: undefined, nodes: new Set(links.flatMap(({ from, to }) => [from, to])), afterSeq };
 }
 
-/** Returns the focus of a selected client. In a picture, where the user selects none, it includes the other producers. */
-export function findFocus(view: SystemView, selected: SystemClient | undefined, isPicture = false): Focus {
-  const producers = view.clients.flatMap(({ id, role }) => (isPicture && role === 'producer' ? id : []));
+/**
+ * Returns the focus of a selected client. In a picture, where the user selects none, it includes the other producers.
+ * @param namedId The process ID of the client that the headline is about.
+ */
+export function findFocus(
+  view: SystemView,
+  selected: SystemClient | undefined,
+  isPicture = false,
+  namedId?: string | null,
+): Focus {
+  const producers = view.clients.flatMap(({ id, role }) =>
+    role === 'producer' && (isPicture || id === namedId) ? id : [],
+  );
   const nodes = new Set<SystemNode>(
     [...sizeCards(view, selected).keys(), ...producers].map((id) => `client:${id}` as const),
   );

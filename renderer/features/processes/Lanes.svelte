@@ -12,9 +12,10 @@
     readonly size: LaneSize;
     /** Offsets that must fit on each lane. */
     readonly cellCount?: number;
+    readonly marksBlocking?: boolean | undefined;
   }
 
-  const { lanes, size, cellCount }: Props = $props();
+  const { lanes, size, cellCount, marksBlocking }: Props = $props();
   const labWindow = useLabWindow();
   const { selection, inspected } = labWindow;
 
@@ -34,6 +35,7 @@
   {lanes}
   {size}
   {cellCount}
+  {marksBlocking}
   {isSelected}
   isLinked={(lane, batch) => inspected.isLinked(lane, batch)}
   onSelect={(target) => selection.select(target)}

@@ -20,6 +20,8 @@
   import ClientControls from './clients/ClientControls.svelte';
   import { createLivePlayer, keepControls } from './live-motion.svelte.ts';
   import RecipeList from './recipes/RecipeList.svelte';
+  import { useRecipes } from './recipes/recipe-store.svelte.ts';
+  import { RECIPES } from './recipes/recipes.ts';
   import { useSandbox } from './sandbox-store.svelte.ts';
   import MessageControls from './stepping/MessageControls.svelte';
   import PartitionControls from './topics/PartitionControls.svelte';
@@ -29,6 +31,8 @@
   const labWindow = useLabWindow();
   const { labStore, session, cursor, ticker, selection } = labWindow;
   const sandbox = useSandbox();
+  const recipes = useRecipes();
+  const lateWrite = RECIPES.find(({ id }) => id === 'lateWrite');
   const { t } = useText();
   const player = createLivePlayer(labWindow);
   setLogOpener(() =>
@@ -107,6 +111,20 @@
   <ClientControls client={shown} {size} />
 {/snippet}
 
+{#snippet fenced()}
+  {#if lateWrite && !recipes.run && !session.lacks('control') && !cursor.isPast}
+    <button
+      type="button"
+      class="link"
+      data-no-image
+      disabled={recipes.starting !== null}
+      onclick={() => recipes.start(lateWrite)}
+    >
+      {t('sandbox.seeRejection')}
+    </button>
+  {/if}
+{/snippet}
+
 {#snippet transaction({ transactionalId, state, nodeId }: SystemTransaction)}
   {#if state === 'Ongoing'}
     <Button
@@ -169,10 +187,12 @@
       {blockingId}
       {isSlide}
       namedPartition={sandbox.headline.value.moment?.values['partition']?.toString()}
+      namedClientId={sandbox.headline.value.moment?.processId}
       controls={{
         column,
         placeholder,
         client,
+        fenced,
         stoppedBroker,
         transaction,
         topic,
@@ -184,7 +204,11 @@
       }}
     >
       {#snippet lane(view)}
-        <Lanes lanes={[view]} size={isSlide ? 'lesson' : 'card'} />
+        <Lanes
+          lanes={[view]}
+          marksBlocking={recipes.run?.recorded.topics.includes(view.topic)}
+          size={isSlide ? 'lesson' : 'card'}
+        />
       {/snippet}
     </SystemDiagram>
   {/if}
@@ -199,6 +223,10 @@
   }
   figure > :global(*) {
     min-width: var(--kept-width, 0);
+  }
+  .link {
+    align-self: start;
+    font-size: var(--fs-dense);
   }
   p {
     padding: 4px 8px;

@@ -168,6 +168,7 @@ export const sandboxEn = {
   'sandbox.empty.producers': 'Each client that you add is an OS process that you can pause and kill.',
   'sandbox.empty.broker': 'No topics yet. The first client creates one.',
   'sandbox.empty.consumers': 'No consumers yet.',
+  'sandbox.seeRejection': 'See a late write rejected',
   'sandbox.status': 'Sandbox state',
   'status.empty': 'Add a producer and send a record.',
   'status.empty.detail':

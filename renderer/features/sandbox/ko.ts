@@ -164,6 +164,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '추가한 클라이언트는 각각 OS 프로세스로 실행되며, 일시 정지하거나 강제 종료할 수 있습니다.',
   'sandbox.empty.broker': '아직 토픽이 없습니다. 첫 클라이언트를 추가하면 만들어집니다.',
   'sandbox.empty.consumers': '아직 컨슈머가 없습니다.',
+  'sandbox.seeRejection': '늦게 도착한 쓰기가 거부되는 모습 보기',
   'sandbox.status': '샌드박스 상태',
   'status.empty': '프로듀서를 추가하고 레코드를 보내 보세요.',
   'status.empty.detail':

@@ -197,13 +197,15 @@ export class ButtonModel {
     }
     Object.assign(id, { holder: instance, state: 'Empty', epoch: id.epoch + 1 });
     Object.assign(instance, { client: 'ready', epoch: id.epoch });
-    const abort = (whose: string) =>
-      hasAborted ? `, and the coordinator aborted ${whose} open transaction` : '';
     if (holder === undefined) this.#show(`${role} ${name} is ready to begin a transaction.`);
     else if (holder.name === name)
-      this.#show(`${role} ${name} restarted${abort('its') || ' with a new epoch'}.`);
+      this.#show(
+        `${role} ${name} restarted, ${hasAborted ? 'which fenced its old epoch and aborted its transaction' : 'and its old epoch is fenced'}.`,
+      );
     else if (holder.process === 'dead' || holder.client === 'fatal')
-      this.#show(`${role} ${name} replaced ${holder.name}${abort('the')}.`);
+      this.#show(
+        `${role} ${name} replaced ${holder.name}, whose epoch is fenced${hasAborted ? ' and whose transaction was aborted' : ''}.`,
+      );
     else this.#show(`${name} fenced ${holder.name}, which is now a zombie.`);
   }
 

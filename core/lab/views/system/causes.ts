@@ -30,8 +30,13 @@ export function addCauses(
   ];
   return {
     system: { ...view, causes },
-    lanes: lanes.map((lane) => ({ ...lane, ...findIndexEntry(lane), ...listRemoved(state, lane) })),
+    lanes: lanes.map((lane) => addLaneCauses(state, lane)),
   };
+}
+
+/** Returns a lane with the `.txnindex` entry of its latest abort, and with the records that compaction removed. */
+export function addLaneCauses(state: LabState, lane: LaneView): LaneView {
+  return { ...lane, ...findIndexEntry(lane), ...listRemoved(state, lane) };
 }
 
 /** Returns the sandbox's view with the causes that the broker's boxes draw. A note on a client's card would move the cards below it. */

@@ -1,3 +1,4 @@
+import type { Process } from '#core/history/handlers/processes.ts';
 import type { ClientStatus, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { FigurePanel, FigureScript } from '#core/lab-api/views/story-views.ts';
@@ -33,7 +34,12 @@ export function buildSystemView(
   const omittedClients = processes
     .slice(0, -CLIENTS_MAX)
     .filter(({ settings }) => isWhole || scope.topics.includes(settings.topic)).length;
-  const own = processes.slice(-CLIENTS_MAX).map((process) => toLabClient(toProcessView(process, state)));
+  const own = processes
+    .slice(-CLIENTS_MAX)
+    .map((process) => ({
+      ...toLabClient(toProcessView(process, state)),
+      ...findEarlierInstance(process, state),
+    }));
   const external = listExternalClients(state).map((client) => toExternalClient(client, state));
   const all = [...own, ...external];
   const named = all.filter(({ id, clientId, consumer }) =>
@@ -90,6 +96,15 @@ function listBrokers({ history: { brokers, cluster }, at }: LabState): SystemVie
   if (cluster.transactionVersion.at(at) === undefined) return [];
   const states = brokers.states.entries(at).map(([nodeId = 1, state]) => ({ nodeId, state }));
   return states.length === 0 ? [{ nodeId: 1, state: 'running' }] : states.sort((a, b) => a.nodeId - b.nodeId);
+}
+
+function findEarlierInstance({ id, launchSeq }: Process, state: LabState): Pick<SystemClient, 'earlier'> {
+  const { history, at } = state;
+  const previous = history.processes.find(id, launchSeq - 1);
+  const transaction = history.transactions.findLatest(previous?.settings.transactionalId, at);
+  if (!previous?.reported || (transaction?.seq ?? 0) > launchSeq) return {};
+  const { role, status, heldEpoch } = toProcessView(previous, state);
+  return heldEpoch?.standing === 'replaced' ? { earlier: { id, role, status, heldEpoch } } : {};
 }
 
 function toLabClient({

@@ -453,7 +453,7 @@ describe("the sandbox's story", () => {
     await sandbox.startProducer({ transactionalId: 'shop' });
     expect(listHeadlines(await driver.read()).slice(1)).toEqual([
       toHeadline('process', { change: 'killed', isOpen: 'false' }),
-      'Producer B replaced A.',
+      'Producer B replaced A, whose epoch is fenced.',
     ]);
   });
 
@@ -468,7 +468,7 @@ describe("the sandbox's story", () => {
     expect(listHeadlines(await driver.read()).slice(2)).toEqual([
       toHeadline('stored', { count: 1, client: 'B' }),
       toHeadline('process', { change: 'killed', isOpen: 'false' }),
-      'Producer C replaced A.',
+      'Producer C replaced A, whose epoch is fenced.',
       toHeadline('process', { client: 'B', change: 'killed', isOpen: 'false' }),
       'The topic other was deleted.',
     ]);

@@ -56,7 +56,7 @@ it.each([
     [
       'value: No producer ID (PID)',
       'caption: No acknowledgement (ACK) arrived, so it retried.',
-      'value: Producer state: none without a PID',
+      'value: No producer state, because the batch has no PID',
       'failure: Nothing to compare the retry with: stored again',
     ],
   ],
