@@ -34,12 +34,10 @@ export function buildSystemView(
   const omittedClients = processes
     .slice(0, -CLIENTS_MAX)
     .filter(({ settings }) => isWhole || scope.topics.includes(settings.topic)).length;
-  const own = processes
-    .slice(-CLIENTS_MAX)
-    .map((process) => ({
-      ...toLabClient(toProcessView(process, state)),
-      ...findEarlierInstance(process, state),
-    }));
+  const own = processes.slice(-CLIENTS_MAX).map((process) => ({
+    ...toLabClient(toProcessView(process, state)),
+    ...findEarlierInstance(process, state),
+  }));
   const external = listExternalClients(state).map((client) => toExternalClient(client, state));
   const all = [...own, ...external];
   const named = all.filter(({ id, clientId, consumer }) =>
