@@ -10,7 +10,7 @@ import { CallGate } from './call-gate.ts';
 import { test as base } from './lab-fixture.ts';
 import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
-import { PresenterPage } from './pages/presenter-page.ts';
+import { CONTROLS_TEXT_SIZE_MIN, PresenterPage } from './pages/presenter-page.ts';
 import { RecipePage } from './pages/recipe-page.ts';
 
 const TO_TWO_MESSAGES = ['Send', 'Step by step', 'Send', 'Kill', 'second instance'];
@@ -183,7 +183,7 @@ test('keeps a stepped slide legible with Controls open', async ({ page, ui, reci
   await recipe.press(...TO_TWO_MESSAGES);
   await ui.button('Controls').click();
   await expect(ui.message('InitProducerId').getByRole('button', { name: 'Lose' })).toBeVisible();
-  await presenter.expectLegibleSlide();
+  await presenter.expectLegibleSlide(CONTROLS_TEXT_SIZE_MIN);
 });
 
 // The options of an expanded card scroll.
@@ -195,7 +195,7 @@ for (const { id } of RECIPES.filter(({ expandsCard }) => !expandsCard))
     await recipe.choose(recipesEn[`recipe.${id}`]);
     await recipe.expectStatus('running');
     await ui.button('Controls').click();
-    await recipe.finish(() => presenter.expectLegibleSlide());
+    await recipe.finish(() => presenter.expectLegibleSlide(CONTROLS_TEXT_SIZE_MIN));
   });
 
 test('repeats a late EndTxn under the other version', { tag: '@full' }, async ({ ui, recipe }) => {

@@ -50,6 +50,8 @@ const WRITE_CELLS = 3.2;
 const CARD_CELL_WIDTH_MIN = 60;
 /** Fits the label of a COMMIT marker. */
 const LESSON_CELL_WIDTH_MIN = 54;
+/** Fits a value such as `item-1`. Cells shrink to this width before a card omits offsets. */
+const TIGHT_CELL_WIDTH = 48;
 /** Fits the label of a segment, a tombstone or a wrong commit. */
 const LABELLED_CELL_WIDTH_MIN = 76;
 /** A lesson's cells shrink to this share of their width if the whole log then fits beside a rejected write's caption. */
@@ -123,9 +125,9 @@ function measureCardCell(
   { batches, segments, wrongCommits }: LaneView,
   geometry: LaneGeometry,
   { size, cellCount }: Pick<LaneLayoutOptions, 'size' | 'cellCount'>,
+  shortKeyWidth = size === 'lesson' ? LESSON_CELL_WIDTH_MIN : CARD_CELL_WIDTH_MIN,
 ): number {
-  let width = size === 'lesson' ? LESSON_CELL_WIDTH_MIN : CARD_CELL_WIDTH_MIN;
-  if (cellCount !== undefined) width = CELL_WIDTH_MIN;
+  let width = cellCount === undefined ? shortKeyWidth : CELL_WIDTH_MIN;
   const hasLongLabels =
     segments.length > 1 ||
     wrongCommits ||
@@ -161,6 +163,39 @@ function alignTrackEnd({ columns, trackWidth }: LaneContext, visible: number): n
   return hidden <= TRACK_START || first === undefined ? trackWidth : first.x - EDGE_WIDTH + visible;
 }
 
+/**
+ * Returns the cell width for `room` pixels of track, and the margin after the last cell, which contains any rejected write. Before a
+ * card omits offsets, it narrows its cells, and then gives up the margin except for the mark of that write.
+ */
+function fitCells(lane: LaneView, geometry: LaneGeometry, options: LaneLayoutOptions, room: number) {
+  const { size, t, incoming } = options;
+  const fitted = fitCellWidth({
+    trackWidth: room,
+    cells: options.cellCount ?? countLaneCells(lane, Boolean(incoming)),
+  });
+  const captioned = measureRejectionAtEnd(lane, geometry, t);
+  if (!isCardSize(size))
+    return {
+      cellWidth: Math.max(lane.members ? CELL_WIDTH_WITH_VALUE : 0, fitted),
+      margin: captioned || TRACK_END,
+    };
+  const preferred = Math.max(
+    measureCardCell(lane, geometry, options),
+    Math.min(CELL_WIDTH_WITH_VALUE, fitted),
+  );
+  const tight = measureCardCell(lane, geometry, options, TIGHT_CELL_WIDTH);
+  const count = new LaneColumns(lane.batches, lane, 1).columns.length;
+  const fitBefore = (margin: number) => Math.min(preferred, (room - TRACK_START - margin) / count);
+  const least =
+    size === 'lesson' && captioned > 0 ? Math.min(tight, preferred * LESSON_CELL_SHARE_MIN) : tight;
+  const margins = captioned > 0 ? [captioned, REJECTION_GAP] : [TRACK_END, 0];
+  const margin = margins.find((each) => fitBefore(each) >= least);
+  if (margin !== undefined) return { cellWidth: fitBefore(margin), margin };
+  return captioned > 0
+    ? { cellWidth: tight, margin: REJECTION_GAP }
+    : { cellWidth: preferred, margin: TRACK_END };
+}
+
 /** Fits the columns to a track of which `visible` pixels are in view. */
 function createContext(lane: LaneView, options: LaneLayoutOptions, visible: number): LaneContext {
   const {
@@ -177,25 +212,18 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
   const cells = options.cellCount ?? ownCells;
   const indent = getTrackStart(lane.fromOffset, lane.logStartOffset) - TRACK_START;
   const room = visible - indent - measureRejectionGaps(lane) - measureSegmentGaps(lane);
-  const fitted = fitCellWidth({ trackWidth: room, cells });
-  const preferred = isCard
-    ? Math.max(measureCardCell(lane, geometry, options), Math.min(CELL_WIDTH_WITH_VALUE, fitted))
-    : Math.max(showsValues ? CELL_WIDTH_WITH_VALUE : 0, fitted);
-  const rejectionWidth = measureRejectionAtEnd(lane, geometry, t);
-  const whole = (room - TRACK_START - rejectionWidth) / (ownCells - WRITE_CELLS);
-  const canShrink = size === 'lesson' && rejectionWidth > 0 && whole >= preferred * LESSON_CELL_SHARE_MIN;
-  const cellWidth = canShrink ? Math.min(preferred, whole) : preferred;
+  const { cellWidth, margin } = fitCells(lane, geometry, options, room);
   const unfolded = new LaneColumns(lane.batches, lane, cellWidth);
   // A short lane would be scrolled past its records if it were as long as its neighbours.
   const endCells = isCard && !incoming ? 0 : Math.min(cells, ownCells) - unfolded.columns.length;
   const endWidth = Math.max(
-    rejectionWidth || endCells * cellWidth + TRACK_END,
+    margin + (findRejectionAtEnd(lane) ? 0 : endCells * cellWidth),
     measureSegmentRoom({ lane, columns: unfolded, geometry, t }) - unfolded.endX,
   );
   const scrolls = unfolded.endX + endWidth > visible + 1;
   const startX = scrolls ? getTrackStart(lane.lastStableOffset, lane.logStartOffset) : TRACK_START;
   const fittingCount = Math.floor((room + indent - startX - endWidth) / cellWidth);
-  const fold = showsValues ? findFold(unfolded, lane.lastStableOffset, fittingCount) : undefined;
+  const fold = showsValues && scrolls ? findFold(unfolded, lane.lastStableOffset, fittingCount) : undefined;
   const columns = fold ? new LaneColumns(lane.batches, lane, cellWidth, fold) : unfolded;
   const blocking = options.marksBlocking ? findBlocking(lane) : undefined;
   const needed = Math.max(
@@ -209,6 +237,7 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
     geometry,
     cellWidth,
     trackWidth: needed > visible + 1 ? needed : visible,
+    hasCaption: margin > REJECTION_GAP,
     incoming,
     blocking,
     showsValues,

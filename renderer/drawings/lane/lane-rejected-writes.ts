@@ -1,4 +1,7 @@
-/** Draws each rejected write as a thin mark at the log end of its time, with a caption until the log grows or while it is selected. */
+/**
+ * Draws each rejected write as a thin mark at the log end of its time. The mark has a caption while it is selected, and otherwise until
+ * the log grows or the records need the room.
+ */
 
 import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
@@ -55,21 +58,25 @@ export function placeRejections({
   lane,
   columns,
   geometry,
+  hasCaption,
   t,
 }: LaneContext): { write: RejectedWriteView; x: number; width: number }[] {
   const placed = columns.columns.flatMap(({ x, rejectedBefore: write }) =>
     write ? { write, x: x - REJECTION_GAP - 1, width: REJECTION_GAP } : [],
   );
   const write = findRejectionAtEnd(lane);
-  return write
-    ? [...placed, { write, x: columns.endX, width: measureRejectionAtEnd(lane, geometry, t) }]
-    : placed;
+  const width = hasCaption ? measureRejectionAtEnd(lane, geometry, t) : REJECTION_GAP;
+  return write ? [...placed, { write, x: columns.endX, width }] : placed;
+}
+
+function isCaptioned({ lane, hasCaption }: LaneContext, write: RejectedWriteView): boolean {
+  return hasCaption && write === findRejectionAtEnd(lane);
 }
 
 /** Returns the lower edge of a rejected write, including every line of its caption. */
 export function getRejectionBottom(context: LaneContext, write: RejectedWriteView): number {
-  const { lane, geometry } = context;
-  const hasNote = write === findRejectionAtEnd(lane) && formatRejectionNotes(context, write).length > 0;
+  const { geometry } = context;
+  const hasNote = isCaptioned(context, write) && formatRejectionNotes(context, write).length > 0;
   return hasNote ? getErrorY(geometry) + LINE_HEIGHT + 6 : geometry.blockY + geometry.blockHeight + 6;
 }
 
@@ -89,7 +96,7 @@ export function drawRejections(context: LaneContext): MarkGroup[] {
       drawLine([x, middle + 8], [x, blockY + blockHeight + 4], style),
       { kind: 'glyph', name: 'rejected', x: x - 7, y: middle - 7, size: 14 },
     ];
-    if (write === findRejectionAtEnd(context.lane)) marks.push(...drawCaption(context, write));
+    if (isCaptioned(context, write)) marks.push(...drawCaption(context, write));
     else if (context.isSelected({ kind: 'rejected', write })) marks.push(...drawCallout(context, write, x));
     return { key: `r${write.id}`, marks, ...bounds };
   });
@@ -113,7 +120,7 @@ function drawCaption(context: LaneContext, write: RejectedWriteView): Mark[] {
   ];
 }
 
-/** Draws the caption of an earlier write over the labels, so that selecting the write moves nothing. */
+/** Draws the caption of a selected write over the labels, so that selecting the write moves nothing. */
 function drawCallout({ trackWidth, t }: LaneContext, write: RejectedWriteView, centre: number): Mark[] {
   const [text, error] = [formatRejection(write, t).join(' '), formatError(write, t)];
   const width = Math.max(measureText(text, CAPTION_STYLE), measureText(error, ERROR_STYLE)) + 16;

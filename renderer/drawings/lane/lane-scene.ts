@@ -24,6 +24,8 @@ export interface LaneContext {
   readonly geometry: LaneGeometry;
   readonly cellWidth: number;
   readonly trackWidth: number;
+  /** Whether a rejected write at the log end has room for its caption. */
+  readonly hasCaption: boolean;
   readonly incoming: IncomingBatch | null;
   readonly blocking: LaneBlocking | undefined;
   /** Whether cells show values and non-transactional batches name their producer, as in the sandbox. */

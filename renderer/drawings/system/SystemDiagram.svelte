@@ -598,11 +598,17 @@
   .slide.preview-below:not(.stacked) .consumers {
     margin: 0 6px 3px;
   }
+  /* In half of a screen, the logs need the width of the margins. */
   .stacked {
+    --log-margin: 3px;
     display: grid;
     flex: none;
     grid-template: "producers broker" auto "consumers broker" 1fr / 17.5rem minmax(0, 1fr);
-    gap: 8px;
+    gap: 8px 4px;
+    padding-inline: 2px;
+  }
+  .stacked .broker .list {
+    padding-inline: var(--log-margin);
   }
   .narrow {
     grid-template: "producers" "broker" "consumers" / minmax(0, 1fr);

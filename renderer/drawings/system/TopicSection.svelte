@@ -194,6 +194,7 @@
   }
   .name {
     flex-wrap: wrap;
+    padding-inline: calc(10px - var(--log-margin, 10px));
   }
   header button {
     flex: 1;
@@ -270,7 +271,7 @@
     background: var(--accent-tint);
   }
   .partition {
-    padding: var(--card-gap, 5px) 10px;
+    padding: var(--card-gap, 5px) var(--log-margin, 10px);
     border: 1px solid var(--line-strong);
     border-radius: var(--r-3);
     background: var(--bg-2);

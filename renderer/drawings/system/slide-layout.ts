@@ -6,6 +6,8 @@ import { measureSlideLane } from '../lane/lane-layout.ts';
 
 /** On a stage of 1280×720, this is the largest size at which the smallest text has 18 px. */
 const FULL = { width: 884, height: 372 };
+/** The width with controls, at which the smallest text on that stage has 14 px. The logs get the room that this saves. */
+const WIDTH_WITH_CONTROLS = 1130;
 /**
  * The size to which a picture of each kind usually grows, which is kept from the first step so that nothing moves, and its columns:
  * the producers, the gap for their messages, and the preview of what a consumer would receive.
@@ -54,7 +56,7 @@ export function layoutSlide(view: SystemView, lanes: readonly LaneView[], hasCon
   const isPreviewBelow = !hasConsumers && (isStepped || needed + kind.preview > FULL.width);
   const margin = isStepped && !hasControls ? MARKER_ARC : 0;
   const consumers = hasConsumers ? CONSUMERS : isPreviewBelow ? margin : kind.preview;
-  const width = Math.max(kind.width, needed + consumers);
+  const width = Math.max(hasControls ? WIDTH_WITH_CONTROLS : kind.width, needed + consumers);
   const link = Math.min(kind.link, linkMin + width - needed - consumers);
   const labelRoom = width - producers - link - consumers - LOG.margin - logWidth;
   const isRoomy = !isStepped && !hasControls && lanes.length <= 1 && view.groups.length === 0;

@@ -6,6 +6,8 @@ const SCREENS = [
 ] as const;
 /** The smallest text that the back row can read, in pixels. */
 const TEXT_SIZE_MIN = 18;
+/** The smallest text while Controls are open, in pixels. The buttons and the logs then share the slide. */
+export const CONTROLS_TEXT_SIZE_MIN = 14;
 
 /** Runs in the page. Returns the texts of the headline and the figure that are too small, and any text that is cut off. */
 function findIllegibleText(main: Element, sizeMin: number): string[] {
@@ -127,10 +129,10 @@ export class PresenterPage {
   }
 
   /** Checks the slide at the present size. With `PRESENTER_PICTURES=1` it also saves a picture in the test's output folder. */
-  async expectLegibleSlide(): Promise<void> {
+  async expectLegibleSlide(textSizeMin = TEXT_SIZE_MIN): Promise<void> {
     await expect
       .configure({ soft: true })
-      .poll(() => this.main.evaluate(findIllegibleText, TEXT_SIZE_MIN), {
+      .poll(() => this.main.evaluate(findIllegibleText, textSizeMin), {
         message: `${await this.headline.textContent()}`,
       })
       .toEqual([]);

@@ -5,6 +5,7 @@ import { LaneColumns } from '../../../../renderer/drawings/lane/lane-columns.ts'
 import { EDGE_WIDTH, fitCellWidth, getLabelWidth } from '../../../../renderer/drawings/lane/lane-geometry.ts';
 import { layoutLane } from '../../../../renderer/drawings/lane/lane-layout.ts';
 import {
+  countOmittedOffsets,
   flattenMarks,
   getVisiblePart,
   type LaneScene,
@@ -107,13 +108,23 @@ describe('a long log in a card', () => {
   });
 
   it('has narrower records if all of them must fit', () => {
-    expect(layoutLane(view, { ...OPTIONS, size: 'card', width: 600 }).trackWidth).toBeGreaterThan(600);
-    expect(layoutLane(view, { ...OPTIONS, size: 'card', width: 600, cellCount: 12 }).trackWidth).toBe(600);
+    expect(layoutLane(view, { ...OPTIONS, size: 'card', width: 560 }).trackWidth).toBeGreaterThan(560);
+    expect(layoutLane(view, { ...OPTIONS, size: 'card', width: 560, cellCount: 12 }).trackWidth).toBe(560);
   });
 
   it('has narrower records in a lesson', () => {
-    expect(layoutLane(view, { ...OPTIONS, size: 'card', width: 720 }).trackWidth).toBeGreaterThan(720);
-    expect(layoutLane(view, { ...OPTIONS, size: 'lesson', width: 720 }).trackWidth).toBe(720);
+    expect(layoutLane(view, { ...OPTIONS, size: 'card', width: 300 }).cellWidth).toBe(60);
+    expect(layoutLane(view, { ...OPTIONS, size: 'lesson', width: 300 }).cellWidth).toBe(54);
+  });
+
+  it.each(['card', 'lesson'] as const)('never replaces a single offset with a count in a %s', (size) => {
+    for (const rejectedWrites of [[], [rejectedWrite({ logEndOffset: 12 })]])
+      for (let width = 200; width <= 1000; width++) {
+        const shown = { ...view, rejectedWrites };
+        const scene = layoutLane(shown, { t, size, width });
+        const end = { from: scene.trackWidth - width, to: scene.trackWidth };
+        expect(countOmittedOffsets(shown, scene, end).earlier, `at ${width} px`).not.toBe(1);
+      }
   });
 });
 
@@ -519,12 +530,25 @@ describe('consumer rows', () => {
 describe('a rejected write', () => {
   it.each([
     ['normal', 1014, ['A’s o-2 was rejected here', 'INVALID_PRODUCER_EPOCH', 'epoch 1 < 4']],
-    ['card', 300, ['A’s o-2', 'was rejected here', 'INVALID_PRODUCER_EPOCH']],
+    ['card', 600, ['A’s o-2', 'was rejected here', 'INVALID_PRODUCER_EPOCH']],
   ] as const)('has a caption in a %s lane of %i px', (size, width, lines) => {
     const rejectedWrites = [rejectedWrite({ keys: ['o-2'], recordCount: 1 })];
     const { rejections } = layoutLane(demoLane({ rejectedWrites }), { t, size, width });
     expect(collectTexts(rejections.flatMap(({ marks }) => marks))).toEqual(lines);
   });
+
+  it.each(['card', 'lesson'] as const)(
+    'gives up its caption in a narrow %s, until it is selected',
+    (size) => {
+      const view = demoLane({ rejectedWrites: [rejectedWrite()] });
+      const listTexts = (isSelected: boolean) => {
+        const { rejections } = layoutLane(view, { t, size, width: 300, isSelected: () => isSelected });
+        return rejections.map(({ marks }) => collectTexts(marks));
+      };
+      expect(listTexts(false)).toEqual([[]]);
+      expect(listTexts(true)).toEqual([['A’s write was rejected here', 'INVALID_PRODUCER_EPOCH']]);
+    },
+  );
 
   it('leaves room for two offsets on a slide with controls and a scroll bar', () => {
     const rejectedWrites = [rejectedWrite({ keys: ['o-2'], recordCount: 1, logEndOffset: 2 })];
