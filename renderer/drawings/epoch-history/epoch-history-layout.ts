@@ -61,12 +61,14 @@ function collapseEntries(entries: readonly EpochHistoryEntry[], isExpanded: bool
     index > top - NEWEST_ENTRIES_KEPT ||
     index < OLDEST_ENTRIES_KEPT ||
     entry.holders.length > 0;
+  const kept = entries.map(isKept);
   const rows: EpochHistoryRow[] = [];
   for (let index = top; index >= 0; index--) {
     const entry = entries[index];
     if (entry === undefined) continue;
     const last = rows.at(-1);
-    if (isKept(entry, index)) {
+    // A fold of one entry would take the row that it saves.
+    if (kept[index] || (kept[index - 1] && kept[index + 1])) {
       rows.push({
         kind: 'epochEntry',
         key: `${entry.producerId}:${entry.epoch}:${index}`,

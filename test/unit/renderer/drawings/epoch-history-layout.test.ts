@@ -54,6 +54,13 @@ describe('the epoch history layout', () => {
     expect(rows.some((row) => row.kind === 'epochEntry' && row.entry.epoch === 8)).toBe(true);
   });
 
+  it('lists a single epoch instead of a fold that would take its row', () => {
+    const entries = Array.from({ length: 12 }, (_, epoch) =>
+      createEntry(epoch, epoch === 3 ? { cause: 'fence' } : {}),
+    );
+    expect(layoutEpochHistory(entries).flatMap((row) => (row.kind === 'fold' ? row.count : []))).toEqual([4]);
+  });
+
   it.each<Partial<EpochHistoryEntry>>([
     { cause: 'fence' },
     { cause: 'timeout' },
