@@ -11,6 +11,7 @@
     readonly unit?:
       | 'offsets'
       | 'partitions'
+      | 'topics'
       | 'producers'
       | 'clients'
       | 'groups'

@@ -16,6 +16,7 @@ export const uiEn = {
     '+ {count, number} {side, select, earlier {earlier} later {later} other {more}} {count, plural, one {offset} other {offsets}}',
   'word.omitted.partitions':
     '+ {count, number} {side, select, earlier {earlier} later {later} other {more}} {count, plural, one {partition} other {partitions}}',
+  'word.omitted.topics': '+ {count, plural, one {# more topic} other {# more topics}}',
   'word.omitted.scrolled': '+ {count, plural, one {# partition} other {# partitions}} out of view',
 
   'known.stale': 'Last updated at {time}.',

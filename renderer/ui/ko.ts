@@ -15,6 +15,7 @@ export const uiKo: Record<keyof typeof uiEn, string> = {
     '+ {side, select, earlier {이전} later {이후} other {그 외}} 오프셋 {count, number}개',
   'word.omitted.partitions':
     '+ {side, select, earlier {이전} later {이후} other {그 외}} 파티션 {count, number}개',
+  'word.omitted.topics': '+ 그 외 토픽 {count, number}개',
   'word.omitted.scrolled': '+ 화면 밖 파티션 {count, number}개',
 
   'known.stale': '마지막 갱신: {time}',

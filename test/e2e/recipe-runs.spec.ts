@@ -188,3 +188,26 @@ test('keeps the replication held while the user inspects the log', { tag: '@full
   await expect(recipe.next).toContainText('Kill broker');
   expect((await lab.call('faults.list', {})).value.rules).toHaveLength(1);
 });
+
+test('folds the topics of earlier recipes into one line', async ({ page, recipe }) => {
+  const topics = page.getByRole('region', { name: /^Topic / });
+  const fold = page.getByRole('button', { name: /^\+ \d+ more topics$/ });
+  const start = async () => {
+    await recipe.choose('Cause a duplicate');
+    await recipe.expectStatus('running');
+    await recipe.finish();
+  };
+  for (const count of [1, 2, 3]) {
+    await start();
+    await expect(topics).toHaveCount(count);
+  }
+  for (const count of [3, 4]) {
+    await start();
+    await expect(fold).toHaveText(`+ ${count} more topics`);
+    await expect(topics).toHaveCount(1);
+    await fold.click();
+    await expect(topics).toHaveCount(count + 1);
+    await topics.last().getByRole('button').click();
+    await expect(topics.last().getByRole('gridcell').first()).toBeVisible();
+  }
+});

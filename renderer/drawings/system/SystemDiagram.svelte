@@ -88,6 +88,8 @@
   const WIDTH_MIN = { twoColumns: 580, slide: 790, picture: 860, withControls: 1000 };
   /** The coordinator's records that fit one line of a slide. */
   const SLIDE_RECORDS_MAX = 3;
+  /** The number of unused topics from which one line replaces their rows. */
+  const FOLDED_TOPICS_MIN = 3;
   /** The height of the consumers' column with two empty isolation cards, and of one row of records in both. */
   const PREVIEW_HEIGHTS = { empty: 232, row: 54 };
 
@@ -163,6 +165,24 @@
     choices.get(name)?.isOpen ??
     [ownTopics, openTopics, awaitingTopics].some((names) => names.includes(name));
   const listLanes = (name: string | undefined) => lanes.filter(({ topic }) => topic === name);
+  /** Whether the user has listed the unused topics, until another client is selected. */
+  let listsUnused = $derived.by(() => {
+    void selectedId;
+    return false;
+  });
+  /** The closed topics without a client or an open transaction, such as those of earlier recipes. An empty topic may be new, and stays. */
+  const foldedTopics = $derived.by(() => {
+    const used = new Set([
+      ...view.clients.flatMap((client) => client.topics),
+      ...lanes.flatMap((each) => (each.lastStableOffset < each.highWatermark ? each.topic : [])),
+      ...choices.keys(),
+    ]);
+    const unused = topics.filter(
+      ({ name }) => !used.has(name) && !isOpen(name) && listLanes(name).some((each) => each.logEndOffset > 0),
+    );
+    return new Set(controls && !listsUnused && unused.length >= FOLDED_TOPICS_MIN ? unused : []);
+  });
+  const listedTopics = $derived(topics.filter((topic) => !foldedTopics.has(topic)));
   const producers = $derived(view.clients.filter(({ role }) => role === 'producer' || role === 'processor'));
   const others = $derived(view.clients.filter(({ role }) => role === null));
   const consumers = $derived(view.clients.filter(({ role }) => role === 'consumer'));
@@ -193,7 +213,18 @@
   });
   const drawn = trackNodes(
     () => root,
-    () => [view, selectedId, lanes, choices, openTopics, blockingId, isStacked, namedPartition, isUnderLoad],
+    () => [
+      view,
+      selectedId,
+      lanes,
+      choices,
+      listsUnused,
+      openTopics,
+      blockingId,
+      isStacked,
+      namedPartition,
+      isUnderLoad,
+    ],
   );
 
   function choose(name: string, choice: { readonly isOpen: boolean; readonly partition?: number }): void {
@@ -321,7 +352,7 @@
           onSelectBatch={controls?.onSelectBatch}
         />
         <MessageCards cards={brokerCards} controls={controls?.message} />
-        {#each keyBy(topics, ({ name }) => name) as [key, topic] (key)}
+        {#each keyBy(listedTopics, ({ name }) => name) as [key, topic] (key)}
           <TopicSection
             {view}
             {topic}
@@ -340,9 +371,11 @@
             {lane}
             {controls}
           />
-        {:else}
-          {@render controls?.placeholder('broker')}
         {/each}
+        {#if topics.length === 0}
+          {@render controls?.placeholder('broker')}
+        {/if}
+        <Omitted count={foldedTopics.size} unit="topics" onOpen={() => (listsUnused = true)} />
         <Omitted count={view.omittedClients ?? 0} side="earlier" unit="clients" />
         {#if others.length > 0}
           <section aria-label={t('system.otherClients')}>

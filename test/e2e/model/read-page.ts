@@ -63,6 +63,7 @@ export function readPage(page: Page, topics: readonly string[] | null) {
     for (const card of topics === null ? [] : cards)
       clients[listTexts('.header b', card).join()] = await readClient(card);
     const lanes = topics === null ? readLanes() : [];
+    if (topics !== null) await click('.broker .list > [data-omitted] > button', document.body);
     for (const section of (topics ?? []).flatMap((topic) => findAll(`[aria-label="Topic ${topic}"]`))) {
       await click('header > [aria-expanded="false"]', section);
       lanes.push(...readLanes(section));
