@@ -136,6 +136,7 @@ for (const { id } of RECIPES)
         await expectToAddUp(presenter.main, lab);
         await presenter.expectLegibleSlide();
         await expect(presenter.main.locator('.lane [data-omitted]')).toHaveCount(0);
+        await expect(presenter.main.locator('[data-node^="transaction:"] [data-omitted]')).toHaveCount(0);
       });
       await expectNoViolations(page, 'result');
     });

@@ -28,8 +28,8 @@
     readonly selected: SystemClient | undefined;
     /** Another ID to show, because its open transaction blocks consumers. */
     readonly blockingId: string | undefined;
-    /** The number of an ID's latest state records to draw. */
-    readonly recordsMax: number;
+    /** Draws only one line of an ID's latest state records. */
+    readonly isSlide: boolean;
     readonly nowMs: number;
     /** The controls of a transaction coordinator. */
     readonly controls?: Snippet<[SystemTransaction]> | undefined;
@@ -39,8 +39,10 @@
   const NAMES_MAX = 6;
   const RISES_MAX = 2;
   const OTHERS_MAX = 2;
+  /** The state records that fit one line of a slide. */
+  const SLIDE_RECORDS_MAX = 3;
 
-  const { view, selected, blockingId, recordsMax, nowMs, controls, onSelectBatch }: Props = $props();
+  const { view, selected, blockingId, isSlide, nowMs, controls, onSelectBatch }: Props = $props();
   const { t } = useText();
   const draws = useLayers();
   const ownId = $derived(draws('transactionCoordinator') ? (selected?.transactionalId ?? null) : null);
@@ -128,7 +130,11 @@
     {/if}
     {#snippet footer()}
       {#if ownRecords.length > 0 && !hasVerdict}
-        <StateRecords records={ownRecords.slice(-recordsMax)} onSelect={onSelectBatch} />
+        <StateRecords
+          records={isSlide ? ownRecords.slice(-SLIDE_RECORDS_MAX) : ownRecords}
+          isBrief={isSlide}
+          onSelect={onSelectBatch}
+        />
       {/if}
       {#if !hasVerdict}
         <ComparisonNote {view} node="transaction:{id}" />

@@ -11,14 +11,16 @@
 
   interface Props {
     readonly records: readonly StateRecord[];
+    /** Labels the records as the latest ones, instead of counting the earlier ones. */
+    readonly isBrief: boolean;
     readonly onSelect: ((partition: TopicPartition, offset: number) => void) | undefined;
   }
 
   const TOPIC = '__transaction_state';
 
-  const { records, onSelect }: Props = $props();
+  const { records, isBrief, onSelect }: Props = $props();
   const { t } = useText();
-  const earlier = $derived(records[0]?.earlier);
+  const earlier = $derived(isBrief ? undefined : records[0]?.earlier);
 
   function formatDetail({ state, epoch, added, processId, isUnreplicated }: StateRecord): string {
     if (isUnreplicated) return t('system.unreplicated');

@@ -86,8 +86,6 @@
 
   /** Below these widths the columns are stacked, without connectors. Cards with buttons need more room. */
   const WIDTH_MIN = { twoColumns: 580, slide: 790, picture: 860, withControls: 1000 };
-  /** The coordinator's records that fit one line of a slide. */
-  const SLIDE_RECORDS_MAX = 3;
   /** The number of unused topics from which one line replaces their rows. */
   const FOLDED_TOPICS_MIN = 3;
   /** The height of the consumers' column with two empty isolation cards, and of one row of records in both. */
@@ -346,7 +344,7 @@
           {view}
           selected={coordinated}
           {blockingId}
-          recordsMax={isSlide ? SLIDE_RECORDS_MAX : Infinity}
+          {isSlide}
           {nowMs}
           controls={controls?.transaction ?? coordinatorAction}
           onSelectBatch={controls?.onSelectBatch}
