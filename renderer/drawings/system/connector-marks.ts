@@ -76,7 +76,8 @@ export function drawConnectors(
 ): { readonly lines: readonly ConnectorLine[]; readonly labels: readonly ConnectorLabel[] } {
   const merged = mergeLinks(links, boxes);
   const focused = merged.filter(
-    (link) => focus.nodes.has(link.from) || focus.nodes.has(link.to) || isHeld(link),
+    (link) =>
+      focus.nodes.has(link.from) || focus.nodes.has(link.to) || link.from === focus.named || isHeld(link),
   );
   const isLesson = focus.afterSeq !== undefined;
   const { labelled, isDark } =

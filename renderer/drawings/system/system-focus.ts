@@ -105,6 +105,8 @@ export function omitUnrelatedLinks(view: SystemView, selected: SystemClient | un
 export interface Focus {
   readonly selected: SystemNode | undefined;
   readonly nodes: ReadonlySet<SystemNode>;
+  /** The producer that the headline is about, whose messages are drawn although another card is selected. */
+  readonly named?: SystemNode;
   /** Set in a lesson, where every node is in focus and the messages after this position have labels. */
   readonly afterSeq?: number;
 }
@@ -124,12 +126,13 @@ export function findFocus(
   isPicture = false,
   namedId?: string | null,
 ): Focus {
-  const producers = view.clients.flatMap(({ id, role }) =>
-    role === 'producer' && (isPicture || id === namedId) ? id : [],
-  );
+  const producers = view.clients.flatMap(({ id, role }) => (role === 'producer' ? id : []));
   const nodes = new Set<SystemNode>(
-    [...sizeCards(view, selected).keys(), ...producers].map((id) => `client:${id}` as const),
+    [...sizeCards(view, selected).keys(), ...(isPicture ? producers : [])].map(
+      (id) => `client:${id}` as const,
+    ),
   );
   if (selected?.transactionalId) nodes.add(`transaction:${selected.transactionalId}`);
-  return { selected: selected && `client:${selected.id}`, nodes };
+  const named = producers.find((id) => id === namedId);
+  return { selected: selected && `client:${selected.id}`, nodes, ...(named && { named: `client:${named}` }) };
 }
