@@ -1,6 +1,8 @@
 /** The progress of the recipes about batches and segments. */
+
 import { segmentFileName } from '#core/format/file-names.ts';
 import { isTombstone } from '../../../drawings/record-facts.ts';
+import { shortenFileName } from '../../../drawings/segments/segment-labels.ts';
 import {
   command,
   listBatches,
@@ -31,8 +33,11 @@ export function followSegments(state: RecipeState): RecipeProgress {
     (each) => findSegment(each.transactionFirstOffset) < findSegment(each.markerOffset),
   );
   const aborted = across.find(({ verdict }) => verdict === 'aborted');
-  if (aborted)
-    return reach({ file: segmentFileName(findSegment(aborted.markerOffset), 'txnindex') }, aborted);
+  if (aborted) {
+    const file = segmentFileName(findSegment(aborted.markerOffset), 'txnindex');
+    // The sentence below the result has the whole name.
+    return reach({ file: shortenFileName(file) }, aborted);
+  }
   const open = batches.findLast(({ verdict }) => verdict === 'open');
   // The marker is written after the producer has left its transaction.
   if (open && !process.openTransaction) return step('index');

@@ -1,7 +1,6 @@
 /** Words moments and conditions, for the sandbox's headline, the slider, the presenter view and both exports. */
 import type { Condition, MomentText, NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import { formatErrorLabel } from '../../../drawings/error-labels.ts';
-import { shortenFileName } from '../../../drawings/segments/segment-labels.ts';
 import { formatZonedTime } from '../../../i18n/format-units.ts';
 import type { Translate } from '../../../i18n/use-text.svelte.ts';
 
@@ -70,7 +69,7 @@ export function formatCondition({ name, values }: Condition, t: Translate): stri
 }
 
 function toParams(values: NarrationValues, t: Translate): NarrationValues {
-  const { errorCode, deleteHorizonMs, indexFile } = values;
+  const { errorCode, deleteHorizonMs } = values;
   return {
     ...values,
     ...('client' in values && nameClients(values, t)),
@@ -78,7 +77,6 @@ function toParams(values: NarrationValues, t: Translate): NarrationValues {
     ...('call' in values && { call: t('moment.call', values) }),
     ...('api' in values && { request: t('moment.request', values), response: t('moment.response', values) }),
     ...(typeof deleteHorizonMs === 'number' && { horizon: formatZonedTime(deleteHorizonMs) }),
-    ...(typeof indexFile === 'string' && { indexFile: shortenFileName(indexFile) }),
     ...(typeof errorCode === 'number' && { error: formatErrorLabel(errorCode) }),
   };
 }
