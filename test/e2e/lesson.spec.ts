@@ -172,7 +172,7 @@ test('the first lesson saves the starter project, and gives commands that reach 
   await lab.launch();
   await ui.open(lab.url);
   await ui.goTo('Sandbox');
-  await page.getByRole('radio', { name: 'Batches' }).click();
+  await page.getByRole('tab', { name: 'Batches' }).click();
   await new LessonPage(page).start('record-keys');
   await ui.button('Summary').click();
   await ui.button('Whole program').click();
@@ -181,7 +181,7 @@ test('the first lesson saves the starter project, and gives commands that reach 
   await expect(dialog.getByText('Try it: lose an ACK')).toBeVisible();
   await ui.button('Go to the sandbox').click();
   await expect(dialog).toBeHidden();
-  await expect(page.getByRole('radio', { name: 'System' })).toBeChecked();
+  await expect(page.getByRole('tab', { name: 'System' })).toHaveAttribute('aria-selected', 'true');
   await ui.stepSwitch.click();
   await ui.button('Back to the lesson').click();
   await expect(dialog.getByRole('listitem').first()).toBeVisible();
