@@ -184,7 +184,7 @@ test('keeps a stepped slide legible with Controls open', async ({ page, ui, reci
   await recipe.press(...TO_TWO_MESSAGES);
   await ui.button('Controls').click();
   await expect(ui.message('InitProducerId').getByRole('button', { name: 'Lose' })).toBeVisible();
-  await presenter.expectLegibleSlide(CONTROLS_TEXT_SIZE_MIN);
+  await presenter.expectLegibleSlide();
 });
 
 // The options of an expanded card scroll.

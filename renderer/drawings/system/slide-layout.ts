@@ -43,20 +43,26 @@ export function hasLoneProcessor({ clients, protocol }: SystemView): boolean {
   return !protocol && !other && Boolean(member?.transactionalId && member.consumption);
 }
 
-/** Returns the layout of a slide. With controls it does not depend on the logs, so that no button moves when they grow. */
+/**
+ * Returns the layout of a slide. With controls it does not depend on the logs, so that Send does not move when they grow. While stepping,
+ * a log grows only at Deliver, so the text keeps its size until the logs need the room.
+ */
 export function layoutSlide(view: SystemView, lanes: readonly LaneView[], hasControls = false) {
   const isStepped = view.protocol?.hasStops === true;
   const hasConsumers = view.clients.some(({ role }) => role === 'consumer');
   const isPlain = !hasControls && !hasConsumers && !hasTransactions(view, lanes);
   const kind = KINDS[isStepped ? 'stepped' : isPlain ? 'plain' : 'transactional'];
   const producers = hasControls ? PRODUCERS_WITH_CONTROLS : kind.producers;
-  const logWidth = hasControls ? 0 : Math.max(0, ...lanes.map(measureSlideLane));
+  const longestLog = Math.max(0, ...lanes.map(measureSlideLane));
+  const logWidth = hasControls ? 0 : longestLog;
   const linkMin = isStepped ? kind.link : LINK_MIN;
   const needed = producers + linkMin + LOG.margin + Math.max(LOG.widthMin, logWidth);
   const isPreviewBelow = !hasConsumers && (isStepped || needed + kind.preview > FULL.width);
   const margin = isStepped && !hasControls ? MARKER_ARC : 0;
   const consumers = hasConsumers ? CONSUMERS : isPreviewBelow ? margin : kind.preview;
-  const width = Math.max(hasControls ? WIDTH_WITH_CONTROLS : kind.width, needed + consumers);
+  const logRoom = kind.width - producers - linkMin - consumers - LOG.margin;
+  const hasRoom = isStepped && longestLog + (lanes.length > 1 ? LOG.sideLabel : 0) <= logRoom;
+  const width = Math.max(hasControls && !hasRoom ? WIDTH_WITH_CONTROLS : kind.width, needed + consumers);
   const link = Math.min(kind.link, linkMin + width - needed - consumers);
   const labelRoom = width - producers - link - consumers - LOG.margin - logWidth;
   const isRoomy = !isStepped && !hasControls && lanes.length <= 1 && view.groups.length === 0;
