@@ -115,6 +115,9 @@
   </table>
 </div>
 <p>
+  {#if legend.size > 0}
+    <span>{t('trials.legend')}</span>
+  {/if}
   {#each legend as [label, trial] (label)}
     <span>{@render icon(trial)} {label}</span>
   {/each}

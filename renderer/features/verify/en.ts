@@ -21,6 +21,7 @@ export const verifyEn = {
   'trials.result': '{status, select, running {{anomaly}? (confirming)} other {{anomaly}}}',
   'trials.phase.before': 'before it is handled',
   'trials.phase.after': 'after it is handled',
+  'trials.legend': 'Legend:',
   'trials.phases': 'Left half: before the request is handled. Right half: after.',
   'trials.about': 'at each request that the application sends',
   'trials.row.pair': 'Two faults',

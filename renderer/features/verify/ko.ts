@@ -23,6 +23,7 @@ export const verifyKo: Record<keyof typeof verifyEn, string> = {
   'trials.result': '{status, select, running {{anomaly} 의심(확인 중)} other {{anomaly}}}',
   'trials.phase.before': '처리 전',
   'trials.phase.after': '처리 후',
+  'trials.legend': '범례:',
   'trials.phases': '왼쪽 칸은 요청 처리 전, 오른쪽 칸은 처리 후입니다.',
   'trials.about': '애플리케이션이 보내는 요청별',
   'trials.row.pair': '장애 두 개',

@@ -255,7 +255,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.client.no-connection': '브로커 연결 실패',
   'diagnosis.client.no-connection.description':
     '클라이언트가 브로커에 연결하지 못했습니다. 음수인 노드 ID는 부트스트랩 주소를 뜻합니다.',
-  'diagnosis.client.idempotence-config': '멱등성과 충돌하는 설정',
+  'diagnosis.client.idempotence-config': '설정이 멱등성과 충돌함',
   'diagnosis.client.idempotence-config.description':
     '멱등성이 다른 설정과 충돌해 프로듀서가 시작되지 않습니다. 멱등성을 쓰려면 ISR 전체의 ACK를 기다리고, 재시도를 한 번 이상 허용하고, 동시 요청을 5개 이하로 제한해야 합니다. 트랜잭션에도 멱등성이 필요하므로 끄면 안 됩니다. Java 클라이언트라면 어느 설정이 충돌하는지 설정 탭에서 확인할 수 있습니다.',
   'diagnosis.client.transaction-in-progress': 'beginTransaction() 중복 호출',

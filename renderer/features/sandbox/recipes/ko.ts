@@ -129,7 +129,7 @@ export const recipesKo: Record<keyof typeof recipesEn, string> = {
     '{client}의 에포크는 여전히 {epoch}이므로 {call, select, write {레코드가 로그에 기록되지} other {요청이 반영되지}} 않았습니다.',
   'recipe.lateWrite.result':
     '{isByMarker, select, true {ABORT 마커로 파티션의 에포크가 올라} other {브로커의 에포크가 더 높아}} 늦게 온 쓰기 요청이 거부되었습니다.',
-  'recipe.decided.result': '{client} 프로듀서가 죽은 뒤에 코디네이터가 COMMIT 마커를 썼습니다.',
+  'recipe.decided.result': '결정은 번복되지 않으므로 {client} 프로듀서가 죽은 뒤에도 마커가 기록되었습니다.',
   'recipe.lateEndTxn.result':
     '{outcome, select, lateApplied {에포크가 같아서 이전 EndTxn이 다음 트랜잭션을 끝내 버렸습니다} other {트랜잭션마다 에포크가 달라서 이전 EndTxn이 거부되었습니다}}.',
   'recipe.lso.result':

@@ -182,3 +182,9 @@ test('defines the Kafka terms of docs/glossary.md, and translates only settings 
   expect(names.filter((name) => searchDefinitions(en, name).length === 0)).toEqual([]);
   expect(Object.keys(SETTINGS_KO).filter((name) => !en.some(({ id }) => id === name))).toEqual([]);
 });
+
+test('no error has the title of a lesson, because the search would list the error first', () => {
+  const titles = LESSONS.flatMap(({ text }) => [text.en.title, text.ko.title]);
+  const isTaken = (title: string) => findNamed([...en, ...ko], title).some(({ kind }) => kind === 'error');
+  expect(titles.filter(isTaken)).toEqual([]);
+});
