@@ -119,7 +119,7 @@ export const systemEn = {
   'cause.noAcks': 'acks=0: it expects no acknowledgement (ACK)',
   'cause.notResent': 'It cannot detect the loss, so it does not send again',
   'cause.state': 'Producer state: PID {producerId}, last sequence {lastSequence}',
-  'cause.noState': 'No producer state, because the batch has no PID',
+  'cause.noState': 'No PID, so no producer state',
   'cause.recognised': 'Sequence {repeated} is already stored, so the retry is not stored again',
   'cause.unrecognised': 'Nothing to compare the retry with: stored again',
   'cause.sequenceReused':

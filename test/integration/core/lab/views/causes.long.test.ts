@@ -56,7 +56,7 @@ it.each([
     [
       'value: No producer ID (PID)',
       'caption: No acknowledgement (ACK) arrived, so it retried.',
-      'value: No producer state, because the batch has no PID',
+      'value: No PID, so no producer state',
       'failure: Nothing to compare the retry with: stored again',
     ],
   ],
