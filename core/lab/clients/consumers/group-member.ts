@@ -111,6 +111,8 @@ export class GroupMember {
     else if (command.kind === 'commit' || command.kind === 'abort') this.#requested ??= command.kind;
     else if (command.kind === 'rewind') this.#mustRewind = true;
     else return false;
+    // The current poll can delay a commit, which must not be offered again in that time.
+    if (this.#requested !== undefined) this.#report([]);
     return true;
   }
 
@@ -192,7 +194,7 @@ export class GroupMember {
   }
 
   #report(records: readonly ConsumerRecord[]): void {
-    const canCommit = this.#commitMode === 'manual' && this.#canCommit();
+    const canCommit = this.#commitMode === 'manual' && this.#requested === undefined && this.#canCommit();
     this.#reporter.report(records, { hasJoined: this.#hasJoined, canCommit });
   }
 

@@ -46,6 +46,15 @@ async function setUp() {
 
 const CAN_COMMIT = { availableCommands: expect.arrayContaining(['commit']) };
 
+test('a processor does not offer Commit again while its poll delays the requested commit', async () => {
+  const { calls, start, write } = await setUp();
+  const processor = await start({ ...PROCESSOR, output: { topic: 'out', transactionalId: 'enricher-1' } });
+  await write('a');
+  await processor.reaches(CAN_COMMIT);
+  await processor.act('commit');
+  expect((await calls['producers.list']({})).value[0]?.availableCommands).not.toContain('commit');
+});
+
 test.each([
   { transactionalId: 'enricher-1', outputs: ['a', 'b'] },
   { transactionalId: null, outputs: ['a', 'a', 'b', 'b'] },
