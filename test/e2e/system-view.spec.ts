@@ -4,6 +4,7 @@ import { INPUTS } from './inputs.ts';
 import { test } from './lab-fixture.ts';
 import { readConnectors } from './model/read-page.ts';
 import { LabPage, ProcessCard } from './pages/lab-page.ts';
+import { PresenterPage } from './pages/presenter-page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -159,6 +160,71 @@ test('draws only the arrows of the latest action', async ({ page, lab }) => {
   await expect.poll(listArrows).toHaveLength(3);
   await a.press('Second instance');
   await expect.poll(listArrows).toEqual(['Producer B → transaction']);
+});
+
+test('draws an ABORT arrow only for the restart that caused it', { tag: '@full' }, async ({ page, lab }) => {
+  const { ui, cell, a } = await openSandbox(page, lab.url);
+  const countArrows = async () => (await readConnectors(page)).connectors.length;
+  await ui.addProducer();
+  await a.press('Send');
+  await expect(cell(/offset 0, open/)).toBeVisible();
+  for (const [epoch, arrowCount] of [
+    [2, 2],
+    [3, 1],
+  ]) {
+    for (const name of ['Kill', 'Restart']) await a.press(name);
+    await expect(a.region).toContainText(`epoch ${epoch} current`);
+    await expect.poll(countArrows).toBe(arrowCount);
+  }
+});
+
+test('offers the recipe of a late write only while no message waits', { tag: '@full' }, async ({
+  page,
+  lab,
+}) => {
+  const { ui, cell, a } = await openSandbox(page, lab.url);
+  const link = ui.button('See a late write rejected');
+  await ui.addProducer();
+  await a.press('Send');
+  await expect(cell(/offset 0, open/)).toBeVisible();
+  for (const name of ['Kill', 'Restart']) await a.press(name);
+  await expect(link).toBeVisible();
+  await ui.stepSwitch.click();
+  await a.button('Send').click();
+  await expect(ui.message('Produce')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'The earlier A, killed' })).toBeVisible();
+  await expect(link).toBeHidden();
+});
+
+test('draws no earlier delivery beside a waiting message', { tag: '@full' }, async ({ page, lab }) => {
+  const { ui, a } = await openSandbox(page, lab.url);
+  const listTargets = async () => (await readConnectors(page)).connectors.map(({ to }) => to);
+  await ui.addProducer();
+  await ui.button('Add consumer').click();
+  await expect(ui.client('B')).toContainText('owns 2 partitions');
+  await ui.selectClient('A');
+  for (const name of ['Send', 'Commit']) await a.press(name);
+  await expect.poll(listTargets).toContain('Consumer B');
+  await a.press('Send');
+  await ui.stepSwitch.click();
+  await a.button('Commit').click();
+  await expect(ui.message('EndTxn')).toBeVisible();
+  await expect.poll(listTargets).not.toContain('Consumer B');
+});
+
+test('keeps the fenced epoch on a slide without Controls', { tag: '@full' }, async ({ page, lab }) => {
+  const { ui, cell, a } = await openSandbox(page, lab.url);
+  const presenter = new PresenterPage(page);
+  await ui.addProducer();
+  await a.press('Send');
+  await expect(cell(/offset 0, open/)).toBeVisible();
+  for (const name of ['Kill', 'Restart']) await a.press(name);
+  await expect(ui.status).toContainText('fenced its old epoch');
+  await presenter.open();
+  await ui.button('Controls').click();
+  await expect(presenter.main.getByRole('button', { name: 'Kill' })).toBeHidden();
+  await expect(presenter.main).toContainText('epoch 0 fenced: older than 2');
+  await presenter.expectLegible();
 });
 
 test('keeps a selected record under the pointer', async ({ page, lab }) => {

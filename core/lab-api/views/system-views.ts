@@ -21,7 +21,7 @@ export type SystemClient = ClientSummary & {
   readonly groupId: string | null;
   /** The topics that it uses, inputs first. */
   readonly topics: readonly string[];
-  /** The instance of a lab process that its restart has fenced, until the new instance begins a transaction. */
+  /** A restarted lab process's previous instance, if its epoch is fenced and the transactional ID has had no transaction since the restart. */
   readonly earlier?: ClientSummary | undefined;
   /** Null for an external client. */
   readonly settings: ProducerSettings | null;
@@ -100,6 +100,8 @@ export type SystemMessage = {
   readonly epoch?: number | undefined;
   /** For a retry, the outcome of the attempt before it. */
   readonly previousOutcome?: MessageOutcome | undefined;
+  /** True for an ABORT marker that the latest InitProducerId of its transactional ID caused. */
+  readonly isOfTakeover?: boolean;
 };
 
 /** A connector between two nodes. */

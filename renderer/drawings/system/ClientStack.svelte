@@ -40,8 +40,10 @@
     readonly programs?: readonly FigureProgram[] | undefined;
     readonly onSelect?: ((client: SystemClient) => void) | undefined;
     readonly controls?: Snippet<[SystemClient, CardSize]> | undefined;
-    /** Ends the card of a killed producer whose epoch is fenced. Without it, a restarted producer's earlier instance has no card. */
-    readonly fenced?: Snippet | undefined;
+    /** Whether there is room for the card of a restarted producer's earlier instance. */
+    readonly showsEarlier: boolean;
+    /** Ends the card of a killed producer whose epoch is fenced. */
+    readonly fenced?: Snippet<[SystemClient]> | undefined;
   }
 
   /** A slide has room for this many open cards in a column. */
@@ -58,6 +60,7 @@
     programs,
     onSelect,
     controls,
+    showsEarlier,
     fenced,
   }: Props = $props();
   const text = useText();
@@ -240,7 +243,7 @@
         <div hidden={imageCapture.isActive}>{@render controls(client, size)}</div>
       {/if}
       {#if isFencedAfterEnd(client)}
-        {@render fenced?.()}
+        {@render fenced?.(client)}
       {/if}
       <!-- Below the buttons, which a new row would otherwise move. -->
       {@render (showsGroup ? received : input)(client)}
@@ -250,10 +253,10 @@
       {/if}
     </ClientCard>
   </li>
-  {#if fenced && client.earlier && size === 'open'}
+  {#if showsEarlier && client.earlier && size === 'open'}
     <li>
       <ClientCard client={client.earlier} title={t('client.earlier', { client: toProcessLabel(client.id) })}>
-        {@render fenced()}
+        {@render fenced?.(client)}
       </ClientCard>
     </li>
   {/if}

@@ -25,11 +25,18 @@
   const draws = useLayers();
   const simplify = (message: SystemMessage) =>
     draws('producerIds') ? message : { ...message, epoch: undefined };
+  /** A delivery from before the latest request would seem to illustrate the headline, unless its consumer is selected. */
+  const isOutdated = ({ kind, to, message }: SystemLink) =>
+    kind === 'read' &&
+    to !== focus.selected &&
+    focus.afterSeq === undefined &&
+    view.links.some((each) => each.kind !== 'read' && (each.message?.seq ?? 0) > (message?.seq ?? 0));
   /** Cards take the room of every link but those to consumers. While stepping, each marker has had its card. */
-  const hasRoom = ({ kind, to }: SystemLink) =>
+  const hasRoom = (link: SystemLink) =>
     cards.length > 0
-      ? view.clients.some(({ id, role }) => to === `client:${id}` && role === 'consumer')
-      : !(view.protocol?.hasStops && kind === 'marker');
+      ? view.clients.some(({ id, role }) => link.to === `client:${id}` && role === 'consumer') &&
+        !isOutdated(link)
+      : !(view.protocol?.hasStops && link.kind === 'marker');
   const links = $derived(
     view.links.filter(hasRoom).map(({ rate, message, ...link }) => ({
       ...link,

@@ -72,7 +72,7 @@
       readonly column: Snippet<[SystemColumn]>;
       readonly placeholder: Snippet<[SystemColumn]>;
       readonly client: Snippet<[SystemClient, CardSize]>;
-      readonly fenced: Snippet;
+      readonly fenced: Snippet<[SystemClient]>;
       readonly stoppedBroker: Snippet<[nodeId: number]>;
       readonly transaction: Snippet<[SystemTransaction]>;
       readonly topic: Snippet<[string]>;
@@ -253,6 +253,7 @@
     programs={script?.programs}
     onSelect={controls?.onSelectClient}
     controls={actions ? clientAction : controls?.client}
+    showsEarlier={!script && (controls !== undefined || clients.length === 1)}
     fenced={controls?.fenced}
   />
 {/snippet}

@@ -166,8 +166,7 @@ function emphasiseLatest(
   const markers = (deliveries.length > 0 ? [] : placed)
     .flatMap(({ route }) => (route.kind === 'marker' ? route : []))
     .filter(
-      ({ message }) =>
-        !message || message.seq >= seq || (name === 'InitProducerId' && message.name === 'ABORT'),
+      ({ message }) => !message || message.seq >= seq || (name === 'InitProducerId' && message.isOfTakeover),
     );
   const labelled = new Set([
     ...latest.filter(({ kind }) => failures.length > 0 || kind === 'request' || markers.length === 0),

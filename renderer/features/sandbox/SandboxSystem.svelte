@@ -111,11 +111,15 @@
   <ClientControls client={shown} {size} />
 {/snippet}
 
-{#snippet fenced()}
-  {#if lateWrite && !recipes.run && !session.lacks('control') && !cursor.isPast}
+{#snippet fenced({ transactionalId }: SystemClient)}
+  {@const isOfRecipe = recipes.run?.process.settings.transactionalId === transactionalId}
+  <!-- The recipe would release a waiting message, which may be the user's own late write. -->
+  {@const isBusy = recipes.isRunning || Boolean(labStore.system.value?.protocol?.waiting.length)}
+  {#if lateWrite && !isOfRecipe && !isBusy && !session.lacks('control') && !cursor.isPast}
     <button
       type="button"
       class="link"
+      title={t('sandbox.seeRejection.hint')}
       data-no-image
       disabled={recipes.starting !== null}
       onclick={() => recipes.start(lateWrite)}

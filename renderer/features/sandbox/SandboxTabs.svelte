@@ -90,6 +90,7 @@
           clients={system.clients}
           selected={sandbox.client}
           hasConnectors={false}
+          showsEarlier
           fillsParent
           onSelect={(client) => sandbox.pinClient(client)}
         >

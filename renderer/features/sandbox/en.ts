@@ -169,6 +169,8 @@ export const sandboxEn = {
   'sandbox.empty.broker': 'No topics yet. The first client creates one.',
   'sandbox.empty.consumers': 'No consumers yet.',
   'sandbox.seeRejection': 'See a late write rejected',
+  'sandbox.seeRejection.hint':
+    'Starts the recipe “Deliver a late write” with a new producer and topic, and removes the clients of the previous recipe.',
   'sandbox.status': 'Sandbox state',
   'status.empty': 'Add a producer and send a record.',
   'status.empty.detail':

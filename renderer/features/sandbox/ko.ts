@@ -165,6 +165,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'sandbox.empty.broker': '아직 토픽이 없습니다. 첫 클라이언트를 추가하면 만들어집니다.',
   'sandbox.empty.consumers': '아직 컨슈머가 없습니다.',
   'sandbox.seeRejection': '늦게 도착한 쓰기가 거부되는 모습 보기',
+  'sandbox.seeRejection.hint':
+    '새 프로듀서와 토픽으로 추천 실습 “늦게 도착한 쓰기 전달하기”를 시작합니다. 이전 추천 실습의 클라이언트는 제거됩니다.',
   'sandbox.status': '샌드박스 상태',
   'status.empty': '프로듀서를 추가하고 레코드를 보내 보세요.',
   'status.empty.detail':

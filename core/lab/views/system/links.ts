@@ -44,7 +44,7 @@ export function connect(
       ? clients.flatMap((client) => listReportedRequests(state, client))
       : listRequests(state, clients, apis)),
     ...clients.flatMap((client) => listDeliveries(state, client)),
-    ...transactions.flatMap(({ transactionalId }) => listMarkers(state, transactionalId)),
+    ...transactions.flatMap((transaction) => listMarkers(state, transaction)),
   ].sort((a, b) => a.seq - b.seq);
   const byRoute = groupBy(messages, toRouteKey);
   const flows = groupBy(

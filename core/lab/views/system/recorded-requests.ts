@@ -4,7 +4,12 @@ import { findDuplicate, isLostToReusedSequence } from '#core/history/batch.ts';
 import type { Attempt, Request, Transaction } from '#core/history/entities.ts';
 import { findErrorCode, getBrokerOutcome, isDiscarded } from '#core/history/request.ts';
 import { isBy, type Seq, type Stamp, sliceBy } from '#core/history/timeline.ts';
-import type { SystemClient, SystemMessage, SystemNode } from '#core/lab-api/views/system-views.ts';
+import type {
+  SystemClient,
+  SystemMessage,
+  SystemNode,
+  SystemTransaction,
+} from '#core/lab-api/views/system-views.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import type { LabState } from '../../sources/lab-state.ts';
 import { findBrokerRole } from '../diagrams/participants.ts';
@@ -65,8 +70,13 @@ export function listRequests(
 }
 
 /** Returns the markers of a transactional ID's latest transaction. */
-export function listMarkers({ history, at }: LabState, transactionalId: string): SystemMessage[] {
-  const copies = history.transactions.findLatest(transactionalId, at)?.copies ?? [];
+export function listMarkers(
+  { history, at }: LabState,
+  { transactionalId, producerEpoch }: SystemTransaction,
+): SystemMessage[] {
+  const { copies = [], decision } = history.transactions.findLatest(transactionalId, at) ?? {};
+  // A takeover raises the epoch once for its abort, and once more for the new instance.
+  const isOfTakeover = decision?.cause === 'fence' && producerEpoch <= decision.epoch + 1;
   return sliceBy(copies, at)
     .filter(
       ({ append, partition }) => append.marker !== '' && history.partitions.find(append, at) === partition,
@@ -79,6 +89,7 @@ export function listMarkers({ history, at }: LabState, transactionalId: string):
       to: `partition:${partitionName(append)}`,
       name: append.marker,
       outcome: 'delivered',
+      ...(isOfTakeover && { isOfTakeover }),
     }));
 }
 

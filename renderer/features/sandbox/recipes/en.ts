@@ -127,7 +127,8 @@ export const recipesEn = {
     '{client} still used epoch {epoch}, so its {call, select, write {write never reached the log} other {request changed nothing}}.',
   'recipe.lateWrite.result':
     '{isByMarker, select, true {The ABORT marker raised the partition’s epoch} other {The broker had a newer epoch}}, so the write never reached the log.',
-  'recipe.decided.result': 'The decision was final, so the coordinator wrote the COMMIT markers after {client} had died.',
+  'recipe.decided.result':
+    'The decision was final, so the coordinator wrote the COMMIT markers after {client} had died.',
   'recipe.lateEndTxn.result':
     '{outcome, select, lateApplied {Both transactions had one epoch, so the old EndTxn ended the second} other {Each transaction had its own epoch, so the old EndTxn ended nothing}}.',
   'recipe.lso.result':

@@ -113,31 +113,35 @@ it('draws a lost ACK above the retry that followed it', () => {
 });
 
 it.each([
-  ['EndTxn', 'COMMIT', 0],
-  ['InitProducerId', 'COMMIT', 0],
-  ['InitProducerId', 'ABORT', 1],
-])('after %s, draws an earlier %s marker %i times', (request, marker, count) => {
-  const link = (
-    kind: SystemLink['kind'],
-    from: SystemNode,
-    to: SystemNode,
-    name: string,
-    seq: number,
-  ): SystemLink => ({
-    kind,
-    from,
-    to,
-    message: { from, to, name, seq, atMs: seq, outcome: 'delivered' },
-    rate: null,
-  });
-  const { labels } = drawConnectors(
-    [
-      link('marker', 'transaction:x', 'partition:t-0', marker, 1),
-      link('request', 'client:a', 'transaction:x', request, 2),
-    ],
-    { ...BOXES, 'transaction:x': { left: 200, right: 500, top: 32, bottom: 60 } },
-    { selected: 'client:a', nodes: new Set<SystemNode>(['client:a', 'transaction:x']) },
-    t,
-  );
-  expect(labels.filter(({ lines }) => lines.includes(marker))).toHaveLength(count);
-});
+  ['EndTxn', 'COMMIT', 0, false],
+  ['InitProducerId', 'COMMIT', 0, false],
+  ['InitProducerId', 'ABORT', 0, false],
+  ['InitProducerId', 'ABORT', 1, true],
+])(
+  'after %s, draws an earlier %s marker %i times (caused by it: %s)',
+  (request, marker, count, isOfTakeover) => {
+    const link = (
+      kind: SystemLink['kind'],
+      from: SystemNode,
+      to: SystemNode,
+      name: string,
+      seq: number,
+    ): SystemLink => ({
+      kind,
+      from,
+      to,
+      message: { from, to, name, seq, atMs: seq, outcome: 'delivered', isOfTakeover },
+      rate: null,
+    });
+    const { labels } = drawConnectors(
+      [
+        link('marker', 'transaction:x', 'partition:t-0', marker, 1),
+        link('request', 'client:a', 'transaction:x', request, 2),
+      ],
+      { ...BOXES, 'transaction:x': { left: 200, right: 500, top: 32, bottom: 60 } },
+      { selected: 'client:a', nodes: new Set<SystemNode>(['client:a', 'transaction:x']) },
+      t,
+    );
+    expect(labels.filter(({ lines }) => lines.includes(marker))).toHaveLength(count);
+  },
+);
