@@ -116,8 +116,8 @@ export const test = base.extend<{
   /** Paths passed on the command line for the lab to open. */
   paths: [[], { option: true }],
   page: async ({ page }, use) => {
-    const errors: Error[] = [];
-    page.on('pageerror', (error) => errors.push(error));
+    const errors: string[] = [];
+    page.on('pageerror', (error) => errors.push(error.stack ?? error.message));
     await use(page);
     expect(errors, 'uncaught errors in the page').toEqual([]);
   },

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
+import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
@@ -164,5 +165,36 @@ test.describe('on three brokers', () => {
       await expect(killed).toHaveCount(count);
     }
     await expect(page.getByRole('tabpanel').getByRole('combobox').first()).toContainText('(offline)');
+  });
+
+  test('says that the data is unknown if an event arrives during a rewind, and the connection is then lost', async ({
+    page,
+    lab,
+  }) => {
+    const gate = await CallGate.install(page);
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    const producer = await ui.addProducer({ guarantee: 'Idempotent' });
+    await page.getByRole('tab', { name: 'Replicas' }).click();
+    await producer.press('Send');
+    await expect(page.getByRole('figure', { name: 'Replica diagram' }).getByText('HW = LEO 1')).toHaveCount(
+      3,
+    );
+
+    gate.hold('');
+    const sentCount = gate.sent.length;
+    /** Lists the diagram's loads: true for a past position, and false for the present. */
+    const listLoads = () =>
+      gate.sent
+        .slice(sentCount)
+        .filter((call) => call.includes('"diagrams.replicas"'))
+        .map((call) => call.includes('"at"'));
+    await page.getByRole('slider').press('Home');
+    await expect.poll(listLoads).toContain(true);
+    await lab.call('topics.create', { topic: 'other', partitions: 1 });
+    await expect.poll(listLoads).toContain(false);
+    await gate.disconnect();
+    await expect(page.getByRole('main')).toContainText('This data could not be read.');
   });
 });

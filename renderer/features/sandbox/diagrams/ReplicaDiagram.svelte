@@ -37,7 +37,7 @@
   const { session, selection } = labWindow;
   const diagram = useDiagrams().watch(
     () => ({ ...scope, partition }),
-    (current) => session.call('diagrams.replicas', { ...current, partition }),
+    (current) => session.call('diagrams.replicas', current),
   );
   const view = $derived(diagram.value);
 

@@ -26,11 +26,14 @@ export class DiagramsStore {
   /**
    * Returns a view that reloads when its scope changes or new events arrive. Its value is null until the first load.
    * Call it during component initialisation.
+   *
+   * @param load Must take what it needs from its argument, not from props. It can run after the component's data has gone, and before
+   *   Svelte has removed the component.
    */
-  watch<T>(getScope: () => DiagramScope, load: (scope: DiagramScope) => Promise<T>): SourceView<T | null> {
+  watch<S extends DiagramScope, T>(getScope: () => S, load: (scope: S) => Promise<T>): SourceView<T | null> {
     // Parents create equal scope objects on every update, so scopes are compared by value.
     const key = $derived(JSON.stringify(getScope()));
-    let scope: DiagramScope;
+    let scope: S;
     const view = createAdaptiveView(this.#source, ({ at }) => load({ ...scope, at: scope.at ?? at }));
     $effect(() => {
       scope = JSON.parse(key);

@@ -13,11 +13,11 @@
   const { session, selection } = labWindow;
   const { headline } = useSandbox();
   const scene = useDiagrams().watch(
-    () => ({ ...createClientScope(run.process), topics: run.recorded.topics }),
-    ({ at, ...panel }) =>
+    () => ({ ...createClientScope(run.process), topics: run.recorded.topics, diagram: run.recorded.diagram }),
+    ({ at, diagram = 'system', ...panel }) =>
       session.call('story.scene', {
         at,
-        figure: { diagram: run.recorded.diagram ?? 'system', panels: [panel] },
+        figure: { diagram, panels: [panel] },
       }),
   );
 
