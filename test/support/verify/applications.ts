@@ -15,8 +15,14 @@ const CACHE = repositoryPath('node_modules/.cache');
 /** The client libraries of the test consumers. */
 export type Client = 'KafkaJS' | 'librdkafka';
 
-/** Prints the rows of a test application. It fails until the first one is stored. */
-export const READ_ROWS = process.platform === 'win32' ? 'type "{tmp}\\rows"' : 'cat "{tmp}/rows"';
+/**
+ * Prints the rows of a test application. It fails until the first one is stored. On Windows, `type` would lock the file, and an
+ * append at that moment would fail.
+ */
+export const READ_ROWS =
+  process.platform === 'win32'
+    ? `${formatCommandLine([process.execPath, '-e', 'process.stdout.write(fs.readFileSync(process.argv[1]))'])} "{tmp}\\rows"`
+    : 'cat "{tmp}/rows"';
 
 /** Submits one ID to the test service. */
 export const SEND = `${formatCommandLine([process.execPath, locate('send.cjs')])} {port} {id}`;
