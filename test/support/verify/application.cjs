@@ -27,6 +27,7 @@ const isRestarted = fs.existsSync(`${directory}/started`);
 let transactional;
 let isStopping = false;
 let latest;
+let committing = Promise.resolve();
 let sending = Promise.resolve();
 let total = Number(readLines('total').at(-1) ?? 0);
 
@@ -166,9 +167,10 @@ const HANDLERS = {
   },
   async 'commits-on-timer'([{ key }], next) {
     latest = next;
-    setTimeout(append, 1_000, 'rows', key);
+    // Stores wait for a pending commit, so that a kill loses them however long it takes.
+    setTimeout(() => committing.then(() => append('rows', key)), 1_000);
     // The commit comes long after the step's own records are stored.
-    if (next.offset === '2') setTimeout(() => commit(latest), 3_000);
+    if (next.offset === '2') setTimeout(() => (committing = commit(latest)), 3_000);
   },
 
   'retries-database': ([{ key }], next) => retry(() => store(key)).then(() => commit(next)),
