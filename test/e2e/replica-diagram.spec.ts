@@ -167,7 +167,7 @@ test.describe('on three brokers', () => {
     await expect(page.getByRole('tabpanel').getByRole('combobox').first()).toContainText('(offline)');
   });
 
-  test('says that the data is unknown if an event arrives during a rewind, and the connection is then lost', async ({
+  test('shows the unknown state if the connection is lost while the timeline moves and an event has arrived', async ({
     page,
     lab,
   }) => {

@@ -196,7 +196,10 @@ test('offers the recipe of a late write only while no message waits', { tag: '@f
   await expect(link).toBeHidden();
 });
 
-test('draws no earlier delivery beside a waiting message', { tag: '@full' }, async ({ page, lab }) => {
+test('hides the arrow of an earlier fetch while a stepped request waits', { tag: '@full' }, async ({
+  page,
+  lab,
+}) => {
   const { ui, a } = await openSandbox(page, lab.url);
   const listTargets = async () => (await readConnectors(page)).connectors.map(({ to }) => to);
   await ui.addProducer();
