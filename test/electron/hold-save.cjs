@@ -9,6 +9,8 @@ const released = new Promise((resolve) => {
 let isQuitting = false;
 app.on('before-quit', () => {
   isQuitting = true;
+  // A test that fails during the save ends with another request to quit, which must not hang.
+  if (heldSave.isHeld) heldSave.release();
 });
 app.on('second-instance', (_event, _argv, _directory, data) => heldSave.launches.add(JSON.stringify(data)));
 

@@ -1,4 +1,5 @@
 /** A launch that arrives while the previous instance is still saving its run. */
+import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
@@ -9,6 +10,7 @@ import { type Desktop, FIXTURES, LOG_DIRECTORY, test } from './desktop-window.ts
 import { DevToolsApp } from './devtools-app.ts';
 
 const HOLD_SAVE = fileURLToPath(new URL('hold-save.cjs', import.meta.url));
+const SLOW_LOCK_REQUEST = fileURLToPath(new URL('slow-lock-request.cjs', import.meta.url));
 const SNAPSHOT = path.join(FIXTURES, 'snapshots/fencing-replay.fence');
 
 type Ending = 'closing the window' | 'Quit' | 'a system shutdown';
@@ -51,6 +53,7 @@ for (const ending of ['closing the window', 'Quit'] as const)
       (file) =>
         new DevToolsApp(
           desktop.spawn({
+            before: ['-r', SLOW_LOCK_REQUEST],
             args: ['--remote-debugging-port=0', path.basename(file)],
             cwd: path.dirname(file),
           }),
@@ -58,6 +61,7 @@ for (const ending of ['closing the window', 'Quit'] as const)
     );
     await first.waitForLaunches(2);
     await first.finish();
+    expect(fs.existsSync(desktop.path('user', 'overlapped')), 'two requests overlapped').toBe(false);
 
     const listRunning = () => launches.filter((launch) => launch.process.exitCode === null);
     await expect.poll(() => listRunning().length).toBe(1);
