@@ -6,7 +6,7 @@ import { existsSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { app } from 'electron';
-import { acquireLock } from '#core/platform/node/lock-file.ts';
+import { waitForLock } from '#core/host/wait-for-lock.ts';
 import { HAS_LAUNCHER } from './startup.ts';
 import { terminationSignal } from './termination.ts';
 
@@ -29,23 +29,6 @@ function setQuitMarker(exists: boolean): void {
 }
 
 /**
- * Takes the lock that lets only one launch at a time request the single-instance lock and check the quit marker. Chromium mishandles
- * concurrent requests on Linux and macOS. It drops the paths of a launch that loses a race for the free lock. If the holder exits during a
- * request, it also kills the launch that has taken the lock by then.
- * @returns Undefined if the lock file cannot be written, which must not prevent the start.
- */
-async function acquireLaunchLock(): Promise<{ release(): void } | undefined> {
-  for (;;) {
-    try {
-      return acquireLock(join(app.getPath('userData'), 'fencepost-launching'));
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ELOCKED') return undefined;
-    }
-    await delay(LOCK_RETRY_MS);
-  }
-}
-
-/**
  * Takes the single-instance lock, and waits for it if its holder is quitting. Waiting here, instead of letting the holder restart, keeps
  * this launch's options, environment and terminal, and its own mount of an AppImage.
  * @param paths Absolute paths. Each instance parses its own arguments, because Chromium reorders the argv that it forwards.
@@ -55,7 +38,9 @@ export async function acquireInstanceLock(paths: readonly string[]): Promise<boo
   // The paths are percent-encoded, because older Electron loses data with spaces and non-Latin text (electron/electron#49801).
   const data = { paths: paths.map(encodeURIComponent).join(',') };
   for (let attempt = 1; ; attempt++) {
-    const launchLock = await acquireLaunchLock();
+    // Launches take turns, because Chromium mishandles concurrent requests on Linux. It drops the paths of a launch that loses the race
+    // for a free lock. If the holder exits during a request, Chromium also kills the launch that has taken the lock by then.
+    const launchLock = await waitForLock(join(app.getPath('userData'), 'fencepost-launching'));
     try {
       if (app.requestSingleInstanceLock(data)) {
         setQuitMarker(false);
