@@ -78,15 +78,19 @@ function listEntrances(ui: LabPage, areas: readonly string[]): [string, () => Pr
         await ui.goTo(area);
         // Only the older page remembers a selection.
         if (area === 'Sandbox') await ui.selectClient('A');
+        // Logs selects a batch only when it opens a partition, and the inspector takes the room of two columns.
+        if (area === 'Logs') await main.getByRole('row', { name: 'COMMIT marker' }).first().click();
         return main;
       },
     ]),
   ];
 }
 
-/** Returns an element's text without the ages, which differ between two readings. */
+/** Returns an element's text once it has loaded, without the ages, which differ between two readings. */
 async function readText(element: Locator): Promise<string> {
-  await expect(element.getByRole('status', { name: 'Loading' })).toHaveCount(0);
+  // Two screens that are still loading would compare as equal.
+  const busy = element.locator('[aria-busy="true"], [role="progressbar"]:not([aria-valuenow])');
+  await expect(element.getByRole('status', { name: 'Loading' }).or(busy)).toHaveCount(0);
   // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text is compared
   return (await element.innerText()).replace(/\d+:\d\d(:[\d.]+)?|[\d.]+ (ms|s|min)\b/g, '…');
 }
