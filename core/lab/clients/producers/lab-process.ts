@@ -423,6 +423,8 @@ export class LabProcess implements ProcessListener {
         return;
       case 'fatal':
         this.#fatalException = report.exception;
+        // A pause may be awaiting its confirmation, and the worker does not report the error again.
+        this.#stateBeforePause = 'fenced';
         this.#transitionTo('fenced');
         return;
     }

@@ -40,6 +40,20 @@ test.each([
   expect(lines).toEqual([`${trigger}: paused for 2.50 s`, `${trigger}: resumed`]);
 });
 
+test.each(['signal', 'pipe'] as const)(
+  'stays fenced after a pause by %s if the fatal error was reported before the process stopped',
+  async (method) => {
+    const { process } = await launch(method);
+    const pausing = process.pause();
+    process.onMessage({ kind: 'fatal', exception: 'ProducerFencedException' });
+    process.onMessage({ kind: 'paused' });
+    await pausing;
+    expect(process.state).toBe('paused');
+    await Promise.all([process.resume(), process.onMessage({ kind: 'resumed' })]);
+    expect(process.state).toBe('fenced');
+  },
+);
+
 test('reports a producer that the operating system does not kill', async () => {
   const { clock, process } = await launch('pipe');
   const killed = process.kill();
