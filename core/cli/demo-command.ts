@@ -126,7 +126,7 @@ async function runSteps(lab: Lab, { kill, withoutFencing, json }: DemoArguments)
   };
   if (!json)
     printLine(
-      `Fencing demo (${path}), transaction.version ${transactionVersion}, broker ${lab.cluster.bootstrap}`,
+      `Fencing demo (${path}), transaction.version ${transactionVersion}, broker ${lab.cluster.bootstrap}\n${DEMO_TEXT['demo.sentence.intro']}`,
     );
   const chooseNext = () =>
     chooseAction(view, path) ?? view.actions.find(({ kind }) => withoutFencing && kind === 'compare');

@@ -1,4 +1,10 @@
-/** The demo's English narration, shared by the window and the CLI. Placeholders are fields of `DemoValues`. */
+/** Ends every sentence about a raised epoch that fences a producer, so that each path gives the rule before the zombie writes. */
+const FENCING_RULE = 'Kafka rejects writes with an older epoch, which is called fencing.';
+
+/**
+ * The demo's English narration, shared by the window and the CLI. Placeholders are fields of `DemoValues`. Log snapshots store the
+ * names of headlines and sentences, and an earlier version rejects a story with a name that it lacks.
+ */
 export const DEMO_TEXT = {
   'demo.headline.ready': 'Kill or pause a producer mid-transaction',
   'demo.headline.starting': '{producer} is starting…',
@@ -13,10 +19,10 @@ export const DEMO_TEXT = {
   'demo.headline.suspended': '{producer} is paused before finishing its work.',
   'demo.headline.timedOut': 'The transaction timed out and was aborted.',
   'demo.headline.dead': '{producer} has exited. No transaction is open.',
-  'demo.headline.restarted': '{producer} restarted: same producer ID, higher epoch.',
-  'demo.headline.takenOver': 'B took over. A’s transaction is aborted.',
-  'demo.headline.committed': '{producer} redid the work and committed it.',
-  'demo.headline.zombie': '{producer} is a zombie: it runs with an old epoch.',
+  'demo.headline.restarted': '{producer} restarted with the same ID. Its old epoch is fenced.',
+  'demo.headline.takenOver': 'B took over with the same transactional.id.',
+  'demo.headline.committed': '{producer} resent the aborted orders, added the rest and committed.',
+  'demo.headline.zombie': '{producer} is a zombie: replaced, but still running.',
   'demo.headline.rejected': '{producer}’s write was rejected. Nothing reached the log.',
   'demo.headline.recovered': 'Recovered. Each order was committed exactly once.',
   'demo.headline.comparing': 'Repeating the run with different transactional.ids…',
@@ -28,30 +34,28 @@ export const DEMO_TEXT = {
   'demo.headline.idExpired': 'The coordinator no longer has {transactionalId}.',
 
   'demo.sentence.intro':
-    'Producer A is a real OS process. Kill it to see who aborts its open transaction, or pause it to see Kafka fence a zombie.',
+    'A and B are two instances of one order service, so they share one ID: the transactional.id. Each is a real OS process. They write orders in transactions, whose records are either all committed or all aborted.',
   'demo.sentence.initializing':
-    'initTransactions() requests the producer ID (PID) and a new epoch for {transactionalId}.',
+    'The coordinator (a broker) gives each starting producer an epoch (e), a number that every write carries.',
   'demo.sentence.holdsEpoch': '{producer} holds PID {producerId}, epoch {epoch}.',
   'demo.sentence.newRun': 'This run has a new transactional.id, {transactionalId}, and therefore a new PID.',
   'demo.sentence.firstCommitRaisedEpoch':
     'The first commit raised the epoch to {commitEpoch}, as every commit does in Kafka 4.0 and later (TV2). Under TV1, commits leave it unchanged.',
-  'demo.sentence.takeoverRaisedEpoch':
-    'The epoch rose twice: to {abortEpoch} to abort the open transaction, then to {epoch} for {producer}.',
-  'demo.sentence.initRaisedEpoch':
-    'initTransactions() raised the epoch to {epoch}, as it does whenever a producer starts with an existing transactional.id.',
-  'demo.sentence.timeoutRaisedEpoch':
-    'The coordinator raised the epoch to {abortEpoch} for the abort, so the old epoch can no longer commit.',
+  'demo.sentence.takeoverRaisedEpoch': `An ID has only one owner, so the coordinator aborted the open transaction. It raised the epoch to {abortEpoch} for the abort, then to {epoch} for the new process. ${FENCING_RULE}`,
+  'demo.sentence.initRaisedEpoch': `The coordinator raised the epoch to {epoch}, as it does whenever a producer starts with an existing transactional.id. ${FENCING_RULE}`,
+  'demo.sentence.timeoutRaisedEpoch': `The coordinator raised the epoch to {abortEpoch} for the abort. ${FENCING_RULE}`,
   'demo.sentence.earlierCommit': 'The COMMIT marker at offset {commitOffset} ended the previous transaction.',
   'demo.sentence.noMarker': 'Offsets {openFirst}–{openLast} have no marker yet.',
   'demo.sentence.consumerWaits':
-    'read_committed waits at offset {lso}, the last stable offset (LSO) of {partition}.',
-  'demo.sentence.consumerContinued': 'The read_committed consumer is now at offset {consumerPosition}.',
+    'The read_committed consumer gets only committed records, so it waits at offset {lso}, the last stable offset (LSO) of {partition}.',
+  'demo.sentence.consumerContinued':
+    'The read_committed consumer skips aborted records, and is now at offset {consumerPosition}.',
   'demo.sentence.endedBySignal': 'Its OS process received {exitSignal}, which the lab did not send.',
   'demo.sentence.endedWithCode': 'Its OS process exited with code {exitCode}; the lab did not kill it.',
   'demo.sentence.killAbortsNothing':
     'A disconnect does not abort the transaction; a restart or the timeout does.',
   'demo.sentence.pauseKeepsState':
-    'As in a long GC pause, {producer} keeps epoch {epoch} in memory and sends nothing.',
+    'As in a long GC pause, {producer} sends nothing. It looks dead, so the service would start a replacement.',
   'demo.sentence.resumeToContinue': '{producer} sends nothing until it is resumed.',
   'demo.sentence.abortedByInit':
     'InitProducerId found the transaction open, so the coordinator wrote an ABORT marker at offset {abortOffset} with epoch {abortEpoch}.',
@@ -65,21 +69,21 @@ export const DEMO_TEXT = {
   'demo.sentence.commitKeptEpoch':
     'The commit request (EndTxn, version {endTxnVersion}) left the epoch at {commitEpoch}.',
   'demo.sentence.staleEpoch':
-    '{producer} still holds epoch {epoch}; the current epoch is {coordinatorEpoch}.',
+    'Kafka does not notify {producer}, so {producer}’s next write still carries epoch {epoch}. The current epoch is {coordinatorEpoch}.',
   'demo.sentence.whyZombie':
     'A killed producer sends nothing more, but a paused or slow producer can later send with its old epoch.',
   'demo.sentence.whyNoZombie':
-    'A killed producer cannot become a zombie, because it can no longer send. A paused one can resume and send with its old epoch.',
+    'A killed producer sends nothing more, but a paused one can wake up as a zombie and write with its old epoch.',
   'demo.sentence.partitionRejection':
-    '{producer} sent epoch {rejectedEpoch}, but the partition’s epoch was {requiredEpoch}, so its leader returned {rejectedError} ({rejectedCode}).',
+    'The partition’s leader learns new epochs from its log, and had already seen epoch {requiredEpoch} for {producer}’s ID. It rejected epoch {rejectedEpoch} with {rejectedError} ({rejectedCode}).',
   'demo.sentence.partitionEpochLags':
-    'The current epoch is {coordinatorEpoch}, but a partition has only the epoch of its latest batch or marker.',
+    'The current epoch is {coordinatorEpoch}, but no batch or marker with that epoch had reached the partition.',
   'demo.sentence.rejection':
     '{producer} sent {rejectedApi} with epoch {rejectedEpoch}, but the current epoch was {requiredEpoch}: {rejectedError} ({rejectedCode}).',
   'demo.sentence.endTxnRejected': 'Its EndTxn failed with {endTxnError} ({endTxnCode}).',
   'demo.sentence.endTxnAccepted': '{producer} then aborted its transaction, and now has epoch {epoch}.',
   'demo.sentence.sameSteps':
-    'In both runs, A pauses, B redoes its work, and A resumes and sends the rest. With another ID, B leaves A’s epoch valid.',
+    'In both runs, A pauses, B redoes its work, and A resumes and sends the rest. Each transactional.id has its own epoch, so with another ID, B does not fence A, and both commit.',
   'demo.sentence.comparisonError': 'It ended with {comparisonException}.',
   'demo.sentence.clientError':
     'The client reported {exception}. Kill {producer} and restart it to get a new epoch.',

@@ -32,7 +32,7 @@ test('kill: the transaction stays open until the restart aborts it', { tag: '@qu
   await ui.step('Restart A').dispatchEvent('click', { detail: 2 });
   expect(await ui.step('Restart A').isEnabled()).toBe(true);
   await expect(narration).toContainText('A was killed. Its transaction stays open.');
-  await expect(narration).toContainText('read_committed waits at offset 3');
+  await expect(narration).toContainText('it waits at offset 3');
   await ui.button('More actions').click();
   await expect(page.getByRole('timer')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -40,7 +40,7 @@ test('kill: the transaction stays open until the restart aborts it', { tag: '@qu
   await ui.step('Restart A').click();
   await expect(ui.lane('demo-orders-0').getByRole('gridcell', { name: /ABORT/ })).toBeVisible();
   await expect(narration).toContainText(
-    'A holds PID 0, epoch 3. The read_committed consumer is now at offset 6.',
+    'A holds PID 0, epoch 3. The read_committed consumer skips aborted records, and is now at offset 6.',
   );
   await ui.button('Details').click();
   await expect(page.getByRole('region', { name: 'Coordinator' })).toContainText(
@@ -53,7 +53,7 @@ test('kill: the transaction stays open until the restart aborts it', { tag: '@qu
   await expect(narration).toContainText('A was killed.');
   await ui.step('Forward to step 3').click();
   await ui.step('Let A write and commit').click();
-  await expect(narration).toContainText('A killed producer cannot become a zombie');
+  await expect(narration).toContainText('A killed producer sends nothing more');
   await expect(ui.step('Try pausing A')).toBeEnabled();
 });
 
@@ -167,7 +167,7 @@ test('fits 1280x720 and follows a remote, in both languages, under a protocol ch
   await ui.chooseTransactionVersion(1);
   await ui.goTo('Demo');
   await pressThrough(ui, 'ArrowRight', DEMO_BUTTONS.slice(0, 4));
-  await expect(narration).toContainText('(EndTxn, version 4) left the epoch at 2.');
+  await expect(narration).toContainText('The commit left the epoch at 2.');
   await expect(ui.lane('demo-orders-0')).toBeInViewport({ ratio: 0.99 });
 
   await pressThrough(ui, 'PageDown', DEMO_BUTTONS.slice(4, -1));
@@ -240,7 +240,7 @@ test('a remote runs both paths, one step per press, despite held keys and stray 
   await ui.step('Let A send').focus();
   await hold('Enter', 'Inspect the rejection');
   await expect(headline).toContainText('rejected');
-  await expect(main).toContainText('the partition’s epoch was 4');
+  await expect(main).toContainText('had already seen epoch 4');
   await expect(ui.inspector).toBeHidden();
 });
 

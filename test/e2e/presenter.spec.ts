@@ -12,6 +12,26 @@ const PATHS = {
   kill: ['Start producer A', 'Kill A', 'Restart A', 'Let A write and commit', 'Inspect the ABORT marker'],
 };
 
+/** The causes that each slide must give, so that an audience can predict the next one. */
+const CAUSES: { readonly [path: string]: readonly RegExp[] } = {
+  pause: [
+    /two instances of one order service, so they share one ID: the transactional\.id/,
+    /epoch \(e\), a number that every write carries/,
+    /looks dead/,
+    /one owner, so the coordinator aborted.*rejects writes with an older epoch/,
+    /skips aborted records/,
+    /does not notify A/,
+    /leader learns new epochs from its log/,
+  ],
+  kill: [
+    /transactional\.id/,
+    /every write/,
+    /does not abort/,
+    /old epoch is fenced/,
+    /raised the epoch to 4/,
+  ],
+};
+
 async function openLab(page: Page, url: string) {
   const ui = new LabPage(page);
   await ui.open(url);
@@ -24,8 +44,9 @@ for (const [path, buttons] of Object.entries(PATHS)) {
   }, async ({ page, lab }) => {
     const { ui, presenter } = await openLab(page, lab.url);
     await presenter.open();
-    for (const name of buttons) {
+    for (const [index, name] of buttons.entries()) {
       await expect(ui.step(name)).toBeEnabled();
+      await expect(presenter.main.locator('header').first()).toContainText(CAUSES[path]?.[index] ?? /^$/);
       await presenter.expectLegible();
       await expectToAddUp(presenter.main, lab);
       if (name !== buttons.at(-1)) await ui.step(name).click();
@@ -94,6 +115,7 @@ test('allows improvising, survives a reload and closes with Esc', async ({ page,
   await ui.improvise('Resume');
   await expect(ui.step('Let A send')).toBeEnabled();
   await expect(presenter.headline).toContainText('timed out');
+  await expect(presenter.main).toContainText(/rejects writes with an older epoch.*does not notify A/);
   await expect(presenter.main).not.toContainText('zombie');
   await ui.step('Start producer B').click();
   await expect(presenter.headline).toContainText('zombie');

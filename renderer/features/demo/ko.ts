@@ -1,5 +1,7 @@
 import type { demoEn } from './en.ts';
 
+const FENCING_RULE = 'Kafka는 이전 에포크가 붙은 쓰기를 거부하며, 이를 펜싱이라고 합니다.';
+
 /** Korean text for the fencing demo. */
 export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.headline.ready': '트랜잭션 도중에 프로듀서가 죽거나 멈춘다면?',
@@ -15,10 +17,10 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.headline.suspended': '{producer}가 작업을 끝내기 전에 일시 정지되었습니다.',
   'demo.headline.timedOut': '트랜잭션이 타임아웃으로 중단되었습니다.',
   'demo.headline.dead': '{producer}는 종료되었고, 열린 트랜잭션은 없습니다.',
-  'demo.headline.restarted': '{producer}를 재시작하니 프로듀서 ID는 그대로이고 에포크만 올랐습니다.',
-  'demo.headline.takenOver': 'B가 ID를 넘겨받아 A의 트랜잭션이 중단되었습니다.',
-  'demo.headline.committed': '{producer}가 주문을 처음부터 다시 쓰고 커밋했습니다.',
-  'demo.headline.zombie': '{producer}는 이전 에포크를 그대로 쓰는 좀비가 되었습니다.',
+  'demo.headline.restarted': '{producer}가 같은 ID로 재시작해 이전 에포크가 펜싱되었습니다.',
+  'demo.headline.takenOver': 'B가 같은 transactional.id로 A를 대신합니다.',
+  'demo.headline.committed': '{producer}가 중단된 주문과 남은 주문을 쓰고 커밋했습니다.',
+  'demo.headline.zombie': '{producer}는 교체된 뒤에도 계속 실행되는 좀비입니다.',
   'demo.headline.rejected': '{producer}의 쓰기가 거부되어 로그에 기록되지 않았습니다.',
   'demo.headline.recovered': '복구가 끝났습니다. 모든 주문이 한 번만 커밋되었습니다.',
   'demo.headline.comparing': '서로 다른 transactional.id로 다시 실행하고 있습니다…',
@@ -29,31 +31,29 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.headline.idTaken': '다른 클라이언트가 트랜잭션 ID {transactionalId:을/를} 가져갔습니다.',
   'demo.headline.idExpired': '코디네이터에서 트랜잭션 ID {transactionalId:이/가} 삭제되었습니다.',
   'demo.sentence.intro':
-    '프로듀서 A는 실제 OS 프로세스입니다. A를 강제 종료하면 열린 트랜잭션이 중단되는 과정을, 일시 정지하면 좀비가 펜싱되는 과정을 볼 수 있습니다.',
+    'A와 B는 한 주문 서비스의 인스턴스라서 같은 ID(transactional.id)를 씁니다. 둘 다 실제 OS 프로세스입니다. 주문은 트랜잭션으로 쓰며, 한 트랜잭션의 레코드는 모두 커밋되거나 모두 중단됩니다.',
   'demo.sentence.initializing':
-    'initTransactions()로 {transactionalId}의 프로듀서 ID(PID)와 새 에포크를 요청합니다.',
+    '코디네이터(브로커)는 시작하는 프로듀서에게 에포크(e)를 줍니다. 모든 쓰기에 이 번호가 붙습니다.',
   'demo.sentence.holdsEpoch': '{producer}의 PID는 {producerId}, 에포크는 {epoch}입니다.',
   'demo.sentence.newRun': '이번에는 새 transactional.id({transactionalId})를 쓰므로 PID도 새로 받습니다.',
   'demo.sentence.firstCommitRaisedEpoch':
     '첫 커밋으로 에포크가 {commitEpoch:으로/로} 올랐습니다. Kafka 4.0에 도입된 TV2에서는 커밋할 때마다 오르지만 TV1에서는 그대로입니다.',
-  'demo.sentence.takeoverRaisedEpoch':
-    '코디네이터는 열린 트랜잭션을 중단하면서 에포크를 {abortEpoch:으로/로} 올리고, 한 번 더 올려 {producer}에게 에포크 {epoch:을/를} 발급했습니다.',
-  'demo.sentence.initRaisedEpoch':
-    'initTransactions()로 에포크가 {epoch:으로/로} 올랐습니다. 같은 transactional.id로 프로듀서를 시작할 때마다 오릅니다.',
-  'demo.sentence.timeoutRaisedEpoch':
-    '코디네이터가 트랜잭션을 중단하면서 에포크를 {abortEpoch:으로/로} 올렸으므로 이전 에포크로는 커밋할 수 없습니다.',
+  'demo.sentence.takeoverRaisedEpoch': `ID의 주인은 하나뿐이므로 코디네이터가 열린 트랜잭션을 중단하며 에포크를 {abortEpoch:으로/로} 올리고, 새 프로세스에는 {epoch:을/를} 발급했습니다. ${FENCING_RULE}`,
+  'demo.sentence.initRaisedEpoch': `코디네이터가 에포크를 {epoch:으로/로} 올렸습니다. 같은 transactional.id로 프로듀서를 시작할 때마다 오릅니다. ${FENCING_RULE}`,
+  'demo.sentence.timeoutRaisedEpoch': `코디네이터가 중단하면서 에포크를 {abortEpoch:으로/로} 올렸습니다. ${FENCING_RULE}`,
   'demo.sentence.earlierCommit': '이전 트랜잭션은 오프셋 {commitOffset}의 COMMIT 마커로 끝났습니다.',
   'demo.sentence.noMarker': '오프셋 {openFirst}–{openLast}의 레코드는 아직 커밋되지도 중단되지도 않았습니다.',
   'demo.sentence.consumerWaits':
-    'read_committed 컨슈머는 {partition}의 LSO(마지막 안정 오프셋)인 오프셋 {lso}에서 기다립니다.',
-  'demo.sentence.consumerContinued': 'read_committed 컨슈머는 이제 오프셋 {consumerPosition}부터 읽습니다.',
+    'read_committed 컨슈머는 커밋된 레코드만 받으므로 {partition}의 LSO(마지막 안정 오프셋)인 {lso}에서 기다립니다.',
+  'demo.sentence.consumerContinued':
+    'read_committed 컨슈머는 중단된 레코드를 건너뛰며, 이제 오프셋 {consumerPosition}부터 읽습니다.',
   'demo.sentence.endedBySignal':
     'OS 프로세스가 {exitSignal} 시그널을 받았습니다. Fencepost가 보낸 시그널은 아닙니다.',
   'demo.sentence.endedWithCode': 'OS 프로세스가 스스로 종료되었습니다(종료 코드 {exitCode}).',
   'demo.sentence.killAbortsNothing':
     '연결이 끊겼다고 트랜잭션이 중단되지는 않습니다. 프로듀서를 재시작하거나 타임아웃이 나야 중단됩니다.',
   'demo.sentence.pauseKeepsState':
-    'GC가 길어질 때처럼 {producer}는 아무 요청도 보내지 못합니다. 메모리에는 에포크 {epoch:이/가} 그대로 남아 있습니다.',
+    'GC가 길어질 때처럼 {producer}는 아무것도 보내지 못합니다. 죽은 듯 보이면 서비스는 새 인스턴스를 띄웁니다.',
   'demo.sentence.resumeToContinue': '{producer}는 재개될 때까지 아무것도 보내지 않습니다.',
   'demo.sentence.abortedByInit':
     'InitProducerId 요청을 받았을 때 트랜잭션이 열려 있었으므로 코디네이터가 오프셋 {abortOffset}에 ABORT 마커(에포크 {abortEpoch})를 썼습니다.',
@@ -67,22 +67,22 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.sentence.commitKeptEpoch':
     '커밋 요청(EndTxn 버전 {endTxnVersion}) 뒤에도 에포크는 그대로 {commitEpoch}입니다.',
   'demo.sentence.staleEpoch':
-    '현재 에포크는 이미 {coordinatorEpoch}인데 {producer}는 아직 {epoch:을/를} 쓰고 있습니다.',
+    '현재 에포크는 {coordinatorEpoch}이지만 Kafka가 알려 주지 않으므로 {producer}는 다음 쓰기에도 에포크 {epoch:을/를} 붙입니다.',
   'demo.sentence.whyZombie':
     '죽은 프로듀서와 달리, 잠시 멈췄거나 느려진 프로듀서는 뒤늦게 이전 에포크로 요청을 보낼 수 있습니다.',
   'demo.sentence.whyNoZombie':
-    '죽은 프로듀서는 요청을 보낼 수 없으니 좀비가 되지 않습니다. 하지만 잠시 멈췄던 프로듀서는 깨어나서 이전 에포크로 요청을 보낼 수 있습니다.',
+    '죽은 프로듀서는 더 보내지 못하지만, 잠시 멈췄던 프로듀서는 좀비로 깨어나 이전 에포크로 쓰기를 보낼 수 있습니다.',
   'demo.sentence.partitionRejection':
-    '파티션의 에포크는 이미 {requiredEpoch}인데 {producer}가 에포크 {rejectedEpoch:으로/로} 배치를 보냈으므로 리더가 {rejectedError}({rejectedCode}) 오류를 반환했습니다.',
+    '파티션 리더는 새 에포크를 로그에서 알아냅니다. {producer}의 ID로 에포크 {requiredEpoch:이/가} 이미 기록되어 있어 에포크 {rejectedEpoch:을/를} {rejectedError}({rejectedCode}) 오류로 거부했습니다.',
   'demo.sentence.partitionEpochLags':
-    '현재 에포크는 {coordinatorEpoch}이지만, 파티션에는 마지막 배치나 마커의 에포크만 기록되어 있습니다.',
+    '현재 에포크는 {coordinatorEpoch}이지만, 그 에포크의 배치나 마커는 아직 파티션에 도착하지 않았습니다.',
   'demo.sentence.rejection':
     '현재 에포크는 {requiredEpoch}인데 {producer}가 에포크 {rejectedEpoch:으로/로} {rejectedApi} 요청을 보내 {rejectedError}({rejectedCode}) 오류가 발생했습니다.',
   'demo.sentence.endTxnRejected':
     '이어서 보낸 EndTxn 요청도 {endTxnError}({endTxnCode}) 오류로 실패했습니다.',
   'demo.sentence.endTxnAccepted': '이어서 {producer:은/는} 트랜잭션을 중단했고, 이제 에포크는 {epoch}입니다.',
   'demo.sentence.sameSteps':
-    '두 번 모두 A가 멈춘 사이 B가 작업을 대신했고, 깨어난 A는 남은 주문을 보냈습니다. ID가 다르면 B를 띄워도 A의 에포크는 유효합니다.',
+    '두 번 모두 A가 멈춘 사이 B가 작업을 대신했고, 깨어난 A는 남은 주문을 보냈습니다. 에포크는 transactional.id마다 따로 있으므로, ID가 다르면 B가 A를 펜싱하지 못하고 둘 다 커밋합니다.',
   'demo.sentence.comparisonError': '원인은 {comparisonException}입니다.',
   'demo.sentence.clientError':
     '클라이언트에서 {exception} 오류가 발생했습니다. {producer}를 강제 종료하고 재시작하면 새 에포크를 받습니다.',

@@ -4,11 +4,11 @@ export const storyEn = {
     '{role, select, producer {Producer } consumer {Consumer } processor {Processor } other {}}{client}',
 
   'caption.ready': 'The log before producer A started',
-  'caption.ready.detail': 'A is an application that writes orders to the topic {topic} in transactions.',
+  'caption.ready.detail':
+    'A and B are two instances of one service, which writes orders to the topic {topic} in transactions. Both use the transactional.id {transactionalId}.',
   'caption.open':
     '{hasCommitted, select, true {{producer} started, committed one transaction and opened a second.} other {{producer} opened a transaction.}}',
-  'caption.restarted':
-    '{producer} restarted{hasAborted, select, true {, and the coordinator aborted its open transaction} other {}}.',
+  'caption.restarted': '{producer} restarted with the same transactional.id, which fenced its old epoch.',
   'caption.takenOver':
     '{producer} started with the same transactional.id{hasAborted, select, true {, which aborted the open transaction} other {}}.',
   'caption.resent': '{producer} sent the aborted orders again and committed them.',
@@ -19,10 +19,7 @@ export const storyEn = {
   'caption.zombie':
     '{producer} {hasTimedOut, select, true {ran on after the timeout, with an old epoch} other {resumed with its old epoch. It is now a zombie}}.',
   'caption.clientError': 'The client reported {exception}.',
-  'caption.abortedByInit':
-    'When {producer} initialized, the coordinator ended the transaction with an ABORT marker at offset {abortOffset}.',
-  'caption.earlierCommit': 'The first ended with the COMMIT marker at offset {commitOffset}.',
+  'caption.abortedByInit': 'The ABORT marker is at offset {abortOffset}.',
+  'caption.commitKeptEpoch': 'The commit left the epoch at {commitEpoch}.',
   'caption.commitRaisedEpoch': 'The commit raised the epoch to {commitEpoch}.',
-  'caption.takeoverRaisedEpoch':
-    'The epoch rose twice: to {abortEpoch} for the abort, then to {epoch} for the new process.',
 };

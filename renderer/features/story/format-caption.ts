@@ -29,22 +29,22 @@ const SENTENCES: { readonly [Sentence in DemoSentence]: MessageKey | null } = {
   killAbortsNothing: 'demo.sentence.killAbortsNothing',
   pauseKeepsState: 'demo.sentence.pauseKeepsState',
   resumeToContinue: 'demo.sentence.resumeToContinue',
-  staleEpoch: 'demo.sentence.staleEpoch',
   partitionRejection: 'demo.sentence.partitionRejection',
   rejection: 'demo.sentence.rejection',
   partitionEpochLags: 'demo.sentence.partitionEpochLags',
   endTxnRejected: 'demo.sentence.endTxnRejected',
   endTxnAccepted: 'demo.sentence.endTxnAccepted',
+  takeoverRaisedEpoch: 'demo.sentence.takeoverRaisedEpoch',
   abortedByInit: 'caption.abortedByInit',
   abortedByTimeout: 'demo.sentence.abortedByTimeout',
-  earlierCommit: 'caption.earlierCommit',
+  earlierCommit: 'demo.sentence.earlierCommit',
   commitMarker: 'demo.sentence.commitMarker',
   firstCommitRaisedEpoch: 'caption.commitRaisedEpoch',
   noMarker: 'demo.sentence.noMarker',
   commitRaisedEpoch: 'caption.commitRaisedEpoch',
-  takeoverRaisedEpoch: 'caption.takeoverRaisedEpoch',
   initRaisedEpoch: 'demo.sentence.initRaisedEpoch',
   timeoutRaisedEpoch: 'demo.sentence.timeoutRaisedEpoch',
+  staleEpoch: 'demo.sentence.staleEpoch',
   consumerWaits: 'demo.sentence.consumerWaits',
   consumerContinued: 'demo.sentence.consumerContinued',
   sameSteps: 'demo.sentence.sameSteps',
@@ -59,15 +59,8 @@ const SENTENCES: { readonly [Sentence in DemoSentence]: MessageKey | null } = {
   whyNoZombie: null,
 };
 
-/**
- * Returns the headline and explanation of a replay's step in the translator's language.
- * @param sentencesMax Shortens the explanation of a step of the demo.
- */
-export function formatCaption(
-  narration: Narration,
-  text: Pick<Translator, 't' | 'language'>,
-  sentencesMax = Infinity,
-): NarrationText {
+/** Returns the headline and explanation of a replay's step in the translator's language. */
+export function formatCaption(narration: Narration, text: Pick<Translator, 't' | 'language'>): NarrationText {
   if (narration.kind !== 'demo') return formatNarration(narration, text);
   const { situation, sentences, values } = narration;
   const params = {
@@ -82,7 +75,6 @@ export function formatCaption(
     headline: text.t(headline, params),
     body: [...opening, ...supported.map((sentence) => SENTENCES[sentence])]
       .flatMap((key) => (key ? text.t(key, params) : []))
-      .slice(0, sentencesMax)
       .join(' '),
   };
 }

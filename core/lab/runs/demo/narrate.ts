@@ -29,7 +29,7 @@ const CONSUMER_SENTENCES = ['consumerWaits', 'consumerContinued'] as const;
 
 /**
  * Candidate sentences by situation. `checkSentences` drops those that the observation does not support. The most important
- * comes first, because the presenter view shows only one.
+ * comes first, because a slide may show only that one.
  */
 const SENTENCES: { readonly [Situation in DemoSituation]: readonly DemoSentence[] } = {
   ready: ['intro', 'newRun'],
@@ -38,19 +38,19 @@ const SENTENCES: { readonly [Situation in DemoSituation]: readonly DemoSentence[
   completing: [],
   polling: [],
   idle: ['holdsEpoch'],
-  open: ['firstCommitRaisedEpoch', 'consumerWaits', 'noMarker', 'earlierCommit', 'newRun'],
+  open: ['initializing', 'earlierCommit', 'firstCommitRaisedEpoch', 'noMarker', 'consumerWaits', 'newRun'],
   killed: ['killAbortsNothing', 'consumerWaits'],
   exited: [...EXIT_SENTENCES, 'killAbortsNothing', 'consumerWaits'],
   paused: ['pauseKeepsState', 'consumerWaits'],
   suspended: ['resumeToContinue', 'consumerWaits'],
-  timedOut: ['timeoutRaisedEpoch', 'abortedByTimeout', ...CONSUMER_SENTENCES],
+  timedOut: ['timeoutRaisedEpoch', 'staleEpoch', 'abortedByTimeout', ...CONSUMER_SENTENCES],
   dead: [...EXIT_SENTENCES, ...ABORT_SENTENCES, 'restartToContinue'],
   restarted: [...INIT_SENTENCES, ...ABORT_SENTENCES, 'holdsEpoch', ...CONSUMER_SENTENCES],
   takenOver: [...INIT_SENTENCES, ...ABORT_SENTENCES, 'holdsEpoch', ...CONSUMER_SENTENCES],
   committed: ['commitRaisedEpoch', 'commitKeptEpoch', 'commitMarker', ...CONSUMER_SENTENCES],
   zombie: ['staleEpoch', 'abortedByTimeout', 'whyZombie'],
   rejected: ['partitionRejection', 'rejection', 'partitionEpochLags', 'endTxnRejected', 'endTxnAccepted'],
-  recovered: ['whyNoZombie', 'commitMarker'],
+  recovered: ['whyNoZombie', 'commitRaisedEpoch', 'commitMarker'],
   comparing: [],
   compared: ['sameSteps'],
   notCompared: ['comparisonError', 'startOver'],
@@ -72,6 +72,7 @@ export function narrate(observed: DemoObservation): DemoNarration {
   const supported: SupportedSentences = {
     ...checkSentences(observed, situation === 'restarted' ? findProducer(observed, role) : undefined),
     ...checkEpochSentences(observed, values.epoch),
+    staleEpoch: observed.producers.some((each) => each.role === role && hasOldEpoch(each)),
     newRun: observed.isRerun === true,
     endedBySignal: values.exitSignal !== undefined,
     endedWithCode: values.exitCode !== undefined,

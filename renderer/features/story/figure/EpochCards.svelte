@@ -42,7 +42,7 @@
     <b class="current"
       >{t('figure.currentEpoch')} <span>{transaction?.producerEpoch ?? t('process.noValue')}</span></b
     >
-    <p class="mono faint">{transactionalId}</p>
+    <p class="faint" title="transactional.id">ID <span class="mono">{transactionalId}</span></p>
   </CoordinatorCard>
   <EpochSign process={second} />
   {@render producer(second, expected[1])}

@@ -2,6 +2,7 @@
   /** Two producers of one transactional ID, their coordinator between them, and the log that they write to. */
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import type { Scene } from '#core/lab-api/views/story-views.ts';
+  import { setOmittedLayers } from '../../../drawings/figure-layers.ts';
   import LaneStack from '../../../drawings/lane/LaneStack.svelte';
   import { countLaneCells } from '../../../drawings/lane/lane-layout.ts';
   import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
@@ -20,6 +21,8 @@
   const RUN_CELLS = 13.5;
 
   const { scene, isStage, wraps, isSelected, onSelect }: Props = $props();
+  // The demo explains only the LSO.
+  setOmittedLayers(() => ['logEnd']);
   const { incoming } = $derived(scene);
   const lanes = $derived(
     scene.lanes.map((lane) => ({

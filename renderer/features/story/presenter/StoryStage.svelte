@@ -19,6 +19,7 @@
   import StepNotes from '../replay/StepNotes.svelte';
   import SandboxSlide from './SandboxSlide.svelte';
   import Stage from './Stage.svelte';
+  import { formatDemoSlide } from './slides.ts';
 
   const { features }: { readonly features: readonly Feature[] } = $props();
   const labWindow = useLabWindow();
@@ -43,7 +44,7 @@
     if (isPresent && isRestored) return { headline: t(sandbox.restoredTitle), body: '' };
     if (isLive && moment)
       return formatCaption({ kind: 'moment', ...moment, condition: recipes.condition }, text);
-    if (shown) return formatCaption(shown.step.narration, text, 1);
+    if (shown) return formatDemoSlide(shown.step.narration, text);
     if (!store.story.isLoaded || steps.length > 0) return { headline: '', body: '' };
     return { headline: t('presenter.empty'), body: isSandbox ? t('presenter.empty.sandbox') : '' };
   });

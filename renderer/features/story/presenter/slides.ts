@@ -1,11 +1,27 @@
 /** Divides a story into the slides of the presenter view. */
+import type { DemoSentence, DemoSituation } from '#core/lab-api/views/demo-views.ts';
 import type { Narration, StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
 import { formatCaption } from '../format-caption.ts';
 import { formatNarration, type NarrationText } from '../format-narration.ts';
 
-/** The earlier commit, its effect on the epoch, and the open offsets. */
-const OPEN_SENTENCES_MAX = 3;
+/** The sentences of a demo slide, where the observation supports them. Any other slide has its narration's first sentence. */
+const SLIDE_SENTENCES: { readonly [Situation in DemoSituation]?: readonly DemoSentence[] } = {
+  open: ['initializing', 'earlierCommit', 'firstCommitRaisedEpoch'],
+  killed: ['killAbortsNothing', 'consumerWaits'],
+  paused: ['pauseKeepsState', 'consumerWaits'],
+  timedOut: ['timeoutRaisedEpoch', 'staleEpoch'],
+  committed: ['consumerContinued', 'commitRaisedEpoch', 'commitKeptEpoch'],
+  recovered: ['whyNoZombie', 'commitRaisedEpoch'],
+  // After its abort, the rejected producer's card has the current epoch, which would seem to contradict the rejection.
+  rejected: ['partitionRejection', 'rejection', 'endTxnAccepted'],
+};
+/** The shorter forms of sentences, which name no protocol version. */
+const SHORT_FORMS: { readonly [Sentence in DemoSentence]?: Parameters<Translator['t']>[0] } = {
+  firstCommitRaisedEpoch: 'caption.commitRaisedEpoch',
+  commitRaisedEpoch: 'caption.commitRaisedEpoch',
+  commitKeptEpoch: 'caption.commitKeptEpoch',
+};
 
 /** Returns a slide per step. Producer and replica diagrams need the whole width, so each of their panels is a slide. */
 export function listSlides(steps: readonly StoryStep[]): readonly StoryStep[] {
@@ -16,12 +32,15 @@ export function listSlides(steps: readonly StoryStep[]): readonly StoryStep[] {
   });
 }
 
-/** Returns the text above the figure of the live demo. A narration's first sentence is its most important. */
+/** Returns the text above the figure of a step. A step of the demo is shortened to two lines, and any other is unchanged. */
 export function formatDemoSlide(narration: Narration, text: Translator): NarrationText {
   if (narration.kind !== 'demo') return formatNarration(narration, text);
-  // This step spans two transactions, and only the replay's caption reports both.
-  if (narration.situation === 'open') return formatCaption(narration, text, OPEN_SENTENCES_MAX);
-  // After its abort, the rejected producer's card has the current epoch, which would seem to contradict the rejection.
-  const sentences = narration.sentences.filter((each, index) => index === 0 || each === 'endTxnAccepted');
-  return formatNarration({ ...narration, sentences }, text);
+  const { situation, sentences, values } = narration;
+  const chosen = SLIDE_SENTENCES[situation]?.filter((each) => sentences.includes(each)) ?? [];
+  // The step `open` spans two transactions, and only the replay's headline reports both.
+  const { headline } = (situation === 'open' ? formatCaption : formatNarration)(narration, text);
+  const body = (chosen.length > 0 ? chosen : sentences.slice(0, 1)).map((each) =>
+    text.t(SHORT_FORMS[each] ?? `demo.sentence.${each}`, values),
+  );
+  return { headline, body: body.join(' ') };
 }

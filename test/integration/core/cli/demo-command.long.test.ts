@@ -21,6 +21,9 @@ describe('fencepost demo', () => {
     const { status, out } = await runDemo('--transaction-version', '1');
     expect(status).toBe(0);
     expect(out).toContain('A is paused. Its transaction stays open.');
+    expect(out).toMatch(
+      /share one ID.*every write carries.*looks dead.*one owner.*older epoch.*does not notify A.*from its log/s,
+    );
     expect(out).toContain('(EndTxn, version 4) left the epoch at 2.');
     expect(out).toContain('Produce: 47 INVALID_PRODUCER_EPOCH');
     expect(out).toContain('EndTxn: 90 PRODUCER_FENCED');
@@ -47,7 +50,7 @@ describe('fencepost demo', () => {
     expect(again).toMatchObject({ status: 1, out: '', err: expect.stringContaining('--force') });
     expect(await runCli('demo', '--out', 'run.txt')).toMatchObject({ status: 2, out: '' });
     expect(status).toBe(0);
-    expect(out).toContain('read_committed waits at offset 3');
+    expect(out).toContain('it waits at offset 3');
     expect(out).toContain('ABORT marker at offset 5 with epoch 2.');
     expect(out).toContain('Orders received by read_committed: o-1 o-2 o-3 o-4 o-5.');
     expect(out).toContain('A holds PID 0, epoch 3.');

@@ -224,7 +224,7 @@ describe('the captions of the demo', () => {
       'The log before producer A started',
       'A started, committed one transaction and opened a second.',
       'A was killed. Its transaction stays open.',
-      'A restarted, and the coordinator aborted its open transaction.',
+      'A restarted with the same transactional.id, which fenced its old epoch.',
       'A sent the aborted orders again and committed them.',
     ]);
     expect(replay.steps.at(-1)).toMatchObject({

@@ -138,10 +138,18 @@ describe('narrate', () => {
     ['a second restart', observe([restarted(3)], FENCED), ['initRaisedEpoch']],
     ['a timeout', observe([producerA('dead')], TIMED_OUT), ['timeoutRaisedEpoch']],
     ['a restart after a timeout', observe([restarted(2)], TIMED_OUT), ['initRaisedEpoch']],
-  ])('starts with the reason for a rise of the epoch after %s', (_, observed, expected) => {
-    const { sentences } = narrate(observed);
+  ])('gives the reason for a rise of the epoch after %s', (_, observed, expected) => {
+    const { situation, sentences } = narrate(observed);
     expect(sentences.filter((sentence) => sentence.endsWith('RaisedEpoch'))).toEqual(expected);
-    expect(sentences.slice(0, expected.length)).toEqual(expected);
+    if (situation !== 'open') expect(sentences.slice(0, expected.length)).toEqual(expected);
+  });
+
+  it.each([
+    ['paused', true],
+    ['running', true],
+    ['dead', false],
+  ] as const)('reports the next write of a timed-out producer that is %s: %s', (state, isReported) => {
+    expect(narrate(observe([producerA(state)], TIMED_OUT)).sentences.includes('staleEpoch')).toBe(isReported);
   });
 
   it('does not attribute a timeout to a later restart', () => {
@@ -164,12 +172,15 @@ describe('narrate', () => {
   it.each([
     [1, ['partitionRejection', 'partitionEpochLags']],
     [2, ['partitionRejection']],
-  ])("distinguishes the partition's epoch %i from the coordinator's epoch 2", (requiredEpoch, sentences) => {
-    const write = { producer: 'A', api: 'Produce', errorCode: 47, epoch: 0 } as const;
-    const rejection = { ...write, requiredEpoch, isPartitionEpoch: true };
-    const observed = observe([producerA('running'), producerB('running')], FENCED);
-    expect(narrate({ ...observed, rejection }).sentences).toEqual(sentences);
-  });
+  ])(
+    "distinguishes the epoch %i that the partition has seen from the coordinator's epoch 2",
+    (requiredEpoch, sentences) => {
+      const write = { producer: 'A', api: 'Produce', errorCode: 47, epoch: 0 } as const;
+      const rejection = { ...write, requiredEpoch, isPartitionEpoch: true };
+      const observed = observe([producerA('running'), producerB('running')], FENCED);
+      expect(narrate({ ...observed, rejection }).sentences).toEqual(sentences);
+    },
+  );
 
   it('reports only the errors that the broker returned', () => {
     const rejection = {
