@@ -42,6 +42,8 @@ export type HeldEpoch = {
   readonly standing: 'current' | 'renewing' | 'replaced' | 'timedOut' | 'old' | 'unknown';
   /** The process ID of the new instance, if there is one and it is identified. */
   readonly replacedBy: string | null;
+  /** Set until the ABORT markers of that takeover are written. A partition without its marker still accepts the epoch. */
+  readonly isAborting?: true;
 };
 
 /** The facts on every client's card. */

@@ -23,9 +23,13 @@ export function compareEpoch(
     return { ...held, standing: 'unknown' };
   if (isSamePid && coordinator.producerEpoch === epoch) return { ...held, standing: 'current' };
   const { takeover, timeout } = history.epochs.findEndings(producerId, epoch, at);
-  if (takeover) return { ...held, standing: 'replaced', replacedBy: takeover.by };
-  if (history.epochs.list(transactionalId, at).at(-1)?.processId === processId)
-    return { ...held, standing: 'renewing' };
+  const latest = history.epochs.list(transactionalId, at).at(-1);
+  if (takeover) {
+    const isAborting =
+      latest?.cause === 'fence' && latest.epoch === epoch + 1 && coordinator.state !== 'CompleteAbort';
+    return { ...held, standing: 'replaced', replacedBy: takeover.by, ...(isAborting && { isAborting }) };
+  }
+  if (latest?.processId === processId) return { ...held, standing: 'renewing' };
   return { ...held, standing: timeout ? 'timedOut' : 'old' };
 }
 

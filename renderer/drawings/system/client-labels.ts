@@ -55,9 +55,9 @@ export function isAbsent({ status }: ClientSummary): boolean {
   return ABSENT_STATUSES.includes(status);
 }
 
-/** Returns true if a client has ended, and a newer instance has its transactional ID. */
+/** Returns true if a client has ended, and a newer instance has completed the takeover of its transactional ID. */
 export function isFencedAfterEnd(client: ClientSummary): boolean {
-  return isAbsent(client) && client.heldEpoch?.standing === 'replaced';
+  return isAbsent(client) && client.heldEpoch?.standing === 'replaced' && !client.heldEpoch.isAborting;
 }
 
 /** Returns whether the coordinator accepts a client's epoch. An absent client holds none. */
