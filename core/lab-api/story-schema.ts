@@ -77,6 +77,7 @@ export const FIGURE: Field<FigureSpec> = struct({
   atMs: optional(time),
   transactionalId: optional(name),
   tables: optional(list(struct({ name, rows: list(name, TABLE_ROWS_MAX) }), TABLES_MAX)),
+  namedProcess: optional(name),
   script: optional(script),
   disk: optional(DISK_FIGURE),
   incoming: optional(struct({ writer: name, epoch: integer, keys: list(preview, FIGURE_NAMES_MAX) })),

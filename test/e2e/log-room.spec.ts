@@ -77,5 +77,14 @@ for (const { isPresented, ...size } of SCREENS)
         .toBeGreaterThanOrEqual(offsetsMin);
       await expect(figure.getByRole('gridcell', { name: /rejected with 47/ })).toBeInViewport({ ratio: 0.9 });
       await expectToAddUp(figure, lab);
-      if (isPresented) await presenter.expectLegibleSlide(CONTROLS_TEXT_SIZE_MIN);
+      if (!isPresented) return;
+      await presenter.expectLegibleSlide(CONTROLS_TEXT_SIZE_MIN);
+
+      await ui.button('Details').click();
+      await expect(presenter.main.getByRole('complementary')).toContainText('Select a record');
+      await expect
+        .poll(() => countWhole(/^payments-\d, offset/), 'offsets beside Details')
+        .toBeGreaterThanOrEqual(offsetsMin);
+      for (const cell of await figure.getByRole('gridcell', { name: /ABORT|rejected with 47/ }).all())
+        await cell.click({ trial: true });
     });

@@ -8,8 +8,9 @@ import { expectNoViolations } from './accessibility.ts';
 import { expectToAddUp } from './adds-up.ts';
 import { CallGate } from './call-gate.ts';
 import { test as base } from './lab-fixture.ts';
+import { readConnectors } from './model/read-page.ts';
 import { ExportDialog } from './pages/export-dialog.ts';
-import { LabPage } from './pages/lab-page.ts';
+import { LabPage, ProcessCard } from './pages/lab-page.ts';
 import { CONTROLS_TEXT_SIZE_MIN, PresenterPage } from './pages/presenter-page.ts';
 import { RecipePage } from './pages/recipe-page.ts';
 
@@ -185,6 +186,34 @@ test('keeps a stepped slide legible with Controls open', async ({ page, ui, reci
   await ui.button('Controls').click();
   await expect(ui.message('InitProducerId').getByRole('button', { name: 'Lose' })).toBeVisible();
   await presenter.expectLegibleSlide();
+
+  await recipe.press('InitProducerId');
+  await expect(ui.message('WriteTxnMarkers')).toBeVisible();
+  await expect(ui.message('InitProducerId')).toBeInViewport({ ratio: 0.999 });
+  await expect(ui.client('A')).toContainText('epoch 0 older than 1');
+  await recipe.press('WriteTxnMarkers ABORT', 'WriteTxnMarkers response');
+  await expect(ui.client('A')).toContainText('epoch 0 fenced: older than 1');
+});
+
+test('draws the arrow of the headline on a slide, with and without Controls', async ({
+  page,
+  ui,
+  recipe,
+}) => {
+  const presenter = new PresenterPage(page);
+  await presenter.open();
+  await recipe.choose('Fence a zombie');
+  await recipe.finish();
+  await ui.button('Controls').click();
+  await ui.selectClient('B');
+  for (const name of ['Send', 'Commit']) await new ProcessCard(page, 'B').press(name);
+  await expect(presenter.headline).toContainText('committed');
+  const listSenders = async () => (await readConnectors(page)).connectors.map(({ from }) => from);
+  await ui.selectClient('A');
+  await expect.poll(listSenders).toEqual(['Producer B']);
+  await ui.button('Controls').click();
+  await expect(presenter.main.getByRole('button', { name: 'Send' })).toHaveCount(0);
+  await expect.poll(listSenders).toEqual(['Producer B']);
 });
 
 // The options of an expanded card scroll.

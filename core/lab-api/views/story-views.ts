@@ -152,6 +152,8 @@ export type FigureSpec = {
   readonly incoming?: PendingBatch | undefined;
   /** For `lanes`, in the log snapshots of version 0.3.0: a lesson's tables, with the ID of each row. */
   readonly tables?: readonly { readonly name: string; readonly rows: readonly string[] }[] | undefined;
+  /** For `system`: the process that the headline names, or empty for none. By default it is the panel's process. */
+  readonly namedProcess?: string | undefined;
   /** For `system`, in a lesson. */
   readonly script?: FigureScript | undefined;
   /** For `disk`: the files that it draws. */
@@ -259,6 +261,8 @@ export type Scene = {
       readonly lanes: readonly LaneView[];
       /** The process ID of the open card. */
       readonly processId: string | undefined;
+      /** The client that the headline names. */
+      readonly namedProcess: string | undefined;
       readonly script?: FigureScript | undefined;
     }
   | (SceneEpochs & {

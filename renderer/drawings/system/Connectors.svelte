@@ -16,36 +16,33 @@
     readonly view: SystemView;
     readonly cards: readonly MessageCard[];
     readonly focus: Focus;
+    readonly isSlide: boolean;
     readonly nowMs: number;
     readonly travelling: readonly SystemMessage[];
   }
 
-  const { boxes, view, cards, focus, nowMs, travelling }: Props = $props();
+  const { boxes, view, cards, focus, isSlide, nowMs, travelling }: Props = $props();
   const { t } = useText();
   const draws = useLayers();
   const simplify = (message: SystemMessage) =>
     draws('producerIds') ? message : { ...message, epoch: undefined };
-  /** A delivery from before the latest request would seem to illustrate the headline, unless its consumer is selected. */
-  const isOutdated = ({ kind, to, message }: SystemLink) =>
-    kind === 'read' &&
-    to !== focus.selected &&
-    focus.afterSeq === undefined &&
-    view.links.some((each) => each.kind !== 'read' && (each.message?.seq ?? 0) > (message?.seq ?? 0));
-  /** Cards take the room of every link but those to consumers. While stepping, each marker has had its card. */
+  /**
+   * Cards take the room of every link but those to consumers. While stepping, each marker has had its card. The connector of a marker
+   * swings out to the right, where a slide has its consumers.
+   */
   const hasRoom = (link: SystemLink) =>
     cards.length > 0
-      ? view.clients.some(({ id, role }) => link.to === `client:${id}` && role === 'consumer') &&
-        !isOutdated(link)
-      : !(view.protocol?.hasStops && link.kind === 'marker');
+      ? view.clients.some(({ id, role }) => link.to === `client:${id}` && role === 'consumer')
+      : !(link.kind === 'marker' && (isSlide || view.protocol?.hasStops));
   const links = $derived(
-    view.links.filter(hasRoom).map(({ rate, message, ...link }) => ({
+    view.links.map(({ rate, message, ...link }) => ({
       ...link,
       message: message && simplify(message),
       // A lesson's script is faster than the program that it describes.
       rate: rate && focus.afterSeq === undefined && rate.untilMs >= nowMs ? rate : null,
     })),
   );
-  const { lines, labels } = $derived(drawConnectors(links, boxes, focus, t, view.causes));
+  const { lines, labels } = $derived(drawConnectors(links, boxes, focus, t, view.causes, hasRoom));
 
   function drawEnd({ curve: [, , control, { x, y }], end }: ConnectorLine): string {
     if (end === 'cross') return `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`;

@@ -73,6 +73,9 @@
     margin-left: auto;
     color: var(--text-1);
   }
+  .state > :global(button) {
+    margin-block: var(--control-margin, 0);
+  }
   .state > b {
     font-size: var(--epoch-size, 1.5rem);
     line-height: 1.15;

@@ -48,8 +48,9 @@
 <style>
   section {
     display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 5px;
+    grid-template-columns: var(--isolation-columns, minmax(0, 1fr));
+    align-items: center;
+    gap: 5px 12px;
     padding: 8px 10px;
     border: 1px solid var(--line);
     border-radius: var(--r-3);

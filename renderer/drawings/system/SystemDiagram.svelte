@@ -162,6 +162,7 @@
   const isOpen = (name: string) =>
     choices.get(name)?.isOpen ??
     [ownTopics, openTopics, awaitingTopics].some((names) => names.includes(name));
+  const openLaneCount = $derived(lanes.filter(({ topic }) => isOpen(topic)).length);
   const listLanes = (name: string | undefined) => lanes.filter(({ topic }) => topic === name);
   /** Whether the user has listed the unused topics, until another client is selected. */
   let listsUnused = $derived.by(() => {
@@ -204,11 +205,7 @@
   const focus = $derived(
     script ? findStepFocus(view, script.afterSeq) : findFocus(view, selected, !controls, namedClientId),
   );
-  const linkedView = $derived.by(() => {
-    const related = script ? view : omitUnrelatedLinks(view, selected);
-    // The connector of a marker swings out to the right, where a slide has its consumers.
-    return isSlide ? { ...related, links: related.links.filter(({ kind }) => kind !== 'marker') } : related;
-  });
+  const linkedView = $derived(script ? view : omitUnrelatedLinks(view, selected));
   const drawn = trackNodes(
     () => root,
     () => [
@@ -301,6 +298,8 @@
       roomy: slide?.isRoomy,
       'preview-below': slide?.isPreviewBelow,
       'several-producers': producers.length > 1,
+      'one-log': openLaneCount === 1 && view.brokers.length === 1,
+      spacious: slide && controls && !hasStops && openLaneCount <= 2,
       tight: script && width < 760,
       'whole-log': script && view.clients.length === 0,
     },
@@ -309,6 +308,7 @@
   style:--slide-link={slide && `${slide.link}px`}
   style:--slide-consumers={slide && `${slide.consumers}px`}
   data-keeps-width
+  data-width-min={slide?.widthMin}
   bind:this={root}
   bind:offsetWidth={width}
   bind:offsetHeight={height}
@@ -402,7 +402,7 @@
     controls || isPlain || isStacked || columnsWidth >= WIDTH_MIN.withControls ? unread : undefined,
   )}
   {#if !isStacked}
-    <Connectors boxes={drawn.boxes} view={linkedView} {cards} {focus} {nowMs} {travelling} />
+    <Connectors boxes={drawn.boxes} view={linkedView} {cards} {focus} {isSlide} {nowMs} {travelling} />
   {/if}
   <ul class="sr-only" aria-label={t('system.links')}>
     {#each view.links.filter(({ from, to }) => focus.nodes.has(from) || focus.nodes.has(to)) as link}
@@ -587,6 +587,14 @@
       ) minmax(0, 1fr) var(--slide-consumers);
     padding: 0 0 1px;
   }
+  /* With controls, the text is smaller, and two logs leave height to spare. */
+  .system.spacious:not(.stacked) {
+    padding-top: 14px;
+  }
+  .spacious .broker {
+    --card-gap: 6px;
+    --control-margin: 3px;
+  }
   .roomy:not(.stacked) {
     --card-gap: 7px;
   }
@@ -623,7 +631,12 @@
   .system.slide.preview-below.several-producers:not(.stacked, .picture) {
     grid-template-areas: "producers messages broker ." "producers consumers broker .";
   }
-  /* Three waiting messages need this height. */
+  /* A single log leaves room below the broker, and three waiting messages need their whole column. */
+  .system.slide.preview-below.several-producers.one-log:not(.stacked, .picture) {
+    --isolation-columns: auto minmax(0, 1fr) auto;
+    grid-template-areas: "producers messages broker ." "producers messages consumers .";
+  }
+  /* The logs or the messages need this height. */
   .preview-below.several-producers:not(.stacked) .consumers > header {
     display: none;
   }

@@ -66,15 +66,20 @@ export const STOPS: { readonly [Outcome in MessageOutcome]?: readonly [number, C
   delayed: [0.5, 'bar'],
 };
 
-/** Returns the marks of the latest action, of waiting messages and of continuous traffic. A lesson also has its earlier links, faintly. */
+/**
+ * Returns the marks of the headline's action, of waiting messages and of continuous traffic. A lesson also has its earlier links, faintly.
+ * @param hasRoom Selects the links that can be drawn. The others still count as actions, so that no older arrow takes their place.
+ */
 export function drawConnectors(
   links: readonly SystemLink[],
   boxes: Boxes,
   focus: Focus,
   t: Translate,
   causes: readonly Cause[] = [],
+  hasRoom: (link: SystemLink) => boolean = () => true,
 ): { readonly lines: readonly ConnectorLine[]; readonly labels: readonly ConnectorLabel[] } {
   const merged = mergeLinks(links, boxes);
+  const drawable = merged.filter(hasRoom);
   const focused = merged.filter(
     (link) =>
       focus.nodes.has(link.from) || focus.nodes.has(link.to) || link.from === focus.named || isHeld(link),
@@ -83,12 +88,12 @@ export function drawConnectors(
   const { labelled, isDark } =
     focus.afterSeq === undefined
       ? emphasiseLatest(focused, layoutCurves(focused, boxes), focus)
-      : emphasiseStep(focused, focus.afterSeq);
+      : emphasiseStep(focused.filter(hasRoom), focus.afterSeq);
   const all = layoutCurves(
-    merged.filter((link) => isLesson || isDark(link) || link.rate),
+    drawable.filter((link) => isLesson || isDark(link) || link.rate),
     boxes,
   );
-  const placed = all.length > LINES_MAX && !isLesson ? layoutCurves(merged.filter(isDark), boxes) : all;
+  const placed = all.length > LINES_MAX && !isLesson ? layoutCurves(drawable.filter(isDark), boxes) : all;
   const dark = placed.filter(({ route }) => isDark(route));
   const marks = dark.map(({ route, curve }) => {
     const others = dark.flatMap((each) => (each.route === route ? [] : [each.curve]));
@@ -147,13 +152,15 @@ interface Emphasis {
   readonly isDark: (link: SystemLink) => boolean;
 }
 
+/** Chooses the links that illustrate the headline, for every system view outside a lesson. */
 function emphasiseLatest(
   focused: readonly SystemLink[],
   placed: readonly { readonly route: SystemLink }[],
   focus: Focus,
 ): Emphasis {
   const sent = focused.filter(({ from }) => from.startsWith('client:'));
-  const failures = listLatest(sent.filter(({ from }) => from === focus.selected)).filter(
+  // The headline keeps a failure while other clients go on sending.
+  const failures = listLatest(sent.filter(({ from }) => from === focus.named)).filter(
     ({ message }) => message && !isRoutine(message),
   );
   const latest = failures.length > 0 ? failures : listLatest(sent);

@@ -105,7 +105,7 @@ export function omitUnrelatedLinks(view: SystemView, selected: SystemClient | un
 export interface Focus {
   readonly selected: SystemNode | undefined;
   readonly nodes: ReadonlySet<SystemNode>;
-  /** The producer that the headline is about, whose messages are drawn although another card is selected. */
+  /** The client that the headline is about, whose messages are drawn although another card is selected. */
   readonly named?: SystemNode;
   /** Set in a lesson, where every node is in focus and the messages after this position have labels. */
   readonly afterSeq?: number;
@@ -133,6 +133,9 @@ export function findFocus(
     ),
   );
   if (selected?.transactionalId) nodes.add(`transaction:${selected.transactionalId}`);
-  const named = producers.find((id) => id === namedId);
-  return { selected: selected && `client:${selected.id}`, nodes, ...(named && { named: `client:${named}` }) };
+  return {
+    selected: selected && `client:${selected.id}`,
+    nodes,
+    ...(namedId && { named: `client:${namedId}` }),
+  };
 }

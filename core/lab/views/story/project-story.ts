@@ -276,7 +276,8 @@ function findRecipeFigure(
     .slice(0, diagram === 'system' ? RECIPE_CLIENTS_MAX : 1);
   const main = clients.find(({ settings }) => settings.topic === topics.at(-1)) ?? clients[0];
   if (main === undefined || (processId && !clients.some(({ id }) => id === processId))) return undefined;
-  return { diagram, panels: [{ clientIds: [main.clientId], process: main.id, topics }] };
+  const panel = { clientIds: [main.clientId], process: main.id, topics };
+  return { diagram, panels: [panel], namedProcess: processId ?? '' };
 }
 
 function chooseFigure(

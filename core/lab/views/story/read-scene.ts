@@ -124,7 +124,7 @@ export async function readScene(
 
 function drawSystem(
   state: LabState,
-  { omits = [], script }: FigureSpec,
+  { omits = [], script, namedProcess }: FigureSpec,
   panel: FigurePanel,
   lanes: readonly LaneView[],
 ) {
@@ -135,13 +135,15 @@ function drawSystem(
     topics: view.topics.slice(0, LANES_MAX),
     ...(omits.includes('clients') && { clients: [], links: [] }),
   };
+  const processId = panel.process
+    ? state.history.externalClients.findCard(panel.process, state.at)
+    : view.clients.find(({ clientId }) => clientId === panel.clientIds[0])?.id;
   return {
     omits,
     script,
     ...(script ? { system, lanes } : addCauses(state, system, lanes)),
-    processId: panel.process
-      ? state.history.externalClients.findCard(panel.process, state.at)
-      : view.clients.find(({ clientId }) => clientId === panel.clientIds[0])?.id,
+    processId,
+    namedProcess: namedProcess ?? processId,
   };
 }
 

@@ -13,11 +13,16 @@
   const { session, selection } = labWindow;
   const { headline } = useSandbox();
   const scene = useDiagrams().watch(
-    () => ({ ...createClientScope(run.process), topics: run.recorded.topics, diagram: run.recorded.diagram }),
-    ({ at, diagram = 'system', ...panel }) =>
+    () => ({
+      ...createClientScope(run.process),
+      topics: run.recorded.topics,
+      diagram: run.recorded.diagram,
+      namedProcess: headline.value.moment?.processId ?? '',
+    }),
+    ({ at, diagram = 'system', namedProcess, ...panel }) =>
       session.call('story.scene', {
         at,
-        figure: { diagram, panels: [panel] },
+        figure: { diagram, panels: [panel], namedProcess },
       }),
   );
 

@@ -120,6 +120,7 @@
         view={scene.system}
         lanes={scene.lanes}
         processId={scene.processId}
+        namedClientId={scene.namedProcess}
         openTopics={scene.system.topics.map(({ name }) => name)}
         nowMs={scene.atMs}
         script={scene.script}

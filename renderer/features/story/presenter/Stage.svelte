@@ -58,27 +58,43 @@
   const { selection } = labWindow;
   const { t } = useText();
   const images = useImages();
+  let stage: HTMLElement;
   let picture: HTMLElement | undefined = $state();
   let isDetailsRequested = $state(false);
   const selected = $derived(selection.current);
   const hasDetails = $derived(isDetailsRequested || selected !== null);
-  /**
-   * Whether the details overlay the figure, on the side opposite the selected record. Docking them would narrow the figure and move the
-   * record.
-   */
-  const coversFigure = $derived(
+  /** Whether a record was selected in the figure. Docking the details would narrow the figure and move that record. */
+  const isPointedAt = $derived(
     hasDetails && !isDetailsRequested && untrack(() => picture?.matches(':focus-within')),
   );
-  const isDocked = $derived(hasDetails && !coversFigure);
+  /** Whether docked details would leave the figure less than the width that it declares in `data-width-min`. */
+  let lacksRoom = $state(false);
+  const isDocked = $derived(hasDetails && !isPointedAt && !lacksRoom);
   let coversLeft = $state(false);
 
   $effect(() => {
-    if (!selected || !picture) return;
-    const cell = picture.querySelector(':focus') ?? picture.querySelector('[aria-selected="true"]');
-    const panelWidth = picture.parentElement?.querySelector('aside')?.offsetWidth ?? 0;
-    coversLeft =
-      (cell?.getBoundingClientRect().right ?? 0) > picture.getBoundingClientRect().right - panelWidth;
+    void selected;
+    if (!hasDetails || !picture) return;
+    untrack(placeDetails);
+    const observer = new MutationObserver(placeDetails);
+    observer.observe(picture, { childList: true, subtree: true });
+    return () => observer.disconnect();
   });
+
+  /** Decides whether the details overlay the figure, and on which side: opposite the selected record, or else the newest ones. */
+  function placeDetails(): void {
+    const panelWidth = stage.querySelector('aside')?.offsetWidth;
+    if (!picture || panelWidth === undefined) return;
+    const { left } = picture.getBoundingClientRect();
+    // The slide has the same padding on both sides.
+    const uncoveredRight = stage.offsetWidth - left - panelWidth;
+    const widthMin = picture.querySelector<HTMLElement>('[data-width-min]')?.dataset['widthMin'];
+    lacksRoom = uncoveredRight - left < Number(widthMin ?? 0);
+    const pointed = isPointedAt ? picture.querySelector(':focus') : null;
+    const chosen = selected && (pointed ?? picture.querySelector('[aria-selected="true"]'));
+    const cells = chosen ? [chosen] : [...picture.querySelectorAll('[role="gridcell"]')];
+    coversLeft = cells.some((cell) => cell.getBoundingClientRect().right > uncoveredRight);
+  }
 
   function toggleDetails(): void {
     isDetailsRequested = !hasDetails;
@@ -90,6 +106,8 @@
     if (element) void images.copyPng(element);
   }
 </script>
+
+<svelte:window onresize={placeDetails} />
 
 {#snippet sidePanel()}
   <aside class={{ left: coversLeft }} aria-label={t(selected ? 'inspector.title' : 'presenter.details')}>
@@ -109,7 +127,7 @@
   <FaultBanner />
 {/if}
 <StatusBanners />
-<div class="stage">
+<div class="stage" bind:this={stage}>
   <div class={['slide', { compact: bar }]}>
     <!-- The window announces the demo's steps itself. -->
     <header
@@ -144,7 +162,7 @@
       </div>
       {#if !isDocked}
         {@render answers?.()}
-        {#if selected}
+        {#if hasDetails}
           {@render sidePanel()}
         {/if}
       {/if}

@@ -57,6 +57,26 @@ it('omits another instance’s rejection after a later write', () => {
   expect(labels.map((label) => label.lines)).toEqual([['a']]);
 });
 
+it.each([
+  ['client:a', 'a'],
+  ['client:b', 'b'],
+  [undefined, 'b'],
+] as const)(
+  'under a headline about %s, draws the arrow of %s although the rejected one is selected',
+  (named, key) => {
+    const links = [write('a', 0, 1, 'rejected'), write('b', 0, 2)];
+    const focus = { selected: 'client:a' as const, nodes: new Set(links.map(({ from }) => from)) };
+    const { labels } = drawConnectors(links, BOXES, { ...focus, ...(named && { named }) }, t);
+    expect(labels.map(({ lines }) => lines[0])).toEqual([key]);
+  },
+);
+
+it('does not replace an action that has no room with an older one', () => {
+  const focus = { selected: 'client:a' as const, nodes: new Set<SystemNode>(['client:a']) };
+  const links = [write('a', 0, 1), write('a', 2, 2)];
+  expect(drawConnectors(links, BOXES, focus, t, [], ({ to }) => to === 'partition:t-0').lines).toEqual([]);
+});
+
 it('omits an earlier line that another client’s label would lie on', () => {
   const links = [write('a', 0, 1), write('b', 0, 2)];
   expect(draw(...links).lines).toHaveLength(1);
