@@ -43,7 +43,7 @@ export interface ProducerBehavior {
   readonly release: ReleaseNumber;
   /** From 3.3, the default is `BuiltInPartitioner` instead of `DefaultPartitioner` (KIP-794). */
   readonly hasBuiltInPartitioner: boolean;
-  /** From 2.4 to 3.9, if a record needs a new batch, the producer calls `onNewBatch` and then the partitioner again. */
+  /** From 2.4 to 3.9.1, if a record needs a new batch, the producer calls `onNewBatch` and then the partitioner again. */
   readonly callsOnNewBatch: boolean;
   /**
    * Up to 3.2, `send()` checks the transaction state before appending the record. Later releases append first, so the

@@ -5,7 +5,7 @@
  * - 2.4 to 3.2: sticky until the batch closes (`DefaultPartitioner`, KIP-480).
  * - From 3.3: `BuiltInPartitioner`, in the accumulator (KIP-794).
  *
- * Producers from 2.4 to 3.9 call `partition` twice for a record that needs a new batch, which makes
+ * Producers from 2.4 to 3.9.1 call `partition` twice for a record that needs a new batch, which makes
  * `RoundRobinPartitioner` skip every other partition (KAFKA-9965).
  * @see Kafka's `RoundRobinPartitioner`, `DefaultPartitioner`, `UniformStickyPartitioner`, `StickyPartitionCache`
  */

@@ -93,14 +93,19 @@ export class ScriptContext {
     return this.#options.prefix + name;
   }
 
-  /** Starts a producer process with the variant's client profile and waits until it is initialised. */
+  /** Starts a producer process with the variant's client release, unless `settings` has a profile, and waits until it is initialised. */
   startReadyProducer(settings: RunProducerSettings): Promise<LabProcess> {
-    return this.#run.startReadyProducer({ profile: this.variant.profile, ...settings });
+    return this.#run.startReadyProducer(this.#applyVariant(settings));
   }
 
   /** Like `startReadyProducer`, but does not wait for initialisation. Use it when initialisation may fail. */
   startProducer(settings: RunProducerSettings): Promise<StartedProcess> {
-    return this.#run.startProducer({ profile: this.variant.profile, ...settings });
+    return this.#run.startProducer(this.#applyVariant(settings));
+  }
+
+  #applyVariant(settings: RunProducerSettings): RunProducerSettings {
+    const { profile, release } = this.variant;
+    return settings.profile === undefined ? { profile, release, ...settings } : settings;
   }
 
   /** Starts a closed or killed producer again under the same client ID, and waits until it is initialised. */
@@ -124,7 +129,7 @@ export class ScriptContext {
         'bootstrap.servers': getClientBootstrap(cluster),
         'client.id': clientId,
       },
-      clientVersion: this.variant.profile,
+      clientVersion: this.variant.release ?? this.variant.profile,
     });
     this.#run.onStop(() => void producer.close(0));
     return producer;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { atLeastOnce } from '#core/course/scenarios/delivery/at-least-once/scenario.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
+import { createVariant, KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import { ScenarioRunner } from '#core/lab/runs/scenarios/scenario-runner.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import { getBroker, getPartitionLog } from '../../../support/lab/embedded-broker.ts';
@@ -27,6 +27,29 @@ test.each(SCENARIO_RUNS.filter(([, { id }]) => SAMPLE.includes(id)))(
     expectSuccessfulRun(scenario, await sim.run(scenario.id, variant));
   },
 );
+
+test('the round-robin bug is not reported for a release without RoundRobinPartitioner', async () => {
+  const sim = await SimLab.start();
+  const { release, steps } = await sim.run('keyless-in-turn', createVariant('2.x', 2));
+  expect(release).toBe('2.3.1');
+  expect(steps.flatMap(({ checks }) => checks).map(({ id }) => id)).not.toContain('skips');
+});
+
+test("a scenario's producers follow the release of its variant, unless they name a profile", async () => {
+  const sim = await SimLab.start();
+  const config = { 'partitioner.class': 'RoundRobinPartitioner' };
+  const run: Scenario['run'] = async (context) => {
+    const settings = { name: 'a', topic: await context.createTopic('orders'), config };
+    expect(() => context.createProducer(config)).toThrow('could not be found');
+    await expect(context.startReadyProducer(settings)).rejects.toThrow('could not be found');
+    await context.startReadyProducer({ ...settings, name: 'b', profile: '3.x' });
+  };
+  const variants = [{ ...createVariant('2.x', 2), release: '2.3.1' }];
+  const runner = new ScenarioRunner(sim.lab, [{ ...atLeastOnce, variants, run }]);
+  const { ended } = runner.start({ scenario: atLeastOnce.id });
+  expect(await sim.settle(ended)).toMatchObject({ state: 'done', failure: null });
+  await sim.settle(runner.close());
+});
 
 test('a simulated run is reproducible', async () => {
   const [first, second] = [await SimLab.start(), await SimLab.start()];

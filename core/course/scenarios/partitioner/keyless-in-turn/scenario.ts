@@ -13,8 +13,8 @@ import { text } from './text.ts';
 const PARTITIONS = 3;
 const RECORD_COUNT = 5;
 /**
- * The partitions chosen before 4.0. Each new batch calls RoundRobinPartitioner twice and discards the first result, so
- * one of the three partitions is skipped.
+ * The partitions chosen from 2.4 to 3.9.1. Each new batch calls RoundRobinPartitioner twice and discards the first
+ * result, so one of the three partitions is skipped.
  */
 const PARTITIONS_WITH_SKIP_BUG = '1 0 1 0 1';
 /** The last release whose default partitioner is round robin for keyless records. */
@@ -56,25 +56,24 @@ export const keylessRoundRobin: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const { profile } = context.variant;
-  const isRoundRobin = profile === '2.x';
+  const isRoundRobin = context.variant.release === LAST_ROUND_ROBIN_RELEASE;
   const topic = await context.createTopic('default', { partitions: PARTITIONS });
   const process = await context.startReadyProducer({
     name: 'default',
     topic,
     config: { 'linger.ms': '100' },
-    ...(isRoundRobin ? { release: LAST_ROUND_ROBIN_RELEASE } : {}),
   });
   await context.step('default', async () => {
     const observed = await sendFiveRecords(context, process, topic);
     checkDistribution(context, topic, 'default', isRoundRobin ? ROUND_ROBIN : SINGLE_PARTITION, observed);
   });
-  await context.step('named', () => checkExplicitPartitioner(context));
+  // The class RoundRobinPartitioner was added in 2.4.
+  if (!isRoundRobin) await context.step('named', () => checkExplicitPartitioner(context));
   context.setConclusion('C04', { kind: 'until', version: '2.4' });
 }
 
 /**
- * Checks an explicitly configured RoundRobinPartitioner. Before 4.0, it skips a partition on each new batch
+ * Checks an explicitly configured RoundRobinPartitioner. Up to 3.9.1, it skips a partition on each new batch
  * (KAFKA-9965).
  */
 async function checkExplicitPartitioner(context: ScenarioContext): Promise<void> {

@@ -5,7 +5,7 @@ const en = {
     C04: {
       status: 'outdated',
       statement: 'Records without a key are distributed round robin across the partitions.',
-      note: 'True before 2.4. The default has been sticky since 2.4 (KIP-480) and was revised in 3.3 (KIP-794). RoundRobinPartitioner is still available, but from 2.4 to 3.9 it skips a partition on each new batch (KAFKA-9965).',
+      note: 'True before 2.4. The default has been sticky since 2.4 (KIP-480) and was revised in 3.3 (KIP-794). RoundRobinPartitioner is still available, but from 2.4 to 3.9.1 it skips a partition on each new batch (KAFKA-9965).',
     },
   },
   title: 'Five records without keys',
@@ -26,7 +26,7 @@ const ko: typeof en = {
     C04: {
       status: 'outdated',
       statement: '키가 없는 레코드는 라운드 로빈으로 파티션에 분배됩니다.',
-      note: '2.4 미만의 동작입니다. 2.4부터 스티키가 기본이고(KIP-480) 3.3에서 개선되었습니다(KIP-794). RoundRobinPartitioner도 쓸 수 있지만 2.4~3.9에서는 새 배치마다 파티션을 건너뜁니다(KAFKA-9965).',
+      note: '2.4 미만의 동작입니다. 2.4부터 스티키가 기본이고(KIP-480) 3.3에서 개선되었습니다(KIP-794). RoundRobinPartitioner도 쓸 수 있지만 2.4~3.9.1에서는 새 배치마다 파티션을 건너뜁니다(KAFKA-9965).',
     },
   },
   title: '키 없는 레코드 5개',

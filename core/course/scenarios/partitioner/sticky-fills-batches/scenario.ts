@@ -137,7 +137,7 @@ function checkFlushedBatches(context: ScenarioContext, closed: readonly ClosedBa
 }
 
 /** Sends many small batches, and returns the number of acknowledged records and the number stored in each partition. */
-async function measureDistribution(run: Run, { profile }: ScenarioVariant) {
+async function measureDistribution(run: Run, { profile, release }: ScenarioVariant) {
   const { admin, metadata } = run.lab.cluster;
   const topic = 'spread';
   const replicas = assignReplicas(PARTITIONS, PARTITIONS);
@@ -145,6 +145,7 @@ async function measureDistribution(run: Run, { profile }: ScenarioVariant) {
   const { process, ready } = await run.startProducer({
     name: 'spread',
     profile,
+    release,
     topic,
     // Disable adaptive partitioning, which weights partitions by queue length and so makes the result depend on timing.
     config: { 'batch.size': String(SMALL_BATCH_SIZE), 'partitioner.adaptive.partitioning.enable': 'false' },
