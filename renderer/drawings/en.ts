@@ -79,7 +79,7 @@ export const drawingsEn = {
   'lane.markerName':
     '{partition}, offset {offset}, {status}, {writer} epoch {epoch}, coordinator epoch {coordinatorEpoch}',
   'lane.rejectedName':
-    '{partition}, rejected with {code}, not appended, {hasCount, select, yes {{count, plural, one {# record} other {# records}}} other {unreadable batch}}, {writer}{epoch, select, none {} other { epoch {epoch}}}{current, select, none {} other {, {checker, select, coordinator {current} other {partition’s}} epoch {current}}}{isInjected, select, yes {, injected fault} other {}}{earlier, select, 0 {} other {, {earlier} more rejected}}',
+    '{partition}, rejected with {code}, not appended, {hasCount, select, yes {{count, plural, one {# record} other {# records}}} other {unreadable batch}}, {writer}{epoch, select, none {} other { epoch {epoch}}}{current, select, none {} other {, {checker, select, coordinator {current epoch {current}} other {epoch {current} stored for this PID}}}}{isInjected, select, yes {, injected fault} other {}}{earlier, select, 0 {} other {, {earlier} more rejected}}',
   'lane.writer': 'PID {pid}',
 
   'fencing.newInstance': '{by} fenced {fenced}',

@@ -81,7 +81,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'lane.markerName':
     '{partition}, 오프셋 {offset}, {status}, {writer} 에포크 {epoch}, 코디네이터 에포크 {coordinatorEpoch}',
   'lane.rejectedName':
-    '{partition}, 오류 {code}번으로 거부됨, 기록되지 않음, {hasCount, select, yes {레코드 {count}개} other {읽을 수 없는 배치}}, {writer}{epoch, select, none {} other { 에포크 {epoch}}}{current, select, none {} other {, {checker, select, coordinator {현재} other {파티션의}} 에포크 {current}}}{isInjected, select, yes {, 주입된 장애} other {}}{earlier, select, 0 {} other {, 외 {earlier}건 거부}}',
+    '{partition}, 오류 {code}번으로 거부됨, 기록되지 않음, {hasCount, select, yes {레코드 {count}개} other {읽을 수 없는 배치}}, {writer}{epoch, select, none {} other { 에포크 {epoch}}}{current, select, none {} other {, {checker, select, coordinator {현재} other {이 PID로 저장된}} 에포크 {current}}}{isInjected, select, yes {, 주입된 장애} other {}}{earlier, select, 0 {} other {, 외 {earlier}건 거부}}',
   'lane.writer': 'PID {pid}',
 
   'fencing.newInstance': '{by:이/가} {fenced:을/를} 펜싱했습니다',

@@ -30,7 +30,7 @@ export const replayPageEn = {
   'page.key': 'key',
   'page.value': 'value',
   'page.error': 'error',
-  'page.currentEpoch': '{checker, select, coordinator {current} other {partition’s}} epoch',
+  'page.currentEpoch': '{checker, select, coordinator {current epoch} other {epoch stored for this PID}}',
   'page.omitted.partial': 'Some steps of the run were not recorded or not selected.',
   'page.omitted.partitions':
     '{count, plural, one {# more partition is} other {# more partitions are}} left out.',

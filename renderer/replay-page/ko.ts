@@ -32,7 +32,7 @@ export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string }
   'page.key': '키',
   'page.value': '값',
   'page.error': '오류',
-  'page.currentEpoch': '{checker, select, coordinator {현재} other {파티션의}} 에포크',
+  'page.currentEpoch': '{checker, select, coordinator {현재} other {이 PID로 저장된}} 에포크',
   'page.omitted.partial': '일부 단계는 기록되지 않았거나 선택 범위 밖에 있어 빠졌습니다.',
   'page.omitted.partitions': '파티션 {count, number}개는 파일에 들어 있지 않습니다.',
   'page.omitted.offsets':

@@ -110,7 +110,7 @@ test('the learner makes a zombie in the figure, and sees what fencing prevents',
   await expect(page.getByRole('main')).not.toContainText(/correct/i);
   await a.button('Resume').click();
   await expect(page.getByText('Correct answer: It is not stored')).toBeVisible();
-  await expect(lesson.figures).toContainText(/epoch 0 < partition’s epoch 2/);
+  await expect(lesson.figures).toContainText(/epoch 0 < epoch 2 stored for this PID/);
   await expect(lesson.figures.locator('.lane .edge'), 'The log is whole').toHaveCount(0);
   await lesson.skipToExperiment();
   await expect(await lesson.tryOption('shop-2')).toContainText(/delivered twice.*o-1 again.*o-2 again/s);

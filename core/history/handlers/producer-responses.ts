@@ -22,7 +22,7 @@ type ResponseFields = Pick<
 export interface ProducerResponse extends Stamp, ResponseFields {
   /** Undefined unless a lab process sent the request. */
   readonly instance: ProcessInstance | undefined;
-  /** For an epoch error, the epoch that the request needed. A partition's can be lower than the coordinator's. */
+  /** For an epoch error, the epoch that the request needed. A partition can require a lower one than the coordinator. */
   readonly requiredEpoch: number | undefined;
   /** True if `requiredEpoch` is from the partition's producer state, which can be lower than the current epoch. */
   readonly isPartitionEpoch: boolean;

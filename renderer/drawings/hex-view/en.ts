@@ -29,7 +29,7 @@ export const hexViewEn = {
     'Producer ID {value} wrote this batch. A transactional.id keeps its producer ID across restarts.',
   'bytes.batch.noProducerId': '−1 means no producer ID: the producer is not idempotent.',
   'bytes.batch.producerEpoch':
-    'The batch has producer epoch {value}. Once the partition has a higher epoch, batches with epoch {value} get INVALID_PRODUCER_EPOCH (47).',
+    'The batch has producer epoch {value}. Once the partition has seen a higher epoch from this producer ID, the ID’s batches with epoch {value} get INVALID_PRODUCER_EPOCH (47).',
   'bytes.batch.markerEpoch':
     'The marker has producer epoch {value}. After this marker, the partition rejects batches from this producer ID with a lower epoch.',
   'bytes.batch.baseSequence':

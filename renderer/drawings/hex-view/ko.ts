@@ -29,7 +29,7 @@ export const hexViewKo: Record<keyof typeof hexViewEn, string> = {
     'ID가 {value}인 프로듀서가 쓴 배치입니다. transactional.id가 같으면 재시작해도 프로듀서 ID가 유지됩니다.',
   'bytes.batch.noProducerId': '−1: 프로듀서 ID가 없으므로 멱등성 프로듀서가 아닙니다.',
   'bytes.batch.producerEpoch':
-    '에포크 {value}에서 쓴 배치입니다. 파티션에 더 높은 에포크가 기록되면 에포크 {value}의 배치는 INVALID_PRODUCER_EPOCH (47) 오류로 거부됩니다.',
+    '에포크 {value}에서 쓴 배치입니다. 파티션에 같은 PID의 더 높은 에포크가 기록되면 그 PID가 보낸 에포크 {value}의 배치는 INVALID_PRODUCER_EPOCH (47) 오류로 거부됩니다.',
   'bytes.batch.markerEpoch':
     '마커의 에포크는 {value}입니다. 이후 프로듀서 ID가 같고 에포크가 더 낮은 배치는 거부됩니다.',
   'bytes.batch.baseSequence':

@@ -70,7 +70,7 @@ export function formatRejectionNotes({ isCard, t }: LaneContext, write: Rejected
   const { producerEpoch: epoch, currentEpoch: current, isInjected, ordinal } = write;
   const notes = ordinal > 1 ? [t('lane.moreRejected', { count: ordinal - 1 })] : [];
   if (isInjected) return [t('lane.injectedFault'), ...notes];
-  // The partition's epoch can be lower than the coordinator's, which the cards around a lane compare.
+  // The epoch that a partition stores for a PID can be lower than the coordinator's, which the cards around a lane compare.
   return current === null || isCard ? notes : [`${t('lane.epoch', { epoch })} < ${current}`, ...notes];
 }
 

@@ -43,7 +43,7 @@ export const systemEn = {
     'Producer state: PID {producerId}, epoch {epoch}{lastSequence, select, null {} other {, last sequence {lastSequence}}}',
   'system.producerState.hint': 'The leader keeps this in memory. Opens the batch that last changed it.',
   'system.compared.epoch':
-    'Rejected: request’s epoch {sent} {sign} {type, select, partition {partition’s} other {current}} epoch {current}',
+    'Rejected: request’s epoch {sent} {sign} {type, select, partition {epoch {current} stored for this PID} other {current epoch {current}}}',
   'system.compared.sequence': 'Not stored again: sequence {sent} {sign} last sequence {current}',
   'system.generation': 'generation {generation}',
   'system.members': '{count, plural, =0 {no members} one {member {members}} other {members {members}}}',

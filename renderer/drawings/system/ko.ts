@@ -44,7 +44,7 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'system.producerState.hint':
     '리더가 메모리에 보관하는 상태입니다. 이 상태를 마지막으로 바꾼 배치를 엽니다.',
   'system.compared.epoch':
-    '거부: 요청의 에포크 {sent} {sign} {type, select, partition {파티션의} other {현재}} 에포크 {current}',
+    '거부: 요청의 에포크 {sent} {sign} {type, select, partition {이 PID로 저장된} other {현재}} 에포크 {current}',
   'system.compared.sequence': '다시 저장하지 않음: 시퀀스 {sent} {sign} 마지막 시퀀스 {current}',
   'system.generation': '세대 {generation}',
   'system.members': '{count, plural, =0 {멤버 없음} other {멤버 {members}}}',

@@ -27,7 +27,7 @@ export const processesEn = {
   'rejection.check.singleProducer':
     'All transactional batches in the request must have the same PID and epoch',
   'rejection.check.epochBeforeVerification':
-    'The producer epoch must not be older than the one stored for the partition',
+    'The producer epoch must not be older than the one that the partition stores for this PID',
   'rejection.check.coordinatorVerify':
     'The coordinator must confirm that the partition is in the transaction',
   'rejection.check.coordinatorAdd': 'The coordinator must accept the epoch and add the partition',
@@ -42,7 +42,7 @@ export const processesEn = {
   'rejection.check.duplicate':
     'The batch’s sequence numbers must differ from those of the producer’s last five batches',
   'rejection.check.producerEpoch':
-    'When the batch is appended, its producer epoch must not be older than the partition’s stored epoch',
+    'When the batch is appended, its producer epoch must not be older than the one stored for this PID',
   'rejection.check.transactionVerified':
     'If verification is enabled, the partition must be part of the open transaction',
   'rejection.check.sequence':

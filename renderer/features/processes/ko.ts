@@ -27,7 +27,7 @@ export const processesKo: Record<keyof typeof processesEn, string> = {
   'rejection.check.topicWritable': '클라이언트가 쓸 수 있는 토픽이어야 함',
   'rejection.check.acks': 'acks는 0, 1, -1(all) 중 하나여야 함',
   'rejection.check.singleProducer': '요청에 담긴 트랜잭션 배치의 PID와 에포크가 모두 같아야 함',
-  'rejection.check.epochBeforeVerification': '프로듀서 에포크가 파티션에 저장된 값 이상이어야 함',
+  'rejection.check.epochBeforeVerification': '프로듀서 에포크가 파티션에 이 PID로 저장된 값 이상이어야 함',
   'rejection.check.coordinatorVerify': '파티션이 트랜잭션에 속하는지 코디네이터가 확인해야 함',
   'rejection.check.coordinatorAdd': '코디네이터가 프로듀서의 에포크를 확인하고 파티션을 추가해야 함',
   'rejection.check.leader': '요청을 받은 브로커가 파티션의 리더여야 함',
@@ -39,7 +39,7 @@ export const processesKo: Record<keyof typeof processesEn, string> = {
   'rejection.check.records': '레코드가 토픽 설정에 맞고 유효해야 함',
   'rejection.check.segmentSize': '배치가 segment.bytes 이하여야 함',
   'rejection.check.duplicate': '최근에 저장한 배치와 중복되지 않아야 함',
-  'rejection.check.producerEpoch': '기록 시점에 프로듀서 에포크가 파티션에 저장된 값 이상이어야 함',
+  'rejection.check.producerEpoch': '기록 시점에 프로듀서 에포크가 파티션에 이 PID로 저장된 값 이상이어야 함',
   'rejection.check.transactionVerified':
     '트랜잭션 검증이 켜져 있으면 파티션이 진행 중인 트랜잭션에 속해야 함',
   'rejection.check.sequence': '시퀀스 번호가 직전 배치에 이어져야 함',

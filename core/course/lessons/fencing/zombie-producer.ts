@@ -13,7 +13,7 @@ const en = {
   title: 'A zombie producer',
   question: 'What if the old producer was not dead after all?',
   intro:
-    'Producer A has two orders to write in one transaction, and has written the first, o-1. Three places hold an epoch: the producer, the coordinator and the partition. For now, all three have epoch 0, or e0 for short.',
+    'Producer A has two orders to write in one transaction, and has written the first, o-1. The producer, the coordinator and the partition each store an epoch for A’s PID. For now, all three have epoch 0, or e0 for short.',
   steps: {
     pause: [
       'A stops responding',
@@ -21,14 +21,14 @@ const en = {
     ],
     takeover: [
       'B takes over with epoch {epoch}',
-      "The coordinator raises the epoch once to abort A's transaction, and once more for B. The ABORT marker brings epoch 1 to the partition. A is not notified, and still holds epoch 0.",
+      "The coordinator raises the epoch once to abort A's transaction, and once more for B. The partition stores the ABORT marker’s epoch 1 for this PID. A is not notified, and still holds epoch 0.",
     ],
     repeat: [
       'B starts over, and commits o-1 and o-2',
       'Both orders are done, but A is only paused, and will continue where it stopped. A producer that lives on after being replaced is called a zombie. This lesson uses TV1. Under TV2, the demo’s default, each commit also raises the epoch.',
     ],
     resume: [
-      "The partition rejects A's write, because its epoch is old",
+      "The partition rejects A's write, because A's epoch is old",
       'The leader compares the epoch in the batch with the one that it has stored for this PID, and returns INVALID_PRODUCER_EPOCH. The log keeps only the o-2 that B wrote.',
     ],
     fenced: [
@@ -58,7 +58,7 @@ const ko: typeof en = {
   title: '좀비 프로듀서',
   question: '죽은 줄 알았던 프로듀서가 살아 있다면?',
   intro:
-    '프로듀서 A는 주문 두 건을 한 트랜잭션으로 쓰려고 하며, 지금은 o-1까지 썼습니다. 프로듀서, 코디네이터, 파티션은 에포크를 각각 따로 저장합니다. 지금은 셋 다 에포크 0이고, 그림에서는 e0으로 줄여 쓰기도 합니다.',
+    '프로듀서 A는 주문 두 건을 한 트랜잭션으로 쓰려고 하며, 지금은 o-1까지 썼습니다. 프로듀서, 코디네이터, 파티션은 A가 쓰는 PID의 에포크를 각각 따로 저장합니다. 지금은 셋 다 에포크 0이고, 그림에서는 e0으로 줄여 쓰기도 합니다.',
   steps: {
     pause: [
       'A가 응답을 멈춥니다',
@@ -66,7 +66,7 @@ const ko: typeof en = {
     ],
     takeover: [
       'B가 에포크 {epoch:을/를} 받고 작업을 넘겨받습니다',
-      '코디네이터는 A의 트랜잭션을 중단하면서 에포크를 올리고, B를 초기화하면서 한 번 더 올립니다. 파티션의 에포크는 ABORT 마커가 기록되면서 1이 됩니다. A는 이 사실을 모른 채 여전히 에포크 0을 사용합니다.',
+      '코디네이터는 A의 트랜잭션을 중단하면서 에포크를 올리고, B를 초기화하면서 한 번 더 올립니다. ABORT 마커가 기록되면 파티션은 이 PID의 에포크를 1로 저장합니다. A는 이 사실을 모른 채 여전히 에포크 0을 사용합니다.',
     ],
     repeat: [
       'B가 처음부터 다시 시작해 o-1과 o-2를 커밋합니다',

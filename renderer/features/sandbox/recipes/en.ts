@@ -76,7 +76,7 @@ export const recipesEn = {
   'recipe.why.holdWrite': 'Leave {client}’s next write waiting on the network.',
   'recipe.why.outlive': 'A request that has been sent outlives its sender.',
   'recipe.why.overtake': 'Leave {client}’s write waiting until a new instance has its epoch.',
-  'recipe.why.raiseEpoch': 'The marker carries the higher epoch to the partition.',
+  'recipe.why.raiseEpoch': 'The partition stores the marker’s higher epoch for this producer ID.',
   'recipe.why.arrive': 'Now let {client}’s write arrive, with its old epoch.',
   'recipe.why.openBoth': 'Write two records in one transaction.',
   'recipe.why.decide': 'Stop the commit between its decision and its markers.',
@@ -126,7 +126,7 @@ export const recipesEn = {
   'recipe.zombie.result':
     '{client} still used epoch {epoch}, so its {call, select, write {write never reached the log} other {request changed nothing}}.',
   'recipe.lateWrite.result':
-    '{isByMarker, select, true {The ABORT marker raised the partition’s epoch} other {The broker had a newer epoch}}, so the write never reached the log.',
+    '{isByMarker, select, true {The partition had already seen this producer ID’s higher epoch in the ABORT marker} other {The broker had a newer epoch}}, so the write never reached the log.',
   'recipe.decided.result':
     'The decision was final, so the coordinator wrote the COMMIT markers after {client} had died.',
   'recipe.lateEndTxn.result':

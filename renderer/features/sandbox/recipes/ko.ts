@@ -78,7 +78,7 @@ export const recipesKo: Record<keyof typeof recipesEn, string> = {
   'recipe.why.holdWrite': '{client}의 다음 쓰기 요청을 네트워크에 붙잡아 둡니다.',
   'recipe.why.outlive': '이미 보낸 요청은 프로듀서가 죽어도 사라지지 않습니다.',
   'recipe.why.overtake': '새 인스턴스가 에포크를 받을 때까지 {client}의 쓰기 요청은 보류합니다.',
-  'recipe.why.raiseEpoch': '마커가 기록되면 파티션의 에포크도 올라갑니다.',
+  'recipe.why.raiseEpoch': '마커가 기록되면 파티션에 저장된 이 프로듀서 ID의 에포크도 올라갑니다.',
   'recipe.why.arrive': '이제 이전 에포크로 보낸 {client}의 쓰기 요청을 전달합니다.',
   'recipe.why.openBoth': '한 트랜잭션에서 레코드 두 개를 씁니다.',
   'recipe.why.decide': '커밋이 결정된 직후, 마커를 쓰기 전에 멈춥니다.',
@@ -128,7 +128,7 @@ export const recipesKo: Record<keyof typeof recipesEn, string> = {
   'recipe.zombie.result':
     '{client}의 에포크는 여전히 {epoch}이므로 {call, select, write {레코드가 로그에 기록되지} other {요청이 반영되지}} 않았습니다.',
   'recipe.lateWrite.result':
-    '{isByMarker, select, true {ABORT 마커로 파티션의 에포크가 올라} other {브로커의 에포크가 더 높아}} 늦게 온 쓰기 요청이 거부되었습니다.',
+    '{isByMarker, select, true {ABORT 마커로 이 프로듀서 ID의 더 높은 에포크가 파티션에 이미 기록되어} other {브로커의 에포크가 더 높아}} 늦게 온 쓰기 요청이 거부되었습니다.',
   'recipe.decided.result': '결정은 번복되지 않으므로 {client} 프로듀서가 죽은 뒤에도 마커가 기록되었습니다.',
   'recipe.lateEndTxn.result':
     '{outcome, select, lateApplied {에포크가 같아서 이전 EndTxn이 다음 트랜잭션을 끝내 버렸습니다} other {트랜잭션마다 에포크가 달라서 이전 EndTxn이 거부되었습니다}}.',

@@ -110,7 +110,7 @@ export const momentsEn = {
   'moment.fenced':
     'The broker rejected {client}’s {call}, because {cause, select, timeout {its transaction had timed out} both {it had timed out and {by} has replaced it} other {{by} has replaced {client}}}.',
   'moment.fenced.detail':
-    '{cause, select, timeout {} other {Both use the transactional.id {transactionalId}. }}⟪{Client} sent epoch {epoch}⟫{checker, select, partition {, and the partition has already seen ⟦epoch {currentEpoch}⟧} coordinator {, but ⟦the current epoch was {currentEpoch}⟧} other {}}. The response was {error}.',
+    '{cause, select, timeout {} other {Both use the transactional.id {transactionalId}. }}⟪{Client} sent epoch {epoch}⟫{checker, select, partition {, but the partition had already seen ⟦epoch {currentEpoch}⟧ from this producer ID} coordinator {, but ⟦the current epoch was {currentEpoch}⟧} other {}}. The response was {error}.',
   'moment.groupFenced': 'The group rejected {client}’s offset commit.',
   'moment.groupFenced.detail':
     'The commit did not come from a member of the group’s current generation. The response was {error}.',
@@ -243,7 +243,7 @@ export const momentsEn = {
   'moment.endedBy':
     'The {endedBy, select, abort {abort} other {commit}} of that transaction had already raised the epoch.{endedBy, select, sameCommit { The request only repeated that commit, so no records were lost.} other {}}',
   'moment.staleEpoch':
-    'The request had epoch {staleEpoch}, but ⟦the {checker, select, partition {partition’s} other {current}} epoch was {currentEpoch}⟧.',
+    'The request had epoch {staleEpoch}, but {checker, select, partition {the partition had already seen ⟦epoch {currentEpoch}⟧ from this producer ID} other {⟦the current epoch was {currentEpoch}⟧}}.',
 
   'moment.broker':
     '{nodeId, select, only {The broker} all {Every broker} other {Broker {nodeId}}} {change, select, crashed {was killed} stopped {was stopped} paused {was paused} resumed {was resumed} other {started}}.',

@@ -105,7 +105,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.fenced':
     '{cause, select, timeout {트랜잭션이 이미 타임아웃되어} both {타임아웃 뒤에 {by:이/가} {client:을/를} 대체했으므로} other {{by:이/가} {client:을/를} 대체했으므로}} 브로커가 {client}의 {call:을/를} 거부했습니다.',
   'moment.fenced.detail':
-    '{cause, select, timeout {} other {둘 다 transactional.id로 {transactionalId:을/를} 사용합니다. }}⟪{Client:이/가} 보낸 에포크는 {epoch}⟫{checker, select, partition {인데 당시 파티션에 기록된 ⟦에포크는 {currentEpoch}⟧} coordinator {인데 ⟦현재 에포크는 {currentEpoch}⟧} other {}}입니다. 응답은 {error}입니다.',
+    '{cause, select, timeout {} other {둘 다 transactional.id로 {transactionalId:을/를} 사용합니다. }}⟪{Client:이/가} 보낸 에포크는 {epoch}⟫{checker, select, partition {인데 당시 파티션에 기록된 이 프로듀서 ID의 ⟦에포크는 {currentEpoch}⟧} coordinator {인데 ⟦현재 에포크는 {currentEpoch}⟧} other {}}입니다. 응답은 {error}입니다.',
   'moment.groupFenced': '그룹이 {client}의 오프셋 커밋을 거부했습니다.',
   'moment.groupFenced.detail':
     '그룹의 현재 세대에 속한 멤버가 보낸 커밋이 아니기 때문입니다. 응답은 {error}입니다.',
@@ -234,7 +234,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.endedBy':
     '이 트랜잭션은 이미 {endedBy, select, abort {중단} other {커밋}}되었고 그때 에포크가 올랐습니다.{endedBy, select, sameCommit { 같은 커밋을 반복한 요청이므로 유실된 레코드는 없습니다.} other {}}',
   'moment.staleEpoch':
-    '요청의 에포크는 {staleEpoch}, ⟦{checker, select, partition {파티션의} other {현재}} 에포크는 {currentEpoch}⟧입니다.',
+    '요청의 에포크는 {staleEpoch}, {checker, select, partition {파티션에 기록된 이 프로듀서 ID의 ⟦에포크는 {currentEpoch}⟧} other {⟦현재 에포크는 {currentEpoch}⟧}}입니다.',
 
   'moment.broker':
     '{nodeId, select, only {} all {모든 } other {{nodeId}번 }}브로커가 {change, select, crashed {강제 종료되었습니다} stopped {중지되었습니다} paused {일시 정지되었습니다} resumed {재개되었습니다} other {시작되었습니다}}.',

@@ -238,7 +238,7 @@ it('diagnoses a transaction whose markers wait as decided', async () => {
 });
 
 it.each([
-  [0, 'partition’s epoch 1'],
+  [0, 'epoch 1 stored for this PID'],
   [1, 'current epoch 2'],
 ])('names who compared the epoch of a zombie’s write to partition %i', async (partition, expected) => {
   const lab = await StepLab.start();

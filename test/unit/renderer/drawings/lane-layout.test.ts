@@ -333,7 +333,7 @@ describe('accessible cell names', () => {
   it('include the latest rejected write', () => {
     const { cells } = layoutLane(demoLane({ rejectedWrites: [rejectedWrite()] }), OPTIONS);
     expect(cells.at(-1)?.name).toBe(
-      'orders-0, rejected with 47, not appended, 2 records, A epoch 1, partition’s epoch 4',
+      'orders-0, rejected with 47, not appended, 2 records, A epoch 1, epoch 4 stored for this PID',
     );
     expect(cells.at(-1)?.target?.kind).toBe('rejected');
   });
