@@ -100,7 +100,7 @@ export const processesEn = {
   'processStatus.timedOut':
     'The coordinator aborted the transaction of {process} on timeout and raised the epoch. That transaction can no longer be committed.',
   'processStatus.zombie':
-    '{process} is a zombie: it is still alive, but a newer instance has taken over its transactional.id. Writes with its old epoch are rejected.',
+    '{process} is a zombie: it is still alive, but a newer instance has taken over its transactional.id. The coordinator rejects its old epoch.',
   'processStatus.paused': '{process} is paused and sends nothing until it is resumed.',
   'processStatus.pausedWithTransaction':
     '{process} is paused with its transaction open. It can still commit if it is resumed before the transaction times out or a second instance starts.',

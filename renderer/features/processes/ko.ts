@@ -97,7 +97,7 @@ export const processesKo: Record<keyof typeof processesEn, string> = {
   'processStatus.timedOut':
     '코디네이터가 {process}의 트랜잭션을 타임아웃으로 중단하고 에포크를 올렸습니다. 이 트랜잭션은 더 이상 커밋할 수 없습니다.',
   'processStatus.zombie':
-    '{process:은/는} 좀비입니다. 프로세스는 살아 있지만 새 프로듀서가 transactional.id를 넘겨받았습니다. 이전 에포크로 보내는 쓰기는 거부됩니다.',
+    '{process:은/는} 좀비입니다. 프로세스는 살아 있지만 새 프로듀서가 transactional.id를 넘겨받았습니다. 코디네이터는 이전 에포크의 요청을 거부합니다.',
   'processStatus.paused': '{process:은/는} 일시 정지되어 재개할 때까지 아무것도 보내지 않습니다.',
   'processStatus.pausedWithTransaction':
     '{process:은/는} 트랜잭션이 열린 채 일시 정지되었습니다. 트랜잭션이 타임아웃되지 않았고 같은 ID의 새 프로듀서도 없다면 재개한 뒤 커밋할 수 있습니다.',

@@ -42,14 +42,14 @@ export const momentsEn = {
   'moment.restarted':
     '{subject} restarted, {abortEpoch, select, none {and its old epoch is fenced} other {which fenced its old epoch and aborted its transaction}}.',
   'moment.restarted.detail':
-    '⟦The coordinator⟧ raised the epoch{abortEpoch, select, none {} other { to {abortEpoch} to abort the open transaction, then}} to {epoch} for the new instance. Every older epoch is now rejected.',
+    '⟦The coordinator⟧ raised the epoch{abortEpoch, select, none {} other { to {abortEpoch} to abort the open transaction, then}} to {epoch} for the new instance, and now rejects every older epoch.',
   'moment.zombie': '{by} fenced {client}, which is now a zombie.',
   'moment.zombie.detail':
-    'Both use the transactional.id {transactionalId}. ⟦The coordinator⟧ raised the epoch{abortEpoch, select, none {} other { to {abortEpoch} to abort the open transaction, then}} to {epoch} for {by}. The broker will reject the next write from ⟪{client}⟫.',
+    'Both use the transactional.id {transactionalId}. ⟦The coordinator⟧ raised the epoch{abortEpoch, select, none {} other { to {abortEpoch} to abort the open transaction, then}} to {epoch} for {by}, and now rejects ⟪{client}⟫’s old epoch.',
   'moment.replaced':
     '{subject} replaced {previous, select, unknown {an earlier instance} other {{previous}}}, whose epoch is fenced{abortEpoch, select, none {} other { and whose transaction was aborted}}.',
   'moment.replaced.detail':
-    'Both use the transactional.id {transactionalId}. ⟦The coordinator⟧ raised the epoch{abortEpoch, select, none {} other { to {abortEpoch} to abort the open transaction, then}} to {epoch} for the new instance. Every older epoch is now rejected.',
+    'Both use the transactional.id {transactionalId}. ⟦The coordinator⟧ raised the epoch{abortEpoch, select, none {} other { to {abortEpoch} to abort the open transaction, then}} to {epoch} for the new instance, and now rejects every older epoch.',
   'moment.renewed': '{subject} sent InitProducerId again and was assigned epoch {epoch}.',
   'moment.renewed.detail': 'The producer has not restarted. Its sequence numbers start at 0 in this epoch.',
 

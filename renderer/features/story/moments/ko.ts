@@ -44,7 +44,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '⟦코디네이터⟧는 에포크를 {abortEpoch, select, none {} other {{abortEpoch:으로/로} 올려 열린 트랜잭션을 중단한 뒤 다시 }}{epoch:으로/로} 올렸습니다. 이제 그보다 낮은 에포크의 요청은 거부합니다.',
   'moment.zombie': '{by:이/가} {client:을/를} 펜싱했습니다. {client:은/는} 이제 좀비입니다.',
   'moment.zombie.detail':
-    '둘 다 transactional.id로 {transactionalId:을/를} 사용합니다. ⟦코디네이터⟧는 에포크를 {abortEpoch, select, none {} other {{abortEpoch:으로/로} 올려 열린 트랜잭션을 중단한 뒤 다시 }}{epoch:으로/로} 올렸습니다. 새 에포크는 {by:이/가} 받았으므로 ⟪{client}⟫의 다음 쓰기는 거부됩니다.',
+    '둘 다 transactional.id로 {transactionalId:을/를} 사용합니다. ⟦코디네이터⟧는 에포크를 {abortEpoch, select, none {} other {{abortEpoch:으로/로} 올려 열린 트랜잭션을 중단한 뒤 다시 }}{epoch:으로/로} 올렸습니다. 새 에포크는 {by:이/가} 받았으므로 코디네이터는 이제 ⟪{client}⟫의 요청을 거부합니다.',
   'moment.replaced':
     '{subject:이/가} {previous, select, unknown {이전 인스턴스를} other {{previous:을/를}}} {abortEpoch, select, none {대체했고, 이전 에포크는 펜싱되었습니다} other {대체하자 이전 에포크가 펜싱되고 트랜잭션이 중단되었습니다}}.',
   'moment.replaced.detail':
