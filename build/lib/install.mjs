@@ -8,7 +8,6 @@ import { EXIT_INTERRUPTED, onInterruption } from './interruption.mjs';
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /** npm writes this file at the end of an installation. */
 const COMPLETION_FILE = path.join(ROOT, 'node_modules', '.package-lock.json');
-const NODE_VERSION_MIN = [20, 19];
 /** The build needs every kind of dependency, whatever NODE_ENV and the user's .npmrc omit. */
 const NPM_ARGS = [
   'ci',
@@ -44,12 +43,23 @@ const REMEDIES = [
   [/E4\d\d/, 'The npm registry rejected a request. Check the address that "npm config get registry" prints.'],
 ];
 
-/** Exits with an error message if the Node version is too old. */
+/**
+ * Exits with an error message unless `engines` in package.json allows this version of Node. On other versions, npm omits the bundler's
+ * native package without an error. Supports ranges of the forms `^major.minor` and `>=major.minor`.
+ */
 export function requireNode() {
+  const { engines } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
   const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major > NODE_VERSION_MIN[0] || (major === NODE_VERSION_MIN[0] && minor >= NODE_VERSION_MIN[1])) return;
+  const ranges = [...engines.node.matchAll(/(\^|>=)(\d+)\.(\d+)/g)];
+  const allows = ([, operator, majorMin, minorMin]) =>
+    major === Number(majorMin) ? minor >= Number(minorMin) : operator === '>=' && major > Number(majorMin);
+  if (ranges.some(allows)) return;
+  const names = ranges.map(
+    ([, operator, majorMin, minorMin]) =>
+      `${majorMin}.${minorMin} or ${operator === '^' ? `a later ${majorMin}.x` : 'newer'}`,
+  );
   console.error(
-    `Fencepost needs Node ${NODE_VERSION_MIN.join('.')} or newer; this is ${process.versions.node}. Install Node 24, which is recommended.`,
+    `Fencepost needs Node ${names.join(', or Node ')}; this is ${process.versions.node}. Install Node 24, which is recommended, and run the command again.`,
   );
   process.exit(1);
 }

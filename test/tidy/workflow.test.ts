@@ -27,5 +27,5 @@ test.each(['check', 'vitest', 'e2e', 'electron', 'screens'])(
 );
 
 test('the workflow tests the oldest supported version of Node', () => {
-  expect(matrix.node).toContain(`${packageJson.engines.node.replace('>=', '')}.0`);
+  expect(matrix.node).toContain(`${/[\d.]+/.exec(packageJson.engines.node)?.[0]}.0`);
 });

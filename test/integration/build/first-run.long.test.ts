@@ -70,6 +70,7 @@ beforeEach(() => {
   vi.stubEnv('STUB_NODE', process.execPath);
   vi.stubEnv('ELECTRON_OVERRIDE_DIST_PATH', undefined);
   copyRecursively(path.join(ROOT, 'build'), path.join(project, 'build'));
+  write('package.json', read('package.json'));
   writeLock('1');
   write('node_modules/electron/package.json', '{}');
   stubNpm();
@@ -88,6 +89,26 @@ it('unpacks Electron again, into an empty folder, after an interruption', () => 
   removeRecursively(path.join(project, 'node_modules/electron/path.txt'));
   expect(run('lib/electron', 'await it.findElectron()')).toBe('unpack\n');
   expect(fs.readdirSync(path.join(project, 'node_modules/electron'))).toEqual(['package.json']);
+});
+
+it.each(['vite', 'rolldown'])('supports the same versions of Node as %s', (name) => {
+  const readRange = (file: string): string => JSON.parse(read(file)).engines.node.replace(/\.0(?= |$)/g, '');
+  expect(readRange('package.json')).toBe(readRange(`node_modules/${name}/package.json`));
+});
+
+/** Returns the output of `npm run build`, which `npm start` also runs, on a Node that reports `version`. */
+function buildOnNode(version: string): string {
+  write('node_modules/vite/index.js', 'process.exit(0);');
+  const report = `Object.defineProperty(process.versions, 'node', { value: '${version}' })`;
+  return run('lib/install', `${report}; await import('./build/build.mjs')`);
+}
+
+it.each(['18.20.8', '20.18.3', '21.7.3', '22.0.0', '22.11.0'])('installs nothing on Node %s', (version) => {
+  expect(buildOnNode(version)).toMatch(/^Fencepost needs Node .*20\.19.+22\.12.+ Install Node 24.+\n$/);
+});
+
+it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '26.1.0'])('installs on Node %s', (version) => {
+  expect(buildOnNode(version)).toContain('Installing');
 });
 
 it('gives the size of the download, and no warning such as DEP0190', () => {
