@@ -125,7 +125,11 @@ function readVersion({ folder }) {
 /** Shows npm's errors as they occur, and resolves only when it has exited, so that the next installation cannot overlap it. */
 async function runNpm() {
   const isWindows = process.platform === 'win32';
-  const options = { cwd: ROOT, stdio: ['ignore', 'ignore', 'pipe'] };
+  // `npm start` exports the user's allow-scripts setting, which some versions of npm accept only from .npmrc (npm/cli#9912).
+  const env = Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => name.toLowerCase() !== 'npm_config_allow_scripts'),
+  );
+  const options = { cwd: ROOT, env, stdio: ['ignore', 'ignore', 'pipe'] };
   // On Windows npm is a .cmd file, which needs a shell. Passing a shell separate arguments is deprecated (DEP0190).
   const npm = isWindows
     ? spawn(`npm ${NPM_ARGS.join(' ')}`, { ...options, shell: true })

@@ -111,6 +111,15 @@ it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '26.1.0'])('installs on Node
   expect(buildOnNode(version)).toContain('Installing');
 });
 
+it.each(['npm_config_allow_scripts', 'NPM_CONFIG_ALLOW_SCRIPTS'])('installs if %s is set', (name) => {
+  vi.stubEnv(name, 'esbuild');
+  vi.stubEnv('npm_config_registry', 'https://registry.example');
+  stubNpm('console.error(Object.keys(process.env).join())');
+  const output = install();
+  expect(output).not.toMatch(/allow_scripts/i);
+  expect(output).toMatch(/npm_config_registry/i);
+});
+
 it('gives the size of the download, and no warning such as DEP0190', () => {
   expect(install()).toMatch(/^Installing .+ MB to download.+\n$/);
 });
