@@ -8,11 +8,13 @@ import path from 'node:path';
 import { HOST, startLab } from './lib/dev-lab.mjs';
 import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';
 import { onInterruption } from './lib/interruption.mjs';
+import { requireVite } from './lib/native-tools.mjs';
 import { buildIfStale } from './lib/stale.mjs';
 
 const DEBOUNCE_MS = 300;
 requireNode();
 await installIfNeeded();
+await requireVite();
 const { createServer } = await import('vite');
 const { default: config } = await import('./vite.renderer.config.mjs');
 

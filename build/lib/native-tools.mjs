@@ -8,11 +8,11 @@ export async function findLoadFailure(name) {
     await import(name);
     return undefined;
   } catch (error) {
-    // The loader tries several files, and chains their errors.
+    // The loader tries several files, and chains their errors. The chain ends in null or undefined.
     let cause = error;
     while (MISSING_MODULE.test(cause?.message ?? '')) cause = cause.cause;
-    if (cause === undefined)
-      return `${name} is not completely installed for ${process.platform} ${process.arch}. Delete the node_modules folder and run the command again`;
+    if (!cause)
+      return `${name} is not completely installed for ${process.platform} ${process.arch}. npm omits a native package without an error if it cannot download it. Check your connection to the npm registry, delete the node_modules folder and run the command again`;
     const remedy =
       process.platform === 'win32'
         ? 'Install the Microsoft Visual C++ Redistributable. If Smart App Control or another policy blocks the file, run Fencepost in WSL'
@@ -23,7 +23,8 @@ export async function findLoadFailure(name) {
 
 /** Exits with an error message unless Vite, which builds and tests the project, can run. */
 export async function requireVite() {
-  const failure = await findLoadFailure('vite');
+  // Vite loads its CSS minifier only in the middle of a build.
+  const failure = (await findLoadFailure('vite')) ?? (await findLoadFailure('lightningcss'));
   if (failure === undefined) return;
   console.error(`Fencepost cannot be built or tested: ${failure}.`);
   process.exit(1);

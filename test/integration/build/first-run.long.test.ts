@@ -2,6 +2,8 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
+import { createRequire } from 'node:module';
+import { pathToFileURL } from 'node:url';
 import path from 'pathe';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
@@ -192,6 +194,33 @@ it.each([
   const { output } = spawnSync(process.execPath, toArguments(`lib/${module}`, block + code), { cwd: ROOT });
   expect(output.join('')).toMatch(/^.+could not be loaded \(A policy has blocked this file\.\)/m);
   expect(output.join('')).not.toContain('package-lock');
+});
+
+it.each([
+  ['build', '@rolldown/binding-'],
+  ['build', 'lightningcss-'],
+  ['dev', '@rolldown/binding-'],
+  ['test', '@rolldown/binding-'],
+])('%s.mjs prints only a remedy if the native package %s* is missing', (script, prefix) => {
+  runOwnNpm();
+  // The real loaders run, because each reports a missing package in its own way.
+  for (const name of ['vite', 'lightningcss']) {
+    const entry = pathToFileURL(createRequire(import.meta.url).resolve(name));
+    write(`node_modules/${name}/index.js`, `import '${entry}';`);
+    write(`node_modules/${name}/package.json`, '{ "type": "module", "main": "index.js" }');
+  }
+  write(
+    'hide.cjs',
+    `const Module = require('module');
+    const resolve = Module._resolveFilename;
+    Module._resolveFilename = (name, ...rest) => resolve(name.startsWith('${prefix}') ? 'absent' : name, ...rest);`,
+  );
+  const { status, stderr } = spawnSync(process.execPath, ['-r', './hide.cjs', `build/${script}.mjs`], {
+    cwd: project,
+    encoding: 'utf8',
+  });
+  expect(stderr).toMatch(/^Fencepost cannot be built.+ delete the node_modules folder.+\n$/);
+  expect(status).toBe(1);
 });
 
 it('builds again after an interrupted build of unchanged sources', () => {
