@@ -13,6 +13,8 @@ import { onInterruption } from './interruption.mjs';
 const STDERR_DRAIN_MS = 1_000;
 /** Well above the time that the application allows for saving its run. */
 const STOP_TIMEOUT_S = 30;
+/** The exit statuses that the application itself uses. Windows reports a crash as another status. */
+const APPLICATION_STATUSES = [0, 1, 2];
 /** Matches Chromium's errors for a system, such as Ubuntu 24.04, that restricts unprivileged user namespaces. */
 const SANDBOX_FAILURE =
   /SUID sandbox helper|No usable sandbox|setuid_sandbox|credentials\.cc|failed to execvp/;
@@ -71,14 +73,17 @@ async function runDesktop(executable, args) {
     const output = followOutput(child.stderr, token);
     const { code, signal, isStopping } = await supervise(child);
     await Promise.race([output.closed, delay(STDERR_DRAIN_MS)]);
+    const ending = `Electron exited with ${signal ?? `status ${code}`}`;
+    if (output.hasStarted && !isStopping && !APPLICATION_STATUSES.includes(code))
+      console.log(
+        `Fencepost stopped unexpectedly: ${ending}. Start it again, or run "npm start -- --browser" to use it in a browser.`,
+      );
     if (output.hasStarted || isStopping || (code === 0 && !output.reason)) return { status: code ?? 1 };
     // Drops Chromium's "[pid:time:FATAL:file]" prefix.
     const detail = output.errorLine === '' ? '' : ` (${output.errorLine.replace(/^\[.*?\] /, '')})`;
     const remedy = findSandboxRemedy(path.dirname(executable), output);
     if (remedy !== undefined) console.log(remedy);
-    return {
-      reason: output.reason || `Electron exited with ${signal ?? `status ${code}`} during start-up${detail}`,
-    };
+    return { reason: output.reason || `${ending} during start-up${detail}` };
   } catch (error) {
     return { reason: `Electron could not be started (${error.message})` };
   }

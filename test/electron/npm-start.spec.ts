@@ -94,6 +94,26 @@ for (const [title, breakCheckout, reason] of FAILURES) {
   });
 }
 
+const CRASHES = [
+  ['status 5', 'process.reallyExit(5)'],
+  // Windows has no signals, and reports a crash as an exit status.
+  ...(process.platform === 'win32' ? [] : [['SIGKILL', "process.kill(process.pid, 'SIGKILL')"]]),
+];
+
+for (const [cause, crash] of CRASHES)
+  test(`offers the browser if Electron ends with ${cause} after the window has opened`, async ({
+    checkout,
+  }) => {
+    checkout.prepend(
+      'main.cjs',
+      `process.stderr.write = (text) => {
+        require('node:fs').writeSync(2, text);
+        if (text.includes(process.env.FENCEPOST_STARTED_TOKEN)) ${crash};
+      }`,
+    );
+    await expect.poll(checkout.start()).toMatch(new RegExp(`^.+${cause}.+npm start -- --browser`, 'm'));
+  });
+
 test('reports a slow page, and starts once it has loaded', async ({ checkout }) => {
   checkout.prepend(
     'main.cjs',
