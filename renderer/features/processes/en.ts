@@ -82,7 +82,7 @@ export const processesEn = {
   'timeout.remaining': 'Times out in {seconds} s',
   'timeout.overdue': 'Timed out; abort pending',
   'timeout.hint':
-    'After transaction.timeout.ms, the coordinator aborts the transaction at its next periodic check.',
+    'After transaction.timeout.ms, the coordinator aborts the transaction at its next periodic check. Kafka’s default timeout is one minute.',
   'timeout.skip': 'Skip to the timeout',
   'timeout.skipHint':
     'Makes the coordinator time out this transaction now, after any earlier session timeout of its stopped processor. The clock, the client’s own timers and other transactions are not affected.',

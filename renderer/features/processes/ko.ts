@@ -78,7 +78,7 @@ export const processesKo: Record<keyof typeof processesEn, string> = {
   'timeout.remaining': '{seconds}초 뒤 타임아웃',
   'timeout.overdue': '타임아웃, 중단 대기 중',
   'timeout.hint':
-    'transaction.timeout.ms가 지나면 코디네이터가 트랜잭션을 중단합니다. 만료 여부는 주기적으로 검사합니다.',
+    'transaction.timeout.ms가 지나면 코디네이터가 트랜잭션을 중단합니다. 만료 여부는 주기적으로 검사합니다. Kafka의 기본 타임아웃은 1분입니다.',
   'timeout.skip': '타임아웃까지 건너뛰기',
   'timeout.skipHint':
     '코디네이터가 이 트랜잭션만 지금 타임아웃으로 처리합니다. 멈춘 프로세서의 세션이 먼저 끝난다면 그 세션부터 만료됩니다. 시계, 클라이언트의 타이머, 다른 트랜잭션에는 영향이 없습니다.',

@@ -20,15 +20,16 @@ export const sandboxEn = {
   'producer.problem.timeout':
     'transaction.timeout.ms must be from 1 to {max, number}, the broker’s transaction.max.timeout.ms.',
   'producer.conflict.acks':
-    'Idempotence requires acks=all: with acks={acks}, a lost batch would leave a gap in the sequence numbers. Choose acks=all or enable.idempotence=false.',
+    'Idempotence requires acks=all: with acks={acks}, a lost batch would leave a gap in the sequence numbers. The Java producer throws a ConfigException. Choose acks=all or enable.idempotence=false.',
   'producer.conflict.idempotence':
-    'Transactions require idempotence, because they use the producer ID (PID) and the epoch that idempotence provides. Choose enable.idempotence=true or another delivery guarantee.',
+    'Transactions require idempotence, because they use the producer ID (PID) and the epoch that idempotence provides. The Java producer throws a ConfigException. Choose enable.idempotence=true or another delivery guarantee.',
   'producer.topicHint': 'A new topic gets 2 partitions',
   'producer.unset': 'unset',
   'producer.default': 'default',
   'producer.hint.batch.size': 'Maximum bytes per batch',
   'producer.hint.linger.ms': 'How long a batch waits to fill',
   'producer.hint.request.timeout.ms': 'Response timeout. Kafka’s default: 30000 ms',
+  'producer.hint.transaction.timeout.ms': 'Kafka’s default: 60000 ms (one minute)',
   'producer.partitioner.default': 'Default (key hash or sticky)',
   'producer.guarantee': 'Delivery guarantee',
   'producer.batching': 'Partitioner, batching and compression',

@@ -22,15 +22,16 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'producer.problem.timeout':
     'transaction.timeout.ms는 1 이상, 브로커의 transaction.max.timeout.ms({max, number}) 이하여야 합니다.',
   'producer.conflict.acks':
-    '멱등성에는 acks=all이 필요합니다. acks={acks}에서는 배치가 유실되어 시퀀스 번호가 끊길 수 있습니다. acks=all 또는 enable.idempotence=false를 선택하세요.',
+    '멱등성에는 acks=all이 필요합니다. acks={acks}에서는 배치가 유실되어 시퀀스 번호가 끊길 수 있습니다. Java 프로듀서에서는 ConfigException이 발생합니다. acks=all 또는 enable.idempotence=false를 선택하세요.',
   'producer.conflict.idempotence':
-    '트랜잭션은 PID와 에포크를 사용하므로 멱등성이 필요합니다. enable.idempotence=true 또는 다른 전송 방식을 선택하세요.',
+    '트랜잭션은 PID와 에포크를 사용하므로 멱등성이 필요합니다. Java 프로듀서에서는 ConfigException이 발생합니다. enable.idempotence=true 또는 다른 전송 방식을 선택하세요.',
   'producer.topicHint': '새 토픽은 파티션 2개로 만듭니다',
   'producer.unset': '미설정',
   'producer.default': '기본값',
   'producer.hint.batch.size': '배치 하나의 최대 크기(바이트)',
   'producer.hint.linger.ms': '배치가 차기를 기다리는 시간',
   'producer.hint.request.timeout.ms': '응답 대기 시간. Kafka 기본값: 30000 ms',
+  'producer.hint.transaction.timeout.ms': 'Kafka 기본값: 60000 ms(1분)',
   'producer.partitioner.default': '기본값(키 해시 또는 스티키)',
   'producer.guarantee': '전송 방식',
   'producer.batching': '파티셔너, 배치, 압축',

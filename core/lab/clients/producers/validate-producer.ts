@@ -31,7 +31,9 @@ export async function validateProducer(
     return { errors, notes: producer.configNotes, ignored };
   } catch (error) {
     if (!(error instanceof ConfigException)) throw error;
-    return { errors: [...errors, error.message], notes: [], ignored };
+    // Java accepts the security protocols that the lab's connection lacks.
+    const prefix = error.key === 'security.protocol' ? '' : `${error.javaClass.split('.').at(-1)}: `;
+    return { errors: [...errors, prefix + error.message], notes: [], ignored };
   }
 }
 

@@ -160,7 +160,13 @@
       {@render number('request.timeout.ms')}
       {#if form.isTransactional}
         <TextField label="transactional.id" isMono bind:value={form.transactionalId} />
-        <TextField label="transaction.timeout.ms" isMono type="number" bind:value={form.transactionTimeout} />
+        <TextField
+          label="transaction.timeout.ms"
+          isMono
+          type="number"
+          hint={text.t('producer.hint.transaction.timeout.ms')}
+          bind:value={form.transactionTimeout}
+        />
       {/if}
     </div>
     <details class="wide" open={sandbox.tab === 'batches'}>

@@ -25,6 +25,17 @@ test.each<[Partial<ProducerSettings>, string]>([
   expect(getBroker(sim.lab).connectionCount).toBe(0);
 });
 
+test.each([
+  [{ retries: '0' }, /^ConfigException: Must set retries/],
+  [{ 'linger.ms': 'soon' }, /^ConfigException: Invalid value soon/],
+  [{ 'retry.backoff.ms': '-1' }, /^ConfigException: Invalid value -1/],
+  [{ 'security.protocol': 'SSL' }, /^Invalid value SSL/],
+])('names the exception only if Java throws one for %j', async (config, message) => {
+  const sim = await SimLab.start();
+  const settings = createProducerSettings({ config: { 'enable.idempotence': 'true', ...config } });
+  expect((await validateProducer(sim.lab, settings)).errors).toEqual([expect.stringMatching(message)]);
+});
+
 test('reports silent changes to valid settings without contacting the broker', async () => {
   const sim = await SimLab.start();
   const { seq } = sim.lab.bus;
