@@ -126,7 +126,9 @@ function defineProtocol({ apis, states }: ReferenceView, { t }: Translator): rea
       id: `${owner} ${name}`,
       name,
       facts: t('glossary.state', { owner }),
-      meaning: t('glossary.state.previous', { previous: previous.join(', ') }),
+      meaning:
+        t('glossary.state.transaction', { name }) +
+        t('glossary.state.previous', { previous: previous.join(', ') }),
     })),
   ].map((each) => ({ ...each, kind: 'protocol', spellings: [each.name] }));
 }

@@ -13,6 +13,8 @@ export const glossaryEn = {
   'glossary.api': 'Request, API key {key}',
   'glossary.api.fields': 'Request fields: {request}. Response fields: {response}.',
   'glossary.state': '{owner, select, transaction {Transaction} other {Classic consumer group}} state',
+  'glossary.state.transaction':
+    '{name, select, PrepareCommit {The coordinator has stored its decision to commit, and is writing the COMMIT markers. The commit completes even if the producer dies. } PrepareAbort {The coordinator has stored its decision to abort, and is writing the ABORT markers. } CompleteCommit {Every partition of the transaction has its COMMIT marker. } CompleteAbort {Every partition of the transaction has its ABORT marker. } Ongoing {The transaction is open, and its outcome is not decided yet. } other {}}',
   'glossary.state.previous': 'This state can follow {previous}.',
   'glossary.timeout':
     'A call or a send exceeded its time limit, such as max.block.ms or delivery.timeout.ms. The operation may still take effect.',

@@ -14,6 +14,8 @@ export const glossaryKo: Record<keyof typeof glossaryEn, string> = {
   'glossary.api': '요청, API 키 {key}',
   'glossary.api.fields': '요청 필드: {request}. 응답 필드: {response}.',
   'glossary.state': '{owner, select, transaction {트랜잭션} other {클래식 컨슈머 그룹}} 상태',
+  'glossary.state.transaction':
+    '{name, select, PrepareCommit {코디네이터가 커밋 결정을 저장하고 COMMIT 마커를 쓰는 중입니다. 이제 프로듀서가 죽어도 커밋은 완료됩니다. } PrepareAbort {코디네이터가 중단 결정을 저장하고 ABORT 마커를 쓰는 중입니다. } CompleteCommit {트랜잭션의 모든 파티션에 COMMIT 마커가 기록되었습니다. } CompleteAbort {트랜잭션의 모든 파티션에 ABORT 마커가 기록되었습니다. } Ongoing {트랜잭션이 열려 있고, 결과는 아직 정해지지 않았습니다. } other {}}',
   'glossary.state.previous': '{previous} 다음에 올 수 있는 상태입니다.',
   'glossary.timeout':
     '호출이나 전송이 max.block.ms, delivery.timeout.ms 같은 제한 시간을 넘겼습니다. 작업은 뒤늦게 반영될 수도 있습니다.',

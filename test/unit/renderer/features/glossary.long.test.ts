@@ -32,6 +32,13 @@ const statements = indexStatements(COURSE_TEXT);
 const lessons = LESSONS.map((lesson) => indexLesson(lesson, statements));
 const findLessonIds = (query: string) => searchLessons(lessons, en, query).map(({ id }) => id);
 
+test('defines PrepareCommit by its meaning', () => {
+  for (const definitions of [en, ko])
+    expect(definitions.find(({ name }) => name === 'PrepareCommit')?.meaning).toMatch(
+      /COMMIT .+\. .*Ongoing/,
+    );
+});
+
 test.each([
   ['segment', 'segment'],
   ['Segments', 'segment'],
