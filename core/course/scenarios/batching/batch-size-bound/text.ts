@@ -6,6 +6,13 @@ const en = {
       statement:
         'batch.size (16 KB) is an upper bound: a record that would exceed it closes the batch and starts a new one.',
       note: 'It is not a minimum: a partial batch is sent when linger.ms expires or on flush().',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: 'A batch is sent when it has a minimum number of records.',
+          note: 'The Java producer has no such setting. batch.size counts bytes, and a batch with one record is also sent when linger.ms expires.',
+        },
+      ],
     },
     C12: {
       statement: 'A record larger than batch.size is sent in its own batch and is never split.',
@@ -29,6 +36,13 @@ const ko: typeof en = {
       statement:
         'batch.size(16 KB)는 상한입니다. 다음 레코드를 담으면 상한을 넘는 경우, 기존 배치를 닫고 그 레코드는 새 배치에 담습니다.',
       note: 'batch.size는 최소 크기가 아닙니다. 덜 찬 배치도 linger.ms가 지나거나 flush()를 호출하면 전송됩니다.',
+      misconceptions: [
+        {
+          status: 'false',
+          statement: '배치는 레코드가 최소 개수만큼 모여야 전송됩니다.',
+          note: 'Java 프로듀서에는 그런 설정이 없습니다. batch.size는 바이트 단위이며, 레코드가 하나뿐인 배치도 linger.ms가 지나면 전송됩니다.',
+        },
+      ],
     },
     C12: {
       statement: 'batch.size보다 큰 레코드는 쪼개지지 않고 단독 배치로 전송됩니다.',
