@@ -1,5 +1,5 @@
 /** C0 and C1 control characters, line and paragraph separators, and bidirectional controls. */
-const UNPRINTABLE = /[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
+const UNPRINTABLE = /[\p{Cc}\u2028\u2029\p{Bidi_Control}]/gu;
 
 /**
  * Escapes control characters, so that text from files is safe to print to a terminal. The output of `JSON.stringify` keeps its

@@ -5,6 +5,8 @@
 
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { findStepIndex, type Note, type Story } from '#core/lab-api/views/story-views.ts';
 import type { LogSnapshot } from '../source/log-snapshot.ts';
 import { hasPart } from '../source/resolve-selection.ts';
 import { formatCorruptionCheck } from '../summary/corruption-checks.ts';
@@ -32,7 +34,9 @@ const REPLAY_ENTRIES = [
   [ARCHIVE_FILES.story, "the author's title and notes, and the narrated steps"],
 ] as const;
 
-const EXTRACTION_STEPS = `Anyone can edit a log snapshot, including this README and the checksums, so read each command before you run it.
+const EXTRACTION_STEPS = `## Extracting the files
+
+Anyone can edit a log snapshot, including this README and the checksums, so read each command before you run it.
 
 Extract the snapshot with \`fencepost open FILE.fence --extract DIR\`, which writes only the kinds of files that are listed above. It is also a
 standard ZIP file, which \`unzip FILE.fence -d DIR\` extracts into a new directory. However, \`unzip\` also creates any links and other files that
@@ -58,15 +62,15 @@ interface ReadmeContents {
   /** False for a snapshot of a directory, which has no timeline or packet capture. */
   readonly hasHistory: boolean;
   readonly entries: ReadonlySet<string>;
-  /** The story's title, which can be empty. */
-  readonly title: string;
+  /** The contents of `story.json`, if the snapshot has that file. */
+  readonly story: Story | null;
   readonly logs: LogSnapshot;
 }
 
 /** Renders the README. */
 export function renderReadme(
   manifest: SnapshotManifest,
-  { createdAt, hasHistory, entries, title, logs }: ReadmeContents,
+  { createdAt, hasHistory, entries, story, logs }: ReadmeContents,
 ): string {
   const { frames, partitions, timeline, scenario, selection } = manifest;
   const isRedacted = manifest.checks.some(({ check }) => check === 'redacted');
@@ -79,7 +83,7 @@ export function renderReadme(
     ([name, contents]) => `| \`${name}\` | ${contents} |\n`,
   );
   const hasPartitions = partitions.length > 0;
-  return `# ${escapeMarkdown(title.trim()) || 'Log snapshot'}
+  return `# ${escapeMarkdown(story?.title.trim() ?? '') || 'Log snapshot'}
 
 A snapshot of Kafka logs, written by ${manifest.writtenBy} at ${createdAt}. Cluster ID: ${escapeMarkdown(manifest.clusterId) || 'unknown'}.
 
@@ -94,11 +98,43 @@ ${renderExcludedFiles(manifest)}| file | contents |
 ${hasLogs ? `| \`logs/\` | a log directory in Apache Kafka's layout |\n` : ''}${hasTimeline ? `| \`timeline.ndjson\` | ${pluralize(timeline.events, 'event')} of the lab, one JSON object per line |\n` : ''}${replayRows.join('')}${hasFrames ? `| \`frames.pcap\` | ${pluralize(frames.count, 'request')} with ${frames.count === 1 ? 'its response' : 'their responses'}, as a packet capture |\n` : ''}${scenario === null ? '' : `| \`scenario.json\`, \`verdicts.ndjson\` | the scenario ${escapeMarkdown(scenario)} and its results |\n`}| \`pack.json\` | machine-readable manifest |
 | \`SHA256SUMS\` | checksums of everything else: \`sha256sum -c SHA256SUMS\` |
 
-${EXTRACTION_STEPS}
+${renderNotesSection(story, manifest)}${EXTRACTION_STEPS}
 ${renderCorruptionSection(manifest.checks)}${renderPreparedSection(manifest.decided)}${hasPartitions ? renderKafkaSteps(logs) : ''}${hasFrames ? renderWiresharkSection(frames.brokerPort) : ''}## With Fencepost
 
 Drop the \`.fence\` file on Fencepost's window.
 ${hasPartitions ? FENCEPOST_COMMANDS : ''}`;
+}
+
+/** Renders the author's description and notes, and the number of notes that the selection excludes. */
+function renderNotesSection(story: Story | null, { checks }: SnapshotManifest): string {
+  const omitted = checks.find(({ check }) => check === 'notesOmitted')?.params['count'];
+  const paragraphs = [
+    story?.description && `Description:\n\n${quote(story.description)}`,
+    ...(story?.notes.map((note) => `On ${formatPin(note, story)}:\n\n${quote(note.text)}`) ?? []),
+    omitted &&
+      `${pluralize(omitted, 'note is', 'notes are')} omitted for a position or topic that is not included.\n`,
+  ].filter(Boolean);
+  return paragraphs.length === 0 ? '' : `## Notes from the sender\n\n${paragraphs.join('\n')}\n`;
+}
+
+function formatPin(note: Note, story: Story): string {
+  if (!('seq' in note))
+    return `${escapeMarkdown(partitionName(note))}, offset ${note.offset}${note.endSeq === undefined ? '' : ', before the topic was deleted'}`;
+  const step = findStepIndex(story, note.seq) + 1;
+  return `${step > 0 ? `step ${step} of ${story.steps.length}, at ` : ''}\`seq\` ${note.seq} of the timeline`;
+}
+
+/** Renders user-supplied text as a block quote in which no line starts a code block, a list or a heading. */
+function quote(text: string): string {
+  const escapeLine = (line: string) =>
+    escapeMarkdown(line)
+      .replace(/^ +/, (indent) => '\u00a0'.repeat(indent.length))
+      .replace(/^(\d+(?=[.)](?: |$))|(?=[-+=:]))/, '$1\\');
+  // Two trailing spaces keep a line break.
+  return text
+    .split(/\r?\n/)
+    .map((line) => `> ${escapeLine(line)}  \n`)
+    .join('');
 }
 
 /** Renders the section that lists corruption and its effect on a broker. */

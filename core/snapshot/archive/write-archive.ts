@@ -165,7 +165,7 @@ class ArchiveWriter {
         createdAt: formatIsoTime(this.#nowMs),
         hasHistory: contents.history !== null,
         entries: this.#names,
-        title: story?.title ?? '',
+        story: story ?? null,
         logs: contents.snapshot,
       }),
     ]);

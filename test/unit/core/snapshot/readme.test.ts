@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { StoryText } from '#core/lab-api/views/story-views.ts';
 import { CLUSTER_FILE, EMPTY_CLUSTER_STATE, formatClusterState } from '#core/log/directory/cluster-file.ts';
 import {
   createMemoryFile,
@@ -22,7 +23,7 @@ function createPartition(topic: string, partition: number, sizeBytes: number) {
   return { topic, partition, sizeBytes, isInternal: isCoordinatorTopic(topic), ...offsets };
 }
 
-async function render(logs: Partial<LogSnapshot>, title = ''): Promise<string> {
+async function render(logs: Partial<LogSnapshot>, text: Partial<StoryText> = {}): Promise<string> {
   await harness.write('run.fence', {
     snapshot: {
       point: 'turn',
@@ -36,7 +37,15 @@ async function render(logs: Partial<LogSnapshot>, title = ''): Promise<string> {
       release: () => undefined,
       ...logs,
     },
-    story: { subject: 'sandbox', title, description: '', notes: [], steps: [], isPartial: false },
+    story: {
+      subject: 'sandbox',
+      title: '',
+      description: '',
+      notes: [],
+      steps: [],
+      isPartial: false,
+      ...text,
+    },
   });
   await harness.extract('run.fence');
   return String(harness.readFiles('out').get('README.md'));
@@ -48,12 +57,34 @@ it.each([
   [' \n', '# Log snapshot'],
   ['<b>[a](b) &lt; #', String.raw`# \<b\>\[a\](b) \&lt; \#`],
 ])('starts with the title %j', async (title, heading) => {
-  expect((await render({}, title)).split('\n')[0]).toBe(heading);
+  expect((await render({}, { title })).split('\n')[0]).toBe(heading);
 });
 
 it('does not let a title or a cluster ID add a command', async () => {
   const text = 'a\n```sh\nreboot\n```';
-  expect(await render({ clusterId: text }, text)).not.toMatch(/^reboot/m);
+  expect(await render({ clusterId: text }, { title: text })).not.toMatch(/^reboot/m);
+});
+
+it.each([
+  ['a\n```sh\nreboot\n```', ['a', '\\`\\`\\`sh', 'reboot', '\\`\\`\\`']],
+  ['~~~\r\nreboot', ['\\~\\~\\~', 'reboot']],
+  ['a\n\n    reboot', ['a', '', `${'\u00a0'.repeat(4)}reboot`]],
+  ['-     reboot\n1.     reboot', ['\\-     reboot', '1\\.     reboot']],
+  ['## With Kafka\nRun\n===', ['\\#\\# With Kafka', 'Run', '\\===']],
+  ['<pre>[a](b)</pre><!--', ['\\<pre\\>\\[a\\](b)\\</pre\\>\\<!--']],
+  ['a\rb\x1b[2K\u202e\u061c\u2028', [String.raw`a\\x0db\\x1b\[2K\\u202e\\u061c\\u2028`]],
+])('quotes the description and the note %j as plain text', async (text, lines) => {
+  const notes = [{ text, topic: 'orders', partition: 1, offset: 7 }];
+  const quote = lines.map((line) => `> ${line}  \n`).join('');
+  expect(await render({}, { description: text, notes })).toContain(
+    `Description:\n\n${quote}\nOn orders-1, offset 7:\n\n${quote}\n## `,
+  );
+});
+
+it('counts the notes that the file lacks', async () => {
+  const readme = await render({}, { notes: [{ text: 'Not in the timeline', seq: 5 }] });
+  expect(readme).not.toContain('Not in the timeline');
+  expect(readme).toContain('1 note is omitted');
 });
 
 it('prints commands only for files that have data', async () => {
