@@ -104,6 +104,7 @@
       <p class="faint">{t('page.selectHint')} {hasEpochs(scene) ? t('page.legend.epochs') : ''}</p>
     {/if}
     <p class="faint">
+      {replay.isFromBuiltInBroker ? t('page.builtInBroker') : ''}
       {t('page.origin', {
         writtenBy: replay.writtenBy,
         date: formatDateTime(replay.createdAtMs).slice(0, 'YYYY-MM-DD'.length),

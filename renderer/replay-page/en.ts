@@ -38,5 +38,6 @@ export const replayPageEn = {
     '{partition}: the log has offsets {logOffsets}, of which {offsets, select, none {none} other {only {offsets}}} are included.',
   'page.redacted':
     'Keys, values and header values are replaced by tokens. In a log, equal contents have equal tokens.',
+  'page.builtInBroker': 'This run is from Fencepost’s own Kafka-compatible broker.',
   'page.origin': 'Exported by {writtenBy} on {date}. Long keys and values are shortened.',
 };

@@ -38,5 +38,6 @@ export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string }
   'page.omitted.offsets':
     '{partition}: 로그의 오프셋 {logOffsets} 가운데 {offsets, select, none {파일에 담긴 것은 없습니다} other {{offsets}만 담았습니다}}.',
   'page.redacted': '키, 값, 헤더 값은 토큰으로 바꿨습니다. 로그에서는 내용이 같으면 토큰도 같습니다.',
+  'page.builtInBroker': 'Fencepost가 직접 구현한 Kafka 호환 브로커에서 실행한 기록입니다.',
   'page.origin': '{date}에 {writtenBy}에서 내보냈습니다. 긴 키와 값은 일부만 담았습니다.',
 };

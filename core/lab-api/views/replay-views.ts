@@ -42,6 +42,8 @@ export type Replay = StoryText & {
   /** Epoch ms. */
   readonly createdAtMs: number;
   readonly isRedacted: boolean;
+  /** True only if the steps are known to have run on Fencepost's own broker. */
+  readonly isFromBuiltInBroker: boolean;
   /** True if the story itself lacks steps. */
   readonly isPartial: boolean;
   /** The number of selected partitions that exceeded a limit or could not be read. */

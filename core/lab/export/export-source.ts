@@ -23,6 +23,8 @@ export interface SnapshotPlatform {
 export interface ExportSource extends KnownTopics, Pick<ScannedLogs, 'scanLog'> {
   /** Returns the recorded events and requests from the start of a resolved selection on, or null if there are only logs. */
   getHistory(selection: SnapshotSelection): SnapshotHistory | null;
+  /** True if the history was recorded on Fencepost's own broker. */
+  readonly isFromBuiltInBroker?: boolean;
   /** Checks that report missing events or requests. */
   readonly checks: readonly SnapshotCheck[];
   /** Describes the selected logs without reading their batches. */

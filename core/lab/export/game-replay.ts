@@ -51,6 +51,7 @@ export function toGameReplay(
     program: [...settings, ...lines].join('\n'),
     notes: [],
     isRedacted: false,
+    isFromBuiltInBroker: true,
     isPartial: false,
     omittedPartitions: 0,
   };

@@ -40,6 +40,7 @@ export async function createOpenedExport(
   return {
     topics: new Set(partitionFiles.map(({ topic }) => topic)),
     exportedSelection: archive?.selection,
+    isFromBuiltInBroker: archive?.point === 'turn',
     findTopics: (id) => findTransactionTopics(disk, partitionFiles, id, new Task({ clock, signal })),
     getHistory: ({ fromMs, toMs }) =>
       history &&

@@ -288,7 +288,13 @@ export class SnapshotService {
     const { platform, clock, installation } = this.#lab;
     const page = await installation.readReplayPage();
     const isRedacted = options.redact === true || source.checks.some(({ check }) => check === 'redacted');
-    const origin = { writtenBy: this.#host.writtenBy, createdAtMs: clock.nowMs(), isRedacted };
+    const { isFromBuiltInBroker = false } = source;
+    const origin = {
+      writtenBy: this.#host.writtenBy,
+      createdAtMs: clock.nowMs(),
+      isRedacted,
+      isFromBuiltInBroker,
+    };
     const write = (getSource: ReplayContents['getSource'], story: Story | null) =>
       writeReplay(
         { disk: platform.disk, path, task },

@@ -28,7 +28,8 @@ const KEYFRAME_RECORDS = 24;
 const DATA_START_TAG = '<script type="application/json" id="replay">';
 
 /** The contents of a replay page. */
-export interface ReplayContents extends Pick<Replay, 'writtenBy' | 'createdAtMs' | 'isRedacted' | 'report'> {
+export interface ReplayContents
+  extends Pick<Replay, 'writtenBy' | 'createdAtMs' | 'isRedacted' | 'isFromBuiltInBroker' | 'report'> {
   /** The viewer, from `Installation.readReplayPage`. */
   readonly page: string;
   /** Returns the source at a position, or by default in the present. */
@@ -61,6 +62,8 @@ export async function writeReplay(
   const omittedPartitions = logs?.omittedPartitions ?? undrawn.length;
   const replay: Replay = {
     ...origin,
+    // Without steps there are only logs, which Apache Kafka may have written before the broker started on them.
+    isFromBuiltInBroker: origin.isFromBuiltInBroker && steps.length > 0,
     title,
     name: nameExportedRun(story),
     description,

@@ -125,6 +125,7 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
   const snapshot = (partitionFilter: PartitionFilter) =>
     requireCapability(cluster, 'files').snapshot(partitionFilter);
   return {
+    isFromBuiltInBroker: true,
     getHistory: (selection) =>
       captureHistory(lab, lab.listEvents(), {
         fromMs: selection.fromMs,

@@ -10,7 +10,7 @@ import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 import { buildTestBatch, START_MS } from '../../../../support/log-harness.ts';
 import { readReplayPage } from '../../../../support/snapshot/replay-page.ts';
-import { fixturePath } from '../../../../support/system/files.ts';
+import { fixturePath, toNativePath } from '../../../../support/system/files.ts';
 
 const MARKUP = '</script><!--<script>alert(1)</script>$&';
 
@@ -88,6 +88,41 @@ test('marks the page of a redacted log snapshot as redacted', async () => {
   await sandbox.send(await sandbox.startProducer({}), 'order');
   const redacted = await driver.open(await driver.export({ redact: true }));
   expect((await exportPage(driver, redacted)).isRedacted).toBe(true);
+});
+
+test('names the built-in broker for its runs, also after they were exported twice', async () => {
+  const { sandbox, driver } = await startSandbox();
+  await sandbox.send(await sandbox.startProducer({}), 'order');
+  const first = await driver.open(await driver.export());
+  const second = await driver.open(await driver.export({ ...first, redact: true }));
+  const older = await driver.open(fixturePath('snapshots/demo-0.6.0.fence'));
+  for (const input of [{}, first, second, older])
+    expect((await exportPage(driver, input)).isFromBuiltInBroker).toBe(true);
+});
+
+test('does not name the built-in broker for logs without a run', async () => {
+  const { sandbox, driver } = await startSandbox();
+  await sandbox.send(await sandbox.startProducer({}), 'order');
+  // The broker may have been started on logs that Apache Kafka wrote.
+  await driver.relaunch();
+  const { id: source } = await driver.calls['opened.open']({ path: fixturePath('log-dirs/txn-basic/data') });
+  for (const input of [
+    { parts: ['logs' as const] },
+    { source },
+    await driver.open(await driver.export({ source })),
+  ])
+    expect((await exportPage(driver, input)).isFromBuiltInBroker).toBe(false);
+});
+
+test("gives the step of a note in a log snapshot's README", async () => {
+  const driver = await ReplayLab.playDemo('pause', 2);
+  const { steps } = await driver.read();
+  const { seq } = requireNonNull(steps[2], 'a third step');
+  const path = await driver.export({ story: { title: '', description: '', notes: [{ text: 'Look', seq }] } });
+  const { directory } = await driver.calls['snapshots.open']({ path: toNativePath(path), upload: null });
+  expect(readFileSync(join(directory, '../README.md'), 'utf8')).toContain(
+    `On step 3 of ${steps.length}, at \`seq\` ${seq} of the timeline:\n\n> Look`,
+  );
 });
 
 test('keeps every step within the size limit, by drawing fewer records', async () => {
