@@ -12,6 +12,9 @@ const INTRODUCTION = `# Course claims
 A claim is a statement from a Kafka course; C08 and C24 go beyond the course. A row without an ID is a wrong version of the claim above it.
 ${CATALOGUE.length} scenarios test ${CLAIM_IDS.length} claims on Fencepost's own brokers and client, which also emulates older Java clients.
 Run one under "Go deeper" at the end of its lesson, or with \`fencepost scenario run C17\`.
+
+The course's topics and claims follow two Korean study notes, which we paraphrase: "Kafka 입문3" by junsu (July 2026, CC BY 4.0), and an
+unsigned note on at-most-once, at-least-once and exactly-once delivery. We thank both authors.
 `;
 
 /** Returns the contents of docs/claims.md. */
