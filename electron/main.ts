@@ -1,5 +1,6 @@
 /** Entry point of the desktop application. The main process runs the lab and its broker, and opens one window. */
 import { existsSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { app, type BrowserWindow, Menu } from 'electron';
 import { EXIT_USAGE, findTerminalResponse, parseCommandLine } from './command-line.ts';
@@ -120,19 +121,19 @@ function handleLaunch(paths: readonly string[]): void {
 }
 
 /**
- * Exits after the first instance has received the paths. The status is 2 for a lab option, invalid arguments or a missing path.
- * Unknown switches do not affect the status, because they may be Chromium's.
+ * Exits without the single-instance lock, normally after the first instance has received the paths. The status is 2 for a lab option,
+ * invalid arguments or a missing path. Unknown switches do not affect the status, because they may be Chromium's.
  */
 function exitSecondInstance(): void {
   const { flags, paths, usageError } = commandLine;
   const missing = paths.filter((path) => !existsSync(path));
   for (const path of missing)
     process.stderr.write(`fencepost: cannot find a file or directory named "${path}".\n`);
-  const outcome =
-    flags.length > 0
-      ? `ignores ${flags.join(', ')}. Quit it first to change its options`
-      : 'uses its open window';
-  process.stderr.write(`Fencepost is already running, so it ${outcome}.\n`);
+  const outcome = flags.length > 0 ? `ignores ${flags.join(', ')}` : 'uses its open window';
+  const remedy = `${flags.length > 0 ? 'Quit it first to change its options. ' : ''}If it has no window, check the free disk space and the permissions of both folders.`;
+  process.stderr.write(
+    `Fencepost is already running and ${outcome}, or else it cannot write to its profile folder (${app.getPath('userData')}) or the temporary folder (${tmpdir()}). ${remedy}\n`,
+  );
   if (flags.length > 0 || missing.length > 0 || usageError !== undefined) exitWithoutFallback(EXIT_USAGE);
   else app.quit();
 }

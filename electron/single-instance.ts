@@ -2,15 +2,18 @@
  * Keeps the application to one instance. A launch normally passes its paths to the running instance. An instance that is saving its run
  * before it quits cannot show them, so the launch then opens a window after that instance has exited.
  */
-import { existsSync, unlinkSync, writeFileSync } from 'node:fs';
+import { statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { app } from 'electron';
+import { QUIT_SAVE_TIMEOUT_MS } from '#core/host/termination.ts';
 import { waitForLock } from '#core/host/wait-for-lock.ts';
 import { HAS_LAUNCHER } from './startup.ts';
 import { terminationSignal } from './termination.ts';
 
 const LOCK_RETRY_MS = 200;
+/** The longest time that an instance takes to quit: the deadline of its save, and a margin to stop the lab and exit. */
+const QUIT_MAX_MS = QUIT_SAVE_TIMEOUT_MS + 15_000;
 
 let isQuitting = false;
 
@@ -28,11 +31,21 @@ function setQuitMarker(exists: boolean): void {
   }
 }
 
+/** Returns whether an instance began to quit so recently that it can still be saving. The marker remains after that instance has exited. */
+function canSaveBeInProgress(): boolean {
+  try {
+    // The clock may have been set back since.
+    return Math.abs(Date.now() - statSync(getQuitMarker()).mtimeMs) < QUIT_MAX_MS;
+  } catch {
+    return false;
+  }
+}
+
 /**
  * Takes the single-instance lock, and waits for it if its holder is quitting. Waiting here, instead of letting the holder restart, keeps
  * this launch's options, environment and terminal, and its own mount of an AppImage.
  * @param paths Absolute paths. Each instance parses its own arguments, because Chromium reorders the argv that it forwards.
- * @returns False if a running instance has received `paths` instead.
+ * @returns False if a running instance has received `paths` instead, or if the lock cannot be created. Chromium reports both alike.
  */
 export async function acquireInstanceLock(paths: readonly string[]): Promise<boolean> {
   // The paths are percent-encoded, because older Electron loses data with spaces and non-Latin text (electron/electron#49801).
@@ -46,7 +59,7 @@ export async function acquireInstanceLock(paths: readonly string[]): Promise<boo
         setQuitMarker(false);
         return true;
       }
-      if (!existsSync(getQuitMarker())) return false;
+      if (!canSaveBeInProgress()) return false;
     } finally {
       launchLock?.release();
     }

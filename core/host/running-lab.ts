@@ -18,13 +18,12 @@ import type { LabTransport } from '#core/lab-api/transport.ts';
 import { BROKER_COUNTS, type BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { lockDirectory } from '#core/log/directory/log-directory.ts';
 import { DiskReserve } from './disk-reserve.ts';
+import { QUIT_SAVE_TIMEOUT_MS } from './termination.ts';
 
 /** The name of the settings file that is read before the lab starts. */
 const LAUNCH_SETTINGS = 'fencepost-launch';
 const BROKER_COUNT_KEY = 'brokerCount';
 const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
-/** The deadline for saving the run at quit, when no window can show progress. A save normally takes about a second. */
-const QUIT_SAVE_TIMEOUT_MS = 120_000;
 
 interface RunningLabOptions {
   readonly disk: Disk;

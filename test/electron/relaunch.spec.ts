@@ -1,6 +1,7 @@
 /** A launch that arrives while the previous instance is still saving its run. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { expectSavedRun } from '../e2e/npm-start.ts';
@@ -77,6 +78,25 @@ for (const ending of ['closing the window', 'Quit'] as const)
     expect((await desktop.run()).status).toBe(0);
     await running.quit();
     expect(launches.map((launch) => launch.process.exitCode)).toEqual([0, 0]);
+  });
+
+for (const [when, days] of [
+  ['yesterday', -1],
+  ['before the clock was set back', 1],
+] as const)
+  test(`does not wait for a save that began ${when}`, async ({ desktop }) => {
+    // Chromium reports a running instance and a folder that cannot be written in the same way.
+    await desktop.start();
+    const marker = desktop.path('user', 'fencepost-quitting');
+    const time = new Date(Date.now() + days * 86_400_000);
+    fs.writeFileSync(marker, '');
+    fs.utimesSync(marker, time, time);
+    const launch = desktop.spawn({});
+    const errors = text(launch.stderr as NodeJS.ReadableStream);
+    await expect.poll(() => launch.exitCode).toBe(0);
+    expect((await errors).match(/^Fencepost.+/gm)).toEqual([
+      expect.stringMatching(/already running.+profile folder.+temporary folder/),
+    ]);
   });
 
 // On macOS, a launch sends these events to the running process instead of starting another.
