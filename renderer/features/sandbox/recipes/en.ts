@@ -126,7 +126,7 @@ export const recipesEn = {
   'recipe.zombie.result':
     '{client} still used epoch {epoch}, so its {call, select, write {write never reached the log} other {request changed nothing}}.',
   'recipe.lateWrite.result':
-    '{isByMarker, select, true {The partition had already seen this producer ID’s higher epoch in the ABORT marker} other {The broker had a newer epoch}}, so the write never reached the log.',
+    '{isByMarker, select, true {The ABORT marker carried a higher epoch} other {The broker had a newer epoch}}, so the write never reached the log.',
   'recipe.decided.result':
     'The decision was final, so the coordinator wrote the COMMIT markers after {client} had died.',
   'recipe.lateEndTxn.result':
