@@ -76,8 +76,7 @@ export const DEMO_TEXT = {
     'A killed producer sends nothing more, but a paused one can wake up as a zombie and write with its old epoch.',
   'demo.sentence.partitionRejection':
     'The partition’s leader learns new epochs from its log, and had already seen epoch {requiredEpoch} for {producer}’s ID. It rejected epoch {rejectedEpoch} with {rejectedError} ({rejectedCode}).',
-  'demo.sentence.partitionEpochLags':
-    'The current epoch is {coordinatorEpoch}, but no batch or marker with that epoch had reached the partition.',
+  'demo.sentence.partitionEpochLags': 'The current epoch, {coordinatorEpoch}, had not reached this log yet.',
   'demo.sentence.rejection':
     '{producer} sent {rejectedApi} with epoch {rejectedEpoch}, but the current epoch was {requiredEpoch}: {rejectedError} ({rejectedCode}).',
   'demo.sentence.endTxnRejected': 'Its EndTxn failed with {endTxnError} ({endTxnCode}).',

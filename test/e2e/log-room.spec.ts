@@ -82,9 +82,11 @@ for (const { isPresented, ...size } of SCREENS)
 
       await ui.button('Details').click();
       await expect(presenter.main.getByRole('complementary')).toContainText('Select a record');
+      if (!hasConsumer) return zombie.button('Kill').click({ trial: true });
       await expect
         .poll(() => countWhole(/^payments-\d, offset/), 'offsets beside Details')
         .toBeGreaterThanOrEqual(offsetsMin);
       for (const cell of await figure.getByRole('gridcell', { name: /ABORT|rejected with 47/ }).all())
         await cell.click({ trial: true });
+      for (let count = 0; count < 8; count++) await successor.press('Send');
     });

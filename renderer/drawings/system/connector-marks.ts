@@ -159,10 +159,10 @@ function emphasiseLatest(
   focus: Focus,
 ): Emphasis {
   const sent = focused.filter(({ from }) => from.startsWith('client:'));
-  // The headline keeps a failure while other clients go on sending.
-  const failures = listLatest(sent.filter(({ from }) => from === focus.named)).filter(
-    ({ message }) => message && !isRoutine(message),
-  );
+  // The selected client's failure keeps the headline while other clients go on sending.
+  const failures = listLatest(
+    sent.filter(({ from }) => from === focus.selected && from === focus.named),
+  ).filter(({ message }) => message && !isRoutine(message));
   const latest = failures.length > 0 ? failures : listLatest(sent);
   const { seq = 0, name } = latest[0]?.message ?? {};
   const hasRebalanced = focused.some(({ kind }) => kind === 'revoked');
@@ -175,8 +175,12 @@ function emphasiseLatest(
     .filter(
       ({ message }) => !message || message.seq >= seq || (name === 'InitProducerId' && message.isOfTakeover),
     );
+  const isOthersFailure = ({ from, message }: SystemLink) =>
+    message && !isRoutine(message) && from !== (focus.named ?? from);
   const labelled = new Set([
-    ...latest.filter(({ kind }) => failures.length > 0 || kind === 'request' || markers.length === 0),
+    ...latest
+      .filter((link) => !isOthersFailure(link))
+      .filter(({ kind }) => failures.length > 0 || kind === 'request' || markers.length === 0),
     ...deliveries,
     ...listLatest(markers),
     ...focused.filter((link) => link.kind === 'revoked' || isHeld(link)),

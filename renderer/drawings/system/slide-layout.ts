@@ -75,8 +75,8 @@ export function layoutSlide(view: SystemView, lanes: readonly LaneView[], hasCon
     isRoomy,
     // While stepping, a partition has no buttons beside its name.
     hasSideLabels: lanes.length > 1 && (hasControls ? isStepped : labelRoom >= LOG.sideLabel),
-    /** Below this width, the logs lose room that they need. */
-    widthMin: hasControls ? width : needed + consumers,
+    /** Below this width, the client columns leave too little even for a short log. */
+    widthMin: producers + link + LOG.widthMin + consumers,
     size: { width, height: isRoomy ? kind.height : FULL.height + extraHeight },
   };
 }

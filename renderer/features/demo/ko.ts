@@ -75,7 +75,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.sentence.partitionRejection':
     '파티션 리더는 새 에포크를 로그에서 알아냅니다. {producer}의 ID로 에포크 {requiredEpoch:이/가} 이미 기록되어 있어 에포크 {rejectedEpoch:을/를} {rejectedError}({rejectedCode}) 오류로 거부했습니다.',
   'demo.sentence.partitionEpochLags':
-    '현재 에포크는 {coordinatorEpoch}이지만, 그 에포크의 배치나 마커는 아직 파티션에 도착하지 않았습니다.',
+    '현재 에포크 {coordinatorEpoch:은/는} 아직 이 로그에 기록되지 않았습니다.',
   'demo.sentence.rejection':
     '현재 에포크는 {requiredEpoch}인데 {producer}가 에포크 {rejectedEpoch:으로/로} {rejectedApi} 요청을 보내 {rejectedError}({rejectedCode}) 오류가 발생했습니다.',
   'demo.sentence.endTxnRejected':

@@ -15,7 +15,7 @@ const OPENINGS: { readonly [Situation in DemoSituation]?: readonly MessageKey[] 
   open: ['caption.open'],
   restarted: ['caption.restarted'],
   takenOver: ['caption.takenOver'],
-  committed: ['caption.resent', 'caption.resent.sender', 'caption.resent.consumer'],
+  committed: ['caption.resent', 'caption.resent.sender'],
   recovered: ['caption.resent', 'caption.resent.sender', 'caption.resent.consumer'],
   zombie: ['caption.zombie'],
 };

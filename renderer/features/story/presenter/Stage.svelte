@@ -90,6 +90,8 @@
     const uncoveredRight = stage.offsetWidth - left - panelWidth;
     const widthMin = picture.querySelector<HTMLElement>('[data-width-min]')?.dataset['widthMin'];
     lacksRoom = uncoveredRight - left < Number(widthMin ?? 0);
+    // The panel must not move onto a button that the speaker is pressing.
+    if (!selected && picture.matches(':focus-within')) return;
     const pointed = isPointedAt ? picture.querySelector(':focus') : null;
     const chosen = selected && (pointed ?? picture.querySelector('[aria-selected="true"]'));
     const cells = chosen ? [chosen] : [...picture.querySelectorAll('[role="gridcell"]')];

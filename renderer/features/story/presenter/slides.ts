@@ -12,9 +12,9 @@ const SLIDE_SENTENCES: { readonly [Situation in DemoSituation]?: readonly DemoSe
   paused: ['pauseKeepsState', 'consumerWaits'],
   timedOut: ['timeoutRaisedEpoch', 'staleEpoch'],
   committed: ['consumerContinued', 'commitRaisedEpoch', 'commitKeptEpoch'],
-  recovered: ['whyNoZombie', 'commitRaisedEpoch'],
+  recovered: ['commitRaisedEpoch', 'whyNoZombie'],
   // After its abort, the rejected producer's card has the current epoch, which would seem to contradict the rejection.
-  rejected: ['partitionRejection', 'rejection', 'endTxnAccepted'],
+  rejected: ['partitionRejection', 'rejection', 'partitionEpochLags', 'endTxnAccepted'],
 };
 /** The shorter forms of sentences, which name no protocol version. */
 const SHORT_FORMS: { readonly [Sentence in DemoSentence]?: Parameters<Translator['t']>[0] } = {
@@ -32,7 +32,7 @@ export function listSlides(steps: readonly StoryStep[]): readonly StoryStep[] {
   });
 }
 
-/** Returns the text above the figure of a step. A step of the demo is shortened to two lines, and any other is unchanged. */
+/** Returns the text above the figure of a step. A step of the demo keeps only its main sentences, and any other is unchanged. */
 export function formatDemoSlide(narration: Narration, text: Translator): NarrationText {
   if (narration.kind !== 'demo') return formatNarration(narration, text);
   const { situation, sentences, values } = narration;

@@ -71,6 +71,16 @@ it.each([
   },
 );
 
+it('does not draw a rejection under a later headline', () => {
+  const nodes = new Set<SystemNode>(['client:a', 'client:b']);
+  const listLabels = (named: SystemNode, ...links: SystemLink[]) =>
+    drawConnectors(links, BOXES, { selected: 'client:b', named, nodes }, t).labels.map(
+      ({ lines }) => lines[0],
+    );
+  expect(listLabels('client:a', write('a', 0, 1, 'rejected'), write('b', 0, 2))).toEqual(['b']);
+  expect(listLabels('client:b', write('a', 0, 1, 'rejected'))).toEqual([]);
+});
+
 it('does not replace an action that has no room with an older one', () => {
   const focus = { selected: 'client:a' as const, nodes: new Set<SystemNode>(['client:a']) };
   const links = [write('a', 0, 1), write('a', 2, 2)];

@@ -10,7 +10,7 @@ async function start(): Promise<Lab> {
   return running.lab;
 }
 
-test("reports the epoch of the failed check when the partition's epoch lags the coordinator's", async () => {
+test('reports the epoch of the failed check when the partition has not seen the current epoch', async () => {
   const lab = await start();
   const { processIds } = await playDemo(lab, 'pause', 3);
   await lab.processes.get(String(processIds.A)).resume();

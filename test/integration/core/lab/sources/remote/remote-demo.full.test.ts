@@ -48,7 +48,7 @@ test.for([
 
   const actual = await play(remote, path);
   const expected = await play(local, path);
-  // A Produce response does not contain the partition's epoch, so a remote run reports the coordinator's.
+  // A Produce response lacks the epoch that the partition has seen, so a remote run reports the current one.
   for (const step of expected.steps)
     step.sentences = step.sentences.map((id) => (id === 'partitionRejection' ? 'rejection' : id));
   expect(actual).toEqual(expected);
