@@ -13,6 +13,9 @@ const FIRST_CODE_POINT = 0x20;
 const ADVANCE_MIN = Math.min(...SANS_ADVANCES);
 const DEFAULT_ADVANCE = 560;
 const WIDE_ADVANCE = 1000;
+const ELLIPSIS_ADVANCE = 810;
+const EMOJI_ADVANCE = 1250;
+const FIRST_EMOJI = 0x1f000;
 
 export interface TextStyle {
   /** Pixels. */
@@ -39,7 +42,9 @@ export function measureText(text: string, style: TextStyle): number {
   for (const character of text) {
     const code = character.codePointAt(0) ?? FIRST_CODE_POINT;
     if (isWide(code)) thousandths += WIDE_ADVANCE;
+    else if (code >= FIRST_EMOJI) thousandths += EMOJI_ADVANCE;
     else if (isMono) thousandths += 600;
+    else if (character === '…') thousandths += ELLIPSIS_ADVANCE;
     else thousandths += SANS_ADVANCES[code - FIRST_CODE_POINT] ?? DEFAULT_ADVANCE;
   }
   return (thousandths * scale * style.size) / 1000;
