@@ -1,14 +1,11 @@
 /** Distinguishes null and missing records from those that were only not recorded. */
-import { formatContent, formatRecordName } from '#core/format/record-content.ts';
+import { formatRecordName } from '#core/format/record-content.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { ResendConfidence } from '#core/lab-api/views/sequence-views.ts';
-import { fitColumns } from './marks/text-width.ts';
 
 type Content = Pick<RecordView, 'key' | 'value'>;
-
-const VALUE_COLUMNS_MAX = 8;
 
 /** Returns true for a key with a null value. An export without record contents has neither. */
 export function isTombstone(record: Content | null): boolean {
@@ -38,19 +35,6 @@ export function findDuplicateMark(
 /** Returns the name of a record in a lane. An export without record contents has none. */
 export function labelRecord(record: Content | null): string {
   return record === null || (record.key ?? record.value) === null ? '' : formatRecordName(record);
-}
-
-/** Returns true if another drawn record has the same key and a different value. By their keys alone, the two would seem duplicates. */
-export function isKeyAmbiguous({ key, value }: Content, drawn: readonly (Content | null)[]): boolean {
-  return drawn.some((other) => other?.key === key && other.value !== value);
-}
-
-/** Returns `=value` for a tombstone and for a record whose key is ambiguous, and otherwise an empty text. */
-export function distinguishRecord(record: Content | null, drawn: readonly (Content | null)[]): string {
-  if (record === null || record.key === null) return '';
-  return isKeyAmbiguous(record, drawn) || isTombstone(record)
-    ? `=${fitColumns(formatContent(stripPadding(record.value)), VALUE_COLUMNS_MAX)}`
-    : '';
 }
 
 /** Replaces the spaces with which a lesson fills a batch: `record1…`. `formatContent` would show those of a short preview. */

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { preview, previewEnds } from '#core/base/preview.ts';
 import { formatContent } from '#core/format/record-content.ts';
-import { fitColumns } from '../../renderer/drawings/marks/text-width.ts';
+import { COLUMNS, Labels } from '../../renderer/drawings/labels/labels.ts';
 
 const write = (content: Buffer | string | null) =>
   formatContent(previewEnds(typeof content === 'string' ? Buffer.from(content) : content));
@@ -86,7 +86,8 @@ test('keeps the end of a long content, also in a narrow column', () => {
         const [first = '', second = ''] = ['1', '2'].map((end) => write(unit.repeat(count) + end));
         expect(first).toMatch(/^[^\ufffd]{1,130}$/u);
         expect(first.startsWith('0x')).toBe(unit === '\0');
-        expect(fitColumns(first, 8)).not.toBe(fitColumns(second, 8));
+        const labels = new Labels([first, second], 'content');
+        expect(labels.fit(first, 8, COLUMNS)).not.toBe(labels.fit(second, 8, COLUMNS));
       },
     ),
     { numRuns: 500 },

@@ -195,10 +195,29 @@ export type LogCell = {
   readonly record: RecordPreview | null;
   readonly status: 'plain' | 'open' | 'committed' | 'aborted' | 'marker-commit' | 'marker-abort';
   readonly duplicate: ResendConfidence | null;
+  /** For a duplicate, the record that its first record repeats. */
+  readonly original?: RecordPosition | undefined;
 };
 
+/** The position of a record in its topic. */
+export type RecordPosition = { readonly partition: number; readonly offset: number };
+
 /** The first `count` records of a batch, which the log already had. */
-export type DuplicateView = { readonly confidence: ResendConfidence; readonly count: number };
+export type DuplicateView = {
+  readonly confidence: ResendConfidence;
+  readonly count: number;
+  /** The first of the earlier records. Absent if only the contents were compared. */
+  readonly original?: RecordPosition;
+};
+
+/** Returns the record that a batch's record repeats, or undefined if it repeats none. @param index Its index in the batch. */
+export function findOriginal(
+  duplicate: DuplicateView | null | undefined,
+  index: number,
+): RecordPosition | undefined {
+  const { original, count = 0 } = duplicate ?? {};
+  return original && index < count ? { ...original, offset: original.offset + index } : undefined;
+}
 
 /** The result of a partition's latest lost, rejected or resent batch. `sequenceReused` is a loss despite an ACK, and outlasts the others. */
 export type DeliveryOutcome =

@@ -29,9 +29,11 @@ export function toConfidence(evidence: Evidence | null): ResendConfidence | null
 
 /** Returns the duplicate records of a copy at a position, or null if it has none. */
 export function toDuplicateView(copy: Copy, at: Seq): DuplicateView | null {
-  const { evidence = null, count = 0 } = findDuplicate(copy, at) ?? {};
-  const confidence = toConfidence(evidence);
-  return confidence && { confidence, count };
+  const duplicate = findDuplicate(copy, at);
+  const confidence = toConfidence(duplicate?.evidence ?? null);
+  if (duplicate === null || confidence === null) return null;
+  const { partition, baseOffset: offset } = duplicate.original.append;
+  return { confidence, count: duplicate.count, original: { partition, offset } };
 }
 
 /** Returns the duplicates that a partition had at a position, by base offset, from `fromOffset` on. */

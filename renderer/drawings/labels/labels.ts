@@ -37,11 +37,21 @@ export class Labels {
    */
   readonly fit: FitLabel = (text, width, style) => this.shorten(text, width, style).label;
 
-  /** Like `fit` in a list of topics, for a name such as `orders-0`. The partition's number is always kept. */
-  readonly fitPartition: FitLabel = (name, width, style) => {
-    const number = name.slice(name.lastIndexOf('-'));
-    return this.fit(name.slice(0, -number.length), width - measureText(number, style), style) + number;
-  };
+  /** Like `fit` in a list of topics, for a name such as `orders-0`. The partition's number is kept. */
+  readonly fitPartition: FitLabel = (name, width, style) =>
+    this.within(name.replace(/-\d+$/, ''))(name, width, style);
+
+  /** Returns a function that fits a phrase, such as `owns orders-0`, by shortening a name in it before the other words. */
+  within(name: string): FitLabel {
+    return (phrase, width, style) => {
+      const room = Math.max(width / 3, width - measureText(phrase.replace(name, ''), style));
+      return fitText(
+        phrase.replace(name, () => this.fit(name, room, style)),
+        width,
+        style,
+      );
+    };
+  }
 
   /** Like `fit`, but also reports whether the label has all that tells the text from the others. */
   shorten(text: string, width: number, style: TextStyle): { label: string; isDistinct: boolean } {

@@ -1,8 +1,9 @@
 <script lang="ts">
-  /** A stack of partition lanes. */
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { keyBy } from '../../ui/key-by.ts';
+  /** A stack of partition lanes. */
+  import { Neighbours, provideNeighbours } from '../labels/neighbours.ts';
   import type { RecordTarget } from '../record-target.ts';
   import { isCardSize, type LaneSize } from './lane-geometry.ts';
   import { countLaneCells } from './lane-layout.ts';
@@ -42,6 +43,9 @@
     onOpen,
     onTable,
   }: Props = $props();
+
+  const neighbours = $derived(new Neighbours(lanes));
+  provideNeighbours(() => neighbours);
 
   const WRAPPED_CELLS_MAX = 32;
 

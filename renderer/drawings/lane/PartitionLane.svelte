@@ -14,6 +14,7 @@
   import FollowButton from '../../ui/controls/FollowButton.svelte';
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
+  import { useNeighbours } from '../labels/neighbours.ts';
   import { useLogOpener } from '../log-opener.ts';
   import Drawing from '../marks/Drawing.svelte';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
@@ -65,6 +66,7 @@
   }: Props = $props();
 
   const draws = useLayers();
+  const getNeighbours = useNeighbours();
   const toOpener = useLogOpener();
   const text = useText();
   const descriptionId = $props.id();
@@ -86,6 +88,7 @@
       cellCount,
       marksBlocking,
       incoming,
+      neighbours: getNeighbours(),
       draws,
       isSelected,
       isLinked,

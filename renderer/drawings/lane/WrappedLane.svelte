@@ -1,10 +1,11 @@
 <script lang="ts">
-  /** Draws a short lane on several lines, for a phone. It breaks after a marker where it can, so that transactions stay whole. */
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
+  /** Draws a short lane on several lines, for a phone. It breaks after a marker where it can, so that transactions stay whole. */
+  import { useNeighbours } from '../labels/neighbours.ts';
   import LaneDrawing from './LaneDrawing.svelte';
   import LaneGrid from './LaneGrid.svelte';
   import { BATCH_GAP, CELL_WIDTH_MIN, LABEL_WIDTH } from './lane-geometry.ts';
@@ -20,6 +21,7 @@
 
   const { lane, incoming, isSelected, onSelect }: Props = $props();
   const draws = useLayers();
+  const getNeighbours = useNeighbours();
   const text = useText();
   const { t } = text;
   const id = $props.id();
@@ -33,6 +35,7 @@
       width: LABEL_WIDTH + countLaneCells(lane, incoming !== null) * CELL_WIDTH_MIN,
       t,
       incoming,
+      neighbours: getNeighbours(),
       draws,
       isSelected,
       isLinked: () => false,

@@ -4,8 +4,10 @@ import { formatContent } from '#core/format/record-content.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+import { fitName, fitText } from '../labels/labels.ts';
+import type { DrawnRecord } from '../labels/record-labels.ts';
 import { createCellPath, drawLine, drawText, type Mark } from '../marks/mark.ts';
-import { findFittingLabel, fitMiddle, measureText } from '../marks/text-width.ts';
+import { findFittingLabel, measureText } from '../marks/text-width.ts';
 import {
   findDuplicateMark,
   hasUnknownRecords,
@@ -32,9 +34,11 @@ export interface CellBox {
   readonly status: RecordStatus;
   readonly isFirst: boolean;
   readonly isLast: boolean;
+  /** The whole name of `record`, or else any text. */
   readonly text: string | null;
-  /** Drawn on a second line, in a lane that shows values or on a stage. */
-  readonly value?: string;
+  readonly record?: DrawnRecord;
+  /** Replaces the record's value, which is drawn on a second line in a lane that shows values or on a stage. */
+  readonly note?: string;
   /** Whether the record was appended twice. In contrast, status `duplicate` means the broker deduplicated it. */
   readonly isDuplicate?: boolean;
   /** Whether the record shows a violation that a fault search found, or was wrongly committed. */
@@ -71,26 +75,31 @@ export function drawCell(context: LaneContext, cell: CellBox): Mark[] {
 }
 
 /** Draws the glyph and the key, above the value if there is one. In a narrow cell without a value, the glyph is below the key. */
-function drawCellContent({ geometry, cellWidth, showsValues, isStage }: LaneContext, cell: CellBox): Mark[] {
+function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
+  const { geometry, cellWidth, showsValues, needsValues, isStage, labels } = context;
+  const { record, note } = cell;
   const { blockY, blockHeight, keySize, glyphSize } = geometry;
   const status = cell.isViolating ? 'fails' : cell.status;
   const name = cell.isDuplicate ? 'duplicate' : status;
   const hasGlyph = name !== 'plain' && name !== 'gap';
   const key = cell.text ?? '';
   // On a slide, a transaction status matters more than a value, which would be too small to read.
-  const value =
-    ((showsValues && !(geometry.textSizeMin && status !== 'plain' && hasGlyph)) || (isStage && !hasGlyph)) &&
-    cell.value !== key
-      ? cell.value
-      : undefined;
+  const hasRoom =
+    (showsValues && !(geometry.textSizeMin && status !== 'plain' && hasGlyph)) || (isStage && !hasGlyph);
+  const second = note ?? (record && formatContent(record.value));
+  const value = (hasRoom || needsValues) && second !== key ? second : undefined;
   // The room is that of a batch's narrowest cell, so that keys of equal length get the same layout.
   const room = cellWidth - BATCH_GAP - 6;
+  const shorten = (width: number, size: number) =>
+    record && key ? labels.fitName(record, width, { size }) : fitText(key, width, { size });
+  // The words in which long texts differ are often short enough for the full size.
+  const longest = shorten(room, STAGE_TEXT_SIZE);
   const isStacked =
-    hasGlyph && value === undefined && measureText(key, { size: keySize }) + glyphSize + 3 > room;
+    hasGlyph && value === undefined && measureText(longest, { size: keySize }) + glyphSize + 3 > room;
   const indent = hasGlyph && !isStacked ? glyphSize + 3 : 0;
   const size =
-    [keySize, 12].find((each) => measureText(key, { size: each }) <= room - indent) ?? STAGE_TEXT_SIZE;
-  const text = fitMiddle(key, room - indent, { size });
+    [keySize, 12].find((each) => measureText(longest, { size: each }) <= room - indent) ?? STAGE_TEXT_SIZE;
+  const text = size === STAGE_TEXT_SIZE ? shorten(room - indent, size) : longest;
   const [centre, middle] = [cell.x + cell.width / 2, blockY + blockHeight / 2];
   const x = centre - (indent + measureText(text, { size })) / 2;
   const y = isStacked || value !== undefined ? middle - 7 : middle;
@@ -105,8 +114,9 @@ function drawCellContent({ geometry, cellWidth, showsValues, isStage }: LaneCont
     fill: 'text-2',
     ...(geometry.textSizeMin && { font: 'ui' as const }),
   } as const);
-  if (value !== undefined) marks.push(drawText(fitMiddle(value, room, style), [centre, middle + 12], style));
-  return marks;
+  if (value === undefined) return marks;
+  const label = record && !note ? labels.fitValue(record, room, style) : fitText(value, room, style);
+  return [...marks, drawText(label, [centre, middle + 12], style)];
 }
 
 /**
@@ -179,12 +189,12 @@ function drawBatch(
       isViolating:
         context.lane.violatingOffsets?.includes(column.first) || isWronglyCommitted(context.lane, batch),
       text: column.record === null ? missingText : labelRecord(column.record),
-      ...(column.record !== null && { value: formatContent(column.record.value) }),
+      ...(column.record !== null && { record: { ...column.record, partition: context.lane.partition } }),
       ...(context.showsValues &&
         !context.geometry.textSizeMin &&
         column.record?.key === null &&
-        column.record.value !== null && { value: context.t('lane.noKey') }),
-      ...(isTombstone(column.record) && { isTombstone: true, value: context.t('lane.tombstone') }),
+        column.record.value !== null && { note: context.t('lane.noKey') }),
+      ...(isTombstone(column.record) && { isTombstone: true, note: context.t('lane.tombstone') }),
     });
   });
 }
@@ -214,11 +224,13 @@ export function drawWriterLabels(context: LaneContext): MarkGroup[] {
     const style = toLegible(geometry, WRITER_STYLE);
     const tone =
       findDuplicateMark(lane, batch, first) || isWronglyCommitted(lane, batch) ? 'fails' : batch.verdict;
+    // The label of a fault is a word, and any other is a producer's name.
+    const shorten = tone === 'fails' ? fitText : fitName;
     return createLazyGroup({ key: `w${first}`, x, width }, () => {
       const labels = formatWriterLabels(context, batch, first, (name, rest) =>
-        fitMiddle(name, width - measureText(rest, style), style),
+        fitName(name, width - measureText(rest, style), style),
       );
-      const text = findFittingLabel(labels, width, style) ?? fitMiddle(labels.at(-1) ?? '', width, style);
+      const text = findFittingLabel(labels, width, style) ?? shorten(labels.at(-1) ?? '', width, style);
       const fill = tone === 'plain' ? 'text-2' : GLYPH_COLOURS[tone];
       // At the left edge, a short name would read as a part of the preceding marker's label.
       const indent = Math.max(2, (cellWidth - BATCH_GAP - measureText(text, style)) / 2);
@@ -246,7 +258,7 @@ function drawGap(context: LaneContext, column: LaneColumn): Mark[] {
     isFirst: true,
     isLast: true,
     text: count > 1 ? `×${count}` : null,
-    ...(removed && { text: labelRecord(removed), value: formatContent(removed.value) }),
+    ...(removed && { text: labelRecord(removed), record: { ...removed, partition: context.lane.partition } }),
   });
   if (!removed) return cell;
   const { geometry, columns, t } = context;

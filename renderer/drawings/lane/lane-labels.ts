@@ -5,7 +5,8 @@ import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import { fitMiddle } from '../marks/text-width.ts';
+import { COLUMNS, fitName } from '../labels/labels.ts';
+import { toNamed } from '../labels/record-labels.ts';
 import { findDuplicateMark, hasUnknownRecords, isTombstone, isWronglyCommitted } from '../record-facts.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import type { LaneContext } from './lane-scene.ts';
@@ -44,6 +45,8 @@ export function formatWriterLabels(
   return [t('lane.writerEpoch', { writer, epoch }), addEpoch(writer), addEpoch(short), short];
 }
 
+const CAPTION_NAME_COLUMNS = 16;
+
 /** Returns the lab process that sent a rejected write, or else its client ID or PID. */
 function formatSender(write: RejectedWriteView, t: Translate): string {
   if (write.processId !== null) return toProcessLabel(write.processId);
@@ -53,13 +56,15 @@ function formatSender(write: RejectedWriteView, t: Translate): string {
 }
 
 /** Returns a sentence such as `A’s o-2 was rejected here`, in two parts that can take a line each. Long names are shortened. */
-export function formatRejection(write: RejectedWriteView, t: Translate): [string, string] {
-  const shorten = (name: string) => fitMiddle(name, 100, { size: 10 });
-  const writer = shorten(formatSender(write, t));
+export function formatRejection(
+  { labels, t }: Pick<LaneContext, 'labels' | 't'>,
+  write: RejectedWriteView,
+): [string, string] {
+  const writer = fitName(formatSender(write, t), CAPTION_NAME_COLUMNS, COLUMNS);
   const key = write.recordCount === 1 ? write.keys[0] : null;
   return [
     key
-      ? t('lane.rejectedKey', { writer, key: shorten(formatContent(key)) })
+      ? t('lane.rejectedKey', { writer, key: labels.fitName(toNamed(key), CAPTION_NAME_COLUMNS, COLUMNS) })
       : t('lane.rejectedWrite', { writer }),
     t('lane.rejectedHere'),
   ];

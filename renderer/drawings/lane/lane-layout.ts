@@ -3,9 +3,10 @@ import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
 import type { ConsumerView, LaneView } from '#core/lab-api/views/lab-views.ts';
 import { formatBytes } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
+import { hasAmbiguousKeys, Neighbours } from '../labels/neighbours.ts';
 import { drawLine, drawText, type Mark } from '../marks/mark.ts';
-import { fitMiddle, measureText } from '../marks/text-width.ts';
-import { isTombstone, labelRecord } from '../record-facts.ts';
+import { measureText } from '../marks/text-width.ts';
+import { isTombstone, labelRecord, stripPadding } from '../record-facts.ts';
 import { BLOCKING_HEIGHT, drawBlocking, findBlocking } from './lane-blocking.ts';
 import { drawWriterLabels, layoutBlocks } from './lane-blocks.ts';
 import { layoutCells } from './lane-cells.ts';
@@ -52,8 +53,9 @@ const CARD_CELL_WIDTH_MIN = 60;
 const LESSON_CELL_WIDTH_MIN = 54;
 /** Fits a value such as `item-1`. Cells shrink to this width before a card omits offsets. */
 const TIGHT_CELL_WIDTH = 48;
-/** Fits the label of a segment, a tombstone or a wrong commit. */
+/** Fits the label of a segment, a tombstone or a wrong commit, or the word in which long values differ. */
 const LABELLED_CELL_WIDTH_MIN = 76;
+const SHORT_VALUE_LENGTH_MAX = 16;
 /** A lesson's cells shrink to this share of their width if the whole log then fits beside a rejected write's caption. */
 const LESSON_CELL_SHARE_MIN = 0.85;
 /** Width of a cell's glyph and padding. */
@@ -76,6 +78,8 @@ export interface LaneLayoutOptions extends Partial<Pick<LaneContext, 'isSelected
   readonly incoming?: IncomingBatch | null;
   /** Marks the records that wait for another producer's transaction. */
   readonly marksBlocking?: boolean | undefined;
+  /** Defaults to the lane's own records. */
+  readonly neighbours?: Neighbours;
   /** Defaults to drawing every layer. */
   readonly draws?: LaneContext['draws'];
 }
@@ -113,29 +117,31 @@ function getGeometry(lane: LaneView, size: LaneSize): LaneGeometry {
       (lane.replication?.replicas.length ?? 1) > 1 ||
       lane.batches.some(({ isTransactional }) => isTransactional),
     lane.members !== undefined &&
-      lane.batches.some(
-        ({ verdict, records }) =>
-          verdict === 'plain' && records.some(({ key, value }) => key !== null && key !== value),
-      ),
+      (hasAmbiguousKeys(lane) ||
+        lane.batches.some(
+          ({ verdict, records }) =>
+            verdict === 'plain' && records.some(({ key, value }) => key !== null && key !== value),
+        )),
   );
 }
 
-/** Returns the least cell width in a card. It grows with the keys, which often differ only at the end. */
+/** Returns the least cell width in a card. It grows with the keys. */
 function measureCardCell(
-  { batches, segments, wrongCommits }: LaneView,
+  lane: LaneView,
   geometry: LaneGeometry,
   { size, cellCount }: Pick<LaneLayoutOptions, 'size' | 'cellCount'>,
   shortKeyWidth = size === 'lesson' ? LESSON_CELL_WIDTH_MIN : CARD_CELL_WIDTH_MIN,
 ): number {
+  const { batches, segments, wrongCommits } = lane;
+  const records = batches.flatMap((batch) => (batch.marker ? [] : batch.records));
   let width = cellCount === undefined ? shortKeyWidth : CELL_WIDTH_MIN;
-  const hasLongLabels =
-    segments.length > 1 ||
-    wrongCommits ||
-    batches.some(({ records, marker }) => !marker && records.some(isTombstone));
-  if (size === 'lesson' && hasLongLabels) width = LABELLED_CELL_WIDTH_MIN;
+  const hasLongLabels = segments.length > 1 || wrongCommits || records.some(isTombstone);
+  const long = records.filter(({ value }) => (stripPadding(value)?.length ?? 0) > SHORT_VALUE_LENGTH_MAX);
+  const isToldByValues = long.some(({ key }) => key === null) || (long.length > 0 && hasAmbiguousKeys(lane));
+  if ((size === 'lesson' && hasLongLabels) || isToldByValues) width = LABELLED_CELL_WIDTH_MIN;
   // A record without a key is named by its value, which must stay legible on a slide that scrolls.
   const fitsValues = size === 'lesson' && cellCount === undefined;
-  for (const { key, value } of batches.flatMap(({ records, marker }) => (marker ? [] : records)))
+  for (const { key, value } of records)
     width = Math.max(
       width,
       measureText(
@@ -167,13 +173,18 @@ function alignTrackEnd({ columns, trackWidth }: LaneContext, visible: number): n
  * Returns the cell width for `room` pixels of track, and the margin after the last cell, which contains any rejected write. Before a
  * card omits offsets, it narrows its cells, and then gives up the margin except for the mark of that write.
  */
-function fitCells(lane: LaneView, geometry: LaneGeometry, options: LaneLayoutOptions, room: number) {
+function fitCells(
+  context: Pick<LaneContext, 'lane' | 'geometry' | 'labels'>,
+  options: LaneLayoutOptions,
+  room: number,
+) {
+  const { lane, geometry } = context;
   const { size, t, incoming } = options;
   const fitted = fitCellWidth({
     trackWidth: room,
     cells: options.cellCount ?? countLaneCells(lane, Boolean(incoming)),
   });
-  const captioned = measureRejectionAtEnd(lane, geometry, t);
+  const captioned = measureRejectionAtEnd({ ...context, t });
   if (!isCardSize(size))
     return {
       cellWidth: Math.max(lane.members ? CELL_WIDTH_WITH_VALUE : 0, fitted),
@@ -202,17 +213,19 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
     size,
     t,
     incoming = null,
+    neighbours = new Neighbours([lane]),
     draws = () => true,
     isSelected = () => false,
     isLinked = () => false,
   } = options;
   const [isStage, isCard, showsValues] = [size === 'stage', isCardSize(size), lane.members !== undefined];
   const geometry = getGeometry(lane, size);
+  const labels = neighbours.getRecords(lane.topic);
   const ownCells = countLaneCells(lane, incoming !== null);
   const cells = options.cellCount ?? ownCells;
   const indent = getTrackStart(lane.fromOffset, lane.logStartOffset) - TRACK_START;
   const room = visible - indent - measureRejectionGaps(lane) - measureSegmentGaps(lane);
-  const { cellWidth, margin } = fitCells(lane, geometry, options, room);
+  const { cellWidth, margin } = fitCells({ lane, geometry, labels }, options, room);
   const unfolded = new LaneColumns(lane.batches, lane, cellWidth);
   // A short lane would be scrolled past its records if it were as long as its neighbours.
   const endCells = isCard && !incoming ? 0 : Math.min(cells, ownCells) - unfolded.columns.length;
@@ -233,6 +246,8 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
   return {
     lane,
     name: partitionName(lane),
+    labels,
+    topicLabels: neighbours.topics,
     columns,
     geometry,
     cellWidth,
@@ -241,6 +256,7 @@ function createContext(lane: LaneView, options: LaneLayoutOptions, visible: numb
     incoming,
     blocking,
     showsValues,
+    needsValues: (size === 'lesson' ? showsValues : isStage) && hasAmbiguousKeys(lane),
     isStage,
     isCard,
     isSelected,
@@ -352,7 +368,10 @@ function drawLabels(context: LaneContext, left: number): Mark[] {
       : t('lane.bytesOnDisk', { size: formatBytes(lane.sizeBytes) });
   const marks: Mark[] = [
     drawText(
-      fitMiddle(abbreviateNamePrefix(context.name), left - LABEL_GAP, { size: 13, weight: 600 }),
+      context.topicLabels.fitPartition(abbreviateNamePrefix(context.name), left - LABEL_GAP, {
+        size: 13,
+        weight: 600,
+      }),
       [0, geometry.blockY + 7],
       {
         size: 13,
@@ -394,7 +413,11 @@ function measureStageLabels({ consumers }: LaneView): number {
 function drawStageLabels(context: LaneContext, left: number): Mark[] {
   const { geometry, lane, name, t } = context;
   const middle = geometry.blockY + geometry.blockHeight / 2;
-  const partition = fitMiddle(abbreviateNamePrefix(name), left - LABEL_GAP, STAGE_LABEL_STYLE);
+  const partition = context.topicLabels.fitPartition(
+    abbreviateNamePrefix(name),
+    left - LABEL_GAP,
+    STAGE_LABEL_STYLE,
+  );
   return [
     drawText(t('sequence.log'), [0, middle - 3], { size: 13, weight: 600, font: 'ui', fill: 'text-1' }),
     drawText(partition, [0, middle + 12], STAGE_LABEL_STYLE),

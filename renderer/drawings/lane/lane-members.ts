@@ -1,8 +1,10 @@
 /** Draws a row for each of the user's consumers: the records it received, its group's committed offset and its lag. */
+
 import type { LaneMemberView } from '#core/lab-api/views/client-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
+import { Labels } from '../labels/labels.ts';
 import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
-import { findFittingLabel, fitMiddle, measureText } from '../marks/text-width.ts';
+import { findFittingLabel, measureText } from '../marks/text-width.ts';
 import { type LaneGeometry, TRACK_START } from './lane-geometry.ts';
 import { drawConsumerRow } from './lane-rows.ts';
 import type { LaneContext, LanePointer, MarkGroup } from './lane-scene.ts';
@@ -60,6 +62,7 @@ export function layoutPointers({ lane, columns, geometry, draws, t }: LaneContex
   const groups = new Map<string, LaneMemberView>();
   for (const member of lane.members ?? [])
     if (!groups.get(member.groupId)?.isAssigned) groups.set(member.groupId, member);
+  const groupIds = new Labels([...groups.keys()], 'name');
   return [...groups.values()].map((member) => {
     const { name, groupId, blockingLso, committedOffset } = member;
     const isWaiting = blockingLso !== null;
@@ -68,7 +71,7 @@ export function layoutPointers({ lane, columns, geometry, draws, t }: LaneContex
     const offset = blockingLso ?? committedOffset;
     const x = offset === null ? null : offset < lane.fromOffset ? -1 : columns.getX(offset);
     const shortText = isWaiting || groups.size > 1 ? text : progress.join(', ');
-    return { x, text, shortText, size: geometry.keySize, isWaiting };
+    return { x, text, shortText, shorten: groupIds.within(groupId), size: geometry.keySize, isWaiting };
   });
 }
 
@@ -81,7 +84,7 @@ export function drawPointer(
   const style = { ...NAME_STYLE, size: pointer.size, weight: pointer.isWaiting ? 600 : 400, fill };
   const width = to - from;
   const fitLabel = (room: number) =>
-    findFittingLabel([pointer.text], room, style) ?? fitMiddle(pointer.shortText, room, style);
+    findFittingLabel([pointer.text], room, style) ?? pointer.shorten(pointer.shortText, room, style);
   if (pointer.x === null) return [drawText(fitLabel(width - TRACK_START), [TRACK_START, 14], style)];
   const x = Math.max(5, Math.min(width - 5, pointer.x - from - 1));
   const shape = pointer.x < from ? 'm-5 5l9-5v10z' : pointer.x > to ? 'm5 5l-9-5v10z' : 'l5 9h-10z';
@@ -95,12 +98,13 @@ export function drawPointer(
 
 /** Draws the members' names in a label column of `width` pixels. */
 export function drawMemberLabels({ lane, geometry, t }: LaneContext, width: number): Mark[] {
-  return (lane.members ?? []).flatMap((member, row) => {
+  const rows = (lane.members ?? []).map((member) => formatLabels(member, t));
+  const labels = new Labels(rows.flat(), 'name');
+  return rows.flatMap(([name, detail], row) => {
     const y = getMemberY(geometry, row);
-    const [name, detail] = formatLabels(member, t);
     return [
-      drawText(fitMiddle(name, width, NAME_STYLE), [0, y + 12], { ...NAME_STYLE, fill: 'text-1' }),
-      drawText(fitMiddle(detail, width, { size: 10.5 }), [0, y + 27], { size: 10.5, fill: 'text-2' }),
+      drawText(labels.fit(name, width, NAME_STYLE), [0, y + 12], { ...NAME_STYLE, fill: 'text-1' }),
+      drawText(labels.fit(detail, width, { size: 10.5 }), [0, y + 27], { size: 10.5, fill: 'text-2' }),
     ];
   });
 }

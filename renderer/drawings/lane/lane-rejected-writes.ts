@@ -41,10 +41,13 @@ function formatError({ errorCode: code }: RejectedWriteView, t: Translate): stri
 }
 
 /** Returns the least width of the rejected write at the log end and its caption, or 0 if there is none. */
-export function measureRejectionAtEnd(lane: LaneView, geometry: LaneGeometry, t: Translate): number {
+export function measureRejectionAtEnd(
+  context: Pick<LaneContext, 'lane' | 'geometry' | 'labels' | 't'>,
+): number {
+  const { lane, geometry, t } = context;
   const write = findRejectionAtEnd(lane);
   if (write === undefined) return 0;
-  const widths = formatRejection(write, t).map((line) =>
+  const widths = formatRejection(context, write).map((line) =>
     measureText(line, { ...CAPTION_STYLE, size: geometry.captionSize }),
   );
   return (
@@ -54,18 +57,15 @@ export function measureRejectionAtEnd(lane: LaneView, geometry: LaneGeometry, t:
 }
 
 /** Returns the rejected writes that are drawn, with their bounds on the track. */
-export function placeRejections({
-  lane,
-  columns,
-  geometry,
-  hasCaption,
-  t,
-}: LaneContext): { write: RejectedWriteView; x: number; width: number }[] {
+export function placeRejections(
+  context: LaneContext,
+): { write: RejectedWriteView; x: number; width: number }[] {
+  const { lane, columns, hasCaption } = context;
   const placed = columns.columns.flatMap(({ x, rejectedBefore: write }) =>
     write ? { write, x: x - REJECTION_GAP - 1, width: REJECTION_GAP } : [],
   );
   const write = findRejectionAtEnd(lane);
-  const width = hasCaption ? measureRejectionAtEnd(lane, geometry, t) : REJECTION_GAP;
+  const width = hasCaption ? measureRejectionAtEnd(context) : REJECTION_GAP;
   return write ? [...placed, { write, x: columns.endX, width }] : placed;
 }
 
@@ -108,7 +108,7 @@ function drawCaption(context: LaneContext, write: RejectedWriteView): Mark[] {
   const x = columns.endX + REJECTION_GAP;
   const y = getErrorY(geometry);
   const style = { ...CAPTION_STYLE, size: geometry.captionSize };
-  const parts = formatRejection(write, t);
+  const parts = formatRejection(context, write);
   const lines = measureText(parts.join(' '), style) <= trackWidth - x ? [parts.join(' ')] : parts;
   const notes = formatRejectionNotes(context, write);
   const noteStyle = toLegible(geometry, { size: 11.5, font: 'ui', fill: 'text-2' } as const);
@@ -121,8 +121,9 @@ function drawCaption(context: LaneContext, write: RejectedWriteView): Mark[] {
 }
 
 /** Draws the caption of a selected write over the labels, so that selecting the write moves nothing. */
-function drawCallout({ trackWidth, t }: LaneContext, write: RejectedWriteView, centre: number): Mark[] {
-  const [text, error] = [formatRejection(write, t).join(' '), formatError(write, t)];
+function drawCallout(context: LaneContext, write: RejectedWriteView, centre: number): Mark[] {
+  const { trackWidth, t } = context;
+  const [text, error] = [formatRejection(context, write).join(' '), formatError(write, t)];
   const width = Math.max(measureText(text, CAPTION_STYLE), measureText(error, ERROR_STYLE)) + 16;
   const x = Math.max(0, Math.min(centre - width / 2, trackWidth - width));
   return [

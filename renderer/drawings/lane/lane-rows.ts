@@ -3,7 +3,7 @@
 import type { LaneMemberView } from '#core/lab-api/views/client-views.ts';
 import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
 import { drawRect, drawText, type Mark } from '../marks/mark.ts';
-import { findFittingLabel, fitMiddle, measureText } from '../marks/text-width.ts';
+import { findFittingLabel, measureText } from '../marks/text-width.ts';
 import { labelRecord } from '../record-facts.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { createLazyGroup, type LaneContext, type MarkGroup } from './lane-scene.ts';
@@ -106,8 +106,11 @@ function drawDelivered(context: LaneContext, { column, y }: ConsumerCell): Mark[
   const marks: Mark[] = [drawRect([x, y], [w, geometry.consumerHeight], { radius: 2, fill })];
   const key = labelRecord(column.record);
   const hasGlyph = isUncommitted && measureText(key, { size: LABEL_FONT_SIZE }) <= w - 21;
+  const record = column.record && { ...column.record, partition: context.lane.partition };
+  const label =
+    record && key ? context.labels.fitName(record, w - (hasGlyph ? 21 : 9), { size: LABEL_FONT_SIZE }) : '';
   marks.push(
-    drawText(fitMiddle(key, w - (hasGlyph ? 21 : 9), { size: LABEL_FONT_SIZE }), [x + 6, middle + 3.7], {
+    drawText(label, [x + 6, middle + 3.7], {
       size: LABEL_FONT_SIZE,
       fill: isUncommitted ? `status-${status}` : 'text-1',
     }),

@@ -4,6 +4,8 @@ import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import type { Layer } from '../figure-layers.ts';
+import type { FitLabel, Labels } from '../labels/labels.ts';
+import type { RecordLabels } from '../labels/record-labels.ts';
 import type { Mark } from '../marks/mark.ts';
 import type { LaneColumns } from './lane-columns.ts';
 import { COVERED_WIDTH, type LaneGeometry, TRACK_START } from './lane-geometry.ts';
@@ -20,6 +22,8 @@ export interface LaneContext {
   readonly lane: LaneView;
   /** Partition name, such as `orders-0`. */
   readonly name: string;
+  readonly labels: RecordLabels;
+  readonly topicLabels: Labels;
   readonly columns: LaneColumns;
   readonly geometry: LaneGeometry;
   readonly cellWidth: number;
@@ -30,6 +34,8 @@ export interface LaneContext {
   readonly blocking: LaneBlocking | undefined;
   /** Whether cells show values and non-transactional batches name their producer, as in the sandbox. */
   readonly showsValues: boolean;
+  /** Whether cells on a slide show a value beside a transaction status, because different records have one key. */
+  readonly needsValues: boolean;
   /** Whether the lane's size is `stage`. */
   readonly isStage: boolean;
   /** Whether the lane's size is `card` or `lesson`. */
@@ -81,6 +87,7 @@ export interface LanePointer {
   readonly text: string;
   /** The text without the group's ID, unless the lane has several groups. */
   readonly shortText: string;
+  readonly shorten: FitLabel;
   readonly size: number;
   readonly isWaiting: boolean;
 }

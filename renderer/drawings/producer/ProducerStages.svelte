@@ -9,10 +9,12 @@
   import { keyBy } from '../../ui/key-by.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
+  import Label from '../labels/Label.svelte';
+  import { fitPartition } from '../labels/labels.ts';
   import { joinNames } from '../object-names.ts';
-  import ShortName from '../ShortName.svelte';
+  import AppendedRecord from './AppendedRecord.svelte';
   import BufferGauge from './BufferGauge.svelte';
-  import { describeStickyCount, formatAppendedRecord } from './batch-labels.ts';
+  import { describeStickyCount } from './batch-labels.ts';
   import SentBatch from './SentBatch.svelte';
   import WaitingBatch from './WaitingBatch.svelte';
 
@@ -77,12 +79,12 @@
         <p class="arrow" data-seq={latest?.record.partition === partition ? latest.seq : undefined}>
           {#if latest?.record.partition === partition}
             <ArrowDown size={20} aria-hidden="true" />
-            <code class="truncate">{formatAppendedRecord(latest.record, view)}</code>
+            <code class="truncate"><AppendedRecord record={latest.record} {view} /></code>
           {/if}
         </p>
       {/if}
       <div class="buffer" data-names={joinNames(name)}>
-        <b><ShortName {name} /></b>
+        <b><Label text={name} shorten={fitPartition} /></b>
         {@render omitted(t('batches.records'), queuedRecords, 'earlier')}
         {#if waiting}
           <WaitingBatch {view} batch={waiting} {nowMs} />

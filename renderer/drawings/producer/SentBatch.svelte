@@ -1,18 +1,13 @@
 <script lang="ts">
-  /** A batch that has left the buffer: its records, its result, why it left and its size. */
   import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
   import Glyph from '../glyphs/Glyph.svelte';
   import { joinNames } from '../object-names.ts';
-  import {
-    compareSize,
-    formatAppendedRecord,
-    formatBatchResult,
-    formatWait,
-    getTone,
-  } from './batch-labels.ts';
+  /** A batch that has left the buffer: its records, its result, why it left and its size. */
+  import AppendedRecord from './AppendedRecord.svelte';
+  import { compareSize, formatBatchResult, formatWait, getTone } from './batch-labels.ts';
 
   interface Props {
     readonly view: ProducerDiagramView;
@@ -37,11 +32,11 @@
       {@const delayMs = record.monotonicMs - (records[0] ?? record).monotonicMs}
       <button
         type="button"
-        class="record truncate"
+        class="record"
         data-names={joinNames(record)}
         onclick={() => onSelectRecord(record.recordIndex)}
       >
-        <code>{formatAppendedRecord(record, view)}</code>
+        <code class="truncate"><AppendedRecord {record} {view} /></code>
         {#if draws('times') && view.queues.length === 1 && delayMs >= 1}
           <span title={t('batches.timeHint')}>+{formatWait(t, delayMs)}</span>
         {/if}
@@ -124,6 +119,11 @@
     text-align: left;
   }
   .record {
+    display: flex;
+    align-items: baseline;
+    gap: 0.24em;
+    min-width: 0;
+    white-space: nowrap;
     padding-inline: 6px;
     border: 1px solid var(--tone);
     border-radius: var(--r-1);

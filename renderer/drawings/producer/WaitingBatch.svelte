@@ -1,11 +1,12 @@
 <script lang="ts">
-  /** A batch in the buffer, to scale against batch.size, and the rest of its linger.ms. */
   import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
   import { joinNames } from '../object-names.ts';
-  import { compareSize, formatAppendedRecord, formatWait, getTone } from './batch-labels.ts';
+  /** A batch in the buffer, to scale against batch.size, and the rest of its linger.ms. */
+  import AppendedRecord from './AppendedRecord.svelte';
+  import { compareSize, formatWait, getTone } from './batch-labels.ts';
   import { stackRecords } from './producer-layout.ts';
 
   interface Props {
@@ -40,7 +41,7 @@
           style:height="{blockHeight}px"
         >
           {#if record}
-            <code class="truncate">{formatAppendedRecord(record, view)}</code>
+            <code class="truncate"><AppendedRecord {record} {view} /></code>
           {:else}
             {t('batches.header')}
           {/if}
@@ -49,7 +50,7 @@
         <div class="block" style:height="{filledHeight}px"></div>
         <p class="names" style:bottom="{filledHeight < height / 4 ? filledHeight : 0}px">
           {#each batch.records as record}
-            <code class="truncate" data-names={joinNames(record)}>{formatAppendedRecord(record, view)}</code>
+            <code class="truncate" data-names={joinNames(record)}><AppendedRecord {record} {view} /></code>
           {/each}
           <Omitted count={batch.recordCount - batch.records.length} side="later" />
         </p>

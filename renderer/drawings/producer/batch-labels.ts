@@ -1,6 +1,5 @@
 /** The labels and colours of producer batches. */
 import { partitionName } from '#core/base/topic-partition.ts';
-import { formatRecordName } from '#core/format/record-content.ts';
 import type {
   AppendedRecordView,
   ProducerBatchView,
@@ -8,7 +7,7 @@ import type {
 } from '#core/lab-api/views/producer-diagram-views.ts';
 import { formatOffsets, formatSeconds } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import { distinguishRecord, stripPadding } from '../record-facts.ts';
+import { RecordLabels } from '../labels/record-labels.ts';
 
 /** Returns the colour class of a batch that awaits its result or has failed. An ordinary batch has none. */
 export function getTone({ state }: ProducerBatchView): 'open' | 'failed' | undefined {
@@ -39,14 +38,15 @@ export function formatBlockedSend(
   return blockedSend.hasFailed ? t('batches.exhausted') : t('batches.blocked', { ms });
 }
 
-/** Returns the name of a record in a batch. */
-export function formatAppendedRecord(record: AppendedRecordView, { queues }: ProducerDiagramView): string {
-  const drawn = queues
-    .flatMap(({ waiting, sent }) => [waiting, ...sent])
-    .flatMap((batch) => batch?.records ?? []);
-  return (
-    formatRecordName({ ...record, value: stripPadding(record.value) }) + distinguishRecord(record, drawn)
-  );
+/** Returns the name of a record in a batch, in at most `columns` monospace characters. */
+export function formatAppendedRecord(
+  record: AppendedRecordView,
+  { queues }: ProducerDiagramView,
+  columns = Infinity,
+): string {
+  const batches = queues.flatMap(({ waiting, sent }) => [waiting, ...sent]);
+  const drawn = batches.flatMap((batch) => batch?.records ?? []);
+  return new RecordLabels(() => drawn).format(record, columns);
 }
 
 /** Compares the sticky partitioner's count with its limit or, at the first record after a choice, the count that caused the choice. */

@@ -1,11 +1,13 @@
 <script lang="ts">
-  /** The line above the replica diagram: the partition, its leader and its ISR. */
   import type { Snippet } from 'svelte';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import TermText from '../../ui/terms/TermText.svelte';
   import { useLayers } from '../figure-layers.ts';
+  /** The line above the replica diagram: the partition, its leader and its ISR. */
+  import Label from '../labels/Label.svelte';
+  import { fitPartition } from '../labels/labels.ts';
 
   interface Props {
     readonly view: ReplicaDiagramView;
@@ -31,7 +33,7 @@
   {#if chooser}
     {@render chooser()}
   {:else}
-    <b class="mono truncate">{partitionName(view)}</b>
+    <b class="mono truncate"><Label text={partitionName(view)} shorten={fitPartition} /></b>
   {/if}
   <span>{t('replica.factor', { count: replicas.length })}</span>
   {#if minIsr !== undefined}

@@ -1,4 +1,5 @@
 /** The text and positions of the replica diagram's marks. */
+
 import type {
   AckView,
   Leadership,
@@ -9,8 +10,8 @@ import type {
 } from '#core/lab-api/views/replica-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { formatErrorLabel } from '../error-labels.ts';
-import { fitColumns } from '../marks/text-width.ts';
-import { distinguishRecord, labelRecord } from '../record-facts.ts';
+import { RecordLabels } from '../labels/record-labels.ts';
+import { labelRecord } from '../record-facts.ts';
 
 /** Opens a record or a Produce request in the inspector. */
 export type SelectMark = (mark: ReplicaCell | Pick<AckView, 'frame'>) => void;
@@ -69,11 +70,15 @@ export function formatCell(
   count = lastOffset - offset + 1,
 ): string {
   if (marker) return marker;
-  const drawn = brokers.flatMap(({ cells }) => cells.map((cell) => cell.record));
-  const name = fitColumns(labelRecord(record) + distinguishRecord(record, drawn), NAME_COLUMNS_MAX);
+  const labels = new RecordLabels(() =>
+    brokers.flatMap(({ cells }) =>
+      cells.flatMap((cell) => (cell.record ? { ...cell.record, offset: cell.offset } : [])),
+    ),
+  );
+  const name = record && labelRecord(record) ? labels.format({ ...record, offset }, NAME_COLUMNS_MAX) : '';
   const total = t('sequence.records', { count });
   if (name === '') return total;
-  return count === 1 ? name : `${name}… (${total})`;
+  return count === 1 ? name : `${name.replace(/…$/, '')}… (${total})`;
 }
 
 /** Describes a stored cell's replication and transaction status. */

@@ -3,20 +3,36 @@
 
   import Glyph from '../glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
-  import ShortName from '../ShortName.svelte';
+  import Label from '../labels/Label.svelte';
+  import { COLUMNS } from '../labels/labels.ts';
+  import type { RecordLabels } from '../labels/record-labels.ts';
   import { isMarker, type PlacedCell } from './segment-map-layout.ts';
 
   interface Props {
     readonly cell: PlacedCell;
+    /** The labels of the map's records. */
+    readonly labels: RecordLabels;
     readonly isSelected: boolean;
     /** Whether it is another batch of the selected transaction. */
     readonly isLinked: boolean;
     readonly onSelect: (() => void) | undefined;
   }
 
-  const { cell, isSelected, isLinked, onSelect }: Props = $props();
+  const { cell, labels, isSelected, isLinked, onSelect }: Props = $props();
   const status = $derived(cell.kind === 'batch' ? cell.batch.verdict : undefined);
 </script>
+
+{#snippet line(text: string, method: 'fitName' | 'fitValue')}
+  {@const { record } = cell}
+  {#if record && text !== '' && (method === 'fitName' || record.value !== null)}
+    <Label
+      text={labels[method](record, Infinity, COLUMNS)}
+      shorten={(_, width, style) => labels[method](record, width, style)}
+    />
+  {:else}
+    <span class="truncate">{text}</span>
+  {/if}
+{/snippet}
 
 <div class="cell" style:width="{cell.width}px">
   {#if cell.kind === 'gap' || cell.kind === 'deleted' || cell.kind === 'empty'}
@@ -43,9 +59,9 @@
           {#if status && status !== 'plain'}
             <Glyph name={status} size={10} />
           {/if}
-          <ShortName name={cell.title} />
+          {@render line(cell.title, 'fitName')}
         </b>
-        <span class="detail"><ShortName name={cell.detail} /></span>
+        <span class="detail">{@render line(cell.detail, 'fitValue')}</span>
       {/if}
     </button>
   {/if}

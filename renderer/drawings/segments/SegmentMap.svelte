@@ -10,6 +10,7 @@
   import Omitted from '../../ui/Omitted.svelte';
   import { attachRovingRow } from '../../ui/roving-buttons.ts';
   import Glyph from '../glyphs/Glyph.svelte';
+  import { RecordLabels } from '../labels/record-labels.ts';
   import MapCell from './MapCell.svelte';
   import { countIndexedAborts } from './segment-cells.ts';
   import { type FileLabel, formatSegmentState, shortenFileName } from './segment-labels.ts';
@@ -66,6 +67,11 @@
       t,
     }),
   );
+
+  const labels = $derived.by(() => {
+    const records = cards.flatMap(({ cells }) => cells.flatMap(({ record }) => record ?? []));
+    return new RecordLabels(() => records);
+  });
 
   function select(cell: PlacedCell): void {
     if (cell.kind === 'batch') onSelect?.(cell.firstOffset);
@@ -125,6 +131,7 @@
         ) as [cellKey, cell] (cellKey)}
           <MapCell
             {cell}
+            {labels}
             isSelected={cell.kind === 'batch' && cell.firstOffset === selectedOffset}
             isLinked={cell.kind === 'batch' && linkedOffsets?.has(cell.firstOffset) === true}
             onSelect={onSelect || cell.kind !== 'batch' ? () => select(cell) : undefined}

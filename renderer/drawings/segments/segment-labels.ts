@@ -7,11 +7,14 @@ import type { SegmentView } from '#core/inspect/views/log-views.ts';
 import { FILE_KINDS, type SegmentBatch } from '#core/lab-api/views/disk-views.ts';
 import { formatBytes, formatOffsets } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
+import type { DrawnRecord } from '../labels/record-labels.ts';
 import { isTombstone } from '../record-facts.ts';
 import type { SegmentCell } from './segment-cells.ts';
 
 /** The text of a cell. */
 export interface CellLabels {
+  /** Set if the title and the detail are those of a single record. */
+  readonly record?: DrawnRecord;
   readonly title: string;
   readonly detail: string;
   readonly offsets: string;
@@ -69,16 +72,20 @@ export function labelCell(cell: SegmentCell, t: Translate): CellLabels {
   }
 }
 
-function labelBatch({ verdict, recordCount, records: [record] }: SegmentBatch, t: Translate) {
+function labelBatch(
+  { verdict, recordCount, baseOffset: offset, records: [record] }: SegmentBatch,
+  t: Translate,
+) {
   if (verdict === 'marker-commit') return { title: 'COMMIT' };
   if (verdict === 'marker-abort') return { title: 'ABORT' };
   if (record === undefined || recordCount > 1)
     return { detail: t('message.records', { count: recordCount }) };
   const { key, value } = record;
-  if (isTombstone(record)) return { title: formatContent(key), detail: t('lane.tombstone') };
+  const detail = key === null || value === key ? '' : formatContent(value);
   return {
+    record: { key, value, offset },
     title: formatRecordName(record),
-    detail: key === null || value === key ? '' : formatContent(value),
+    detail: isTombstone(record) ? t('lane.tombstone') : detail,
   };
 }
 

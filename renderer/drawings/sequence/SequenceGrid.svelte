@@ -10,6 +10,8 @@
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import { useLayers } from '../figure-layers.ts';
   import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+  import Label from '../labels/Label.svelte';
+  import { Labels } from '../labels/labels.ts';
   import { joinNames } from '../object-names.ts';
   import { findCurrentScrollTop, scrollToCurrent } from './align-sequences.ts';
   import SequenceArrow from './SequenceArrow.svelte';
@@ -56,6 +58,12 @@
   let viewportHeight = $state(0);
 
   const heads = $derived(describeLifelines(view, text.t));
+  const names = $derived(
+    new Labels(
+      heads.map(({ detail = '' }) => detail),
+      'name',
+    ),
+  );
   const items = $derived(placeItems(view));
   /** An item plays after those above it, because a pipelined response is drawn below requests that the broker read later. */
   const playedSeqs = $derived.by(() => {
@@ -145,7 +153,7 @@
       >
         <b>{title}</b>
         {#if index >= view.clients.length || draws('producerIds')}
-          <span class="mono truncate">{detail}</span>
+          <span class="mono truncate"><Label text={detail ?? ''} shorten={names.fit} /></span>
         {/if}
         {#if remark}
           <span class="truncate">{remark}</span>
@@ -306,6 +314,9 @@
   /* The last client also extends into the narrower column on its left. See getColumnWidth. */
   .client + .client:not(:has(+ .client)) {
     max-width: min(8rem, max(6rem, 100% * 0.4 / 1.1) - 4px);
+  }
+  .head :global(.label) {
+    margin-inline: auto;
   }
   .head b {
     max-height: 2.6em;

@@ -16,6 +16,8 @@
   import { useLayers } from '../figure-layers.ts';
   import Glyph from '../glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+  import Label from '../labels/Label.svelte';
+  import { Labels } from '../labels/labels.ts';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
   import { joinNames } from '../object-names.ts';
   import { formatRecord, formatRecords } from './sequence-labels.ts';
@@ -39,6 +41,12 @@
   const { view, onSelect }: Props = $props();
   const draws = useLayers();
   const text = useText();
+  const topics = $derived(
+    new Labels(
+      view.logs.map(({ topic }) => topic),
+      'name',
+    ),
+  );
 
   /** By log: the number of offsets in the cells that are mostly scrolled out on the left. */
   const scrolledCounts: number[] = $state([]);
@@ -66,12 +74,17 @@
     };
   }
 
-  function formatCell({ record, status, offset, lastOffset }: LogCell): string {
+  function formatCell(
+    { partition }: PartitionLogTail,
+    { record, status, offset, lastOffset }: LogCell,
+  ): string {
     if (status === 'marker-commit') return 'COMMIT';
     if (status === 'marker-abort') return 'ABORT';
     const count = lastOffset - offset + 1;
     // The cell shows its offset range, so the count is omitted to save space.
-    return record ? formatRecord(record, view, count > 1) : text.t('sequence.records', { count });
+    return record
+      ? formatRecord({ ...record, partition, offset }, view, count > 1)
+      : text.t('sequence.records', { count });
   }
 
   function formatStatus({ duplicate, status }: LogCell): string {
@@ -99,7 +112,9 @@
   {#each view.logs as log, index}
     <div class="name" title={partitionName(log)}>
       <b>{text.t('sequence.log')}</b>
-      <span class="partition mono faint"><span class="truncate">{log.topic}</span>-{log.partition}</span>
+      <span class="partition mono faint"
+        ><Label text={partitionName(log)} shorten={topics.fitPartition} /></span
+      >
     </div>
     <div class="tail" class:wide={log.outcome === null}>
       <!-- An image includes the cells that are scrolled out. -->
@@ -117,14 +132,14 @@
               class:duplicate={cell.duplicate}
               data-seq={findAppendSeq(log, cell)}
               data-towards="right"
-              data-names={joinNames(cell.record ?? formatCell(cell))}
+              data-names={joinNames(cell.record ?? formatCell(log, cell))}
               data-colour={tone === 'plain' ? undefined : GLYPH_COLOURS[tone]}
               title={formatStatus(cell)}
               style:--tone="var(--{GLYPH_COLOURS[tone]})"
               style:background="var(--{GLYPH_BACKGROUNDS[tone]})"
               onclick={() => onSelect(log, cell)}
             >
-              <b class="mono">{formatCell(cell)}</b>
+              <b class="mono">{formatCell(log, cell)}</b>
               <span class="offset">
                 {#if tone !== 'plain'}
                   <Glyph name={cell.duplicate ? 'duplicate' : cell.status} isInherited />

@@ -1,6 +1,5 @@
 import { joinFirst } from '#core/base/join-first.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { formatContent, formatRecordName } from '#core/format/record-content.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { BrokerRole, LogCell, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import { formatCount } from '../../i18n/format.ts';
@@ -10,9 +9,8 @@ import { formatErrorLabel, getErrorName } from '../error-labels.ts';
 import { formatFencing } from '../fencing-label.ts';
 import type { GlyphName } from '../glyphs/glyph-name.ts';
 import { getStateGlyph } from '../glyphs/state-style.ts';
-import { fitColumns } from '../marks/text-width.ts';
+import { type DrawnRecord, RecordLabels } from '../labels/record-labels.ts';
 import { joinNames } from '../object-names.ts';
-import { isKeyAmbiguous, isTombstone, stripPadding } from '../record-facts.ts';
 import { formatSkip } from '../skip-label.ts';
 
 /** The text of a message, note or lifeline. */
@@ -26,10 +24,11 @@ export interface SequenceLabel {
   readonly isFailure?: boolean;
 }
 
-type DrawnRecord = NonNullable<LogCell['record']>;
 type DrawnContents = Pick<SequenceView, 'items' | 'logs'>;
 
 const RECORD_CHARACTERS_MAX = 22;
+/** A value is usually long, and a log has room for only a few wide cells. */
+const CELL_CHARACTERS_MAX = 14;
 const PROCESS_GLYPHS = {
   began: 'plain',
   paused: 'paused',
@@ -50,34 +49,25 @@ const BROKER_GLYPHS = {
 
 const join = (...parts: readonly (string | false | null | undefined)[]) => parts.filter(Boolean).join(', ');
 
-/** Returns true if a record's key is ambiguous among the records in a diagram's logs and requests. */
-function isAmbiguousInDiagram(record: DrawnRecord, { items, logs }: DrawnContents): boolean {
-  const stored = logs.flatMap(({ cells }) => cells.map((cell) => cell.record));
-  return (
-    isKeyAmbiguous(record, stored) ||
-    items.some(
-      (item) =>
-        item.kind === 'request' &&
-        item.details?.batches.some(({ records }) => isKeyAmbiguous(record, records)),
-    )
-  );
-}
+const labelsByView = new WeakMap<DrawnContents, RecordLabels>();
 
-function formatKeyAndValue({ key, value }: DrawnRecord): string {
-  const content = formatContent(value);
-  // Each side is shortened by itself, because keys often differ only at their end.
-  const keyColumns = Math.max(RECORD_CHARACTERS_MAX / 2, RECORD_CHARACTERS_MAX - content.length - 1);
-  const prefix = `${fitColumns(formatContent(key), keyColumns)}=`;
-  return prefix + fitColumns(content, RECORD_CHARACTERS_MAX - prefix.length);
+/** Returns the records in a diagram's logs and requests. */
+function listRecords({ items, logs }: DrawnContents): DrawnRecord[] {
+  const stored = logs.flatMap(({ partition, cells }) =>
+    cells.flatMap(({ record, offset, original }) =>
+      record ? { ...record, partition, offset, original } : [],
+    ),
+  );
+  const batches = items.flatMap((item) => (item.kind === 'request' && item.details?.batches) || []);
+  return [...stored, ...batches.flatMap(({ records }) => records)];
 }
 
 /** Returns a record's name, or `key=value` for a tombstone or an ambiguous key. An ellipsis follows if `hasMore` is set. */
 export function formatRecord(record: DrawnRecord, view: DrawnContents, hasMore = false): string {
-  const shown = { key: record.key, value: stripPadding(record.value) };
-  const needsValue = isTombstone(record) || (record.key !== null && isAmbiguousInDiagram(record, view));
-  const text = needsValue
-    ? formatKeyAndValue(shown)
-    : fitColumns(formatRecordName(shown), RECORD_CHARACTERS_MAX);
+  const labels = labelsByView.get(view) ?? new RecordLabels(() => listRecords(view));
+  labelsByView.set(view, labels);
+  const isKeylessCell = record.key === null && record.offset !== undefined;
+  const text = labels.format(record, isKeylessCell ? CELL_CHARACTERS_MAX : RECORD_CHARACTERS_MAX);
   return hasMore && !text.endsWith('…') ? `${text}…` : text;
 }
 

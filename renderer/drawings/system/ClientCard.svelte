@@ -9,7 +9,8 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Glyph from '../glyphs/Glyph.svelte';
   import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
-  import ShortName from '../ShortName.svelte';
+  import Label from '../labels/Label.svelte';
+  import type { FitLabel } from '../labels/labels.ts';
   import {
     classifyEpoch,
     describeStatus,
@@ -37,12 +38,15 @@
     /** Makes the header a button. */
     readonly onSelect?: (() => void) | undefined;
     readonly children?: Snippet;
+    /** Shortens the name among those of the other cards. */
+    readonly shortenName?: FitLabel;
   }
 
   const {
     client,
     node,
     title,
+    shortenName,
     isTransactional = true,
     call,
     detail = '',
@@ -63,7 +67,7 @@
 </script>
 
 {#snippet header()}
-  <b class="truncate" title={name}><ShortName {name} /></b>
+  <b class="truncate" title={name}><Label text={name} shorten={shortenName} /></b>
   {#if isOneLine && client.heldEpoch}
     <span class="held">{epoch}</span>
   {/if}

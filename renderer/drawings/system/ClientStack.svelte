@@ -11,6 +11,9 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { keyBy } from '../../ui/key-by.ts';
   import { useLayers } from '../figure-layers.ts';
+  import Label from '../labels/Label.svelte';
+  import { fitText, Labels } from '../labels/labels.ts';
+  import { useNeighbours } from '../labels/neighbours.ts';
   import { useLogOpener } from '../log-opener.ts';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
   import { isWronglyCommitted } from '../record-facts.ts';
@@ -18,7 +21,7 @@
   import ClientCard from './ClientCard.svelte';
   import { foldToFit } from './card-folding.svelte.ts';
   import { findLateEnd } from './cause-labels.ts';
-  import { isFencedAfterEnd } from './client-labels.ts';
+  import { formatClientName, isFencedAfterEnd } from './client-labels.ts';
   import { qualifyGuarantee } from './guarantee.ts';
   import { describeMessage, findLastSent, getMessageColour, isRoutine } from './message-labels.ts';
   import ReceivedRecords from './ReceivedRecords.svelte';
@@ -79,6 +82,23 @@
     view.clients.length + view.clients.filter(({ consumer }) => consumer).length >= EXTERNAL_CLIENTS_MAX,
   );
   const frames = $derived(listFrames(clients.filter((client) => !folded.includes(client))));
+  const names = $derived(
+    new Labels(
+      view.clients.flatMap((each) =>
+        [each.transactionalId, each.groupId, each.consumer?.clientId].flatMap((id) =>
+          id ? abbreviateNamePrefix(id) : [],
+        ),
+      ),
+      'name',
+    ),
+  );
+  const titles = $derived(
+    new Labels(
+      clients.map((each) => formatClientName(each, t)),
+      'name',
+    ),
+  );
+  const getNeighbours = useNeighbours();
   const sizes = $derived(sizeCards(view, selected));
   const selectedId = $derived(selected?.id);
   const getFittedSize = foldToFit(
@@ -154,7 +174,7 @@
         ({ baseOffset, lastOffset }) => baseOffset <= offset && offset <= lastOffset,
       );
       const status = lane && batch && isWronglyCommitted(lane, batch) ? ('fails' as const) : batch?.verdict;
-      return { key, value, status: isRedelivered ? ('duplicate' as const) : status };
+      return { key, value, partition, offset, status: isRedelivered ? ('duplicate' as const) : status };
     });
   }
 
@@ -181,11 +201,18 @@
   {#if first}
     <ReceivedRecords
       records={listReceived(client)}
+      topic={client.topics[0]}
       count={client.consumption?.receivedCount ?? 0}
       rowsMax={countRows(client)}
       onOpen={toOpener({ topic: client.topics[0] ?? '', partition: first.partition }, first.offset)}
     />
   {/if}
+{/snippet}
+
+{#snippet assignment(client: SystemClient)}
+  {@const text = formatAssignment(client)}
+  {@const topic = client.topics.map(abbreviateNamePrefix).find((each) => text.includes(`${each}-`))}
+  <p><Label {text} shorten={topic ? getNeighbours().topics.within(topic) : fitText} /></p>
 {/snippet}
 
 {#snippet input(client: SystemClient)}
@@ -214,6 +241,7 @@
       detail={hasDetailLine || isExternalInstance(client.id) ? '' : formatDetail(client)}
       isTransactional={client.transactionalId !== null}
       call={findCall(client)}
+      shortenName={titles.fit}
       isOneLine={size === 'line'}
       wrapsHeader={isBrief || (client.role === 'consumer' && view.protocol?.hasStops === true)}
       isSelected={client === selected && !isBrief}
@@ -225,10 +253,15 @@
         <p class="detail">{formatDetail(client)}</p>
       {/if}
       {#if client.consumer && client.consumer.clientId !== client.clientId}
-        <p class="truncate">{t('client.external.consumer', { clientId: client.consumer.clientId })}</p>
+        {@const { clientId } = client.consumer}
+        <p><Label text={t('client.external.consumer', { clientId })} shorten={names.within(clientId)} /></p>
+      {/if}
+      {#if client.role === 'consumer' && client.consumption && view.topics.length > 1}
+        {@const name = abbreviateNamePrefix(client.topics[0] ?? '')}
+        <p><Label text={t('system.topic', { name })} shorten={getNeighbours().topics.within(name)} /></p>
       {/if}
       {#if showsGroup && client.groupId !== null}
-        <p class="truncate">{formatAssignment(client)}</p>
+        {@render assignment(client)}
       {/if}
       {#if showsGroup && client.consumption}
         <p class="truncate faint">
@@ -274,7 +307,7 @@
       wrapsHeader
     >
       {#if client.groupId !== null && draws('groupCoordinator')}
-        <p class="truncate">{formatAssignment(client)}</p>
+        {@render assignment(client)}
       {/if}
       {@render received(client)}
       {#if note}
@@ -290,7 +323,10 @@
     {@const isDrawn = isFramed && (members[0]?.transactionalId !== null || draws('groupCoordinator'))}
     <div class={['frame', { drawn: isDrawn }]}>
       {#if isDrawn}
-        <p class="name truncate" title={key}>{key.split(' ').map(abbreviateNamePrefix).join(' ')}</p>
+        {@const id = members[0]?.transactionalId ?? members[0]?.groupId ?? ''}
+        <p class="name" title={key}>
+          {key.slice(0, key.length - id.length)}<Label text={abbreviateNamePrefix(id)} shorten={names.fit} />
+        </p>
       {/if}
       <ul>
         {#each keyBy(members, ({ id }) => id) as [id, client] (id)}
@@ -344,7 +380,9 @@
   }
   .name {
     padding: 3px 2px;
-    white-space: var(--frame-wrap, nowrap);
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: 0.24em;
     color: var(--text-3);
   }
   .failure {

@@ -1,14 +1,14 @@
 <script lang="ts">
-  /** The layer of connectors above a system diagram, and the messages that travel along them. */
   import type { SystemLink, SystemMessage, SystemView } from '#core/lab-api/views/system-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useLayers } from '../figure-layers.ts';
+  /** The layer of connectors above a system diagram, and the messages that travel along them. */
+  import { useNeighbours } from '../labels/neighbours.ts';
   import { KEYFRAME_MS } from '../player.svelte.ts';
-  import ShortName from '../ShortName.svelte';
   import { type Boxes, cutCurve, layoutCurves, toPath } from './connector-layout.ts';
   import { type ConnectorLine, drawCardConnectors, drawConnectors, STOPS } from './connector-marks.ts';
   import type { MessageCard } from './message-cards.ts';
-  import { formatMessage, getMessageColour } from './message-labels.ts';
+  import { createKeyLabeller, formatMessage, getMessageColour } from './message-labels.ts';
   import type { Focus } from './system-focus.ts';
 
   interface Props {
@@ -24,8 +24,18 @@
   const { boxes, view, cards, focus, isSlide, nowMs, travelling }: Props = $props();
   const { t } = useText();
   const draws = useLayers();
-  const simplify = (message: SystemMessage) =>
-    draws('producerIds') ? message : { ...message, epoch: undefined };
+  const getNeighbours = useNeighbours();
+  const labelKey = $derived(
+    createKeyLabeller(
+      getNeighbours(),
+      view.links.map(({ message }) => message?.key),
+    ),
+  );
+  const simplify = (message: SystemMessage) => ({
+    ...message,
+    epoch: draws('producerIds') ? message.epoch : undefined,
+    keyLabel: labelKey(message.key, [message.from, message.to]),
+  });
   /**
    * Cards take the room of every link but those to consumers. While stepping, each marker has had its card. The connector of a marker
    * swings out to the right, where a slide has its consumers.
@@ -82,7 +92,7 @@
         style:color="var(--{colour})"
       >
         {#each text as line}
-          <ShortName name={line} />
+          <div class="truncate">{line}</div>
         {/each}
       </div>
     {/each}
@@ -124,9 +134,6 @@
     padding: 0;
     border: 0;
     background: none;
-  }
-  .label > :global(span) {
-    margin-inline: auto;
   }
   .travelling {
     top: 0;

@@ -1,13 +1,17 @@
 <script lang="ts">
-  /** The current epoch or generation of one ID, its state, and the reasons for its latest changes. */
   import type { Snippet } from 'svelte';
   import type { SystemNode } from '#core/lab-api/views/system-views.ts';
+  /** The current epoch or generation of one ID, its state, and the reasons for its latest changes. */
+  import Label from '../labels/Label.svelte';
+  import type { Labels } from '../labels/labels.ts';
 
   interface Props {
     readonly title: string;
     readonly node?: SystemNode;
     /** The ID, and details such as its PID and broker. */
     readonly identity: readonly string[];
+    /** The labels of the IDs that are shown with this one. */
+    readonly labels?: Labels;
     /** The epoch or generation, with its label. Empty if none is recorded. */
     readonly counter: string;
     readonly changes?: readonly string[];
@@ -18,12 +22,25 @@
     readonly footer?: Snippet;
   }
 
-  const { title, node, identity, counter, changes = [], isMinor = false, children, footer }: Props = $props();
+  const {
+    title,
+    node,
+    identity,
+    labels,
+    counter,
+    changes = [],
+    isMinor = false,
+    children,
+    footer,
+  }: Props = $props();
 </script>
 
 <section class={{ minor: isMinor }} aria-label={node ? `${title}, ${identity[0]}` : title} data-node={node}>
   <p class="title">
-    <b>{title}</b> <span class="mono truncate" title={identity.join(' · ')}>{identity.join(' · ')}</span>
+    <b>{title}</b>
+    <span class="mono truncate"
+      ><Label text={identity.join(' · ')} shorten={labels?.within(identity[0] ?? '')} /></span
+    >
   </p>
   <div class="state">
     {#if counter}

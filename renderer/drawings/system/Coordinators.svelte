@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** The coordinators' cards for some transactional IDs and a group. */
   import type { Snippet } from 'svelte';
   import { joinFirst } from '#core/base/join-first.ts';
   import type { TopicPartition } from '#core/base/topic-partition.ts';
@@ -15,6 +14,8 @@
   import Omitted from '../../ui/Omitted.svelte';
   import { useLayers } from '../figure-layers.ts';
   import StateGlyph from '../glyphs/StateGlyph.svelte';
+  /** The coordinators' cards for some transactional IDs and a group. */
+  import { Labels } from '../labels/labels.ts';
   import CauseNote from './CauseNote.svelte';
   import ComparisonNote from './ComparisonNote.svelte';
   import CoordinatorCard from './CoordinatorCard.svelte';
@@ -78,6 +79,13 @@
     );
   }
 
+  const labels = $derived(
+    new Labels(
+      [...view.transactions.map((each) => each.transactionalId), ...view.groups.map((each) => each.groupId)],
+      'name',
+    ),
+  );
+
   function listChanges({ rebalance }: SystemGroup): string[] {
     if (rebalance === null) return [];
     const { joined, left, moves } = rebalance;
@@ -103,6 +111,7 @@
   <CoordinatorCard
     title={t('system.transactionCoordinator')}
     node="transaction:{id}"
+    {labels}
     identity={transaction
       ? [id, t('process.pid', { pid: transaction.producerId }), ...listBroker(transaction)]
       : [id]}
@@ -152,6 +161,7 @@
   <CoordinatorCard
     title={t('system.groupCoordinator')}
     node="group:{groupId}"
+    {labels}
     identity={group ? [groupId, group.state, ...listBroker(group)] : [groupId]}
     counter={typeof group?.generation === 'number'
       ? t('system.generation', { generation: group.generation })

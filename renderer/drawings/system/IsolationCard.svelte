@@ -31,6 +31,7 @@
   {#if firstLane}
     <ReceivedRecords
       {records}
+      topic={firstLane.topic}
       {count}
       {isExact}
       {rowsMax}

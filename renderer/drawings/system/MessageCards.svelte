@@ -1,12 +1,20 @@
 <script lang="ts">
-  /** The cards of waiting messages. Each card names its ends, because a connector needs both on screen. */
   import type { Snippet } from 'svelte';
   import type { WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useHighlight } from '../../ui/controls/highlight.ts';
   import { keyBy } from '../../ui/key-by.ts';
+  /** The cards of waiting messages. Each card names its ends, because a connector needs both on screen. */
+  import { useNeighbours } from '../labels/neighbours.ts';
   import { formatTransaction } from './cause-labels.ts';
-  import { formatEnds, formatFields, formatTitle, type MessageCard } from './message-cards.ts';
+  import {
+    formatEnds,
+    formatFields,
+    formatTitle,
+    type MessageCard,
+    TITLE_KEY_COLUMNS,
+  } from './message-cards.ts';
+  import { createKeyLabeller } from './message-labels.ts';
 
   interface Props {
     readonly cards: readonly MessageCard[];
@@ -16,6 +24,14 @@
   const { cards, controls }: Props = $props();
   const { t } = useText();
   const getHighlight = useHighlight();
+  const getNeighbours = useNeighbours();
+  const labelKey = $derived(
+    createKeyLabeller(
+      getNeighbours(),
+      cards.map(({ message }) => message?.key),
+      TITLE_KEY_COLUMNS,
+    ),
+  );
 
   /** Returns true if the next action is about another message. */
   function isLater({ frame, phase }: WaitingMessage): boolean {
@@ -26,7 +42,9 @@
 
 {#each keyBy(cards, ({ node }) => node) as [key, card] (key)}
   {@const { message } = card}
-  {@const title = message ? formatTitle(message, t) : card.api}
+  {@const title = message
+    ? formatTitle(message, t, labelKey(message.key, [...card.origins, ...card.destinations]))
+    : card.api}
   {@const [origin, destination] = formatEnds(card, t)}
   <article
     class={[

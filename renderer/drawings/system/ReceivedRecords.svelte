@@ -1,25 +1,26 @@
 <script lang="ts">
   /** The latest records of a consumer that fit, after a count of the others. Each has its transaction status if a lane still has it. */
 
-  import { formatContent, formatRecordName } from '#core/format/record-content.ts';
+  import { formatContent } from '#core/format/record-content.ts';
   import type { RecordStatus } from '#core/inspect/views/log-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import Glyph from '../glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+  import { useNeighbours } from '../labels/neighbours.ts';
+  import type { DrawnRecord } from '../labels/record-labels.ts';
   import { measureText } from '../marks/text-width.ts';
   import { joinNames } from '../object-names.ts';
-  import { distinguishRecord, isTombstone } from '../record-facts.ts';
-  import ShortName from '../ShortName.svelte';
+  import { isTombstone } from '../record-facts.ts';
 
   interface Props {
     /** Oldest first. */
-    readonly records: readonly {
-      readonly key: string | null;
-      readonly value: string | null;
+    readonly records: readonly (DrawnRecord & {
       /** `fails` is a wrong commit. */
       readonly status: RecordStatus | 'fails' | undefined;
-    }[];
+    })[];
+    /** The topic whose lanes have the records' neighbours. */
+    readonly topic?: string | undefined;
     /** The number of all records, of which `records` are the last. */
     readonly count?: number;
     /** False if `count` is only a minimum. */
@@ -32,24 +33,40 @@
   /** These match the styles below. A wrong estimate changes the number of rows, and never hides a record. */
   const WIDTHS = { gap: 3, frame: 10, glyph: 13 };
 
-  const { records, count = records.length, isExact = true, rowsMax = Infinity, onOpen }: Props = $props();
+  const {
+    records,
+    topic,
+    count = records.length,
+    isExact = true,
+    rowsMax = Infinity,
+    onOpen,
+  }: Props = $props();
   const { t } = useText();
   let width = $state(0);
   let size = $state(0);
+  const getNeighbours = useNeighbours();
+  const labels = $derived(getNeighbours().getRecords(topic, records));
   const shown = $derived.by(() => {
     if (count === records.length && countFitting(0) === count) return records;
     const label = t(isExact ? 'word.omitted' : 'word.omitted.atLeast', { count, side: 'earlier' });
     return records.slice(-Math.max(1, countFitting(measureText(label, { size, font: 'ui' }) + WIDTHS.gap)));
   });
 
+  /** Returns a chip's name, the value that an ambiguous key needs, and its width. A name alone takes at most half of a row. */
+  function layoutChip(record: Props['records'][number]) {
+    const style = { size, font: 'ui', weight: 600 } as const;
+    const frame = WIDTHS.frame + ((record.status ?? 'plain') === 'plain' ? 0 : WIDTHS.glyph);
+    const suffix = labels.distinguish(record, width - WIDTHS.gap - frame, style, records);
+    const rest = frame + measureText(suffix, style);
+    const name = labels.fitName(record, width / (suffix ? 1 : 2) - WIDTHS.gap - rest, style);
+    return { name, suffix, needed: Math.ceil(measureText(name, style) + rest) };
+  }
+
   /** Fills the rows from the last record backwards. The first row is `indent` pixels shorter. */
   function countFitting(indent: number): number {
     let [rowCount, free] = [0, 0];
     const lastOmitted = records.findLastIndex((record) => {
-      const suffix = distinguishRecord(record, records);
-      const text = measureText(formatRecordName(record) + suffix, { size, font: 'ui', weight: 600 });
-      const glyph = (record.status ?? 'plain') === 'plain' ? 0 : WIDTHS.glyph;
-      const needed = Math.min(width / (suffix ? 1 : 2) - WIDTHS.gap, Math.ceil(text) + glyph + WIDTHS.frame);
+      const { needed } = layoutChip(record);
       if (needed > free) free = ++rowCount === rowsMax ? width - indent : width;
       const fits = rowCount <= rowsMax && needed <= free;
       free -= needed + WIDTHS.gap;
@@ -70,11 +87,12 @@
       <Omitted count={count - shown.length} side="earlier" unit={isExact ? undefined : 'atLeast'} {onOpen} />
     </li>
   {/if}
-  {#each shown as { key, value, status }}
+  {#each shown as record}
+    {@const { key, value, status } = record}
     {@const isDeletion = isTombstone({ key, value })}
-    {@const suffix = distinguishRecord({ key, value }, records)}
+    {@const { name, suffix } = layoutChip(record)}
     <li
-      class={['record', { tombstone: isDeletion, wide: suffix }]}
+      class={['record', { tombstone: isDeletion }]}
       data-names={joinNames(key, value)}
       title="{formatContent(key)} = {formatContent(value)}"
       style:color="var(--{GLYPH_COLOURS[status ?? 'plain']})"
@@ -84,7 +102,7 @@
         <Glyph name={status} size={10} />
         <span class="sr-only">{t(status === 'fails' ? 'lane.wrongCommit' : `glyph.${status}`)}</span>
       {/if}
-      <ShortName name={formatRecordName({ key, value })} />
+      <span class="truncate">{name}</span>
       {#if suffix}
         <span class="value">{suffix}</span>
       {/if}
@@ -111,15 +129,12 @@
     display: flex;
     align-items: center;
     gap: 3px;
-    max-width: calc(50% - 3px);
+    max-width: 100%;
     height: 24px;
     padding-inline: 4px;
     border: 1px solid;
     border-radius: var(--r-1);
     font-weight: var(--fw-strong);
-  }
-  .wide {
-    max-width: 100%;
   }
   .value {
     margin-left: -3px;

@@ -21,6 +21,8 @@
   import { keyBy } from '../../ui/key-by.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import { setOmittedLayers, useLayers } from '../figure-layers.ts';
+  import { Labels } from '../labels/labels.ts';
+  import { Neighbours, provideNeighbours } from '../labels/neighbours.ts';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
   import { formatSkip } from '../skip-label.ts';
   import ClientStack from './ClientStack.svelte';
@@ -110,6 +112,14 @@
   const draws = useLayers();
   setOmittedLayers(() => (view.protocol ? [] : ['markerEpochs']));
   setOmittedLayers(() => (isSlide && hasLoneProcessor(view) ? ['groupCoordinator'] : []));
+  const neighbours = $derived(new Neighbours(lanes));
+  provideNeighbours(() => neighbours);
+  const topicLabels = $derived(
+    new Labels(
+      view.topics.map(({ name }) => name),
+      'name',
+    ),
+  );
   const { t } = useText();
   let root: HTMLElement;
   let width = $state(WIDTH_MIN.withControls);
@@ -193,6 +203,12 @@
     const readers = consumers.filter((client) => isPlain || !hasDeparted(client));
     return readers.some((client) => client.topics.includes(topic.name)) ? undefined : topic.name;
   });
+  /** A slide with controls or a long log has little room, so it names the preview's topic only if another could be meant. */
+  const namesPreview = $derived(
+    slide?.isPreviewBelow
+      ? topics.filter(({ name }) => isOpen(name)).length > 1
+      : !slide || !controls || topics.length > 1,
+  );
   const previewRows = $derived.by(() => {
     if (script || (slide?.isPreviewBelow && (controls || producers.length > 1))) return 2;
     if (slide) return comparesIsolation ? 3 : 4;
@@ -269,7 +285,7 @@
         {/each}
         {#if preview !== undefined}
           <div class="list preview">
-            <p class={slide && (controls || slide.isPreviewBelow) ? 'sr-only' : 'faint'}>
+            <p class={namesPreview ? 'faint' : 'sr-only'}>
               {t('system.preview', { topic: preview })}
             </p>
             <IsolationCard isolation="read_committed" lanes={listLanes(preview)} rowsMax={previewRows} />
@@ -355,6 +371,7 @@
           <TopicSection
             {view}
             {topic}
+            {topicLabels}
             lanes={listLanes(topic.name)}
             isOpen={isOpen(topic.name)}
             isShared={!script && !view.protocol && ownTopics.length > 1}
@@ -580,7 +597,6 @@
   .system.slide:not(.stacked) {
     --link-width: var(--slide-link);
     --cards-margin: 12px;
-    --frame-wrap: normal;
     display: grid;
     grid-template: "producers messages broker consumers" minmax(0, 1fr) / var(--slide-producers) var(
         --slide-link

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** A topic in one line or, when it is open, with its partitions. Of many partitions, four are drawn and each has a tile. */
   import type { Snippet } from 'svelte';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
@@ -8,13 +7,16 @@
   import { keyBy } from '../../ui/key-by.ts';
   import Omitted from '../../ui/Omitted.svelte';
   import Glyph from '../glyphs/Glyph.svelte';
-  import ShortName from '../ShortName.svelte';
+  /** A topic in one line or, when it is open, with its partitions. Of many partitions, four are drawn and each has a tile. */
+  import Label from '../labels/Label.svelte';
+  import type { Labels } from '../labels/labels.ts';
   import CauseNote from './CauseNote.svelte';
   import ComparisonNote from './ComparisonNote.svelte';
 
   interface Props {
     readonly view: SystemView;
     readonly topic: SystemView['topics'][number];
+    readonly topicLabels: Labels;
     readonly lanes: readonly LaneView[];
     readonly isOpen: boolean;
     /** Whether it shares the column with another topic of the selected client, which leaves room for one log. */
@@ -46,6 +48,7 @@
   const {
     view,
     topic,
+    topicLabels,
     lanes,
     isOpen,
     isShared,
@@ -101,12 +104,17 @@
 <section aria-label={t('system.topic', { name: topic.name })}>
   <header data-node="topic:{topic.name}">
     {#if onToggle}
-      <button type="button" class="truncate" aria-expanded={isOpen} onclick={onToggle}>
+      <button type="button" aria-expanded={isOpen} onclick={onToggle}>
         <svg viewBox="0 0 8 8" aria-hidden="true"><path d={isOpen ? 'M0 2h8L4 7z' : 'M2 0v8l5-4z'} /></svg>
-        {t('system.partitions', { name: topic.name, count: topic.partitionCount })}
+        <Label
+          text={t('system.partitions', { name: topic.name, count: topic.partitionCount })}
+          shorten={topicLabels.within(topic.name)}
+        />
       </button>
     {:else if topic.partitionCount > 1 && !hasSideLabels && !controls}
-      <p>{t('system.topic', { name: topic.name })}</p>
+      <p class="truncate">
+        <Label text={t('system.topic', { name: topic.name })} shorten={topicLabels.within(topic.name)} />
+      </p>
     {/if}
     {#if !isOpen && lanes.some(isBlocked)}
       <span class="blocked"><Glyph name="open" size={10} /> {t('process.transactionOpen')}</span>
@@ -147,7 +155,7 @@
       data-node={toNode(lane)}
     >
       <div class="name" title={formatOffsets(lane)}>
-        <b class="truncate"><ShortName name={partitionName(lane)} /></b>
+        <b class="truncate"><Label text={partitionName(lane)} shorten={topicLabels.fitPartition} /></b>
         {#if lane.replication}
           {@const { leader } = lane.replication}
           <span class="faint">{leader < 0 ? t('lane.offline') : t('system.leader', { leader })}</span>
@@ -197,7 +205,11 @@
     padding-inline: calc(10px - var(--log-margin, 10px));
   }
   header button {
+    display: flex;
     flex: 1;
+    align-items: center;
+    gap: 3px;
+    min-width: 0;
     min-height: var(--hit-min);
     padding: 0 4px;
     outline-offset: -2px;
@@ -209,6 +221,7 @@
     color: var(--text-2);
   }
   svg {
+    flex: none;
     width: 8px;
     height: 8px;
     margin-right: 2px;
@@ -289,5 +302,7 @@
     display: grid;
     align-content: center;
     gap: 0;
+    grid-template-columns: minmax(0, 1fr);
+    max-width: 8rem;
   }
 </style>

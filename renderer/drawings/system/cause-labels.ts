@@ -6,7 +6,7 @@ import type { Cause, LateEndCause } from '#core/lab-api/views/cause-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { SystemNode, SystemView } from '#core/lab-api/views/system-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import { fitMiddle } from '../marks/text-width.ts';
+import { fitName } from '../labels/labels.ts';
 import { labelRecord } from '../record-facts.ts';
 import { shortenFileName } from '../segments/segment-labels.ts';
 
@@ -47,7 +47,7 @@ export function describeCauses(
 }
 
 function formatKey(key: string): string {
-  return fitMiddle(formatContent(key), KEY_WIDTH_MAX, { size: 13 });
+  return fitName(formatContent(key), KEY_WIDTH_MAX, { size: 13 });
 }
 
 function describeCause(cause: Cause, t: Translate): NoteLine[] {
@@ -74,7 +74,7 @@ function describeCause(cause: Cause, t: Translate): NoteLine[] {
     case 'sequenceReused': {
       const { processId, record, count } = cause;
       const writer = processId === null ? '?' : toProcessLabel(processId);
-      const name = fitMiddle(labelRecord(record ?? null), KEY_WIDTH_MAX, { size: 13 }) || 'none';
+      const name = fitName(labelRecord(record ?? null), KEY_WIDTH_MAX, { size: 13 }) || 'none';
       return [['failure', t('cause.sequenceReused', { writer, name, count, others: count - 1 })]];
     }
     case 'tombstone':

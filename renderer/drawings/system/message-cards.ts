@@ -6,7 +6,7 @@ import { abbreviateNamePrefix } from '#core/lab-api/name-prefix.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ProtocolView, SystemNode, WaitingMessage } from '#core/lab-api/views/protocol-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import { fitColumns } from '../marks/text-width.ts';
+import { COLUMNS, fitName } from '../labels/labels.ts';
 
 /** The width that the column of cards adds to a system view, in CSS pixels. */
 export const CARDS_WIDTH = 150;
@@ -63,16 +63,16 @@ export function formatEnds({ origins, destinations, message }: MessageCard, t: T
   });
 }
 
-const KEY_COLUMNS_MAX = 18;
+/** The longest label of a key in a card's title, in monospace characters. */
+export const TITLE_KEY_COLUMNS = 14;
 
 /** Returns the name of a message, such as `Produce x-2`, `EndTxn COMMIT` or `EndTxn response`. */
 export function formatTitle(
   { api, phase, marker, key, recordCount = 1 }: WaitingMessage,
   t: Translate,
+  keyLabel = fitName(formatContent(key ?? null), TITLE_KEY_COLUMNS, COLUMNS),
 ): string {
-  const records =
-    key &&
-    `${fitColumns(formatContent(key), KEY_COLUMNS_MAX)}${recordCount > 1 ? ` +${recordCount - 1}` : ''}`;
+  const records = key && `${keyLabel}${recordCount > 1 ? ` +${recordCount - 1}` : ''}`;
   const parts = phase === 'request' ? [api, marker, records] : [t('waiting.response', { api }), records];
   return parts.filter(Boolean).join(' ');
 }

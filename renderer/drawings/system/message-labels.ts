@@ -1,4 +1,5 @@
 /** The text and colour of the messages and links in a system view. */
+
 import { formatContent } from '#core/format/record-content.ts';
 import type {
   MessageOutcome,
@@ -9,11 +10,13 @@ import type {
 } from '#core/lab-api/views/system-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { getErrorName } from '../error-labels.ts';
-import { fitMiddle } from '../marks/text-width.ts';
+import { COLUMNS, fitName } from '../labels/labels.ts';
+import type { Neighbours } from '../labels/neighbours.ts';
+import { toNamed } from '../labels/record-labels.ts';
 import { formatClientName } from './client-labels.ts';
 
 /** A longer key would push the epoch out of a connector's label. */
-const KEY_WIDTH_MAX = 56;
+const KEY_COLUMNS_MAX = 8;
 
 const OUTCOME_COLOURS: Readonly<Record<MessageOutcome, string>> = {
   sent: 'text-2',
@@ -47,14 +50,35 @@ export function findLastSent({ links }: SystemView, id: string): SystemMessage |
     .sort((a, b) => b.seq - a.seq)[0];
 }
 
+/** A message with the label that its key has among its topic's records. */
+type LabelledMessage = SystemMessage & { readonly keyLabel?: string };
+
+/**
+ * Returns a function that labels a message's key among the records of its topic.
+ * @param keys The keys of all the drawn messages, which need not be in a log.
+ */
+export function createKeyLabeller(
+  neighbours: Neighbours,
+  keys: readonly (string | null | undefined)[],
+  columns = KEY_COLUMNS_MAX,
+) {
+  return (key: string | null | undefined, ends: readonly SystemNode[]): string => {
+    const topic = ends.map((node) => /^partition:(.*)-\d+$/s.exec(node)?.[1]).find(Boolean);
+    return neighbours.getRecords(topic, keys.map(toNamed)).fitName(toNamed(key), columns, COLUMNS);
+  };
+}
+
 /** Returns the contents of a message, such as `o-2 +3, e0` or `EndTxn, e0`. */
-export function formatMessage({ name, key, recordCount, epoch }: SystemMessage, t: Translate): string {
+export function formatMessage(
+  { name, key, keyLabel, recordCount, epoch }: LabelledMessage,
+  t: Translate,
+): string {
   const suffix = epoch === undefined ? '' : `, e${epoch}`;
   if (recordCount === undefined) return name + suffix;
   // Beside a producer's card, a bare count would read as its total.
   if (!key)
     return t(name === 'Produce' ? 'message.batch' : 'message.records', { count: recordCount }) + suffix;
-  const shortKey = fitMiddle(formatContent(key), KEY_WIDTH_MAX, { size: 11.5 });
+  const shortKey = keyLabel ?? fitName(formatContent(key), KEY_COLUMNS_MAX, COLUMNS);
   return `${shortKey}${recordCount > 1 ? ` +${recordCount - 1}` : ''}${suffix}`;
 }
 

@@ -24,6 +24,7 @@ export function listReadable(lane: LaneView, isolation: ConsumerView['isolation'
             : batch.verdict,
         ...(isWronglyCommitted(lane, batch) && { status: 'fails' as const }),
         ...record,
+        partition: lane.partition,
       })),
   );
   const endOffset = isolation === 'read_committed' ? lane.lastStableOffset : lane.highWatermark;

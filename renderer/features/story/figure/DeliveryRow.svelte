@@ -11,10 +11,11 @@
   import { setOmittedLayers, useLayers } from '../../../drawings/figure-layers.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
+  import Label from '../../../drawings/labels/Label.svelte';
+  import { fitPartition, Labels } from '../../../drawings/labels/labels.ts';
   import LaneStack from '../../../drawings/lane/LaneStack.svelte';
   import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
   import type { RecordTarget } from '../../../drawings/record-target.ts';
-  import ShortName from '../../../drawings/ShortName.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Omitted from '../../../ui/Omitted.svelte';
   import { CELLS_BESIDE_CONSUMER_MAX } from './figure-size.ts';
@@ -35,6 +36,13 @@
   const draws = useLayers();
   setOmittedLayers(() => ['producerIds']);
   const { producers, lane, received, omitted } = $derived(view);
+  const ids = $derived(
+    new Labels(
+      producers.map((each) => abbreviateNamePrefix(each.transactionalId)),
+      'name',
+    ),
+  );
+  const names = $derived(new Labels(received?.map(formatRecordName) ?? [], 'content'));
   const isLong = $derived(cellCount > CELLS_BESIDE_CONSUMER_MAX);
   const repeated = $derived(received?.filter(({ isRepeat }) => isRepeat).map(formatRecordName) ?? []);
   const verdict = $derived(
@@ -44,7 +52,7 @@
 
 {#snippet partition()}
   <span class="name partition">
-    <ShortName name={abbreviateNamePrefix(partitionName(lane))} />
+    <Label text={abbreviateNamePrefix(partitionName(lane))} shorten={fitPartition} />
     <Omitted count={omitted.partitions} unit="partitions" />
   </span>
 {/snippet}
@@ -84,7 +92,7 @@
           <b>{t('process.epoch', { epoch: epoch ?? t('process.noValue') })}</b>
         </p>
         <p class="id" title="transactional.id: {transactionalId}">
-          ID <ShortName name={abbreviateNamePrefix(transactionalId)} />
+          ID <Label text={abbreviateNamePrefix(transactionalId)} shorten={ids.fit} />
         </p>
         {#if outcome}
           {@const label = t(`figure.delivery.${outcome}`)}
@@ -110,7 +118,7 @@
       <ol aria-label="read_committed">
         {#each received as { isRepeat, ...record }}
           <li class={{ repeat: isRepeat }}>
-            <ShortName name={formatRecordName(record)} />
+            <Label text={formatRecordName(record)} shorten={names.fit} />
             {isRepeat ? t('figure.delivery.repeat') : ''}
           </li>
         {/each}

@@ -57,6 +57,8 @@ test('marks the duplicate of a request that a resumed broker appends in every di
   }
   await vi.waitFor(async () => {
     const { value: lanes } = await calls['lanes.list']({ topics: ['orders'], recordsMax: 20 });
-    expect(lanes[0]?.duplicates).toEqual({ 3: { confidence: 'certain', count: 1 } });
+    expect(lanes[0]?.duplicates).toEqual({
+      3: { confidence: 'certain', count: 1, original: { partition: 0, offset: 2 } },
+    });
   });
 });

@@ -4,7 +4,7 @@ import { getErrorColour, getErrorName } from '../../../../renderer/drawings/erro
 import { GLYPH_COLOURS } from '../../../../renderer/drawings/glyphs/glyph-name.ts';
 import { GLYPH_SHAPES } from '../../../../renderer/drawings/glyphs/glyph-shapes.ts';
 import { createCellPath } from '../../../../renderer/drawings/marks/mark.ts';
-import { findFittingLabel, fitMiddle, measureText } from '../../../../renderer/drawings/marks/text-width.ts';
+import { findFittingLabel, measureText } from '../../../../renderer/drawings/marks/text-width.ts';
 import {
   formatBytes,
   formatDateTime,
@@ -22,17 +22,6 @@ describe('text measurement', () => {
   it('uses glyph widths in the UI font, and 1 em for Hangul', () => {
     expect(measureText('ij', { size: 100, font: 'ui' })).toBeCloseTo(50);
     expect(measureText('에포크', { size: 10, font: 'ui' })).toBeCloseTo(30);
-  });
-
-  it('truncates text with an ellipsis to fit a width', () => {
-    const style = { size: 10 } as const;
-    expect(fitMiddle('order-17', 48, style)).toBe('order-17');
-    expect(fitMiddle('order-17', 36, style)).toBe('ord…17');
-    expect(fitMiddle('order-17', 5, style)).toBe('');
-    expect(fitMiddle('order-service-1', 60, style)).toBe('order-…e-1');
-    expect(fitMiddle('p-1234', 30, style)).toBe('…1234');
-    expect(fitMiddle('0x000000000000002a', 36, style)).toBe('0x0…2a');
-    expect(fitMiddle('x'.repeat(1_000_000), 36, style)).toBe('xxx…xx');
   });
 
   it('chooses the first label that fits', () => {

@@ -2,9 +2,12 @@ import { expect, test } from 'vitest';
 import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import { formatRecord } from '../../../../renderer/drawings/sequence/sequence-labels.ts';
 
-/** Formats a record in a diagram whose log has a record with the same key and `storedValue`. */
+/** Formats a record in a diagram whose log has it and a record with the same key and `storedValue`. */
 function format(key: string | null, value: string | null, storedValue = value): string {
-  const view = { items: [], logs: [{ cells: [{ record: { key, value: storedValue } }] }] };
+  const view = {
+    items: [],
+    logs: [{ cells: [value, storedValue].map((each) => ({ record: { key, value: each } })) }],
+  };
   return formatRecord({ key, value }, view as unknown as SequenceView);
 }
 
@@ -14,8 +17,10 @@ test('labels a record with its key, and adds the value only to a tombstone or an
   expect(format('alice', null)).toBe('alice=null');
 });
 
-test('a shortened record keeps the ends of its key and its value', () => {
-  expect(format('customer-order-0001', 'status-of-order-paid', 'new')).toMatch(/^c.+001=s.+aid$/);
+test('shortens a key and its value separately, and keeps the word in which the values differ', () => {
+  expect(format('customer-order-0001', 'status-of-order-paid', 'status-of-order-new')).toMatch(
+    /^customer.*=.*…paid$/,
+  );
   expect(format('customer-order-1', 'paid', 'new')).toBe('customer-order-1=paid');
 });
 

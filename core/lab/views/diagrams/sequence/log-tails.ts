@@ -12,6 +12,7 @@ import type { Partition } from '#core/history/partition.ts';
 import { isDiscarded } from '#core/history/request.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { DeliveryOutcome, LogCell, PartitionLogTail } from '#core/lab-api/views/sequence-views.ts';
+import { findOriginal } from '#core/lab-api/views/sequence-views.ts';
 import { describeSequenceLosses, splitIntoCells, toDuplicateView } from '../../write-views.ts';
 import { findClient } from '../participants.ts';
 import { findRequest, isDrawn, type SequenceScope } from './message-items.ts';
@@ -51,7 +52,8 @@ function listCells(partition: Partition | undefined, at: Seq): readonly LogCell[
     .flatMap((copy) => {
       const { baseOffset, producerId, producerEpoch, frame: produceFrame } = copy.append;
       const status = partition.getStatus(copy, at);
-      const { confidence = null, count = 0 } = toDuplicateView(copy, at) ?? {};
+      const duplicate = toDuplicateView(copy, at);
+      const { confidence = null, count = 0 } = duplicate ?? {};
       return splitIntoCells(copy, count)
         .filter((cell) => partition.retains(cell, at))
         .map((cell) => ({
@@ -62,6 +64,7 @@ function listCells(partition: Partition | undefined, at: Seq): readonly LogCell[
           produceFrame,
           status,
           duplicate: cell.offset < baseOffset + count ? confidence : null,
+          original: findOriginal(duplicate, cell.offset - baseOffset),
         }));
     });
   return cells?.slice(-CELLS_MAX) ?? [];

@@ -376,7 +376,7 @@ describe("the sandbox's story", () => {
     await sandbox.send(zombie, 'late').catch(() => undefined);
     const replay = await driver.read();
     expect(replay.steps.at(-3)?.en.body).toContain(
-      'raised the epoch to 1 to abort the open transaction, then to 2 for C.',
+      'raised the epoch to 1 to abort the open transaction, then to 2 for C, and now rejects',
     );
     expect(replay.steps.at(-1)?.scene).toMatchObject({
       system: {

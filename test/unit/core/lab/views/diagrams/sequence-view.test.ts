@@ -38,7 +38,9 @@ describe('sequence view', () => {
         outcome === 'duplicated' ? [null, 'certain'] : [null],
       );
       expect(await lab.readLaneDuplicates()).toEqual(
-        outcome === 'duplicated' ? { 1: { confidence: 'certain', count: 1 } } : {},
+        outcome === 'duplicated'
+          ? { 1: { confidence: 'certain', count: 1, original: { partition: 0, offset: 0 } } }
+          : {},
       );
     },
   );
@@ -271,7 +273,9 @@ describe('sequence view', () => {
     await lab.calls['faults.release']({ frame, outcome: 'released' });
     await lab.send(producer, 'B');
     expect(await lab.outline(producer)).toContain('request:released appended response:lost');
-    expect(await lab.readLaneDuplicates()).toEqual({ 1: { confidence: 'certain', count: 1 } });
+    expect(await lab.readLaneDuplicates()).toEqual({
+      1: { confidence: 'certain', count: 1, original: { partition: 0, offset: 0 } },
+    });
     expect(await lab.view(producer)).toMatchObject({
       heldFrames: [],
       logs: [{ outcome: { kind: 'duplicated', offset: 1, originalOffset: 0 } }],
