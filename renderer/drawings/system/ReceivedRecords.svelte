@@ -102,7 +102,7 @@
         <Glyph name={status} size={10} />
         <span class="sr-only">{t(status === 'fails' ? 'lane.wrongCommit' : `glyph.${status}`)}</span>
       {/if}
-      <span class="truncate">{name}</span>
+      <bdi class="truncate" dir="ltr">{name}</bdi>
       {#if suffix}
         <span class="value">{suffix}</span>
       {/if}
