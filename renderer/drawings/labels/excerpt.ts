@@ -5,12 +5,14 @@ const CHARACTER = /<U\+\w+>|\p{RI}{2}|.(?:[\p{M}\p{EMod}]|\u200d.)*/gsu;
 const WORD_CHARACTER = /^[\p{L}\p{N}]/u;
 /** More than two inner gaps are not readable. */
 const PIECES_MAX = 3;
+/** The characters by which an edge grows within a word. A hexadecimal text is one word, which would take all the room. */
+const WORD_GROWTH_MAX = 9;
 
 /** The tolerance of a width, so that the room for ten monospace characters holds ten. */
 export const ROUNDING = 1e-6;
 
 /** The first character to add at one end of a piece, and the direction in which the piece grows. */
-export type Edge = { at: number; readonly step: 1 | -1; readonly endsWithWord: boolean };
+export type Edge = { readonly at: number; readonly step: 1 | -1; readonly endsWithWord: boolean };
 
 /** A choice of a text's characters that never exceeds a width. An ellipsis replaces each run of the other characters. */
 export class Excerpt {
@@ -55,11 +57,11 @@ export class Excerpt {
 
   /** Adds characters at the edges in turn, until none of them can grow. */
   grow(edges: readonly Edge[]): void {
-    for (let growing = edges; growing.length > 0; )
-      growing = growing.filter((edge) => {
-        const { at } = edge;
-        edge.at += edge.step;
-        return (!edge.endsWithWord || WORD_CHARACTER.test(this.characters[at] ?? '')) && this.keep(at);
+    for (let growing = edges, distance = 0; growing.length > 0; distance++)
+      growing = growing.filter(({ at: first, step, endsWithWord }) => {
+        const at = first + step * distance;
+        const isInWord = distance < WORD_GROWTH_MAX && WORD_CHARACTER.test(this.characters[at] ?? '');
+        return (isInWord || !endsWithWord) && this.keep(at);
       });
   }
 

@@ -39,7 +39,8 @@ export function measureText(text: string, style: TextStyle): number {
   const isMono = style.font !== 'ui';
   const scale = !isMono && (style.weight ?? 400) >= 600 ? 1.03 : 1;
   let thousandths = 0;
-  for (const character of text) {
+  // Joined emoji are drawn as one.
+  for (const character of text.includes('\u200d') ? text.replace(/\u200d./gsu, '') : text) {
     const code = character.codePointAt(0) ?? FIRST_CODE_POINT;
     if (isWide(code)) thousandths += WIDE_ADVANCE;
     else if (code >= FIRST_EMOJI) thousandths += EMOJI_ADVANCE;

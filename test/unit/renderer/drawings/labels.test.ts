@@ -56,8 +56,16 @@ describe('Labels', () => {
     expect(new Labels([text, `${text.slice(0, 64)}…`], 'content').fit(text, 10, COLUMNS)).toBe('{"eventTy…');
   });
 
+  it('keeps the start of a long hexadecimal text', () => {
+    const texts = ['1', '2'].map((digit) => `0x${'ab'.repeat(20)}${digit}${'cd'.repeat(20)}`);
+    expect(new Labels(texts, 'content').fit(texts[0] ?? '', 28, COLUMNS)).toBe(
+      '0xababa…babababab1cdcdcdcdc…',
+    );
+  });
+
   it('never splits an emoji or the notation of an invisible character', () => {
-    expect(fitText('ab👨‍👩‍👧cdefghijk', 8, COLUMNS)).toBe('ab…');
+    expect(fitText('ab👨‍👩‍👧cdefghijk', 4, COLUMNS)).toBe('ab…');
+    expect(fitText('👨‍👩‍👧cdefghijk', 5, COLUMNS)).toBe('👨‍👩‍👧c…');
     expect(fitText('ab<U+200B>cd', 8, COLUMNS)).toBe('ab…');
   });
 
