@@ -1,6 +1,6 @@
 /**
  * `fencepost inspect PATH`: prints each record of a log directory, log snapshot, partition or `.log` file with
- * its transaction status, or the entries of an index, producer snapshot or checkpoint file. `--summary` prints offset
+ * its time and transaction status, or the entries of an index, producer snapshot or checkpoint file. `--summary` prints offset
  * counts and the cause of each gap instead.
  */
 

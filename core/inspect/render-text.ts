@@ -10,6 +10,12 @@ import type { PartitionReport, RecordReport } from './transactions/partition-rep
 import type { PartitionCopy } from './views/log-views.ts';
 import type { SearchView } from './views/record-views.ts';
 
+/** Renders a timestamp in UTC, or as a number if it is too large for a date. */
+function renderTimestamp(ms: number): string {
+  // biome-ignore lint/style/noRestrictedGlobals: formats a timestamp without reading the clock.
+  return (ms < 0 ? 'time unknown' : (new Date(ms).toJSON() ?? `${ms} ms`)).padEnd(24);
+}
+
 function renderRecord(record: RecordReport): string {
   const producer = record.producerId < 0 ? '' : ` PID ${record.producerId} epoch ${record.epoch}`;
   const sequence = record.sequence < 0 ? '' : ` seq ${record.sequence}`;
@@ -21,7 +27,7 @@ function renderRecord(record: RecordReport): string {
   const { key, value } = record.decoded ?? record;
   const content =
     record.kind === 'control' ? coordinatorEpoch : ` key ${formatContent(key)} value ${formatContent(value)}`;
-  return `  ${String(record.offset).padStart(8)}  ${record.verdict.padEnd(13)}${producer}${sequence}${transaction}${marker}${content}`;
+  return `  ${String(record.offset).padStart(8)}  ${renderTimestamp(record.timestamp)}  ${record.verdict.padEnd(13)}${producer}${sequence}${transaction}${marker}${content}`;
 }
 
 /** Renders the line that names the copy of a partition, and the notes on it, if the source has several log directories. */

@@ -89,6 +89,19 @@ test.each([
   expect(renderSearch({ ...found, matches })).toContain(` key ${printed}, in `);
 });
 
+test.each([
+  [1_764_499_320_900, '2025-11-30T10:42:00.900Z'],
+  [-1, 'time unknown'],
+  [9e15, '9000000000000000 ms'],
+])('inspect prints the timestamp %d of a record or marker as %s', async (timestamp, printed) => {
+  expect.assertions(2);
+  for await (const report of inspect(disk, fixturePath('log-dirs/txn-basic/data/orders-0'))) {
+    const records = report.records.map((record) => ({ ...record, timestamp }));
+    for (const status of ['committed', 'marker-commit'])
+      expect(renderPartition({ ...report, records })).toMatch(new RegExp(`\\d  ${printed} +${status} `));
+  }
+});
+
 test('does not mistake a serialised long for schema registry framing', () => {
   expect(decodePayload(Buffer.from('0000019b00000001', 'hex'), { topic: 'times' })).toBeUndefined();
 });
