@@ -38,9 +38,14 @@ export function formatRunTime(ms: number): string {
 /** The largest timestamp that `Date` supports. */
 const MAX_DATE_MS = 8.64e15;
 
+/** Returns false for a missing timestamp, which is negative, and for one that is too large for a date. */
+export function isDate(ms: number): boolean {
+  return ms >= 0 && ms <= MAX_DATE_MS;
+}
+
 /** Formats a timestamp in the local time zone as `2026-11-30 20:50:01.123`. */
 export function formatDateTime(ms: number): string {
-  if (ms < 0 || ms > MAX_DATE_MS || !Number.isFinite(ms)) return formatId(ms);
+  if (!isDate(ms)) return formatId(ms);
   const date = new Date(ms);
   const pad = (value: number, digits = 2) => String(value).padStart(digits, '0');
   const day = `${date.getFullYear()}-${pad(date.getMonth() + 1)}-${pad(date.getDate())}`;
@@ -50,8 +55,7 @@ export function formatDateTime(ms: number): string {
 
 /** Formats a timestamp as `2026-11-30 20:50:01 GMT+9`, for text that may be read in another time zone. */
 export function formatZonedTime(ms: number): string {
-  const isDate = ms >= 0 && ms <= MAX_DATE_MS;
-  if (!isDate) return `${formatId(ms)} ms`;
+  if (!isDate(ms)) return `${formatId(ms)} ms`;
   const zone = new Intl.DateTimeFormat('en', { timeZoneName: 'shortOffset' }).formatToParts(ms).at(-1)?.value;
   return formatDateTime(ms).replace(/\.\d+$/, ` ${zone}`);
 }

@@ -98,6 +98,7 @@ function toView(head: MutableBatchHeader, segment: number, marker: Marker | unde
     codec: CODECS[head.codec] ?? `codec ${head.codec}`,
     isTransactional: head.isTransactional,
     leaderEpoch: head.leaderEpoch,
+    maxTimestampMs: head.maxTimestamp,
     marker: marker === undefined ? null : { ...marker, cause: marker.type === 'COMMIT' ? 'commit' : null },
     verdict: 'plain',
     markerOffset: null,

@@ -35,6 +35,8 @@ export type BatchView = {
   readonly codec: string;
   readonly isTransactional: boolean;
   readonly leaderEpoch: number;
+  /** The marker's timestamp, or the latest of the records. −1 if the batch has none or `isRemoved` is set. */
+  readonly maxTimestampMs: number;
   readonly marker: {
     readonly type: 'COMMIT' | 'ABORT';
     readonly coordinatorEpoch: number;

@@ -1,8 +1,9 @@
 <script lang="ts">
-  /** An input for an offset or a time. Enter selects the matching batch. */
+  /** An input for an offset or a time. Enter selects the matching record. */
   import Crosshair from '@lucide/svelte/icons/crosshair';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { isDate } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import TextField from '../../ui/controls/TextField.svelte';
   import { nextFrame } from '../../ui/next-frame.ts';
@@ -21,7 +22,9 @@
 
   async function jump(): Promise<void> {
     if (input.trim() === '') return;
-    const target = parseJump(input);
+    // The table omits the date only while its rows are of one day.
+    const dayMs = logs.batches.map(({ maxTimestampMs }) => maxTimestampMs).find(isDate) ?? Date.now();
+    const target = parseJump(input, dayMs);
     if (target === undefined) {
       error = text.t('jump.bad', { text: input.trim() });
       return;
@@ -29,11 +32,10 @@
     if (logs.mode === 'summary') logs.mode = 'records';
     const selected = selection.current;
     await labWindow.attempt(async () => {
-      const batch =
-        target.kind === 'offset'
-          ? await logs.jumpTo(target.offset)
-          : await logs.jumpToTime(target.timestampMs);
-      if (batch === null) {
+      const offset =
+        target.kind === 'offset' ? target.offset : await logs.findOffsetForTime(target.timestampMs);
+      const batch = offset === null ? null : await logs.jumpTo(offset);
+      if (offset === null || batch === null) {
         error = text.t(logs.partition?.isEndKnown ? `jump.none.${target.kind}` : 'logs.unscanned');
         return;
       }
@@ -41,9 +43,7 @@
       await nextFrame();
       // The rows are on screen before this, so the user may have moved on already.
       if (selection.current !== selected) return;
-      const { baseOffset } = batch;
-      const offset = target.kind === 'offset' ? Math.max(baseOffset, target.offset) : baseOffset;
-      selection.selectBatch(partition, baseOffset, offset);
+      selection.selectBatch(partition, batch.baseOffset, Math.max(batch.baseOffset, offset));
     });
   }
 

@@ -255,7 +255,7 @@ export const logsEn = {
   'jump.label': 'Jump to an offset or a time',
   'jump.hint': 'offset or time',
   'jump.bad':
-    '{text} is neither an offset nor a time. Use an offset (1042), Unix time in ms (@1764499320900) or a date and time (2026-11-30 20:50:01).',
+    '{text} is neither an offset nor a time. Use an offset (1042), a time (20:50:01.123), a date and time (2026-11-30 20:50:01) or Unix time in ms (@1764499320900).',
   'jump.none.time': 'No record has a timestamp at or after the time you entered.',
   'jump.none.offset': 'The log has no record at or after this offset.',
   'jump.newest': 'Jump to latest',

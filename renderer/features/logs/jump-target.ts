@@ -1,3 +1,5 @@
+import { formatDateTime } from '../../i18n/format-units.ts';
+
 /** An offset or a timestamp to jump to. */
 export type JumpTarget =
   | { readonly kind: 'offset'; readonly offset: number }
@@ -6,11 +8,14 @@ export type JumpTarget =
 /**
  * Parses an offset (`1042`), Unix time in milliseconds (`@1764499320900`) or an ISO date, which is local unless it has
  * a zone (`2026-11-30T20:50:01Z`). Returns undefined if the input is invalid.
+ * @param dayMs If given, a clock time (`20:50:01.123`) is accepted too, and is on the local day of this timestamp.
  */
-export function parseJump(text: string): JumpTarget | undefined {
+export function parseJump(text: string, dayMs?: number): JumpTarget | undefined {
   const trimmed = text.trim();
   if (/^\d{1,15}$/.test(trimmed)) return { kind: 'offset', offset: Number(trimmed) };
   if (/^@\d{1,15}$/.test(trimmed)) return { kind: 'time', timestampMs: Number(trimmed.slice(1)) };
+  if (dayMs !== undefined && /^\d\d?:/.test(trimmed))
+    return parseJump(formatDateTime(dayMs).slice(0, 11) + trimmed.replace(/^\d:/, '0$&'));
   if (!/^\d{4}-\d{2}-\d{2}/.test(trimmed)) return undefined;
   // Append midnight to a date without a time, which `Date.parse` would otherwise read as UTC instead of local time.
   const timestampMs = Date.parse(trimmed.length === 10 ? `${trimmed}T00:00` : trimmed.replace(' ', 'T'));

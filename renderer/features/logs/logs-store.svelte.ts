@@ -319,12 +319,12 @@ export class LogsStore implements CursorFollower {
     return next ?? null;
   }
 
-  /** Like `jumpTo`, for the first record at or after a timestamp. */
-  async jumpToTime(timestampMs: number): Promise<BatchView | null> {
+  /** Returns the offset of the first record at or after a timestamp, or null if there is none. */
+  async findOffsetForTime(timestampMs: number): Promise<number | null> {
     if (this.partition === null) return null;
     const partition = this.toSourcePartition(this.partition);
     const { offset } = await this.#session.call('logs.offsetForTime', { ...partition, timestampMs });
-    return offset === null ? null : this.jumpTo(offset);
+    return offset;
   }
 
   /** Opens the partition of a batch that was selected anywhere, and shows its bytes if the hex view is open. */

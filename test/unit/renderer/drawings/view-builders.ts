@@ -44,6 +44,7 @@ export function batch(baseOffset: number, options: BatchOptions = {}): BatchView
     codec: 'none',
     isTransactional: false,
     leaderEpoch: 0,
+    maxTimestampMs: 0,
     marker: null,
     verdict: 'plain',
     markerOffset: null,

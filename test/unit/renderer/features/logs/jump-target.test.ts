@@ -25,6 +25,14 @@ describe('jump targets', () => {
     });
   });
 
+  it('parses a clock time on the local day of a timestamp, if one is given', () => {
+    const dayMs = new Date(2026, 10, 30, 23, 59).getTime();
+    expect(parseJump('03:39:08.955', dayMs)).toEqual(parseJump('2026-11-30 03:39:08.955'));
+    expect(parseJump('3:39', dayMs)).toEqual(parseJump('2026-11-30 03:39'));
+    expect(parseJump('25:00', dayMs)).toBeUndefined();
+    expect(parseJump('03:39')).toBeUndefined();
+  });
+
   it.each(['', 'yesterday', '-1', '2026-13-45', '1.5', '@'])('rejects %j', (text) => {
     expect(parseJump(text)).toBeUndefined();
   });
