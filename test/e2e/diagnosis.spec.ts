@@ -41,9 +41,11 @@ test.describe('an opened directory', () => {
     lab,
   }) => {
     const ui = new LabPage(page);
+    // The table needs room for the transactional ID beside these values.
+    await page.setViewportSize({ width: 1600, height: 900 });
     await page.goto(lab.url);
     await expect(ui.button('orders-2')).toHaveAccessibleDescription('Blocked LSO');
-    await expect(page.getByRole('row', { name: /^23 ABORT marker/ })).toContainText('tx-b');
+    await expect(page.getByRole('row', { name: /^23 [\d:.]+ ABORT marker/ })).toContainText('tx-b');
     await ui.button('orders-2').click();
     await expect(page.getByRole('note', { name: 'Blocked LSO' })).toContainText('tx-open (PID 6, epoch 0)');
     await expectNoViolations(page, 'Logs');

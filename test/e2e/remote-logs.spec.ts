@@ -15,6 +15,7 @@ test('browses and exports the logs of a remote cluster', async ({ page, lab }) =
   await ui.goTo('Logs');
   const aborted = page.getByRole('row', { name: /aborted/ }).first();
   await aborted.click();
+  await expect(page.getByRole('row', { name: /^\d+ [\d:. -]{12,} ABORT marker/ })).toBeVisible();
   await ui.showInLogs('Hex view');
   await expect(ui.hexView).toContainText('orders-0');
   await expect(ui.hexView.locator('header')).toContainText(/batch at offset \d+/);

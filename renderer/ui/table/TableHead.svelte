@@ -5,16 +5,19 @@
 
   interface Props {
     readonly columns: readonly TableColumn<T>[];
-    readonly getWidth?: (column: TableColumn<T>) => string | undefined;
   }
 
-  const { columns, getWidth = (column) => column.width }: Props = $props();
+  const { columns }: Props = $props();
 </script>
 
 <thead>
   <tr aria-rowindex={1}>
     {#each columns as column}
-      <th scope="col" style:text-align={column.isNumeric ? 'right' : 'left'} style:width={getWidth(column)}>
+      <th
+        scope="col"
+        style:text-align={column.isNumeric ? 'right' : 'left'}
+        style:width={column.isWide ? undefined : column.width}
+      >
         <TermText text={column.title} />
       </th>
     {/each}
@@ -27,7 +30,7 @@
     top: 0;
     z-index: 1;
     height: 26px;
-    padding: 0 10px;
+    padding: 0 var(--cell-padding, 10px);
     background: var(--table-background, var(--bg-2));
     box-shadow: inset 0 -1px 0 var(--line);
     color: var(--text-3);

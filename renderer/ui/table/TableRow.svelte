@@ -1,6 +1,5 @@
 <script lang="ts" generics="T">
   /** One row of a table. */
-  import ShortName from '../../drawings/ShortName.svelte';
   import type { TableColumn } from './table-column.ts';
 
   interface Props {
@@ -35,8 +34,6 @@
     <td class={{ numeric: column.isNumeric, mono: column.isMono, faint: column.isDim }}>
       {#if column.cell}
         {@render column.cell(row)}
-      {:else if column.keepsEnd}
-        <ShortName name={column.text(row)} />
       {:else}
         {column.text(row)}
       {/if}
@@ -47,7 +44,7 @@
 <style>
   td {
     height: var(--h-row);
-    padding: 0 10px;
+    padding: 0 var(--cell-padding, 10px);
     border-bottom: 1px solid color-mix(in srgb, var(--line) 60%, transparent);
     white-space: nowrap;
   }

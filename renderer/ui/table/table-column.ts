@@ -12,8 +12,6 @@ export interface TableColumn<T> {
   readonly isDim?: boolean;
   /** Whether the column fills the remaining width in a fixed layout. */
   readonly isWide?: boolean;
-  /** Whether text that does not fit loses its start instead of its end. */
-  readonly keepsEnd?: boolean;
   /** CSS width. */
   readonly width?: string;
 }

@@ -284,7 +284,7 @@ export class LabPage {
   }
 
   /** Chooses what Logs shows below the segment map. */
-  async showInLogs(name: 'Records' | 'Hex view'): Promise<void> {
+  async showInLogs(name: 'Records' | 'Batches' | 'Hex view'): Promise<void> {
     await this.page.getByRole('main').getByRole('radio', { name }).click();
   }
 

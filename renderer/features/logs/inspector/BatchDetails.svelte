@@ -13,10 +13,11 @@
   import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
-  import { fitColumns } from '../../../drawings/marks/text-width.ts';
+  import Label from '../../../drawings/labels/Label.svelte';
+  import { COLUMNS, Labels } from '../../../drawings/labels/labels.ts';
   import { isTombstone } from '../../../drawings/record-facts.ts';
-  import { formatRecordPart } from '../../../i18n/format-record.ts';
-  import { formatBytes, formatOffsets, formatRelativeTime } from '../../../i18n/format-units.ts';
+  import { formatRecordPart, formatTimestamp } from '../../../i18n/format-record.ts';
+  import { formatBytes, formatOffsets } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
   import Button from '../../../ui/controls/Button.svelte';
@@ -50,8 +51,6 @@
   );
   const isOpen = $derived(batch?.verdict === 'open');
   const producerProcess = $derived(batch?.processId == null ? null : labStore.findProcess(batch.processId));
-  /** Formats a time relative to the run, or as a date for other sources and earlier records. */
-  const formatTime = (ms: number) => formatRelativeTime(ms, labWindow.timestampOriginMs);
   /** Maximum number of records listed around the selected one. */
   const LISTED_RECORDS_MAX = 60;
   const listedRecords = $derived.by(() => {
@@ -63,6 +62,14 @@
     );
     return records.slice(from, from + LISTED_RECORDS_MAX);
   });
+  const KEY_COLUMNS_MAX = 12;
+  const comparePart = (part: 'key' | 'value') =>
+    new Labels(
+      listedRecords.map((record) => formatRecordPart(record, part, text)),
+      'content',
+    );
+  const keyLabels = $derived(comparePart('key'));
+  const valueLabels = $derived(comparePart('value'));
   const selectedRecordOffset = $derived.by(() => {
     if (batch === null || batch.marker !== null) return null;
     const selectedRecord = batch.records.find(({ offset }) => offset === selected.offset);
@@ -70,9 +77,6 @@
     // may still be loading.
     return (selectedRecord ?? (batch.slice === undefined ? batch.records[0] : undefined))?.offset ?? null;
   });
-  const markerTimeMs = $derived(
-    batch?.marker && !batch.isRemoved ? (batch.records[0]?.timestampMs ?? null) : null,
-  );
   const sequences = $derived.by(() => {
     if (batch === null || batch.baseSequence < 0) return '-1';
     // Derive the last sequence from the offset range, not the record count, because compaction removes records but
@@ -154,11 +158,15 @@
   {#if batch.isTransactional && batch.marker !== null}
     <BatchTransaction partition={selected} {batch} />
   {/if}
+  {#if selectedRecordOffset !== null && !batch.isRemoved}
+    <RecordContents partition={selected} {batch} offset={selectedRecordOffset} />
+  {/if}
   <InspectorSection title={text.t(batch.marker ? 'inspector.marker' : 'inspector.batch')}>
     <KeyValueList
       rows={[
         ...(batch.marker
           ? [
+              createMonoRow(text.t('inspector.time'), formatTimestamp(batch.maxTimestampMs, text)),
               createMarkerCauseRow(
                 batch.marker.cause,
                 text,
@@ -182,13 +190,9 @@
           ),
         createMonoRow(text.t('inspector.size'), formatBytes(batch.size)),
         batch.marker === null && createMonoRow(text.t('inspector.codec'), batch.codec),
-        markerTimeMs !== null && createMonoRow(text.t('inspector.time'), formatTime(markerTimeMs)),
       ]}
     />
   </InspectorSection>
-  {#if selectedRecordOffset !== null && !batch.isRemoved}
-    <RecordContents partition={selected} {batch} offset={selectedRecordOffset} />
-  {/if}
   {#if batch.isTransactional && batch.marker === null}
     <BatchTransaction partition={selected} {batch} />
   {/if}
@@ -199,8 +203,10 @@
         {#each listedRecords as record}
           <li class={{ current: record.offset === selected.offset }}>
             <span class="faint">{record.offset}</span>
-            <span>{fitColumns(formatRecordPart(record, 'key', text), 14)}</span>
-            <span class="value truncate">{fitColumns(formatRecordPart(record, 'value', text), 20)}</span>
+            <span>{keyLabels.fit(formatRecordPart(record, 'key', text), KEY_COLUMNS_MAX, COLUMNS)}</span>
+            <span class="value"
+              ><Label text={formatRecordPart(record, 'value', text)} shorten={valueLabels.fit} /></span
+            >
           </li>
         {/each}
       </ol>

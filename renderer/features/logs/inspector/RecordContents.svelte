@@ -8,8 +8,8 @@
   import type { ContentView, RecordContentsView } from '#core/inspect/views/record-views.ts';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatInternalRecord } from '../../../i18n/format-record.ts';
-  import { formatBytes, formatRelativeTime } from '../../../i18n/format-units.ts';
+  import { formatInternalRecord, formatTimestamp } from '../../../i18n/format-record.ts';
+  import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
@@ -30,6 +30,8 @@
   const GROWTH_FACTOR = 16;
   const MAX_BYTES = 4 * 1024 * 1024;
   let contents = $state.raw<RecordContentsView | null>(null);
+  /** The previous record keeps its room until the next has loaded, so that the sections below do not jump. */
+  let isStale = $state(false);
   let isReading = $state(false);
   const timestampMs = $derived(batch.records.find((record) => record.offset === offset)?.timestampMs ?? -1);
 
@@ -44,7 +46,7 @@
         offset: requestedOffset,
         bytesMax,
       });
-      if (requestedOffset === offset) contents = found;
+      if (requestedOffset === offset) [contents, isStale] = [found, false];
     });
     isReading = false;
   }
@@ -53,7 +55,7 @@
     void offset;
     void batch.position;
     untrack(() => {
-      contents = null;
+      isStale = true;
       void read(INITIAL_BYTES);
     });
   });
@@ -104,51 +106,50 @@
   </div>
 {/snippet}
 
-{#if contents !== null}
-  <InspectorSection title={text.t('inspector.content', { offset })}>
-    {#if timestampMs >= 0}
-      {@const time = formatRelativeTime(timestampMs, labWindow.timestampOriginMs)}
-      <KeyValueList rows={[createMonoRow(text.t('inspector.time'), time)]} />
-    {/if}
-    {#if contents.stored}
-      {@const { summary, key, value } = contents.stored}
-      <p class="message">
-        {[summary.key, summary.value]
-          .map((part) => (part ? formatInternalRecord(part, text) : '…'))
-          .join(' → ')}
-      </p>
-      {#each [
-        { name: 'key', json: key },
-        { name: 'value', json: value },
-      ] as const as decoded (decoded.name)}
-        {#if decoded.json !== null}
-          <div class="part">
-            <span class="label">{text.t(`inspector.content.${decoded.name}Decoded`)}</span>
-            <pre>{decoded.json}</pre>
-          </div>
-        {/if}
+<InspectorSection title={text.t('inspector.content', { offset })}>
+  <KeyValueList rows={[createMonoRow(text.t('inspector.time'), formatTimestamp(timestampMs, text))]} />
+  {#if contents !== null}
+    <div style:display="contents" style:visibility={isStale ? 'hidden' : undefined}>
+      {#if contents.stored}
+        {@const { summary, key, value } = contents.stored}
+        <p class="message">
+          {[summary.key, summary.value]
+            .map((part) => (part ? formatInternalRecord(part, text) : '…'))
+            .join(' → ')}
+        </p>
+        {#each [
+          { name: 'key', json: key },
+          { name: 'value', json: value },
+        ] as const as decoded (decoded.name)}
+          {#if decoded.json !== null}
+            <div class="part">
+              <span class="label">{text.t(`inspector.content.${decoded.name}Decoded`)}</span>
+              <pre>{decoded.json}</pre>
+            </div>
+          {/if}
+        {/each}
+      {/if}
+      {@render part(text.t('logs.col.key'), contents.key)}
+      {@render part(text.t('logs.col.value'), contents.value)}
+      {#each contents.headers as header, i (i)}
+        {@render part(text.t('inspector.content.header', { name: header.key }), header.value)}
       {/each}
-    {/if}
-    {@render part(text.t('logs.col.key'), contents.key)}
-    {@render part(text.t('logs.col.value'), contents.value)}
-    {#each contents.headers as header, i (i)}
-      {@render part(text.t('inspector.content.header', { name: header.key }), header.value)}
-    {/each}
-    {#if hasMore && shown < MAX_BYTES}
-      <div>
-        <Button
-          size="small"
-          isBusy={isReading}
-          onclick={() => void read(Math.min(MAX_BYTES, shown * GROWTH_FACTOR))}
-        >
-          {text.t('inspector.content.more')}
-        </Button>
-      </div>
-    {:else if hasMore}
-      <p class="size">{text.t('inspector.content.save')}</p>
-    {/if}
-  </InspectorSection>
-{/if}
+      {#if hasMore && shown < MAX_BYTES}
+        <div>
+          <Button
+            size="small"
+            isBusy={isReading}
+            onclick={() => void read(Math.min(MAX_BYTES, shown * GROWTH_FACTOR))}
+          >
+            {text.t('inspector.content.more')}
+          </Button>
+        </div>
+      {:else if hasMore}
+        <p class="size">{text.t('inspector.content.save')}</p>
+      {/if}
+    </div>
+  {/if}
+</InspectorSection>
 
 <style>
   .part {

@@ -62,6 +62,11 @@ export function getRowRecord(row: DataRow): RecordView | undefined {
     : getRecordAt(row.batch, row.recordIndex);
 }
 
+/** Returns the timestamp of a row's record or marker, or the latest of its batch. It is negative if unknown. */
+export function getRowTimestamp(row: DataRow): number {
+  return getRowRecord(row)?.timestampMs ?? row.batch.maxTimestampMs;
+}
+
 /** Creates the row for a whole batch. */
 export function createBatchRow(batch: BatchView): BatchRow {
   const { baseOffset, lastOffset } = batch;

@@ -28,7 +28,6 @@
     createNumberColumn(text.t('logs.col.offset'), ({ offset }) => offset, { width: '10%' }),
     { title: text.t('logs.col.status'), text: ({ verdict }) => text.t(`glyph.${verdict}`), width: '14%' },
     createMonoColumn(text.t('logs.col.key'), ({ key }) => formatContent(key), {
-      keepsEnd: true,
       width: '14%',
     }),
     createMonoColumn(

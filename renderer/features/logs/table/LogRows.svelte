@@ -8,7 +8,8 @@
   import Chip from '../../../ui/Chip.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
   import Table from '../../../ui/table/Table.svelte';
-  import type { DataRow, GapRow } from '../paging/log-rows.ts';
+  import { type DataRow, type GapRow, isDataRow } from '../paging/log-rows.ts';
+  import { ColumnLayout } from './column-layout.svelte.ts';
   import LogTable from './LogTable.svelte';
   import { listBatchColumns, listRecordColumns } from './log-columns.ts';
 
@@ -24,23 +25,43 @@
   const text = useText();
   const { hasFiles } = $derived(labWindow.source);
 
-  /** Below this width record rows omit the position and size. Batch rows and the inspector also show them. */
-  const NARROW_WIDTH_PX = 810;
+  /** An empty element of this many characters measures the font, whose size the user's browser can change. */
+  const RULER_CHARACTERS = 20;
+  let rulerWidth = $state(0);
   let width = $state(0);
-  const isNarrow = $derived(width > 0 && width < NARROW_WIDTH_PX);
   const topic = $derived(partition.topic);
   const showsBatches = $derived(logs.mode === 'batches');
   const label = $derived(
     text.t(showsBatches ? 'logs.batchesOf' : 'logs.recordsOf', { partition: partitionName(partition) }),
   );
-  const columns = $derived(
-    showsBatches
-      ? listBatchColumns(text, statusCell, hasFiles && !isNarrow)
-      : listRecordColumns(text, statusCell, { topic, isNarrow, hasPositions: hasFiles }),
-  );
   const matchingRows: readonly DataRow[] = $derived(
     showsBatches ? logs.matchingBatchRows : logs.matchingRows,
   );
+
+  const loadedRows = $derived(logs.isFiltering ? matchingRows : logs.scroll.rows);
+  // Another source can have a partition of the same name, but its table starts without rows.
+  const listKey = $derived(`${label} ${logs.isFiltering && logs.filterText} ${loadedRows.length > 0}`);
+  const layout = $derived.by(() => {
+    void listKey;
+    return new ColumnLayout();
+  });
+  const allColumns = $derived.by(() => {
+    const options = { topic, statusCell, hasPositions: hasFiles, hasDates: () => layout.hasDates };
+    return showsBatches ? listBatchColumns(text, options) : listRecordColumns(text, options);
+  });
+  const columns = $derived(layout.arrange(allColumns, width, rulerWidth / RULER_CHARACTERS || 1));
+  $effect.pre(() => {
+    const [current, rows, all] = [layout, loadedRows, allColumns];
+    untrack(() => current.sample(all, rows, logs.isNewestFirst));
+  });
+  $effect.pre(() => {
+    const { rows, rendered } = logs.scroll;
+    const shown = logs.isFiltering
+      ? matchingRows
+      : rows.slice(rendered.first, rendered.end).filter(isDataRow);
+    const [current, all] = [layout, allColumns];
+    untrack(() => current.measure(all, shown));
+  });
 
   const isSelected = (row: DataRow) => inspected.isSelected(partition, row.batch);
   const isLinked = (row: DataRow) => inspected.isLinked(partition, row.batch);
@@ -94,7 +115,8 @@
   {/if}
 {/snippet}
 
-<div class="fill-column" bind:clientWidth={width}>
+<div class="fill-column" style:--cell-padding="{rulerWidth / RULER_CHARACTERS}px" bind:clientWidth={width}>
+  <div class="ruler mono" style:width="{RULER_CHARACTERS}ch" bind:clientWidth={rulerWidth}></div>
   {#if logs.isFiltering}
     <KnownContent known={logs.filtered.batches.known ?? undefined}>
       <Table
@@ -127,3 +149,9 @@
     />
   {/if}
 </div>
+
+<style>
+  .ruler {
+    font-size: var(--fs-dense);
+  }
+</style>

@@ -14,12 +14,12 @@
   import { findRowForKey } from '../../../ui/table/table-keys.ts';
   import { type DataRow, type GapRow, isDataRow, type LogRow } from '../paging/log-rows.ts';
   import type { LogScroll } from '../paging/log-scroll.svelte.ts';
-  import { ColumnWidths } from './column-widths.svelte.ts';
   import OffsetGapRow from './OffsetGapRow.svelte';
 
   interface Props {
     readonly label: string;
     readonly scroll: LogScroll;
+    /** Each column must have a width. */
     readonly columns: readonly TableColumn<DataRow>[];
     readonly isSelected: (row: DataRow) => boolean;
     /** Whether a row belongs to the same transaction as the selection. */
@@ -66,7 +66,6 @@
    */
   let draggedPosition: unknown = null;
   let scrollbarTopPx = 0;
-  const widths = new ColumnWidths<DataRow>();
 
   const rendered = $derived(scroll.rendered);
   const renderedRows = $derived(scroll.rows.slice(rendered.first, rendered.end));
@@ -87,9 +86,6 @@
     if (!isDrawn || containerHeight === 0) return;
     const row = container?.querySelector<HTMLElement>('tbody tr[aria-rowindex]');
     if (row && row.offsetHeight > 0) scroll.rowHeight = row.offsetHeight;
-  });
-  $effect.pre(() => {
-    widths.grow(label, columns, renderedRows.filter(isDataRow));
   });
   $effect(() => {
     const { topPx } = scroll.scrollbar;
@@ -205,7 +201,7 @@
       <div
         class="space"
         style:height="{scroll.scrollbar.heightPx + HEADER_HEIGHT_PX}px"
-        style:min-width={widths.minWidth}
+        style:min-width="calc({columns.map(({ width }) => width).join(' + ')})"
       >
         <div class="view" style:height="{containerHeight}px">
           <table
@@ -219,7 +215,7 @@
             aria-rowcount={scroll.isFullyLoaded ? scroll.rows.length + 1 : -1}
             aria-busy={rendered.blanksBefore + rendered.blanksAfter > 0 || undefined}
           >
-            <TableHead {columns} getWidth={(column) => widths.getWidth(column)} />
+            <TableHead {columns} />
             <tbody style:transform="translateY({rendered.topPx}px)">
               <PlaceholderRows count={rendered.blanksBefore} columnCount={columns.length} />
               {#each keyBy(renderedRows, (row) => row.key) as [key, row], at (key)}
