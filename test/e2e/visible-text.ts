@@ -3,13 +3,26 @@ import type { Locator } from '@playwright/test';
 
 /** Runs in the page. */
 function readAll(elements: readonly Element[]): string[] {
+  const range = document.createRange();
+
+  function listTexts(root: Node): Text[] {
+    if (root instanceof Text) return [root];
+    if (root instanceof Element && root.matches('.sr-only, title')) return [];
+    return [...root.childNodes].flatMap(listTexts);
+  }
+
   /** Returns the box in which an element shows its content, without the room of a CSS ellipsis. */
   function findClip(element: Element) {
     const style = getComputedStyle(element);
     const isRoot = element === document.body || element === document.documentElement;
     if (isRoot || style.overflowX === 'visible' || /^(inline|contents)$/.test(style.display)) return [];
     let { left, right, top, bottom } = element.getBoundingClientRect();
-    if (style.textOverflow === 'ellipsis' && element.scrollWidth > element.clientWidth) {
+    const overflows = (node: Text) => {
+      range.selectNode(node);
+      const box = range.getBoundingClientRect();
+      return box.width > 0 && (box.left < left - 0.1 || box.right > right + 0.1);
+    };
+    if (style.textOverflow === 'ellipsis' && listTexts(element).some(overflows)) {
       const ellipsis = 0.6 * Number.parseFloat(style.fontSize);
       if (style.direction === 'rtl') left += ellipsis + Number.parseFloat(style.paddingLeft);
       else right -= ellipsis + Number.parseFloat(style.paddingRight);
@@ -19,14 +32,12 @@ function readAll(elements: readonly Element[]): string[] {
 
   function read(root: Element, area: readonly DOMRect[]): string {
     let text = '';
-    const range = document.createRange();
-    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-    for (let node = walker.nextNode(); node?.parentElement; node = walker.nextNode()) {
+    for (const node of listTexts(root)) {
       const parent = node.parentElement;
-      if (parent.closest('.sr-only, title') || getComputedStyle(parent).visibility !== 'visible') continue;
+      if (parent === null || getComputedStyle(parent).visibility !== 'visible') continue;
       const clips: ReturnType<typeof findClip> = [...area];
       for (let each: Element | null = parent; each; each = each.parentElement) clips.push(...findClip(each));
-      for (const { 0: character, index } of (node.textContent ?? '').matchAll(/./gsu)) {
+      for (const { 0: character, index } of node.data.matchAll(/./gsu)) {
         range.setStart(node, index);
         range.setEnd(node, index + character.length);
         const { left, right, top, width, height } = range.getBoundingClientRect();
