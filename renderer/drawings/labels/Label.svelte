@@ -1,3 +1,9 @@
+<script lang="ts" module>
+  /** With an observer for each label, the browser would lay out the page again after each of them. */
+  let observer: ResizeObserver | undefined;
+  const listeners = new WeakMap<Element, (width: number) => void>();
+</script>
+
 <script lang="ts">
   /** A name, key or value on one line. It is as wide as its whole text if there is room, and is otherwise shortened to its width. */
   import { measureText } from '../marks/text-width.ts';
@@ -10,25 +16,29 @@
   }
 
   const { text, shorten = fitName }: Props = $props();
+  /** A list that is loaded again passes equal texts, which need no work. */
+  const whole = $derived(text);
   /** The share of the whole text that has room, and its font. */
   let room = $state.raw<{ readonly share: number; readonly font: 'mono' | 'ui' }>();
   const label = $derived.by(() => {
-    if (room === undefined) return text;
+    if (room === undefined) return whole;
     // Only ratios matter, so the browser's width of the whole text corrects the estimate.
     const style = { size: 1, font: room.font };
-    return shorten(text, measureText(text, style) * room.share, style);
+    return shorten(whole, measureText(whole, style) * room.share, style);
   });
 
   function trackRoom(element: HTMLElement) {
-    void text;
-    const observer = new ResizeObserver(([entry]) => {
-      const [width, whole] = [entry?.contentRect.width ?? 0, getComputedStyle(element, '::before').width];
+    void whole;
+    listeners.set(element, (width) => {
       const font = getComputedStyle(element).fontFamily.includes('Mono') ? 'mono' : 'ui';
-      const share = width / Number.parseFloat(whole);
+      const share = width / Number.parseFloat(getComputedStyle(element, '::before').width);
       room = share < 0.999 ? { share, font } : undefined;
     });
+    observer ??= new ResizeObserver((entries) => {
+      for (const { target, contentRect } of entries) listeners.get(target)?.(contentRect.width);
+    });
     observer.observe(element);
-    return () => observer.disconnect();
+    return () => observer?.unobserve(element);
   }
 </script>
 
