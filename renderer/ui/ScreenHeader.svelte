@@ -1,25 +1,30 @@
 <script lang="ts">
   /** A screen's title, subtitle and toolbar. */
   import type { Snippet } from 'svelte';
+  import Label from '../drawings/labels/Label.svelte';
+  import type { FitLabel } from '../drawings/labels/labels.ts';
 
   interface Props {
     readonly title: string;
     /** Truncated if it does not fit. */
     readonly subtitle?: string | undefined;
-    readonly isMono?: boolean;
+    /** Makes the subtitle a name, which is monospaced and shortened by this function. */
+    readonly shorten?: FitLabel;
     /** Tooltip of the subtitle. */
     readonly hint?: string | undefined;
     /** Toolbar content, aligned right. */
     readonly children?: Snippet | undefined;
   }
 
-  const { title, subtitle, isMono = false, hint, children }: Props = $props();
+  const { title, subtitle, shorten, hint, children }: Props = $props();
 </script>
 
 <div class="head">
   <h1>{title}</h1>
-  {#if subtitle}
-    <p class={{ mono: isMono }} title={hint}>{subtitle}</p>
+  {#if subtitle && shorten}
+    <p class="mono" title={hint}><Label text={subtitle} {shorten} /></p>
+  {:else if subtitle}
+    <p title={hint}>{subtitle}</p>
   {/if}
   <span class="space"></span>
   {@render children?.()}

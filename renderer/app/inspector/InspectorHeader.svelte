@@ -5,6 +5,8 @@
   import X from '@lucide/svelte/icons/x';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import type { GlyphName } from '../../drawings/glyphs/glyph-name.ts';
+  import Label from '../../drawings/labels/Label.svelte';
+  import { type FitLabel, fitText } from '../../drawings/labels/labels.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import { useLabWindow } from '../lab-window.svelte.ts';
@@ -15,9 +17,11 @@
     /** A suffix of the title that is never truncated. */
     readonly end?: string | undefined;
     readonly isMono?: boolean;
+    /** Shortens a title that is a name. */
+    readonly shorten?: FitLabel;
   }
 
-  const { glyph, title, end, isMono = false }: Props = $props();
+  const { glyph, title, end, isMono = false, shorten = fitText }: Props = $props();
   const { selection } = useLabWindow();
   const text = useText();
 </script>
@@ -25,7 +29,7 @@
 <header>
   <Glyph name={glyph} size={14} />
   <h2 class={{ mono: isMono }} title={end === undefined ? title : `${title} ${end}`}>
-    <span>{title}</span>
+    <Label text={title} {shorten} />
     {#if end}
       <b>&nbsp;{end}</b>
     {/if}
@@ -77,11 +81,6 @@
     font-size: var(--fs-base);
     font-weight: var(--fw-strong);
     white-space: nowrap;
-  }
-  h2 span {
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   b {
     flex: none;

@@ -30,7 +30,12 @@
   </dd>
 {/snippet}
 
-<ScreenHeader title={text.t('area.logs')} {subtitle} hint={source.view?.path} isMono>
+<ScreenHeader
+  title={text.t('area.logs')}
+  {subtitle}
+  hint={source.view?.path}
+  shorten={logs.topicLabels.fitPartition}
+>
   {#if partition}
     <JumpField {partition} />
     <dl>

@@ -13,6 +13,7 @@
   import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  import Label from '../../drawings/labels/Label.svelte';
   import { shortenFileName } from '../../drawings/segments/segment-labels.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import NameFilter from '../../ui/controls/NameFilter.svelte';
@@ -98,13 +99,13 @@
                   onclick={() => toggleTopic(topic)}
                 >
                   <Chevron size={13} strokeWidth={1.5} aria-hidden="true" />
-                  <span class="truncate" title={topic}>{topic}</span>
+                  <Label text={topic} shorten={logs.topicLabels.fit} />
                 </button>
               </h3>
             {:else}
               <h3>
                 <Folder size={13} strokeWidth={1.5} aria-hidden="true" />
-                <span class="truncate" title={topic}>{topic}</span>
+                <Label text={topic} shorten={logs.topicLabels.fit} />
               </h3>
             {/if}
             {#each partitions.filter(isListed) as partition (partition.partition)}
@@ -121,7 +122,7 @@
                   >{#if name === topic}
                     {shortenFileName(name)}
                   {:else}
-                    <span class="truncate">{partition.isInternal ? '' : topic}</span>-{partition.partition}
+                    <span class="truncate">{text.t('search.partition')}</span>&nbsp;{partition.partition}
                   {/if}</span
                 >
                 <FindingBadge {partition} id="findings-{name}" />

@@ -8,6 +8,7 @@ import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { CursorFollower } from '../../app/connection/cursor.svelte.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, loadViews, toKnown } from '../../app/connection/live-view.svelte.ts';
+import { Labels } from '../../drawings/labels/labels.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { FilteredLog } from './paging/filtered-log.svelte.ts';
@@ -35,6 +36,12 @@ export class LogsStore implements CursorFollower {
   /** The topic that the demo or the sandbox showed last. */
   preferredTopic: string | undefined;
   readonly partitions: LiveView<readonly SourcePartitionView[]>;
+  /** One text, so that an append does not shorten every topic's name again. */
+  readonly #topics = $derived.by(() =>
+    [...new Set(this.partitions.value.map(({ topic }) => topic))].join('/'),
+  );
+  /** Shortens the names of the source's topics and partitions. */
+  readonly topicLabels = $derived(new Labels(this.#topics.split('/'), 'name'));
   /** The unfiltered table, which covers the whole log. */
   readonly scroll: LogScroll;
   /** The records searched while a filter is set. */

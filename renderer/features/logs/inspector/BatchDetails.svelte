@@ -94,6 +94,7 @@
   <InspectorHeader
     glyph="gap"
     title={partition}
+    shorten={labWindow.logs.topicLabels.fitPartition}
     end="@{formatOffsets(batch.baseOffset, batch.lastOffset)}"
     isMono
   />
@@ -102,6 +103,7 @@
   <InspectorHeader
     glyph={batch.verdict}
     title={partition}
+    shorten={labWindow.logs.topicLabels.fitPartition}
     end="@{formatOffsets(batch.baseOffset, batch.lastOffset)}"
     isMono
   />

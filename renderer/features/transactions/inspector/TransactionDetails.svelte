@@ -9,6 +9,7 @@
   import EpochHistory from '../../../drawings/epoch-history/EpochHistory.svelte';
   import StateGlyph from '../../../drawings/glyphs/StateGlyph.svelte';
   import { getStateGlyph } from '../../../drawings/glyphs/state-style.ts';
+  import { Labels } from '../../../drawings/labels/labels.ts';
   import { formatRelativeTime, toWholeSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import CommandBlock from '../../../ui/CommandBlock.svelte';
@@ -26,6 +27,12 @@
   const { transactions, selection } = labWindow;
   const text = useText();
   const transaction = $derived(transactions.find(transactionalId));
+  const labels = $derived(
+    new Labels(
+      transactions.list.value.map((each) => each.transactionalId),
+      'name',
+    ),
+  );
   /** Returns `formatted`, or a placeholder if `value` is negative because a remote cluster does not report it. */
   const ifKnown = (value: number, formatted: string) => (value < 0 ? text.t('ui.notKnown') : formatted);
 </script>
@@ -33,7 +40,12 @@
 {#if transaction === null}
   <MissingDetails known={transactions.list.known} title={transactionalId} />
 {:else}
-  <InspectorHeader glyph={getStateGlyph(transaction.state)} title={transactionalId} isMono />
+  <InspectorHeader
+    glyph={getStateGlyph(transaction.state)}
+    title={transactionalId}
+    shorten={labels.fit}
+    isMono
+  />
   <InspectorSection>
     {#if transaction.state === 'Ongoing'}
       <OpenTransactionTimer {transaction} />
