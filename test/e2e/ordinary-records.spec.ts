@@ -233,6 +233,11 @@ test('tells a zombie from its successor in Requests', async ({ page, ui, connect
       expect.stringMatching(/^A\s*producer-/),
     ]),
   );
+  await page.getByRole('main').getByRole('searchbox').clear();
+  const unidentified = page.getByRole('row', { name: 'ApiVersions' }).last().locator('td:nth-child(2)');
+  await expectVisible('a request before the client has a letter', unidentified, ([label]) =>
+    expect(label).toMatch(/^(A\s*)?producer-[^…]*…[^…]*$/),
+  );
 });
 
 test('shows the match of a search beside long names and keys', async ({ page, ui, connect }) => {

@@ -4,8 +4,12 @@
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
   import { onMount } from 'svelte';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { RequestView } from '#core/lab-api/views/request-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import Label from '../../drawings/labels/Label.svelte';
+  import { type FitLabel, Labels } from '../../drawings/labels/labels.ts';
+  import { measureText } from '../../drawings/marks/text-width.ts';
   import { formatRelativeTime } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -24,7 +28,9 @@
   const { t } = useText();
   const labWindow = useLabWindow();
   const { selection } = labWindow;
-  const { requests, matchCount, lastFrame } = $derived(store.list.value);
+  const { requests, matchCount, lastFrame, choices } = $derived(store.list.value);
+  const clientLabels = $derived(new Labels(choices.clientIds, 'name'));
+  const topicLabels = $derived(new Labels(choices.topics, 'name'));
   const hasSeveralBrokers = $derived(
     labWindow.source.capabilities.isScripted ||
       (labWindow.source.isLive && labWindow.session.brokerCount > 1),
@@ -41,6 +47,12 @@
     createNumberColumn(t('requests.duration'), (request) => formatResponseTime(request, t)),
   ]);
 
+  const fitTopics: FitLabel = (list, width, style) => {
+    const [first = '', ...others] = list.split(', ');
+    const more = others.length > 0 ? ` +${others.length}` : '';
+    return topicLabels.fit(first, width - measureText(more, style), style) + more;
+  };
+
   function select(frame: RequestView): void {
     // Pause the list, because new requests would push the selected row out of view.
     store.pause();
@@ -50,14 +62,17 @@
   onMount(() => store.follow());
 </script>
 
-{#snippet truncated(text: string)}
-  <div class="truncate" title={text}>{text}</div>
+{#snippet clientCell({ processId, clientId }: RequestView)}
+  <div class="name">
+    <!-- Until the lab has identified a client, its label is its client ID. -->
+    {#if processId !== null && toProcessLabel(processId) !== (clientId ?? '')}
+      <b>{toProcessLabel(processId)}</b>
+    {/if}
+    <Label text={clientId ?? '–'} shorten={clientLabels.fit} />
+  </div>
 {/snippet}
-{#snippet clientCell(request: RequestView)}
-  {@render truncated(request.clientId ?? '–')}
-{/snippet}
-{#snippet topicCell(request: RequestView)}
-  {@render truncated(request.topics.join(', '))}
+{#snippet topicCell({ topics }: RequestView)}
+  <div class="name"><Label text={topics.join(', ')} shorten={fitTopics} /></div>
 {/snippet}
 {#snippet outcomeCell(request: RequestView)}
   <div class="outcome"><RequestOutcome {request} /></div>
@@ -114,8 +129,10 @@
 </Panel>
 
 <style>
-  .truncate {
-    min-width: 8ch;
+  .name {
+    display: flex;
+    gap: 1ch;
+    min-width: 14ch;
     contain: inline-size;
   }
   .outcome {
