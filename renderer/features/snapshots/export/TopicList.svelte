@@ -3,6 +3,8 @@
 
   import type { ExportTopicView } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import Label from '../../../drawings/labels/Label.svelte';
+  import { Labels } from '../../../drawings/labels/labels.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import TextField from '../../../ui/controls/TextField.svelte';
@@ -12,11 +14,16 @@
   /** The number of rows that are visible without scrolling. */
   const VISIBLE_ROWS = 5;
   const UNTICKED_NAMES_MAX = 2;
+  /** The pixels that those names share. */
+  const UNTICKED_WIDTH = 320;
 
   const { snapshots } = useLabWindow();
   const { t } = useText();
   let filter = $state('');
   const all = $derived(snapshots.topics.value);
+  /** One text, so that an append does not shorten every name again. */
+  const allNames = $derived(all.map(({ name }) => name).join('/'));
+  const labels = $derived(new Labels(allNames.split('/'), 'name'));
   // Sort by the default ticks instead of the current ones, so that a row does not move when the user ticks it.
   const shown = $derived(
     all
@@ -73,7 +80,7 @@
         {@const isTicked = snapshots.ticked.has(topic.name)}
         <label>
           <input type="checkbox" checked={isTicked} onchange={() => snapshots.tick([topic], !isTicked)}>
-          <span class="mono truncate" title={topic.name}>{topic.name}</span>
+          <span class="mono"><Label text={topic.name} shorten={labels.fit} /></span>
           <span class="truncate" title={formatOrigin(topic)}>{formatOrigin(topic)}</span>
           <span class="contents">{formatContents(topic)}</span>
         </label>
@@ -84,7 +91,9 @@
     <!-- The unticked rows come last, where they can be scrolled out of view. -->
     <p class="unticked truncate">
       {#if unticked.length > 0}
-        {@const names = unticked.slice(0, UNTICKED_NAMES_MAX)}
+        {@const names = unticked
+          .slice(0, UNTICKED_NAMES_MAX)
+          .map((name, _, { length }) => labels.fit(name, UNTICKED_WIDTH / length, { size: 13, font: 'ui' }))}
 
         {t('export.unticked', { topics: formatNames({ names, more: unticked.length - names.length }, t) })}
       {/if}
