@@ -6,6 +6,8 @@
   import type { SearchMatch } from '#core/inspect/views/record-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import Label from '../../../drawings/labels/Label.svelte';
+  import { Labels } from '../../../drawings/labels/labels.ts';
   import { formatFailure } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
@@ -23,22 +25,24 @@
   const ALL_TOPICS = '*';
   const { job, result } = $derived(search);
   const topics = $derived(new Set(labWindow.logs.partitions.value.map(({ topic }) => topic)));
+  const keys = $derived(new Labels(result?.matches.map(({ key }) => formatContent(key)) ?? [], 'content'));
   const columns: readonly TableColumn<SearchMatch>[] = $derived([
-    createMonoColumn(text.t('search.partition'), partitionName, { width: '18%' }),
-    createNumberColumn(text.t('logs.col.offset'), ({ offset }) => offset, { width: '10%' }),
-    { title: text.t('logs.col.status'), text: ({ verdict }) => text.t(`glyph.${verdict}`), width: '14%' },
-    createMonoColumn(text.t('logs.col.key'), ({ key }) => formatContent(key), {
-      width: '14%',
-    }),
-    createMonoColumn(
-      text.t('search.match'),
-      ({ field, excerpt }) => text.t('search.excerpt', { field, excerpt }),
-      { isWide: true },
-    ),
+    createMonoColumn(text.t('search.partition'), () => '', { cell: partitionCell }),
+    createNumberColumn(text.t('logs.col.offset'), ({ offset }) => offset),
+    { title: text.t('logs.col.status'), text: ({ verdict }) => text.t(`glyph.${verdict}`) },
+    createMonoColumn(text.t('logs.col.key'), () => '', { cell: keyCell }),
+    createMonoColumn(text.t('search.match'), formatMatch, { width: '100%' }),
   ]);
   /** Rows are keyed by index, because a corrupt log can repeat an offset. */
   const rowIndexes = $derived(new Map(result?.matches.map((match, index) => [match, index])));
   let selected: SearchMatch | undefined = $state.raw();
+
+  /** Keeps few characters before the match, so that a narrow window shows it too. */
+  function formatMatch({ field, excerpt }: SearchMatch): string {
+    const start = Math.max(0, excerpt.toLowerCase().indexOf(result?.text.toLowerCase() ?? ''));
+    const before = excerpt.slice(0, start).replace(/^.{8,}(.{8})$/su, '…$1');
+    return text.t('search.excerpt', { field, excerpt: before + excerpt.slice(start) });
+  }
 
   function open(match: SearchMatch | undefined): void {
     if (match === undefined) return;
@@ -51,6 +55,15 @@
     void search.run(search.text, search.topic);
   }
 </script>
+
+{#snippet partitionCell(match: SearchMatch)}
+  <div style:max-width="min(28ch, 15vw)">
+    <Label text={partitionName(match)} shorten={labWindow.logs.topicLabels.fitPartition} />
+  </div>
+{/snippet}
+{#snippet keyCell({ key }: SearchMatch)}
+  <div style:max-width="min(24ch, 11vw)"><Label text={formatContent(key)} shorten={keys.fit} /></div>
+{/snippet}
 
 <Dialog
   bind:isOpen={search.isOpen}
