@@ -2,13 +2,20 @@
   /** The offsets and latest records of a consumer or a processor. */
   import { formatContent } from '#core/format/record-content.ts';
   import type { ConsumptionView } from '#core/lab-api/views/client-views.ts';
-  import ShortName from '../../../drawings/ShortName.svelte';
+  import Label from '../../../drawings/labels/Label.svelte';
+  import { Labels } from '../../../drawings/labels/labels.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Omitted from '../../../ui/Omitted.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
 
   const { consumption }: { readonly consumption: ConsumptionView } = $props();
   const text = useText();
+  const compare = (part: 'key' | 'value') =>
+    new Labels(
+      consumption.records.map((record) => formatContent(record[part])),
+      'content',
+    );
+  const [keys, values] = $derived([compare('key'), compare('value')]);
 </script>
 
 {#snippet head(
@@ -54,9 +61,8 @@
               <b>{text.t('member.redelivered')}</b>
             {/if}
           </td>
-          {#each [key, value].map(formatContent) as content}
-            <td class="truncate" title={content}><ShortName name={content} /></td>
-          {/each}
+          <td><Label text={formatContent(key)} shorten={keys.fit} /></td>
+          <td><Label text={formatContent(value)} shorten={values.fit} /></td>
         </tr>
       {/each}
     </tbody>
@@ -82,6 +88,7 @@
   }
   td {
     max-width: 96px;
+    padding-right: 6px;
   }
   b {
     color: var(--status-open);
