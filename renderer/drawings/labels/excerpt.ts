@@ -65,6 +65,12 @@ export class Excerpt {
       });
   }
 
+  /** Gives the remaining room to the start of the text. If there can be no further piece, the first piece grows towards it. */
+  growStart(): void {
+    if (!this.keep(0)) this.grow([{ at: Math.min(...this.#kept) - 1, step: -1, endsWithWord: false }]);
+    this.grow([{ at: 0, step: 1, endsWithWord: false }]);
+  }
+
   /** Returns true if the first `count` characters have room. */
   canKeepStart(count: number): boolean {
     const start = this.characters.slice(0, count).join('');

@@ -95,8 +95,7 @@ export class Labels {
       ];
     });
     excerpt.grow([...edges, ...this.#keepEnd(excerpt)]);
-    if (edges.length === 0 || excerpt.canKeepStart(START_CHARACTERS_MIN))
-      excerpt.grow([{ at: 0, step: 1, endsWithWord: false }]);
+    if (edges.length === 0 || excerpt.canKeepStart(START_CHARACTERS_MIN)) excerpt.growStart();
     return { excerpt, isComplete };
   }
 

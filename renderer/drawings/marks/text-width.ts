@@ -10,7 +10,6 @@ const SANS_ADVANCES = [
   351, 568, 492, 768, 507, 499, 464, 343, 314, 343, 600,
 ];
 const FIRST_CODE_POINT = 0x20;
-const ADVANCE_MIN = Math.min(...SANS_ADVANCES);
 const DEFAULT_ADVANCE = 560;
 const WIDE_ADVANCE = 1000;
 const ELLIPSIS_ADVANCE = 810;
@@ -49,34 +48,6 @@ export function measureText(text: string, style: TextStyle): number {
     else thousandths += SANS_ADVANCES[code - FIRST_CODE_POINT] ?? DEFAULT_ADVANCE;
   }
   return (thousandths * scale * style.size) / 1000;
-}
-
-/** Returns a number of characters that cannot fit a width. It bounds the work for a text of any length. */
-function countFittingMax(width: number, { size }: TextStyle): number {
-  return Math.max(0, Math.ceil((width * 1000) / (ADVANCE_MIN * size)) + 1);
-}
-
-/**
- * Truncates text in the middle, so that names that differ only at the end stay distinct. A final number is kept first. Returns an
- * empty string if nothing fits.
- */
-export function fitMiddle(text: string, width: number, style: TextStyle): string {
-  if (measureText(text, style) <= width) return text;
-  const characters = [...text];
-  const keptMax = Math.min(characters.length - 1, countFittingMax(width, style));
-  const digits = /[1-9]\d{0,5}$/.exec(text.slice(-6))?.[0].length ?? 0;
-  for (let kept = keptMax; kept > 0; kept--) {
-    // An event's preview of a long value has already lost its end.
-    const tail = text.endsWith('…') ? 0 : Math.min(kept, Math.max(2, digits, Math.floor(kept * 0.4)));
-    const shorter = `${characters.slice(0, kept - tail).join('')}…${characters.slice(characters.length - tail).join('')}`;
-    if (measureText(shorter, style) <= width) return shorter;
-  }
-  return '';
-}
-
-/** Like `fitMiddle`, for a width in monospace characters. */
-export function fitColumns(text: string, columns: number): string {
-  return fitMiddle(text, columns * 6, { size: 10 });
 }
 
 /** Returns the first candidate that fits without truncation, or undefined if none does. */
