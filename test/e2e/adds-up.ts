@@ -45,7 +45,7 @@ function readPicture(root: Element) {
         card.closest('.preview')?.querySelector('p')?.textContent ??
         card.closest('section')?.querySelector('[role="grid"]')?.ariaLabel,
       earlier: readOmitted('earlier', card),
-      labels: listVisible(':scope li bdi', card).map(({ textContent }) => textContent),
+      labels: listVisible(':scope li > :is(bdi, .label)', card).map(({ textContent }) => textContent),
     }),
   );
   return { lanes, consumers };

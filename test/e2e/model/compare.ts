@@ -171,7 +171,7 @@ function predictLane(ledger: Ledger, partition: LedgerPartition) {
   for (const [offset, earlier] of [
     ...new Map(partition.rejections.map((end, index) => [end, index])),
   ].reverse()) {
-    const exact = `47, not appended, 1 record, .*epoch \\d+${earlier > 0 ? `, ${earlier} more rejected` : ''}$`;
+    const exact = `47, not appended, 1 record, .*epoch \\d+( stored for this PID)?${earlier > 0 ? `, ${earlier} more rejected` : ''}$`;
     cells.splice(
       offset,
       0,
