@@ -96,7 +96,13 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
   const longest = shorten(room, STAGE_TEXT_SIZE);
   const isStacked =
     hasGlyph && value === undefined && measureText(longest, { size: keySize }) + glyphSize + 3 > room;
-  const indent = hasGlyph && !isStacked ? glyphSize + 3 : 0;
+  // A duplicate must have its original's label, which had no glyph beside it. The caption above it names it anyway.
+  const omitsGlyph =
+    status === 'plain' &&
+    !isStacked &&
+    measureText(longest, { size: STAGE_TEXT_SIZE }) + glyphSize + 3 > room;
+  const showsGlyph = hasGlyph && !omitsGlyph;
+  const indent = showsGlyph && !isStacked ? glyphSize + 3 : 0;
   const size =
     [keySize, 12].find((each) => measureText(longest, { size: each }) <= room - indent) ?? STAGE_TEXT_SIZE;
   const text = size === STAGE_TEXT_SIZE ? shorten(room - indent, size) : longest;
@@ -107,7 +113,7 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
   const position = isStacked
     ? { x: centre - glyphSize / 2, y: middle + blockHeight / 4 - glyphSize / 2 }
     : { x, y: y - glyphSize / 2 };
-  if (hasGlyph) marks.push({ kind: 'glyph', name, ...position, size: glyphSize });
+  if (showsGlyph) marks.push({ kind: 'glyph', name, ...position, size: glyphSize });
   const style = toLegible(geometry, {
     size: STAGE_TEXT_SIZE,
     anchor: 'middle',

@@ -46,20 +46,25 @@
   let size = $state(0);
   const getNeighbours = useNeighbours();
   const labels = $derived(getNeighbours().getRecords(topic, records));
+  /** Every chip leaves the same room to its text, so that a duplicate has its original's label. */
+  const margin = $derived(
+    WIDTHS.frame +
+      (records.some(({ status = 'plain' }) => !['plain', 'duplicate'].includes(status)) ? WIDTHS.glyph : 0),
+  );
   const shown = $derived.by(() => {
     if (count === records.length && countFitting(0) === count) return records;
     const label = t(isExact ? 'word.omitted' : 'word.omitted.atLeast', { count, side: 'earlier' });
     return records.slice(-Math.max(1, countFitting(measureText(label, { size, font: 'ui' }) + WIDTHS.gap)));
   });
 
-  /** Returns a chip's name, the value that an ambiguous key needs, and its width. A name alone takes at most half of a row. */
+  /** Returns a chip's name, the value that an ambiguous key needs, and its width. A name alone takes about half of a row. */
   function layoutChip(record: Props['records'][number]) {
     const style = { size, font: 'ui', weight: 600 } as const;
-    const frame = WIDTHS.frame + ((record.status ?? 'plain') === 'plain' ? 0 : WIDTHS.glyph);
-    const suffix = labels.distinguish(record, width - WIDTHS.gap - frame, style, records);
-    const rest = frame + measureText(suffix, style);
-    const name = labels.fitName(record, width / (suffix ? 1 : 2) - WIDTHS.gap - rest, style);
-    return { name, suffix, needed: Math.ceil(measureText(name, style) + rest) };
+    const suffix = labels.distinguish(record, width - WIDTHS.gap - margin, style, records);
+    const room = width / (suffix ? 1 : 2) - WIDTHS.gap - margin - measureText(suffix, style);
+    const name = labels.fitName(record, room, style);
+    const glyph = (record.status ?? 'plain') === 'plain' ? 0 : WIDTHS.glyph;
+    return { name, suffix, needed: Math.ceil(measureText(name + suffix, style)) + WIDTHS.frame + glyph };
   }
 
   /** Fills the rows from the last record backwards. The first row is `indent` pixels shorter. */
