@@ -147,7 +147,9 @@ for (const [family, texts] of Object.entries(FAMILIES))
           'the segment map',
           page.getByRole('button', { name: /^batch at offset/ }),
           (labels) =>
-            OFFSET_LABEL.test(labels.at(-1) ?? '') ? expectNoDuplicate(labels) : expectOneDuplicate(labels),
+            OFFSET_LABEL.test(toLabel(labels.at(-1)))
+              ? expectNoDuplicate(labels)
+              : expectOneDuplicate(labels),
         );
         const table = page.getByRole('grid', { name: 'Records of orders-0' });
         if (family !== EQUAL_PREVIEWS)
