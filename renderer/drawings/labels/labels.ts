@@ -31,6 +31,11 @@ export class Labels {
     this.#isName = kind === 'name';
   }
 
+  /** Whether the list has different texts. */
+  get hasVariants(): boolean {
+    return this.#texts.some((text) => text !== this.#texts[0]);
+  }
+
   /**
    * Returns the best label that fits. A text that is not in the list keeps the same words as the most similar one that is, so a
    * scrolling table can choose its words once, from its first rows.

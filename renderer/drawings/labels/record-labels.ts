@@ -12,6 +12,8 @@ export interface DrawnRecord {
   readonly value: string | null;
   readonly partition?: number | undefined;
   readonly offset?: number | undefined;
+  /** Its number within its producer, for a diagram of records that need not be stored yet. */
+  readonly number?: number;
   /** For a marked duplicate, the record that it repeats. */
   readonly original?: RecordPosition | undefined;
 }
@@ -41,20 +43,24 @@ export class RecordLabels {
     const name = formatRecordName(record);
     if (!isCut(name) && measureText(name, style) <= width) return name;
     const { names, byName } = this.#indexed;
+    // If their values may differ, `distinguish` tells equal keys apart.
+    const isTwin = (other: DrawnRecord) =>
+      (record.key === null || !this.#mayDiffer(record, other)) && this.#isAnother(record, other);
+    if (isCut(name) && byName.get(name)?.some(isTwin))
+      return this.#fitTwin(record, name, names, width, style);
     const { label, isDistinct } = names.shorten(name, width, style);
-    const mayHaveTwin = isCut(name) && byName.get(name)?.some((other) => this.#isAnother(record, other));
-    return isDistinct && !mayHaveTwin ? label : (this.#formatOffset(record) ?? label);
+    return isDistinct ? label : (this.#formatPosition(record) ?? label);
   }
 
   /** Returns the label of the value of a record that has a key. */
   fitValue(record: DrawnRecord, width: number, style: TextStyle): string {
     const value = formatContent(record.value);
     if (!isCut(value) && measureText(value, style) <= width) return value;
-    const { label, isDistinct } = this.#indexed.values.shorten(value, width, style);
-    const readsAlike = this.#listSameKey(record).some((other) =>
-      other.value === record.value ? this.#mayDiffer(record, other) : !isDistinct,
-    );
-    return readsAlike ? (this.#formatOffset(record) ?? label) : label;
+    const { values } = this.#indexed;
+    const isTwin = (other: DrawnRecord) => other.value === record.value && this.#mayDiffer(record, other);
+    if (this.#listSameKey(record).some(isTwin)) return this.#fitTwin(record, value, values, width, style);
+    const { label, isDistinct } = values.shorten(value, width, style);
+    return isDistinct || !this.isKeyAmbiguous(record) ? label : (this.#formatPosition(record) ?? label);
   }
 
   /**
@@ -84,6 +90,16 @@ export class RecordLabels {
     return this.fitName(shown, columns - measureText(suffix, COLUMNS), COLUMNS) + suffix;
   }
 
+  /**
+   * Labels a record whose preview is cut and equals another record's. The two may be the same order sent twice, so the words that tell
+   * them from the rest stay before the position.
+   */
+  #fitTwin(record: DrawnRecord, text: string, labels: Labels, width: number, style: TextStyle): string {
+    const position = this.#formatPosition(record) ?? '';
+    const { label, isDistinct } = labels.shorten(text, width - measureText(position, style), style);
+    return isDistinct && labels.hasVariants ? label + position : position;
+  }
+
   #listSameKey({ key }: DrawnRecord): readonly DrawnRecord[] {
     return this.#indexed.byKey.get(key) ?? [];
   }
@@ -95,12 +111,13 @@ export class RecordLabels {
   }
 
   #isAnother(record: DrawnRecord, other: DrawnRecord): boolean {
-    const [own, others] = [this.#formatOffset(record), this.#formatOffset(other)];
+    const [own, others] = [this.#formatPosition(record), this.#formatPosition(other)];
     return own !== undefined && others !== undefined && own !== others;
   }
 
-  /** Returns `@5`, or `p1@5` among several partitions. A marked duplicate has the offset of its original. */
-  #formatOffset(record: DrawnRecord): string | undefined {
+  /** Returns `@5`, `p1@5` among several partitions, or `#3`. A marked duplicate has the offset of its original. */
+  #formatPosition(record: DrawnRecord): string | undefined {
+    if (record.number !== undefined) return `#${record.number}`;
     const { originals, hasPartitions } = this.#indexed;
     const { partition, offset } = originals.get(toId(record)) ?? record;
     return offset === undefined ? undefined : `${hasPartitions ? `p${partition}` : ''}@${offset}`;

@@ -120,7 +120,7 @@
   }
   .record {
     display: flex;
-    align-items: baseline;
+    align-items: center;
     gap: 0.24em;
     min-width: 0;
     white-space: nowrap;

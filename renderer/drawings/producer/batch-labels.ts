@@ -46,7 +46,8 @@ export function formatAppendedRecord(
 ): string {
   const batches = queues.flatMap(({ waiting, sent }) => [waiting, ...sent]);
   const drawn = batches.flatMap((batch) => batch?.records ?? []);
-  return new RecordLabels(() => drawn).format(record, columns);
+  const toDrawn = ({ key, value, record: number }: AppendedRecordView) => ({ key, value, number });
+  return new RecordLabels(() => drawn.map(toDrawn)).format(toDrawn(record), columns);
 }
 
 /** Compares the sticky partitioner's count with its limit or, at the first record after a choice, the count that caused the choice. */

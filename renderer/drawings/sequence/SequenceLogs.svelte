@@ -83,7 +83,7 @@
     const count = lastOffset - offset + 1;
     // The cell shows its offset range, so the count is omitted to save space.
     return record
-      ? formatRecord({ ...record, partition, offset }, view, count > 1)
+      ? formatRecord({ ...record, partition, offset }, view, count > 1, true)
       : text.t('sequence.records', { count });
   }
 

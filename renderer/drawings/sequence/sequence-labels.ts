@@ -1,7 +1,7 @@
 import { joinFirst } from '#core/base/join-first.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { BrokerRole, LogCell, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
+import type { BrokerRole, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import { formatCount } from '../../i18n/format.ts';
 import { formatBytes, formatOffsets, formatSeconds } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
@@ -63,17 +63,37 @@ function listRecords({ items, logs }: DrawnContents): DrawnRecord[] {
 }
 
 /** Returns a record's name, or `key=value` for a tombstone or an ambiguous key. An ellipsis follows if `hasMore` is set. */
-export function formatRecord(record: DrawnRecord, view: DrawnContents, hasMore = false): string {
+export function formatRecord(
+  record: DrawnRecord,
+  view: DrawnContents,
+  hasMore = false,
+  isCell = false,
+): string {
   const labels = labelsByView.get(view) ?? new RecordLabels(() => listRecords(view));
   labelsByView.set(view, labels);
-  const isKeylessCell = record.key === null && record.offset !== undefined;
-  const text = labels.format(record, isKeylessCell ? CELL_CHARACTERS_MAX : RECORD_CHARACTERS_MAX);
+  const text = labels.format(
+    record,
+    isCell && record.key === null ? CELL_CHARACTERS_MAX : RECORD_CHARACTERS_MAX,
+  );
   return hasMore && !text.endsWith('…') ? `${text}…` : text;
+}
+
+/** Returns the first record of a request, with its position if the request was stored. */
+function findFirstRecord(
+  { frame, batches: [batch] }: NonNullable<SequenceItem<'request'>['details']>,
+  { items }: DrawnContents,
+): DrawnRecord | undefined {
+  const record = batch?.records[0];
+  if (batch === undefined || record === undefined) return undefined;
+  const stored = items
+    .filter((item) => item.kind === 'appended')
+    .find((item) => item.frame === frame && isSamePartition(item, batch));
+  return { ...record, partition: batch.partition, offset: stored?.baseOffset };
 }
 
 /** Formats records by the first one and their count. */
 export function formatRecords(
-  first: LogCell['record'] | undefined,
+  first: DrawnRecord | null | undefined,
   count: number,
   view: DrawnContents,
   t: Translate,
@@ -353,7 +373,7 @@ function describeRequest(
       : '');
   const sequence = join(pidEpoch, t(pidEpoch ? 'sequence.sequence' : 'sequence.noSequence', { range }));
   return {
-    title: `${resend === 'certain' ? t('sequence.retry') : api}: ${formatRecords(batches[0]?.records[0], count, view, t)}`,
+    title: `${resend === 'certain' ? t('sequence.retry') : api}: ${formatRecords(findFirstRecord(details, view), count, view, t)}`,
     detail: details.acks === 0 ? t('sequence.noAck') : [sequence, transaction].filter(Boolean).join('\n'),
   };
 }

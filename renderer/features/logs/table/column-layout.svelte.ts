@@ -18,7 +18,7 @@ export interface LogColumn extends TableColumn<DataRow> {
 }
 
 const PADDING = 2;
-const SCROLLBAR = 1.5;
+const SCROLLBAR = 2.1;
 const NOTE_WIDTH = 19;
 /** The header uses a smaller font. */
 const HEADER_STYLE = { size: COLUMNS.size * 0.95, font: 'ui' } as const;

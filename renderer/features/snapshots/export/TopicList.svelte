@@ -31,6 +31,12 @@
       .sort((a, b) => Number(snapshots.isDefault(b)) - Number(snapshots.isDefault(a))),
   );
   const unticked = $derived(all.map(({ name }) => name).filter((name) => !snapshots.ticked.has(name)));
+  const programLabels = $derived(
+    new Labels(
+      all.map(({ programs }) => programs.join(', ')),
+      'name',
+    ),
+  );
   const areAllTicked = $derived(shown.every(({ name }) => snapshots.ticked.has(name)));
 
   function formatOrigin({ name, run, isExternal, isForeign, isDeleted, programs }: ExportTopicView): string {
@@ -81,7 +87,12 @@
         <label>
           <input type="checkbox" checked={isTicked} onchange={() => snapshots.tick([topic], !isTicked)}>
           <span class="mono"><Label text={topic.name} shorten={labels.fit} /></span>
-          <span class="truncate" title={formatOrigin(topic)}>{formatOrigin(topic)}</span>
+          <span
+            ><Label
+              text={formatOrigin(topic)}
+              shorten={programLabels.within(topic.programs.join(', '))}
+            /></span
+          >
           <span class="contents">{formatContents(topic)}</span>
         </label>
       {:else}

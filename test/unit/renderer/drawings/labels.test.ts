@@ -139,6 +139,24 @@ describe('RecordLabels', () => {
     expect(list(first, { ...first, partition: 1 })).toEqual(['p0@4', 'p1@4']);
   });
 
+  it('keeps the words of a long order that is stored twice', () => {
+    const { records, labels } = store(
+      [1001, 1002, 1002].map((id) => ({
+        key: null,
+        value: toPreview(`{"orderId":${id},"note":"${'x'.repeat(120)}"}`),
+      })),
+    );
+    expect(records.map((record) => labels.format(record, 10))).toEqual(['…1001…', '…1002…@1', '…1002…@2']);
+  });
+
+  it('numbers the records of a producer whose previews are cut and equal', () => {
+    const records = [1, 2].map((number) => ({ key: 'till', value: `${'x'.repeat(32)}…`, number }));
+    expect(records.map((record) => new RecordLabels(() => records).format(record, 12))).toEqual([
+      'till=#1',
+      'till=#2',
+    ]);
+  });
+
   it('adds the value only to different records with the same key', () => {
     const { records, labels } = store(
       ['alice v1', 'alice v2', 'bob v1', 'bob v1'].map((text) => {
