@@ -126,6 +126,10 @@ const DIRECT_EVENTS = {
     { connection: integer, clientId: name, osPid: integer },
     'The OS process of an external client was found.',
   ),
+  'connection.abandoned': event(
+    { connection: integer },
+    'A client closed a connection whose queued requests the broker still has to handle.',
+  ),
   'connection.closed': event({ connection: integer, isByBroker: optional(flag) }, 'A connection was closed.'),
   'connection.rejected': event(
     { connection: integer, reason: freeText },

@@ -82,7 +82,14 @@ export function isLostToReusedSequence({ hasReusedSequence, request, sent }: Att
 export function findRetryEvidence({ attempts, report, isLate }: Request): Evidence | null {
   // What a late request repeats is its own retry.
   const inferred = isLate ? undefined : attempts.find(({ evidence }) => evidence !== null)?.evidence;
-  return inferred ?? (report?.isRetry ? 'reported' : null);
+  // A producer that reports its attempts needs no guess.
+  if (inferred && (inferred !== 'sameContent' || report === undefined)) return inferred;
+  return report?.isRetry ? 'reported' : null;
+}
+
+/** Returns true if an attempt certainly repeats an earlier one. Equal contents do not prove that, because an application can send them too. */
+export function isCertainRetry({ evidence, request }: Attempt): boolean {
+  return evidence !== null && (evidence !== 'sameContent' || request.report?.isRetry === true);
 }
 
 /** Returns true if a copy follows that of a batch which its client first sent later. */

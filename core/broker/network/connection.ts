@@ -154,9 +154,12 @@ export class Connection implements BufferHolder {
   /**
    * Releases the reservation of a request that may wait indefinitely, such as a long poll, so that it cannot block other clients.
    * Its `bytes` then count as buffers of this connection, which the pool can evict.
+   * @param isDelayed True if the wait is certain to end, as that of a delay fault does.
    */
-  markLongRunning(bytes: number): void {
+  markLongRunning(bytes: number, isDelayed = false): void {
     this.#inFlightBytes = bytes;
+    this.#isDelayed = isDelayed;
+    if (isDelayed) this.readAhead();
     this.#releaseReservation();
     this.#processQueue();
   }
@@ -167,9 +170,11 @@ export class Connection implements BufferHolder {
    */
   markDelayed(): void {
     this.#isDelayed = true;
+    this.readAhead();
+    this.#processQueue();
   }
 
-  /** Keeps reading, up to a limit, while the request in progress is held. A socket reports its end only after its data is read. */
+  /** Keeps reading, up to a limit, while the request in progress waits. A socket reports its end only after its data is read. */
   readAhead(): void {
     this.#readAheadBytes = READ_AHEAD_BYTES_MAX;
   }
@@ -359,9 +364,13 @@ export class Connection implements BufferHolder {
    * for them. They are dropped if the request in progress may wait indefinitely.
    */
   #handleSocketClose(): void {
-    const willContinue = this.#isRequestInFlight && !this.#isStalled && this.#inFlightBytes === 0;
-    this.#isDraining = !this.#isClosed && willContinue && this.#requestQueue.length > 0;
-    if (this.#isDraining) return;
+    const willEnd = !this.#isStalled && (this.#isDelayed || this.#inFlightBytes === 0);
+    const wasDraining = this.#isDraining;
+    this.#isDraining = !this.#isClosed && this.#isRequestInFlight && willEnd && this.#requestQueue.length > 0;
+    if (this.#isDraining) {
+      if (!wasDraining) this.#bus.publish('connection.abandoned', { connection: this.id });
+      return;
+    }
     const isByBroker = this.#isClosed;
     if (!isByBroker) this.#markClosed();
     this.#memory.setBufferedBytes(this, 0);

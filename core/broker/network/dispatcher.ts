@@ -51,8 +51,8 @@ type TrackedExchange = Exchange & {
   /** True for a Produce request that is not recorded. Its `requestFrame` is not a copy. */
   readonly isCounted: boolean;
   readonly disconnect: () => void;
-  /** Releases the request's memory reservation. */
-  readonly markLongRunning: () => void;
+  /** Releases the request's memory reservation. See `Connection.markLongRunning`. */
+  readonly markLongRunning: (isDelayed?: boolean) => void;
   /** The handler's response before the hooks ran. */
   handlerResponse?: Message;
   /** The response that a hook supplied. With acks=0 it is not sent. */
@@ -329,7 +329,7 @@ export class Dispatcher {
       receivedAtMs: this.#clock.nowMs(),
       disconnect: () => connection.close(),
       readAhead: () => connection.readAhead(),
-      markLongRunning: () => connection.markLongRunning(retainedBytes),
+      markLongRunning: (isDelayed) => connection.markLongRunning(retainedBytes, isDelayed),
       isCounted,
       startedMs: this.#clock.monotonicMs(),
     };
@@ -361,7 +361,8 @@ export class Dispatcher {
     exchange: TrackedExchange,
     pending: InterceptAction | Promise<InterceptAction>,
   ): Promise<DispatchResult | undefined> {
-    if (pending instanceof Promise || pending.kind === 'delay') exchange.markLongRunning();
+    if (pending instanceof Promise) exchange.markLongRunning();
+    else if (pending.kind === 'delay') exchange.markLongRunning(exchange.api === Produce);
     const action = await pending;
     const expectsResponse = exchange.api !== Produce || exchange.request['acks'] !== 0;
     switch (action.kind) {

@@ -40,6 +40,7 @@ export class Requests {
     else if (type === 'frame.exchanged') this.#onExchanged(event);
     else if (type === 'fault.applied') this.#onFaultApplied(event);
     else if (type === 'fault.released') this.#onFaultReleased(event);
+    else if (type === 'connection.abandoned') this.#onAbandoned(event, data.connection);
     else if (type === 'connection.closed') this.#onClosed(event, data.connection);
     else if (type === 'producer.requestFailed') this.#onCallerFailed(event);
     else if (type === 'broker.stateChanged' && data.isKill) this.#interrupt(event);
@@ -93,6 +94,14 @@ export class Requests {
     if (request === undefined || fault === undefined || request.interrupted !== undefined) return;
     fault.release = { seq, atMs, outcome: data.outcome };
     this.#add({ kind: 'faultReleased', seq, atMs, request, fault });
+  }
+
+  /** With acks=0, nothing is awaited, and a producer that closes its connection has given up nothing. */
+  #onAbandoned(stamp: Stamp, number: number): void {
+    const connection = this.#connections.get(number);
+    if (connection?.awaited === undefined) return;
+    connection.isAbandoned = true;
+    this.#abandon(stamp, connection.awaited);
   }
 
   #onClosed(stamp: Stamp, number: number): void {

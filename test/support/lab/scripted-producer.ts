@@ -1,3 +1,4 @@
+import { sleep } from '#core/base/clock.ts';
 import { ClientConnection } from '#core/protocol/client-connection.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { type BatchInit, buildBatch } from '#core/protocol/records/batch-builder.ts';
@@ -6,10 +7,13 @@ import type { ReplayLab } from './replay-lab.ts';
 /** The fields of a batch and its request. A batch has a PID only if it has a `sequence`. */
 export type SendOptions = Pick<BatchInit, 'codec'> & {
   readonly losesAck?: boolean;
+  readonly losesRequest?: boolean;
   readonly sequence?: number;
   readonly producerId?: number;
   readonly producerEpoch?: number;
   readonly timestamp?: number;
+  /** Reuses the previous batch's timestamp, so that equal records have equal bytes, as in a retry of the Java client. */
+  readonly keepsTimestamp?: boolean;
   readonly header?: string;
   readonly acks?: number;
   readonly partition?: number;
@@ -24,6 +28,7 @@ export class ScriptedProducer {
   readonly #clientId: string;
   #connection: ClientConnection | undefined;
   #sentCount = 0;
+  #timestamp = 0;
 
   constructor(driver: ReplayLab, topic: string, clientId = 'app') {
     this.#topic = topic;
@@ -34,10 +39,10 @@ export class ScriptedProducer {
   /** Sends one batch with new timestamps, as KafkaJS does, and waits for its response or for the connection to close. */
   async send(values: readonly string[], options: SendOptions = {}): Promise<void> {
     const { sim, calls } = this.#driver;
-    if (options.losesAck)
+    if (options.losesAck || options.losesRequest)
       await calls['faults.add']({
         match: { api: 'Produce' },
-        action: { kind: 'loseResponse' },
+        action: { kind: options.losesAck ? 'loseResponse' : 'loseRequest' },
         when: { kind: 'once' },
       });
     await sim.settle(this.start(values, options));
@@ -54,7 +59,8 @@ export class ScriptedProducer {
       acks = -1,
       partition: index = 0,
     } = options;
-    const timestamp = options.timestamp ?? this.#driver.sim.lab.clock.nowMs() + ++this.#sentCount;
+    if (!options.keepsTimestamp) this.#timestamp = this.#driver.sim.lab.clock.nowMs() + ++this.#sentCount;
+    const timestamp = options.timestamp ?? this.#timestamp;
     const headers = header === undefined ? [] : [{ key: 'id', value: Buffer.from(header) }];
     const build = (batch: readonly string[]) =>
       buildBatch({
@@ -73,6 +79,14 @@ export class ScriptedProducer {
     await this.#connection
       .send({ api: Produce, version: 9, body, timeoutMs: 30_000, expectsResponse: acks !== 0 })
       .catch(() => (this.#connection = undefined));
+  }
+
+  /** Closes the connection, as a program does when it ends or stops waiting. */
+  async disconnect(): Promise<void> {
+    this.#connection?.close('NETWORK_EXCEPTION');
+    this.#connection = undefined;
+    const { sim } = this.#driver;
+    await sim.settle(sleep(sim.lab.clock, 50));
   }
 
   async reconnect(): Promise<void> {

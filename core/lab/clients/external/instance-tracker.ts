@@ -6,6 +6,7 @@ import {
 } from '#core/base/external-process.ts';
 import type { AnyEvent, LabEvent, PendingEvent, SenderTracker } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import type { Request } from '#core/history/entities.ts';
 import {
   type ExternalClient,
   isEstablished,
@@ -21,6 +22,10 @@ const CONNECTIONS_MAX = 2_000;
 const CLOSED_MAX = 256;
 /** A broker that was paused notices within this time which connections its clients gave up meanwhile. */
 const RESUME_MS = 500;
+/** A client reconnects within this time after a timeout. Java's reconnect.backoff.max.ms is one second, plus jitter. */
+const RECONNECT_MS_MAX = 2_000;
+/** A client has at most this many requests in flight on a connection: the default of max.in.flight.requests.per.connection. */
+const IN_FLIGHT_MAX = 5;
 /** The errors after which a client may close its connection to look for the coordinator. */
 const COORDINATOR_ERRORS: readonly number[] = [
   ERRORS.NOT_COORDINATOR.code,
@@ -30,7 +35,12 @@ const COORDINATOR_ERRORS: readonly number[] = [
 interface Connection {
   readonly number: number;
   readonly nodeId: number | undefined;
+  readonly openedAtMs: number;
   readonly purposes: Set<Purpose>;
+  /** Its latest Produce requests that have no PID and expect a response. */
+  readonly writes: Request[];
+  /** When its client closed it. It counts as open until the broker has handled its queued requests. */
+  endedAtMs?: number;
   /** The process ID of the external client whose requests it carries. */
   sender?: string;
   /** An instance that it keeps connected, because they share a client.id and an OS process. */
@@ -82,8 +92,9 @@ export class InstanceTracker implements SenderTracker {
   observe(event: AnyEvent): void {
     const { seq, atMs, nodeId, type, data } = event;
     if (type === 'frame.received' || type === 'frame.exchanged') this.#onRequest(event);
-    else if (type === 'connection.opened') this.#add(data.connection, nodeId);
+    else if (type === 'connection.opened') this.#add(data.connection, event);
     else if (type === 'connection.identified') this.#onIdentified(data);
+    else if (type === 'connection.abandoned') this.#onEnded(data.connection, atMs);
     else if (type === 'connection.closed') this.#onClosed(event);
     else if (type === 'fault.applied') this.#onFault(event);
     else if (type === 'broker.stopped') {
@@ -114,12 +125,15 @@ export class InstanceTracker implements SenderTracker {
       // A flood of unread writes behind a held one hides that the client has closed the connection.
       isOccupied: ({ id }) =>
         this.#listConnections(id).some(
-          ({ number, nodeId, purposes }) =>
+          ({ number, nodeId, purposes, endedAtMs, writes }) =>
+            (endedAtMs === undefined || writes.length === 0) &&
             nodeId === connection.nodeId &&
             purpose &&
             purposes.has(purpose) &&
             !(purpose === 'produce' && this.#isStepHeld(number)),
         ),
+      hasTimedOut: ({ id }) =>
+        [...this.#closed.values()].some((each) => each.sender === id && isReplacedBy(each, connection, sent)),
       listPartitions: ({ id }) => this.#listConnections(id).flatMap(({ partitions = [] }) => partitions),
     });
     if (match !== undefined) return other === undefined ? match.id : undefined;
@@ -132,25 +146,28 @@ export class InstanceTracker implements SenderTracker {
       .some(({ applied }) => applied.isStep && applied.connection === connection);
   }
 
-  #add(number: number, nodeId: number | undefined): Connection {
-    const connection = { number, nodeId, purposes: new Set<Purpose>() };
+  #add(number: number, { nodeId, atMs }: AnyEvent): Connection {
+    const connection = { number, nodeId, openedAtMs: atMs, purposes: new Set<Purpose>(), writes: [] };
     this.#open.set(number, connection);
     return connection;
   }
 
   #onRequest(event: RequestEvent): void {
-    const { nodeId, type, data } = event;
+    const { type, data } = event;
     const sender = this.#history.clients.findSender(event);
     if (sender === null || !isExternalProcess(sender)) return;
     if (this.#closed.has(data.connection)) {
       this.#release(sender, true);
       return;
     }
-    const connection = this.#open.get(data.connection) ?? this.#add(data.connection, nodeId);
+    const connection = this.#open.get(data.connection) ?? this.#add(data.connection, event);
     const purpose = PURPOSE_BY_API.get(data.api);
     if (purpose !== undefined && isExternalInstance(sender)) connection.purposes.add(purpose);
     if (data.api === 'OffsetFetch') connection.partitions = data.partitions;
-    if (type === 'frame.exchanged') {
+    if (type === 'frame.received' && purpose === 'produce' && data.producerId < 0 && data.acks !== 0) {
+      const request = this.#history.requests.findOpen(data.frame);
+      if (request && connection.writes.push(request) > IN_FLIGHT_MAX) connection.writes.shift();
+    } else if (type === 'frame.exchanged') {
       connection.software ??= data.software;
       if (data.responseSize >= 0) connection.isDisturbed = COORDINATOR_ERRORS.includes(data.errorCode);
     }
@@ -204,7 +221,13 @@ export class InstanceTracker implements SenderTracker {
     this.#report(connection.presumed, { isConnected: true });
   }
 
+  #onEnded(number: number, atMs: number): void {
+    const connection = this.#open.get(number);
+    if (connection) connection.endedAtMs ??= atMs;
+  }
+
   #onClosed({ atMs, nodeId, data }: LabEvent<'connection.closed'>): void {
+    this.#onEnded(data.connection, atMs);
     const connection = this.#open.get(data.connection);
     const isRunning = (this.#history.brokers.states.get(nodeId) ?? 'running') === 'running';
     const hasResumed = Math.abs(atMs - this.#resumedAtMs) < RESUME_MS;
@@ -269,4 +292,18 @@ export class InstanceTracker implements SenderTracker {
 
 function isOtherProcess({ osPid }: ExternalClient, connection: Connection): boolean {
   return osPid !== null && connection.osPid !== undefined && osPid !== connection.osPid;
+}
+
+/**
+ * Returns true if a closed connection was probably given up after a timeout, and a request on a new one continues its work. Soon after the
+ * close, one sign suffices: a response may have been on its way, and the client may first send a batch that the broker has not read.
+ */
+function isReplacedBy(closed: Connection, { openedAtMs }: Connection, sent: RequestEvent['data']): boolean {
+  const isSoon = Math.abs(openedAtMs - (closed.endedAtMs ?? Number.POSITIVE_INFINITY)) <= RECONNECT_MS_MAX;
+  const crcs = 'batches' in sent ? sent.batches.map(({ crc }) => crc) : [];
+  return closed.writes.some(({ abandoned, attempts }) => {
+    const isUnanswered = abandoned !== undefined;
+    const isResent = attempts.some((each) => crcs.includes(each.sent.crc));
+    return isSoon ? isUnanswered || isResent : isUnanswered && isResent;
+  });
 }

@@ -9,7 +9,7 @@
  * | To a group coordinator       | That instance                                   | The member, or a consumer without a coordinator   |
  * | Produce without a PID, Fetch | That instance                                   | An instance with no such connection to the broker |
  *
- * An instance in another OS process never matches.
+ * An instance in another OS process never matches. Nor does one that has left, unless it closed its connection because of a timeout.
  */
 import { prefer } from '#core/base/prefer.ts';
 import {
@@ -45,6 +45,8 @@ export interface Candidates {
   findOwner(): string | null;
   /** Returns true if an instance has another connection to this broker for the request's purpose. */
   isOccupied(client: ExternalClient): boolean;
+  /** Returns true if an instance has just closed a connection, probably because a Produce request timed out. */
+  hasTimedOut(client: ExternalClient): boolean;
   /** Returns the partitions whose committed offsets a consumer last requested. */
   listPartitions(client: ExternalClient): readonly string[];
 }
@@ -84,7 +86,10 @@ export function matchInstances(sent: Sent, candidates: Candidates): readonly Ext
   const member = all.find(({ memberId }) => memberId === sent.memberId);
   if (member !== undefined) return [member];
   const vacant = all.filter(
-    (each) => !each.hasLeft && CAN_OPEN[purpose](each, sent) && !candidates.isOccupied(each),
+    (each) =>
+      CAN_OPEN[purpose](each, sent) &&
+      (!each.hasLeft || (purpose === 'produce' && candidates.hasTimedOut(each))) &&
+      !candidates.isOccupied(each),
   );
   // Producers that await a PID, and consumers that await a member ID, are interchangeable.
   if (purpose === 'init' || purpose === 'group') return vacant.slice(-1);

@@ -2,7 +2,13 @@
 
 import { isExternalProcess } from '#core/base/external-process.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import { type Duplicate, findDuplicate, getFate, isLostToReusedSequence } from '#core/history/batch.ts';
+import {
+  type Duplicate,
+  findDuplicate,
+  getFate,
+  isCertainRetry,
+  isLostToReusedSequence,
+} from '#core/history/batch.ts';
 import type { Attempt, Copy, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { isDiscarded } from '#core/history/request.ts';
@@ -62,7 +68,7 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
   const reads = context.inputs.findRepeat(copy);
   // A request that repeats something is one moment: after its batch for partition 0, an ordinary one for partition 1 adds none.
   if (!reads && context.last?.key === request && REPEATS.includes(context.last.name)) return undefined;
-  if (!reads && (request.report?.isRetry || (attempt.evidence !== null && !request.isLate))) {
+  if (!reads && (request.report?.isRetry || (isCertainRetry(attempt) && !request.isLate))) {
     const cause = context.findPrevious(processId);
     // An earlier copy that is no duplicate was lost with its leader.
     const wasLost = attempt.batch.attempts.some((each) => each.copy && each.copy.seq < copy.seq);

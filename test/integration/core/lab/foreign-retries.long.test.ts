@@ -1,6 +1,9 @@
 /** The ways in which other client libraries retry, played by a client that sends exactly the batches that a test names. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { sleep } from '#core/base/clock.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
+import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { describeCauses } from '../../../../renderer/drawings/system/cause-labels.ts';
 import { formatMoment } from '../../../../renderer/features/story/moments/format-moment.ts';
@@ -17,29 +20,34 @@ const NOISE = Array.from({ length: 30 }, (_, i) => createHash('sha256').update(`
 );
 
 async function start(brokerCount: 1 | 3 = 1) {
-  const { driver } = await startProgramLab(brokerCount);
+  const { driver, launch, listCards } = await startProgramLab(brokerCount);
   const { calls, sim } = driver;
   const readLog = async (source?: string) =>
     (await calls['diagrams.sequence']({ source, clientIds: [], topics: ['pay'] })).logs[0];
+  const readLane = async (source?: string) =>
+    (await sim.settle(Promise.resolve(calls['lanes.list']({ source, topics: ['pay'], recordsMax: 200 }))))
+      .value[0];
   return {
     driver,
+    launch,
+    listCards,
     program: new ScriptedProducer(driver, 'pay'),
     readLog,
+    /** Returns the values in pay-0. */
+    listValues: async () =>
+      (await readLane())?.batches.flatMap(({ records }) => records.map(({ value }) => value)) ?? [],
     /** Returns the offsets that the lane marks, after checking that Sequence marks the same ones. */
     async listMarked(source?: string) {
-      const lanes = await sim.settle(
-        Promise.resolve(calls['lanes.list']({ source, topics: ['pay'], recordsMax: 200 })),
-      );
       const expand = (first: number, count: number) => Array.from({ length: count }, (_, i) => first + i);
-      const marked = Object.entries(lanes.value[0]?.duplicates ?? {}).flatMap(([first, { count }]) =>
-        expand(Number(first), count),
+      const marked = Object.entries((await readLane(source))?.duplicates ?? {}).flatMap(
+        ([first, { count }]) => expand(Number(first), count),
       );
       const { cells = [] } = (await readLog(source)) ?? {};
       expect(
         cells.flatMap(({ offset, lastOffset, duplicate }) =>
           duplicate ? expand(offset, lastOffset - offset + 1) : [],
         ),
-      ).toEqual(marked);
+      ).toEqual(marked.filter((offset) => offset >= (cells[0]?.offset ?? 0)));
       return marked;
     },
     async readHeadline() {
@@ -51,6 +59,149 @@ async function start(brokerCount: 1 | 3 = 1) {
 }
 
 const number = (count: number, prefix = 'm') => Array.from({ length: count }, (_, i) => prefix + i);
+
+type Setup = Awaited<ReturnType<typeof start>>;
+
+/** A way in which a client has been seen to behave, and what the lab must make of it. */
+interface Behaviour {
+  readonly name: string;
+  readonly brokerCount?: 3;
+  play(setup: Setup): Promise<unknown>;
+  /** The offsets of pay-0 that are marked. By default, these are all whose value the log already has. */
+  readonly marked?: readonly number[];
+  readonly cardCount?: number;
+  /** Whether a headline says, as a fact, that the producer retried. */
+  readonly hasRetried?: boolean;
+}
+
+/** Sends scripted batches one after another. */
+const script =
+  (...batches: [values: string[], options?: SendOptions][]) =>
+  async ({ program }: Setup) => {
+    for (const batch of batches) await program.send(...batch);
+  };
+
+/** Runs a producer that has several requests in flight, and whose request timeout is shorter than a fault keeps them waiting. */
+const timeOut =
+  (fault: InputOf<'faults.add'>, inFlightMax: number) =>
+  async ({ driver: { sim, calls }, launch }: Setup) => {
+    const producer = launch().createProducer({
+      'enable.idempotence': 'false',
+      'request.timeout.ms': '300',
+      'linger.ms': '0',
+      'max.in.flight.requests.per.connection': `${inFlightMax}`,
+    });
+    const wait = (ms: number) => sim.settle(sleep(sim.lab.clock, ms));
+    const send = (value: string) => producer.send({ topic: 'pay', partition: 0, value });
+    await sim.settle(send('first'));
+    await calls['faults.add'](fault);
+    const sends = [];
+    for (const value of number(6)) {
+      sends.push(send(value));
+      await wait(70);
+    }
+    await wait(2_000);
+    sim.lab.faults.clear();
+    await sim.settle(Promise.all(sends));
+    await wait(1_000);
+  };
+
+const delay = (phase: 'request' | 'response'): InputOf<'faults.add'> => ({
+  match: { api: 'Produce' },
+  action: { kind: 'delay', delayMs: 800, phase },
+  when: { kind: 'always' },
+});
+const SAME_BYTES = { keepsTimestamp: true };
+
+const BEHAVIOURS: readonly Behaviour[] = [
+  { name: 'a lost ACK', play: script([['a'], { losesAck: true }], [['a'], SAME_BYTES]) },
+  {
+    name: 'a lost request',
+    play: script([['a'], { losesRequest: true }], [['a'], SAME_BYTES]),
+    hasRetried: true,
+  },
+  ...[1, 5].flatMap((inFlightMax): Behaviour[] => [
+    { name: `a timeout of ${inFlightMax} delayed responses`, play: timeOut(delay('response'), inFlightMax) },
+    { name: `a timeout of ${inFlightMax} delayed requests`, play: timeOut(delay('request'), inFlightMax) },
+    {
+      name: `a timeout of ${inFlightMax} requests that wait for replication`,
+      brokerCount: 3,
+      play: timeOut(HOLD_REPLICATION, inFlightMax),
+    },
+  ]),
+  {
+    name: 'a timeout while the response is on its way',
+    async play({ program }) {
+      await program.send(['a']);
+      await program.disconnect();
+      await program.send(['a'], SAME_BYTES);
+    },
+  },
+  {
+    name: 'a regrouped retry that loses its ACK too',
+    play: script([number(1), { losesAck: true }], [number(2), { losesAck: true }], [number(3)]),
+  },
+  {
+    name: 'a retry in another partition',
+    play: script([['a'], { partition: 1, losesAck: true }], [['a']]),
+    marked: [0],
+  },
+  {
+    name: 'a restart that sends an acknowledged record again',
+    async play({ program }) {
+      await program.send(['a']);
+      await program.disconnect();
+      await program.send(['a']);
+    },
+    marked: [],
+    cardCount: 2,
+  },
+  {
+    name: 'a reused sequence number',
+    play: script(
+      [['a'], { sequence: 0, losesAck: true }],
+      [['b'], { sequence: 0 }],
+      [['a'], { sequence: 1 }],
+    ),
+  },
+  {
+    name: 'no retries, and an equal value after a lost request',
+    play: script([['a'], { losesRequest: true }], [['a']]),
+    hasRetried: false,
+  },
+  { name: 'equal values', play: script([['a']], [['a']], [['a']]), marked: [], hasRetried: false },
+  ...[0, 1, -1].map(
+    (acks): Behaviour => ({
+      name: `two programs with one client.id that send equal bytes with acks=${acks}`,
+      brokerCount: 3,
+      async play({ driver, program, readLog }) {
+        const other = new ScriptedProducer(driver, 'pay');
+        const options = { acks, timestamp: driver.sim.lab.clock.nowMs() };
+        for (const values of [['a'], ['a'], ['a', 'a']])
+          await driver.sim.settle(Promise.all([program, other].map((each) => each.start(values, options))));
+        await driver.sim.waitFor(async () => expect((await readLog())?.cells).toHaveLength(8));
+      },
+      marked: [],
+      cardCount: 2,
+    }),
+  ),
+];
+
+it.each(BEHAVIOURS.map((each) => [each.name, each] as const))(
+  'finds the duplicates and the producers of %s',
+  async (_, { brokerCount, play, marked, cardCount = 1, hasRetried }) => {
+    const setup = await start(brokerCount);
+    await play(setup);
+    const values = await setup.listValues();
+    const repeated = values.flatMap((value, offset) => (values.indexOf(value) < offset ? offset : []));
+    if (marked === undefined && hasRetried === undefined) expect(repeated).not.toEqual([]);
+    expect(await setup.listMarked()).toEqual(marked ?? repeated);
+    expect(await setup.listCards()).toHaveLength(cardCount);
+    if (hasRetried === undefined) return;
+    expect(/retried/.test(await setup.readHeadline())).toBe(hasRetried);
+    expect((await setup.readLog())?.outcome?.kind === 'retried').toBe(hasRetried);
+  },
+);
 
 describe('a retry without idempotence', () => {
   it.each([1, 4, 7, 40])(
@@ -70,12 +221,6 @@ describe('a retry without idempotence', () => {
       );
     },
   );
-
-  it('marks the records of a regrouped retry that loses its ACK too', async () => {
-    const { program, listMarked } = await start();
-    for (const count of [1, 2, 3]) await program.send(number(count), { losesAck: count < 3 });
-    expect(await listMarked()).toEqual([1, 3, 4]);
-  });
 
   it('is recognised after a hundred other batches, as in KafkaJS, but only once', async () => {
     const { program, listMarked } = await start();
@@ -172,19 +317,6 @@ describe('a batch that is no retry', () => {
     await program.send(second, options);
     expect(await listMarked()).toEqual([]);
   });
-
-  it.each([0, 1, -1])(
-    'is not marked if two programs with one client.id send equal bytes with acks=%i',
-    async (acks) => {
-      const { driver, program, listMarked, readLog } = await start(3);
-      const other = new ScriptedProducer(driver, 'pay');
-      const options = { acks, timestamp: driver.sim.lab.clock.nowMs() };
-      for (const values of [['a'], ['a'], ['a', 'a']])
-        await driver.sim.settle(Promise.all([program, other].map((each) => each.start(values, options))));
-      await driver.sim.waitFor(async () => expect((await readLog())?.cells).toHaveLength(8));
-      expect(await listMarked()).toEqual([]);
-    },
-  );
 });
 
 describe('an idempotent producer', () => {

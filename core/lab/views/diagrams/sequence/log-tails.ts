@@ -4,7 +4,7 @@ import {
   partitionName,
   type TopicPartition,
 } from '#core/base/topic-partition.ts';
-import { findDuplicate, getFate, isOvertaken } from '#core/history/batch.ts';
+import { findDuplicate, getFate, isCertainRetry, isOvertaken } from '#core/history/batch.ts';
 import type { Attempt, Copy } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
@@ -172,7 +172,7 @@ function toAppendOutcome(
     };
     return { kind, offset, count, copies: copies.length, ...first };
   }
-  if (attempt.evidence !== null) return { kind: isOvertaken(copy) ? 'reordered' : 'retried', offset };
+  if (isCertainRetry(attempt)) return { kind: isOvertaken(copy) ? 'reordered' : 'retried', offset };
   // An earlier retry's outcome would appear to describe this batch.
   return previous?.kind === 'retried' || previous?.kind === 'deduplicated' ? null : previous;
 }
