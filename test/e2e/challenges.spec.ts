@@ -15,6 +15,7 @@ for (const [index, { id, attack, fix, wrongFix }] of SOLUTIONS.entries()) {
     const game = new ChallengePage(page, id);
     const { main, challenge } = game;
     await game.open();
+    await expect(game.button('challenge.move.deliver')).toBeVisible();
     while (await game.button('challenge.move.deliver').isVisible()) await game.play(['deliver']);
     await expect(main).toContainText('the goal was not reached');
     await expect(main.getByRole('button', { name: /Fix it/ })).toBeDisabled();

@@ -69,8 +69,7 @@ test("shows a record's own timestamp, or its batch's under LogAppendTime", async
     await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('dialog').getByRole('combobox').fill(`@${topic}-0:1`);
     await page.getByRole('option', { name: `${topic}-0, offset 1` }).click();
-    // A time since the lab started has no date.
-    const time = topic === 'CreateTime' ? /^2020-06/ : /^\+?\d\d:\d\d\./;
+    const time = topic === 'CreateTime' ? /^2020-06/ : /^(?!2019|202[01])\d{4}-/;
     await expect(ui.inspector.getByText(/\d\d:\d\d\.\d\d/)).toHaveText([time]);
   }
   await Promise.all([admin.disconnect(), producer.disconnect()]);

@@ -32,7 +32,7 @@ export function readPage(page: Page, topics: readonly string[] | null) {
     const readCoordinators = () =>
       findAll('[data-node^="transaction:"], [data-node^="group:"]').map((card) => ({
         node: card.dataset['node'] ?? '',
-        state: listTexts('.title span, div > :is(b, span)', card)
+        state: listTexts('.title > span, div > :is(b, span)', card)
           .join(' · ')
           .replace(/ in \d+:\d\d/, ''),
         changes: listTexts('.state li', card),
