@@ -157,6 +157,20 @@ const BEHAVIOURS: readonly Behaviour[] = [
     cardCount: 2,
   },
   {
+    name: 'a restart soon after a timeout that the program survived',
+    async play({ driver: { sim, calls }, program }) {
+      await calls['faults.add']({ ...delay('response'), when: { kind: 'once' } });
+      const timedOut = program.start(['a']);
+      await sim.settle(sleep(sim.lab.clock, 100));
+      await program.disconnect();
+      await timedOut;
+      await program.send(['a'], SAME_BYTES);
+      await program.disconnect();
+      await program.send(['b']);
+    },
+    cardCount: 2,
+  },
+  {
     name: 'a reused sequence number',
     play: script(
       [['a'], { sequence: 0, losesAck: true }],
