@@ -132,22 +132,22 @@ export class InstanceTracker implements SenderTracker {
             purposes.has(purpose) &&
             !(purpose === 'produce' && this.#isStepHeld(number)),
         ),
-      hasTimedOut: ({ id }) => {
-        const latest = this.#findLatestClosed(id, connection.nodeId);
-        return latest !== undefined && isReplacedBy(latest, connection, sent);
-      },
+      hasTimedOut: ({ id }) =>
+        this.#listLatestClosed(id).some((each) => isReplacedBy(each, connection, sent)),
       listPartitions: ({ id }) => this.#listConnections(id).flatMap(({ partitions = [] }) => partitions),
     });
     if (match !== undefined) return other === undefined ? match.id : undefined;
     return this.#open.has(sent.connection) && externalClients.hasRoom ? this.#createId(clientId) : undefined;
   }
 
-  /** Returns the newest of an instance's closed connections that have written to a broker. It has replaced the older ones. */
-  #findLatestClosed(id: string, nodeId: number | undefined): Connection | undefined {
-    return [...this.#closed.values()]
-      .filter((each) => each.sender === id && each.nodeId === nodeId && each.writes.length > 0)
-      .toSorted((a, b) => a.number - b.number)
-      .at(-1);
+  /** Returns, for each broker, the newest of an instance's closed connections that have written. It has replaced the older ones. */
+  #listLatestClosed(id: string): Connection[] {
+    const closed = [...this.#closed.values()].filter(
+      ({ sender, writes }) => sender === id && writes.length > 0,
+    );
+    return closed.filter(
+      ({ nodeId, number }) => !closed.some((each) => each.nodeId === nodeId && each.number > number),
+    );
   }
 
   #isStepHeld(connection: number): boolean {
