@@ -51,7 +51,8 @@ type SavingLab = LabContext & SnapshotServiceContext & { readonly demo: Demo };
  *
  * A visit is unused until the user or a client acts. It is then marked as used, and an empty marker file is
  * created. A successful `save` removes the marker, so a launch that finds it reports that a run was not
- * saved. The host calls `saveBeforeRestart` before it replaces the lab, and `save` once the lab has stopped.
+ * saved. The demo also creates the marker, through `trackDemo`, and `saveDemo` removes it unless the visit is
+ * used. The host calls `saveBeforeRestart` before it replaces the lab, and `save` once the lab has stopped.
  * `startAfresh` calls `saveBeforeReset`, and the demo calls `saveDemo` before it replaces its run.
  * `Lab.empty` calls `beginRun`, which starts a new, unused visit.
  *

@@ -71,6 +71,9 @@ interface WorkspacesOptions {
  * behind but cannot delete the user's data. If another client has written to a demo topic, `clear` releases
  * the claim and keeps the topic. An existing topic is claimed by its topic ID, so a new topic with the same
  * name does not inherit the claim. Each change of the claims is written to disk before it takes effect.
+ *
+ * `clearAll`, which Start afresh uses, does delete the user's data: on the built-in brokers it deletes every
+ * topic, whether it is claimed or not. On a shared cluster, it only calls `clear` for each workspace.
  */
 export class Workspaces {
   /** Whether other applications own the unclaimed resources. */

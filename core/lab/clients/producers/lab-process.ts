@@ -65,7 +65,13 @@ type CommandResult = Extract<ProducerReport, { kind: 'done' }>;
  * restores the earlier state. When the worker reports any fatal producer error, the state becomes `fenced`,
  * although the OS process stays alive. `kill` only sends the signal: the state becomes `dead` when the
  * launcher calls `onExit`. The state is also `dead` after a failed spawn, and for a restored client that has
- * not been started.
+ * not been started. If the client is initialised or reports a fatal error while a pause awaits its
+ * confirmation, `resume` sets `running` or `fenced` instead of the earlier state.
+ *
+ *     starting → running
+ *     starting, running or fenced ⇄ paused
+ *     any but dead → fenced (fatal producer error)
+ *     any → dead → starting (restart)
  *
  * A handle has at most one OS process at a time, because `ProcessManager` launches it again only when it is
  * dead. The ID, the label and the client ID stay the same across launches, but the reported producer state is
