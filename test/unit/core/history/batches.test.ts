@@ -64,6 +64,25 @@ describe('a batch without a PID', () => {
     ]);
   });
 
+  it('is duplicated by a retry that another record has joined', () => {
+    const send = (connection: number, values: readonly string[]) => {
+      const records = values.map((value) => ({ key: null, value }));
+      const recordCrcs = values.map((value) => value.charCodeAt(0));
+      const recordCount = values.length;
+      const batch = { ...ORDERS, crc: connection, baseSequence: -1, lastSequence: -1, recordCount };
+      const frame = script.produce('', 0, { connection, batches: [{ ...batch, records, recordCrcs }] });
+      script.append(connection - 1, { frame, recordCount, lastOffset: connection + recordCount - 2 });
+      return frame;
+    };
+    script.respond(send(1, ['a']), { responseSize: -1 });
+    script.add('connection.closed', { connection: 1 });
+    script.respond(send(2, ['a', 'b']));
+    expect(getFate(findAttempt(0).batch, PRESENT)).toMatchObject({
+      outcome: 'duplicated',
+      copies: { length: 2 },
+    });
+  });
+
   it('is not duplicated if log recovery removed the first copy', () => {
     loseAck();
     script.add('broker.stopped', { clean: false });

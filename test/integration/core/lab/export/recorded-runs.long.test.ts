@@ -1,7 +1,8 @@
 /** The file of a recipe or the demo holds its own run, although names are used again and other clients are busy. */
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import type { LabEvent } from '#core/events/event-bus.ts';
 import { RECENT_DRAFTS_MAX, readRunText } from '#core/lab/export/drafts.ts';
 import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
@@ -9,8 +10,9 @@ import { type Scene, toRunDraftKey, toVisitDraftKey } from '#core/lab-api/views/
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { formatRunName } from '../../../../../renderer/features/snapshots/format-run.ts';
-import { listNotes } from '../../../../../renderer/features/story/step-notes.ts';
+import { listNotes, type RecordNote } from '../../../../../renderer/features/story/step-notes.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { replayHistory } from '../../../../support/history/events.ts';
 import { startProgramLab } from '../../../../support/lab/external-programs.ts';
 import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
@@ -209,6 +211,26 @@ test('reports each way of removing records that the recording keeps, until the n
   expect(await listRemoved()).toEqual(['PRIVATE-topic', 'payments2']);
   await driver.relaunch();
   expect([await listRemoved(), (await findTopic(driver, 'demo-orders'))?.isDeleted]).toEqual([[], true]);
+});
+
+test('reports the records of a topic whose deletion has left the recording', async () => {
+  const driver = await ReplayLab.start();
+  const { lab } = driver.sim;
+  await driver.user.runExternalApp();
+  await (await runRecipe(driver, 'zombie')).leave();
+  lab.stateReporter.flush();
+  const events = lab.listEvents();
+  await new StepLab(driver.sim).press('topics.delete', { topic: 'payments' });
+  await driver.sim.settle(lab.createTopic('payments', 1));
+  lab.stateReporter.flush();
+  // Only the events before the deletion are left, as an excerpt.
+  lab.history.trim(lab.history.last);
+  lab.journal.clear();
+  vi.spyOn(lab, 'excerpts', 'get').mockReturnValue([{ history: replayHistory(events), events }]);
+  expect(await driver.calls['snapshots.listTopics']({})).toMatchObject([
+    { name: 'PRIVATE-topic', removedSeq: 0 },
+    { name: 'payments', removedSeq: lab.history.first },
+  ]);
 });
 
 test('keeps the unticked topics of each source, also of a file that is opened again', async () => {
