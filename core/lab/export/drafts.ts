@@ -42,10 +42,12 @@ const ARCHIVE_KEY = /^[\d.]+ \d+$/;
  */
 export function listNoteTopics(lab: LabContext): readonly NoteTopic[] {
   lab.stateReporter.flush();
+  // A copy of a log snapshot has the topic IDs of its original, but its own cluster ID, and other records from then on.
+  const suffix = lab.copy && !lab.cluster.fetcher ? ` ${lab.cluster.metadata.clusterId()}` : '';
   return listTopicLifetimes(lab).flatMap(({ name, id, workspace, sinceSeq, endSeq }) => {
     const isOfDemo = workspace === 'demo';
     if (id === ZERO_UUID || (isOfDemo && endSeq !== undefined)) return [];
-    return { topic: name, key: TOPIC_KEY_PREFIX + id, isOfDemo, sinceSeq, endSeq };
+    return { topic: name, key: TOPIC_KEY_PREFIX + id + suffix, isOfDemo, sinceSeq, endSeq };
   });
 }
 

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
+import { readRunText } from '#core/lab/export/drafts.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
@@ -182,6 +183,32 @@ test('continues on a copy with stopped clients, and returns to the unchanged lab
   await expect.poll(listStatuses, WAIT).toEqual(['plain']);
   expect([typeof logDirectory, existsSync(logDirectory ?? '')]).toEqual(['string', false]);
   expect(readFileSync(exercise)).toEqual(bytes);
+}, 120_000);
+
+test('keeps a note on a record of a copy in that copy and its saved run', async () => {
+  const { running, client, open } = await start({ data: join(folder, 'notes') });
+  const listNotes = () => readRunText(running.lab, 'sandbox', running.lab.demo).notes.map(({ text }) => text);
+  const addNote = async (text: string) => {
+    const topics = await client.call('snapshots.listNoteTopics', null);
+    const { key = '' } = topics.find(({ topic }) => topic === 'orders') ?? {};
+    const notes = [{ topic: 'orders', partition: 0, offset: 0, text }];
+    const draft = { key, title: '', description: '', notes, editedAtMs: 0, isExported: false };
+    await client.call('snapshots.saveDraft', draft);
+  };
+  await client.call('topics.create', { topic: 'orders', partitions: 1 });
+  await addNote('own');
+  const path = join(folder, 'notes.fence');
+  await client.call('snapshots.export', { ...EVERYTHING, path });
+  for (const text of ['first copy', 'second copy']) {
+    await client.call('snapshots.startCopy', await open(path));
+    expect(listNotes()).toEqual([]);
+    await addNote(text);
+    await client.call('snapshots.discardCopy', {});
+    expect(listNotes()).toEqual(['own']);
+    const { runs } = await client.call('snapshots.listSavedRuns', null);
+    const story = await client.call('story.read', await open(runs[0]?.path ?? ''));
+    expect(story?.notes).toMatchObject([{ text }]);
+  }
 }, 120_000);
 
 test('keeps the records and the open transaction of a year-old snapshot', async () => {
