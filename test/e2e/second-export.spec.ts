@@ -15,6 +15,8 @@ const KINDS = ['recipe', 'demo', 'hand', 'program'] as const;
 /** What happens to the first topic before the second piece of work. A recipe or the demo uses a deleted topic's name again. */
 const CHANGES = ['kept', 'unticked', 'deleted', 'created again'] as const;
 const MARKS = ['record', 'title', 'description', 'step', 'remark'] as const;
+/** The buttons that export a recipe. The second is in the title bar. */
+const BUTTONS = ['Export this run', 'Export'] as const;
 const WARNING = /can show (its|removed) records/;
 
 type Kind = (typeof KINDS)[number];
@@ -76,8 +78,8 @@ class Author {
     }
   }
 
-  async openDialog({ kind }: Work): Promise<void> {
-    if (kind === 'recipe') await this.ui.button('Export this run').click();
+  async openDialog({ kind }: Work, button: (typeof BUTTONS)[number] = 'Export this run'): Promise<void> {
+    if (kind === 'recipe' && button === 'Export this run') await this.ui.button('Export this run').click();
     else await this.dialog.open();
     await expect(this.dialog.root.getByText(/ of \d+ topics?, \d+ steps?/)).toBeVisible();
   }
@@ -136,15 +138,22 @@ function listMarks({ name }: Work, marks: readonly string[] = MARKS): string[] {
 const PAIRS = KINDS.flatMap((first) =>
   KINDS.filter((second) => second !== first || first === 'recipe').map((second) => [first, second] as const),
 );
-const CASES = CHANGES.flatMap((change) => PAIRS.map(([first, second]) => ({ first, second, change })));
+const CASES = CHANGES.flatMap((change) =>
+  PAIRS.flatMap(([first, second]) =>
+    BUTTONS.slice(0, first === 'recipe' ? 2 : 1).map((button) => ({ first, second, change, button })),
+  ),
+);
 
-for (const { first, second, change } of sample(CASES, { long: 6 }))
-  test(`${first}, whose topic is ${change}, and then ${second}`, async ({ page, lab }) => {
+for (const { first, second, change, button } of sample(CASES, { long: 6 }))
+  test(`${first}${button === 'Export' ? ' from the title bar' : ''}, whose topic is ${change}, and then ${second}`, async ({
+    page,
+    lab,
+  }) => {
     const author = new Author(page, lab);
     const { ui, dialog } = author;
     await ui.open(lab.url);
     const one = await author.work(first, 'ONE', second === 'demo' ? 'demo-orders' : 'payments');
-    await author.openDialog(one);
+    await author.openDialog(one, button);
     await author.write(one);
     expect(await author.save()).toEqual([listMarks(one), listMarks(one)]);
     if (change === 'unticked') await author.row(one.topic).getByRole('checkbox').uncheck();
@@ -161,6 +170,7 @@ for (const { first, second, change } of sample(CASES, { long: 6 }))
     const isShared = !isRun(one) && !isRun(two);
     await expect(dialog.root.getByLabel('Title')).toHaveValue(isShared ? 'ONE-title' : '');
     expect(await dialog.root.getByText(/, a description/).isVisible()).toBe(isShared);
+    expect(await dialog.root.getByText('ONE-description').isVisible()).toBe(isShared);
     await author.write(two);
     const row = author.row(one.topic);
     const isTicked = !isRun(two) && (change === 'created again' || (change === 'kept' && first !== 'demo'));
@@ -228,7 +238,36 @@ test('exports a recipe’s handout again after a reload', async ({ page, lab }) 
   expect(marks[0]).toEqual(listMarks(work, ['title', 'description']));
   await page.reload();
   await author.dialog.open();
-  await expect(author.dialog.root.getByLabel('Title')).toHaveAttribute('placeholder', 'ONE-title');
+  await expect(author.dialog.root.getByLabel('Title')).toHaveValue('ONE-title');
   await expect(author.dialog.root).toContainText(', a description');
   expect(await author.save()).toEqual(marks);
+});
+
+test('edits a recipe’s own text from the title bar, and shows the description that the file will have', async ({
+  page,
+  lab,
+}) => {
+  const author = new Author(page, lab);
+  const { ui, dialog } = author;
+  const title = dialog.root.getByLabel('Title');
+  await ui.open(lab.url);
+  const one = await author.work('recipe', 'ONE', 'payments');
+  await author.openDialog(one, 'Export');
+  await author.write(one);
+  await dialog.close();
+  await author.openDialog(one);
+  await expect(title).toHaveValue('ONE-title');
+  await expect(dialog.root.getByText('ONE-description')).toBeVisible();
+  await dialog.close();
+
+  const two = await author.work('recipe', 'TWO', 'customers');
+  await author.openDialog(two);
+  await title.fill('TWO-title');
+  await dialog.close();
+  await author.openDialog(two, 'Export');
+  await expect(title).toHaveValue('');
+  await author.row(one.topic).getByRole('checkbox').uncheck();
+  await expect(title).toHaveValue('TWO-title');
+  const marks = listMarks(two, ['record', 'title', 'step', 'remark']);
+  expect(await author.save()).toEqual([marks, marks]);
 });

@@ -182,7 +182,9 @@ export type SnapshotPlanView = {
   readonly stepCount: number;
   /** The notes whose step or record it does not have. */
   readonly omittedNotes: readonly Note[];
-  /** The text that the user wrote for a recipe, if the selection has nothing but that recipe. Otherwise both are empty. */
+  /** The lab's recipe, if the selection has only its topics. Null for an opened file, which has a single draft. */
+  readonly recipe: RecordedRun | null;
+  /** For an opened file, the text of the only selected recipe that has any. Otherwise both are empty. */
   readonly recipeText: Pick<StoryText, 'title' | 'description'>;
   readonly checks: readonly SnapshotCheck[];
 };

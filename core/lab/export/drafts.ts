@@ -19,6 +19,7 @@ import {
   toRunDraftKey,
   toVisitDraftKey,
 } from '#core/lab-api/views/story-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { Demo } from '../runs/demo/demo.ts';
 import type { LabContext } from '../runs/lab-context.ts';
@@ -65,7 +66,10 @@ export function readRunText(
   const drafts = listDrafts(lab.state);
   const isDemo = kind === 'demo';
   const run = isDemo ? currentRun : undefined;
-  const topics = listNoteTopics(lab).filter(({ isOfDemo }) => isOfDemo === isDemo);
+  // Both runs have records in the internal topics. The export keeps the notes on its own.
+  const topics = listNoteTopics(lab).filter(
+    (each) => each.isOfDemo === isDemo || isInternalTopic(each.topic),
+  );
   const findDemoRun = createDemoRunFinder(listHistories(lab), runStarts);
   const notes = [
     ...listPositionNotes(lab, drafts).filter(({ seq }) => findDemoRun(seq) === run?.sinceSeq),

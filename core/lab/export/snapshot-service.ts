@@ -22,6 +22,8 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import {
   createStory,
+  type Note,
+  type RecordPin,
   type Story,
   type StorySubject,
   type StoryText,
@@ -33,18 +35,20 @@ import { findRange, selectHistory, type WrittenArchive } from '#core/snapshot/ar
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { writeZip } from '#core/snapshot/save/write-file.ts';
+import { isRecordKept } from '#core/snapshot/scope/coordinator-records.ts';
 import { findScope } from '#core/snapshot/scope/find-scope.ts';
 import { listExportedNames } from '#core/snapshot/scope/list-exported-names.ts';
 import { narrowHistory } from '#core/snapshot/scope/narrow-history.ts';
 import { REWRITTEN_CHECK } from '#core/snapshot/scope/narrow-logs.ts';
 import { writeSelection } from '#core/snapshot/scope/write-selection.ts';
-import { readPrefix, SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
+import { isCoordinatorTopic, readPrefix, SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
 import {
   hasPart,
   type ResolvedSelection,
   resolveSelection,
 } from '#core/snapshot/source/resolve-selection.ts';
 import type { Installation } from '../installation.ts';
+import type { LabContext } from '../runs/lab-context.ts';
 import type { DirectoryLogSource, ExtractedFile } from '../sources/files/directory-log-source.ts';
 import type { LogSourceRegistry } from '../sources/files/log-source-registry.ts';
 import { OpenedArchive } from '../sources/files/opened-archive.ts';
@@ -54,6 +58,7 @@ import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
 import { listRecordedTopics } from './list-topics.ts';
 import { withPrivateSnapshot } from './private-snapshot.ts';
+import { listTopicLifetimes } from './run-scope.ts';
 import { type ReplayContents, writeReplay } from './write-replay.ts';
 
 /** The parts of `Lab` that `SnapshotService` uses. */
@@ -102,10 +107,16 @@ interface ExportOptions extends ExportedSource {
   readonly scenario: SnapshotScenario | null;
 }
 
-/** An export whose selection has been validated. */
-interface PreparedExport {
+/** A source and the selection from it. */
+interface SelectedSource {
   readonly source: ExportSource;
   readonly selected: ResolvedSelection;
+  /** True if no file is written. */
+  readonly isPreview?: boolean;
+}
+
+/** An export whose selection has been validated. */
+interface PreparedExport extends SelectedSource {
   readonly story: Story;
   /** The number of notes that the file should have. It reports those that its selection leaves out. */
   readonly noteCount: number;
@@ -152,7 +163,7 @@ export class SnapshotService {
     const { source, selected } = await this.#resolve(selection, exported, task);
     const logs = await source.estimate(selected.partitionFilter);
     const history = source.getHistory(selected.selection);
-    // The plan reads no logs, so that it is quick for a source of any size.
+    // The plan reads logs only for a note on an internal topic, so that it is quick for a source of any size.
     const scope = await findScope(selected, { logs: { ...source, partitions: [] }, history }, task);
     const isRewritten =
       scope !== null &&
@@ -162,7 +173,8 @@ export class SnapshotService {
       history && scope ? await narrowHistory(history, scope, task) : history,
       selected.selection,
     );
-    const { story, recipes } = await this.#readStory(exported, selected, task);
+    const { story, recipes } = await this.#readStory(exported, { source, selected, isPreview: true }, task);
+    const { lab } = await this.#lab.getSource({ source: exported.source });
     const timelineEvents = hasPart(selected.selection, 'timeline') ? events : [];
     const range = history && findRange(history, selected.selection, { timelineEvents, isWhole: true });
     const kept = selectStory(story, { ...selected, scope: scope ?? undefined }, range);
@@ -171,7 +183,7 @@ export class SnapshotService {
       partitions: logs.partitions,
       name: nameRun(kept),
       stepCount: kept?.steps.length ?? 0,
-      recipeText: findRecipeText(kept?.steps ?? [], recipes, logs.partitions),
+      ...matchRecipe(kept?.steps ?? [], recipes, logs.partitions, lab),
       omittedNotes: exported.story?.notes?.filter((note) => !kept?.notes.includes(note)) ?? [],
       checks: [
         ...selected.checks,
@@ -198,16 +210,36 @@ export class SnapshotService {
 
   async #listNames(selection: SnapshotSelection, exported: ExportedSource, task: Task) {
     const { source, selected } = await this.#resolve(selection, exported, task);
-    const { logs } = await this.#lab.getSource(exported);
+    const contents = await this.#openContents(exported.source, { source, selected, isPreview: true }, task);
+    return contents && listExportedNames(selected, contents, task);
+  }
+
+  /** Returns the selected logs and the history, or null if a partition is offline or the logs are too large for a preview. */
+  async #openContents(id: string | undefined, { source, selected, isPreview }: SelectedSource, task: Task) {
+    const { logs } = await this.#lab.getSource({ source: id });
     if (logs.loadDirectory) await task.race(logs.loadDirectory());
     const { partitions, checks } = await source.estimate(selected.partitionFilter);
     if (
-      source.canPreview?.(partitions) === false ||
+      (isPreview && source.canPreview?.(partitions) === false) ||
       checks.some(({ check }) => check === 'partitionsOffline')
     )
       return null;
     const history = source.getHistory(selected.selection);
-    return listExportedNames(selected, { logs: { ...source, partitions }, history, files: logs.files }, task);
+    return { logs: { ...source, partitions }, history, files: logs.files };
+  }
+
+  /** Returns the notes on those records of the coordinators' topics that the selection filters out. */
+  async #listFilteredNotes(id: string | undefined, from: SelectedSource, notes: readonly Note[], task: Task) {
+    const pins = notes.filter(
+      (note): note is Note & RecordPin => 'topic' in note && isCoordinatorTopic(note.topic),
+    );
+    const contents = pins.length > 0 && from.selected.filter && (await this.#openContents(id, from, task));
+    const scope = contents && (await findScope(from.selected, contents, task));
+    const filtered: Note[] = [];
+    for (const pin of pins)
+      if (scope && !scope.isWhole(pin.topic) && !(await isRecordKept(contents.logs, pin, scope, task)))
+        filtered.push(pin);
+    return filtered;
   }
 
   /** Exports a source as a log snapshot or as a replay page. */
@@ -229,7 +261,7 @@ export class SnapshotService {
         selected,
         options,
         task,
-        ...(await this.#readStory(options, selected, task)),
+        ...(await this.#readStory(options, { source, selected }, task)),
       };
       return format === 'html' ? this.#writePage(prepared, path) : this.#writeSnapshot(prepared, path);
     });
@@ -425,14 +457,16 @@ export class SnapshotService {
   /** Returns a source's story with its author's text. A source without a history has only that text. */
   async #readStory(
     { source: id, run, story: authored }: ExportedSource,
-    { partitionFilter, filter }: ResolvedSelection,
+    from: SelectedSource,
     task: Task,
   ): Promise<Pick<PreparedExport, 'story' | 'noteCount'> & Pick<Story, 'recipes'>> {
+    const { partitionFilter, filter } = from.selected;
     const source = await this.#lab.getSource({ source: id });
     const { subject = typeof run === 'object' ? 'sandbox' : run, notes: written, ...text } = authored ?? {};
     const all = written ?? (source.lab ? [] : ((await source.readStory(task))?.notes ?? []));
     const isSelected = (topic: string) => partitionFilter({ topic, partition: 0 });
-    const notes = all.filter((note) => 'seq' in note || isSelected(note.topic));
+    const filtered = await this.#listFilteredNotes(id, from, all, task);
+    const notes = all.filter((note) => 'seq' in note || (isSelected(note.topic) && !filtered.includes(note)));
     const story = (await source.readStory(task, {
       subject,
       run: typeof run === 'object' ? run : undefined,
@@ -472,18 +506,26 @@ export class SnapshotService {
   }
 }
 
-/** Returns `SnapshotPlanView.recipeText`. */
-function findRecipeText(
+/** Returns the recipe whose draft the dialog edits or, for an opened file, which has no `lab`, the text that it offers. */
+function matchRecipe(
   steps: Story['steps'],
   recipes: Story['recipes'],
   partitions: SnapshotPlanView['partitions'],
-) {
-  const [recipe, ...others] = new Set(steps.map((step) => findStepRecipe(step, recipes)));
+  lab: LabContext | undefined,
+): Pick<SnapshotPlanView, 'recipe' | 'recipeText'> {
+  const found = [...new Set(steps.flatMap((step) => findStepRecipe(step, recipes) ?? []))];
+  const [recipe, ...others] = lab ? found : found.filter(({ title, description }) => title || description);
+  const { title = '', description = '' } = (!lab && others.length === 0 && recipe) || {};
   const isAlone =
+    lab &&
+    recipe &&
     others.length === 0 &&
-    partitions.every(({ topic, isInternal }) => isInternal || recipe?.topics.includes(topic));
-  const { title = '', description = '' } = (isAlone && recipe) || {};
-  return { title, description };
+    partitions.every(({ topic, isInternal }) => isInternal || recipe.topics.includes(topic)) &&
+    // A later topic of the same name is other work.
+    !listTopicLifetimes(lab).some(
+      ({ name, sinceSeq = 0 }) => recipe.topics.includes(name) && sinceSeq > recipe.sinceSeq,
+    );
+  return { recipe: isAlone ? recipe : null, recipeText: { title, description } };
 }
 
 /** Returns the error message for a selected topic or transactional ID that does not exist. */

@@ -9,6 +9,7 @@ import {
   type StorySubject,
   selectSteps,
 } from '#core/lab-api/views/story-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import { captureHistory } from '../export/capture-history.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';
@@ -87,7 +88,8 @@ async function readStory(
   const hasDemoSteps = narrated !== undefined || (includesDemo && demoRun?.topics.some(includesTopic));
   const ownNotes = (notes ?? listPositionNotes(lab, drafts)).filter((note) => {
     if (isLesson) return true;
-    if (!('seq' in note)) return onlyRun === undefined || isNoteOfRun(note, onlyRun);
+    if (!('seq' in note))
+      return onlyRun === undefined || isInternalTopic(note.topic) || isNoteOfRun(note, onlyRun);
     const demoStart = findDemoRun(note.seq);
     return demoStart === undefined ? !narrated : hasDemoSteps && demoStart === demoRun?.sinceSeq;
   });

@@ -1,9 +1,11 @@
 /** Reads and filters the records of `__transaction_state` and `__consumer_offsets` by the names in them. */
 import type { Task } from '#core/base/task.ts';
+import { isSamePartition } from '#core/base/topic-partition.ts';
 import type { ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
 import { openBoundedRecords, readBoundedLegacyRecords } from '#core/inspect/read/bounded-records.ts';
 import { findRecordSchemas } from '#core/inspect/stored/decode-coordinator-record.ts';
 import type { SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
+import type { RecordPin } from '#core/lab-api/views/story-views.ts';
 import { iterateRecords, type StoredRecord } from '#core/log/cleaner/stored-records.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
@@ -94,6 +96,24 @@ export function narrowRecord(
   if (value === record.value) return record;
   // A topology refers to its topics by their index.
   return value && definition.name !== 'StreamsGroupTopologyValue' ? { ...record, value } : undefined;
+}
+
+/** Returns true if a filtered export keeps the record or the marker at an offset of a coordinator's partition. */
+export async function isRecordKept(
+  { partitions, scanLog }: ScannedLogs,
+  pin: RecordPin,
+  scope: NameScope,
+  task: Task,
+): Promise<boolean> {
+  const logs = { partitions: partitions.filter((each) => isSamePartition(each, pin)), scanLog };
+  for await (const { head, marker } of scanBatches(logs, () => true, task))
+    if (marker && head.baseOffset === pin.offset)
+      return scope.allows(['producerId', String(head.producerId)]);
+  let isKept = false;
+  await visitTopic(logs, pin.topic, task, (record) => {
+    isKept ||= record.offset === pin.offset && narrowRecord(pin.topic, record, scope) !== undefined;
+  });
+  return isKept;
 }
 
 /** Like `narrow`, but also narrows the consumer protocol's bytes, and clears the fields in which names cannot be found. */

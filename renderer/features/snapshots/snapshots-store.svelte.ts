@@ -157,9 +157,9 @@ export class SnapshotsStore {
     return this.ticked.has(name) && !this.isRedacted && removedSeq > (recorded?.sinceSeq ?? 0);
   }
 
-  /** The text of a recipe that the ticks select alone, so that its handout can be exported again after the recipe was closed. */
+  /** The text of a saved run's recipe, so that its handout can be exported again. */
   get recipeText(): SnapshotPlanView['recipeText'] {
-    return (!this.recipe && this.plan.value?.recipeText) || { title: '', description: '' };
+    return this.plan.value?.recipeText ?? { title: '', description: '' };
   }
 
   /** The recipe's text or result, while the export has exactly its run. A result can name a record's key, so redaction removes it. */
@@ -169,6 +169,11 @@ export class SnapshotsStore {
     const hasOwnTopics =
       this.ticked.size === run.topics.length && run.topics.every((topic) => this.ticked.has(topic));
     return hasOwnTopics && this.timeRange.kind === 'all' && !this.isRedacted ? result : '';
+  }
+
+  /** The description that the file will have. */
+  get description(): string {
+    return this.draft.text.description || this.defaultDescription;
   }
 
   /** Whether the source has recorded events that an export can include. */
@@ -219,11 +224,19 @@ export class SnapshotsStore {
     this.#place = place;
     this.#openTopic = openTopic;
     this.recipe = recipe;
-    this.draft.run = recipe?.run ?? (place === 'demo' ? this.#dependencies.demo.currentRun : undefined);
-    this.isDialogOpen = true;
+    this.#chooseDraft(null);
     this.isSelectionShown = this.draft.isUnsaved;
     this.topics.clear();
     this.plan.clear();
+    // Text that was typed before the plan has found a recipe would go into the wrong draft.
+    if (!recipe && place !== 'demo' && this.#source.capabilities.hasBrokerControl) await loadViews(this.plan);
+    this.isDialogOpen = true;
+  }
+
+  /** Edits the text of the recipe that the ticks select alone, or else that of the run from which the dialog was opened. */
+  #chooseDraft(plan: SnapshotPlanView | null): void {
+    const demo = this.#place === 'demo' ? this.#dependencies.demo.currentRun : undefined;
+    this.draft.run = plan?.recipe ?? this.recipe?.run ?? demo;
   }
 
   /**
@@ -309,7 +322,7 @@ export class SnapshotsStore {
   async export(name: string, title: string): Promise<ExportedFileView | null> {
     this.draft.finishEditing();
     const { current, text } = this.draft;
-    const { includedNotes, recipeText, defaultDescription } = this;
+    const { includedNotes, recipeText, description } = this;
     // Files count their times from the first recorded event.
     if (this.#source.openedId !== undefined) await loadViews(this.#dependencies.timeline.view);
     const { runStartMs } = this.#dependencies;
@@ -323,7 +336,7 @@ export class SnapshotsStore {
       story: {
         ...text,
         title,
-        description: text.description || defaultDescription,
+        description,
         hasDefaultTitle: text.title.trim() === '' && recipeText.title === '',
       },
       scenario: this.#source.view?.archive?.scenario ?? null,
@@ -415,6 +428,8 @@ export class SnapshotsStore {
   async #readPlan(): Promise<SnapshotPlanView | null> {
     const selection = await this.#buildSelection();
     const { notes } = this.draft.text;
-    return selection && this.#session.call('snapshots.plan', { ...selection, notes });
+    const plan = selection && (await this.#session.call('snapshots.plan', { ...selection, notes }));
+    this.#chooseDraft(plan);
+    return plan;
   }
 }

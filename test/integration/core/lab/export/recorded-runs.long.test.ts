@@ -7,6 +7,7 @@ import { RECENT_DRAFTS_MAX, readRunText } from '#core/lab/export/drafts.ts';
 import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
 import { type Scene, toRunDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { formatRunName } from '../../../../../renderer/features/snapshots/format-run.ts';
@@ -255,7 +256,7 @@ test('keeps only a program’s topic unticked once the lab is emptied', async ()
   expect(await driver.calls['snapshots.listUnticked']({})).toEqual(['PRIVATE-topic']);
 });
 
-test('offers a recipe’s text for its topics alone, and shares the unticked topics with the saved run', async () => {
+test('offers a recipe’s text for its topics alone or for a saved run, which shares the unticked topics', async () => {
   const driver = await ReplayLab.start();
   const { sim, calls } = driver;
   const first = await runRecipe(driver, 'zombie');
@@ -269,11 +270,84 @@ test('offers a recipe’s text for its topics alone, and shares the unticked top
   await sim.settle(sim.lab.savedRuns?.saveBeforeRestart() ?? Promise.resolve());
   const saved = await driver.open((await calls['snapshots.listSavedRuns'](null)).runs[0]?.path ?? '');
   expect(await calls['snapshots.listUnticked'](saved)).toEqual(['PRIVATE-topic']);
+  const none = { title: '', description: '' };
   for (const source of [{}, saved]) {
-    const plan = async (...topics: string[]) =>
-      (await calls['snapshots.plan']({ ...EVERYTHING, ...source, topics })).recipeText;
-    expect(await plan('payments')).toEqual(text);
-    for (const topics of [[], ['payments2'], ['payments', 'PRIVATE-topic']])
-      expect(await plan(...topics)).toEqual({ title: '', description: '' });
+    const plan = (...topics: string[]) => calls['snapshots.plan']({ ...EVERYTHING, ...source, topics });
+    const { recipe, recipeText } = await plan('payments');
+    // The dialog edits the recipe's draft in the lab, whereas an opened file has a single draft.
+    expect(source === saved ? recipeText : recipe).toMatchObject(text);
+    expect(recipe?.id).toBe(source === saved ? undefined : 'zombie');
+    expect((await plan('payments2')).recipeText).toEqual(none);
+    for (const topics of [[], ['payments', 'PRIVATE-topic']])
+      expect(await plan(...topics)).toMatchObject({
+        recipe: null,
+        recipeText: source === saved ? text : none,
+      });
   }
+});
+
+test('offers a recipe’s text although its topic was used after it, also from the saved run', async () => {
+  const { driver, launch } = await startProgramLab();
+  const user = await runRecipe(driver, 'zombie');
+  const key = toRunDraftKey(toVisitDraftKey('lab', driver.sim.lab.startedAtMs), user.run.recorded);
+  const text = { title: 'Part 1', description: 'A is replaced.' };
+  await driver.calls['snapshots.saveDraft']({ ...NO_TEXT, ...text, key, editedAtMs: 0, isExported: true });
+  await user.leave();
+  await driver.sim.settle((await launch().openTransaction('later', 'payments')).commitTransaction());
+  const plan = () => driver.calls['snapshots.plan']({ ...EVERYTHING, topics: ['payments'] });
+  expect((await plan()).recipe).toMatchObject(text);
+  await new StepLab(driver.sim).press('topics.delete', { topic: 'payments' });
+  await driver.sim.settle(driver.sim.lab.createTopic('payments', 1));
+  expect((await plan()).recipe).toBeNull();
+  await driver.relaunch();
+  const { lastVisit } = await driver.calls['snapshots.listSavedRuns'](null);
+  const saved = await driver.open(lastVisit?.path ?? '');
+  expect((await driver.calls['snapshots.plan']({ ...EVERYTHING, ...saved })).recipeText).toEqual(text);
+});
+
+test('exports a note on a transaction’s state exactly when it exports that record', async () => {
+  const driver = await ReplayLab.start();
+  const { sim, calls } = driver;
+  const topic = TRANSACTION_STATE;
+  const notes: RecordNote[] = [];
+  const noteLatestState = (text: string) => {
+    const { data } = requireNonNull(
+      sim.lab.listEvents().findLast((event) => event.type === 'log.appended' && event.data.topic === topic),
+      'a state record',
+    ) as LabEvent<'log.appended'>;
+    notes.push({ topic, partition: data.partition, offset: data.baseOffset, text: `NOTE-${text}` });
+  };
+  const { recorded } = (await runRecipe(driver, 'zombie')).run;
+  noteLatestState('recipe');
+  await driver.user.playDemo('kill');
+  noteLatestState('demo');
+  await driver.user.runExternalApp();
+  noteLatestState('private');
+  const story = { ...NO_TEXT, notes };
+  const findNotes = (contents: unknown) => [...new Set(String(contents).match(/(?<=NOTE\\?-)[a-z]+/g))];
+  const whole = await driver.open(await driver.export({ story }));
+  for (const [input, expected] of [
+    [{}, ['recipe', 'demo', 'private']],
+    [{ run: recorded }, ['recipe']],
+    [{ run: 'demo' }, ['demo']],
+    [{ topics: ['payments'] }, ['recipe']],
+    [{ topics: ['PRIVATE-topic'], redact: true }, ['private']],
+    [{ ...whole, topics: ['PRIVATE-topic'], story: undefined }, ['private']],
+  ] as const) {
+    const entries = await readEntries(await driver.export({ story, ...input }));
+    const page = readFileSync(await driver.export({ story, ...input, format: 'html' }));
+    const { omittedNotes } = await calls['snapshots.plan']({ ...EVERYTHING, notes, ...input });
+    const planned = notes.flatMap((note) => (omittedNotes.includes(note) ? [] : note.text));
+    for (const contents of [entries.get('story.json'), entries.get('README.md'), page, planned])
+      expect.soft(findNotes(contents), JSON.stringify(input)).toEqual(expected);
+  }
+
+  const { key = '' } =
+    (await calls['snapshots.listNoteTopics'](null)).find((each) => each.topic === topic) ?? {};
+  await calls['snapshots.saveDraft']({ ...story, key, editedAtMs: 0, isExported: true });
+  await driver.relaunch();
+  const { runs } = await driver.calls['snapshots.listSavedRuns'](null);
+  const saved = await Promise.all(runs.map(async ({ path }) => (await readEntries(path)).get('README.md')));
+  expect(saved.map(findNotes).sort()).toEqual([['demo'], ['recipe', 'private']]);
+  expect(saved.join()).not.toContain('omitted for');
 });
