@@ -150,6 +150,9 @@
           onInput={(title) => draft.update({ title })}
         />
       </KnownContent>
+      {#if !snapshots.isSelectionShown && snapshots.description.trim() !== ''}
+        <p class="description"><b>{t('export.description')}:</b> {snapshots.description}</p>
+      {/if}
       <TopicList />
       {#if snapshots.topics.value.some((topic) => snapshots.showsRemovedRecords(topic))}
         <b>{t('export.removed.advice', { isLab: String(source.isLive) })}</b>
@@ -291,6 +294,11 @@
     margin-top: 4px;
     color: var(--text-2);
     font-size: var(--fs-dense);
+  }
+  .description {
+    margin: 0;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
   }
   summary {
     padding: 3px 0;
