@@ -48,7 +48,8 @@ export function readClientLog(text: string, selection: ConfigSelection): PastedC
   const entries = block.logged.filter(({ key, value }) => {
     // The logged value is the effective one, so it is derived again only to show the conflict that disabled it.
     if (key === 'enable.idempotence') return value === 'true' || !(isDisabledImplicitly || profile === '2.x');
-    return value !== 'null' && value !== 'hidden' && !(hasKey(table, key) && value === table[key]?.default);
+    // A client logs only the keys that it defines, and its release can have some that the table lacks.
+    return value !== 'null' && value !== 'hidden' && hasKey(table, key) && value !== table[key]?.default;
   });
   return {
     format: 'client-log',

@@ -132,12 +132,23 @@ test.each([
   ['several-configs', `${PRODUCER_LOG}\n${IDEMPOTENT_LOG}`],
   ['logged-failure', `${PRODUCER_LOG}\nKafkaException: Failed to construct kafka producer`],
   ['log-unreliable', `${IDEMPOTENT_LOG}\nINFO Kafka version: 3.1.0`],
-  ['not-understood', PRODUCER_LOG.replace('acks = 1', 'acks = 1\n\tacme.mode = fast')],
+  ['not-understood', `${PRODUCER_LOG}\n\tacme.mode = fast`],
   ['not-understood', PRODUCER_LOG.replace('acks = 1', 'acks = 2')],
   ['not-understood', PRODUCER_LOG.replace('ence = false', 'ence = true')],
 ])('declines a log with %s (%#)', (code, text) => {
   expect(analyzeConfig(text, '4.x')).toMatchObject({ starts: null, findings: [{ code }] });
 });
+
+test.each(['internal.auto.downgrade.txn.commit = false', 'internal.new.setting = 1'])(
+  'does not report the logged setting %j, which the table of its release lacks',
+  (setting) => {
+    const log = `${IDEMPOTENT_LOG}\nINFO Kafka version: 4.1.0`.replace(
+      '\tkey.serializer',
+      `\t${setting}\n$&`,
+    );
+    expect(analyzeConfig(log, '4.x')).toMatchObject({ starts: true, unknown: [] });
+  },
+);
 
 test('reads a log with a prefix on each line, among other messages', () => {
   const text = `${IDEMPOTENT_LOG}\n\n* The consumer rebalance protocol (KIP-848) is production-ready!\nINFO Kafka version: 4.3.1\nINFO received acks = 7`;
