@@ -85,6 +85,7 @@ const BROKER_MESSAGES: readonly (readonly [RegExp, ErrorName])[] = [
     /Broker: Message size too large|larger than the max message size|MSG_SIZE_TOO_LARGE/i,
     'MESSAGE_TOO_LARGE',
   ],
+  [/unstable offsets (?:which are not|that need to be) cleared/, 'UNSTABLE_OFFSET_COMMIT'],
   [/is out of range for partition/, 'OFFSET_OUT_OF_RANGE'],
   [/message has failed its CRC checksum/, 'CORRUPT_MESSAGE'],
   [/but to fewer in-sync replicas/i, 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'],

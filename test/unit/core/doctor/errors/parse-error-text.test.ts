@@ -32,6 +32,11 @@ it.each([
     'INFO Fetch position FetchPosition{offset=2} is out of range for partition a-0, resetting',
     'OFFSET_OUT_OF_RANGE',
   ],
+  [
+    'INFO [Consumer clientId=shop, groupId=shop] The following partitions still have unstable offsets which are not cleared on the broker side: [orders-0]',
+    'UNSTABLE_OFFSET_COMMIT',
+  ],
+  ['Broker: There are unstable offsets that need to be cleared', 'UNSTABLE_OFFSET_COMMIT'],
   ['EndTxnResponseData(throttleTimeMs=0, errorCode=48)', 'INVALID_TXN_STATE'],
   [
     'TransactionAbortableException\n\tat a.B.c(B.java:1)\nCaused by: InvalidTxnStateException',
