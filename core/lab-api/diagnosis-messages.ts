@@ -205,6 +205,8 @@ export const diagnosisMessage = defineMessages({
     '{transactionalId} had no open transaction when the request arrived: its state was {state}.',
   'diagnosis.lateRequest.advice':
     'The request was late or out of order, or, under TV1, a delayed EndTxn ended its transaction early. Check with a read_committed consumer which records were committed.',
+  'diagnosis.emptyTransaction.advice':
+    'The producer had written nothing since it was initialised. The coordinator opens a transaction only when the producer adds a partition or consumer offsets to it.',
   'diagnosis.lateAbort.advice':
     'This abort came after a commit, so the records written before that commit are committed, and sending them again duplicates them. Under TV1, a delayed EndTxn can commit part of the next transaction; TV2 prevents that.',
   'diagnosis.cause.new-producer-id': 'The transactional ID has a new PID',

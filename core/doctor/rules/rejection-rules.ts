@@ -149,10 +149,11 @@ function explainLateRequest(evidence: Evidence, rejection: Rejection): Explanati
     return undefined;
   const { state } = record;
   const isLateAbort = isCommit === false && state.endsWith('Commit');
+  const advice = state === 'Empty' ? 'diagnosis.emptyTransaction.advice' : 'diagnosis.lateRequest.advice';
   return {
     cause: 'late-request',
     observation: diagnosisMessage('diagnosis.lateRequest', { transactionalId, state }),
-    advice: diagnosisMessage(isLateAbort ? 'diagnosis.lateAbort.advice' : 'diagnosis.lateRequest.advice'),
+    advice: diagnosisMessage(isLateAbort ? 'diagnosis.lateAbort.advice' : advice),
     evidence: [toStateLink(record)],
   };
 }

@@ -206,6 +206,8 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '요청이 도착했을 때 {transactionalId}에는 열린 트랜잭션이 없었습니다(상태: {state}).',
   'diagnosis.lateRequest.advice':
     '요청이 늦거나 순서에 맞지 않게 도착했거나, TV1에서 지연된 EndTxn이 트랜잭션을 먼저 끝낸 경우입니다. 어떤 레코드가 커밋되었는지 read_committed 컨슈머로 확인하세요.',
+  'diagnosis.emptyTransaction.advice':
+    '프로듀서가 초기화된 뒤 아무것도 쓰지 않은 상태였습니다. 코디네이터는 프로듀서가 파티션이나 컨슈머 오프셋을 추가해야 트랜잭션을 엽니다.',
   'diagnosis.lateAbort.advice':
     '중단 요청보다 커밋이 먼저 처리되었습니다. 그 전에 쓴 레코드는 이미 커밋되었으므로 다시 보내면 중복됩니다. TV1에서는 지연된 EndTxn이 다음 트랜잭션의 일부만 커밋할 수 있으며, TV2는 이를 막습니다.',
   'diagnosis.cause.new-producer-id': '트랜잭션 ID의 PID 변경',

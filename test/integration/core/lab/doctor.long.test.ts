@@ -578,6 +578,18 @@ for (const [state, call, key] of [
     1,
   );
 
+simulate(
+  'does not blame a late request for the commit of an empty transaction',
+  async ({ lab, createProducer, run }) => {
+    await createProducer({ 'transactional.id': 'pay-tx' }).initTransactions();
+    await sendEndTxn(lab, true);
+    expect((await run({ history: lab.history })).findings).toMatchObject([
+      { error: 'INVALID_TXN_STATE', advice: { key: 'diagnosis.emptyTransaction.advice' } },
+    ]);
+  },
+  1,
+);
+
 simulate('shows the last states of an ID if no cause fits', async ({ begin, run }) => {
   await begin();
   const { explanation } = await run({ errorText: "transactionalId='pay-tx' ProducerFencedException" });
