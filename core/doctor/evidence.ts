@@ -106,8 +106,10 @@ export interface Redelivery extends TopicPartition {
   readonly groupId: string;
   readonly client: string;
   readonly otherClient: string;
-  /** The error of the first member's rejected commit. Undefined if it left the group without trying to commit. */
+  /** The error of the first member's rejected commit. Undefined if it left the group instead. */
   readonly error: ErrorName | undefined;
+  /** True if it committed `fromOffset`, which is the offset of the last record that it fetched. */
+  readonly hasCommittedLast: boolean;
   /** True if it then joined again on the same connection, and so had not left in order to shut down. */
   readonly hasRejoined: boolean;
   /** The time of that commit or departure, and how long after the fetch it was. */

@@ -152,6 +152,10 @@ export const diagnosisMessage = defineMessages({
     'The first consumer’s commit, {age} after its fetch, was rejected with {error}.',
   'diagnosis.redelivery.left':
     'The first consumer left the group {age} after its fetch, without committing them.',
+  'diagnosis.redelivery.behind':
+    'The first consumer committed offset {offset}, the offset of the last record that it fetched, and left the group. A group resumes at its committed offset, not after it.',
+  'diagnosis.redelivery.behind.advice':
+    'This is expected if the consumer had not finished processing that record. Otherwise, its commit was too low by 1.',
   'diagnosis.redelivery.shutdown':
     'This is harmless if it shut down before processing them. Otherwise they are processed twice, as when a consumer exceeds the maximum poll interval.',
   'diagnosis.pending':

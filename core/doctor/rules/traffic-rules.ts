@@ -2,6 +2,7 @@
 import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
+import { violationMessage } from '#core/lab-api/violation-messages.ts';
 import type { DeletedOffset } from '../evidence.ts';
 import { formatDescribeGroupCommand, formatGetOffsetsCommand } from '../kafka-commands.ts';
 import { describeDuration, formatList, type Rule } from './rule.ts';
@@ -78,6 +79,7 @@ export const findRedeliveredRecords: Rule = ({ requests, target }) =>
     const { topic, partition, fromOffset: offset, toOffset, groupId, client, error, atMs } = redelivery;
     // A consumer that shuts down also leaves with records that it had fetched ahead, but never processed.
     const isAmbiguous = error === undefined && !redelivery.hasRejoined;
+    const isBehind = isAmbiguous && redelivery.hasCommittedLast;
     const params = {
       client,
       otherClient: redelivery.otherClient,
@@ -101,11 +103,14 @@ export const findRedeliveredRecords: Rule = ({ requests, target }) =>
         diagnosisMessage('diagnosis.redelivery', params),
         error
           ? diagnosisMessage('diagnosis.redelivery.rejected', { ...params, error })
-          : diagnosisMessage('diagnosis.redelivery.left', params),
+          : diagnosisMessage(isBehind ? 'diagnosis.redelivery.behind' : 'diagnosis.redelivery.left', params),
       ),
-      advice: diagnosisMessage(
-        isAmbiguous ? 'diagnosis.redelivery.shutdown' : 'diagnosis.lostPartitions.advice',
-      ),
+      advice: isBehind
+        ? joinSentences(
+            diagnosisMessage('diagnosis.redelivery.behind.advice'),
+            violationMessage('verify.fix.offsetBehind'),
+          )
+        : diagnosisMessage(isAmbiguous ? 'diagnosis.redelivery.shutdown' : 'diagnosis.lostPartitions.advice'),
       evidence: [{ label: diagnosisMessage('diagnosis.link.firstRecord'), topic, partition, offset }],
       command: formatDescribeGroupCommand(target, groupId),
     };

@@ -20,6 +20,8 @@ interface UncommittedRead extends TopicPartition {
   readonly fetchedAtMs: number;
   fromOffset: number;
   toOffset: number;
+  /** The latest offset that the member has committed since it began this read. */
+  committedOffset?: number;
   /** The part that another member of the group has fetched since. */
   refetched?: Pick<Redelivery, 'fromOffset' | 'toOffset' | 'otherClient'>;
   /** The member's LeaveGroup request or rejected commit, after which it could no longer commit these offsets. */
@@ -36,7 +38,10 @@ interface UncommittedRead extends TopicPartition {
 export function findRedeliveries(entries: readonly Entry[]): readonly Redelivery[] {
   const groupIds = findGroupIds(entries);
   const reads = new UncommittedReads();
+  const markers = new Set<string>();
   for (const entry of entries) {
+    if (entry.kind === 'appended' && entry.copy.append.marker !== '')
+      markers.add(`${partitionName(entry.copy.append)} ${entry.copy.append.baseOffset}`);
     if (entry.kind === 'offsetCommitted') reads.commit(entry.request?.clientId ?? '', entry, entry.offset);
     if (entry.kind !== 'requestCompleted') continue;
     const { completion, atMs } = entry;
@@ -47,18 +52,21 @@ export function findRedeliveries(entries: readonly Entry[]): readonly Redelivery
       reads.add({ ...range, client, groupId, connection: completion.connection, fetchedAtMs: atMs });
     reads.observeMembership(client, completion, atMs);
   }
-  return reads.listRefetched().flatMap(({ refetched, ending, fetchedAtMs, hasRejoined = false, ...read }) =>
-    refetched && ending
-      ? {
-          ...read,
-          ...refetched,
-          atMs: ending.atMs,
-          heldMs: ending.atMs - fetchedAtMs,
-          error: ending.error,
-          hasRejoined,
-        }
-      : [],
-  );
+  return reads.listRefetched().flatMap(({ refetched, ending, fetchedAtMs, hasRejoined = false, ...read }) => {
+    // A consumer also fetches the markers after its last record, but its application never receives them.
+    let lastOffset = read.toOffset - 1;
+    while (markers.has(`${partitionName(read)} ${lastOffset}`)) lastOffset--;
+    if (!refetched || !ending || refetched.fromOffset > lastOffset) return [];
+    return {
+      ...read,
+      ...refetched,
+      atMs: ending.atMs,
+      heldMs: ending.atMs - fetchedAtMs,
+      error: ending.error,
+      hasRejoined,
+      hasCommittedLast: read.committedOffset === lastOffset,
+    };
+  });
 }
 
 /** Returns the group of each client.id, or null if it is used in several, whose Fetch requests cannot be told apart. */
@@ -107,6 +115,7 @@ class UncommittedReads {
     const reads = this.#exclusive.get(partitionName(partition));
     for (const [connection, read] of reads ?? []) {
       if (read.client !== client) continue;
+      read.committedOffset = offset;
       if (offset >= read.toOffset) reads?.delete(connection);
       else read.fromOffset = Math.max(read.fromOffset, offset);
     }

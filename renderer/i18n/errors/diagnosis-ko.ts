@@ -152,6 +152,10 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '첫 컨슈머가 레코드를 가져간 지 {age} 뒤에 보낸 커밋은 {error} 오류로 거부되었습니다.',
   'diagnosis.redelivery.left':
     '첫 컨슈머는 오프셋을 커밋하지 않은 채, 레코드를 가져간 지 {age} 만에 그룹을 떠났습니다.',
+  'diagnosis.redelivery.behind':
+    '첫 컨슈머는 마지막으로 가져간 레코드의 오프셋({offset})을 그대로 커밋하고 그룹을 떠났습니다. 그룹은 커밋된 오프셋의 다음이 아니라 바로 그 오프셋부터 다시 읽습니다.',
+  'diagnosis.redelivery.behind.advice':
+    '그 레코드의 처리를 끝내지 못했다면 정상적인 동작입니다. 처리를 끝냈다면 커밋한 오프셋이 1만큼 작은 것입니다.',
   'diagnosis.redelivery.shutdown':
     '처리하기 전에 종료한 것이라면 문제가 없습니다. 최대 poll 간격을 넘긴 경우처럼 이미 처리를 시작했다면 이 레코드는 두 번 처리됩니다.',
   'diagnosis.pending':

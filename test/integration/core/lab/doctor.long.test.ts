@@ -689,6 +689,33 @@ simulate(
   },
 );
 
+for (const [isTransactional, offset, expected] of [
+  [false, 1, /without committing them.* maximum poll interval/],
+  [false, 2, /committed offset 2, .* plus 1\.$/],
+  [false, 3, /^$/],
+  // The marker at offset 3 is fetched too, but is no record.
+  [true, 1, /without committing them.* maximum poll interval/],
+  [true, 2, /committed offset 2, .* plus 1\.$/],
+  [true, 3, /^$/],
+] as const)
+  simulate(
+    `explains a restart after three records and a commit of offset ${offset} (transactional: ${isTransactional})`,
+    async ({ lab, begin, createProducer, receive, run, wait }) => {
+      const producer = isTransactional ? await begin() : createProducer();
+      for (let count = isTransactional ? 1 : 0; count < 3; count++) await producer.send(RECORD);
+      if (isTransactional) await producer.commitTransaction();
+      await wait(50);
+      const first = await receive({ 'client.id': 'sorter' });
+      await first.commitSync([{ ...PARTITION, offset }]);
+      await first.close();
+      await createProducer().send(RECORD);
+      await (await receive({ 'client.id': 'sorter' })).close();
+      const { findings } = await run({ history: lab.history });
+      const texts = findings.flatMap(({ observation, advice }) => [observation.text, advice?.text]);
+      expect(texts.join(' ')).toMatch(expected);
+    },
+  );
+
 simulate(
   'does not take consumers outside a group for its members because they share a client.id',
   async ({ lab, createProducer, list, receive }) => {
