@@ -112,6 +112,8 @@ export const EXTERNAL_CLIENT_FIELDS = {
   hasEpochError: optional(flag),
   /** The API with which it last committed offsets. */
   commitApi: optional(nullable(name)),
+  /** The isolation level of its latest Fetch request that returned records. */
+  isolation: optional(nullable(ISOLATION)),
   topics: optional(list(name, 20)),
   transactionalId: optional(nullable(name)),
   groupId: optional(nullable(name)),

@@ -58,6 +58,7 @@ const UNOBSERVED: ExternalClientState = {
   producer: null,
   hasEpochError: false,
   commitApi: null,
+  isolation: null,
   topics: [],
   transactionalId: null,
   groupId: null,
@@ -179,10 +180,12 @@ export class ExternalClients {
     const role = api === 'OffsetFetch' ? client.role : ROLE_BY_API.get(api);
     if (!role) return;
     const used = partitions.flatMap((name) => parsePartitionName(name)?.topic ?? []);
+    const fetched = event.type === 'frame.exchanged' ? event.data.fetched : undefined;
     this.#update(event, client, {
       role: (client.role ?? role) === role ? role : 'processor',
       isShared: client.isShared || !isExternalInstance(client.id),
       commitApi: COMMIT_APIS.find((each) => each === api),
+      isolation: fetched && (fetched.isReadCommitted ? 'read_committed' : 'read_uncommitted'),
       topics: addTopics(client.topics, used, role === 'processor'),
       transactionalId: transactionalId ?? undefined,
       groupId: groupId ?? undefined,

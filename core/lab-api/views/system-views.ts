@@ -19,6 +19,8 @@ export type SystemClient = ClientSummary & {
   readonly isShared: boolean;
   readonly transactionalId: string | null;
   readonly groupId: string | null;
+  /** Null for a producer, and for an external consumer that has fetched no records or may share its card. */
+  readonly isolation: ExternalClientView['isolation'];
   /** The topics that it uses, inputs first. */
   readonly topics: readonly string[];
   /** A restarted lab process's previous instance, if its epoch is fenced and the transactional ID has had no transaction since the restart. */

@@ -28,6 +28,7 @@ export function listExternalClients(state: LabState): readonly ExternalClientVie
           isConnected: client.isConnected || consumer.isConnected,
           hasLeft: client.hasLeft && consumer.hasLeft,
           memberId: consumer.memberId,
+          isolation: consumer.isolation,
           topics: [...new Set([...consumer.topics, ...client.topics])],
         }),
         heldEpoch:

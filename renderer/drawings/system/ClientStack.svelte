@@ -263,10 +263,12 @@
       {#if showsGroup && client.groupId !== null}
         {@render assignment(client)}
       {/if}
-      {#if showsGroup && client.consumption}
+      {#if showsGroup && client.isolation}
         <p class="truncate faint">
-          {client.settings?.consumer?.isolation}
-          · {t('client.received', { count: client.consumption.receivedCount })}
+          {client.isolation}
+          {#if client.consumption}
+            · {t('client.received', { count: client.consumption.receivedCount })}
+          {/if}
         </p>
       {/if}
       {#if client.isShared}

@@ -126,6 +126,7 @@ function toLabClient({
     isShared: false,
     transactionalId,
     groupId: consumer?.groupId ?? null,
+    isolation: consumer?.isolation ?? null,
     topics: [...new Set([consumer?.topic ?? topic, topic])],
     settings,
     consumption: consumption
@@ -162,6 +163,7 @@ function toExternalClient(client: ExternalClientView, state: LabState): SystemCl
     isShared,
     transactionalId,
     groupId,
+    isolation: isShared ? null : client.isolation,
     topics: client.topics,
     settings: null,
     consumption: null,

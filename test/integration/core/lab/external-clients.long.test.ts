@@ -175,6 +175,31 @@ it('does not attribute a timeout to the instance that starts after it', async ()
   expect(await list()).toMatchObject([{ fencing: { cause: 'timeout', by: null } }, { fencing: null }]);
 });
 
+it.each(['read_committed', 'read_uncommitted'])(
+  'shows the isolation level %s once a consumer has fetched records, live, rewound and exported',
+  async (isolation) => {
+    const { driver, sim, lab, calls, launch, join, wait } = await setUp();
+    const listLevels = async (ref = {}) =>
+      (await calls['diagrams.system'](ref))?.clients.map((client) => client.isolation);
+    const consumer = launch().createConsumer({
+      'isolation.level': isolation,
+      'auto.offset.reset': 'earliest',
+    });
+    await join(consumer);
+    const at = lab.history.last;
+    await sim.settle(launch().createProducer({ 'client.id': 'shop' }).send(RECORD));
+    expect(await sim.settle(consumer.poll(5_000))).toHaveLength(1);
+    expect(await listLevels()).toEqual([isolation, null]);
+    expect(await listLevels({ at })).toEqual([null]);
+    await wait(1_000);
+    const fromMs = lab.clock.nowMs();
+    await sim.settle(consumer.commitSync());
+    for (const range of [{}, { fromMs }, { topics: ['pay'] }])
+      expect(await listLevels(await driver.open(await driver.export(range)))).toEqual([isolation, null]);
+    await driver.expectSameWhenReopened();
+  },
+);
+
 it('takes its labels from the sandbox, and keeps them after a baseline and in a filtered export', async () => {
   const { driver, lab, launch, expectCards, listCards, wait } = await setUp();
   await launch().openTransaction('PRIVATE-id', 'PRIVATE-topic');
