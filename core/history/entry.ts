@@ -174,6 +174,8 @@ type EntryFields = {
   clientDisconnected: { readonly processId: string };
   /** It returned after that. */
   clientReconnected: { readonly processId: string };
+  /** The lab found an external client's OS process, which can put a consumer on its producer's card. */
+  osProcessIdentified: { readonly processId: string };
 
   processChanged: {
     readonly processId: string;

@@ -271,7 +271,13 @@ export class Lab implements LabContext {
       port,
       brokerCount,
       profile: (copy ? undefined : options.profile) ?? '4.x',
-      config: { ...BROKER_DISK_LIMITS, ...(options.keepsSandbox && NO_AGE_LIMIT), ...options.brokerConfig },
+      config: {
+        // A new group would otherwise wait three seconds for more members, which is longer than a short program polls.
+        'group.initial.rebalance.delay.ms': '0',
+        ...BROKER_DISK_LIMITS,
+        ...(options.keepsSandbox && NO_AGE_LIMIT),
+        ...options.brokerConfig,
+      },
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
     })
       .catch((error: unknown) => {

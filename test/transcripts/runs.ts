@@ -36,7 +36,7 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions: `TV1, ${OPEN}, skipToTimeout shop, A send, A abort, A kill, A restart, A send, skipToTimeout shop, A startSecondInstance, A commit`,
   },
   'timers-after-a-click': {
-    actions: `${OPEN}, consumer, wait 4, B kill, wait 7, A startSecondInstance, A send, wait 3, wait 6,
+    actions: `${OPEN}, consumer, wait 1, B kill, wait 7, A startSecondInstance, A send, wait 3, wait 6,
       producer refund timeoutMs=1000, D send, C send, wait 6, wait 3`,
   },
   lingering: {

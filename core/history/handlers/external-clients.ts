@@ -250,6 +250,7 @@ export class ExternalClients {
         updated = { ...updated, [key]: changes[key] };
     if (updated === client) return;
     this.#store(seq, updated);
+    if (updated.osPid !== client.osPid) this.#add({ kind: 'osProcessIdentified', seq, atMs, processId });
     if (updated.hasLeft !== client.hasLeft && isEstablished(client))
       this.#add({ kind: updated.hasLeft ? 'clientDisconnected' : 'clientReconnected', seq, atMs, processId });
   }

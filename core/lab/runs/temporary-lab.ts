@@ -45,12 +45,7 @@ export async function startTemporaryLab(
     },
     directory: home.path,
     port: 0,
-    // A lesson would otherwise wait three seconds for more members each time that it forms a group.
-    brokerConfig: {
-      'group.initial.rebalance.delay.ms': '0',
-      ...(options.brokerCount === 3 && CLUSTER_CONFIG),
-      ...options.brokerConfig,
-    },
+    brokerConfig: { ...(options.brokerCount === 3 && CLUSTER_CONFIG), ...options.brokerConfig },
   }).catch((error: unknown) => {
     home.remove();
     throw error;

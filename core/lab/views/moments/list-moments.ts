@@ -108,7 +108,8 @@ class MomentList {
     this.#lastEntry = entry;
     if (entry.kind === 'timeSkipped') this.#skipped = entry;
     this.#inputs.add(entry);
-    const change = narrate(entry, context);
+    const renamed = last && findRenamedJoin(last, entry);
+    const change = narrate(renamed ?? entry, context);
     if (this.#open !== undefined && (change !== undefined || isOpening(entry, this.#open))) {
       this.#open.seq = Math.max(this.#open.entry.seq, entry.seq - 1);
       this.#open = undefined;
@@ -120,7 +121,9 @@ class MomentList {
     const isStep = isStepped(history, processId, entry.seq);
     const weight = weigh({ ...change, processId }, context);
     const replaced =
-      last && continues(last, entry, { key, processId }, isStep) ? this.moments.pop() : undefined;
+      last && (renamed || continues(last, entry, { key, processId }, isStep))
+        ? this.moments.pop()
+        : undefined;
     const values = {
       ...(processId !== undefined && nameClient(context, processId, change.actedSeq)),
       ...(processId !== change.processId && { role: 'processor' }),
@@ -179,6 +182,15 @@ function continues(
     last.awaits &&
     getBrokerOutcome(last.awaits, seq - 1) === 'handling';
   return isEffect || last.entry.seq === seq || (key !== undefined && key === last.key);
+}
+
+/**
+ * Returns the rebalance of the last moment if an entry has moved its consumer to a producer's card. A consumer usually joins its group
+ * before its OS process is known, and the headline must not keep naming a card that no longer exists.
+ */
+function findRenamedJoin({ history, entry, processId }: Moment, { kind, seq }: Entry): Entry | undefined {
+  if (kind !== 'osProcessIdentified' || entry.kind !== 'groupRebalanced' || !processId) return undefined;
+  return history.externalClients.findCard(processId, seq) === processId ? undefined : entry;
 }
 
 function isOfDemo(history: History, { processId, partition, values }: Change, at: Seq): boolean {

@@ -60,6 +60,7 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   coordinatorRejected: null,
   markerRejected: null,
   processReplaced: null,
+  osProcessIdentified: null,
   rebalanceBegun: null,
   transactionBegun: null,
   processPrinted: null,

@@ -175,6 +175,15 @@ it('does not attribute a timeout to the instance that starts after it', async ()
   expect(await list()).toMatchObject([{ fencing: { cause: 'timeout', by: null } }, { fencing: null }]);
 });
 
+it('starts a new group without the initial rebalance delay', async () => {
+  const { sim, launch } = await setUp();
+  const program = launch();
+  await sim.settle(program.createProducer().send(RECORD));
+  const consumer = program.createConsumer({ 'auto.offset.reset': 'earliest' });
+  consumer.subscribe(['pay']);
+  expect(await sim.settle(consumer.poll(2_500))).toHaveLength(1);
+});
+
 it.each(['read_committed', 'read_uncommitted'])(
   'shows the isolation level %s once a consumer has fetched records, live, rewound and exported',
   async (isolation) => {
@@ -281,7 +290,7 @@ it('does not take a producer and the consumer of its topic for a processor', asy
 });
 
 it('returns its own card to a consumer that outlives its producer', async () => {
-  const { sim, launch, join, expectCards, readHeadline } = await setUp();
+  const { driver, sim, launch, join, expectCards, readHeadline } = await setUp();
   const program = launch();
   const producer = await program.openTransaction('till', 'out');
   await join(program.createConsumer());
@@ -292,6 +301,7 @@ it('returns its own card to a consumer that outlives its producer', async () => 
   });
   await sim.settle(producer.close(0));
   await expectCards('producer A left', 'consumer B connected');
+  await driver.expectSameWhenReopened();
 });
 
 it.each(['zombie', 'member'] as const)('follows the loss of a %s just after a fencing', async (lost) => {
