@@ -1,4 +1,5 @@
 # Tests and packages on each system with the pinned Electron, then installs the package and tests the installed application.
+# A version tag also attaches the installers to a draft release.
 name: CI
 
 on:
@@ -147,3 +148,27 @@ jobs:
           Get-Item HKCU:/Software/Classes/.fence
           $env:FENCEPOST_APP = "$env:LOCALAPPDATA/Programs/Fencepost/Fencepost.exe"
           npm run test:package
+
+  # A person publishes the draft, after reading the results of the tests.
+  release:
+    if: startsWith(github.ref, 'refs/tags/v') && github.event_name == 'push' && !cancelled()
+    needs: package
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          pattern: installers-*
+          path: installers
+          merge-multiple: true
+      - name: Attach the installers to a draft release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          gh release view "$GITHUB_REF_NAME" > /dev/null ||
+            gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "Fencepost ${GITHUB_REF_NAME#v}" --notes 'See CHANGELOG.md.'
+          test "$(gh release view "$GITHUB_REF_NAME" --json isDraft --jq .isDraft)" = true
+          gh release upload "$GITHUB_REF_NAME" installers/* --clobber

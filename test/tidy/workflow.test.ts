@@ -10,6 +10,13 @@ test('the workflow uploads the installers before it tests them', () => {
   expect(workflow.slice(0, workflow.indexOf('npm run test:package'))).toContain('name: installers-');
 });
 
+test('only the job that makes a draft release for a version tag may write', () => {
+  const { permissions, jobs } = parse(workflow);
+  expect(permissions).toEqual({ contents: 'read' });
+  expect(Object.keys(jobs).filter((name) => jobs[name].permissions)).toEqual(['release']);
+  expect(jobs.release.if).toContain('refs/tags/v');
+});
+
 test('the workflow runs the full tier on Linux only', () => {
   expect(matrix.os).toEqual([expect.stringContaining('ubuntu')]);
   expect(JSON.stringify(matrix.include)).not.toContain('full');
