@@ -51,6 +51,11 @@ export class MemoryPool {
     return Math.max(FETCH_BYTES_MIN, Math.floor(freeBytes / 2));
   }
 
+  /** True if a connection may buffer requests that it cannot handle yet. That is optional, and must not cause an eviction. */
+  get canReadAhead(): boolean {
+    return this.#bufferedBytes < this.capacityBytes / 8;
+  }
+
   /** True if work that allocates short-lived buffers should continue in a later tick. */
   get isTickExhausted(): boolean {
     return this.#tickBytes >= TICK_BYTES_MAX;

@@ -222,7 +222,8 @@ export class Connection implements BufferHolder {
     this.#flush();
     if (this.#isDraining) this.#handleSocketClose();
     if (this.#isClosed) return;
-    const hasRoom = this.#requestQueue.length === 0 || this.#queuedBytes < this.#readAheadBytes;
+    const readsAhead = this.#queuedBytes < this.#readAheadBytes && this.#memory.canReadAhead;
+    const hasRoom = this.#requestQueue.length === 0 || readsAhead;
     if (hasRoom && this.#reserveIfLarge()) this.#resume();
     else this.#pause();
     const isPartialFrameReserved = this.#isReservationGranted && !this.#isRequestInFlight;

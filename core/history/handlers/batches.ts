@@ -137,7 +137,9 @@ export class Batches {
   }
 
   /** Replaces the batch of an attempt with one in the incoming batch's partition, if that is probably its retry. */
-  #move(earlier: Attempt, { arrival, sent }: Incoming): Original | undefined {
+  #move(earlier: Attempt, incoming: Incoming): Original | undefined {
+    const { arrival, sent } = incoming;
+    if (isQueuedBehind(earlier, incoming)) return undefined;
     const isResent = (each: SentBatch) => isSamePartition(each, earlier.sent) && hasSameRecords(each, sent);
     if (!mayBeRebuilt(earlier) || arrival.batches.some(isResent)) return undefined;
     this.#forget(earlier);
@@ -179,7 +181,17 @@ function findOriginal(candidates: readonly Batch[], incoming: Incoming): Origina
   return likely;
 }
 
-function compare(batch: Batch, { request, arrival, sent }: Incoming): Evidence | null {
+/** Returns true if a batch waited behind an attempt on a connection that was given up. Its client had no reason yet to retry that attempt. */
+function isQueuedBehind({ request: earlier, sent }: Attempt, { request, arrival }: Incoming): boolean {
+  return (
+    request.isLate &&
+    earlier.arrival?.connection === arrival.connection &&
+    getCallerOutcome(earlier, PRESENT, sent) !== 'failed'
+  );
+}
+
+function compare(batch: Batch, incoming: Incoming): Evidence | null {
+  const { request, arrival, sent } = incoming;
   // A late request was sent before the attempts that a broker read first.
   const earlier = batch.attempts.findLast((each) => !each.request.isLate) ?? batch.attempts.at(-1);
   if (!earlier?.request.arrival) return null;
@@ -191,10 +203,11 @@ function compare(batch: Batch, { request, arrival, sent }: Incoming): Evidence |
   if (hasSamePid && producerEpoch === arrival.producerEpoch) {
     if (!isSame) return null;
     if (earlier.sent.baseSequence === sent.baseSequence) return 'protocol';
-    return mayBeRebuilt(earlier) ? 'sameContent' : null;
+    return mayBeRebuilt(earlier) && !isQueuedBehind(earlier, incoming) ? 'sameContent' : null;
   }
   // A transaction never sends a batch again under another epoch.
   if (arrival.transactionalId !== null || isOfOtherProgram(earlier, request)) return null;
+  if (isQueuedBehind(earlier, incoming)) return null;
   const hasSameBytes = earlier.sent.crc === sent.crc;
   // A late request may be read after its retry has succeeded.
   if (hasSameBytes && request.isLate) return 'sameBytes';

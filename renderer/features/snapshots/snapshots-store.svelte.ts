@@ -84,6 +84,8 @@ export class SnapshotsStore {
   savingName = $state('');
   /** The run that was on screen when the dialog opened. */
   #place: SavedRunKind | undefined = $state();
+  /** Counts the plans and the openings of the dialog, so that an outdated plan does not choose the draft. */
+  #planCount = 0;
   /** The topic that was open in Inspect when the dialog opened. */
   #openTopic: string | undefined = $state();
   /** The topics that the user had unticked before the dialog opened. They are read once, so that rows do not move. */
@@ -224,6 +226,7 @@ export class SnapshotsStore {
     this.#place = place;
     this.#openTopic = openTopic;
     this.recipe = recipe;
+    this.#planCount++;
     this.#chooseDraft(null);
     this.isSelectionShown = this.draft.isUnsaved;
     this.topics.clear();
@@ -426,10 +429,11 @@ export class SnapshotsStore {
   }
 
   async #readPlan(): Promise<SnapshotPlanView | null> {
+    const number = ++this.#planCount;
     const selection = await this.#buildSelection();
     const { notes } = this.draft.text;
     const plan = selection && (await this.#session.call('snapshots.plan', { ...selection, notes }));
-    this.#chooseDraft(plan);
+    if (number === this.#planCount) this.#chooseDraft(plan);
     return plan;
   }
 }

@@ -125,6 +125,22 @@ describe('broker connection', () => {
     },
   );
 
+  test.each([
+    { pool: 'has room', otherBytes: 0, isReported: true },
+    { pool: 'fills up', otherBytes: MAX / 4, isReported: false },
+  ])('reads ahead of a delayed request to see a disconnect: $isReported if the pool $pool', async (row) => {
+    const { clock, client, connection, events, memory } = await openConnection(() => new Promise(() => {}));
+    memory.setBufferedBytes({ lastProgressMs: 0, evict: () => undefined }, row.otherBytes);
+    for (const body of ['one', 'two', 'three']) {
+      client.write([encodeFrame(body)]);
+      await clock.advance(0);
+    }
+    connection.markDelayed();
+    client.end();
+    await clock.advance(0);
+    expect(events.includes('connection.abandoned')).toBe(row.isReported);
+  });
+
   test('closes if the promise of the handler is rejected', async () => {
     const { clock, client, events } = await openConnection(() => Promise.reject(new Error('broken')));
     client.write([encodeFrame('one')]);
