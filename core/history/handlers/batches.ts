@@ -203,6 +203,9 @@ function compare(batch: Batch, incoming: Incoming): Evidence | null {
   if (hasSamePid && producerEpoch === arrival.producerEpoch) {
     if (!isSame) return null;
     if (earlier.sent.baseSequence === sent.baseSequence) return 'protocol';
+    // A new batch never has a lower sequence number than a stored one. Java lowers it for a retry if an earlier batch has failed.
+    if (outcome === 'failed' && earlier.copy && sent.baseSequence < earlier.sent.baseSequence)
+      return 'sameContent';
     return mayBeRebuilt(earlier) && !isQueuedBehind(earlier, incoming) ? 'sameContent' : null;
   }
   // A transaction never sends a batch again under another epoch.

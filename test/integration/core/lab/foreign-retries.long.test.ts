@@ -421,6 +421,18 @@ describe('an idempotent producer', () => {
     expect((await readLog())?.outcome?.kind).toBe(outcome);
   });
 
+  it('has one batch, which is stored, if it lowers the sequence number for a retry, as Java does after an earlier batch failed', async () => {
+    const { driver, program } = await start();
+    const action = { kind: 'error', error: 'REQUEST_TIMED_OUT', phase: 'response' } as const;
+    await program.send(['a'], { sequence: 0 });
+    await driver.calls['faults.add']({ match: { api: 'Produce' }, action, when: { kind: 'once' } });
+    for (const sequence of [1, 0]) await program.send(['b'], { sequence });
+    const attempts = driver.sim.lab.history
+      .listEntries()
+      .flatMap((entry) => (entry.kind === 'requestReceived' ? entry.request.attempts : []));
+    expect(attempts.map(({ evidence }) => evidence)).toEqual([null, null, 'sameContent']);
+  });
+
   it('does not mark an equal record that follows a batch with an error', async () => {
     const { driver, program, listMarked } = await start();
     const action = { kind: 'error', error: 'REQUEST_TIMED_OUT', phase: 'response' } as const;
