@@ -61,7 +61,13 @@ test('a processor reads and writes before it is killed, in a lesson and its slid
   await new PresenterPage(page).open();
   await page.keyboard.press('ArrowRight');
   await expectFrames(page, 'invoices', ...frames);
-  await new ProcessCard(page, 'A').button('Kill').click();
+  const kill = new ProcessCard(page, 'A').button('Kill');
+  await kill.click();
+  // The first frame of the next step looks like the last frame of this one.
+  await expect(kill).toBeHidden();
+  await expect
+    .poll(() => page.getByRole('figure').evaluate((figure) => figure.getAnimations().length))
+    .toBeGreaterThan(0);
   await expectFrames(page, 'invoices', `${before} open`, `killed ${before} open`);
 });
 
