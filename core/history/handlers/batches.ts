@@ -200,17 +200,18 @@ function compare(batch: Batch, incoming: Incoming): Evidence | null {
   const { producerId, producerEpoch, connection, acks } = earlier.request.arrival;
   const outcome = getCallerOutcome(earlier.request, PRESENT, earlier.sent);
   const hasSamePid = producerId >= 0 && producerId === arrival.producerId;
-  if (hasSamePid && producerEpoch === arrival.producerEpoch) {
+  const hasSameEpoch = hasSamePid && producerEpoch === arrival.producerEpoch;
+  if (hasSameEpoch && isSame && earlier.sent.baseSequence === sent.baseSequence) return 'protocol';
+  if (isQueuedBehind(earlier, incoming)) return null;
+  if (hasSameEpoch) {
     if (!isSame) return null;
-    if (earlier.sent.baseSequence === sent.baseSequence) return 'protocol';
     // A new batch never has a lower sequence number than a stored one. Java lowers it for a retry if an earlier batch has failed.
     if (outcome === 'failed' && earlier.copy && sent.baseSequence < earlier.sent.baseSequence)
       return 'sameContent';
-    return mayBeRebuilt(earlier) && !isQueuedBehind(earlier, incoming) ? 'sameContent' : null;
+    return mayBeRebuilt(earlier) ? 'sameContent' : null;
   }
   // A transaction never sends a batch again under another epoch.
   if (arrival.transactionalId !== null || isOfOtherProgram(earlier, request)) return null;
-  if (isQueuedBehind(earlier, incoming)) return null;
   const hasSameBytes = earlier.sent.crc === sent.crc;
   // A late request may be read after its retry has succeeded.
   if (hasSameBytes && request.isLate) return 'sameBytes';
