@@ -44,10 +44,10 @@ export class RecordLabels {
     if (!isCut(name) && measureText(name, style) <= width) return name;
     const { names, byName } = this.#indexed;
     // If their values may differ, `distinguish` tells equal keys apart.
-    const isTwin = (other: DrawnRecord) =>
+    const readsAlike = (other: DrawnRecord) =>
       (record.key === null || !this.#mayDiffer(record, other)) && this.#isAnother(record, other);
-    if (isCut(name) && byName.get(name)?.some(isTwin))
-      return this.#fitTwin(record, name, names, width, style);
+    if (isCut(name) && byName.get(name)?.some(readsAlike))
+      return this.#fitWithPosition(record, name, names, width, style);
     const { label, isDistinct } = names.shorten(name, width, style);
     return isDistinct ? label : (this.#formatPosition(record) ?? label);
   }
@@ -57,8 +57,9 @@ export class RecordLabels {
     const value = formatContent(record.value);
     if (!isCut(value) && measureText(value, style) <= width) return value;
     const { values } = this.#indexed;
-    const isTwin = (other: DrawnRecord) => other.value === record.value && this.#mayDiffer(record, other);
-    if (this.#listSameKey(record).some(isTwin)) return this.#fitTwin(record, value, values, width, style);
+    const readsAlike = (other: DrawnRecord) => other.value === record.value && this.#mayDiffer(record, other);
+    if (this.#listSameKey(record).some(readsAlike))
+      return this.#fitWithPosition(record, value, values, width, style);
     const { label, isDistinct } = values.shorten(value, width, style);
     return isDistinct || !this.isKeyAmbiguous(record) ? label : (this.#formatPosition(record) ?? label);
   }
@@ -94,7 +95,13 @@ export class RecordLabels {
    * Labels a record whose preview is cut and equals another record's. The two may be the same order sent twice, so the words that tell
    * them from the rest stay before the position.
    */
-  #fitTwin(record: DrawnRecord, text: string, labels: Labels, width: number, style: TextStyle): string {
+  #fitWithPosition(
+    record: DrawnRecord,
+    text: string,
+    labels: Labels,
+    width: number,
+    style: TextStyle,
+  ): string {
     const position = this.#formatPosition(record) ?? '';
     const { label, isDistinct } = labels.shorten(text, width - measureText(position, style), style);
     return isDistinct && labels.hasVariants ? label + position : position;
