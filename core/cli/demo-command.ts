@@ -5,7 +5,7 @@ import { formatRecordName } from '#core/format/record-content.ts';
 import { listOutput } from '#core/history/handlers/processes.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
-import { toSnapshotError } from '#core/lab/export/snapshot-service.ts';
+import { toSnapshotError } from '#core/lab/export/snapshot-error.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';

@@ -36,7 +36,7 @@ export async function exportSource(
   const { path } = source;
   const snapshots = requireSnapshots(local);
   const archive = isSnapshotFile(local.platform.disk, path)
-    ? await snapshots.open({ path, upload: null, control })
+    ? await snapshots.archives.open({ path, upload: null, control })
     : undefined;
   const id = archive?.archiveId ?? (await openLogPath(local, path, control)).id;
   return snapshots.export(selection, { ...options, source: id, scenario: archive?.scenario ?? null });

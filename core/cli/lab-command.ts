@@ -99,7 +99,7 @@ async function openPaths(lab: Lab, paths: readonly string[]): Promise<undefined>
 
 async function openPath(lab: Lab, path: string): Promise<Lab['launchTarget']> {
   if (!SNAPSHOT_EXTENSION.test(path)) return (await openLogPath(lab, path)).id;
-  const view = await lab.snapshots?.open({ path, upload: null });
+  const view = await lab.snapshots?.archives.open({ path, upload: null });
   return view?.archiveId ?? null;
 }
 

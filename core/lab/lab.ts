@@ -24,7 +24,6 @@ import type {
   SnapshotCopyView,
   TransactionVersion,
 } from '#core/lab-api/views/lab-views.ts';
-import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
@@ -42,6 +41,7 @@ import { listPositionNotes } from './export/drafts.ts';
 import type { SnapshotPlatform } from './export/export-source.ts';
 import { SavedRuns } from './export/saved-runs.ts';
 import { SnapshotService } from './export/snapshot-service.ts';
+import { UntickedTopics } from './export/unticked-topics.ts';
 import type { Installation } from './installation.ts';
 import { Demo } from './runs/demo/demo.ts';
 import type { LabContext } from './runs/lab-context.ts';
@@ -193,8 +193,7 @@ export class Lab implements LabContext {
   /** The opened external log directories. */
   readonly opened: LogSourceRegistry;
   readonly recentPaths: RecentPaths;
-  /** The topics that the user has unticked in the Export dialog, by source. A restart within the process keeps them. */
-  readonly #untickedTopics: Map<string, Set<string>>;
+  readonly untickedTopics: UntickedTopics;
   readonly installation: Installation;
   readonly scanWorker: ScanWorker;
   readonly demo: Demo;
@@ -376,8 +375,7 @@ export class Lab implements LabContext {
     this.scanWorker = options.scanWorker ?? new InlineScanWorker(platform);
     this.opened = local?.opened ?? new LogSourceRegistry({ disk, clock, bus, scanWorker: this.scanWorker });
     this.recentPaths = (local ?? options.previous)?.recentPaths ?? new RecentPaths(this.state, disk);
-    const earlier = local ?? options.previous;
-    this.#untickedTopics = earlier ? earlier.#untickedTopics : new Map();
+    this.untickedTopics = new UntickedTopics(this, local, (local ?? options.previous)?.untickedTopics);
     this.installation = installation;
     this.demo = new Demo(this, () => this.savedRuns?.saveDemo());
     this.scenarios = new ScenarioRunner(this, options.scenarios ?? []);
@@ -497,22 +495,6 @@ export class Lab implements LabContext {
       );
   }
 
-  /**
-   * Returns the topics of a source that the user has unticked. The built-in brokers and their saved runs share one set, because the same
-   * programs write to them. Another file has its own, however often it is opened.
-   */
-  getUntickedTopics(source: string | undefined): Set<string> {
-    const { archive, path } = this.opened.list().find(({ id }) => id === source) ?? {};
-    const isSavedRun =
-      source && archive && (this.#local ?? this).savedRuns?.has(this.opened.get(source).filePath);
-    const fileKey = archive ? toArchiveDraftKey(archive.createdAtMs, archive.sizeBytes) : path;
-    const clusterKey = this.#local ? this.cluster.metadata.clusterId() : '';
-    const key = isSavedRun ? '' : (fileKey ?? source ?? clusterKey);
-    const topics = this.#untickedTopics.get(key) ?? new Set<string>();
-    this.#untickedTopics.set(key, topics);
-    return topics;
-  }
-
   /** Records the end of the open recipe, if there is one. */
   endRecipe(): void {
     this.recipes = this.recipes.map((run) => ({ ...run, endSeq: run.endSeq ?? this.history.last }));
@@ -545,12 +527,7 @@ export class Lab implements LabContext {
   async #empty(beforeDeletion: () => void): Promise<void> {
     await this.cluster.control?.start();
     this.faults.clear();
-    // A program creates its topic again, with the same private data. The lab's next topic of a name is unrelated to the last one.
-    const programTopics = this.cluster.metadata
-      .topics()
-      .flatMap(({ id, name }) =>
-        this.workspaces.isForeign('topicId', id) || this.savedRuns?.externalTopicIds.has(id) ? name : [],
-      );
+    const forgetTicks = this.untickedTopics.prepareReset();
     await this.workspaces.clearAll(beforeDeletion).catch(async (error: unknown) => {
       // The demo's processes have already been removed.
       await this.demo.stop();
@@ -563,8 +540,7 @@ export class Lab implements LabContext {
     this.removals.clear();
     this.processes.recordNumbers.clear();
     this.recipes = [];
-    const unticked = this.getUntickedTopics(undefined);
-    for (const name of unticked) if (!programTopics.includes(name)) unticked.delete(name);
+    forgetTicks();
     this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
     await Promise.all([this.savedRuns?.beginRun(), this.demo.clear()]);

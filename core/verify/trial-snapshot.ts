@@ -106,7 +106,7 @@ function selectFigureTopics({ topics, context }: Trial, inputId: string | undefi
  */
 export function readTrial(host: VerifyHost, path: string): Promise<StoredTrial> {
   return withSnapshots(host, async (snapshots) => {
-    const { scenario } = await snapshots.open({ path, upload: null });
+    const { scenario } = await snapshots.archives.open({ path, upload: null });
     const stored = parseStoredTrial(scenario?.definition);
     if (stored === undefined) throw new MessageError(verifyMessage('verify.error.noSchedule', { path }));
     return stored;
@@ -120,7 +120,7 @@ export function writeReportPage(
   { snapshot, path }: { readonly snapshot: string; readonly path: string },
 ): Promise<void> {
   return withSnapshots(host, async (snapshots) => {
-    const { archiveId: source } = await snapshots.open({ path: snapshot, upload: null });
+    const { archiveId: source } = await snapshots.archives.open({ path: snapshot, upload: null });
     await snapshots.export(FULL_SELECTION, { path, source, format: 'html', report, scenario: null });
   });
 }

@@ -37,7 +37,9 @@ const SEARCH_MATCHES_MAX = 1000;
  */
 export function openLogPath(lab: Lab, path: string, control?: TaskControl): Promise<DirectoryLogSource> {
   const isArchive = isLogArchiveName(path) && tryStat(lab.platform.disk, path)?.isFile;
-  return isArchive ? requireSnapshots(lab).openLogs({ path, upload: null, control }) : lab.opened.open(path);
+  return isArchive
+    ? requireSnapshots(lab).archives.openLogs({ path, upload: null, control })
+    : lab.opened.open(path);
 }
 
 /** Returns the handlers that open and close external log sources. */
@@ -48,7 +50,7 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened'> {
     'opened.open': async ({ path }, control) =>
       (await recentPaths.track(path, () => openLogPath(lab, path, control))).view(),
     'opened.openUpload': async ({ upload }, control) =>
-      (await requireSnapshots(lab).openLogs({ path: null, upload, control })).view(),
+      (await requireSnapshots(lab).archives.openLogs({ path: null, upload, control })).view(),
     'opened.openSample': async () => (await opened.open(installation.sampleDirectory)).view(),
     'opened.close': ({ id }) => opened.close(id),
     'opened.time': ({ id }) => withUserErrors(opened.get(id).path, opened.get(id).readTimeMs),

@@ -4,7 +4,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { deleteDraft, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
 import { listExportTopics } from '../export/list-topics.ts';
-import { toSnapshotError } from '../export/snapshot-service.ts';
+import { toSnapshotError } from '../export/snapshot-error.ts';
 import { Lab, type SnapshotCopy } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { requireRestart } from './lab-calls.ts';
@@ -29,9 +29,9 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
           : undefined,
         new Task({ clock: lab.platform.clock, signal: control?.signal }),
       ),
-    'snapshots.listUnticked': ({ source }) => [...lab.getUntickedTopics(source)],
+    'snapshots.listUnticked': ({ source }) => [...lab.untickedTopics.get(source)],
     'snapshots.setTicked': ({ source, topics, isTicked }) => {
-      const unticked = lab.getUntickedTopics(source);
+      const unticked = lab.untickedTopics.get(source);
       for (const topic of topics) unticked[isTicked ? 'delete' : 'add'](topic);
     },
     'snapshots.listDrafts': () => listDrafts(lab.state),
@@ -78,7 +78,7 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     },
     'snapshots.discardCopy': ({ discardsRun }) => requireRestart(lab)(null, discardsRun),
     'snapshots.open': (input, control) => {
-      const open = () => getService().open({ ...input, control });
+      const open = () => getService().archives.open({ ...input, control });
       return input.path === null || lab.savedRuns?.has(input.path)
         ? open()
         : lab.recentPaths.track(input.path, open);

@@ -40,7 +40,9 @@ export function createVerifyCalls(lab: Lab): NamespaceHandlers<'verify'> {
       const path = getService(lab).listSnapshots().get(snapshot);
       if (path === undefined) throw labError('NO_SUCH_FILE', labMessage('lab.noSearchResult'));
       const existing = listOpened(lab).find((opened) => opened.snapshot === snapshot);
-      return existing?.source ?? (await requireSnapshots(lab).open({ path, upload: null })).archiveId;
+      return (
+        existing?.source ?? (await requireSnapshots(lab).archives.open({ path, upload: null })).archiveId
+      );
     },
     'verify.save': ({ path }, control) =>
       getService(lab).save((directory) => requireSnapshots(lab).saveDirectory(directory, { path, control })),

@@ -26,7 +26,8 @@ import { getHeadlines } from '../views/moments/list-moments.ts';
 import { readRunText } from './drafts.ts';
 import type { SnapshotPlatform } from './export-source.ts';
 import { NAME_SAMPLE, RunFiles, SAMPLE_NAMES_MAX, SAVED_RUN, toNameSample } from './run-files.ts';
-import { SnapshotService, type SnapshotServiceContext, toSnapshotError } from './snapshot-service.ts';
+import { toSnapshotError } from './snapshot-error.ts';
+import { SnapshotService, type SnapshotServiceContext } from './snapshot-service.ts';
 
 /** Exists while a run is not saved. It is empty, so that it can also be created on a full disk. */
 const UNSAVED_FILE = 'fencepost-run.unsaved';

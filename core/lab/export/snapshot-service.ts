@@ -1,10 +1,9 @@
 import type { Clock } from '#core/base/clock.ts';
-import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
-import { type Message, verbatim } from '#core/base/message.ts';
+import type { Message } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
-import { Task, TaskCancelledError, type TaskControl } from '#core/base/task.ts';
+import { Task, type TaskControl } from '#core/base/task.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
-import { baseName, NotALogError } from '#core/inspect/read/partition-files.ts';
+import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { findStepRecipe, nameRun } from '#core/lab-api/run-name.ts';
@@ -14,7 +13,6 @@ import type {
   ExportedNamesView,
   ExportedRun,
   ExportFormat,
-  SnapshotArchiveView,
   SnapshotCheck,
   SnapshotPlanView,
   SnapshotScenario,
@@ -28,11 +26,8 @@ import {
   type StorySubject,
   type StoryText,
 } from '#core/lab-api/views/story-views.ts';
-import { extractLogs, nameArchiveIn } from '#core/snapshot/archive/extract-logs.ts';
-import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { selectStory } from '#core/snapshot/archive/stored-story.ts';
 import { findRange, selectHistory, type WrittenArchive } from '#core/snapshot/archive/write-archive.ts';
-import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { writeZip } from '#core/snapshot/save/write-file.ts';
 import { isRecordKept } from '#core/snapshot/scope/coordinator-records.ts';
@@ -41,7 +36,7 @@ import { listExportedNames } from '#core/snapshot/scope/list-exported-names.ts';
 import { narrowHistory } from '#core/snapshot/scope/narrow-history.ts';
 import { REWRITTEN_CHECK } from '#core/snapshot/scope/narrow-logs.ts';
 import { writeSelection } from '#core/snapshot/scope/write-selection.ts';
-import { isCoordinatorTopic, readPrefix, SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
+import { isCoordinatorTopic, readPrefix } from '#core/snapshot/source/log-snapshot.ts';
 import {
   hasPart,
   type ResolvedSelection,
@@ -49,9 +44,8 @@ import {
 } from '#core/snapshot/source/resolve-selection.ts';
 import type { Installation } from '../installation.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-import type { DirectoryLogSource, ExtractedFile } from '../sources/files/directory-log-source.ts';
 import type { LogSourceRegistry } from '../sources/files/log-source-registry.ts';
-import { OpenedArchive } from '../sources/files/opened-archive.ts';
+import { ArchiveOpener } from './archive-opener.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
 import type { ExportSource, SnapshotPlatform } from './export-source.ts';
 import { FileTransfers } from './file-transfers.ts';
@@ -59,6 +53,7 @@ import { JobRegistry } from './job-registry.ts';
 import { listRecordedTopics } from './list-topics.ts';
 import { withPrivateSnapshot } from './private-snapshot.ts';
 import { listTopicLifetimes } from './run-scope.ts';
+import { toSnapshotError } from './snapshot-error.ts';
 import { type ReplayContents, writeReplay } from './write-replay.ts';
 
 /** The parts of `Lab` that `SnapshotService` uses. */
@@ -68,13 +63,6 @@ export interface SnapshotServiceContext extends LogExportContext {
   readonly installation: Installation;
   /** The data directory. */
   readonly directory: string;
-}
-
-/** The file to open: either a path or an upload. */
-interface OpenOptions {
-  readonly control?: TaskControl | undefined;
-  readonly path: string | null;
-  readonly upload: string | null;
 }
 
 /** The author's text for an export, and the part of the lab that it narrates. Any `steps` replace the source's own. */
@@ -126,15 +114,14 @@ interface PreparedExport extends SelectedSource {
 
 /** The parts of a log snapshot from which a replay page is drawn. */
 const REPLAY_PARTS = ['logs', 'timeline'] as const;
-const OPEN_ARCHIVES_MAX = 16;
 
 /**
- * Exports snapshot archives, replay pages and parts of logs, and opens existing archives. Its temporary files are deleted when the
- * lab stops.
+ * Exports snapshot archives, replay pages and parts of logs. Its temporary files are deleted when the lab stops.
  */
 export class SnapshotService {
   readonly jobs: JobRegistry;
   readonly transfers: FileTransfers;
+  readonly archives: ArchiveOpener;
   readonly #lab: SnapshotServiceContext;
   readonly #host: SnapshotPlatform;
 
@@ -143,6 +130,7 @@ export class SnapshotService {
     this.#host = host;
     this.jobs = new JobRegistry(lab.platform.clock);
     this.transfers = new FileTransfers(lab.platform.disk, host.createTempDirectory);
+    this.archives = new ArchiveOpener(lab, host, this.jobs, this.transfers);
   }
 
   /** Cancels all jobs, which delete their partial output, and removes the pending transfers. */
@@ -371,61 +359,6 @@ export class SnapshotService {
     });
   }
 
-  /** Verifies and opens a log snapshot. */
-  open(options: OpenOptions): Promise<SnapshotArchiveView> {
-    return this.#extract(options, async ({ path, name, folder }, task) => {
-      const { disk } = this.#lab.platform;
-      const contents = await openArchive({ disk, codecs: this.#host.codecs, path, task }, folder);
-      const archiveId = this.#lab.opened.reserveId();
-      const sizeBytes = disk.stat(path)?.size ?? 0;
-      const opened = new OpenedArchive(disk, folder, { archiveId, name, sizeBytes, path }, contents);
-      await this.#lab.opened.addArchive(opened);
-      return opened.view;
-    });
-  }
-
-  /** Opens a ZIP or tar archive of log directories. */
-  openLogs(options: OpenOptions): Promise<DirectoryLogSource> {
-    return this.#extract(options, async (extracted, task) => {
-      const { disk } = this.#lab.platform;
-      const archive = { disk, codecs: this.#host.codecs, path: extracted.path, task };
-      const { path } = await extractLogs(archive, extracted.folder);
-      return this.#lab.opened.addExtracted(path, extracted);
-    });
-  }
-
-  /** Runs `open` as a job with a new temporary folder, which is removed if it fails. */
-  #extract<T>(options: OpenOptions, open: (extracted: ExtractedFile, task: Task) => Promise<T>): Promise<T> {
-    const { control, upload } = options;
-    const received = upload === null ? null : this.transfers.getCompletedUpload(upload);
-    const path = received?.path ?? (options.path === null ? null : normalizeSeparators(options.path));
-    if (path === null) throw labError('BAD_INPUT', verbatim('snapshots.open requires a path or an upload.'));
-    if (this.#lab.opened.list().filter(({ isExtracted }) => isExtracted).length >= OPEN_ARCHIVES_MAX) {
-      throw labError(
-        'TOO_MANY_SNAPSHOTS',
-        labMessage('lab.tooManySnapshots', { count: OPEN_ARCHIVES_MAX }),
-        'hint.closeSnapshot',
-      );
-    }
-    const name = received?.name ?? baseName(path);
-    return this.jobs.run(control, async (task) => {
-      const { disk } = this.#lab.platform;
-      const folder = this.#host.createTempDirectory();
-      try {
-        return await open({ path, name, folder }, task);
-      } catch (error) {
-        await disk.removeAsync(folder);
-        throw toSnapshotError(
-          error,
-          (reason) => labMessage('lab.openFailed', { name, reason: nameArchiveIn(reason, folder, name) }),
-          'hint.invalidSnapshot',
-        );
-      } finally {
-        if (upload !== null) this.transfers.drop(upload);
-      }
-    });
-  }
-
   /** Runs `write` as a job. If `path` is null, it writes to a temporary file that the window can download. */
   async #runExport(
     { path, control }: { readonly path: string | null; readonly control?: TaskControl | undefined },
@@ -545,25 +478,4 @@ function getExportFileName({ topic, partition, part }: LogPartSelection): string
     case 'records':
       return `${topic}-${partition}.${part.format}`;
   }
-}
-
-/**
- * Converts a known export or open failure to a `LabError`. Returns other errors unchanged.
- *
- * @param wrap Wraps the reason in a message that names the failed operation.
- * @param invalidHint The advice for an invalid archive, if the user supplied it.
- */
-export function toSnapshotError(
-  error: unknown,
-  wrap: (reason: Message) => Message,
-  invalidHint?: 'hint.invalidSnapshot',
-): unknown {
-  if (error instanceof TaskCancelledError) return labError('CANCELLED', labMessage('lab.cancelled'));
-  if (error instanceof InvalidSnapshotError)
-    return labError('INVALID_SNAPSHOT', wrap(error.description), invalidHint);
-  if (error instanceof UnsafeOutputPathError)
-    return labError('UNSAFE_OUTPUT_PATH', wrap(error.description), 'hint.otherLocation');
-  if (error instanceof SnapshotChangedError) return labError('SOURCE_CHANGED', wrap(error.description));
-  if (error instanceof NotALogError) return labError('NOT_A_LOG', wrap(error.description));
-  return isDiskError(error) ? labError('DISK_FAILED', wrap(describeDiskError(error))) : error;
 }

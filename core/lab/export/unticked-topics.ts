@@ -1,0 +1,58 @@
+import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+import type { LogSourceRegistry } from '../sources/files/log-source-registry.ts';
+import type { SavedRuns } from './saved-runs.ts';
+
+type TickedLab = Pick<LabContext, 'cluster' | 'workspaces'> & {
+  readonly opened: LogSourceRegistry;
+  readonly savedRuns: SavedRuns | undefined;
+};
+
+/** Keeps the topics that the user has unticked in the Export dialog, by source, until the process ends. */
+export class UntickedTopics {
+  readonly #lab: TickedLab;
+  readonly #local: TickedLab | undefined;
+  readonly #bySource: Map<string, Set<string>>;
+
+  /**
+   * @param local The lab of the embedded broker, if `lab` runs on a remote cluster.
+   * @param earlier Those of another lab of this process, which are shared.
+   */
+  constructor(lab: TickedLab, local: TickedLab | undefined, earlier: UntickedTopics | undefined) {
+    this.#lab = lab;
+    this.#local = local;
+    this.#bySource = earlier ? earlier.#bySource : new Map();
+  }
+
+  /**
+   * Returns the unticked topics of a source. The built-in brokers and their saved runs share one set, because the same programs write to
+   * them. Another file has its own, however often it is opened.
+   */
+  get(source: string | undefined): Set<string> {
+    const { opened, cluster } = this.#lab;
+    const { archive, path } = opened.list().find(({ id }) => id === source) ?? {};
+    const isSavedRun =
+      source && archive && (this.#local ?? this.#lab).savedRuns?.has(opened.get(source).filePath);
+    const fileKey = archive ? toArchiveDraftKey(archive.createdAtMs, archive.sizeBytes) : path;
+    const clusterKey = this.#local ? cluster.metadata.clusterId() : '';
+    const key = isSavedRun ? '' : (fileKey ?? source ?? clusterKey);
+    const topics = this.#bySource.get(key) ?? new Set<string>();
+    this.#bySource.set(key, topics);
+    return topics;
+  }
+
+  /** Returns a function that forgets the choices for the lab's own topics. Call it once the present topics have been deleted. */
+  prepareReset(): () => void {
+    const { cluster, workspaces, savedRuns } = this.#lab;
+    // A program creates its topic again, with the same private data. The lab's next topic of a name is unrelated to the last one.
+    const programTopics = cluster.metadata
+      .topics()
+      .flatMap(({ id, name }) =>
+        workspaces.isForeign('topicId', id) || savedRuns?.externalTopicIds.has(id) ? name : [],
+      );
+    return () => {
+      const unticked = this.get(undefined);
+      for (const name of unticked) if (!programTopics.includes(name)) unticked.delete(name);
+    };
+  }
+}
