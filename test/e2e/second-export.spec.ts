@@ -252,7 +252,9 @@ test('edits a recipe’s own text from the title bar, and shows the description 
   const title = dialog.root.getByLabel('Title');
   await ui.open(lab.url);
   const one = await author.work('recipe', 'ONE', 'payments');
+  const bar = (await page.getByRole('status', { name: 'Recipe' }).textContent()) ?? '';
   await author.openDialog(one, 'Export');
+  await expect(dialog.root).toContainText(bar.replace('Fence a zombie', '').trim());
   await author.write(one);
   await dialog.close();
   await author.openDialog(one);

@@ -4,6 +4,7 @@ import { listDeletedTopics } from '../../app/connection/event-batch.ts';
 import type { FeatureFactory } from '../../app/feature.ts';
 import LabScreen from '../processes/LabScreen.svelte';
 import ContinueDialog from './copy/ContinueDialog.svelte';
+import { formatProgress } from './recipes/format-progress.ts';
 import RecipeDialogs from './recipes/RecipeDialogs.svelte';
 import { RecipeStore, setRecipes } from './recipes/recipe-store.svelte.ts';
 import { SandboxStore, setSandbox } from './sandbox-store.svelte.ts';
@@ -18,6 +19,12 @@ const STORY_EVENTS = [
 export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
   const sandbox = setSandbox(new SandboxStore(labWindow));
   const recipes = setRecipes(new RecipeStore(labWindow, sandbox));
+  labWindow.snapshots.findFinishedRecipe = () => {
+    const { run } = recipes;
+    const progress = run && recipes.progress.value;
+    if (!run || !progress || progress.status === 'running') return undefined;
+    return { run: run.recorded, result: formatProgress(run, progress, t) };
+  };
 
   async function addProducer(): Promise<void> {
     labWindow.goTo('sandbox');

@@ -68,6 +68,8 @@ export class SnapshotsStore {
   isRedacted = $state(false);
   /** The run and the result of the recipe whose button opened the dialog. */
   recipe: { readonly run: RecordedRun; readonly result: string } | undefined = $state.raw();
+  /** Returns the recipe whose result the sandbox shows. The sandbox sets it. */
+  findFinishedRecipe: () => SnapshotsStore['recipe'] = () => undefined;
   /** Set while `restartLab` waits for the user's decision. */
   failedSave: {
     readonly message: Message;
@@ -166,8 +168,11 @@ export class SnapshotsStore {
 
   /** The recipe's text or result, while the export has exactly its run. A result can name a record's key, so redaction removes it. */
   get defaultDescription(): string {
-    if (!this.recipe) return this.recipeText.description;
-    const { run, result } = this.recipe;
+    const planned = this.plan.value?.recipe;
+    const finished = planned ? this.findFinishedRecipe() : undefined;
+    const recipe = this.recipe ?? (finished?.run.sinceSeq === planned?.sinceSeq ? finished : undefined);
+    if (!recipe) return this.recipeText.description;
+    const { run, result } = recipe;
     const hasOwnTopics =
       this.ticked.size === run.topics.length && run.topics.every((topic) => this.ticked.has(topic));
     return hasOwnTopics && this.timeRange.kind === 'all' && !this.isRedacted ? result : '';
