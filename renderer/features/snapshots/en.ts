@@ -208,7 +208,7 @@ export const snapshotsEn = {
   'notes.pin.replaced': '{partition}, offset {offset}, before the topic was deleted',
   'notes.pin.start': 'Before the first recorded event',
   'notes.unsaved':
-    'Your notes could not be saved in the data folder. To keep them, export this run before you reload or close the window.',
+    'Your notes could not be saved in the data folder. Fencepost keeps trying. To be sure of keeping them, export this run before you reload or close the window.',
   'notes.unexported':
     '{count, plural, one {# note} other {# notes}} of another source or run, never exported ({time})',
   'notes.omitted':

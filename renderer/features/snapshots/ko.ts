@@ -202,7 +202,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'notes.pin.replaced': '토픽 삭제 전의 {partition}, 오프셋 {offset}',
   'notes.pin.start': '기록된 첫 이벤트 이전',
   'notes.unsaved':
-    '데이터 폴더에 메모를 저장할 수 없습니다. 창을 새로 고치거나 닫기 전에 이번 실행을 내보내세요.',
+    '데이터 폴더에 메모를 저장하지 못해 계속 다시 시도하고 있습니다. 그 전에 창을 새로 고치거나 닫으려면 먼저 이번 실행을 내보내세요.',
   'notes.unexported': '다른 소스나 실행에서 작성한 뒤 내보내지 않은 메모 {count, number}개({time})',
   'notes.omitted': '이 파일에 없는 단계나 레코드에 붙인 메모 {count, number}개',
   'notes.attach': '같은 오프셋의 레코드에 붙이기',

@@ -32,6 +32,8 @@ interface TypedText {
   readonly earlier: Map<TextField, string>;
 }
 
+/** The pause before a draft that could not be stored is sent again, as on a full disk. */
+const RETRY_DELAY_MS = 2_000;
 const NO_TEXT: StoryText = { title: '', description: '', notes: [] };
 
 /** The parts of the window that drafts and exports depend on. */
@@ -72,6 +74,7 @@ export class DraftStore {
   readonly #exportedNotes = new Set<string>();
   /** The drafts whose last change could not be stored, by key. */
   readonly #unsaved = new SvelteMap<string, Draft>();
+  #retryTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #dependencies: DraftDependencies;
 
   constructor(dependencies: DraftDependencies) {
@@ -328,13 +331,19 @@ export class DraftStore {
   #store(draft: Draft): void {
     const others = this.all.value.filter(({ key }) => key !== draft.key);
     this.all.replace({ status: 'fulfilled', value: [draft, ...others] });
+    // A retry must not send the earlier text after this one.
+    if (this.#unsaved.has(draft.key)) this.#unsaved.set(draft.key, draft);
     void this.#save(draft);
   }
 
   async #save(draft: Draft): Promise<void> {
     await this.#dependencies.session.call('snapshots.saveDraft', draft).then(
       () => this.#unsaved.delete(draft.key),
-      () => this.#unsaved.set(draft.key, draft),
+      () => {
+        this.#unsaved.set(draft.key, draft);
+        clearTimeout(this.#retryTimer);
+        this.#retryTimer = setTimeout(() => void this.retrySaving(), RETRY_DELAY_MS);
+      },
     );
   }
 }
