@@ -105,9 +105,7 @@ export class LabHost {
 
   #listUnsaved(): readonly UnsavedWork[] {
     const unsaved: UnsavedWork[] = [];
-    const search = this.lab.searches?.view();
-    // The results of a bundled example need no confirmation.
-    if (typeof search?.target === 'object' && search.hasUnsavedResults) unsaved.push('unsavedSearch');
+    if (this.lab.searches?.hasOwnUnsavedResults) unsaved.push('unsavedSearch');
     if (this.lab.savedRuns?.listLostTopics().length) unsaved.push('unsavedCopy');
     return unsaved;
   }
@@ -121,7 +119,10 @@ export class LabHost {
       return;
     }
     announceQuit();
-    await this.#running.stop().finally(() => {
+    const stopping = terminationSignal.aborted
+      ? this.#running.terminate((line) => process.stderr.write(`fencepost: ${line}\n`))
+      : this.#running.stop();
+    await stopping.finally(() => {
       this.#isStopped = true;
       app.quit();
     });

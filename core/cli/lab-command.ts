@@ -56,7 +56,10 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
     announce(running.lab, host, args);
     return await exitStatus.finally(host.close);
   } finally {
-    await awaitShutdown(running.stop(), running.lab.directory);
+    await awaitShutdown(
+      running.terminate((line) => printError('lab', line)),
+      running.lab.directory,
+    );
   }
 }
 

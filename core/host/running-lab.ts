@@ -2,12 +2,13 @@ import * as v from 'valibot';
 import { requireNonNull } from '#core/base/assert.ts';
 import type { Cancel } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
-import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
+import { describeDiskError, findStorageError, ignoreDiskError } from '#core/base/disk-error.ts';
 import { describeError, type Message } from '#core/base/message.ts';
 import { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
 import { withTimeoutSignal } from '#core/base/task.ts';
 import { requireOwnDirectory } from '#core/broker/directory-ownership.ts';
+import { inheritNotes } from '#core/lab/export/drafts.ts';
 import type { SnapshotCopy } from '#core/lab/lab.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
@@ -16,6 +17,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import { BROKER_COUNTS, type BrokerCount } from '#core/lab-api/views/lab-views.ts';
+import type { KeptWorkNotice } from '#core/lab-api/views/snapshot-views.ts';
 import { lockDirectory } from '#core/log/directory/log-directory.ts';
 import { DiskReserve } from './disk-reserve.ts';
 import { QUIT_SAVE_TIMEOUT_MS } from './termination.ts';
@@ -24,6 +26,12 @@ import { QUIT_SAVE_TIMEOUT_MS } from './termination.ts';
 const LAUNCH_SETTINGS = 'fencepost-launch';
 const BROKER_COUNT_KEY = 'brokerCount';
 const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
+const KEPT_WORK = {
+  keptSearch: 'the results of the last fault search are kept in',
+  keptCopy: 'the copy of the log snapshot is kept with all its logs in',
+};
+
+type OnKept = (notice: KeptWorkNotice) => void;
 
 interface RunningLabOptions {
   readonly disk: Disk;
@@ -90,11 +98,18 @@ export class RunningLab {
   };
 
   /** Stops the processes and the brokers and removes temporary files. Idempotent. */
-  readonly stop = (): Promise<void> => {
+  readonly stop = (): Promise<void> => this.#stop();
+
+  /** Like `stop`, for when the user cannot be asked. It keeps the work that stopping would delete, and prints where it is. */
+  terminate(print: (line: string) => void): Promise<void> {
+    return this.#stop(({ kind, path }) => print(`${KEPT_WORK[kind]} ${path}`));
+  }
+
+  #stop(onKept?: OnKept): Promise<void> {
     this.#stopped ??= this.#queue.enqueue(async () => {
       try {
         await withTimeoutSignal(this.lab.platform.clock, QUIT_SAVE_TIMEOUT_MS, (signal) =>
-          stopAndSave(this.lab, signal),
+          stopAndSave(this.lab, signal, onKept),
         );
       } finally {
         this.lab.copy?.remove();
@@ -103,7 +118,7 @@ export class RunningLab {
       }
     });
     return this.#stopped;
-  };
+  }
 
   /**
    * Starts a lab with `brokerCount` brokers, on `copy` if it is given. If that fails, starts one with `fallback` brokers that
@@ -140,6 +155,7 @@ export class RunningLab {
       return start();
     });
     diskReserve.restore();
+    if (copy) ignoreDiskError(() => inheritNotes(lab, copy.notes));
     return lab;
   }
 
@@ -172,15 +188,20 @@ export class RunningLab {
 }
 
 /** The brokers shut down first, so that a slow or failed save cannot affect the logs. */
-function stopAndSave(lab: Lab, signal?: AbortSignal): Promise<void> {
-  return lab.stop().finally(() => saveRun(lab, signal).catch(() => undefined));
+function stopAndSave(lab: Lab, signal?: AbortSignal, onKept?: OnKept): Promise<void> {
+  return lab.stop().finally(() => saveRun(lab, signal, onKept).catch(() => undefined));
 }
 
 /** Locks the data directory again, so that no other lab starts on the logs while they are read. */
-async function saveRun({ savedRuns, platform, directory }: Lab, signal?: AbortSignal): Promise<void> {
+async function saveRun(
+  { savedRuns, searches, platform, directory }: Lab,
+  signal?: AbortSignal,
+  onKept?: OnKept,
+): Promise<void> {
   if (savedRuns === undefined) return;
   const lock = lockDirectory(platform.disk, directory);
   try {
+    if (onKept) for (const notice of await savedRuns.keepWork(searches, signal)) onKept(notice);
     await savedRuns.save(signal);
   } finally {
     lock.release();

@@ -24,6 +24,7 @@ import type {
   SnapshotCopyView,
   TransactionVersion,
 } from '#core/lab-api/views/lab-views.ts';
+import type { Note } from '#core/lab-api/views/story-views.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
@@ -88,6 +89,8 @@ import { LaneViews } from './views/lane-views.ts';
 export interface SnapshotCopy extends TemporaryDirectory {
   readonly view: SnapshotCopyView;
   readonly clients: readonly ProducerSettings[];
+  /** The notes of the snapshot. */
+  readonly notes: readonly Note[];
 }
 
 /** The host services and settings with which a lab starts. */

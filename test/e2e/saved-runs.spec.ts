@@ -138,5 +138,5 @@ test('asks before another broker count discards a run that cannot be saved', asy
     await question.getByRole('button', { name }).click();
   }
   await expect(ui.button('3 of 3 brokers running')).toBeVisible();
-  await expect(page.getByText('The last run cannot be replayed')).toBeVisible();
+  await expect(page.getByText('The last steps of the previous run cannot be replayed')).toBeVisible();
 });

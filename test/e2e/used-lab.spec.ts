@@ -63,7 +63,7 @@ test(
     await lab.user.commitRoutinely(await lab.user.startProducer('late'), 1);
     lab.process.kill('SIGKILL');
     await relaunch();
-    await expect(page.getByText('The last run cannot be replayed')).toBeVisible();
+    await expect(page.getByText('The last steps of the previous run cannot be replayed')).toBeVisible();
     await expect(ui.clients.getByText('stopped')).toHaveCount(3);
     await expect(ui.button('Replay that run')).toBeHidden();
     await page.keyboard.press('s');

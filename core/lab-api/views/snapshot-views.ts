@@ -335,8 +335,12 @@ export type SavedRunView = {
   readonly isCorrupt: boolean;
 };
 
-/** A loss to report: the last run was not saved, a client's settings are unreadable, a run was deleted for space or is corrupt, or a copy's logs did not fit. */
+/** The file to which a fault search's results or an oversized copy were written, because Fencepost was ended from outside. */
+export type KeptWorkNotice = { readonly kind: 'keptSearch' | 'keptCopy'; readonly path: string };
+
+/** Kept work, or a loss: the last steps were not saved, a client's settings are unreadable, a run was deleted for space or is corrupt, or a copy's logs did not fit. */
 export type SavedRunNotice =
+  | KeptWorkNotice
   | { readonly kind: 'notSaved' | 'clients' }
   | { readonly kind: 'removed' | 'corrupt'; readonly run: SavedRunView }
   | { readonly kind: 'logsOmitted'; readonly topics: NameSample };

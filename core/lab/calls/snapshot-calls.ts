@@ -1,8 +1,9 @@
 import { Task, type TaskControl } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { deleteDraft, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
+import { deleteDraft, joinStepNotes, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
 import { listExportTopics } from '../export/list-topics.ts';
 import { toSnapshotError } from '../export/snapshot-error.ts';
 import { Lab, type SnapshotCopy } from '../lab.ts';
@@ -36,7 +37,10 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     },
     'snapshots.listDrafts': () => listDrafts(lab.state),
     'snapshots.listNoteTopics': () => listNoteTopics(lab),
-    'snapshots.saveDraft': (draft) => saveDraft(lab, draft),
+    'snapshots.saveDraft': (draft) => {
+      saveDraft(lab, draft);
+      lab.savedRuns?.saveText();
+    },
     'snapshots.deleteDraft': ({ key }) => deleteDraft(lab.state, key),
     'snapshots.plan': ({ source, run, notes, ...selection }) =>
       getService().plan(selection, { source, run, story: notes && { notes } }),
@@ -91,11 +95,22 @@ function createCopy(lab: Lab, source: string, control: TaskControl | undefined):
   return requireSnapshots(lab)
     .jobs.run(control, async (task) => {
       const plan = await Lab.planCopy(platform.disk, lab.opened.get(source));
-      const { title = '', description = '' } =
-        (await (await lab.getSource({ source })).readStory(task)) ?? {};
+      const { name, createdAtMs, sizeBytes } = plan.archive;
+      const {
+        title = '',
+        description = '',
+        notes = [],
+      } = listDrafts(lab.state).find(({ key }) => key === toArchiveDraftKey(createdAtMs, sizeBytes)) ??
+      (await (await lab.getSource({ source })).readStory(task)) ??
+      {};
       const directory = lab.createClusterDirectory();
       await Lab.writeCopy(platform, plan, directory, task);
-      return { ...directory, clients: plan.clients, view: { name: plan.archive.name, title, description } };
+      const view = {
+        name,
+        title,
+        description: [description, joinStepNotes(notes)].filter(Boolean).join('\n\n'),
+      };
+      return { ...directory, clients: plan.clients, notes, view };
     })
     .catch((error: unknown) => {
       throw toSnapshotError(error, (reason) => labMessage('lab.copy.failed', { reason }));

@@ -57,12 +57,15 @@ export function listDrafts(state: StateStore): readonly Draft[] {
   return state.read(STATE_KEY, v.array(DRAFT)) ?? [];
 }
 
-/** Returns the text of a saved run. The sandbox's also has the title and the description of each recipe. */
+/** The text of a saved run. The sandbox's also has the title and the description of each recipe. */
+export type RunText = StoryText & Pick<Story, 'recipes'>;
+
+/** Returns the text of the sandbox's run or of the demo's current run. */
 export function readRunText(
   lab: LabContext,
   kind: SavedRunKind,
   { currentRun, runStarts }: Pick<Demo, 'currentRun' | 'runStarts'>,
-): StoryText & Pick<Story, 'recipes'> {
+): RunText {
   const drafts = listDrafts(lab.state);
   const isDemo = kind === 'demo';
   const run = isDemo ? currentRun : undefined;
@@ -121,6 +124,31 @@ export function saveDraft(lab: LabContext, draft: Draft): void {
         (ARCHIVE_KEY.test(each.key) && hasText(each)),
     ),
   );
+}
+
+/**
+ * Gives a new copy of a log snapshot the text that its sender wrote. The drafts count as exported, because the snapshot has that text.
+ * @throws The disk's error.
+ */
+export function inheritNotes(lab: LabContext, notes: readonly Note[]): void {
+  const save = (key: string, text: Partial<StoryText>) =>
+    saveDraft(lab, { key, title: '', description: '', notes: [], ...text, editedAtMs: 0, isExported: true });
+  for (const { topic, key } of listNoteTopics(lab)) {
+    // A note with an end is on an earlier topic of the same name.
+    const own = notes.filter((note) => 'topic' in note && note.topic === topic && note.endSeq === undefined);
+    if (own.length > 0) save(key, { notes: own });
+  }
+  const description = joinStepNotes(notes).slice(0, STORY_LIMITS.text);
+  if (description !== '') save(getVisitKey(lab), { description });
+}
+
+/** Returns the notes on a snapshot's steps as paragraphs. A copy has none of those steps, so it shows these notes as a description. */
+export function joinStepNotes(notes: readonly Note[]): string {
+  return notes
+    .flatMap((note) => ('seq' in note ? note : []))
+    .sort((a, b) => a.seq - b.seq)
+    .map(({ text }) => text)
+    .join('\n\n');
 }
 
 /** Deletes a draft, if it exists. @throws The disk's error. */

@@ -9,25 +9,45 @@ import { createOpenedSource } from '../sources/opened-source.ts';
 import type { Source } from '../sources/source.ts';
 import type { SnapshotPlatform } from './export-source.ts';
 
-/** Writes a temporary log snapshot with `write`, opens it without listing it among the lab's sources, and deletes it after `use`. */
+interface OpenContext {
+  readonly platform: Platform;
+  readonly host: SnapshotPlatform;
+  readonly task: Task;
+}
+
+/** Writes a temporary log snapshot with `write`, opens it like `withOpenedSnapshot`, and deletes it after `use`. */
 export async function withPrivateSnapshot<Written, Result>(
-  {
-    platform,
-    host,
-    task,
-  }: { readonly platform: Platform; readonly host: SnapshotPlatform; readonly task: Task },
+  context: OpenContext,
   write: (path: string) => Promise<Written>,
   use: (getSource: (at?: Seq) => Promise<Source>, written: Written) => Promise<Result>,
 ): Promise<Result> {
-  const { disk, clock } = platform;
-  const [outer, folder] = [host.createTempDirectory(), host.createTempDirectory()];
-  const name = 'snapshot.fence';
-  const path = `${outer}/${name}`;
-  let opened: DirectoryLogSource | undefined;
+  const folder = context.host.createTempDirectory();
+  const path = `${folder}/snapshot.fence`;
   try {
     const written = await write(path);
+    return await withOpenedSnapshot(context, path, (getSource) => use(getSource, written));
+  } finally {
+    await context.platform.disk.removeAsync(folder);
+  }
+}
+
+/** Opens a log snapshot for `use`, without listing it among the lab's sources. */
+export async function withOpenedSnapshot<Result>(
+  { platform, host, task }: OpenContext,
+  path: string,
+  use: (getSource: (at?: Seq) => Promise<Source>, view: OpenedArchive['view']) => Promise<Result>,
+): Promise<Result> {
+  const { disk, clock } = platform;
+  const folder = host.createTempDirectory();
+  let opened: DirectoryLogSource | undefined;
+  try {
     const contents = await openArchive({ disk, codecs: host.codecs, path, task }, folder);
-    const archive = new OpenedArchive(disk, folder, { archiveId: '', name, sizeBytes: 0, path }, contents);
+    const archive = new OpenedArchive(
+      disk,
+      folder,
+      { archiveId: '', name: '', sizeBytes: 0, path },
+      contents,
+    );
     const ignore = () => undefined;
     const scanWorker = new InlineScanWorker(platform);
     const logs = await DirectoryLogSource.open(
@@ -36,9 +56,9 @@ export async function withPrivateSnapshot<Written, Result>(
     );
     opened = logs;
     await task.race(logs.readRecording());
-    return await use((at) => createOpenedSource(logs, platform, at), written);
+    return await use((at) => createOpenedSource(logs, platform, at), archive.view);
   } finally {
     opened?.close();
-    await Promise.all([outer, folder].map((each) => disk.removeAsync(each)));
+    await disk.removeAsync(folder);
   }
 }

@@ -1,22 +1,30 @@
 /** The files of the saved runs. Their names and topics are cached, so that a launch reads only the files that were changed or added by hand. */
 import * as v from 'valibot';
-import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { findFreeName } from '#core/base/free-name.ts';
 import { Task } from '#core/base/task.ts';
+import { baseName } from '#core/inspect/read/partition-files.ts';
 import { DEMO_ENDINGS, listDrawnTopics, nameRun } from '#core/lab-api/run-name.ts';
-import { MOMENT_TEXT } from '#core/lab-api/story-schema.ts';
+import { MOMENT_TEXT, RECORDED_RUN, STORY_TEXT } from '#core/lab-api/story-schema.ts';
 import { type NameSample, SAVED_BYTES_MAX, type SavedRunView } from '#core/lab-api/views/snapshot-views.ts';
 import { hasText, toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import { describeArchive } from '#core/snapshot/archive/read-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
-import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import { readPrefix, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { StateStore } from '../state-store.ts';
-import { listDrafts } from './drafts.ts';
+import { listDrafts, type RunText } from './drafts.ts';
+import type { SnapshotPlatform } from './export-source.ts';
 import type { SnapshotServiceContext } from './snapshot-service.ts';
 
 /** Version 0.6.0 appended a demo's ending, and renamed a corrupt file. */
 const RUN_FILE = /^fencepost-(run|demo|copy)-(\d{1,9})(?:-[a-z]+)?\.fence(?:\.corrupt)?$/;
+/** The files of a run whose visit has not ended: its last background save, and its latest text. */
+const UNFINISHED_FILE = /^(fencepost-(run|demo|copy)-\d{1,9})\.unfinished\.(?:fence|json)$/;
+/** The files that a kill can leave half written. */
+const TEMPORARY_FILE = /^fencepost-[\w.-]+\.(?:fence|json|zip)\.tmp$/;
+const RUN_TEXT = v.object({ ...STORY_TEXT, recipes: v.optional(v.array(RECORDED_RUN)) });
+const TEXT_KEY = 'text';
 const CACHE_FILE = 'fencepost-runs';
 const CACHE_KEY = 'summaries';
 /** The number of topics that a text about a run names. */
@@ -46,6 +54,28 @@ export const SAVED_RUN = v.object({ ...SUMMARY.entries, path: v.string(), sizeBy
 type Contents = Awaited<ReturnType<typeof describeArchive>>;
 type Summary = Omit<SavedRunView, 'path' | 'sizeBytes'>;
 
+/** The path to export a file to, and the receiver of its contents if it is a log snapshot. */
+export interface RunTarget {
+  readonly path: string;
+  readonly onWritten: (contents: Contents) => void;
+}
+
+/** What is stored of a run whose lab was killed, or could not save it. */
+export interface UnfinishedRun {
+  readonly kind: string;
+  /** The path that the finished run gets. */
+  readonly path: string;
+  /** The path of its last save, if there was one. */
+  readonly steps: string | undefined;
+  readonly text: RunText | undefined;
+  readonly editedAtMs: number;
+}
+
+/** Returns the path of a run's background save. */
+export function toUnfinishedPath(path: string, extension: 'fence' | 'json' = 'fence'): string {
+  return path.replace(/\.fence$/, `.unfinished.${extension}`);
+}
+
 /** Returns the first distinct names, and the number of the others. */
 export function toNameSample(all: readonly string[]): NameSample {
   const names = [...new Set(all)];
@@ -58,23 +88,25 @@ export class RunFiles {
   readonly directories: readonly string[];
   readonly #lab: LabContext & SnapshotServiceContext;
   readonly #cache: StateStore;
-  readonly #codecs: ArchiveCodecs;
+  readonly #host: SnapshotPlatform;
   readonly #onCorrupt: (run: SavedRunView) => void;
 
   /** @param onCorrupt Called when a file is first found to be corrupt. */
   constructor(
     lab: LabContext & SnapshotServiceContext,
-    codecs: ArchiveCodecs,
+    host: SnapshotPlatform,
     directories: readonly string[],
     onCorrupt: (run: SavedRunView) => void,
   ) {
     this.#lab = lab;
     this.#cache = new StateStore(lab.platform.disk, lab.directory, CACHE_FILE);
-    this.#codecs = codecs;
+    this.#host = host;
     this.#onCorrupt = onCorrupt;
     this.directories = [
       ...new Set(directories.map((path) => ignoreDiskError(() => lab.platform.disk.realPath(path)) ?? path)),
     ];
+    for (const { name, path } of this.#listEntries())
+      if (TEMPORARY_FILE.test(name)) ignoreDiskError(() => lab.platform.disk.remove(path));
   }
 
   /** Returns the runs, latest first. A title that the user has since given to an opened run replaces its own. */
@@ -109,43 +141,134 @@ export class RunFiles {
   /** Returns the files without reading them, highest number first. */
   listFiles(directories = this.directories) {
     const { disk } = this.#lab.platform;
-    return directories
-      .flatMap((directory) =>
-        (ignoreDiskError(() => disk.list(directory)) ?? []).flatMap(({ name }) => {
-          const path = `${directory}/${name}`;
-          const [, kind, number] = RUN_FILE.exec(name) ?? [];
-          const stat = kind && ignoreDiskError(() => disk.stat(path));
-          return stat
-            ? {
-                name,
-                path,
-                key: `${name} ${stat.size} ${stat.modifiedMs}`,
-                kind,
-                number: Number(number),
-                sizeBytes: stat.size,
-                modifiedMs: stat.modifiedMs,
-              }
-            : [];
-        }),
-      )
+    return this.#listEntries(directories)
+      .flatMap(({ name, path }) => {
+        const [, kind, number] = RUN_FILE.exec(name) ?? [];
+        const stat = kind && ignoreDiskError(() => disk.stat(path));
+        if (!stat) return [];
+        const { size: sizeBytes, modifiedMs } = stat;
+        return {
+          name,
+          path,
+          key: `${name} ${sizeBytes} ${modifiedMs}`,
+          kind,
+          number: Number(number),
+          sizeBytes,
+          modifiedMs,
+        };
+      })
       .sort((a, b) => b.number - a.number);
+  }
+
+  #listEntries(directories = this.directories) {
+    return directories.flatMap((directory) =>
+      (ignoreDiskError(() => this.#lab.platform.disk.list(directory)) ?? []).map(({ name }) => ({
+        name,
+        directory,
+        path: `${directory}/${name}`,
+      })),
+    );
+  }
+
+  /** Returns the runs that have a background save or a stored text. */
+  listUnfinished(directories = this.directories): readonly UnfinishedRun[] {
+    const { disk } = this.#lab.platform;
+    const kinds = new Map<string, string>();
+    for (const { name, directory } of this.#listEntries(directories)) {
+      const [, stem, kind] = UNFINISHED_FILE.exec(name) ?? [];
+      if (kind) kinds.set(`${directory}/${stem}.fence`, kind);
+    }
+    return Array.from(kinds, ([path, kind]) => ({
+      kind,
+      path,
+      // A run is also saved whole before a reset, which the user can then cancel.
+      steps: [toUnfinishedPath(path), path].find((each) => disk.exists(each)),
+      editedAtMs: Math.floor(
+        ignoreDiskError(() => disk.stat(toUnfinishedPath(path, 'json')))?.modifiedMs ?? 0,
+      ),
+      text: this.#openText(path).read(TEXT_KEY, RUN_TEXT),
+    }));
+  }
+
+  /** Stores the latest text of an unfinished run, and returns true if it has changed. @throws The disk's error. */
+  writeText(path: string, text: RunText): boolean {
+    const store = this.#openText(path);
+    const isChanged = JSON.stringify(text) !== JSON.stringify(store.read(TEXT_KEY, v.unknown()));
+    if (isChanged) store.write(TEXT_KEY, text);
+    return isChanged;
+  }
+
+  #openText(path: string): StateStore {
+    const name = baseName(toUnfinishedPath(path, 'json'));
+    return new StateStore(
+      this.#lab.platform.disk,
+      path.slice(0, path.lastIndexOf('/')),
+      name.slice(0, -'.json'.length),
+    );
+  }
+
+  /** Deletes the background save and the stored text of a run. */
+  removeUnfinished(path: string): void {
+    for (const extension of ['fence', 'json'] as const)
+      ignoreDiskError(() => this.#lab.platform.disk.remove(toUnfinishedPath(path, extension)));
   }
 
   /** Returns the path for a new run. */
   choosePath(kind: 'run' | 'demo' | 'copy'): string {
-    const latest = this.listFiles().find((file) => file.kind === kind);
-    return `${this.directories[0]}/fencepost-${kind}-${(latest?.number ?? 0) + 1}.fence`;
+    const numbers = this.#listEntries().map(({ name }) => {
+      const [, found, number] = RUN_FILE.exec(name.replace(/\.unfinished\.\w+$/, '.fence')) ?? [];
+      return found === kind ? Number(number) : 0;
+    });
+    return `${this.directories[0]}/fencepost-${kind}-${numbers.reduce((a, b) => Math.max(a, b), 0) + 1}.fence`;
   }
 
-  /** Writes a run atomically. @throws The disk's error. */
-  write(path: string, bytes: Buffer, contents: Contents): void {
-    this.#lab.platform.disk.replace(path, bytes);
-    const file = this.listFiles().find((each) => each.path === path);
-    if (file)
-      this.#cache.tryWrite(CACHE_KEY, {
-        ...this.#readCache(),
-        [file.key]: summarize(contents, file.modifiedMs),
+  /** Returns an unused path beside the saved runs, for a file that is neither listed nor ever deleted. */
+  chooseKeptPath(name: string, extension: 'fence' | 'zip'): string {
+    const { disk } = this.#lab.platform;
+    const stem = `${this.directories[0]}/fencepost-kept-${name}`;
+    return `${findFreeName(stem, (each) => disk.exists(`${each}.${extension}`))}.${extension}`;
+  }
+
+  /** Replaces `target` atomically with the file that `write` exports, without blocking. @throws The error of `write` or of the disk. */
+  async write<T>(
+    target: string,
+    signal: AbortSignal | undefined,
+    write: (target: RunTarget) => Promise<T>,
+  ): Promise<T> {
+    const { disk } = this.#lab.platform;
+    // An export cannot be written into a log directory.
+    const folder = this.#host.createTempDirectory();
+    const path = `${folder}/${baseName(target)}`;
+    const temporary = `${target}.tmp`;
+    let contents: Contents | undefined;
+    try {
+      const result = await write({
+        path,
+        onWritten: (written) => {
+          contents = written;
+        },
       });
+      const file = disk.open(temporary, 'write');
+      try {
+        for (const chunk of readPrefix(disk, path, disk.stat(path)?.size ?? 0))
+          await file.writeAsync(file.size(), chunk);
+        await file.sync();
+      } finally {
+        file.close();
+      }
+      signal?.throwIfAborted();
+      disk.rename(temporary, target);
+      await disk.syncDirectory(target.slice(0, target.lastIndexOf('/')));
+      const listed = this.listFiles().find((each) => each.path === target);
+      if (listed)
+        this.#cache.tryWrite(CACHE_KEY, {
+          ...this.#readCache(),
+          [listed.key]: summarize(contents, listed.modifiedMs),
+        });
+      return result;
+    } finally {
+      await Promise.allSettled([folder, temporary].map((each) => disk.removeAsync(each)));
+    }
   }
 
   /** Closes and deletes a run. @throws The disk's error. */
@@ -179,7 +302,7 @@ export class RunFiles {
 
   /** Returns undefined for a corrupt or unreadable file. */
   #read(path: string, task: Task): Promise<Contents | undefined> {
-    return describeArchive({ disk: this.#lab.platform.disk, codecs: this.#codecs, path, task }).catch(
+    return describeArchive({ disk: this.#lab.platform.disk, codecs: this.#host.codecs, path, task }).catch(
       (error: unknown) => {
         if (error instanceof InvalidSnapshotError || isDiskError(error)) return undefined;
         throw error;

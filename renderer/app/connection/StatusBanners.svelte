@@ -132,7 +132,7 @@
   <ErrorBlock
     isBar
     glyph="waiting"
-    title={text.t('savedRun.notice')}
+    title={text.t(notices.every((notice) => 'path' in notice) ? 'savedRun.kept' : 'savedRun.notice')}
     text={[...new Set(notices.map((notice) => formatNotice(notice, text.t)))].join(' ')}
     onClose={() => (dismissedNotices += notices.length)}
   />

@@ -54,10 +54,11 @@ export function describeSavedRun(run: SavedRunView, t: Translate) {
   };
 }
 
-/** Returns the sentences that report a loss. */
+/** Returns the sentences of a notice. */
 export function formatNotice(notice: SavedRunNotice, t: Translate): string {
   return t(`savedRun.notice.${notice.kind}`, {
     ...('run' in notice && describeSavedRun(notice.run, t)),
+    ...('path' in notice && { path: notice.path }),
     ...('topics' in notice && { topics: formatNames(notice.topics, t) }),
   });
 }

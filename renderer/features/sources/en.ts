@@ -47,7 +47,11 @@ export const sourcesEn = {
     'The run’s recorded steps and its copy of the logs are deleted permanently. The lab’s topics and your exported files are kept.',
   'savedRun.notice': 'Some of your earlier work could not be kept.',
   'savedRun.notice.notSaved':
-    'The last run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving it. Earlier runs are kept. Clients that were added while the disk was full may be missing.',
+    'The last steps of the previous run cannot be replayed: Fencepost was killed, or ran out of disk space or time while saving them. Any steps that it had saved by then are in the Source menu. Clients that were added while the disk was full may be missing.',
+  'savedRun.kept': 'Fencepost kept your unsaved work when it was stopped.',
+  'savedRun.notice.keptSearch': 'The results of your last fault search are in {path}.',
+  'savedRun.notice.keptCopy':
+    'The copy of the log snapshot that you worked on is in {path}, with all its logs.',
   'savedRun.notice.corrupt':
     'The saved run {title} ({time}) is corrupt or unreadable, and cannot be replayed.',
   'savedRun.notice.removed': 'The saved run “{title}” ({time}, {size}) was deleted to make room.',

@@ -48,7 +48,10 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
     '이 실행의 단계와 로그 사본을 영구 삭제합니다. 실습 환경의 토픽과 내보낸 파일은 그대로 남습니다.',
   'savedRun.notice': '일부 내용이 보관되지 않았습니다.',
   'savedRun.notice.notSaved':
-    'Fencepost가 강제 종료되었거나 저장할 디스크 공간 또는 시간이 부족해 마지막 실행을 다시 볼 수 없습니다. 그보다 앞선 실행은 남아 있습니다. 디스크가 가득 찬 동안 추가한 클라이언트는 빠져 있을 수 있습니다.',
+    'Fencepost가 강제 종료되었거나 저장할 디스크 공간 또는 시간이 부족해 지난 실행의 마지막 단계들은 다시 볼 수 없습니다. 그때까지 저장한 단계가 있다면 소스 메뉴에서 열 수 있습니다. 디스크가 가득 찬 동안 추가한 클라이언트는 빠져 있을 수 있습니다.',
+  'savedRun.kept': '저장하지 않은 작업을 종료할 때 파일로 보관했습니다.',
+  'savedRun.notice.keptSearch': '마지막 장애 탐색 결과는 {path} 파일에 있습니다.',
+  'savedRun.notice.keptCopy': '작업하던 로그 스냅샷 복사본은 모든 로그와 함께 {path} 파일에 있습니다.',
   'savedRun.notice.corrupt':
     '저장된 실행 {title}({time}) 파일이 손상되었거나 읽을 수 없어 다시 볼 수 없습니다.',
   'savedRun.notice.removed': '공간을 확보하려고 저장된 실행을 삭제했습니다: “{title}”({time}, {size}).',

@@ -44,7 +44,8 @@ export class SimLab {
     {
       directory = createTestDirectory({ prefersMemory: true }),
       brokerConfig = SMALL_INTERNAL_TOPICS,
-    }: Partial<Pick<LabOptions, 'directory' | 'brokerConfig'>> = {},
+      savesInBackground = false,
+    }: Partial<Pick<LabOptions, 'directory' | 'brokerConfig'> & { savesInBackground: boolean }> = {},
   ): Promise<SimLab> {
     const clock = new SimClock();
     const random = new SeededRandom(1);
@@ -72,10 +73,15 @@ export class SimLab {
         port: 0,
         brokerCount: count,
         brokerConfig,
-      }).then((lab) => {
+      }).then(async (lab) => {
         const savedRuns = requireNonNull(lab.savedRuns, 'the saved runs');
         const saveDemo = savedRuns.saveDemo.bind(savedRuns);
         savedRuns.saveDemo = () => takeNoTime(saveDemo());
+        // A save takes real time, so it would end at an arbitrary simulated time.
+        const saveInBackground = savedRuns.saveInBackground.bind(savedRuns);
+        savedRuns.saveInBackground = async (signal) =>
+          savesInBackground ? takeNoTime(saveInBackground(signal)) : undefined;
+        await takeNoTime(savedRuns.completeUnfinished());
         return lab;
       });
     const sim = new SimLab(

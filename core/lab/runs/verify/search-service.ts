@@ -65,6 +65,12 @@ export class SearchService {
     return { target, replayArguments, state, report, failure, hasUnsavedResults };
   }
 
+  /** True if closing would delete results that are not saved. Those of a bundled example are easy to repeat, and do not count. */
+  get hasOwnUnsavedResults(): boolean {
+    const search = this.view();
+    return typeof search?.target === 'object' && search.hasUnsavedResults;
+  }
+
   /**
    * Returns the command line that runs the same search, and the reset command that it would run.
    * @throws {LabError} If the command or the options cannot be split into arguments.

@@ -211,6 +211,45 @@ test('keeps a note on a record of a copy in that copy and its saved run', async 
   }
 }, 120_000);
 
+test('gives each copy the notes of its sender, and saves no run for them alone', async () => {
+  const { running, client, open } = await start({ data: join(folder, 'sent-notes') });
+  const readText = () => readRunText(running.lab, 'sandbox', running.lab.demo);
+  const source = await open(exercise);
+  const onRecord = { topic: 'orders', partition: 0, offset: 2, text: 'Why is this one still open?' };
+  const seq = (await client.call('story.read', source))?.steps[0]?.seq ?? 0;
+  const notes = [onRecord, { seq, text: 'The till starts here' }];
+  const path = join(folder, 'sent.fence');
+  const story = { title: 'Week 3', description: 'Finish the sale.', notes };
+  await client.call('snapshots.export', { ...EVERYTHING, ...source, path, story });
+  for (const _ of [1, 2]) {
+    await client.call('snapshots.startCopy', await open(path));
+    expect(readText()).toMatchObject({ description: 'The till starts here', notes: [onRecord] });
+    expect((await client.call('lab.describe', null)).snapshotCopy?.description).toBe(
+      'Finish the sale.\n\nThe till starts here',
+    );
+  }
+  await client.call('snapshots.discardCopy', {});
+  expect(readText()).toMatchObject({ description: '', notes: [] });
+  expect((await client.call('snapshots.listSavedRuns', null)).runs).toEqual([]);
+});
+
+test('keeps all logs of an oversized copy when it is terminated, and reports where', async () => {
+  const data = join(folder, 'terminated');
+  const { running, client, open } = await start({ data });
+  await client.call('snapshots.startCopy', await open(exercise));
+  await fillBeyondLimit(running.lab.platform, running.lab.cluster.bootstrap, 'load');
+  const { logEndOffset } = running.lab.cluster.metadata.partition({ topic: 'load', partition: 0 }) ?? {};
+  const print = vi.fn();
+  await running.terminate(print);
+  const next = await start({ data });
+  const { notices } = await next.client.call('snapshots.listSavedRuns', null);
+  expect(notices).toEqual([{ kind: 'keptCopy', path: expect.stringMatching(/fencepost-kept-copy\.fence$/) }]);
+  const [path = ''] = notices.flatMap((notice) => ('path' in notice ? notice.path : []));
+  expect(print.mock.calls).toEqual([[expect.stringContaining(path)]]);
+  const { partitions } = await next.client.call('snapshots.open', { path, upload: null });
+  expect(partitions).toContainEqual(expect.objectContaining({ topic: 'load', partition: 0, logEndOffset }));
+});
+
 test('keeps the records and the open transaction of a year-old snapshot', async () => {
   const platform = createNodePlatform();
   const nowMs = () => Date.now() + YEAR_MS;

@@ -96,7 +96,9 @@ test.each([
   const stat = disk.stat.bind(disk);
   vi.spyOn(disk, 'stat').mockImplementation((path, options) => {
     const [real, share] = [stat(path, options), shares[Number(/run-(\d)\.fence$/.exec(path)?.[1]) - 1]];
-    return real && share ? { ...real, size: Math.round(share * SAVED_BYTES_MAX) } : real;
+    return real && share && path.includes(basename(driver.sim.lab.directory))
+      ? { ...real, size: Math.round(share * SAVED_BYTES_MAX) }
+      : real;
   });
   await setTitle(driver, 'Homework');
   for (const _ of shares) await visit(driver);

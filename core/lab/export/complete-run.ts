@@ -1,0 +1,112 @@
+/** Turns what a killed lab left of a run into a whole saved run. */
+
+import { Task } from '#core/base/task.ts';
+import { findStepRecipe } from '#core/lab-api/run-name.ts';
+import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
+import { createStory, STORY_LIMITS, type Story } from '#core/lab-api/views/story-views.ts';
+import { isCoordinatorTopic } from '#core/snapshot/source/log-snapshot.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+import { listOversizedTopics } from '../sandbox/disk-limits.ts';
+import { listTopicVersions } from '../sandbox/topic-versions.ts';
+import type { Source } from '../sources/source.ts';
+import type { RunText } from './drafts.ts';
+import type { ExportSource, SnapshotPlatform } from './export-source.ts';
+import { withOpenedSnapshot } from './private-snapshot.ts';
+import type { RunTarget, UnfinishedRun } from './run-files.ts';
+import { SnapshotService, type SnapshotServiceContext } from './snapshot-service.ts';
+
+type CompletingLab = LabContext & SnapshotServiceContext;
+
+interface CompletionOptions extends RunTarget {
+  readonly signal: AbortSignal;
+  /** True if the run had steps after its last save. */
+  readonly hasLostSteps: boolean;
+}
+
+/**
+ * Writes a run from its last save and its latest text. If that save has no logs, the lab's are added, as far as they are of the same
+ * topics. They can have later records, so the file gets a time range that ends at the save, as in any export of a range.
+ * @returns The versions of the topics whose logs were added (see `listTopicVersions`).
+ */
+export function completeRun(
+  lab: CompletingLab,
+  host: SnapshotPlatform,
+  { kind, steps, text, editedAtMs }: UnfinishedRun,
+  { signal, hasLostSteps, ...target }: CompletionOptions,
+): Promise<readonly string[]> {
+  const task = new Task({ clock: lab.clock, signal });
+  const write = async (saved?: Source, { createdAtMs = editedAtMs, hasLogs = false } = {}) => {
+    const live = await lab.getSource({});
+    const history = (await saved?.readRecording())?.history;
+    const stored = (await saved?.readStory(task)) ?? createStory('sandbox', []);
+    const story = {
+      ...stored,
+      ...fitText(text ?? stored, stored, hasLostSteps ? (history?.last ?? 0) : Infinity),
+    };
+    const addsLogs = kind === 'run' && !hasLogs;
+    const topics = listTopicVersions(lab).filter(
+      ({ id, name, isOfDemo }) =>
+        addsLogs && !isOfDemo && (!history || history.cluster.findTopic(name)?.id === id),
+    );
+    const names = topics.map(({ name }) => name);
+    const omittedLogs = listOversizedTopics(lab, 'sandbox').filter((topic) => names.includes(topic));
+    const prepareExport = async (): Promise<ExportSource> => {
+      const recorded = await saved?.prepareExport(host);
+      if (recorded && hasLogs) return recorded;
+      const logs = await live.prepareExport(host, 'sandbox');
+      return {
+        ...logs,
+        // The save has only the run's own events, so all their names are in scope.
+        run: { topics: names, transactionalIds: [], ownsEvent: () => true },
+        getHistory: (selection) => recorded?.getHistory(selection) ?? null,
+        checks: recorded?.checks ?? [],
+        snapshot: async (isSelected) => ({
+          ...(await logs.snapshot(
+            (each) => isSelected(each) && (addsLogs || !isCoordinatorTopic(each.topic)),
+            task,
+          )),
+          capturedAtMs: createdAtMs,
+        }),
+      };
+    };
+    const { platform, cluster, clock, opened, installation, directory } = lab;
+    const getSource = async () => ({ ...(saved ?? live), readStory: async () => story, prepareExport });
+    await new SnapshotService(
+      { platform, cluster, clock, opened, installation, directory, getSource },
+      host,
+    ).export(
+      { ...FULL_SELECTION, toMs: history && !hasLogs ? createdAtMs : null },
+      {
+        ...target,
+        control: { signal },
+        run: 'sandbox',
+        omittedLogs,
+        scenario: null,
+        story,
+      },
+    );
+    return topics.flatMap(({ name, version }) => (omittedLogs.includes(name) ? [] : version));
+  };
+  if (steps === undefined) return write();
+  return withOpenedSnapshot({ platform: lab.platform, host, task }, steps, async (getSource, view) =>
+    write(await getSource(), { createdAtMs: view.createdAtMs, hasLogs: view.partitions.length > 0 }),
+  );
+}
+
+/**
+ * Adds the text of each recipe without a saved step to that of the whole run. A note on a lost step is left out, because it would be
+ * shown on another step. It stays among the unexported notes.
+ */
+function fitText({ recipes = [], notes, ...own }: RunText, stored: Story, lastSeq: number): RunText {
+  const storedSeqs = new Set(stored.notes.flatMap((note) => ('seq' in note ? note.seq : [])));
+  const shown = new Set(stored.steps.map((step) => findStepRecipe(step, recipes)));
+  const texts = [own, ...recipes.filter((recipe) => !shown.has(recipe))];
+  const join = (field: 'title' | 'description', separator: string) =>
+    texts.flatMap((each) => each[field] || []).join(separator);
+  return {
+    title: join('title', ' · ').slice(0, STORY_LIMITS.title),
+    description: join('description', '\n\n').slice(0, STORY_LIMITS.text),
+    notes: notes.filter((note) => !('seq' in note) || note.seq <= lastSeq || storedSeqs.has(note.seq)),
+    recipes: recipes.filter((recipe) => shown.has(recipe)),
+  };
+}

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { sleep } from '#core/base/clock.ts';
+import { BackgroundSaver } from '#core/lab/export/background-saver.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
+
+/** Returns a saver whose saves take `durationMs`, and the seconds at which they began. */
+function createSaver(durationMs: number, fails = false) {
+  const clock = new SimClock();
+  const originMs = clock.monotonicMs();
+  const starts: number[] = [];
+  const saver = new BackgroundSaver(clock, async (signal) => {
+    starts.push((clock.monotonicMs() - originMs) / 1000);
+    await sleep(clock, durationMs);
+    signal.throwIfAborted();
+    if (fails) throw new Error('The disk is full');
+  });
+  return { clock, saver, starts };
+}
+
+test.each([
+  [1_000, [10, 71, 132, 193, 254]],
+  [5_000, [10, 115, 220]],
+])('spaces the saves of %i ms of a lab that keeps changing', async (durationMs, expected) => {
+  const { clock, saver, starts } = createSaver(durationMs);
+  for (let second = 0; second < 300; second++) {
+    saver.request();
+    await clock.advance(1_000);
+  }
+  expect(starts).toEqual(expected);
+});
+
+test.each([
+  ['succeeded', 1],
+  ['failed', 2],
+  ['was interrupted', 2],
+  ['was interrupted by closing', 1],
+])('after a save that %s, has saved %i times', async (outcome, count) => {
+  const { clock, saver, starts } = createSaver(1_000, outcome === 'failed');
+  saver.request();
+  await clock.advance(10_500);
+  if (outcome === 'was interrupted') void saver.interrupt();
+  if (outcome === 'was interrupted by closing') saver.close();
+  await clock.advance(100_000);
+  expect(starts).toHaveLength(count);
+});
