@@ -29,12 +29,12 @@ import {
   SetupError,
   type VerifyHost,
 } from '#core/verify/verify-host.ts';
-import { formatCommandLine } from './command-line.ts';
 import { describeInstallation } from './installation.ts';
 import { splitLines } from './line-splitter.ts';
 import { createLoadMeter } from './load-meter.ts';
 import { createProcessTag, PROCESS_TAG, signalProcessTree, signalTaggedProcesses } from './process-tree.ts';
 import { isListenError } from './running-lab.ts';
+import { prepareShellCommand } from './shell-command.ts';
 import { Watchdog } from './watchdog.ts';
 
 /** Below the ephemeral ports of every system, so that no connection takes a port before a starting application binds it. */
@@ -135,9 +135,11 @@ export class ApplicationHost implements VerifyHost {
     return this.#spawn(program, args, { env }, onLine);
   }
 
-  runShell(...[command, args, onLine]: Parameters<VerifyHost['runShell']>): Promise<ApplicationProcess> {
-    const line = args.length === 0 ? command : `${command} ${formatCommandLine(args)}`;
-    return this.#spawn(line, [], { shell: true, isBrief: true }, onLine);
+  runShell(
+    ...[command, values, args, onLine]: Parameters<VerifyHost['runShell']>
+  ): Promise<ApplicationProcess> {
+    const { line, env } = prepareShellCommand(command, values, args);
+    return this.#spawn(line, [], { shell: true, isBrief: true, env: { ...process.env, ...env } }, onLine);
   }
 
   /** Removes all temporary files. The watchdog kills any process that is left. */
@@ -160,7 +162,7 @@ export class ApplicationHost implements VerifyHost {
     // Some applications run until their standard input ends. A brief command must not wait for it, as at a password prompt.
     const child = start(program, args, {
       ...options,
-      env: { ...(options.env ?? process.env), [PROCESS_TAG]: createProcessTag(tagPath) },
+      env: { ...options.env, [PROCESS_TAG]: createProcessTag(tagPath) },
       stdio: [isBrief ? 'ignore' : 'pipe', 'pipe', 'pipe'],
       detached: this.hasSignals,
       windowsHide: true,

@@ -65,8 +65,13 @@ export interface VerifyHost {
   ): Promise<Lab>;
   /** @throws {SetupError} If the application cannot be started. */
   launch(launch: ApplicationLaunch): Promise<ApplicationProcess>;
-  /** Starts a command line in the system's shell. `args` are quoted and appended. */
-  runShell(command: string, args: readonly string[], onLine: LineListener): Promise<ApplicationProcess>;
+  /** Starts a command line in the system's shell. Its placeholders are filled and `args` are appended, both with the quotes they need. */
+  runShell(
+    command: string,
+    values: Placeholders,
+    args: readonly string[],
+    onLine: LineListener,
+  ): Promise<ApplicationProcess>;
 }
 
 /** A mistake in how the search was invoked, which no other trial could avoid. */

@@ -3,13 +3,7 @@ import { type Message, MessageError } from '#core/base/message.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { LINE_CHARACTERS_MAX } from '#core/lab/clients/producers/launcher.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
-import {
-  COMMAND_OUTPUT_LIMITS,
-  fillPlaceholders,
-  type Placeholders,
-  SetupError,
-  type VerifyHost,
-} from '../verify-host.ts';
+import { COMMAND_OUTPUT_LIMITS, type Placeholders, SetupError, type VerifyHost } from '../verify-host.ts';
 
 /** The options whose value is a shell command. A log snapshot stores which of them were given, but never a command. */
 export const COMMAND_OPTIONS = ['send', 'read', 'reset', 'check'] as const;
@@ -61,8 +55,8 @@ export class CommandRunner {
     const limit = { isExceeded: false, hasTimedOut: false };
     const remaining = { ...COMMAND_OUTPUT_LIMITS };
     let kill: Cancel = () => undefined;
-    const command = fillPlaceholders(this.#commands[option] ?? '', values);
-    const child = await this.#host.runShell(command, args, (line, stream, isTruncated) => {
+    const command = this.#commands[option] ?? '';
+    const child = await this.#host.runShell(command, values, args, (line, stream, isTruncated) => {
       remaining.lines--;
       remaining.characters -= line.length;
       limit.isExceeded ||= isTruncated || remaining.lines < 0 || remaining.characters < 0;
