@@ -79,6 +79,7 @@ export const LAYERS = {
     'core/client',
     'core/config',
     'core/inspect',
+    'core/snapshot',
     'core/lab',
     'core/lab-api',
     'core/course',

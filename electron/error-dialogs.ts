@@ -1,8 +1,9 @@
 /** Native dialogs for failures, all of which can save diagnostics. They are asynchronous, so the broker keeps running. */
-import { writeFile } from 'node:fs/promises';
+
 import { app, BrowserWindow, dialog, ipcMain, type MessageBoxOptions } from 'electron';
 import { is } from 'valibot';
 import { describeInstallation } from '#core/host/installation.ts';
+import { saveText } from '#core/host/save-text.ts';
 import {
   createErrorReport,
   DIAGNOSTICS_FILE_NAME,
@@ -39,7 +40,7 @@ export function saveDiagnostics(error: string | null): Promise<void> {
 async function saveFile(diagnostics: string): Promise<void> {
   try {
     const path = await chooseSavePath(revealWindow(), DIAGNOSTICS_FILE_NAME);
-    if (path !== null) await writeFile(path, diagnostics);
+    if (path !== null) await saveText(path, 'txt', diagnostics);
   } catch (error) {
     await showNotice(getCurrentLabels().cannotSave, summarize(error));
   }

@@ -1,5 +1,5 @@
 /** Native open and save dialogs, each of which starts in the folder that it last used. */
-import { stat, writeFile } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import {
   app,
@@ -10,6 +10,7 @@ import {
   type SaveDialogOptions,
   shell,
 } from 'electron';
+import { saveText } from '#core/host/save-text.ts';
 import { readDesktopState, writeDesktopState } from './desktop-state.ts';
 import type { DesktopLabels } from './labels.ts';
 import { getCurrentLabels } from './language.ts';
@@ -106,9 +107,10 @@ export function registerDialogHandlers(window: BrowserWindow): void {
     targets.add(target);
     return target;
   });
-  ipcMain.handle('fencepost:saveSvg', async (event, name: unknown, svg: unknown) => {
-    if (!isFromPage(event, window) || typeof name !== 'string' || typeof svg !== 'string') return;
-    const chosen = await chooseSavePath(window, `${name}.svg`);
-    if (chosen !== null) await writeFile(chosen, svg);
+  ipcMain.handle('fencepost:saveText', async (event, name: unknown, kind: unknown, text: unknown) => {
+    if (!isFromPage(event, window) || typeof name !== 'string' || typeof text !== 'string') return;
+    if (kind !== 'svg' && kind !== 'html') return;
+    const chosen = await chooseSavePath(window, `${name}.${kind}`);
+    if (chosen !== null) await saveText(chosen, kind, text);
   });
 }

@@ -13,8 +13,8 @@ contextBridge.exposeInMainWorld('fencepost', {
   choosePath: (kind: string): Promise<unknown> => ipcRenderer.invoke('fencepost:choosePath', kind),
   chooseTarget: (name: string): Promise<unknown> => ipcRenderer.invoke('fencepost:chooseTarget', name),
   showInFolder: (path: string): void => ipcRenderer.send('fencepost:showInFolder', path),
-  saveSvg: (name: string, svg: string): Promise<unknown> =>
-    ipcRenderer.invoke('fencepost:saveSvg', name, svg),
+  saveText: (name: string, kind: string, text: string): Promise<unknown> =>
+    ipcRenderer.invoke('fencepost:saveText', name, kind, text),
   encrypt: (text: string): Promise<unknown> => ipcRenderer.invoke('fencepost:encrypt', text),
   decrypt: (base64: string): Promise<unknown> => ipcRenderer.invoke('fencepost:decrypt', base64),
   onOpen: (listener: (path: string) => void): void => {

@@ -4,7 +4,8 @@ import { ChallengePage } from '../e2e/pages/challenge-page.ts';
 import { test } from './desktop-window.ts';
 
 test('solves a challenge and saves its replay', async ({ desktop }) => {
-  const { app, page } = await desktop.start();
+  const window = await desktop.start();
+  const { page } = window;
   const game = new ChallengePage(page, 'unreplicated-ack');
   await game.open();
   await game.play(['deliver', 'lose-leader']);
@@ -13,10 +14,7 @@ test('solves a challenge and saves its replay', async ({ desktop }) => {
   await expect(game.main).toContainText('Solved');
 
   const path = desktop.path('replay.html');
-  await app.evaluate(({ BrowserWindow }, target) => {
-    const [window] = BrowserWindow.getAllWindows();
-    window?.webContents.session.once('will-download', (_, item) => item.setSavePath(target));
-  }, path);
+  await window.stubSaveDialog(path);
   await game.button('challenge.export').click();
   await expect
     .poll(() => fs.existsSync(path) && fs.readFileSync(path, 'utf8').includes('// acks=1'))

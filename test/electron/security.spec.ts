@@ -46,7 +46,7 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', {
         'onOpen',
         'pathOf',
         'saveDiagnostics',
-        'saveSvg',
+        'saveText',
         'setLanguage',
         'setPresenting',
         'showInFolder',

@@ -100,10 +100,7 @@ export async function writeArchive(
     const written = await new ArchiveWriter(target, await ZipWriter.create(file, target.codecs)).write(
       contents,
     );
-    const steps = [file.sync(), verifyArchive({ ...target, path: file.path })] as const;
-    // Wait for both the sync and the verification before throwing, because a failure removes the file that they use.
-    await Promise.allSettled(steps);
-    const [, files] = await Promise.all(steps);
+    const files = await verifyArchive({ ...target, path: file.path });
     return { sizeBytes: file.size(), files, ...written };
   });
 }

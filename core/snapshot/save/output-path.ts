@@ -6,7 +6,7 @@ import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
 
 /** Type of an output file, named after its extension. */
-export type OutputKind = 'fence' | 'html' | 'csv' | 'json' | 'zip' | 'log';
+export type OutputKind = 'fence' | 'html' | 'csv' | 'json' | 'zip' | 'log' | 'svg' | 'txt';
 
 /** File names that identify a Kafka log directory or partition directory. */
 const KAFKA_FILES = [

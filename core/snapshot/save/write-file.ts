@@ -1,6 +1,7 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
+import { dirName } from '#core/inspect/read/partition-files.ts';
 import { type SnapshotFile, sumSizeBytes } from '../source/log-snapshot.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
 import { assertSafeOutputPath, type OutputKind } from './output-path.ts';
@@ -14,7 +15,8 @@ export interface ArchiveFile {
 }
 
 /**
- * Writes a temporary file, renames it to `path` and returns the result of `write`. On error, removes the temporary file.
+ * Writes a temporary file, syncs it, renames it to `path` and returns the result of `write`, so that a power loss leaves either the
+ * earlier file or the whole new one. On error, removes the temporary file.
  * @throws {UnsafeOutputPathError} If `path` may not be written.
  */
 export async function writeAtomically<T>(
@@ -30,10 +32,13 @@ export async function writeAtomically<T>(
     let result: T;
     try {
       result = await write(file);
+      await file.sync();
     } finally {
       file.close();
     }
     disk.rename(partial, path);
+    // The export is complete even if its folder cannot be synced, as on some network drives.
+    await disk.syncDirectory(dirName(path)).catch(() => undefined);
     return result;
   } catch (error) {
     disk.remove(partial);

@@ -9,7 +9,7 @@ import type {
 } from '#core/lab-api/views/challenge-views.ts';
 import type { LessonProgress } from '#core/lab-api/views/lesson-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { saveAs } from '../../ui/save-as.ts';
+import { saveText } from '../../app/connection/save-text.ts';
 import { GameStore } from './game-store.svelte.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
@@ -115,7 +115,7 @@ export class ChallengeStore {
     const { id, program } = this.challenge;
     const input = { challenge: id, program, moves: this.attack ?? [], language };
     const { html } = await this.#session.call('challenges.export', input);
-    saveAs(new Blob([html], { type: 'text/html' }), `challenge-${id}.html`);
+    await saveText(`challenge-${id}`, 'html', html);
   }
 
   async #show(moves: readonly Move[]): Promise<void> {

@@ -1,7 +1,6 @@
-import { desktop } from '../../app/connection/desktop.ts';
+import { saveText } from '../../app/connection/save-text.ts';
 import { useLabWindow } from '../../app/lab-window.svelte.ts';
 import type { MessageKey } from '../../i18n/en.ts';
-import { saveAs } from '../../ui/save-as.ts';
 
 /** Commands that copy or save a diagram. They report their result in a toast and never reject. */
 interface ImageActions {
@@ -41,7 +40,5 @@ function copyPng(element: HTMLElement): Promise<void> {
 
 async function saveSvg(element: HTMLElement, name: string): Promise<void> {
   const { createSvg } = await loadConverter();
-  const svg = await createSvg(element);
-  if (desktop) await desktop.saveSvg(name, svg);
-  else saveAs(new Blob([svg], { type: 'image/svg+xml' }), `${name}.svg`);
+  await saveText(name, 'svg', await createSvg(element));
 }
