@@ -18,6 +18,8 @@ import { ENTRIES_MAX, FREE_SPACE_FACTOR, getExtractedBytesMax } from './entries.
 const ROOT_NAME = 'archive';
 const CHUNK_SIZE = 64 * 1024;
 const ZEROS = Buffer.alloc(CHUNK_SIZE);
+/** A tar archive has no index. One with more entries is read twice, because counting them is far faster than creating their files. */
+const UNCOUNTED_ENTRIES_MAX = 5_000;
 const MAGIC = { zip: 0x504b, gzip: 0x1f8b };
 /** The prefix of the files in which macOS archives extended attributes. */
 const APPLE_DOUBLE_PREFIX = '._';
@@ -94,23 +96,35 @@ async function extractZip({ codecs, task }: LogArchive, file: DiskFile, writer: 
 
 async function extractTar({ codecs, task }: LogArchive, file: DiskFile, writer: EntryWriter): Promise<void> {
   task.beginPhase('read', file.size());
-  async function* readChunks(): AsyncGenerator<Buffer, void> {
+  async function* readChunks(progress: Task): AsyncGenerator<Buffer, void> {
     for (let position = 0; ; position += CHUNK_SIZE) {
       const chunk = Buffer.allocUnsafe(CHUNK_SIZE);
       const length = file.read(position, chunk, 0, CHUNK_SIZE);
       if (length === 0) return;
       yield chunk.subarray(0, length);
-      await task.yieldIfDue(length);
+      await progress.yieldIfDue(length);
     }
   }
+  const readEntries = (progress: Task) =>
+    codecs.readTar(readChunks(progress), readMagic(file) === MAGIC.gzip);
   try {
-    for await (const entry of codecs.readTar(readChunks(), readMagic(file) === MAGIC.gzip))
+    let count = 0;
+    for await (const entry of readEntries(task)) {
+      if (++count === UNCOUNTED_ENTRIES_MAX) await checkEntryCount(readEntries(task.withoutProgress()));
       await writer.write(entry);
+    }
   } catch (error) {
     if (error instanceof InvalidSnapshotError || error instanceof TaskCancelledError || isDiskError(error))
       throw error;
     throw new InvalidSnapshotError(zipMessage('zip.malformedTar', { reason: (error as Error).message }));
   }
+}
+
+async function checkEntryCount(entries: AsyncIterable<ArchiveEntry>): Promise<void> {
+  let count = 0;
+  for await (const _ of entries)
+    if (++count > ENTRIES_MAX)
+      throw new InvalidSnapshotError(zipMessage('zip.tooManyEntries', { max: ENTRIES_MAX }));
 }
 
 /** Writes the entries of one archive within its limits. It creates only regular files and directories. */
@@ -119,7 +133,6 @@ class EntryWriter {
   readonly #root: string;
   readonly #bytesMax: number;
   readonly #directories = new Set<string>();
-  #entryCount = 0;
   #writtenBytes = 0;
 
   constructor(archive: LogArchive, root: string, bytesMax: number) {
@@ -131,7 +144,7 @@ class EntryWriter {
   async write({ name: storedName, type, sizeBytes, chunks }: ArchiveEntry): Promise<void> {
     const { disk, task } = this.#archive;
     await task.yieldIfDue();
-    if (++this.#entryCount > ENTRIES_MAX || this.#directories.size > ENTRIES_MAX)
+    if (this.#directories.size > ENTRIES_MAX)
       throw new InvalidSnapshotError(zipMessage('zip.tooManyEntries', { max: ENTRIES_MAX }));
     if (type === 'directory') return;
     // `tar cf logs.tar .` starts every name with `./`.

@@ -2,11 +2,13 @@
  * Reads an untrusted ZIP file. zip.js parses and validates its structure. Entry data is inflated here in small chunks,
  * because Node's `DecompressionStream` can buffer hundreds of MiB of highly compressed input.
  */
+
 import type { Entry, FileEntry } from '@zip.js/zip.js';
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import { requireNonNull } from '#core/base/assert.ts';
 import type { DiskFile } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import { EntryNames, quoteName, validateEntryName } from './entry-name.ts';
@@ -20,6 +22,7 @@ const STORED_CHUNK_SIZE = 256 * 1024;
 const METHOD = { stored: 0, deflated: 8 };
 /** General purpose flags for traditional, strong and central directory encryption. */
 const ENCRYPTION_FLAGS = 0x2041;
+const CENTRAL_HEADER = { signature: 0x02014b50, size: 46 };
 const END_RECORD_SIZE = 22;
 const UNIX_TYPE = { mask: 0o170000, file: 0o100000, directory: 0o040000 };
 const WINDOWS_REPARSE_POINT = 0x400;
@@ -58,12 +61,9 @@ export class ZipReader {
   static async open(file: DiskFile, codecs: ArchiveCodecs, limits: ZipLimits): Promise<ZipReader> {
     const entries: ZipEntry[] = [];
     const names = new EntryNames();
-    let count = 0;
     let totalBytes = 0;
-    for await (const entry of readCentralDirectory(file)) {
+    for await (const entry of readCentralDirectory(file, limits)) {
       await limits.yieldIfDue();
-      if (++count > limits.entriesMax)
-        throw new InvalidSnapshotError(zipMessage('zip.tooManyEntries', { max: limits.entriesMax }));
       totalBytes += entry.uncompressedSize;
       if (totalBytes > limits.bytesMax)
         throw new InvalidSnapshotError(zipMessage('zip.tooLarge', { max: limits.bytesMax }));
@@ -135,7 +135,26 @@ function readBytes(file: DiskFile, position: number, length: number): Buffer {
   return bytes.subarray(0, file.read(position, bytes, 0, length));
 }
 
-async function* readCentralDirectory(file: DiskFile): AsyncGenerator<Entry, void> {
+/**
+ * Rejects a central directory with too many entries, if one starts at `start`. zip.js needs seconds and a gigabyte of memory to reach the
+ * limit, and the count in the end record can be false.
+ */
+async function checkEntryCount(
+  file: DiskFile,
+  start: number,
+  { entriesMax: max, yieldIfDue }: ZipLimits,
+): Promise<void> {
+  for (let count = 0, position = start; count <= max; count++) {
+    const header = readBytes(file, position, CENTRAL_HEADER.size);
+    if (header.length < CENTRAL_HEADER.size || header.readUInt32LE() !== CENTRAL_HEADER.signature) return;
+    // The name, the extra field and the comment follow the header.
+    position += header.length + header.readUInt16LE(28) + header.readUInt16LE(30) + header.readUInt16LE(32);
+    await yieldIfDue();
+  }
+  throw new InvalidSnapshotError(zipMessage('zip.tooManyEntries', { max }));
+}
+
+async function* readCentralDirectory(file: DiskFile, limits: ZipLimits): AsyncGenerator<Entry, void> {
   const zip = await import('@zip.js/zip.js/lib/zip-core-custom.js');
   const size = file.size();
   let headerBytes = 0;
@@ -146,6 +165,8 @@ async function* readCentralDirectory(file: DiskFile): AsyncGenerator<Entry, void
       const available = Math.max(0, Math.min(length, size - position));
       headerBytes += available;
       if (headerBytes > HEADER_BYTES_MAX) throw new InvalidSnapshotError(zipMessage('zip.headersTooLarge'));
+      // zip.js reads the whole central directory at once.
+      if (available > limits.entriesMax * CENTRAL_HEADER.size) await checkEntryCount(file, position, limits);
       return new Uint8Array(readBytes(file, position, available));
     }
   }
@@ -158,6 +179,7 @@ async function* readCentralDirectory(file: DiskFile): AsyncGenerator<Entry, void
   try {
     yield* reader.getEntriesGenerator();
   } catch (error) {
+    if (error instanceof TaskCancelledError) throw error;
     if (error instanceof Error && [zip.ERR_BAD_FORMAT, zip.ERR_EOCDR_NOT_FOUND].includes(error.message))
       throw new InvalidSnapshotError(zipMessage('zip.notZip'));
     rethrowParseError(error);

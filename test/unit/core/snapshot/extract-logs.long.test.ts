@@ -91,9 +91,22 @@ it('rejects a tar archive with oversized headers', async () => {
   await expectRejection(extract(gzipSync(bytes)), 'headers are too large');
 });
 
-it('rejects a tar archive with too many entries', async () => {
-  const header = (await buildTar([{ name: 'a', type: 'directory' }])).subarray(0, 512);
-  await expectRejection(extract(Buffer.alloc(512 * 100_001, header)), 'more than 100000 entries');
+it('rejects a tar archive with too many entries before it has extracted most of them', async () => {
+  const folder = (await buildTar([{ name: 'a', type: 'directory' }])).subarray(0, 512);
+  const file = (await buildTar([{ name: 'late' }])).subarray(0, 512);
+  const folders = Buffer.alloc(512 * 50_000, folder);
+  await expectRejection(extract(Buffer.concat([folders, file, folders])), 'more than 100000 entries');
+  expect(fs.readdirSync(harness.path('out/archive'))).toEqual([]);
+});
+
+it('counts the entries of a ZIP file before it validates any, whatever its end record claims', async () => {
+  const zip = buildZip([{ name: '../a' }]);
+  const end = zip.subarray(-22);
+  const start = end.readUInt32LE(16);
+  const header = zip.subarray(start, -22);
+  end.writeUInt32LE(header.length * 100_001, 12);
+  const bytes = Buffer.concat([zip.subarray(0, start), Buffer.alloc(header.length * 100_001, header), end]);
+  await expectRejection(extract(bytes), 'more than 100000 entries');
 });
 
 it('rejects a compressed file that is not a tar archive', async () => {
