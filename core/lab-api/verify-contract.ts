@@ -68,7 +68,7 @@ export type ApplicationSettings = InferOutput<typeof application>;
 export type SearchTarget = InferOutput<typeof target>;
 /** A `--reset` command and the folder in which it runs. It deletes data, so the user must allow it first. */
 export type ResetCommand = InferOutput<typeof reset>;
-/** The form's values, and the latest reset command that the user allowed. */
+/** The form's values, and the latest reset command that the user has allowed since the launch. */
 export type SavedForm = InferOutput<typeof SAVED_FORM>;
 
 /** Returns the `TOPIC[:PARTITIONS]` entries of a list such as `ApplicationSettings.outputs`. */
@@ -143,7 +143,7 @@ export const verifyContract = {
   'verify.describe': query(null_()).returns<SearchView | null>(),
   /** Returns null until a form has been saved. */
   'verify.readForm': query(null_()).returns<SavedForm | null>(),
-  /** Stores the form in the data directory. */
+  /** Stores the form's values in the data directory. */
   'verify.saveForm': command(SAVED_FORM).returns<null>(),
   /** Returns the equivalent command line, quoted for the lab's platform, and its reset command. Fails with BAD_INPUT for bad quoting. */
   'verify.preview': query(application).returns<{

@@ -27,8 +27,14 @@ export function createVerifyCalls(lab: Lab): NamespaceHandlers<'verify'> {
       const view = lab.searches?.view();
       return view ? { ...view, opened: listOpened(lab) } : null;
     },
-    'verify.readForm': () => lab.state.read(FORM_KEY, SAVED_FORM) ?? null,
-    'verify.saveForm': (form) => lab.state.write(FORM_KEY, form),
+    'verify.readForm': () => {
+      const form = lab.state.read(FORM_KEY, SAVED_FORM);
+      return form ? { ...form, allowedReset: getService(lab).allowedReset } : null;
+    },
+    'verify.saveForm': (form) => {
+      getService(lab).allowedReset = form.allowedReset;
+      lab.state.write(FORM_KEY, { ...form, allowedReset: null });
+    },
     'verify.preview': (settings) => getService(lab).preview(settings),
     'verify.start': (input) => {
       const previous = listOpened(lab);

@@ -6,6 +6,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import {
   type ApplicationSettings,
   EXAMPLE_APPLICATION,
+  type ResetCommand,
   type SearchTarget,
   type SearchView,
 } from '#core/lab-api/verify-contract.ts';
@@ -47,6 +48,8 @@ interface Search {
 
 /** Runs one fault search at a time, and keeps its results until the next. The host owns it, so that it outlives a replaced lab. */
 export class SearchService {
+  /** The latest reset command that the user allowed. It is not stored, because a data directory can come from someone else. */
+  allowedReset: ResetCommand | null = null;
   readonly #disk: Disk;
   readonly #host: SearchHost;
   #search: Search | undefined;
