@@ -20,9 +20,9 @@ export interface LinkOptions {
   readonly followsLinks: boolean;
 }
 
-/** Options for a new directory. They do not apply to its parents. */
-export interface DirectoryOptions {
-  /** Whether only its owner may enter it. Windows ignores this, and uses the parent's permissions. */
+/** Options for a new file or directory. They do not apply to its parents. */
+export interface AccessOptions {
+  /** Whether only its owner may access it. Windows ignores this, and uses the parent's permissions. */
   readonly isPrivate: boolean;
 }
 
@@ -67,7 +67,7 @@ export interface Disk {
    * Replaces a file atomically, even across a crash: writes a temporary file, fsyncs it, renames it and fsyncs the
    * directory.
    */
-  replace(path: string, contents: string | Uint8Array): void;
+  replace(path: string, contents: string | Uint8Array, options?: AccessOptions): void;
   exists(path: string): boolean;
   /** Returns undefined if the path does not exist. */
   stat(path: string, options?: LinkOptions): DiskStat | undefined;
@@ -78,7 +78,7 @@ export interface Disk {
   /** Returns the entries of a directory, sorted by name. */
   list(path: string, options?: LinkOptions): readonly DiskEntry[];
   /** Creates a directory and any missing parents. An existing directory is left unchanged. */
-  makeDirectory(path: string, options?: DirectoryOptions): void;
+  makeDirectory(path: string, options?: AccessOptions): void;
   rename(from: string, to: string): void;
   /** Sets the modification time, in ms since the Unix epoch. */
   setModified(path: string, modifiedMs: number): void;

@@ -1,7 +1,7 @@
 /**
- * Decides whether the lab may write to a data directory. The mere presence of Fencepost's files proves nothing, because
- * `fencepost broker` adds them to a Kafka directory and log snapshots contain `fencepost.json`. Their contents do: a directory is the
- * lab's if Fencepost formatted it while it held no logs, and has created every topic in it.
+ * Decides whether the lab or `fencepost broker` may write to a data directory. The mere presence of Fencepost's files proves nothing,
+ * because `--adopt` adds them to a Kafka directory and log snapshots contain `fencepost.json`. Their contents do: a directory is
+ * Fencepost's if Fencepost formatted it while it held no logs, and has created every topic in it.
  */
 import { getBrokerDirectory, LAB_SETTINGS } from '#core/base/broker-directory.ts';
 import type { Disk } from '#core/base/disk.ts';

@@ -19,6 +19,7 @@ import type { Feature, FeatureSet } from './settings/finalized-features.ts';
 export type ProfileName = '2.x' | '3.x' | '4.x';
 
 export interface VersionProfile extends FeatureSet {
+  readonly name: ProfileName;
   /** Maximum version by API key. APIs without an entry did not exist in the release. Undefined means no restriction. */
   readonly maxVersions: { readonly [apiKey: number]: number } | undefined;
   readonly brokerConfig: ConfigTable;
@@ -148,6 +149,7 @@ const BROKER_2_8 = overrideDefinitions(BROKER_3_9, {
 /** The profiles by name. */
 export const VERSION_PROFILES: { readonly [name in ProfileName]: VersionProfile } = {
   '2.x': {
+    name: '2.x',
     transactionVersionMax: 0,
     maxVersions: MAX_VERSIONS_2_8,
     features: [],
@@ -155,6 +157,7 @@ export const VERSION_PROFILES: { readonly [name in ProfileName]: VersionProfile 
     topicConfig: createLegacyTopicTable('2.8-IV1'),
   },
   '3.x': {
+    name: '3.x',
     transactionVersionMax: 0,
     maxVersions: MAX_VERSIONS_3_9,
     features: [defineFeature('kraft.version', 0, 1, 0), defineFeature('metadata.version', 1, METADATA_3_9)],
@@ -162,6 +165,7 @@ export const VERSION_PROFILES: { readonly [name in ProfileName]: VersionProfile 
     topicConfig: createLegacyTopicTable('3.0-IV1'),
   },
   '4.x': {
+    name: '4.x',
     transactionVersionMax: 2,
     maxVersions: undefined,
     features: [

@@ -1,14 +1,17 @@
 /**
- * `fencepost broker --port P --data DIR [--brokers 1|3] [--control-stdin] [--set key=value]…`: runs headless brokers.
+ * `fencepost broker --port P --data DIR [--brokers 1|3] [--control-stdin] [--adopt] [--set key=value]…`: runs headless brokers.
  *
  * Without `--events` or `--control-stdin`, the only stdout output is `ready` and the brokers' addresses, such as
  * `ready 127.0.0.1:P`, printed when they accept connections. SIGTERM, SIGINT and SIGHUP trigger a clean shutdown. Log truncations, load failures and disk failures go to stderr.
  */
 
 import path from 'node:path';
+import type { Disk } from '#core/base/disk.ts';
 import { findDiskError } from '#core/base/disk-error.ts';
+import type { Platform } from '#core/base/platform.ts';
 import { BrokerCluster, type BrokerClusterOptions } from '#core/broker/broker-cluster.ts';
 import { requireOwnDirectory } from '#core/broker/directory-ownership.ts';
+import { resolveProfile } from '#core/broker/directory-profile.ts';
 import type { TransactionVersion } from '#core/broker/settings/finalized-features.ts';
 import type { ProfileName } from '#core/broker/version-profile.ts';
 import { VERSION_PROFILES } from '#core/broker/version-profile.ts';
@@ -17,6 +20,7 @@ import { DEFAULT_PORT, findListenerPort, LISTENER_KEYS, PORT_MAX } from '#core/c
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { FaultInjector } from '#core/faults/fault-injector.ts';
+import { formatCommandLine } from '#core/host/command-line.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { ForeignDirectoryError, LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -39,6 +43,8 @@ import { awaitShutdown, printStorageChange } from './storage-failures.ts';
 export interface BrokerArguments {
   readonly port?: string | undefined;
   readonly data: string;
+  /** Whether a single broker may write to logs that Fencepost did not create in the directory. */
+  readonly adopt?: boolean | undefined;
   readonly brokers?: '1' | '3' | undefined;
   /** Whether to read commands that kill, stop, start, pause and resume brokers from stdin. */
   readonly controlStdin?: boolean | undefined;
@@ -61,13 +67,16 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   // Install the signal handlers first, because a script may send a signal as soon as it reads `ready`. A signal that
   // arrives during startup is handled once the broker has started.
   const terminationSignal = waitForSignal();
+  const platform = createNodePlatform();
   let cluster: BrokerCluster;
   try {
-    const options = toBrokerOptions(args);
+    checkDirectory(platform.disk, args);
+    const options = toBrokerOptions(platform, args);
     if (args.events) options.bus.subscribe((event) => printLine(JSON.stringify(event)));
     const rules =
-      args.faults === undefined ? [] : (await import('./read-fault-rules.ts')).readFaultRules(args.faults);
-    checkDirectory(options);
+      args.faults === undefined
+        ? []
+        : await (await import('./read-fault-rules.ts')).readFaultRules(args.faults);
     const progress = new ProgressLine(process.stderr);
     const reporter = new StartupReporter(options.bus, options.directory, {
       print: (line) => {
@@ -99,7 +108,10 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
     warnIfExposed('broker', broker.exposedAddresses);
   }
   printLine(`ready ${cluster.nodes.map(({ port }) => `127.0.0.1:${port}`).join(',')}`);
-  if (args.controlStdin) void (await import('./broker-control.ts')).serveControlCommands(cluster);
+  if (args.controlStdin)
+    void (await import('./broker-control.ts')).serveControlCommands(cluster, () =>
+      checkDirectory(platform.disk, args),
+    );
   await terminationSignal;
   // A second signal exits immediately.
   void waitForSignal().then(() => process.exit(EXIT_FAILED));
@@ -107,26 +119,32 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   return EXIT_OK;
 }
 
-/** Checks the directory as the lab does, but only warns about logs that Fencepost did not create. */
-function checkDirectory({ platform, directory }: BrokerClusterOptions): void {
+/**
+ * Checks the directory as the lab does. `--adopt` is not remembered, because the lab deletes the logs in a directory that counts as
+ * Fencepost's. Several brokers never adopt logs: they would delete them as strays.
+ */
+function checkDirectory(disk: Disk, args: BrokerArguments): void {
   try {
-    requireOwnDirectory(platform.disk, directory);
+    requireOwnDirectory(disk, path.resolve(args.data));
   } catch (error) {
     if (!(error instanceof ForeignDirectoryError)) throw error;
-    printError(
-      'broker',
-      `notice: ${directory} holds Kafka logs that Fencepost did not create, and this broker writes to it. To only read logs, use fencepost inspect`,
-    );
+    const isSingle = args.brokers !== '3';
+    if (isSingle && args.adopt) return;
+    const command = formatCommandLine(['fencepost', ...process.argv.slice(2), '--adopt']);
+    const remedy = isSingle
+      ? `To only read the logs, use fencepost inspect. If they are a copy that may change, run: ${command}`
+      : 'Use a directory without these logs, because --adopt works with only one broker.';
+    throw new CommandError(`${error.message}. Nothing was changed. ${remedy}`);
   }
 }
 
-function toBrokerOptions(args: BrokerArguments): BrokerClusterOptions {
-  const platform = createNodePlatform();
+function toBrokerOptions(platform: Platform, args: BrokerArguments): BrokerClusterOptions {
+  const directory = path.resolve(args.data);
   const version =
     args.transactionVersion === undefined
       ? undefined
       : (Number(args.transactionVersion) as TransactionVersion);
-  const profile = args.profile ?? '4.x';
+  const profile = resolveProfile(platform.disk, directory, args.profile) ?? '4.x';
   const { transactionVersionMax } = VERSION_PROFILES[profile];
   if (version !== undefined && version > transactionVersionMax) {
     throw new UsageError(
@@ -143,7 +161,7 @@ function toBrokerOptions(args: BrokerArguments): BrokerClusterOptions {
     platform,
     bus: new EventBus(platform.clock),
     config,
-    directory: path.resolve(args.data),
+    directory,
     port,
     profile,
     onStorageChanged: (failure) => printStorageChange('broker', failure),

@@ -17,14 +17,22 @@ const REQUIRED_STATES = {
 /**
  * Runs the commands on stdin one at a time and prints a result line for each. The cluster keeps running when
  * the input ends.
+ * @param checkDirectory Throws if a broker may not start, as when other logs were copied into its directory.
  */
-export async function serveControlCommands(cluster: BrokerCluster): Promise<void> {
+export async function serveControlCommands(
+  cluster: BrokerCluster,
+  checkDirectory: () => void,
+): Promise<void> {
   for await (const line of createInterface({ input: process.stdin }))
-    printLine(await runControlCommand(cluster, line));
+    printLine(await runControlCommand(cluster, line, checkDirectory));
 }
 
 /** Runs a command such as `kill 2`. Returns `ok`, or `error` and the reason. */
-export async function runControlCommand(cluster: BrokerCluster, line: string): Promise<string> {
+export async function runControlCommand(
+  cluster: BrokerCluster,
+  line: string,
+  checkDirectory?: () => void,
+): Promise<string> {
   const [word = '', id, ...extra] = line.trim().split(/\s+/);
   const node = cluster.nodes.find(({ nodeId }) => String(nodeId) === id);
   if (!Object.hasOwn(REQUIRED_STATES, word) || node === undefined || extra.length > 0) {
@@ -36,6 +44,7 @@ export async function runControlCommand(cluster: BrokerCluster, line: string): P
   if (!required.includes(node.state))
     return `error broker ${id} is ${node.state}; ${command} requires it to be ${required.join(' or ')}`;
   try {
+    if (command === 'start') checkDirectory?.();
     await node[command]();
     return 'ok';
   } catch (error) {

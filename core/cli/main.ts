@@ -86,6 +86,7 @@ function addBroker(fencepost: Command): void {
       '--data <dir>',
       'Kafka log directory, which the broker writes to; created if it does not exist',
     )
+    .option('--adopt', "let one broker modify logs that were not created in <dir>, such as a copy of Kafka's")
     .addOption(
       new Option(
         '--brokers <count>',

@@ -1,18 +1,25 @@
-import { readFileSync } from 'node:fs';
+import { createReadStream } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
 import * as v from 'valibot';
 import { FAULT_RULE, type FaultRule } from '#core/protocol/fault-rule.ts';
 import { UsageError } from './command.ts';
 
+const FILE_BYTES_MAX = 1024 * 1024;
+
 /**
  * Reads the JSON array of rules for `broker --faults`.
- * @throws {UsageError} If the file is unreadable or invalid. The message names the rule and the field.
+ * @throws {UsageError} If the file is unreadable, too large or invalid. The message names the rule and the field.
  */
-export function readFaultRules(file: string): readonly FaultRule[] {
+export async function readFaultRules(file: string): Promise<readonly FaultRule[]> {
   const fail = (reason: string) => new UsageError(`--faults ${file}: ${reason}`);
   let json: unknown;
   try {
+    // The read itself is limited, because the file can be a pipe, which has no size. `end` is inclusive.
+    const bytes = await buffer(createReadStream(file, { end: FILE_BYTES_MAX }));
+    if (bytes.length > FILE_BYTES_MAX)
+      throw new Error('the file is larger than 1 MiB; pass a JSON array of rules');
     // TextDecoder removes the byte order mark that Windows editors write.
-    json = JSON.parse(new TextDecoder().decode(readFileSync(file)));
+    json = JSON.parse(new TextDecoder().decode(bytes));
   } catch (error) {
     throw fail((error as Error).message);
   }

@@ -4,6 +4,7 @@
  */
 
 import type { Disk } from '#core/base/disk.ts';
+import { readSmallFile } from '#core/base/read-small-file.ts';
 import { parsePartitionMetadata } from '#core/protocol/stored/text-files.ts';
 import { PARTITION_METADATA_FILE } from './file-names.ts';
 
@@ -11,7 +12,7 @@ import { PARTITION_METADATA_FILE } from './file-names.ts';
 export function readTopicId(disk: Disk, directory: string): string | undefined {
   const path = `${directory}/${PARTITION_METADATA_FILE}`;
   if (!disk.exists(path)) return undefined;
-  return parsePartitionMetadata(disk.readFile(path).toString('utf8'))?.topicId;
+  return parsePartitionMetadata(readSmallFile(disk, path).toString('utf8'))?.topicId;
 }
 
 /** Formats a `partition.metadata` file. */

@@ -19,7 +19,7 @@ export interface LabArguments
 export function createProfileOption(note = ''): Option {
   return new Option(
     '--profile <release>',
-    `use the API versions and defaults of this Kafka release${note}`,
+    `use the API versions and defaults of this Kafka release (default: that of the data directory, or 4.x)${note}`,
   ).choices(['2.x', '3.x', '4.x']);
 }
 

@@ -8,6 +8,7 @@ export const startMessage = defineMessages({
   'start.unreadable': '{reason}. Restore the file from a backup or use another directory.',
   'start.brokerCount':
     '{reason}. Start the cluster with its original number of brokers (--brokers) or use another directory.',
+  'start.profile': '{reason}. Omit --profile or use another directory.',
   'start.unsafe': '{reason}.',
   'start.disk': 'Cannot use {path}: {reason}.',
   'start.temporaryDirectory': 'the temporary directory',
@@ -27,6 +28,7 @@ export const startMessagesKo: Translation<typeof startMessage> = {
   'start.unreadable': '{reason}. 백업에서 파일을 복원하거나 다른 디렉터리를 사용하세요.',
   'start.brokerCount':
     '{reason}. 처음 만들 때와 같은 브로커 수(--brokers)로 클러스터를 시작하거나 다른 디렉터리를 사용하세요.',
+  'start.profile': '{reason}. --profile 옵션을 빼거나 다른 디렉터리를 사용하세요.',
   'start.unsafe': '{reason}.',
   'start.disk': '{path} 경로를 사용할 수 없습니다: {reason}',
   'start.temporaryDirectory': '임시 디렉터리',

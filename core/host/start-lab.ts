@@ -1,9 +1,12 @@
+import { chmodSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { isAbsolute, join, resolve } from 'node:path';
-import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { LAB_SETTINGS } from '#core/base/broker-directory.ts';
+import { describeDiskError, findStorageError, ignoreDiskError } from '#core/base/disk-error.ts';
 import { describeError } from '#core/base/message.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { withTimeoutSignal } from '#core/base/task.ts';
+import { resolveProfile } from '#core/broker/directory-profile.ts';
 import { DEFAULT_PORT } from '#core/config/broker/listeners.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
@@ -45,6 +48,7 @@ export interface StartLabOptions {
   readonly listeners?: string | undefined;
   /** The addresses to report on those listeners, in the syntax of `advertised.listeners`. */
   readonly advertisedListeners?: string | undefined;
+  /** Defaults to the profile of the data directory. */
   readonly profile?: LabOptions['profile'];
   readonly transactionVersion?: TransactionVersion | undefined;
   /** Receives the progress of log recovery after an unclean shutdown. */
@@ -80,12 +84,20 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
       },
       onStopped,
     });
+    // The settings hold Verify's commands, which can contain passwords. Releases up to 0.9.0 let everyone read the file.
+    for (const { name } of ignoreDiskError(() => host.disk.list(directory)) ?? [])
+      if (name.startsWith(LAB_SETTINGS)) restrictToOwner(join(directory, name));
     removeStaleTemporaryDirectories();
     return running;
   } catch (error) {
     await onStopped();
     throw error;
   }
+}
+
+/** Removes the permissions of other users, if the path exists and its file system allows it. Windows inherits permissions instead. */
+function restrictToOwner(path: string): void {
+  if (process.platform !== 'win32') ignoreDiskError(() => chmodSync(path, statSync(path).mode & 0o700));
 }
 
 async function startWithProcesses(
@@ -100,6 +112,13 @@ async function startWithProcesses(
   const installation = describeInstallation();
   try {
     const { listeners = '', advertisedListeners = '' } = options;
+    const { disk } = launch.platform;
+    const clusterDirectory = Lab.getClusterDirectory(disk, launch.directory, launch.brokerCount ?? 1);
+    const profile = resolveProfile(
+      disk,
+      clusterDirectory,
+      resolveProfile(disk, launch.directory, options.profile),
+    );
     // Use any free port if one of the user's listeners has the default port. The lab's clients need their own listener,
     // which advertises a loopback address.
     const isDefaultTaken = listeners.includes(`:${DEFAULT_PORT}`);
@@ -125,7 +144,7 @@ async function startWithProcesses(
         },
         keepsSandbox: options.data !== undefined,
         onRecovering: options.onRecovering,
-        profile: options.profile,
+        profile,
         transactionVersion: options.transactionVersion,
       }),
     );
@@ -171,7 +190,6 @@ function isDefaultPortServed({ clock, network }: Platform): Promise<boolean> {
 
 /** Returns the per-user data directory, following the conventions of the operating system. */
 export function getDefaultDataDirectory(profile: StartLabOptions['profile'] = '4.x'): string {
-  // An older release would lower the stored transaction.version, and accepts topic configs that Kafka 4 rejects.
   const name = profile === '4.x' ? 'data' : `data-kafka-${profile}`;
   switch (process.platform) {
     case 'win32':
@@ -204,6 +222,8 @@ export async function startUserLab(options: StartLabOptions): Promise<RunningLab
   limitHeapGrowth();
   if (options.data !== undefined) return startLab(options);
   const directory = getDefaultDataDirectory(options.profile);
+  // Releases before 0.8.0 let everyone read it. Its parent also holds the directories of other profiles and broker counts.
+  for (const path of [dirname(directory), directory]) restrictToOwner(path);
   try {
     return await startLab({ ...options, data: directory });
   } catch (error) {

@@ -3,6 +3,7 @@ import { LAB_SETTINGS } from '#core/base/broker-directory.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { findFreeName } from '#core/base/free-name.ts';
+import { readSmallFile } from '#core/base/read-small-file.ts';
 import type { Json } from '#core/events/events.ts';
 import type { CorruptSettingsView } from '#core/lab-api/views/lab-views.ts';
 
@@ -56,7 +57,7 @@ export class StateStore {
   }
 
   /**
-   * Stores `value` under `key` and replaces the file atomically. The value is durable when this returns.
+   * Stores `value` under `key` and replaces the file, which only its owner can read, atomically. The value is durable when this returns.
    *
    * @throws The disk's error if the file cannot be loaded or written; the store then keeps its previous contents.
    */
@@ -93,7 +94,9 @@ export class StateStore {
       disk.rename(this.#path, backup);
       this.#corruption = { path: this.#path, backup };
     }
-    disk.replace(this.#path, `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`);
+    disk.replace(this.#path, `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`, {
+      isPrivate: true,
+    });
     this.#entries = entries;
   }
 }
@@ -102,7 +105,7 @@ export class StateStore {
 function loadEntries(disk: Disk, path: string): Map<string, unknown> | Error | undefined {
   try {
     // Windows editors may add a byte order mark.
-    const contents: unknown = JSON.parse(disk.readFile(path).toString('utf8').trimStart());
+    const contents: unknown = JSON.parse(readSmallFile(disk, path).toString('utf8').trimStart());
     const isObject = typeof contents === 'object' && contents !== null && !Array.isArray(contents);
     return isObject ? new Map(Object.entries(contents)) : undefined;
   } catch (error) {

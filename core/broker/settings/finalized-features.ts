@@ -22,6 +22,8 @@ export interface Feature {
 
 /** The features of a Kafka release. */
 export interface FeatureSet {
+  /** The profile's name, which the data directory records. */
+  readonly name: string;
   /** The highest level of `transaction.version`, which is also the default for a new data directory. */
   readonly transactionVersionMax: TransactionVersion;
   /** The supported features with their initial levels. */
@@ -69,9 +71,12 @@ export class FinalizedFeatures {
     this.#nodeId = options.nodeId;
     const max = options.profile.transactionVersionMax;
     const level = Math.min(options.initial ?? store.state.transactionVersion ?? max, max);
-    if (level !== store.state.transactionVersion) {
-      store.update({ transactionVersion: level, featuresEpoch: this.epoch + 1 });
-    }
+    // The default profile is no evidence of what an older directory holds, so only a new directory records it.
+    const { name } = options.profile;
+    const isKnown = store.state.transactionVersion === undefined || name !== '4.x';
+    const profile = store.state.profile ?? (isKnown ? name : undefined);
+    if (level !== store.state.transactionVersion || profile !== store.state.profile)
+      store.update({ profile, transactionVersion: level, featuresEpoch: this.epoch + 1 });
   }
 
   get transactionVersion(): TransactionVersion {

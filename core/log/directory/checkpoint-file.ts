@@ -11,6 +11,7 @@
  */
 
 import type { Disk } from '#core/base/disk.ts';
+import { readSmallFile } from '#core/base/read-small-file.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { type ParsedCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
@@ -35,7 +36,7 @@ export function readCheckpoint<Entry>(
   parse: (text: string) => ParsedCheckpoint<Entry>,
 ): readonly Entry[] {
   if (!disk.exists(path)) return [];
-  const { entries, problem } = parse(disk.readFile(path).toString('utf8'));
+  const { entries, problem } = parse(readSmallFile(disk, path).toString('utf8'));
   if (problem !== null) throw new CheckpointError(`${path}: ${problem.text}`);
   return entries;
 }

@@ -2,7 +2,9 @@
  * `fencepost.json`, the controller's counterpart of Kafka's metadata log: topics, finalized features, dynamic configuration and the
  * next producer ID block. Every change replaces the file atomically before it is acknowledged.
  */
+
 import type { Disk } from '#core/base/disk.ts';
+import { readSmallFile } from '#core/base/read-small-file.ts';
 import { isPathSafeTopic } from '#core/base/topic-partition.ts';
 import { directoryMessage } from './directory-messages.ts';
 import { LogDirectoryError } from './log-directory-error.ts';
@@ -62,6 +64,8 @@ export interface StoredGroup {
 export interface ClusterState {
   /** Undefined with one broker, whose `meta.properties` has the cluster ID and node ID. */
   readonly members: { readonly clusterId: string; readonly brokers: readonly StoredBroker[] } | undefined;
+  /** The Kafka release that the brokers emulate, such as `2.x`. Releases up to 0.9.0 did not record it. */
+  readonly profile: string | undefined;
   /** Finalized level of `transaction.version`, or undefined if it has not been set yet. */
   readonly transactionVersion: number | undefined;
   /** Finalized levels of the other features, if they were updated. */
@@ -88,6 +92,7 @@ export interface ClusterState {
 /** The state of a new data directory. */
 export const EMPTY_CLUSTER_STATE: ClusterState = {
   members: undefined,
+  profile: undefined,
   transactionVersion: undefined,
   featureLevels: {},
   featuresEpoch: 1,
@@ -107,7 +112,7 @@ export const EMPTY_CLUSTER_STATE: ClusterState = {
  */
 export function readClusterState(disk: Disk, directory: string): ClusterState | undefined {
   const path = `${directory}/${CLUSTER_FILE}`;
-  return disk.exists(path) ? parseClusterState(path, disk.readFile(path)) : undefined;
+  return disk.exists(path) ? parseClusterState(path, readSmallFile(disk, path)) : undefined;
 }
 
 /** Read and write access to the cluster state. */
@@ -162,6 +167,7 @@ export function parseClusterState(path: string, bytes: Buffer): ClusterState {
     typeof value === 'object' &&
     value !== null &&
     value.version === FILE_VERSION &&
+    typeof (value.profile ?? '') === 'string' &&
     isNonNegativeInteger(value.featuresEpoch) &&
     isNonNegativeInteger(value.nextProducerId) &&
     Array.isArray(value.topics) &&

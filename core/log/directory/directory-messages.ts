@@ -10,9 +10,9 @@ export const directoryMessage = defineMessages({
   'directory.notKafka':
     '{directory} is not a Kafka log directory: it has no meta.properties and is not empty',
   'directory.foreign':
-    '{directory} holds Kafka logs that Fencepost did not create, and the lab would modify or delete them',
+    '{directory} holds Kafka logs that Fencepost did not create there, and a broker would modify or delete them',
   'directory.foreignPartition':
-    '{directory} holds the partition {partition}, which Fencepost did not create, and the lab would modify or delete it',
+    '{directory} holds the partition {partition}, which Fencepost did not create there, and a broker would modify or delete it',
   'directory.symbolicLink':
     '{path} is a symbolic link, through which Fencepost could change files outside the data directory. Remove the link or use another directory. If you created the link yourself, replace it with a copy of its target',
   'directory.hardLink':
@@ -24,6 +24,7 @@ export const directoryMessage = defineMessages({
   'directory.invalidMetadata': '{path} cannot be used: {reason}',
   'directory.brokerCount':
     '{directory} was created with a broker count of {stored} and cannot be opened with {requested}',
+  'directory.profile': '{directory} holds data of the profile {stored} and cannot be opened with {requested}',
   'directory.clusterMember':
     '{directory} holds one replica of the cluster in {parent} and cannot be opened alone',
   'directory.otherBroker':
@@ -42,9 +43,9 @@ export const directoryMessagesKo: Translation<typeof directoryMessage> = {
   'directory.notKafka':
     '{directory} 경로는 Kafka 로그 디렉터리가 아닙니다. meta.properties가 없고 비어 있지도 않습니다',
   'directory.foreign':
-    '{directory} 디렉터리에는 Fencepost가 만들지 않은 Kafka 로그가 있어, 실습에 사용하면 로그가 변경되거나 삭제될 수 있습니다',
+    '{directory} 디렉터리에는 Fencepost가 그곳에 만들지 않은 Kafka 로그가 있어, 브로커를 실행하면 로그가 변경되거나 삭제될 수 있습니다',
   'directory.foreignPartition':
-    '{directory} 디렉터리에는 Fencepost가 만들지 않은 파티션({partition})이 있어, 실습에 사용하면 그 파티션이 변경되거나 삭제될 수 있습니다',
+    '{directory} 디렉터리에는 Fencepost가 그곳에 만들지 않은 파티션({partition})이 있어, 브로커를 실행하면 그 파티션이 변경되거나 삭제될 수 있습니다',
   'directory.symbolicLink':
     '{path} 경로는 심볼릭 링크여서 데이터 디렉터리 밖의 파일이 변경될 수 있습니다. 링크를 삭제하거나 다른 디렉터리를 사용하세요. 직접 만든 링크라면 링크 대상의 복사본으로 바꾸세요',
   'directory.hardLink':
@@ -56,6 +57,8 @@ export const directoryMessagesKo: Translation<typeof directoryMessage> = {
   'directory.invalidMetadata': '{path} 파일을 사용할 수 없습니다: {reason}',
   'directory.brokerCount':
     '{directory} 디렉터리는 브로커 {stored}대로 만들어졌으므로 브로커 {requested}대로 열 수 없습니다',
+  'directory.profile':
+    '{directory} 디렉터리에는 {stored} 프로필의 데이터가 있어 {requested} 프로필로 열 수 없습니다',
   'directory.clusterMember':
     '{directory} 디렉터리는 {parent} 클러스터에 속한 브로커의 것이므로 단독으로 열 수 없습니다',
   'directory.otherBroker':

@@ -2,7 +2,13 @@ import { type Message, MessageError } from '#core/base/message.ts';
 import { directoryMessage } from './directory-messages.ts';
 
 /** The reason why a data directory cannot be opened. */
-export type LogDirectoryProblem = 'notALogDirectory' | 'locked' | 'unreadable' | 'brokerCount' | 'unsafe';
+export type LogDirectoryProblem =
+  | 'notALogDirectory'
+  | 'locked'
+  | 'unreadable'
+  | 'brokerCount'
+  | 'profile'
+  | 'unsafe';
 
 /** Thrown when a data directory cannot be opened. */
 export class LogDirectoryError extends MessageError {

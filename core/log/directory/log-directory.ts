@@ -7,6 +7,7 @@
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import type { Random } from '#core/base/random.ts';
+import { readSmallFile } from '#core/base/read-small-file.ts';
 import {
   CheckpointError,
   CLEANER_CHECKPOINT,
@@ -154,7 +155,7 @@ export function lockDirectory(disk: Disk, directory: string): { release(): void 
 
 function readMeta(disk: Disk, directory: string): MetaProperties {
   const path = `${directory}/${META_PROPERTIES_FILE}`;
-  const meta = parseMetaProperties(disk.readFile(path).toString('utf8'));
+  const meta = parseMetaProperties(readSmallFile(disk, path).toString('utf8'));
   if (typeof meta !== 'string') return meta;
   throw new LogDirectoryError(
     'unreadable',

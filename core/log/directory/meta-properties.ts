@@ -6,6 +6,7 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import type { Random } from '#core/base/random.ts';
+import { readSmallFile } from '#core/base/read-small-file.ts';
 import { parseProperties } from '#core/config/definition/parse-properties.ts';
 import { randomUuid, ZERO_UUID } from '#core/protocol/uuid.ts';
 
@@ -47,7 +48,9 @@ export function parseMetaProperties(text: string): ParsedMetaProperties | string
 /** Reads the file of a log directory. Returns undefined if it is missing or malformed. */
 export function readMetaProperties(disk: Disk, directory: string): ParsedMetaProperties | undefined {
   const path = `${directory}/${META_PROPERTIES_FILE}`;
-  const meta = disk.exists(path) ? parseMetaProperties(disk.readFile(path).toString('utf8')) : undefined;
+  const meta = disk.exists(path)
+    ? parseMetaProperties(readSmallFile(disk, path).toString('utf8'))
+    : undefined;
   return typeof meta === 'string' ? undefined : meta;
 }
 

@@ -1,13 +1,13 @@
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import type { DirectoryOptions } from '#core/base/disk.ts';
+import type { AccessOptions } from '#core/base/disk.ts';
 
 /**
  * Creates a directory and any missing parents. Does not use Node's recursive `mkdir`, which loops forever if the parent
  * exists but allows no new entries, as in /proc.
  * @throws The file system error for the first directory that cannot be created.
  */
-export function makeDirectory(path: string, options?: DirectoryOptions): void {
+export function makeDirectory(path: string, options?: AccessOptions): void {
   const missing = [resolve(path)];
   for (let next = missing.at(-1); next !== undefined; next = missing.at(-1)) {
     try {

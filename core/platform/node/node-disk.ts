@@ -23,7 +23,7 @@ import {
 } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { promisify } from 'node:util';
-import type { DirectoryOptions, Disk, DiskEntry, DiskFile, DiskStat, LinkOptions } from '#core/base/disk.ts';
+import type { AccessOptions, Disk, DiskEntry, DiskFile, DiskStat, LinkOptions } from '#core/base/disk.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { acquireLock, findLockHolder } from './lock-file.ts';
 import { makeDirectory } from './make-directory.ts';
@@ -116,9 +116,9 @@ export class NodeDisk implements Disk {
     return readFileSync(path);
   }
 
-  replace(path: string, contents: string | Uint8Array): void {
+  replace(path: string, contents: string | Uint8Array, options?: AccessOptions): void {
     const temporary = `${path}.tmp`;
-    const fd = openSync(temporary, 'w');
+    const fd = openSync(temporary, 'w', options?.isPrivate ? 0o600 : 0o666);
     try {
       const bytes = typeof contents === 'string' ? Buffer.from(contents) : contents;
       let done = 0;
@@ -171,7 +171,7 @@ export class NodeDisk implements Disk {
       .sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
-  makeDirectory(path: string, options?: DirectoryOptions): void {
+  makeDirectory(path: string, options?: AccessOptions): void {
     makeDirectory(path, options);
   }
 

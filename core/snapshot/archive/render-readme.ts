@@ -50,7 +50,7 @@ const FENCEPOST_COMMANDS = `Its command line can also list the records, and star
 \`\`\`sh
 fencepost inspect logs
 LOGS_COPY=$(mktemp -d fencepost-data.XXXXXX) && cp -R logs/. "$LOGS_COPY"
-fencepost broker --data "$LOGS_COPY" --port 0
+fencepost broker --data "$LOGS_COPY" --port 0 --adopt
 \`\`\`
 `;
 

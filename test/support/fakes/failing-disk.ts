@@ -1,4 +1,4 @@
-import type { DirectoryOptions, Disk, DiskEntry, DiskFile, LinkOptions } from '#core/base/disk.ts';
+import type { AccessOptions, Disk, DiskEntry, DiskFile, LinkOptions } from '#core/base/disk.ts';
 
 /** A disk operation that can be made to fail. */
 export type DiskOperation =
@@ -39,9 +39,9 @@ export class FailingDisk implements Disk {
     this.check('read', path);
     return this.#disk.readFile(path);
   }
-  replace(path: string, contents: string | Uint8Array): void {
+  replace(path: string, contents: string | Uint8Array, options?: AccessOptions): void {
     this.check('replace', path);
-    this.#disk.replace(path, contents);
+    this.#disk.replace(path, contents, options);
   }
   exists(path: string): boolean {
     return this.#disk.exists(path);
@@ -57,7 +57,7 @@ export class FailingDisk implements Disk {
     this.check('list', path);
     return this.#disk.list(path, options);
   }
-  makeDirectory(path: string, options?: DirectoryOptions): void {
+  makeDirectory(path: string, options?: AccessOptions): void {
     this.#disk.makeDirectory(path, options);
   }
   rename(from: string, to: string): void {

@@ -5,14 +5,20 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'pathe';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { formatCommandLine } from '#core/host/command-line.ts';
 import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
-import { CLI_ARGS } from '../../../support/system/cli.ts';
-import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
+import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import {
+  copyRecursively,
+  createTestDirectory,
+  fixturePath,
+  listRecursively,
+} from '../../../support/system/files.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const FIRST_LOG = '00000000000000000000.log';
@@ -41,7 +47,7 @@ function start(...args: readonly string[]) {
   const exit = new Promise<number | null>((resolve) => child.once('close', (code) => resolve(code)));
   const ready = new Promise<number>((resolve, reject) => {
     child.stdout.on('data', () => {
-      const port = /^ready 127\.0\.0\.1:([0-9]+)\n$/.exec(output.out)?.[1];
+      const port = /^ready 127\.0\.0\.1:([0-9]+)(,.+)?\n$/.exec(output.out)?.[1];
       if (port !== undefined) resolve(Number(port));
     });
     void exit.then((code) => reject(new Error(`ended with ${code}: ${output.err}`)));
@@ -49,6 +55,93 @@ function start(...args: readonly string[]) {
   ready.catch(() => undefined);
   return { child, output, exit, ready };
 }
+
+/** Starts a broker, and ends it once it is ready. */
+async function startAndEnd(...args: readonly string[]): Promise<void> {
+  const { child, ready, exit } = start('--port', '0', ...args);
+  await ready;
+  child.kill('SIGTERM');
+  await exit;
+}
+
+/** Returns the error of a start that fails with status 1 and changes no file or folder. */
+async function expectRejection(...args: readonly string[]): Promise<string> {
+  const list = () =>
+    listRecursively(directory).map((name) => {
+      const { size, mtimeMs } = fs.statSync(path.join(directory, name));
+      return { name, size, mtimeMs };
+    });
+  const before = list();
+  const { ready, exit, output } = start('--port', '0', ...args);
+  await expect(ready).rejects.toThrow();
+  expect([await exit, list()]).toEqual([1, before]);
+  return output.err;
+}
+
+describe('logs that Fencepost did not create', { timeout: TIMEOUT_MS }, () => {
+  const KAFKA = fixturePath('kafka-directories/topic-settings');
+
+  test.for([
+    ['a Kafka directory', async (data: string) => copyRecursively(KAFKA, data)],
+    [
+      "an old release's log snapshot",
+      async (data: string) => {
+        await runCli('open', fixturePath('snapshots/verify-0.2.0.fence'), '--extract', `${directory}/out`);
+        fs.renameSync(`${directory}/out/logs`, data);
+      },
+    ],
+  ] as const)('%s needs --adopt at every start', async ([, create]) => {
+    const data = path.join(directory, "Min's 로그");
+    await create(data);
+    const command = formatCommandLine(['fencepost', 'broker', '--port', '0', '--data', data, '--adopt']);
+    expect(await expectRejection('--data', data)).toContain(`: ${command}\n`);
+    await startAndEnd('--data', data, '--adopt');
+    expect(await expectRejection('--data', data)).toContain(command);
+  });
+
+  test('are not deleted by three brokers, even with --adopt', async () => {
+    const options = ['--data', directory, '--brokers', '3', '--adopt'];
+    const { child, ready, output, exit } = start('--port', '0', ...options, '--control-stdin');
+    await ready;
+    child.stdin.write('kill 2\n');
+    await expect.poll(() => output.out).toContain('ok');
+    copyRecursively(`${KAFKA}/berths-0`, `${directory}/broker-2/berths-0`);
+    child.stdin.write('start 2\n');
+    await expect.poll(() => output.out).toMatch(/error .+ berths-0/);
+    child.kill('SIGTERM');
+    await exit;
+    expect(await expectRejection(...options)).toMatch(/berths-0.+ only one broker/);
+  });
+
+  test("run with the commands in a log snapshot's README", async (context) => {
+    requireFeature(context, 'shell');
+    await runCli('export', '--data', KAFKA, '--out', `${directory}/logs.fence`);
+    const cwd = `${directory}/received`;
+    await runCli('open', `${directory}/logs.fence`, '--extract', cwd);
+    const [commands] = /^LOGS_COPY=[^`]+/m.exec(fs.readFileSync(`${cwd}/README.md`, 'utf8')) ?? [];
+    const fencepost = `fencepost() { exec ${formatCommandLine([process.execPath, ...CLI_ARGS])} "$@"; }`;
+    // Run from its sources, the command finds its loader only in the repository.
+    fs.symlinkSync(path.resolve('node_modules'), `${cwd}/node_modules`);
+    const shell = spawn('/bin/sh', ['-c', `${fencepost}\n${commands}`], { cwd });
+    running.push(shell);
+    const [first] = await Promise.race([once(shell.stdout, 'data'), once(shell, 'exit')]);
+    expect(String(first)).toMatch(/^ready /);
+  });
+});
+
+test('keeps the profile of a data directory', { timeout: TIMEOUT_MS }, async () => {
+  await startAndEnd('--data', directory, '--profile', '2.x');
+  await startAndEnd('--data', directory);
+  expect(await expectRejection('--data', directory, '--profile', '4.x')).toContain('profile 2.x');
+  await startAndEnd('--data', directory, '--profile', '2.x');
+});
+
+test('rejects oversized fault rules before it parses them', { timeout: TIMEOUT_MS }, async () => {
+  const file = `${directory}/faults.json`;
+  fs.writeFileSync(file, '['.repeat(2 ** 20 + 1));
+  const { status, err } = await runCli('broker', '--data', `${directory}/data`, '--faults', file);
+  expect([status, err]).toEqual([2, expect.stringContaining('larger than 1 MiB')]);
+});
 
 describe('fencepost broker', () => {
   test('advertises the address of each listener and warns about those beyond loopback', {
@@ -161,13 +254,13 @@ describe('fencepost broker', () => {
       const log = path.join(data, partition, FIRST_LOG);
       const { size } = fs.statSync(log);
       fs.appendFileSync(log, 'half a batch');
-      const { child, output, exit, ready } = start('--port', '0', '--data', data);
+      const { child, output, exit, ready } = start('--port', '0', '--data', data, '--adopt');
       await ready;
       child.kill('SIGTERM');
       expect(await exit).toBe(0);
       expect(output.err).toMatch(
         new RegExp(
-          `^broker: notice: .+ did not create, and this broker writes to it.*\\nbroker: .*${partition} was truncated by 12 bytes: [0-9]{20}\\.log: .* at position ${size}; the log end offset is [0-9]+\\nbroker: warning: .*--set log.retention.ms.*\\nbroker: warning: topic settings are unknown for plain, .*\\n$`,
+          `^broker: .*${partition} was truncated by 12 bytes: [0-9]{20}\\.log: .* at position ${size}; the log end offset is [0-9]+\\nbroker: warning: .*--set log.retention.ms.*\\nbroker: warning: topic settings are unknown for plain, .*\\n$`,
         ),
       );
       expect(fs.statSync(log).size).toBe(size);

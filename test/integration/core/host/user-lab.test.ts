@@ -11,13 +11,15 @@ import {
   startUserLab,
 } from '#core/host/start-lab.ts';
 import { createLabCalls } from '#core/lab/calls/lab-calls.ts';
+import { createVerifyCalls } from '#core/lab/calls/verify-calls.ts';
+import { DEFAULT_APPLICATION } from '#core/lab-api/verify-contract.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { getBroker } from '../../../support/lab/embedded-broker.ts';
 import { copyRecursively, createTestDirectory, toNativePath } from '../../../support/system/files.ts';
 import { stubPlatform } from '../../../support/system/stub-platform.ts';
-import { hasFeature } from '../../../support/system/system-features.ts';
+import { hasFeature, requireFeature } from '../../../support/system/system-features.ts';
 import { createUserEnvironment } from '../../../support/system/user-environment.ts';
 
 let home: string;
@@ -40,6 +42,8 @@ async function start(options: StartLabOptions = {}): Promise<RunningLab> {
   labs.push(running);
   return running;
 }
+
+const readMode = (file: string) => fs.statSync(file).mode & 0o777;
 
 describe('the per-user data directory', () => {
   it.each([
@@ -100,9 +104,101 @@ describe('the per-user data directory', () => {
     },
   );
 
+  it.for(['meta.properties', 'fencepost.json', 'recovery-point-offset-checkpoint'])(
+    'is rejected without reading an oversized %s',
+    async (name) => {
+      await (await start()).stop();
+      fs.truncateSync(path.join(getDefaultDataDirectory(), name), 2 ** 25 + 1);
+      await expect(start({ data: getDefaultDataDirectory() })).rejects.toThrow('ETOOLARGE');
+    },
+  );
+
+  it('becomes private, with its siblings, if an old release left it readable', async (context) => {
+    requireFeature(context, 'permissions');
+    await (await start()).stop();
+    const folders = [getDefaultDataDirectory(), path.dirname(getDefaultDataDirectory())];
+    for (const folder of folders) fs.chmodSync(folder, 0o755);
+    await start();
+    expect(folders.map(readMode)).toEqual([0o700, 0o700]);
+  });
+
   it('is not used by a temporary lab', async () => {
     await (await startLab({ port: 0 })).stop();
     expect(fs.readdirSync(home)).toEqual([]);
+  });
+});
+
+describe("Verify's saved commands", () => {
+  const reset = { command: 'psql postgres://shop:secret@db/shop -c "truncate invoices"', directory: '/' };
+  const form = { application: { ...DEFAULT_APPLICATION, reset: reset.command }, allowedReset: reset };
+
+  /** Returns a data directory with settings as release 0.7.0 stored them. */
+  async function createOldDirectory(): Promise<string> {
+    const data = path.join(home, 'chosen');
+    await (await start({ data })).stop();
+    fs.rmSync(`${data}/fencepost-lab.json`, { force: true });
+    for (const name of ['fencepost-lab.json', 'fencepost-lab.corrupt.json'])
+      fs.writeFileSync(`${data}/${name}`, JSON.stringify({ verifyForm: form }), { mode: 0o644 });
+    return data;
+  }
+
+  it('are private in a folder that the user shares', async (context) => {
+    requireFeature(context, 'permissions');
+    const data = await createOldDirectory();
+    fs.chmodSync(data, 0o755);
+    const { lab } = await start({ data });
+    const paths = [data, `${data}/fencepost-lab.json`, `${data}/fencepost-lab.corrupt.json`];
+    expect(paths.map(readMode)).toEqual([0o755, 0o600, 0o600]);
+    await createVerifyCalls(lab)['verify.saveForm'](form);
+    expect(paths.map(readMode)).toEqual([0o755, 0o600, 0o600]);
+  });
+
+  it('include no permission to reset, which lasts only until the user quits', async () => {
+    const data = await createOldDirectory();
+    for (let launch = 0; launch < 2; launch++) {
+      const { lab, stop } = await start({ data });
+      const calls = createVerifyCalls(lab);
+      expect(await calls['verify.readForm'](null)).toEqual({ ...form, allowedReset: null });
+      await calls['verify.saveForm'](form);
+      expect(await calls['verify.readForm'](null)).toEqual(form);
+      await stop();
+    }
+  });
+});
+
+describe("a data directory's profile", () => {
+  /** Removes the profile, which releases up to 0.9.0 did not record. */
+  function forgetProfile(data: string): void {
+    const { profile: _, ...state } = JSON.parse(fs.readFileSync(`${data}/fencepost.json`, 'utf8'));
+    fs.writeFileSync(`${data}/fencepost.json`, JSON.stringify(state));
+  }
+
+  it.each([
+    ['2.x', '4.x', 'book', 1, true],
+    ['3.x', '2.x', 'book', 3, true],
+    ['4.x', '2.x', 'data', 1, true],
+    ['2.x', '4.x', 'data-kafka-2.x', 1, false],
+    ['4.x', '3.x', 'data', 1, false],
+  ] as const)(
+    'stays %s, not %s, in %s (brokers: %i, recorded: %s)',
+    async (profile, other, name, brokerCount, isRecorded) => {
+      const data = path.join(home, name);
+      await (await start({ data, profile, brokerCount })).stop();
+      if (!isRecorded) forgetProfile(data);
+      await expect(start({ data, profile: other })).rejects.toThrow(`profile ${profile}`);
+      const { lab } = await start({ data });
+      const transactionVersion = profile === '4.x' ? 2 : 0;
+      expect(await createLabCalls(lab)['lab.describe'](null)).toMatchObject({ profile, transactionVersion });
+    },
+  );
+
+  it('is not fixed by opening an old directory without the option', async () => {
+    const data = path.join(home, 'book');
+    await (await start({ data, profile: '2.x' })).stop();
+    forgetProfile(data);
+    await (await start({ data })).stop();
+    await (await start({ data, profile: '2.x' })).stop();
+    expect((await start({ data, brokerCount: 3 })).lab.cluster.profile).toBe('2.x');
   });
 });
 

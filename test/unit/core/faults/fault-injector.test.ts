@@ -93,10 +93,10 @@ test.each([
   [{ action: { kind: 'error', error: 'NONE' } }, 'action.error: unknown error'],
   [{ when: { kind: 'nth', n: 0 } }, 'when.n: must be a number from 1'],
   [{ times: 2 }, 'times: unknown field'],
-])('names the invalid field of %j in a rules file', (fields, message) => {
+])('names the invalid field of %j in a rules file', async (fields, message) => {
   const directory = createTestDirectory();
   onTestFinished(() => removeRecursively(directory));
   const file = path.join(directory, 'faults.json');
   fs.writeFileSync(file, JSON.stringify([RULE, { ...RULE, ...fields }]));
-  expect(() => readFaultRules(file)).toThrow(`rule 2: ${message}`);
+  await expect(readFaultRules(file)).rejects.toThrow(`rule 2: ${message}`);
 });
