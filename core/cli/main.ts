@@ -163,7 +163,6 @@ function addInspect(fencepost: Command): void {
         .default(false)
         .conflicts(['summary', 'search']),
     )
-    .addOption(new Option('--census').hideHelp().implies({ summary: true }))
     .action(async (target: string, options: InspectOptions) => {
       const { runInspect } = await import('./inspect-command.ts');
       flushAndExit(await runInspect(target, options));
@@ -264,11 +263,10 @@ function addScenario(fencepost: Command): void {
     .option('--all', 'run every variant of every scenario', false)
     .option('--json', 'print one JSON object per claim', false)
     .option('--snapshots <dir>', 'save a log snapshot of each run in this directory')
-    .addOption(new Option('--evidence <dir>', 'alias of --snapshots').hideHelp())
     .addOption(createLanguageOption())
-    .action(async (ids: readonly string[], options: ScenarioRunArguments & { evidence?: string }) => {
+    .action(async (ids: readonly string[], options: ScenarioRunArguments) => {
       const { runScenarios } = await import('./scenario-command.ts');
-      flushAndExit(await runScenarios(ids, { ...options, snapshots: options.snapshots ?? options.evidence }));
+      flushAndExit(await runScenarios(ids, options));
     });
 }
 

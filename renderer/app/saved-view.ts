@@ -8,8 +8,6 @@ const STORED_VIEW = v.object({
   lesson: v.optional(v.object({ id: v.string(), page: v.number() })),
   challenge: v.optional(v.string()),
   isPresenting: v.optional(v.boolean()),
-  /** Written by versions in which the demo and the sandbox shared the area `lab`. */
-  isSandbox: v.optional(v.boolean()),
 });
 
 /** The view that the page opens after a reload. */
@@ -27,18 +25,7 @@ let isReloading = false;
 export function loadView(): SavedView | null {
   const stored: unknown = history.state;
   if (!v.is(STORED_VIEW, stored)) return null;
-  const renamed = new Map([
-    ['lab', stored.isSandbox ? 'sandbox' : 'demo'],
-    ['scenarios', 'course'],
-  ]);
-  const { source, lesson, challenge, isPresenting } = stored;
-  return {
-    area: parseArea(renamed.get(stored.area) ?? stored.area) ?? 'start',
-    source,
-    lesson,
-    challenge,
-    isPresenting,
-  };
+  return { ...stored, area: parseArea(stored.area) ?? 'start' };
 }
 
 /** Saves the view to restore after a reload; after null, the page loads like a new window. */

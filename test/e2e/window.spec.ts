@@ -60,12 +60,6 @@ test('the first launch offers three entries, and Space starts the demo', async (
     await page.keyboard.press('4');
     await expect(page).toHaveTitle('Transactions – Fencepost');
   });
-
-  await test.step('a view saved by an earlier version is restored', async () => {
-    await page.evaluate(() => history.replaceState({ area: 'lab', isSandbox: true }, ''));
-    await page.reload();
-    await expect(page).toHaveTitle('Sandbox – Fencepost');
-  });
 });
 
 test('the top bar shows a broker address that accepts connections', async ({ page, lab }) => {
