@@ -10,6 +10,8 @@ const ARROW_CONTROLS =
 
 /** True from Tab or F6 until the next pointer press. */
 let hasKeyboardFocus = false;
+/** Whether the latest key press came directly after a key that moved the focus. */
+let followsFocusMove = false;
 /** The control that the pointer pressed last, until Tab or F6 moves the focus. */
 let clickedControl: Element | null = null;
 
@@ -44,19 +46,22 @@ export function createStepKeys({
     precedesClickedControl: true,
     when(event) {
       if ((event.key === 'ArrowDown' || event.key === 'ArrowUp') && !isPresenting?.()) return false;
-      return isActive() && !isHandledByControl(event);
+      return isActive() && !isHandledByControl(event, isPresenting?.() === true);
     },
   };
 }
 
 /**
  * Passes a step key to `onKeyDown` before a clicked control can handle it, so that a click never disables a remote. A control
- * that was reached with the keyboard keeps its keys. Returns a function that removes the listeners.
+ * that was reached with the keyboard keeps its keys. While presenting, it keeps Space only for the next key press, because the focus
+ * stays on the control for the rest of the talk. Returns a function that removes the listeners.
  */
 export function captureStepKeys(
   shortcuts: readonly Shortcut[],
   onKeyDown: (event: KeyboardEvent) => void,
 ): () => void {
+  let hasFocusMoved = false;
+
   function trackPointer({ target }: PointerEvent): void {
     hasKeyboardFocus = false;
     clickedControl =
@@ -64,10 +69,17 @@ export function captureStepKeys(
   }
 
   function captureKey(event: KeyboardEvent): void {
+    followsFocusMove = hasFocusMoved;
+    hasFocusMoved = movesFocus(event);
+    // A control such as a menu's button acts on Space before the event reaches the window.
+    const isContested =
+      isInClickedControl(event) || (event.key === ' ' && isTargetWithin(event, SPACE_CONTROLS));
     if (event.key === 'Tab' || event.key === 'F6') {
       hasKeyboardFocus = true;
+      hasFocusMoved = true;
       clickedControl = null;
-    } else if (isInClickedControl(event) && findShortcut(shortcuts, event)?.precedesClickedControl) {
+    } else if (isContested && findShortcut(shortcuts, event)?.precedesClickedControl) {
+      hasFocusMoved = false;
       event.stopPropagation();
       onKeyDown(event);
     }
@@ -85,8 +97,16 @@ function isInClickedControl({ target }: Event): boolean {
   return target instanceof Node && clickedControl?.contains(target) === true;
 }
 
-function isHandledByControl(event: KeyboardEvent): boolean {
-  if (event.key === ' ') return hasKeyboardFocus && isTargetWithin(event, SPACE_CONTROLS);
+/** Returns whether a key opens a menu or moves within a control, if the control receives it. */
+function movesFocus(event: KeyboardEvent): boolean {
+  return event.key === 'Enter' || event.key === ' '
+    ? isTargetWithin(event, '[aria-haspopup][aria-expanded="false"]')
+    : /^(Arrow|Home|End)/.test(event.key) && isTargetWithin(event, ARROW_CONTROLS);
+}
+
+function isHandledByControl(event: KeyboardEvent, isPresenting: boolean): boolean {
+  if (event.key === ' ')
+    return hasKeyboardFocus && (followsFocusMove || !isPresenting) && isTargetWithin(event, SPACE_CONTROLS);
   if (!event.key.startsWith('Arrow') || isInClickedControl(event)) return false;
   return event.defaultPrevented || isTargetWithin(event, ARROW_CONTROLS);
 }

@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { toHeadline } from '../support/headline.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { expectToAddUp } from './adds-up.ts';
+import { INPUTS } from './inputs.ts';
 import { test } from './lab-fixture.ts';
 import { ExportDialog } from './pages/export-dialog.ts';
 import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
@@ -138,6 +139,43 @@ test('allows improvising, survives a reload and closes with Esc', async ({ page,
   await expect(presenter.main.getByRole('figure')).toContainText('demo-order-service-2');
   await page.keyboard.press('Escape');
   await expect(presenter.main).toBeHidden();
+});
+
+test('Space advances again after a control was used or left with the keyboard', async ({ page, lab }) => {
+  const { ui, presenter } = await openLab(page, lab.url);
+  const { keyboard } = page;
+  const more = presenter.main.getByRole('button', { name: 'More actions' });
+  const menu = page.getByLabel('More actions', { exact: true });
+  const [first = '', second = '', third = '', fourth = ''] = PATHS.pause;
+  const advance = async (key: string, next: string) => {
+    await keyboard.press(key);
+    await expect(ui.step(next)).toBeEnabled();
+    await expect(menu).toBeHidden();
+  };
+  await presenter.open();
+  await advance('Space', second);
+  await INPUTS.keyboard(more);
+  await expect(menu.locator('button:focus')).toBeVisible();
+  await keyboard.press('Space');
+  await expect(menu, 'Space works in a menu that has just opened').toBeHidden();
+  await INPUTS.keyboard(more);
+  await INPUTS.keyboard(menu.getByRole('button', { name: 'Start over' }));
+  await expect(presenter.main.getByRole('figure')).toContainText('demo-order-service-2');
+  await expect(ui.step(first)).toBeEnabled();
+  await expect(more).toBeFocused();
+  await advance('Space', second);
+
+  await keyboard.press('Tab');
+  await expect(presenter.main.getByRole('button', { name: 'Details' })).toBeFocused();
+  await keyboard.press('Space');
+  await expect(page.getByRole('complementary')).toBeVisible();
+  await advance('Space', third);
+
+  await keyboard.press('Shift+Tab');
+  await expect(more).toBeFocused();
+  await keyboard.press('ArrowLeft');
+  await advance('Space', third);
+  await advance('Space', fourth);
 });
 
 test('keeps a selected record in its place, and uncovered', async ({ page, lab }) => {
