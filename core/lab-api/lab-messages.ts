@@ -4,6 +4,8 @@ import { defineMessages } from '#core/base/message.ts';
 export const labMessage = defineMessages({
   'lab.rewound': 'Commands are disabled while the window shows the past. Choose Back to live first.',
   'lab.disconnected': 'The connection to the lab was lost.',
+  'lab.windowNotConnected':
+    'This window is not connected to the lab, so the action was not performed or saved.',
   'lab.unknownCall': 'Unknown API call {call}.',
   'lab.invalidHex': 'The key {key} is not valid hexadecimal.',
   'lab.noRecord': '{partition} has no record at offset {offset}.',

@@ -7,6 +7,7 @@ import { ko } from '../../renderer/i18n/ko.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
+import { ChallengePage } from './pages/challenge-page.ts';
 import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
 
 /** Only a log snapshot has a replay. */
@@ -73,6 +74,23 @@ test('the top bar shows a broker address that accepts connections', async ({ pag
     });
     socket.on('error', reject);
   });
+});
+
+test('a tab that outlives its lab reports that nothing is saved, in its own language', async ({
+  page,
+  lab,
+}) => {
+  await lab.call('lab.updateWindowSettings', { language: 'ko' });
+  await page.goto(lab.url);
+  const game = new ChallengePage(page, 'lost-ack', 'ko');
+  await game.open();
+  await lab.quit();
+  await lab.launch();
+  await expect(page.getByText('이 탭은 더 이상 실습 환경에 연결되어 있지 않습니다.')).toBeVisible();
+  await expect(page.getByText('다시 연결하는 중')).toBeHidden();
+  await game.button('challenge.hint').click();
+  await expect(page.getByText(/연결되어 있지 않아/).first()).toBeVisible();
+  await expect(page.getByText('not connected')).toHaveCount(0);
 });
 
 test('needs the access token once, and keeps it out of the address bar (INV-13)', async ({

@@ -29,7 +29,11 @@
   let dismissedPortFallback = $state('');
 </script>
 
-{#if session.connectionState === 'lost' && session.lab !== null}
+{#if session.connectionState === 'ended'}
+  <div role="alert">
+    <ErrorBlock isBar title={text.t('connection.ended.title')} text={text.t('connection.ended')} />
+  </div>
+{:else if session.connectionState === 'lost' && session.lab !== null}
   <div role="status"><ErrorBlock isBar glyph="waiting" title={text.t('connection.lost')} /></div>
 {:else if source.pollFailure}
   <div role="status">

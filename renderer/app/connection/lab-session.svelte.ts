@@ -12,8 +12,11 @@ import { hasClusterChange, hasRemoval, hasReset, type LabEventBatch } from './ev
 import { trackRefresh } from './refresh-failures.ts';
 import type { Ticker } from './ticker.svelte.ts';
 
-/** The connection state. `noKey`: the URL has no access key. `rejected`: the first connection attempt failed. */
-export type LabConnectionState = 'connecting' | 'connected' | 'lost' | 'rejected' | 'noKey';
+/**
+ * The connection state. `noKey`: the URL has no access key. `rejected`: the first connection attempt failed. `ended`: an attempt to
+ * reconnect failed. The lab is on this computer, so its process has ended, and the next one has another key.
+ */
+export type LabConnectionState = 'connecting' | 'connected' | 'lost' | 'ended' | 'rejected' | 'noKey';
 
 interface SessionListener {
   /** Loads all state after each connection. */
@@ -74,6 +77,11 @@ export class LabSession {
     return this.#client !== undefined;
   }
 
+  /** Whether the window was connected, and is not now. */
+  get isDisconnected(): boolean {
+    return this.connectionState === 'lost' || this.connectionState === 'ended';
+  }
+
   /** Whether calls go to a remote cluster instead of the embedded broker. */
   get isRemote(): boolean {
     return this.lab?.remote?.isSelected === true;
@@ -110,30 +118,35 @@ export class LabSession {
 
   /**
    * Calls the lab.
-   * @throws {LabError} If the lab rejects the call, or the call would change a cluster whose past is on screen.
-   * @throws {Error} If there is no connection.
+   * @throws {LabError} If there is no connection, the lab rejects the call, or the call would change a cluster whose past is on screen.
    */
   async call<N extends CallName>(name: N, input: InputOf<N>, control?: TaskControl): Promise<OutputOf<N>> {
-    if (this.#client === undefined) throw new Error('The lab is not connected.');
+    if (this.#client === undefined) throw labError('DISCONNECTED', labMessage('lab.windowNotConnected'));
     if (changesCluster(name) && this.isRewound()) throw labError('WINDOW', labMessage('lab.rewound'));
     return this.#client.call(name, input, control);
   }
 
   async #connect(): Promise<void> {
+    const transport = await this.#connector.open().catch(() => undefined);
+    if (transport === undefined) return this.#onFailed('ended');
     try {
-      const client = new LabClient(await this.#connector.open());
+      const client = new LabClient(transport);
       this.#client = client;
       client.onClose(() => {
-        if (client === this.#client) this.#onLost();
+        if (client === this.#client) this.#onLost('lost');
       });
       await this.#loadEverything(client);
       this.#wasConnected = true;
       this.#retryMs = RETRY_INITIAL_MS;
       this.connectionState = 'connected';
     } catch {
-      if (this.#wasConnected) this.#onLost();
-      else this.connectionState = 'rejected';
+      this.#onFailed('lost');
     }
+  }
+
+  #onFailed(state: 'lost' | 'ended'): void {
+    if (this.#wasConnected) this.#onLost(state);
+    else this.connectionState = 'rejected';
   }
 
   async #loadEverything(client: LabClient): Promise<void> {
@@ -178,11 +191,12 @@ export class LabSession {
     await nextFrame();
   }
 
-  #onLost(): void {
+  /** The attempts continue after `ended`, because a forwarded port can come back with the same lab behind it. */
+  #onLost(state: 'lost' | 'ended'): void {
     const client = this.#client;
     this.#client = undefined;
     client?.close();
-    this.connectionState = 'lost';
+    this.connectionState = state;
     if (!this.#connector.canReconnect) return;
     // Cancel any pending retry: a socket that closes during the initial load is reported by both its listener and the
     // failed call.

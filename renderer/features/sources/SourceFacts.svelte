@@ -91,7 +91,7 @@
     <li>
       <i class={{ up: isUp && !failure }}></i>
       <span class="mono">{securityProtocol}</span>
-      {#if session.connectionState === 'lost'}
+      {#if session.isDisconnected}
         <span>{text.t('bar.disconnected')}</span>
       {:else if failure}
         <span>{text.t('source.stale')}</span>
@@ -101,7 +101,7 @@
     <li>
       <i class={{ up: isUp, degraded: isUp && running < lab.brokers.length }}></i>
       <span class="mono" title={lab.bootstrap}>{lab.bootstrap.split(',')[0]}</span>
-      {#if session.connectionState === 'lost'}
+      {#if session.isDisconnected}
         <span>{text.t('bar.disconnected')}</span>
       {:else if hasClusterControls}
         <button

@@ -5,6 +5,7 @@ import type { labMessage } from '#core/lab-api/lab-messages.ts';
 export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.rewound': '과거 시점을 보는 동안에는 명령을 실행할 수 없습니다. 먼저 현재로 돌아가세요.',
   'lab.disconnected': '실습 환경과의 연결이 끊어졌습니다.',
+  'lab.windowNotConnected': '이 창이 실습 환경에 연결되어 있지 않아 작업을 실행하거나 저장하지 못했습니다.',
   'lab.unknownCall': '알 수 없는 API 호출입니다: {call}',
   'lab.invalidHex': '키가 올바른 16진수가 아닙니다: {key}',
   'lab.noRecord': '{partition}의 오프셋 {offset}에 레코드가 없습니다.',
