@@ -22,7 +22,9 @@ export function findDiskError(error: unknown): (Error & { readonly code: string 
 
 const STORAGE_CODES = new Set(['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM', 'EMFILE', 'ENFILE', 'EIO']);
 
-const MESSAGE_KEYS: { readonly [code: string]: keyof typeof diskMessage.templates } = {
+const MESSAGE_KEYS: {
+  readonly [code: string]: Exclude<keyof typeof diskMessage.templates, 'disk.newerRevision'>;
+} = {
   EACCES: 'disk.denied',
   EPERM: 'disk.denied',
   ENOSPC: 'disk.full',

@@ -12,7 +12,7 @@ import { inheritNotes } from '#core/lab/export/drafts.ts';
 import type { SnapshotCopy } from '#core/lab/lab.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
-import { StateStore } from '#core/lab/state-store.ts';
+import { rejectNewerState, StateStore } from '#core/lab/state-store.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
@@ -65,12 +65,14 @@ export class RunningLab {
   /**
    * @throws {ForeignDirectoryError} Before anything is written.
    * @throws {LogDirectoryError} If the directory holds a link. Nothing is written in that case either.
+   * @throws {NewerRevisionError} Likewise.
    * @throws The error of `options.startLab`.
    */
   static async start(options: RunningLabOptions): Promise<RunningLab> {
     const { disk, directory, brokerCount } = options;
     requireOwnDirectory(disk, directory);
     Lab.rejectLinkedSiblings(disk, directory);
+    rejectNewerState(disk, directory);
     const running = new RunningLab(options);
     const chosen = new StateStore(disk, directory, LAUNCH_SETTINGS).read(
       BROKER_COUNT_KEY,
@@ -138,7 +140,9 @@ export class RunningLab {
 
   async #startLab(brokerCount: BrokerCount, copy?: SnapshotCopy): Promise<Lab> {
     const { disk, directory } = this.#options;
-    requireOwnDirectory(disk, copy?.path ?? Lab.getClusterDirectory(disk, directory, brokerCount));
+    const clusterDirectory = copy?.path ?? Lab.getClusterDirectory(disk, directory, brokerCount);
+    requireOwnDirectory(disk, clusterDirectory);
+    rejectNewerState(disk, clusterDirectory);
     const diskReserve = new DiskReserve(disk, directory);
     const start = () =>
       this.#options.startLab({

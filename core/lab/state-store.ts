@@ -4,16 +4,20 @@ import type { Disk } from '#core/base/disk.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { findFreeName } from '#core/base/free-name.ts';
 import { readSmallFile } from '#core/base/read-small-file.ts';
+import { NewerRevisionError } from '#core/base/stored-format.ts';
 import type { Json } from '#core/events/events.ts';
 import type { CorruptSettingsView } from '#core/lab-api/views/lab-views.ts';
+import { STATE_FORMAT } from './state-format.ts';
 
 /** Read errors that do not indicate a problem with the file. */
 const TRANSIENT_CODES = new Set(['EMFILE', 'ENFILE', 'EIO', 'EBUSY', 'EAGAIN']);
+/** The names of the stores in a data directory, without their backups. */
+const STORE_FILE = /^fencepost-(?!.*\.corrupt).+\.json$/;
 
 /**
  * A key-value store for the small amount of state that survives a restart, kept in one JSON file. If the file is unreadable or
  * corrupt, or a value has the wrong shape, the file is renamed to `<name>.corrupt.json` and the store continues with the valid values.
- * After a transient read error, the file stays in place and each access tries to load it again.
+ * After a transient read error, or if a newer release wrote the file, it stays in place and each access tries to load it again.
  */
 export class StateStore {
   readonly #disk: Disk;
@@ -69,8 +73,9 @@ export class StateStore {
     this.#save(new Map(this.#entries).set(key, structuredClone(value)));
   }
 
-  /** Like `write`, but ignores disk errors. Use it for values that are safe to lose. */
+  /** Like `write`, but ignores its errors. Use it for values that are safe to lose. */
   tryWrite(key: string, value: Json): void {
+    if (this.#loadError instanceof NewerRevisionError) return;
     ignoreDiskError(() => this.write(key, value));
   }
 
@@ -94,21 +99,34 @@ export class StateStore {
       disk.rename(this.#path, backup);
       this.#corruption = { path: this.#path, backup };
     }
-    disk.replace(this.#path, `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`, {
-      isPrivate: true,
-    });
+    const contents = { revision: STATE_FORMAT.revision, ...Object.fromEntries(entries) };
+    disk.replace(this.#path, `${JSON.stringify(contents, null, 2)}\n`, { isPrivate: true });
     this.#entries = entries;
   }
 }
 
-/** Returns no entries for a missing file, the error if it is transient, and undefined for a file that is unreadable or not a JSON object. */
+/**
+ * Checks, without writing, that no store in a directory is from a newer release. A lab would otherwise run without its stored state.
+ * @throws {NewerRevisionError}
+ */
+export function rejectNewerState(disk: Disk, directory: string): void {
+  for (const { name } of ignoreDiskError(() => disk.list(directory)) ?? []) {
+    const loaded = STORE_FILE.test(name) && loadEntries(disk, `${directory}/${name}`);
+    if (loaded instanceof NewerRevisionError) throw loaded;
+  }
+}
+
+/** Returns no entries for a missing file, an error that does not mean corruption, or undefined for an unreadable or malformed file. */
 function loadEntries(disk: Disk, path: string): Map<string, unknown> | Error | undefined {
   try {
     // Windows editors may add a byte order mark.
-    const contents: unknown = JSON.parse(readSmallFile(disk, path).toString('utf8').trimStart());
-    const isObject = typeof contents === 'object' && contents !== null && !Array.isArray(contents);
-    return isObject ? new Map(Object.entries(contents)) : undefined;
+    const contents = STATE_FORMAT.upgrade(
+      path,
+      JSON.parse(readSmallFile(disk, path).toString('utf8').trimStart()),
+    );
+    return contents && new Map(Object.entries(contents));
   } catch (error) {
+    if (error instanceof NewerRevisionError) return error;
     if (isDiskError(error) && TRANSIENT_CODES.has(error.code)) return error;
     if (isDiskError(error)) return error.code === 'ENOENT' ? new Map() : undefined;
     if (error instanceof SyntaxError) return undefined;

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { findFreeName } from '#core/base/free-name.ts';
+import { NewerRevisionError } from '#core/base/stored-format.ts';
 import { Task } from '#core/base/task.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { DEMO_ENDINGS, listDrawnTopics, nameRun } from '#core/lab-api/run-name.ts';
@@ -123,7 +124,7 @@ export class RunFiles {
       const summary =
         known?.isCorrupt === false && known.name.recipeTitles
           ? known
-          : summarize(await this.#read(path, task), modifiedMs);
+          : await this.#read(path, modifiedMs, task);
       summaries[key] = summary;
       const run = { ...summary, path, sizeBytes };
       if (summary.isCorrupt && known === undefined) this.#onCorrupt(run);
@@ -300,14 +301,22 @@ export class RunFiles {
     return this.#cache.read(CACHE_KEY, v.record(v.string(), SUMMARY)) ?? {};
   }
 
-  /** Returns undefined for a corrupt or unreadable file. */
-  #read(path: string, task: Task): Promise<Contents | undefined> {
-    return describeArchive({ disk: this.#lab.platform.disk, codecs: this.#host.codecs, path, task }).catch(
-      (error: unknown) => {
-        if (error instanceof InvalidSnapshotError || isDiskError(error)) return undefined;
-        throw error;
-      },
-    );
+  async #read(path: string, modifiedMs: number, task: Task): Promise<Summary> {
+    try {
+      const { disk } = this.#lab.platform;
+      return summarize(await describeArchive({ disk, codecs: this.#host.codecs, path, task }), modifiedMs);
+    } catch (error) {
+      const unread = summarize(undefined, modifiedMs);
+      if (error instanceof InvalidSnapshotError || isDiskError(error)) return unread;
+      if (!(error instanceof NewerRevisionError)) throw error;
+      // It may hold the user's text, so it is never deleted for space. Without `recipeTitles`, its cached summary is not used.
+      return {
+        ...unread,
+        name: { ...unread.name, recipeTitles: undefined },
+        isCorrupt: false,
+        hasText: true,
+      };
+    }
   }
 }
 

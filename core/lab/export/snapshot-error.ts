@@ -1,5 +1,6 @@
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
+import { NewerRevisionError } from '#core/base/stored-format.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -22,6 +23,7 @@ export function toSnapshotError(
   if (error instanceof TaskCancelledError) return labError('CANCELLED', labMessage('lab.cancelled'));
   if (error instanceof InvalidSnapshotError)
     return labError('INVALID_SNAPSHOT', wrap(error.description), invalidHint);
+  if (error instanceof NewerRevisionError) return labError('FAILED', wrap(error.description));
   if (error instanceof UnsafeOutputPathError)
     return labError('UNSAFE_OUTPUT_PATH', wrap(error.description), 'hint.otherLocation');
   if (error instanceof SnapshotChangedError) return labError('SOURCE_CHANGED', wrap(error.description));

@@ -24,14 +24,7 @@ const WORKSPACES = ['demo', 'sandbox'] as const;
 const STATE_KEY = 'workspaces';
 
 const OWNERSHIP_CLAIM = v.object({
-  workspace: v.union([
-    v.picklist(WORKSPACES),
-    // Earlier versions ran these on the lab's broker. Their leftovers are deleted with the demo's.
-    v.pipe(
-      v.picklist(['scenario', 'experiment']),
-      v.transform(() => 'demo' as const),
-    ),
-  ]),
+  workspace: v.picklist(WORKSPACES),
   kind: v.picklist(['topicId', 'topicName', 'transactionalId', 'groupId']),
   id: v.string(),
   /** Set on a topic once another client has sent records to it. */

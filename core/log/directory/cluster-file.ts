@@ -5,6 +5,7 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import { readSmallFile } from '#core/base/read-small-file.ts';
+import { type StoredContents, StoredFormat } from '#core/base/stored-format.ts';
 import { isPathSafeTopic } from '#core/base/topic-partition.ts';
 import { directoryMessage } from './directory-messages.ts';
 import { LogDirectoryError } from './log-directory-error.ts';
@@ -12,6 +13,9 @@ import { LogDirectoryError } from './log-directory-error.ts';
 /** Name of the file in the data directory. Kafka ignores it. */
 export const CLUSTER_FILE = 'fencepost.json';
 const FILE_VERSION = 1;
+const CLUSTER_FORMAT = new StoredFormat(upgradeToRevision2);
+/** Limits the memory that a few bytes of an untrusted file can demand. */
+const UPGRADED_PARTITIONS_MAX = 100_000;
 
 /** The stored leader epoch of a partition that this broker has never led. */
 export const NO_LEADER_EPOCH = -1;
@@ -147,7 +151,11 @@ export class ClusterFile {
 
 /** Returns the contents of the cluster file: JSON with one topic per line. */
 export function formatClusterState({ topics, ...rest }: ClusterState): string {
-  const head = JSON.stringify({ version: FILE_VERSION, ...rest }, null, 1).slice(0, -2);
+  const head = JSON.stringify(
+    { version: FILE_VERSION, revision: CLUSTER_FORMAT.revision, ...rest },
+    null,
+    1,
+  ).slice(0, -2);
   const lines = topics.map((topic) => `  ${JSON.stringify(topic)}`);
   return `${head},\n "topics": [\n${lines.join(',\n')}\n ]\n}\n`;
 }
@@ -155,17 +163,18 @@ export function formatClusterState({ topics, ...rest }: ClusterState): string {
 /**
  * Parses the contents of a cluster file.
  * @throws {LogDirectoryError} If they are malformed, or a topic's name could lead outside the data directory.
+ * @throws {NewerRevisionError}
  */
 export function parseClusterState(path: string, bytes: Buffer): ClusterState {
-  let value: Partial<ClusterState> & { readonly version?: number };
+  let parsed: unknown;
   try {
-    value = JSON.parse(bytes.toString('utf8'));
+    parsed = JSON.parse(bytes.toString('utf8'));
   } catch (cause) {
     throw new LogDirectoryError('unreadable', directoryMessage('directory.invalidJson', { path }), { cause });
   }
+  const value: Partial<ClusterState> & { readonly version?: number } =
+    CLUSTER_FORMAT.upgrade(path, parsed) ?? {};
   const isValid =
-    typeof value === 'object' &&
-    value !== null &&
     value.version === FILE_VERSION &&
     typeof (value.profile ?? '') === 'string' &&
     isNonNegativeInteger(value.featuresEpoch) &&
@@ -188,6 +197,18 @@ export function parseClusterState(path: string, bytes: Buffer): ClusterState {
   return { ...EMPTY_CLUSTER_STATE, hasUnknownDefaults: true, ...pickKnownFields(value) };
 }
 
+/** The earliest files have each topic's partition count instead of its leader epochs. */
+function upgradeToRevision2({ topics, ...contents }: StoredContents): StoredContents {
+  let partitionsLeft = UPGRADED_PARTITIONS_MAX;
+  const upgrade = (stored: StoredContents | null) => {
+    const { partitions: count, ...topic } = stored ?? {};
+    if (!isNonNegativeInteger(count) || count > partitionsLeft) return stored;
+    partitionsLeft -= count;
+    return { leaderEpochs: new Array(count).fill(NO_LEADER_EPOCH), ...topic };
+  };
+  return { ...contents, topics: Array.isArray(topics) ? topics.map(upgrade) : topics };
+}
+
 /** Returns only the known, defined fields. */
 function pickKnownFields(value: Partial<ClusterState>): Partial<ClusterState> {
   const known = Object.keys(EMPTY_CLUSTER_STATE) as (keyof ClusterState)[];
@@ -196,7 +217,7 @@ function pickKnownFields(value: Partial<ClusterState>): Partial<ClusterState> {
   ) as Partial<ClusterState>;
 }
 
-function isNonNegativeInteger(value: unknown): boolean {
+function isNonNegativeInteger(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
 

@@ -26,6 +26,7 @@ import {
   transform,
   unknown,
 } from 'valibot';
+import { StoredFormat } from '#core/base/stored-format.ts';
 import { partitionName, TOPIC_NAME } from '#core/base/topic-partition.ts';
 import { SNAPSHOT_ARCHIVE_PARTS, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
@@ -37,6 +38,8 @@ import { tryParseJson } from './text-entry.ts';
 
 const FORMAT = 'fencepost-evidence';
 const VERSION = 1;
+/** The manifest's revision stands for every entry of the archive. */
+const MANIFEST_FORMAT = new StoredFormat();
 
 /** The contents of `pack.json`. */
 export interface SnapshotManifest
@@ -133,25 +136,31 @@ const manifestSchema = object({
   scenario: nullable(nameSchema),
 });
 
-/** Format name and version written to every manifest. */
-export const MANIFEST_HEADER = { format: FORMAT, version: VERSION } as const;
+/** Format name, version and revision written to every manifest. */
+export const MANIFEST_HEADER = {
+  format: FORMAT,
+  version: VERSION,
+  revision: MANIFEST_FORMAT.revision,
+} as const;
 
 /**
  * Parses and validates a manifest. Unknown and invalid checks are skipped and reported.
  * @throws {InvalidSnapshotError} If it is malformed or has an unsupported version.
+ * @throws {NewerRevisionError}
  */
 export function parseManifest(bytes: Buffer): SnapshotManifest {
   const value = tryParseJson(bytes);
   if (value === undefined)
     throw new InvalidSnapshotError(snapshotMessage('snapshot.invalidJson', { name: ARCHIVE_FILES.manifest }));
   const { version } = validate(object({ format: literal(FORMAT), version: unknown() }), value);
+  const upgraded = MANIFEST_FORMAT.upgrade(ARCHIVE_FILES.manifest, value);
   if (version !== VERSION) {
     const shown = JSON.stringify(version).slice(0, DETAIL_LENGTH_MAX);
     throw new InvalidSnapshotError(
       snapshotMessage('snapshot.version', { version: shown, supported: VERSION }),
     );
   }
-  return validate(manifestSchema, value);
+  return validate(manifestSchema, upgraded);
 }
 
 function validate<T>(schema: GenericSchema<unknown, T>, value: unknown): T {

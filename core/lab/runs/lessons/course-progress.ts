@@ -17,46 +17,9 @@ const PROGRESS = v.record(
   }),
 );
 
-/** Earlier versions stored the outcomes of each run here, under keys such as `linger 4.x 2`. */
-const FORMER_KEY = 'scenarios.progress';
-const FORMER_PROGRESS = v.record(v.string(), v.array(v.object({ ok: v.boolean() })));
-/** The lesson that replaces each scenario of those versions. */
-const SUCCESSORS = new Map<string | undefined, LessonId>([
-  ['one-record-one-partition', 'partitions-and-offsets'],
-  ['same-key-same-partition', 'record-keys'],
-  ['more-partitions', 'adding-partitions'],
-  ['keyless-in-turn', 'keyless-records'],
-  ['batch-size-bound', 'batch-size'],
-  ['linger', 'linger-time'],
-  ['buffer-memory', 'full-buffer'],
-  ['codecs', 'compression'],
-  ['at-most-once', 'lost-records'],
-  ['at-least-once', 'duplicates'],
-  ['known-retry', 'idempotence'],
-  ['order-kept', 'ordering'],
-  ['idempotence-default', 'idempotence-settings'],
-  ['once-and-again', 'producer-restart'],
-  ['markers-take-offsets', 'atomic-writes'],
-  ['prepare-and-complete', 'transaction-protocol'],
-  ['readers-side-by-side', 'read-committed'],
-  ['consume-process-produce', 'exactly-once'],
-  ['killed-mid-transaction', 'crashed-producer'],
-  ['zombie-is-fenced', 'zombie-producer'],
-  ['acks-and-leader-failure', 'leader-failure'],
-  ['below-min-isr', 'min-insync-replicas'],
-]);
-
-/** Returns the saved progress. Until there is any, the scenarios that an earlier version completed count as finished lessons. */
+/** Returns the saved progress. */
 export function readProgress(state: StateStore): CourseProgress {
-  return (
-    state.read(KEY, PROGRESS) ??
-    Object.fromEntries(
-      Object.entries(state.read(FORMER_KEY, FORMER_PROGRESS) ?? {}).flatMap(([key, outcomes]) => {
-        const lesson = SUCCESSORS.get(key.split(' ')[0]);
-        return lesson && outcomes.some(({ ok }) => ok) ? [[lesson, { isFinished: true }]] : [];
-      }),
-    )
-  );
+  return state.read(KEY, PROGRESS) ?? {};
 }
 
 /** Saves a change to the progress of a lesson or challenge. @throws {DiskError} */

@@ -80,14 +80,10 @@ test('progress that versions 0.2.0 to 0.4.0 saved is kept, in its order, whateve
   expect([...LESSON_IDS, ...CHALLENGE_IDS]).toEqual(expect.arrayContaining(Object.keys(saved)));
 });
 
-test("progress starts from an earlier version's completed scenarios, and is deleted only on request", async () => {
+test('progress is deleted only on request', async () => {
   const sim = await SimLab.start();
   const { state } = sim.lab;
-  state.write('scenarios.progress', {
-    'at-least-once 4.x 2': [{ ok: true }],
-    'linger 4.x 2': [{ ok: false }],
-    'slow-broker 4.x 2': [{ ok: true }],
-  });
+  updateProgress(state, 'duplicates', { isFinished: true });
   updateProgress(state, 'duplicates', { isMissed: true });
   await sim.settle(sim.lab.reset({ includeProgress: false }));
   expect(readProgress(state)).toEqual({ duplicates: { isFinished: true, isMissed: true } });

@@ -2,6 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'pathe';
 import * as v from 'valibot';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { NewerRevisionError } from '#core/base/stored-format.ts';
+import { clearProgress, readProgress } from '#core/lab/runs/lessons/course-progress.ts';
 import { StateStore } from '#core/lab/state-store.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
@@ -25,6 +27,32 @@ describe('StateStore', () => {
     expect(open().read('names', v.array(v.string()))).toEqual(['주문']);
   });
 
+  it('converts completed scenarios to finished lessons, until the progress is deleted', () => {
+    const outcomes = {
+      'at-least-once 4.x 2': [{ ok: true }],
+      'linger 4.x 2': [{ ok: false }],
+      'slow-broker 4.x 2': [{ ok: true }],
+    };
+    writeFileSync(getPath(), JSON.stringify({ 'scenarios.progress': outcomes }));
+    open().write('count', 1);
+    expect(readProgress(open())).toEqual({ duplicates: { isFinished: true } });
+    clearProgress(open());
+    expect(readProgress(open())).toEqual({});
+  });
+
+  it('neither reads nor replaces a file of a newer revision', () => {
+    const contents = '{"revision":1000,"count":1,"names":7}';
+    writeFileSync(getPath(), contents);
+    const store = open();
+    expect([store.read('count', v.number()), store.read('names', v.string())]).toEqual([
+      undefined,
+      undefined,
+    ]);
+    store.tryWrite('count', 2);
+    expect(() => store.write('other', 2)).toThrow(NewerRevisionError);
+    expect([store.corruption, readFileSync(getPath(), 'utf8')]).toEqual([null, contents]);
+  });
+
   it('treats a missing file, a missing key and null as absent, not as corrupt', () => {
     const store = open();
     store.write('cleared', null);
@@ -35,7 +63,7 @@ describe('StateStore', () => {
     expect(store.corruption).toBeNull();
   });
 
-  it.each(['', '{"count":', 'null', '7', '[1]', '\0\0'])(
+  it.each(['', '{"count":', 'null', '7', '[1]', '\0\0', '{"revision":"2","count":1}'])(
     'keeps the corrupt file %j aside and starts empty',
     (contents) => {
       writeFileSync(getPath(), contents);

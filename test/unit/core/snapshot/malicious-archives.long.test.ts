@@ -39,18 +39,6 @@ describe('extraction of an untrusted snapshot archive', () => {
     return error?.message ?? '';
   }
 
-  it('extracts an archive written by an earlier release', async () => {
-    writeFileSync(harness.path('old.fence'), readFileSync('test/fixtures/snapshots/format-v1.fence'));
-    const { partitions } = await harness.extract('old.fence');
-    expect(partitions).toHaveLength(2);
-    for (const { topic, partition } of partitions) {
-      const segment = `${topic}-${partition}/00000000000000000000.log`;
-      expect(harness.readFiles('out/logs').get(segment)).toEqual(
-        readFileSync(`test/fixtures/log-dirs/logappendtime/data/${segment}`),
-      );
-    }
-  });
-
   it('extracts a valid archive', async () => {
     harness.forge('good.fence', [{ name: 'logs/orders-0/00000000000000000000.log' }]);
     await harness.extract('good.fence');

@@ -115,7 +115,12 @@ describe('workspaces', () => {
   it('removes the topic of a scenario that an earlier version left behind', async () => {
     const sandbox = await SandboxLab.start();
     const { id } = await sandbox.lab.cluster.admin.createTopic(TOPIC);
-    sandbox.lab.state.write('workspaces', [{ workspace: 'scenario', kind: 'topicId', id }]);
+    await sandbox.lab.stop();
+    const workspaces = [{ workspace: 'scenario', kind: 'topicId', id }];
+    sandbox.lab.platform.disk.replace(
+      `${sandbox.lab.directory}/fencepost-lab.json`,
+      JSON.stringify({ workspaces }),
+    );
     const { lab } = await sandbox.restart();
     expect([lab.topicNames(), lab.state.corruption]).toEqual([[], null]);
   });
