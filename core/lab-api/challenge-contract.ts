@@ -1,4 +1,4 @@
-/** The part of the RPC contract that covers challenges. The lab stores no game: each call replays its moves on a new cluster. */
+/** The part of the RPC contract that covers challenges. The lab keeps no game running: each call replays its moves on a new cluster. */
 import * as v from 'valibot';
 import { query } from './call.ts';
 import {
@@ -18,6 +18,14 @@ const game = { challenge: v.string(), program, moves };
 
 /** The schema of a `Solution`, which is saved with the learner's progress. */
 export const solutionSchema = v.object({ attack: moves, program });
+/** The schema of `ChallengeWork`, which is saved there too. */
+export const workSchema = v.object({
+  part: v.picklist(['break', 'fix']),
+  moves,
+  attack: v.optional(moves),
+  program,
+  hintCounts: v.object({ break: v.number(), fix: v.number() }),
+});
 
 /** The calls of the `challenges` namespace. */
 export const challengeContract = {

@@ -37,7 +37,7 @@ import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-v
 import type { BatchTransactionView } from '#core/inspect/views/transaction-views.ts';
 import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { type Call, command, query } from './call.ts';
-import { challengeContract, solutionSchema } from './challenge-contract.ts';
+import { challengeContract, solutionSchema, workSchema } from './challenge-contract.ts';
 import { commitMode, consumerFields, producerSettings, rate, recordTemplate } from './client-schemas.ts';
 import {
   integerBetween,
@@ -332,6 +332,7 @@ export const labContract = {
       isFinished: optional(boolean()),
       isMissed: optional(boolean()),
       solution: optional(solutionSchema),
+      work: optional(workSchema),
     }),
   ).returns<null>(),
 

@@ -91,6 +91,49 @@ test('plays by keyboard at 200% zoom, undoes a move, and exports the attack with
   await expect(page.getByRole('main')).toContainText('charge-1 is duplicated');
 });
 
+test('keeps unfinished work over a reload, a kill and a reset that keeps the progress', async ({
+  page,
+  lab,
+}) => {
+  const game = new ChallengePage(page, 'lost-ack');
+  const { main } = game;
+  const noRetries = main
+    .getByRole('radiogroup', { name: 'retries' })
+    .getByRole('radio', { name: '0', exact: true });
+  const readWork = async () => JSON.stringify((await lab.call('lessons.progress', null))['lost-ack']) ?? '';
+  await game.open();
+  await game.play(['lose-response']);
+  await game.button('challenge.hint').click();
+  const hint = String(await main.locator('.hint').textContent());
+  await page.reload();
+  await expect(main.locator('.hint')).toHaveText(hint);
+  await game.play(['deliver']);
+  await expect(main).toContainText('You broke it with 1 fault.');
+
+  // The attack still unlocks part 2 after its moves are undone.
+  await game.press('challenge.startOver');
+  await main.getByRole('button', { name: /Fix it/ }).click();
+  await game.edit({ settings: { retries: '0' } });
+  await expect.poll(readWork).toContain('"retries":"0"');
+  lab.process.kill('SIGKILL');
+  await lab.quit();
+  await lab.launch();
+  await page.goto(lab.url);
+  await game.open();
+  await expect(noRetries).toBeChecked();
+  await game.button('challenge.test').click();
+  await expect(main).toContainText(/Your attack/);
+
+  for (const includeProgress of [false, true]) {
+    const reloaded = page.waitForEvent('load');
+    await lab.call('lab.reset', { includeProgress });
+    await reloaded;
+    await game.open();
+    if (includeProgress) await expect(main.getByRole('button', { name: /Fix it/ })).toBeDisabled();
+    else await expect(noRetries).toBeChecked();
+  }
+});
+
 test('shows the longest program to its last statement at 1366×768', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   const game = new ChallengePage(page, 'whole-program');

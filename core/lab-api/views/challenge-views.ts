@@ -60,6 +60,17 @@ export type Program = {
 /** The attack and the fix with which a learner solved a challenge. */
 export type Solution = { readonly attack: readonly Move[]; readonly program: Program };
 
+/** The state in which a learner left a challenge. */
+export type ChallengeWork = {
+  readonly part: 'break' | 'fix';
+  readonly moves: readonly Move[];
+  /** The latest moves that reached the goal. */
+  readonly attack?: readonly Move[] | undefined;
+  readonly program: Program;
+  /** The number of hints that are shown in each part. */
+  readonly hintCounts: { readonly break: number; readonly fix: number };
+};
+
 /** A Kafka config with the values that the learner can choose. The first is its initial value. */
 export type ChallengeSetting = {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** View types for lessons. A lesson runs to its end at once, and the window then pages through the recording. */
 
 import type { ExampleProject, LessonId, STARTER_PROJECT, StarterProgram } from '../course-outline.ts';
-import type { Solution } from './challenge-views.ts';
+import type { ChallengeWork, Solution } from './challenge-views.ts';
 import type { TransactionVersion } from './lab-views.ts';
 import type { NarrationValues } from './moment-views.ts';
 import type { ClaimId } from './scenario-views.ts';
@@ -134,6 +134,8 @@ export type LessonProgress = {
   readonly isMissed?: boolean | undefined;
   /** The latest solution of a challenge. Version 0.2.0 saved none. */
   readonly solution?: Solution | undefined;
+  /** The latest state of a challenge, whether or not it is solved. */
+  readonly work?: ChallengeWork | undefined;
 };
 
 /** The learner's progress, by lesson ID. The entry that changed most recently is last. */

@@ -24,7 +24,7 @@
   const messages = $derived(challenge.text[text.language]);
   const hints = $derived(messages[`${part}Hints`]);
   const isDone = $derived({ break: store.isSolved || store.attack !== undefined, fix: store.isSolved });
-  const show = (moves: readonly Move[]) => labWindow.attempt(() => game.show(moves));
+  const show = (moves: readonly Move[]) => labWindow.attempt(() => store.setMoves(moves));
 
   $effect.pre(() => {
     if (game.view === undefined) untrack(() => void labWindow.attempt(() => store.start()));
@@ -46,7 +46,7 @@
         >{t('challenge.export')}</Button
       >
     {/if}
-    <Button disabled={hintCounts[part] >= hints.length} onclick={() => hintCounts[part]++}>
+    <Button disabled={hintCounts[part] >= hints.length} onclick={() => store.showNextHint()}>
       {t(hintCounts[part] < hints.length - 1 ? 'challenge.hint' : 'challenge.solution')}
     </Button>
     {#if part === 'break'}
@@ -55,7 +55,7 @@
       >
       <Button disabled={game.moves.length === 0} onclick={() => show([])}>{t('challenge.startOver')}</Button>
     {:else}
-      <Button disabled={store.program === challenge.program} onclick={() => store.edit(challenge.program)}
+      <Button disabled={!store.isEdited} onclick={() => store.edit(challenge.program)}
         >{t('challenge.revert')}</Button
       >
     {/if}
@@ -69,7 +69,7 @@
           type="button"
           aria-current={each === part ? 'step' : undefined}
           disabled={each === 'fix' && !isDone.break}
-          onclick={() => (store.part = each)}
+          onclick={() => store.showPart(each)}
         >
           <span class="number">
             {#if isDone[each]}

@@ -50,10 +50,10 @@
     <Button onclick={() => labWindow.attempt(() => game.show(game.moves))}>{t('challenge.toLatest')}</Button>
   {:else if view.isGoalReached}
     <b>{t('challenge.broken', { count: faultCount, best: store.challenge.fewestFaults })}</b>
-    <Button kind="primary" onclick={() => (store.part = 'fix')}>{t('challenge.toFix')}</Button>
+    <Button kind="primary" onclick={() => store.showPart('fix')}>{t('challenge.toFix')}</Button>
   {:else if view.legalMoves.length === 0}
     <b>{t('challenge.notBroken')}</b>
-    <Button onclick={() => labWindow.attempt(() => game.show([]))}>{t('challenge.retry')}</Button>
+    <Button onclick={() => labWindow.attempt(() => store.setMoves([]))}>{t('challenge.retry')}</Button>
   {:else}
     <b aria-live="polite">{prompt}</b>
     <div class="button-row">

@@ -2,6 +2,7 @@ import { isValidProgram } from '#core/lab-api/challenge-program.ts';
 import type {
   ChallengeTrial,
   ChallengeView,
+  ChallengeWork,
   FixSearchView,
   Move,
   Program,
@@ -14,14 +15,14 @@ import { GameStore } from './game-store.svelte.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
 
-/** The learner's work on one challenge: the attack of part 1, and the edited program and its test of part 2. */
+/** The learner's work on one challenge: the attack of part 1, and the edited program and its test of part 2. Each change is saved. */
 export class ChallengeStore {
   readonly challenge: ChallengeView;
   readonly game: GameStore;
-  part: 'break' | 'fix';
+  part: ChallengeWork['part'];
   /** True once a fix has passed, now or before a restart. */
   isSolved: boolean;
-  readonly hintCounts = $state({ break: 0, fix: 0 });
+  readonly hintCounts: { break: number; fix: number };
   /** The latest moves that reached the goal. They unlock part 2. */
   attack: readonly Move[] | undefined = $state.raw();
   program: Program;
@@ -30,43 +31,69 @@ export class ChallengeStore {
   /** The trial that is open as a replay. */
   replay: GameStore | undefined = $state.raw();
   readonly #session: LabSession;
-  readonly #onSolved: (solution: Solution) => void;
-  #saved: Solution | undefined;
+  readonly #save: (change: LessonProgress) => void;
+  readonly #initialMoves: readonly Move[];
+  #solution: Solution | undefined;
   #searching: AbortController | undefined;
 
-  /** @param progress The saved progress. A solved challenge opens at its fix. */
+  /** @param progress The saved progress. Without saved work, a solved challenge opens at its fix. */
   constructor(
     session: LabSession,
     challenge: ChallengeView,
-    { isFinished = false, solution }: LessonProgress,
-    onSolved: (solution: Solution) => void,
+    { isFinished = false, ...progress }: LessonProgress,
+    save: (change: LessonProgress) => void,
   ) {
-    this.#onSolved = onSolved;
+    // Another version may have saved a program with other statements or settings.
+    const ifValid = <T extends { readonly program: Program }>(saved: T | undefined) =>
+      saved && isValidProgram(challenge, saved.program) ? saved : undefined;
+    const work = ifValid(progress.work);
+    this.#save = save;
     this.#session = session;
     this.challenge = challenge;
-    // Another version may have saved a solution for other statements or settings.
-    this.#saved = solution && isValidProgram(challenge, solution.program) ? solution : undefined;
+    this.#solution = ifValid(progress.solution);
+    this.#initialMoves = work?.moves ?? this.#solution?.attack ?? [];
     this.isSolved = $state(isFinished);
-    this.part = $state(isFinished ? 'fix' : 'break');
-    this.program = $state.raw(this.#saved?.program ?? challenge.program);
+    this.part = $state(work?.part ?? (isFinished ? 'fix' : 'break'));
+    this.hintCounts = $state({ break: 0, fix: 0, ...work?.hintCounts });
+    this.attack = work?.attack;
+    this.program = $state.raw((work ?? this.#solution ?? challenge).program);
     this.game = new GameStore(session, challenge.id, challenge.program);
   }
 
-  /** Starts the game. Replays a saved solution's attack and tests its fix again, because results are not saved. */
+  get isEdited(): boolean {
+    return !isSame(this.program, this.challenge.program);
+  }
+
+  /** Starts the game. Replays the saved moves and tests a saved solution again, because results are not saved. */
   async start(): Promise<void> {
-    const saved = this.#saved;
-    await this.#show(saved?.attack ?? []);
-    if (this.program === saved?.program && this.search === undefined) await this.testFix();
+    await this.#show(this.#initialMoves);
+    if (isSame(this.program, this.#solution?.program) && this.search === undefined) await this.testFix();
   }
 
   /** Makes a move, unless the result of the previous one is not shown yet. */
   async play(move: Move): Promise<void> {
-    if (!this.game.isBusy) await this.#show([...this.game.moves, move]);
+    if (!this.game.isBusy) await this.setMoves([...this.game.moves, move]);
+  }
+
+  async setMoves(moves: readonly Move[]): Promise<void> {
+    await this.#show(moves);
+    this.#saveWork();
   }
 
   edit(program: Program): void {
     this.discardSearch();
     this.program = program;
+    this.#saveWork();
+  }
+
+  showPart(part: ChallengeWork['part']): void {
+    this.part = part;
+    this.#saveWork();
+  }
+
+  showNextHint(): void {
+    this.hintCounts[this.part]++;
+    this.#saveWork();
   }
 
   /** Cancels a running test, and forgets its results. */
@@ -94,7 +121,7 @@ export class ChallengeStore {
       const search = await this.#session.call('challenges.search', input, { signal });
       if (signal.aborted) return;
       this.search = search;
-      if (search.status === 'passed') this.#save({ attack: input.moves, program: input.program });
+      if (search.status === 'passed') this.#saveSolution({ attack: input.moves, program: input.program });
     } catch (error) {
       if (signal.aborted) return;
       this.discardSearch();
@@ -125,11 +152,18 @@ export class ChallengeStore {
   }
 
   /** Saves a new solution. Reviewing the saved one must not change where the course continues. */
-  #save(solution: Solution): void {
-    if (JSON.stringify(solution) === JSON.stringify(this.#saved)) return;
-    this.#saved = solution;
+  #saveSolution(solution: Solution): void {
+    if (isSame(solution, this.#solution)) return;
+    this.#solution = solution;
     this.isSolved = true;
-    this.#onSolved(solution);
+    this.#save({ isFinished: true, solution });
+  }
+
+  #saveWork(): void {
+    const { part, attack, program, game } = this;
+    // The game has no moves until it has started.
+    const moves = game.view ? game.moves : this.#initialMoves;
+    this.#save({ work: { part, moves, attack, program, hintCounts: { ...this.hintCounts } } });
   }
 
   async #loadProgress(searchId: string, signal: AbortSignal): Promise<void> {
@@ -137,4 +171,8 @@ export class ChallengeStore {
     const progress = await this.#session.call('challenges.searchProgress', { searchId }).catch(() => null);
     if (progress !== null && !signal.aborted && this.search?.status === 'running') this.search = progress;
   }
+}
+
+function isSame(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
 }

@@ -155,13 +155,13 @@ export class CourseStore {
     this.showChapter(view.chapter);
     this.challenge =
       this.#attempts.get(view.id) ??
-      new ChallengeStore(this.#labWindow.session, view, this.progress.value[view.id] ?? {}, (solution) =>
-        this.#saveProgress(view.id, { isFinished: true, solution }),
+      new ChallengeStore(this.#labWindow.session, view, this.progress.value[view.id] ?? {}, (change) =>
+        this.#saveProgress(view.id, change),
       );
     this.#attempts.set(view.id, this.challenge);
   }
 
-  /** Closes the open page and discards the work on challenges, after the lab was reset. */
+  /** Closes the open page after the lab was reset. Challenges then open from the saved progress, if the reset kept it. */
   reset(): void {
     this.showChapter();
     for (const attempt of this.#attempts.values()) attempt.discardSearch();

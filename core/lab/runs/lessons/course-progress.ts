@@ -1,7 +1,7 @@
-/** Stores which lessons and challenges the learner has finished, the solutions, and which predictions were wrong. */
+/** Stores which lessons and challenges the learner has finished, the work on challenges, and which predictions were wrong. */
 
 import * as v from 'valibot';
-import { solutionSchema } from '#core/lab-api/challenge-contract.ts';
+import { solutionSchema, workSchema } from '#core/lab-api/challenge-contract.ts';
 import type { ChallengeId, LessonId } from '#core/lab-api/course-outline.ts';
 import type { CourseProgress, LessonProgress } from '#core/lab-api/views/lesson-views.ts';
 import type { StateStore } from '../../state-store.ts';
@@ -14,6 +14,7 @@ const PROGRESS = v.record(
     isMissed: v.optional(v.boolean()),
     // A solution with a move that no longer exists must not invalidate all progress.
     solution: v.fallback(v.optional(solutionSchema), undefined),
+    work: v.fallback(v.optional(workSchema), undefined),
   }),
 );
 
@@ -28,8 +29,11 @@ export function updateProgress(
   lesson: LessonId | ChallengeId,
   change: LessonProgress,
 ): void {
-  const { [lesson]: previous, ...others } = readProgress(state);
-  state.write(KEY, { ...others, [lesson]: { ...previous, ...change } });
+  const progress = readProgress(state);
+  const { [lesson]: previous, ...others } = progress;
+  // The course continues from the last entry, and reviewing a solved challenge must not change that.
+  const isReview = previous?.isFinished && change.work;
+  state.write(KEY, { ...(isReview ? progress : others), [lesson]: { ...previous, ...change } });
 }
 
 /** Deletes all progress. @throws {DiskError} */

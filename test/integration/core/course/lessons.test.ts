@@ -80,6 +80,21 @@ test('progress that versions 0.2.0 to 0.4.0 saved is kept, in its order, whateve
   expect([...LESSON_IDS, ...CHALLENGE_IDS]).toEqual(expect.arrayContaining(Object.keys(saved)));
 });
 
+test('work on a challenge makes the course continue there, unless the challenge is solved', async () => {
+  const { state } = (await SimLab.start()).lab;
+  const program = { settings: {}, steps: [] };
+  const work = { part: 'break', moves: ['deliver'], program, hintCounts: { break: 1, fix: 0 } } as const;
+  updateProgress(state, 'lost-ack', { isFinished: true });
+  updateProgress(state, 'reordered-retry', { work });
+  updateProgress(state, 'duplicates', { isFinished: true });
+  for (const id of ['reordered-retry', 'lost-ack'] as const) updateProgress(state, id, { work });
+  expect(Object.entries(readProgress(state))).toEqual([
+    ['lost-ack', { isFinished: true, work }],
+    ['duplicates', { isFinished: true }],
+    ['reordered-retry', { work }],
+  ]);
+});
+
 test('progress is deleted only on request', async () => {
   const sim = await SimLab.start();
   const { state } = sim.lab;
