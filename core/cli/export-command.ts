@@ -61,6 +61,7 @@ export interface ExportArguments extends SourceArguments {
   readonly out: string;
   readonly topic: readonly string[];
   readonly transactionalId: readonly string[];
+  readonly includeDeletedTopics: boolean;
   /** Partition name such as `orders-0`. Requires `format` or `segment`. */
   readonly partition?: string | undefined;
   /** Parts of the snapshot to include. Empty means all. */
@@ -184,8 +185,10 @@ interface ExportContext {
   readonly progress: ReadProgress;
 }
 
-function toSelection({ topic, transactionalId, from, to, part }: ExportArguments): SnapshotSelection {
+function toSelection(args: ExportArguments): SnapshotSelection {
+  const { topic, transactionalId, from, to, part } = args;
   return {
+    includesDeleted: args.includeDeletedTopics,
     topics: topic,
     transactionalIds: transactionalId,
     fromMs: from ?? null,
@@ -220,7 +223,11 @@ async function exportWithLab(
 
 async function exportSnapshot(args: ExportArguments, context: ExportContext): Promise<number> {
   const { input, out, task, progress } = context;
-  const selected = await restrictToTimeRange(input, await resolveSelection(toSelection(args), input), args);
+  const selected = await restrictToTimeRange(
+    input,
+    await resolveSelection(toSelection(args), await input.readTopics()),
+    args,
+  );
   const failedCheck = selected.checks.find(({ outcome }) => outcome === 'bad');
   if (failedCheck !== undefined) throw new NotALogError(verbatim(formatSnapshotCheck(failedCheck)));
   const snapshot = await input.snapshot(selected.partitionFilter, task);

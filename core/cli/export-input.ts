@@ -17,14 +17,20 @@ import { createRemoteExport, downloadPartitions } from '#core/lab/export/remote-
 import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
+import {
+  describeDirectory,
+  listSourceTopics,
+  readTopicMentions,
+} from '#core/snapshot/scope/source-topics.ts';
 import { assertPartitionReadable } from '#core/snapshot/source/assert-readable.ts';
-import { findTransactionTopics } from '#core/snapshot/source/resolve-selection.ts';
+import { type KnownTopics, readStoredTransactions } from '#core/snapshot/source/resolve-selection.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { resolvePath } from './command.ts';
 
 /** An opened log directory or cluster to export from. */
-export interface ExportInput
-  extends Pick<ExportSource, 'topics' | 'findTopics' | 'checks' | 'snapshot' | 'scanLog'> {
+export interface ExportInput extends Pick<ExportSource, 'checks' | 'snapshot' | 'scanLog'> {
+  /** Returns the topics that a log snapshot can select. */
+  readTopics(): Promise<KnownTopics>;
   /** The disk from which to read the files of `loadPartition`. */
   readonly disk: Disk;
   readonly partitions: readonly TopicPartition[];
@@ -50,11 +56,41 @@ export async function openDirectoryInput(
       throw new NotALogError(verbatim(`${data} has no partition ${partitionName(partition)}`));
     return files;
   };
+  const scanLog = ({
+    logStartOffset,
+    ...partition
+  }: TopicPartition & { readonly logStartOffset: number }) => {
+    const reader = createFileReader({
+      disk,
+      files: getFiles(partition),
+      logStartOffset,
+      openTransactions: async () => [],
+    });
+    return reader.scan(logStartOffset, task).batches;
+  };
   return {
     disk,
     partitions,
-    topics: new Set(partitions.map(({ topic }) => topic)),
-    findTopics: (id) => findTransactionTopics(disk, partitions, id, task),
+    async readTopics() {
+      const { isOwn, ...evidence } = describeDirectory(
+        disk,
+        directory,
+        partitions.map(({ topic }) => topic),
+      );
+      const logs = partitions.map((files) => ({
+        ...files,
+        logStartOffset: files.checkpointedLogStart,
+        lastStableOffset: Infinity,
+        logEndOffset: Infinity,
+      }));
+      return {
+        topics: listSourceTopics({
+          ...evidence,
+          ...(isOwn && { mentions: await readTopicMentions({ partitions: logs, scanLog }, task) }),
+        }),
+        readTransactions: (id) => readStoredTransactions(disk, partitions, id, task),
+      };
+    },
     checks: [{ check: 'onlyLogs', outcome: 'note', params: {} }],
     snapshot: (partitionFilter) =>
       snapshotDirectory({
@@ -65,15 +101,7 @@ export async function openDirectoryInput(
         nowMs: platform.clock.nowMs(),
         task,
       }),
-    scanLog({ logStartOffset, ...partition }) {
-      const reader = createFileReader({
-        disk,
-        files: getFiles(partition),
-        logStartOffset,
-        openTransactions: async () => [],
-      });
-      return reader.scan(logStartOffset, task).batches;
-    },
+    scanLog,
     findRecordFrom(partition, timestamp) {
       const files = getFiles(partition);
       assertPartitionReadable(disk, files);
@@ -103,8 +131,10 @@ export async function openClusterInput(
     fetcher,
     createTempDirectory: () => resolvePath(createTemporaryDirectory('pack')),
   };
+  const remote = createRemoteExport(context);
   return {
-    ...createRemoteExport(context),
+    ...remote,
+    readTopics: async () => remote,
     disk: platform.disk,
     partitions: await logs.listPartitions(task),
     findRecordFrom: async (partition, timestampMs) =>

@@ -58,6 +58,14 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
     `${pluralize(count, 'note is', 'notes are')} omitted for a position or topic that is not included`,
   internalTopicsRewritten: () =>
     "the internal topics' segments are rewritten: only the selection's transactional IDs and groups remain, at their offsets",
+  selectedByName: ({ count }) =>
+    `the creation time of ${pluralize(count, 'topic')} is unknown, so IDs and groups are selected by topic name, and can be those of an earlier topic with that name`,
+  deletedTopicsOmitted: ({ count }) =>
+    `${pluralize(count, 'deleted topic is', 'deleted topics are')} omitted; to include deleted topics, add --include-deleted-topics`,
+  deletedRecordsOmitted: ({ count }) =>
+    `${pluralize(count, 'partition')} stored deleted records below the log start offset; they are omitted, and a segment that also has later records is rewritten`,
+  deletedRequestsOmitted: ({ count }) =>
+    `${pluralize(count, 'request is', 'requests are')} omitted from the packet capture for containing deleted records`,
   notFilterable: ({ file, bytes }) =>
     `${file}: ${pluralize(bytes, 'byte')} omitted, because corrupt or unreadable data cannot be filtered`,
   redacted: () =>

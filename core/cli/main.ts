@@ -309,6 +309,7 @@ function addExport(fencepost: Command): void {
       collectValues,
       [],
     )
+    .option('--include-deleted-topics', 'also include what the source still has of deleted topics', false)
     .addOption(
       new Option('--part <part>', 'include only this part of the log snapshot; can be repeated')
         .choices(SNAPSHOT_ARCHIVE_PARTS)

@@ -1,7 +1,18 @@
 /** The fields with which events describe the whole state of a topic, partition, transactional ID or group. */
 import type { InferOutput } from 'valibot';
 import { WORKSPACE } from './client-fields.ts';
-import { decimal, flag, integer, list, name, nullable, oneOf, struct, time } from './event-fields.ts';
+import {
+  decimal,
+  flag,
+  integer,
+  list,
+  name,
+  nullable,
+  oneOf,
+  optional,
+  struct,
+  time,
+} from './event-fields.ts';
 
 const PARTITIONS = list(struct({ topic: name, partition: integer }));
 
@@ -13,6 +24,8 @@ export type TopicState = InferOutput<typeof TOPIC_STATE>;
 export const TOPIC_STATE = struct({
   name,
   id: name,
+  /** Absent if it is unknown. */
+  createdAtMs: optional(time),
   partitionCount: integer,
   isInternal: flag,
   workspace: WORKSPACE,

@@ -478,6 +478,15 @@ const DIRECT_EVENTS = {
     },
     'The log start offset advanced.',
   ),
+  'log.recordsDeleted': event(
+    {
+      topic: name,
+      partition: integer,
+      /** Exclusive. */
+      endOffset: integer,
+    },
+    "A DeleteRecords request deleted a partition's oldest records.",
+  ),
   'log.segmentsDeleted': event(
     {
       topic: name,

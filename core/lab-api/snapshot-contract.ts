@@ -49,6 +49,8 @@ import { type Draft, type NoteTopic, STORY_SUBJECTS } from './views/story-views.
 /** 256 KiB as base64. */
 const CHUNK_CHARACTERS_MAX = 349_528;
 const LIST_ITEMS_MAX = 10_000;
+/** A topic's name and ID. */
+const TOPIC_KEY_LENGTH_MAX = 300;
 
 const path = pipe(string(), minLength(1), maxLength(4096));
 const name = pipe(string(), minLength(1), maxLength(64));
@@ -58,7 +60,12 @@ const selection = {
   ...presentSourceRef,
   /** Leaves out the events before a run, and its topics are the default. Selected topics and IDs are included whichever run they belong to. */
   run: optional(union([picklist(SAVED_RUN_KINDS), RECORDED_RUN])),
-  topics: pipe(array(topic), maxLength(LIST_ITEMS_MAX), readonly()),
+  topics: pipe(
+    array(pipe(string(), minLength(1), maxLength(TOPIC_KEY_LENGTH_MAX))),
+    maxLength(LIST_ITEMS_MAX),
+    readonly(),
+  ),
+  includesDeleted: optional(boolean()),
   transactionalIds: pipe(array(transactionalId), maxLength(LIST_ITEMS_MAX), readonly()),
   fromMs: nullable(integerBetween(0, OFFSET_MAX)),
   toMs: nullable(integerBetween(0, OFFSET_MAX)),
@@ -74,7 +81,7 @@ export const snapshotContract = {
   'snapshots.listSavedRuns': query(null_()).returns<SavedRunsView>(),
   /** Closes and deletes a saved run. The caller must have obtained confirmation. */
   'snapshots.deleteSavedRun': command(object({ path })).returns<null>(),
-  /** Returns every topic of which an export can hold data, by name. */
+  /** Returns every topic of which an export can hold data, including the deleted ones, in order of their names. */
   'snapshots.listTopics': query(object(presentSourceRef)).returns<readonly ExportTopicView[]>(),
   /** Returns the topics of a source that the user has unticked in the Export dialog since the launch. */
   'snapshots.listUnticked': query(object(presentSourceRef)).returns<readonly string[]>(),

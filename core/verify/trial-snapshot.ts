@@ -5,7 +5,7 @@ import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
 import type { SnapshotService } from '#core/lab/export/snapshot-service.ts';
 import { describeSchedule, verifyMessage } from '#core/lab-api/verify-messages.ts';
 import type { ReplayReport } from '#core/lab-api/views/replay-views.ts';
-import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
+import { SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
 import { FIGURE_NAMES_MAX, type StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { Explanation, Schedule } from '#core/lab-api/views/verify-views.ts';
 import { violationMessage } from '#core/lab-api/violation-messages.ts';
@@ -49,7 +49,7 @@ export async function saveTrial(
       figure: { diagram: 'sequence', panels: [panel] },
     }),
   );
-  await requireSnapshots(lab).export(FULL_SELECTION, {
+  await requireSnapshots(lab).export(SELECTION_WITH_DELETED, {
     path,
     story: {
       title: explanation ? translate(explanation.headline, language) : '',
@@ -121,7 +121,7 @@ export function writeReportPage(
 ): Promise<void> {
   return withSnapshots(host, async (snapshots) => {
     const { archiveId: source } = await snapshots.archives.open({ path: snapshot, upload: null });
-    await snapshots.export(FULL_SELECTION, { path, source, format: 'html', report, scenario: null });
+    await snapshots.export(SELECTION_WITH_DELETED, { path, source, format: 'html', report, scenario: null });
   });
 }
 

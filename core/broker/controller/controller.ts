@@ -235,9 +235,14 @@ export class Controller {
     topics: readonly (NewPartitions & { readonly name: string; readonly configs: TopicOverrides })[],
   ): void {
     let firstIndex = this.#countPartitions();
+    const createdAtMs = Math.floor(this.#options.clock.nowMs());
     const created = topics.map(({ name, configs, ...partitions }) => {
       const id = randomUuid(this.#options.random);
-      const topic = this.#extendTopic({ name, id, leaderEpochs: [], configs }, partitions, firstIndex);
+      const topic = this.#extendTopic(
+        { name, id, createdAtMs, leaderEpochs: [], configs },
+        partitions,
+        firstIndex,
+      );
       firstIndex += partitions.count;
       return topic;
     });

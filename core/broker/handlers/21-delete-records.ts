@@ -57,7 +57,7 @@ function handle(
 
 /** Advances the leader's log start offset. Returns the partition, or an error. */
 function deleteFromPartition(
-  { metadata, replicas }: BrokerServices,
+  { bus, metadata, replicas }: BrokerServices,
   request: { readonly topic: string; readonly partition: number; readonly offset: number },
 ): Partition | ErrorName {
   if (metadata.topic(request.topic) === undefined) return 'UNKNOWN_TOPIC_OR_PARTITION';
@@ -67,5 +67,8 @@ function deleteFromPartition(
   if (!partition.log.config['cleanup.policy'].includes('delete')) return 'POLICY_VIOLATION';
   if (request.offset < TO_HIGH_WATERMARK) return 'OFFSET_OUT_OF_RANGE';
   const error = partition.log.deleteRecordsBefore(request.offset);
-  return error === 'NONE' ? partition : error;
+  if (error !== 'NONE') return error;
+  const endOffset = request.offset === TO_HIGH_WATERMARK ? partition.log.logStartOffset : request.offset;
+  bus.publish('log.recordsDeleted', { topic: request.topic, partition: request.partition, endOffset });
+  return partition;
 }

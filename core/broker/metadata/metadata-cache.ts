@@ -14,6 +14,7 @@ import {
 export interface Topic {
   readonly name: string;
   readonly id: string;
+  readonly createdAtMs?: StoredTopic['createdAtMs'];
   readonly partitionCount: number;
   /** The raw topic-level config overrides. */
   readonly overrides: TopicOverrides;
@@ -121,13 +122,14 @@ export class MetadataCache {
   }
 
   #createEntry(stored: StoredTopic): TopicEntry {
-    const { name, id, leaderEpochs, configs } = stored;
+    const { name, id, createdAtMs, leaderEpochs, configs } = stored;
     const local = createPartitionState([this.#nodeId], () => true);
     return {
       stored,
       topic: {
         name,
         id,
+        createdAtMs,
         partitionCount: leaderEpochs.length,
         overrides: configs,
         isInternal: isInternalTopic(name),

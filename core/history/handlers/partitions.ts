@@ -1,5 +1,6 @@
 import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { isLostToReusedSequence } from '../batch.ts';
 import type { Attempt, Copy } from '../entities.ts';
@@ -12,6 +13,9 @@ import type { Transactions } from './transactions.ts';
 const READS_MAX = 8;
 const EMPTY_LOG = { logStartOffset: 0, logEndOffset: 0, highWatermark: 0, lastStableOffset: 0 };
 
+/** The records that DeleteRecords requests removed from a partition, and the position of the latest such request. */
+export type RecordDeletion = EventPayload<'log.recordsDeleted'> & { readonly seq: Seq };
+
 /** Follows each partition's leadership and each replica's log. */
 export class Partitions {
   readonly #add: AddEntry;
@@ -21,6 +25,8 @@ export class Partitions {
   readonly #partitions = new TimelineMap<string, Partition>();
   /** The position at which each topic was created, if that was recorded. */
   readonly #createdSeqs = new TimelineMap<string, Seq>();
+  /** By partition name and the topic's creation. */
+  readonly #deletions = new Map<string, RecordDeletion>();
   readonly #reuses: { readonly seq: Seq; readonly attempt: Attempt }[] = [];
 
   constructor(add: AddEntry, requests: Requests, transactions: Transactions) {
@@ -49,6 +55,11 @@ export class Partitions {
     return this.#reuses.flatMap(({ attempt }) => (isLostToReusedSequence(attempt, at) ? attempt : []));
   }
 
+  /** Returns the deletions, including those before the first position, because an excerpt can still have their records. */
+  listDeletions(): readonly RecordDeletion[] {
+    return [...this.#deletions.values()];
+  }
+
   handle(event: AnyEvent): void {
     const { seq, nodeId, type, data } = event;
     if (type === 'topic.created') this.#createdSeqs.set(data.topic, seq, seq);
@@ -63,6 +74,7 @@ export class Partitions {
     else if (type === 'replica.highWatermarkChanged') this.#onHighWatermarkChanged(event);
     else if (type === 'log.truncated' || type === 'log.recovered') this.#onTruncated(event);
     else if (type === 'log.cleaned') this.#getOrCreate(seq, data).compactions.set(nodeId, seq, data);
+    else if (type === 'log.recordsDeleted') this.#onRecordsDeleted(event);
     else if (type === 'log.startRaised')
       this.#getOrCreate(seq, data)
         .getReplica(nodeId)
@@ -73,6 +85,16 @@ export class Partitions {
     this.#createdSeqs.trim(firstSeq);
     trimList(this.#reuses, firstSeq);
     for (const partition of this.#partitions.trim(firstSeq)) partition.trim(firstSeq);
+  }
+
+  clear(): void {
+    this.#deletions.clear();
+  }
+
+  #onRecordsDeleted({ seq, data }: LabEvent<'log.recordsDeleted'>): void {
+    const key = `${partitionName(data)} ${this.#createdSeqs.get(data.topic)}`;
+    if (data.endOffset > (this.#deletions.get(key)?.endOffset ?? 0))
+      this.#deletions.set(key, { ...data, seq });
   }
 
   #onDeleted(event: LabEvent<'topic.deleted'>): void {

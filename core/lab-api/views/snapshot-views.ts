@@ -14,8 +14,12 @@ import type { Note, StoryText } from './story-views.ts';
  * records.
  */
 export type SnapshotSelection = {
-  /** If this and `transactionalIds` are both empty, all topics are included. */
+  /** Names, or the keys of deleted topics. If this and `transactionalIds` are both empty, all existing topics are included. */
   readonly topics: readonly string[];
+  /** Also includes the deleted topics that the selection matches without listing them. */
+  readonly includesDeleted?: boolean | undefined;
+  /** In a resolved selection, the keys of its deleted topics. */
+  readonly deletedTopics?: readonly string[] | undefined;
   /** Adds the topics that their transactions wrote to. */
   readonly transactionalIds: readonly string[];
   /** Time range of the timeline and captured frames. Null is unbounded. */
@@ -27,6 +31,9 @@ export type SnapshotSelection = {
 
 /** The selection of all topics, without a time range. */
 export const FULL_SELECTION = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+
+/** Like `FULL_SELECTION`, with the deleted topics. */
+export const SELECTION_WITH_DELETED = { ...FULL_SELECTION, includesDeleted: true };
 
 /** The runs into which a visit is divided, each of which is saved in a file of its own: the demo's current run, and everything else. */
 export const SAVED_RUN_KINDS = ['demo', 'sandbox'] as const;
@@ -119,7 +126,15 @@ export type SnapshotCheckName =
   | 'notesOmitted'
   /** The segments of the coordinators' topics were rewritten with only the records that belong to the selection. */
   | 'internalTopicsRewritten'
-  /** `file`, `bytes`: data that cannot be decoded is omitted from such a segment. */
+  /** `count`: these topics have no known creation time, so their internal records can be those of an earlier topic of the same name. */
+  | 'selectedByName'
+  /** `count`: deleted topics are omitted from a selection that lists no topics. */
+  | 'deletedTopicsOmitted'
+  /** `count`: these partitions stored records below their log start offset. Those are omitted, so one segment of each may be rewritten. */
+  | 'deletedRecordsOmitted'
+  /** `count`: requests are omitted from the capture, because they can contain records that DeleteRecords removed. */
+  | 'deletedRequestsOmitted'
+  /** `file`, `bytes`: data that cannot be decoded is omitted from a rewritten segment. */
   | 'notFilterable'
   /** Keys, values and header values are replaced with tokens. */
   | 'redacted'
@@ -176,6 +191,8 @@ export type PreparedTransactionView = {
 /** The contents of a planned snapshot and the results of the checks that precede writing it. */
 export type SnapshotPlanView = {
   readonly selection: SnapshotSelection;
+  /** The keys of the selected topics. */
+  readonly topicKeys: readonly string[];
   readonly partitions: readonly SnapshotPartitionView[];
   /** The name of the selection, and the number of steps that it keeps. */
   readonly name: RunName;
@@ -191,18 +208,17 @@ export type SnapshotPlanView = {
 
 /** A topic that an export can include. */
 export type ExportTopicView = {
+  /** Selects it in `SnapshotSelection.topics`. It is the name, unless the topic is deleted. */
+  readonly key: string;
   readonly name: string;
   /** The run that includes it by default. Null in a file or a lesson, and for a topic of an earlier demo or of a remote cluster's applications. */
   readonly run: SavedRunKind | null;
   /** True for another application's topic on a remote cluster. */
   readonly isForeign: boolean;
-  /** True if no topic has this name any more. */
+  /** True if it is deleted. Another topic can have its name. */
   readonly isDeleted: boolean;
-  /**
-   * The latest position at which a topic of this name lost records that the recording may still have, or 0. Deleting the topic,
-   * DeleteRecords, retention and compaction all leave the recording unchanged.
-   */
-  readonly removedSeq: number;
+  /** The time of its deletion, if that was recorded. */
+  readonly deletedAtMs: number | null;
   /** True if an external program used it, also before this launch. */
   readonly isExternal: boolean;
   /** The transactional ID, or else the client ID, of each recorded external program that used it. */

@@ -308,6 +308,11 @@ export function isInSpan({ sinceSeq = -1, endSeq = Infinity }: TopicSpan, positi
   return sinceSeq < position && position <= endSeq;
 }
 
+/** Returns a position at which the name in a pin means its own topic. */
+export function findPinPosition({ endSeq = Infinity }: RecordPin): number {
+  return endSeq - 1;
+}
+
 /** Returns true if a record is in a topic of a run, and not in another topic of the same name. */
 export function isNoteOfRun(pin: RecordPin, { topics, endSeq }: RecordedRun): boolean {
   return topics.includes(pin.topic) && isInSpan(pin, endSeq);

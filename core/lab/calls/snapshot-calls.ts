@@ -5,6 +5,7 @@ import { toArchiveDraftKey } from '#core/lab-api/views/story-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { deleteDraft, joinStepNotes, listDrafts, listNoteTopics, saveDraft } from '../export/drafts.ts';
 import { listExportTopics } from '../export/list-topics.ts';
+import { findRunScope } from '../export/run-scope.ts';
 import { toSnapshotError } from '../export/snapshot-error.ts';
 import { Lab, type SnapshotCopy } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -26,7 +27,10 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
       listExportTopics(
         await lab.getSource({ source }),
         source === undefined
-          ? { demoTopics: lab.demo.currentRun?.topics, externalIds: lab.savedRuns?.externalTopicIds }
+          ? {
+              demo: lab.demo.currentRun && findRunScope(lab, lab.demo.currentRun),
+              externalIds: lab.savedRuns?.externalTopicIds,
+            }
           : undefined,
         new Task({ clock: lab.platform.clock, signal: control?.signal }),
       ),

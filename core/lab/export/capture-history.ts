@@ -34,6 +34,7 @@ export function captureHistory(
   return {
     events: periods.flatMap(({ events }) => events),
     baseline: periods.flatMap(({ baseline }) => baseline),
+    deletions: listHistories(recording).flatMap(({ partitions }) => partitions.listDeletions()),
     findFrame: (frame) => recording.frames.get(frame),
     findProcessId: (clientId) => recording.findProcessId(clientId),
     ...rest,

@@ -1,9 +1,12 @@
 /** Turns what a killed lab left of a run into a whole saved run. */
 
 import { Task } from '#core/base/task.ts';
+import type { RecordDeletion } from '#core/history/handlers/partitions.ts';
+import type { History } from '#core/history/history.ts';
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
-import { FULL_SELECTION } from '#core/lab-api/views/snapshot-views.ts';
+import { SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';
 import { createStory, STORY_LIMITS, type Story } from '#core/lab-api/views/story-views.ts';
+import { toDeletedKey } from '#core/snapshot/scope/topic-choice.ts';
 import { isCoordinatorTopic } from '#core/snapshot/source/log-snapshot.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { listOversizedTopics } from '../sandbox/disk-limits.ts';
@@ -57,12 +60,21 @@ export function completeRun(
       return {
         ...logs,
         // The save has only the run's own events, so all their names are in scope.
-        run: { topics: names, transactionalIds: [], ownsEvent: () => true },
-        getHistory: (selection) => recorded?.getHistory(selection) ?? null,
+        run: {
+          hasTopic: ({ name, deletedSeq }) => deletedSeq !== undefined || names.includes(name),
+          ownsEvent: () => true,
+        },
+        getHistory(selection) {
+          const steps = recorded?.getHistory(selection);
+          return steps && history
+            ? { ...steps, deletions: [...steps.deletions, ...listLaterDeletions(lab, history, names)] }
+            : null;
+        },
         checks: recorded?.checks ?? [],
         snapshot: async (isSelected) => ({
           ...(await logs.snapshot(
-            (each) => isSelected(each) && (addsLogs || !isCoordinatorTopic(each.topic)),
+            (each) =>
+              isSelected(each) && (isCoordinatorTopic(each.topic) ? addsLogs : names.includes(each.topic)),
             task,
           )),
           capturedAtMs: createdAtMs,
@@ -70,12 +82,21 @@ export function completeRun(
       };
     };
     const { platform, cluster, clock, opened, installation, directory } = lab;
-    const getSource = async () => ({ ...(saved ?? live), readStory: async () => story, prepareExport });
+    const deletedTopics = [
+      ...(saved?.deletedTopics ?? []),
+      ...(addsLogs && history ? listLaterDeletedTopics(lab, history) : []),
+    ];
+    const getSource = async () => ({
+      ...(saved ?? live),
+      deletedTopics,
+      readStory: async () => story,
+      prepareExport,
+    });
     await new SnapshotService(
       { platform, cluster, clock, opened, installation, directory, getSource },
       host,
     ).export(
-      { ...FULL_SELECTION, toMs: history && !hasLogs ? createdAtMs : null },
+      { ...SELECTION_WITH_DELETED, toMs: history && !hasLogs ? createdAtMs : null },
       {
         ...target,
         control: { signal },
@@ -91,6 +112,28 @@ export function completeRun(
   return withOpenedSnapshot({ platform: lab.platform, host, task }, steps, async (getSource, view) =>
     write(await getSource(), { createdAtMs: view.createdAtMs, hasLogs: view.partitions.length > 0 }),
   );
+}
+
+/** Returns the keys of the topics that were deleted after a save. */
+function listLaterDeletedTopics({ cluster }: LabContext, saved: History): readonly string[] {
+  return saved.cluster
+    .listTopics()
+    .flatMap((topic) => (cluster.metadata.topic(topic.name)?.id === topic.id ? [] : toDeletedKey(topic)));
+}
+
+/** Returns the records that left the logs after a save. The cause is lost with the last steps, so DeleteRecords is assumed. */
+function listLaterDeletions(
+  { cluster }: LabContext,
+  saved: History,
+  topics: readonly string[],
+): readonly RecordDeletion[] {
+  return topics
+    .flatMap((topic) => cluster.metadata.partitions(topic))
+    .flatMap(({ topicPartition, logStartOffset: endOffset }) =>
+      endOffset > (saved.cluster.findPartition(topicPartition)?.logStartOffset ?? 0)
+        ? { ...topicPartition, endOffset, seq: saved.last }
+        : [],
+    );
 }
 
 /**

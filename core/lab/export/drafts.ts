@@ -26,7 +26,7 @@ import type { LabContext } from '../runs/lab-context.ts';
 import { listHistories } from '../sources/recording.ts';
 import type { StateStore } from '../state-store.ts';
 import { createDemoRunFinder } from '../views/story/noted-moment.ts';
-import { listTopicLifetimes } from './run-scope.ts';
+import { listTopicLifetimes } from './topic-lifetimes.ts';
 
 const STATE_KEY = 'drafts';
 /** Older drafts are deleted, unless they have unexported notes, belong to the current visit, or belong to a log snapshot and have text. */

@@ -18,6 +18,7 @@ import {
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { readPrefix, referenceFileIfExists, type SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
 import { isMetadataTopic } from '#core/snapshot/source/snapshot-directory.ts';
+import { checkTrimmed, trimLog } from '#core/snapshot/source/trim-logs.ts';
 import { type Cluster, requireCapability } from '../sources/cluster.ts';
 import type { Source } from '../sources/source.ts';
 import { downloadPartitions } from './remote-export.ts';
@@ -62,8 +63,20 @@ export async function exportLogPart(
   const { disk } = lab.platform;
   const name = partitionName(request);
   const isSelected = (candidate: TopicPartition): boolean => partitionName(candidate) === name;
-  const zip = (files: readonly SnapshotFile[]) =>
-    writeZip({ disk, codecs, path, task }, files).then(() => []);
+  const zip = async (files: readonly SnapshotFile[], logStartOffset = 0) => {
+    const directory = createTempDirectory();
+    try {
+      const trimmed = await trimLog(
+        { ...lab.platform, task, directory },
+        { topic, partition, logStartOffset },
+        files,
+      );
+      await writeZip({ disk, codecs, path, task }, trimmed?.files ?? files);
+      return trimmed ? [checkTrimmed(1), ...trimmed.omissions] : [];
+    } finally {
+      await disk.removeAsync(directory);
+    }
+  };
   const requireFound = <T>(found: T | undefined): T => {
     if (found !== undefined) return found;
     throw labError(
@@ -85,12 +98,10 @@ export async function exportLogPart(
       .list(files.directory)
       .filter((entry) => entry.isFile && isLoadedByKafka(entry.name));
     for (const entry of entries) assertFileReadable(sourceDisk, files.directory, entry);
-    await zip(
-      entries.flatMap(({ name: file }) =>
-        referenceFileIfExists(sourceDisk, `${files.directory}/${file}`, `${name}/${file}`),
-      ),
+    const stored = entries.flatMap(({ name: file }) =>
+      referenceFileIfExists(sourceDisk, `${files.directory}/${file}`, `${name}/${file}`),
     );
-    return skipped;
+    return [...skipped, ...(await zip(stored, files.checkpointedLogStart))];
   }
   const { platform, cluster } = lab;
   const { fetcher } = cluster;
@@ -98,8 +109,10 @@ export async function exportLogPart(
   const fetched =
     fetcher && (await downloadPartitions({ platform, cluster, fetcher, createTempDirectory }, [view], task));
   if (part.kind === 'partition') {
-    const { files, release } = fetched ?? (await requireCapability(cluster, 'files').snapshot(isSelected));
-    return zip(files.filter((file) => file.path.startsWith(`${name}/`))).finally(release);
+    const { files, partitions, release } =
+      fetched ?? (await requireCapability(cluster, 'files').snapshot(isSelected));
+    const own = files.filter((file) => file.path.startsWith(`${name}/`));
+    return zip(own, partitions.find(isSelected)?.logStartOffset).finally(release);
   }
   const { partitions, release } = fetched
     ? { ...fetched, partitions: fetched.logs }
@@ -145,7 +158,7 @@ async function exportFromFiles(
     disk: sourceDisk,
     files,
     format: part.format,
-    fromOffset: Math.max(part.fromOffset, files.checkpointedLogStart),
+    fromOffset: part.fromOffset,
     toOffset: Math.min(part.toOffset ?? Infinity, files.logEndOffset ?? Infinity),
     task,
     onCorruption: ({ file, position, reason }) => {

@@ -20,7 +20,7 @@ export interface SnapshotPlatform {
 }
 
 /** The data that a log snapshot is exported from. */
-export interface ExportSource extends KnownTopics, Pick<ScannedLogs, 'scanLog'> {
+export interface ExportSource extends Omit<KnownTopics, 'topics'>, Pick<ScannedLogs, 'scanLog'> {
   /** Returns the recorded events and requests from the start of a resolved selection on, or null if there are only logs. */
   getHistory(selection: SnapshotSelection): SnapshotHistory | null;
   /** True if the history was recorded on Fencepost's own broker. */
@@ -30,7 +30,7 @@ export interface ExportSource extends KnownTopics, Pick<ScannedLogs, 'scanLog'> 
   /** Describes the selected logs without reading their batches. */
   estimate(partitionFilter: PartitionFilter): Promise<Pick<SnapshotPlanView, 'partitions' | 'checks'>>;
   /** Returns false if these partitions are too large to scan for a preview. By default none are. */
-  canPreview?(partitions: ScannedLogs['partitions']): boolean;
+  canPreview?(partitions: SnapshotPlanView['partitions']): boolean;
   /** Returns the files to write. The caller must release them. */
   snapshot(partitionFilter: PartitionFilter, task: Task): Promise<LogSnapshot>;
 }

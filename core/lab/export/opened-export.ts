@@ -3,7 +3,7 @@ import type { Platform } from '#core/base/platform.ts';
 import { Task } from '#core/base/task.ts';
 import { isFromRunningCluster, type SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
-import { findTransactionTopics } from '#core/snapshot/source/resolve-selection.ts';
+import { readStoredTransactions } from '#core/snapshot/source/resolve-selection.ts';
 import { isMetadataTopic, snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import type { DirectoryLogSource } from '../sources/files/directory-log-source.ts';
 import { listRecordedEvents } from '../sources/recording.ts';
@@ -38,10 +38,9 @@ export async function createOpenedExport(
         check === 'logOmitted' && isSelected({ topic: String(params['topic']), partition: 0 }),
     ) ?? [];
   return {
-    topics: new Set(partitionFiles.map(({ topic }) => topic)),
     exportedSelection: archive?.selection,
     isFromBuiltInBroker: archive?.point === 'turn',
-    findTopics: (id) => findTransactionTopics(disk, partitionFiles, id, new Task({ clock, signal })),
+    readTransactions: (id) => readStoredTransactions(disk, partitionFiles, id, new Task({ clock, signal })),
     getHistory: ({ fromMs, toMs }) =>
       history &&
       captureHistory(history, listRecordedEvents(history), {

@@ -14,6 +14,7 @@ import {
   type PartitionFilter,
   sumSizeBytes,
 } from '#core/snapshot/source/log-snapshot.ts';
+import type { KnownTopics } from '#core/snapshot/source/resolve-selection.ts';
 import type { Cluster } from '../sources/cluster.ts';
 import { listClusterTopics } from './cluster-topics.ts';
 import type { ExportSource } from './export-source.ts';
@@ -38,7 +39,7 @@ export interface RemoteExportContext {
 }
 
 /** Prepares the export of a remote cluster. Internal topics that are unreadable or very large are omitted with a note. */
-export function createRemoteExport(context: RemoteExportContext): ExportSource {
+export function createRemoteExport(context: RemoteExportContext): ExportSource & KnownTopics {
   const { cluster, platform } = context;
   const { clock } = platform;
   return {

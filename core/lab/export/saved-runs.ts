@@ -9,11 +9,11 @@ import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import {
-  FULL_SELECTION,
   type KeptWorkNotice,
   type SavedRunKind,
   type SavedRunNotice,
   type SavedRunsView,
+  SELECTION_WITH_DELETED,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { hasText } from '#core/lab-api/views/story-views.ts';
 import type { Demo } from '../runs/demo/demo.ts';
@@ -484,7 +484,7 @@ export class SavedRuns {
     const lab = this.#lab;
     return this.files.write(path, signal, (target) =>
       // The lab's own service closes with it.
-      new SnapshotService(lab, this.#host).export(FULL_SELECTION, {
+      new SnapshotService(lab, this.#host).export(SELECTION_WITH_DELETED, {
         ...target,
         control: { signal },
         run,

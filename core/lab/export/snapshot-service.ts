@@ -20,6 +20,7 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import {
   createStory,
+  findPinPosition,
   type Note,
   type RecordPin,
   type Story,
@@ -31,13 +32,15 @@ import { findRange, selectHistory, type WrittenArchive } from '#core/snapshot/ar
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { writeZip } from '#core/snapshot/save/write-file.ts';
 import { isRecordKept } from '#core/snapshot/scope/coordinator-records.ts';
+import { findRemovedNotes } from '#core/snapshot/scope/deleted-records.ts';
 import { findScope } from '#core/snapshot/scope/find-scope.ts';
 import { listExportedNames } from '#core/snapshot/scope/list-exported-names.ts';
 import { narrowHistory } from '#core/snapshot/scope/narrow-history.ts';
-import { REWRITTEN_CHECK } from '#core/snapshot/scope/narrow-logs.ts';
+import type { SourceTopic } from '#core/snapshot/scope/topic-choice.ts';
 import { writeSelection } from '#core/snapshot/scope/write-selection.ts';
 import { isCoordinatorTopic, readPrefix } from '#core/snapshot/source/log-snapshot.ts';
 import {
+  createTopicFilter,
   hasPart,
   type ResolvedSelection,
   resolveSelection,
@@ -50,9 +53,9 @@ import { exportLogPart, type LogExportContext, type LogPartSelection } from './e
 import type { ExportSource, SnapshotPlatform } from './export-source.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
-import { listRecordedTopics } from './list-topics.ts';
 import { withPrivateSnapshot } from './private-snapshot.ts';
-import { listTopicLifetimes } from './run-scope.ts';
+import { readSourceTopics } from './read-source-topics.ts';
+import { findRunScope } from './run-scope.ts';
 import { toSnapshotError } from './snapshot-error.ts';
 import { type ReplayContents, writeReplay } from './write-replay.ts';
 
@@ -153,10 +156,7 @@ export class SnapshotService {
     const history = source.getHistory(selected.selection);
     // The plan reads logs only for a note on an internal topic, so that it is quick for a source of any size.
     const scope = await findScope(selected, { logs: { ...source, partitions: [] }, history }, task);
-    const isRewritten =
-      scope !== null &&
-      logs.partitions.some(({ isInternal }) => isInternal) &&
-      source.checks.every(({ check }) => check !== REWRITTEN_CHECK.check);
+    const isRewritten = scope !== null && logs.partitions.some(({ isInternal }) => isInternal);
     const { events, checks } = selectHistory(
       history && scope ? await narrowHistory(history, scope, task) : history,
       selected.selection,
@@ -168,17 +168,18 @@ export class SnapshotService {
     const kept = selectStory(story, { ...selected, scope: scope ?? undefined }, range);
     return {
       selection: selected.selection,
+      topicKeys: selected.choice.selected.map(({ key }) => key),
       partitions: logs.partitions,
       name: nameRun(kept),
       stepCount: kept?.steps.length ?? 0,
-      ...matchRecipe(kept?.steps ?? [], recipes, logs.partitions, lab),
+      ...matchRecipe(kept?.steps ?? [], recipes, selected.choice.selected, lab),
       omittedNotes: exported.story?.notes?.filter((note) => !kept?.notes.includes(note)) ?? [],
       checks: [
         ...selected.checks,
         // The number of internal partitions that remain is not known yet.
         ...logs.checks.filter(({ check }) => !isRewritten || check !== 'oneTurn'),
-        ...(isRewritten ? [REWRITTEN_CHECK] : []),
-        ...source.checks,
+        ...(isRewritten ? scope.checks : []),
+        ...source.checks.filter(({ check }) => !isRewritten || check !== 'internalTopicsRewritten'),
         ...checks,
       ],
     };
@@ -251,7 +252,8 @@ export class SnapshotService {
         task,
         ...(await this.#readStory(options, { source, selected }, task)),
       };
-      return format === 'html' ? this.#writePage(prepared, path) : this.#writeSnapshot(prepared, path);
+      if (format === 'fence') return this.#writeSnapshot(prepared, path);
+      return [...selected.checks, ...(await this.#writePage(prepared, path))];
     });
   }
 
@@ -393,18 +395,27 @@ export class SnapshotService {
     from: SelectedSource,
     task: Task,
   ): Promise<Pick<PreparedExport, 'story' | 'noteCount'> & Pick<Story, 'recipes'>> {
-    const { partitionFilter, filter } = from.selected;
+    const { filter, choice, selection } = from.selected;
     const source = await this.#lab.getSource({ source: id });
     const { subject = typeof run === 'object' ? 'sandbox' : run, notes: written, ...text } = authored ?? {};
     const all = written ?? (source.lab ? [] : ((await source.readStory(task))?.notes ?? []));
-    const isSelected = (topic: string) => partitionFilter({ topic, partition: 0 });
-    const filtered = await this.#listFilteredNotes(id, from, all, task);
-    const notes = all.filter((note) => 'seq' in note || (isSelected(note.topic) && !filtered.includes(note)));
+    const isSelected = createTopicFilter(filter?.topics ?? null);
+    const pins = all.flatMap((note) => ('seq' in note ? [] : note));
+    const history = pins.length > 0 ? from.source.getHistory(selection) : null;
+    const omitted: readonly Note[] = [
+      ...pins.filter(
+        (pin) => !isSelected(pin.topic) || choice.isNamesake(pin.topic, { seq: findPinPosition(pin) }),
+      ),
+      ...(history ? findRemovedNotes(history, choice, pins) : []),
+      ...(await this.#listFilteredNotes(id, from, pins, task)),
+    ];
+    const notes = all.filter((note) => !omitted.includes(note));
     const story = (await source.readStory(task, {
       subject,
       run: typeof run === 'object' ? run : undefined,
       // The sandbox also has the steps of clients whose topic was never created.
-      includesTopic: (topic) => run === 'sandbox' || isSelected(topic),
+      includesTopic: (topic, seq) =>
+        filter?.ownsEvent !== undefined || (isSelected(topic) && !choice.isNamesakeStep(topic, seq)),
       notes,
     })) ?? { ...createStory('sandbox', []), notes };
     return {
@@ -424,8 +435,7 @@ export class SnapshotService {
   async #resolve(selection: SnapshotSelection, { source: id, run }: ExportedSource, task: Task) {
     const opened = await this.#lab.getSource({ source: id });
     const source = await opened.prepareExport(this.#host, run);
-    const areKnown = selection.topics.every((topic) => source.topics.has(topic));
-    const topics = new Set([...source.topics, ...(areKnown ? [] : await listRecordedTopics(opened, task))]);
+    const topics = await readSourceTopics(opened, task);
     return { source, selected: await resolveSelection(selection, { ...source, topics }) };
   }
 
@@ -443,21 +453,13 @@ export class SnapshotService {
 function matchRecipe(
   steps: Story['steps'],
   recipes: Story['recipes'],
-  partitions: SnapshotPlanView['partitions'],
+  topics: readonly SourceTopic[],
   lab: LabContext | undefined,
 ): Pick<SnapshotPlanView, 'recipe' | 'recipeText'> {
   const found = [...new Set(steps.flatMap((step) => findStepRecipe(step, recipes) ?? []))];
   const [recipe, ...others] = lab ? found : found.filter(({ title, description }) => title || description);
   const { title = '', description = '' } = (!lab && others.length === 0 && recipe) || {};
-  const isAlone =
-    lab &&
-    recipe &&
-    others.length === 0 &&
-    partitions.every(({ topic, isInternal }) => isInternal || recipe.topics.includes(topic)) &&
-    // A later topic of the same name is other work.
-    !listTopicLifetimes(lab).some(
-      ({ name, sinceSeq = 0 }) => recipe.topics.includes(name) && sinceSeq > recipe.sinceSeq,
-    );
+  const isAlone = lab && recipe && others.length === 0 && topics.every(findRunScope(lab, recipe).hasTopic);
   return { recipe: isAlone ? recipe : null, recipeText: { title, description } };
 }
 

@@ -67,7 +67,7 @@ export async function writeReplay(
     title,
     name: nameExportedRun(story),
     description,
-    notes: notes.filter((note) => 'seq' in note || selected.partitionFilter(note)),
+    notes,
     isPartial,
     omittedPartitions,
     steps: logs === null ? drawn : [...drawn, { ...logs.step, seq: (drawn.at(-1)?.seq ?? -1) + 1 }],

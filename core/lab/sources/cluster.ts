@@ -193,6 +193,8 @@ export interface TopicSpec {
 export interface ClusterTopic {
   readonly name: string;
   readonly id: string;
+  /** Epoch ms, if it is known. */
+  readonly createdAtMs?: number | undefined;
   readonly partitionCount: number;
   /** Absent on a remote cluster, whose topic configs are not polled. */
   readonly overrides?: TopicSpec['overrides'];

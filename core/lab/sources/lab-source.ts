@@ -85,7 +85,9 @@ async function readStory(
   const includesDemo = subject === undefined && includesTopic !== undefined;
   const narrated = findStory(includesDemo ? 'sandbox' : subject);
   const onlyRun = narrated ? demoRun : run;
-  const hasDemoSteps = narrated !== undefined || (includesDemo && demoRun?.topics.some(includesTopic));
+  const hasDemoSteps =
+    narrated !== undefined ||
+    (includesDemo && demoRun?.topics.some((topic) => includesTopic(topic, demoRun.sinceSeq + 1)));
   const ownNotes = (notes ?? listPositionNotes(lab, drafts)).filter((note) => {
     if (isLesson) return true;
     if (!('seq' in note))
@@ -147,6 +149,6 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
       release();
       return { partitions, checks };
     },
-    ...listClusterTopics(cluster, clock),
+    readTransactions: listClusterTopics(cluster, clock).readTransactions,
   };
 }

@@ -56,12 +56,13 @@ export function createPresentState(lab: ObservedLab): LabState {
 /** Adds the lab's view of a topic: its owner and the configs that the sandbox shows. */
 export function describeTopic(
   { cluster: { control }, workspaces }: ObservedLab,
-  { name, id, partitionCount, isInternal, overrides }: ClusterTopic,
+  { name, id, createdAtMs, partitionCount, isInternal, overrides }: ClusterTopic,
 ): TopicState {
   const limit = Number(overrides?.['retention.bytes'] ?? -1);
   return {
     name,
     id,
+    createdAtMs,
     partitionCount,
     isInternal,
     workspace: workspaces.findOwner(name),

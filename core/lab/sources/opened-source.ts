@@ -43,6 +43,7 @@ export async function createOpenedSource(
     lastSeq: whole?.history.last ?? 0,
     logs: past ? toLogSource(past) : opened,
     ...(state && { state, lanes: new LaneViews({ clock: platform.clock, getState: () => state }) }),
+    deletedTopics: opened.archive?.view.selection.deletedTopics,
     isLesson: story?.subject === 'lesson',
     async readStory(task, { includesTopic = () => true, notes = story?.notes ?? [] } = {}) {
       const histories = whole ? listHistories(whole) : [];
@@ -51,7 +52,7 @@ export async function createOpenedSource(
       // The stored steps were chosen among those of all topics, so a selection of fewer topics chooses again.
       const isNarrowed =
         story.steps.every(({ narration }) => narration.kind !== 'text') &&
-        !story.steps.flatMap(listDrawnTopics).every(includesTopic);
+        !story.steps.every((step) => listDrawnTopics(step).every((topic) => includesTopic(topic, step.seq)));
       if (story.subject !== 'sandbox' || (story.steps.length > 0 && !isNarrowed) || whole === null)
         return selectSteps({ ...story, notes }, (step) =>
           isStepWithin(step, histories[0]?.first ?? Infinity, PRESENT),

@@ -10,6 +10,7 @@ import type { Note, Story, StorySubject } from '#core/lab-api/views/story-views.
 import type { ExportSource, SnapshotPlatform } from '../export/export-source.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { LaneViews } from '../views/lane-views.ts';
+import type { StepTopicFilter } from '../views/story/project-story.ts';
 import type { Cluster } from './cluster.ts';
 import type { LabState } from './lab-state.ts';
 import type { LogSource } from './logs/log-source.ts';
@@ -22,7 +23,7 @@ export interface StoryRequest {
   /** The recipe to which the sandbox's story is limited. */
   readonly run?: RecordedRun | undefined;
   /** Set for an export, so that the steps of other topics do not use up `STORY_LIMITS.steps`. */
-  readonly includesTopic?: ((topic: string) => boolean) | undefined;
+  readonly includesTopic?: StepTopicFilter | undefined;
   /** Replaces the stored notes. The story lacks the notes on the steps of other topics and runs. */
   readonly notes?: readonly Note[] | undefined;
 }
@@ -47,6 +48,8 @@ export interface Source {
   readonly state?: LabState;
   /** Draws the partitions of `state`. */
   readonly lanes?: LaneViews;
+  /** The keys of the topics that had been deleted when a log snapshot was written. Its events may not show that. */
+  readonly deletedTopics?: readonly string[] | undefined;
   /** True for a lesson's run, live or reopened. */
   readonly isLesson?: boolean;
   /** Returns a story, or null if there are only logs. */

@@ -151,7 +151,7 @@ function findRemovalReason(
 }
 
 /** Builds an empty, uncompressed copy of the batch without a delete horizon. */
-function buildEmptyBatch(batch: RecordBatch): Buffer {
+export function buildEmptyBatch(batch: RecordBatch): Buffer {
   const isLegacy = isLegacyFormat(batch);
   return writeBatchHeader(Buffer.allocUnsafe(BATCH_HEADER_SIZE), {
     producerId: isLegacy ? NONE : batch.producerId,

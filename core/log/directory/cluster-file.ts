@@ -49,6 +49,8 @@ export interface StoredBroker {
 export interface StoredTopic {
   readonly name: string;
   readonly id: string;
+  /** Epoch ms. Absent if another broker, or a version before 0.10.0, created the topic. */
+  readonly createdAtMs?: number | undefined;
   /** The leader epoch of each partition, incremented whenever its leader changes or restarts. */
   readonly leaderEpochs: readonly number[];
   /** Parallel to `leaderEpochs`. Absent with one broker, which leads every partition. */
@@ -251,10 +253,11 @@ function isStoredGroup(group: unknown): boolean {
 }
 
 function isStoredTopic(topic: unknown): boolean {
-  const { name, id, leaderEpochs, configs } = (topic ?? {}) as Partial<StoredTopic>;
+  const { name, id, createdAtMs = 0, leaderEpochs, configs } = (topic ?? {}) as Partial<StoredTopic>;
   return (
     typeof name === 'string' &&
     typeof id === 'string' &&
+    Number.isSafeInteger(createdAtMs) &&
     Array.isArray(leaderEpochs) &&
     leaderEpochs.every((epoch) => epoch === NO_LEADER_EPOCH || isNonNegativeInteger(epoch)) &&
     typeof configs === 'object' &&

@@ -95,6 +95,7 @@ const manifestSchema = object({
   selection: object({
     topics: namesSchema,
     transactionalIds: namesSchema,
+    deletedTopics: optional(namesSchema),
     fromMs: nullable(pipe(number(), finite())),
     toMs: nullable(pipe(number(), finite())),
     parts: optional(array(picklist(SNAPSHOT_ARCHIVE_PARTS))),

@@ -6,6 +6,7 @@
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import type { SnapshotCheckName } from '#core/lab-api/views/snapshot-views.ts';
 import { findStepIndex, type Note, type Story } from '#core/lab-api/views/story-views.ts';
 import type { LogSnapshot } from '../source/log-snapshot.ts';
 import { hasPart } from '../source/resolve-selection.ts';
@@ -26,8 +27,15 @@ const CONSISTENCY_DESCRIPTIONS: { readonly [point in SnapshotManifest['point']]:
 const REDACTED_DESCRIPTION =
   'The logs are redacted. Each key, value and header value is replaced with a token such as `#3fa2c1d09b7e4a55`, and equal contents have equal tokens. Offsets, timestamps, PIDs, epochs, sequence numbers and markers are unchanged, and indexes are rebuilt. Corrupt data and unknown files are omitted; see `checks` in `pack.json`.';
 
-const REWRITTEN_DESCRIPTION =
-  'The internal topics are an exception: their segments were rewritten. They keep only the records of the transactional IDs and groups that belong to the selection, at their original offsets and without the names of other topics.';
+/** The checks that qualify those descriptions. */
+const EXCEPTIONS: { readonly [check in SnapshotCheckName]?: string } = {
+  deletedRecordsOmitted:
+    'Deleted records are an exception: those below a log start offset are omitted. A segment that also has later records was rewritten without them, and its indexes were rebuilt. The remaining records keep their offsets.',
+  internalTopicsRewritten:
+    'The internal topics are an exception: their segments were rewritten. They keep only the records of the transactional IDs and groups that belong to the selection, at their original offsets and without the names of other topics.',
+  selectedByName:
+    'Those records were selected by topic name, because the creation time of a topic is unknown. They can include the transactional IDs and groups of an earlier topic with the same name.',
+};
 
 const REPLAY_ENTRIES = [
   [ARCHIVE_FILES.baseline, 'events that describe the state before the timeline'],
@@ -74,7 +82,7 @@ export function renderReadme(
 ): string {
   const { frames, partitions, timeline, scenario, selection } = manifest;
   const isRedacted = manifest.checks.some(({ check }) => check === 'redacted');
-  const isRewritten = manifest.checks.some(({ check }) => check === 'internalTopicsRewritten');
+  const exceptions = manifest.checks.flatMap(({ check }) => EXCEPTIONS[check] ?? []);
   const hasLogs = hasPart(selection, 'logs');
   const [hasTimeline, hasFrames] = (['timeline', 'frames'] as const).map(
     (part) => hasHistory && hasPart(selection, part),
@@ -87,11 +95,11 @@ export function renderReadme(
 
 A snapshot of Kafka logs, written by ${manifest.writtenBy} at ${createdAt}. Cluster ID: ${escapeMarkdown(manifest.clusterId) || 'unknown'}.
 
-${isRedacted ? REDACTED_DESCRIPTION : CONSISTENCY_DESCRIPTIONS[manifest.point]}${isRewritten ? `\n\n${REWRITTEN_DESCRIPTION}` : ''}
+${[isRedacted ? REDACTED_DESCRIPTION : CONSISTENCY_DESCRIPTIONS[manifest.point], ...exceptions].join('\n\n')}
 
 | topic | partition | log start | last stable | high watermark | log end |
 |---|---|---|---|---|---|
-${partitions.map((entry) => `| ${entry.topic} | ${entry.partition} | ${entry.logStartOffset} | ${entry.lastStableOffset} | ${entry.highWatermark} | ${entry.logEndOffset} |`).join('\n')}
+${partitions.map((entry) => `| ${escapeMarkdown(entry.topic)} | ${entry.partition} | ${entry.logStartOffset} | ${entry.lastStableOffset} | ${entry.highWatermark} | ${entry.logEndOffset} |`).join('\n')}
 
 ${renderExcludedFiles(manifest)}| file | contents |
 |---|---|
@@ -163,7 +171,7 @@ function renderPreparedSection(decided: SnapshotManifest['decided']): string {
     .slice(0, PREPARED_ROWS_MAX)
     .map(
       ({ transactionalId, producerId, epoch, outcome, partitions }) =>
-        `| ${escapeMarkdown(transactionalId)} | ${producerId} | ${epoch} | ${outcome} | ${partitions.join(', ') || 'none'} |`,
+        `| ${escapeMarkdown(transactionalId)} | ${producerId} | ${epoch} | ${outcome} | ${escapeMarkdown(partitions.join(', ')) || 'none'} |`,
     );
   const more = decided.length - rows.length;
   return `## Prepared transactions

@@ -8,6 +8,7 @@ import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
 import type { NarrationValues } from '#core/lab-api/views/moment-views.ts';
 import type { SnapshotCheck, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import {
+  findPinPosition,
   findStepIndex,
   hasText,
   isStepWithin,
@@ -53,6 +54,8 @@ export function selectStory(
 ): Story | null {
   const isSelected = (topic: string) =>
     names === undefined || names.isWhole(topic) || isCoordinatorTopic(topic);
+  const isSelectedAt = (topic: string, seq: number) =>
+    names === undefined || isCoordinatorTopic(topic) || names.at({ seq }).isWhole(topic);
   const narrowed = story.steps.map((step) => narrowStep(step, isSelected, names));
   const isKept = (step: StoryStep) =>
     range !== null &&
@@ -60,7 +63,7 @@ export function selectStory(
     listTopics(step).every(isSelected) &&
     (names === undefined || listNames(step).every(names.allows));
   const notes = story.notes.filter((note) => {
-    if (!('seq' in note)) return isSelected(note.topic);
+    if (!('seq' in note)) return isSelectedAt(note.topic, findPinPosition(note));
     const step = narrowed[findStepIndex(story, note.seq)];
     return range !== null && range.first <= note.seq && note.seq <= range.last && (!step || isKept(step));
   });
@@ -69,7 +72,10 @@ export function selectStory(
   const scope = createExportScope(selection);
   const exported = steps.map((step) => STORY_STEP.toExported(step, { ...scope, topic: listTopics(step)[0] }));
   const recipes = story.recipes
-    ?.map((recipe) => ({ ...recipe, topics: recipe.topics.filter(isSelected) }))
+    ?.map((recipe) => ({
+      ...recipe,
+      topics: recipe.topics.filter((topic) => isSelectedAt(topic, recipe.endSeq ?? Infinity)),
+    }))
     .filter(({ topics }) => topics.length > 0);
   return { ...rest, notes, steps: exported, recipes };
 }

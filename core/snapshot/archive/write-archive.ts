@@ -1,5 +1,6 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { RecordDeletion } from '#core/history/handlers/partitions.ts';
 import type {
   SnapshotCheck,
   SnapshotScenario,
@@ -36,6 +37,8 @@ export interface RecordedFrame extends CapturedFrame {
   readonly isSensitive: boolean;
   /** True if the bytes can contain names or records that a filter excludes. */
   readonly isOutOfScope?: boolean;
+  /** True if the bytes can contain records that DeleteRecords removed. */
+  readonly hasDeletedRecords?: boolean;
 }
 
 /** The events and request frames that the lab recorded. */
@@ -44,6 +47,8 @@ export interface SnapshotHistory {
   readonly events: readonly AnyEvent[];
   /** Events that describe the state before `events` and after each period that they omit, each with that position. */
   readonly baseline: readonly AnyEvent[];
+  /** All of the recording's, also those after `events`. */
+  readonly deletions: readonly RecordDeletion[];
   readonly findFrame: (frame: number) => RecordedFrame | undefined;
   readonly findProcessId: (clientId: string | null) => string | null;
   readonly brokerPort: number;
@@ -292,11 +297,13 @@ export function selectHistory(history: SnapshotHistory | null, selection: Snapsh
   const exchanges = events.filter(({ type }) => type === 'frame.exchanged');
   const retained = [...new Set(exchanges.flatMap((event) => findFrame(event) ?? []))];
   const harmless = retained.filter(({ isSensitive }) => !isSensitive);
-  const frames = harmless.filter(({ isOutOfScope }) => !isOutOfScope);
+  const inScope = harmless.filter(({ isOutOfScope }) => !isOutOfScope);
+  const frames = inScope.filter(({ hasDeletedRecords }) => !hasDeletedRecords);
   const report = (check: SnapshotCheck['check'], count: number): SnapshotCheck[] =>
     count > 0 && hasPart(selection, 'frames') ? [{ check, outcome: 'note', params: { count } }] : [];
   const checks = [
-    ...report('mixedRequestsOmitted', harmless.length - frames.length),
+    ...report('mixedRequestsOmitted', harmless.length - inScope.length),
+    ...report('deletedRequestsOmitted', inScope.length - frames.length),
     ...report('sensitiveRequestsOmitted', retained.length - harmless.length),
   ];
   return { events, frames, evictedCount: exchanges.length - retained.length, checks };

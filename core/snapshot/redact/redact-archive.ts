@@ -40,6 +40,9 @@ const KEPT_CHECKS: ReadonlySet<SnapshotCheckName> = new Set([
   'timelineForgotten',
   'onlyLogs',
   'internalTopicsRewritten',
+  'selectedByName',
+  'deletedTopicsOmitted',
+  'deletedRecordsOmitted',
   'notFilterable',
 ]);
 

@@ -80,9 +80,10 @@ const COLUMNS = [
 
 function isInRange(
   { offset, timestamp }: Pick<InspectedRecord, 'offset' | 'timestamp'>,
-  { fromOffset, toOffset, fromMs, toMs }: RecordExportOptions,
+  { files, fromOffset, toOffset, fromMs, toMs }: RecordExportOptions,
 ): boolean {
-  if (offset < fromOffset || offset >= (toOffset ?? Infinity)) return false;
+  if (offset < Math.max(fromOffset, files.checkpointedLogStart) || offset >= (toOffset ?? Infinity))
+    return false;
   return timestamp >= (fromMs ?? -Infinity) && timestamp <= (toMs ?? Infinity);
 }
 

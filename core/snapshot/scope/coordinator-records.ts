@@ -8,6 +8,7 @@ import type { SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.t
 import type { RecordPin } from '#core/lab-api/views/story-views.ts';
 import { iterateRecords, type StoredRecord } from '#core/log/cleaner/stored-records.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { StoredDefinition } from '#core/protocol/schema/api.ts';
@@ -18,10 +19,13 @@ import { listNames, type Name, type NameFilter, type NameScope, narrow } from '.
 /** The cooperative sticky assignor's user data is a generation. Longer data can list topics, as the sticky assignor's does. */
 const USER_DATA_BYTES_MAX = 4;
 
+/** A partition with the offsets that limit its scan. */
+type ScannedPartition = Omit<SnapshotPartitionView, 'isInternal' | 'sizeBytes' | 'highWatermark'>;
+
 /** The partitions of an export, and access to their batches. */
 export interface ScannedLogs {
-  readonly partitions: readonly SnapshotPartitionView[];
-  scanLog(partition: SnapshotPartitionView, task: Task): AsyncIterable<ScannedBatch>;
+  readonly partitions: readonly ScannedPartition[];
+  scanLog(partition: ScannedPartition, task: Task): AsyncIterable<ScannedBatch>;
 }
 
 /** Yields the batches of the matching topics, up to the end offsets of the export. */
@@ -64,12 +68,28 @@ export async function readRecords(batch: RecordBatch | LegacyMessage): Promise<I
 
 /** Returns the names in a record, including the PID of a transaction state. */
 export function listRecordNames(topic: string, record: StoredRecord): Name[] {
-  const decoded = decodeKey(topic, record);
-  if (decoded === undefined) return [];
-  const value = record.value && tryDecode(decoded.definition, record.value)?.value;
-  const names = listNames(decoded.key);
+  const { key, value } = decodeRecord(topic, record);
+  const names = listNames(key);
   narrowMessage(value, (name) => names.push(name) > 0);
   return value && 'producerId' in value ? [...names, ['producerId', String(value['producerId'])]] : names;
+}
+
+/** Returns the topics whose existence a record shows. A consumer can also subscribe to a topic that does not exist. */
+export function listUsedTopics(topic: string, record: StoredRecord): string[] {
+  const { key, value } = decodeRecord(topic, record);
+  const members = (value?.['members'] ?? []) as readonly { readonly assignment: unknown }[];
+  const names = listNames([key, topic === TRANSACTION_STATE && value]);
+  for (const { assignment } of members) narrowMessage({ assignment }, (name) => names.push(name) > 0);
+  return names.flatMap(([kind, name]) => (kind === 'topic' ? name : []));
+}
+
+/**
+ * Returns the time at which a record's ID or group began to use its topics, or undefined for a tombstone. A transaction can end, and
+ * offsets can be removed, after their topic has been replaced.
+ */
+export function findUseTime(topic: string, record: StoredRecord): number | undefined {
+  const { value } = decodeRecord(topic, record);
+  return value && Number(value['transactionStartTimestampMs'] ?? record.timestamp);
 }
 
 /**
@@ -82,17 +102,14 @@ export function narrowRecord(
   scope: NameScope,
 ): StoredRecord | undefined {
   const decoded = decodeKey(topic, record);
-  if (decoded === undefined || narrow(decoded.key, scope.allows) === undefined) return undefined;
+  const { allows } = scope.at({ atMs: record.timestamp });
+  if (decoded === undefined || narrow(decoded.key, allows) === undefined) return undefined;
   const { key, definition } = decoded;
   const isEarlier = record.timestamp < scope.sinceMs && ('transactionalId' in key || 'topic' in key);
   if (isEarlier || 'regularExpression' in key) return undefined;
   if (record.value === null) return record;
   // A group keeps all its members, without which its leader and assignments would be inconsistent.
-  const value = narrowStored(
-    definition,
-    record.value,
-    (name) => name[0] === 'clientId' || scope.allows(name),
-  );
+  const value = narrowStored(definition, record.value, (name) => name[0] === 'clientId' || allows(name));
   if (value === record.value) return record;
   // A topology refers to its topics by their index.
   return value && definition.name !== 'StreamsGroupTopologyValue' ? { ...record, value } : undefined;
@@ -150,6 +167,12 @@ function narrowStored(definition: StoredDefinition, bytes: Buffer, allows: NameF
     const encoded = narrowed && encodeStored(definition, version, narrowed);
     return encoded?.equals(bytes) ? bytes : encoded;
   });
+}
+
+function decodeRecord(topic: string, record: StoredRecord) {
+  const decoded = decodeKey(topic, record);
+  const value = decoded && record.value ? tryDecode(decoded.definition, record.value)?.value : undefined;
+  return { key: decoded?.key, value };
 }
 
 /** Returns a record's key and the schema of its value. */

@@ -3,18 +3,31 @@
  * clients of all three. The relation is not transitive, so a group that also reads another topic does not add that topic.
  */
 import type { Task } from '#core/base/task.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { SnapshotHistory } from '../archive/write-archive.ts';
 import { isCoordinatorTopic } from '../source/log-snapshot.ts';
 import type { NameSelection, ResolvedSelection } from '../source/resolve-selection.ts';
-import { listRecordNames, type ScannedLogs, scanBatches, visitTopic } from './coordinator-records.ts';
+import {
+  findUseTime,
+  listRecordNames,
+  type ScannedLogs,
+  scanBatches,
+  visitTopic,
+} from './coordinator-records.ts';
 import { listNames, type Name, type NameFilter, type NameScope, NameSet } from './names.ts';
 import { listEventNames } from './narrow-history.ts';
+import type { Position, TopicChoice } from './topic-choice.ts';
+
+/** Reports that the segments of the coordinators' topics are not the original ones. */
+const REWRITTEN_CHECK: SnapshotCheck = { check: 'internalTopicsRewritten', outcome: 'note', params: {} };
 
 /** The state of `findScope`. */
 interface Search {
   readonly names: NameSet;
-  readonly isSelectedTopic: NameFilter;
+  /** Returns a filter for the selected topics. A name that they share with another topic passes only if it was used at a position. */
+  readonly matchTopics: (findUse: () => Position | undefined) => NameFilter;
   readonly task: Task;
 }
 
@@ -23,7 +36,7 @@ interface Search {
  * @throws {NotALogError} If there are too many names. Also throws the errors of the source.
  */
 export async function findScope(
-  { selection, filter }: ResolvedSelection,
+  { selection, filter, choice }: ResolvedSelection,
   { logs, history }: { readonly logs: ScannedLogs; readonly history: SnapshotHistory | null },
   task: Task,
 ): Promise<NameScope | null> {
@@ -33,35 +46,66 @@ export async function findScope(
   const topics = new Set(filter.topics);
   const names = new NameSet();
   names.add(listNames(filter));
-  const isSelectedTopic: NameFilter = ([kind, name]) =>
-    kind === 'topic' && topics.has(name) && !isCoordinatorTopic(name);
-  const search = { names, isSelectedTopic, task };
+  // A recipe and the demo have nothing from before their start.
+  const isShared = (topic: string) => start === undefined && choice.isShared(topic);
+  const matchTopics: Search['matchTopics'] =
+    (findUse) =>
+    ([kind, name]) => {
+      if (kind !== 'topic' || !topics.has(name) || isCoordinatorTopic(name)) return false;
+      if (!isShared(name)) return true;
+      const position = findUse();
+      return position !== undefined && !choice.isNamesake(name, position);
+    };
+  const search = { names, matchTopics, task };
   // Compaction removes the state records that list partitions, after which only its PID relates an ID to a topic.
   if (logs.partitions.some(({ topic }) => topic === TRANSACTION_STATE)) {
-    for await (const { head } of scanBatches(logs, (topic) => !isCoordinatorTopic(topic), task))
-      if (head.isTransactional) names.add([['producerId', String(head.producerId)]]);
+    // A transaction of a deleted topic writes its marker to the next topic of that name.
+    for (const partition of logs.partitions.filter(({ topic }) => !isCoordinatorTopic(topic)))
+      for await (const { head } of scanBatches({ ...logs, partitions: [partition] }, () => true, task))
+        if (head.isTransactional && !(head.isControl && isShared(partition.topic)))
+          names.add([['producerId', String(head.producerId)]]);
   }
   await addFromCoordinators(search, logs, { sinceMs, selectedIds: new Set(selection.transactionalIds) });
   if (history !== null) await addFromHistory(search, history, filter);
+  const allows: NameFilter = (name) =>
+    names.has(name) || (name[0] === 'topic' && isCoordinatorTopic(name[1]));
+  // The sandbox also owns the topics that its clients name, even if they were never created.
+  const isWhole = (topic: string) =>
+    topics.has(topic) ||
+    (ownsEvent !== undefined && !isCoordinatorTopic(topic) && names.has(['topic', topic]));
   return {
     sinceMs,
-    allows: (name) => names.has(name) || (name[0] === 'topic' && isCoordinatorTopic(name[1])),
-    // The sandbox also owns the topics that its clients name, even if they were never created.
-    isWhole: (topic) =>
-      topics.has(topic) ||
-      (ownsEvent !== undefined && !isCoordinatorTopic(topic) && names.has(['topic', topic])),
+    checks: [REWRITTEN_CHECK, ...(start ? [] : checkCreationTimes(choice))],
+    allows,
+    isWhole,
+    at: (position) => ({
+      allows: (name) => allows(name) && !(name[0] === 'topic' && choice.isNamesake(name[1], position)),
+      isWhole: (topic) => isWhole(topic) && !choice.isNamesake(topic, position),
+    }),
   };
 }
 
+function checkCreationTimes({ selected }: TopicChoice): readonly SnapshotCheck[] {
+  const { length: count } = selected.filter(
+    ({ name, createdAtMs, deletedSeq }) =>
+      createdAtMs === undefined && deletedSeq === undefined && !isCoordinatorTopic(name),
+  );
+  return count === 0 ? [] : [{ check: 'selectedByName', outcome: 'note', params: { count } }];
+}
+
 async function addFromCoordinators(
-  { names, isSelectedTopic, task }: Search,
+  { names, matchTopics, task }: Search,
   logs: ScannedLogs,
   { sinceMs, selectedIds }: { readonly sinceMs: number; readonly selectedIds: ReadonlySet<string> },
 ): Promise<void> {
-  const visit = (topic: string, use: (found: readonly Name[]) => void) =>
+  const visit = (topic: string, use: (found: readonly Name[], isSelectedTopic: NameFilter) => void) =>
     visitTopic(logs, topic, task, (record, producerId) => {
       const found = record.timestamp < sinceMs ? [] : listRecordNames(topic, record);
-      use(producerId < 0 ? found : [...found, ['producerId', String(producerId)]]);
+      const isSelectedTopic = matchTopics(() => {
+        const atMs = findUseTime(topic, record);
+        return atMs === undefined ? undefined : { atMs };
+      });
+      use(producerId < 0 ? found : [...found, ['producerId', String(producerId)]], isSelectedTopic);
     });
   const selectedProducers = new NameSet();
   if (selectedIds.size > 0)
@@ -69,18 +113,18 @@ async function addFromCoordinators(
       if (found.some(([kind, name]) => kind === 'transactionalId' && selectedIds.has(name)))
         selectedProducers.add(omitTopics(found));
     });
-  await visit(CONSUMER_OFFSETS, (found) => {
+  await visit(CONSUMER_OFFSETS, (found, isSelectedTopic) => {
     // Offsets are part of the transaction that commits them, so a selected ID also adds the name of its input topic.
     if (found.some(selectedProducers.has)) names.add(found);
     else if (found.some(isSelectedTopic)) names.add(omitTopics(found));
   });
-  await visit(TRANSACTION_STATE, (found) => {
+  await visit(TRANSACTION_STATE, (found, isSelectedTopic) => {
     if (found.some(isSelectedTopic) || omitTopics(found).some(names.has)) names.add(omitTopics(found));
   });
 }
 
 async function addFromHistory(
-  { names, isSelectedTopic, task }: Search,
+  { names, matchTopics, task }: Search,
   history: SnapshotHistory,
   { start, ownsEvent }: NameSelection,
 ): Promise<void> {
@@ -89,7 +133,8 @@ async function addFromHistory(
     if (start && event.seq <= start.sinceSeq) continue;
     const found = listEventNames(event, history);
     if (ownsEvent?.(event)) names.add(found);
-    else if (found.some(isSelectedTopic)) names.add(omitTopics(found));
+    else if (found.some(matchTopics(() => (isTopicUse(event) ? { seq: event.seq } : undefined))))
+      names.add(omitTopics(found));
     else unrelated.push(omitTopics(found));
     await task.yieldIfDue();
   }
@@ -99,6 +144,15 @@ async function addFromHistory(
     if (found.some((name) => !isClient(name) && names.has(name))) names.add(found.filter(isClient));
     await task.yieldIfDue();
   }
+}
+
+/** Returns true if a client wrote, read or committed. Settings, states and metadata go on naming a topic after its deletion. */
+function isTopicUse({ type, data }: AnyEvent): boolean {
+  if (type === 'frame.received' || type === 'frame.exchanged')
+    return data.api === 'Produce' || data.api === 'Fetch';
+  return (
+    type === 'producer.recordAppended' || type === 'recording.skipped' || type === 'group.offsetCommitted'
+  );
 }
 
 function omitTopics(names: readonly Name[]): readonly Name[] {

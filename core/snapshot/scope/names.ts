@@ -6,8 +6,9 @@
 import { isExternalProcess, toExternalClientId } from '#core/base/external-process.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
-import type { ExportedNameKind } from '#core/lab-api/views/snapshot-views.ts';
+import type { ExportedNameKind, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
+import type { Position } from './topic-choice.ts';
 
 /** The kind of an identifier. `process` is a process of the lab. */
 export type NameKind = ExportedNameKind | 'process' | 'producerId';
@@ -18,13 +19,21 @@ export type Name = readonly [kind: NameKind, name: string];
 /** Returns true for a name that an export may contain. */
 export type NameFilter = (name: Name) => boolean;
 
-/** The allow-list of a filtered export. */
-export interface NameScope {
+/** The names that a filtered export may contain. */
+export interface AllowedNames {
   readonly allows: NameFilter;
-  /** Transaction states and offsets from before this time (epoch ms) belong to an earlier run with the same names. */
-  readonly sinceMs: number;
   /** Returns true for a topic whose records are all exported. A coordinator's topic is one only if it was selected by name. */
   isWhole(topic: string): boolean;
+}
+
+/** The allow-list of a filtered export. Its own names are those that are allowed at some position. */
+export interface NameScope extends AllowedNames {
+  /** Transaction states and offsets from before this time (epoch ms) belong to an earlier run with the same names. */
+  readonly sinceMs: number;
+  /** Describes how the coordinators' records were selected. */
+  readonly checks: readonly SnapshotCheck[];
+  /** Returns the names without those of the selected topics that mean another topic at a position. */
+  at(position: Position): AllowedNames;
 }
 
 /** The fields that hold a name, a list of names, or a list of objects with a `name`. */

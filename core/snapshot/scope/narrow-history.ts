@@ -8,7 +8,7 @@ import { TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';
 import type { RecordedFrame, SnapshotHistory } from '../archive/write-archive.ts';
 import { isCoordinatorTopic } from '../source/log-snapshot.ts';
 import { narrowMessage, tryCodec } from './coordinator-records.ts';
-import { listNames, type Name, type NameFilter, type NameScope, narrow } from './names.ts';
+import { type AllowedNames, listNames, type Name, type NameFilter, type NameScope, narrow } from './names.ts';
 
 /** The events that hold the state of an ID or a group, which is needed even while it uses only other topics. */
 const STATE_EVENTS: readonly EventType[] = ['txn.stateChanged', 'txn.described', 'group.described'];
@@ -68,7 +68,11 @@ export async function narrowHistory(
         isOwnerKept.set(key, isOwnerKept.get(key) || narrowed !== undefined);
       if (narrowed !== undefined) kept.push(narrowed);
       const frame = narrowed?.type === 'frame.exchanged' && history.findFrame(narrowed.data.frame);
-      if (frame) frames.set(frame.frame, { ...frame, isOutOfScope: !isFrameInScope(frame, scope) });
+      // The topic can also be replaced while the request waits.
+      const isInScope = (each: RecordedFrame) =>
+        isFrameInScope(each, scope.at({ seq: event.seq })) &&
+        listRecordTopics(each).every(scope.at({ atMs: each.atMs }).isWhole);
+      if (frame) frames.set(frame.frame, { ...frame, isOutOfScope: !isInScope(frame) });
       await task.yieldIfDue();
     }
     return kept.filter((event) => isOwnerKept.get(findOwnerKey(event)) ?? true);
@@ -81,16 +85,13 @@ export async function narrowHistory(
   };
 }
 
-function narrowEvent(
-  event: AnyEvent,
-  names: readonly Name[],
-  { allows, isWhole }: NameScope,
-): AnyEvent | undefined {
+function narrowEvent(event: AnyEvent, names: readonly Name[], scope: NameScope): AnyEvent | undefined {
+  const { allows, isWhole } = scope.at({ seq: event.seq });
   // Its message can quote the request of any client.
   if (event.type === 'broker.handlerFailed')
     return { ...event, data: { ...event.data, message: '', stack: '' } };
   if (event.type === 'process.configured')
-    return narrow({ ...event, data: clearSettings(event.data, allows) }, allows);
+    return narrow({ ...event, data: clearSettings(event.data, scope.allows, isWhole) }, scope.allows);
   const topics = names.filter(([kind]) => kind === 'topic');
   const isRelevant =
     topics.length === 0 ||
@@ -101,13 +102,21 @@ function narrowEvent(
   return isRelevant ? narrow(event, allows) : undefined;
 }
 
-/** Clears the side of a processor that is out of scope, so that the other side can still be replayed. */
-function clearSettings(settings: EventPayload<'process.configured'>, allows: NameFilter) {
-  const { topic, consumer } = settings;
+/**
+ * Clears the side of a processor that is out of scope, so that the other side can still be replayed. A client outlives its topic, so it
+ * keeps the name for the next one, but not the records.
+ */
+function clearSettings(
+  settings: EventPayload<'process.configured'>,
+  allows: NameFilter,
+  isWhole: AllowedNames['isWhole'],
+) {
+  const { topic, consumer, template } = settings;
   const clear = (...name: Name) => (allows(name) ? name[1] : '');
   return {
     ...settings,
     topic: clear('topic', topic),
+    template: isWhole(topic) ? template : undefined,
     consumer: consumer && {
       ...consumer,
       topic: clear('topic', consumer.topic),
@@ -134,7 +143,7 @@ function findOwnerKey({ type, data }: AnyEvent): string {
   return 'connection' in data ? `connection ${data.connection}` : '';
 }
 
-function isFrameInScope(frame: RecordedFrame, { allows, isWhole }: NameScope): boolean {
+function isFrameInScope(frame: RecordedFrame, { allows, isWhole }: AllowedNames): boolean {
   // A follower's fetch of a coordinator's topic returns the records of every ID or group.
   if (!FILTERABLE_APIS.has(frame.api.name) || !listRecordTopics(frame).every(isWhole)) return false;
   const decoded = decodeFrame(frame);

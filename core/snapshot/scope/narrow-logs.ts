@@ -48,7 +48,7 @@ export async function narrowLogs(
   const shared = snapshot.partitions.filter(
     ({ topic }) => isCoordinatorTopic(topic) && !scope.isWhole(topic),
   );
-  const checks: SnapshotCheck[] = shared.length > 0 ? [REWRITTEN_CHECK] : [];
+  const checks: SnapshotCheck[] = shared.length > 0 ? [...scope.checks] : [];
   task.beginPhase('read', sumSizeBytes(shared));
   for (const view of shared) {
     const name = partitionName(view);
@@ -79,13 +79,6 @@ export async function narrowLogs(
     ],
   };
 }
-
-/** Reports that the segments of the coordinators' topics are not the original ones. */
-export const REWRITTEN_CHECK: SnapshotCheck = {
-  check: 'internalTopicsRewritten',
-  outcome: 'note',
-  params: {},
-};
 
 function createBatchFilter(
   { topic, logStartOffset }: SnapshotPartitionView,

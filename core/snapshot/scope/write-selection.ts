@@ -1,7 +1,10 @@
 import { type ArchiveContents, type WrittenArchive, writeArchive } from '../archive/write-archive.ts';
 import { type RedactedArchiveTarget, writeRedactedArchive } from '../redact/redact-archive.ts';
+import { Redactor } from '../redact/redactor.ts';
 import { hasPart, type ResolvedSelection } from '../source/resolve-selection.ts';
+import { trimLogs } from '../source/trim-logs.ts';
 import type { ScannedLogs } from './coordinator-records.ts';
+import { omitDeletedContents } from './deleted-records.ts';
 import { findScope } from './find-scope.ts';
 import { narrowHistory } from './narrow-history.ts';
 import { narrowLogs } from './narrow-logs.ts';
@@ -19,25 +22,29 @@ export async function writeSelection(
   target: RedactedArchiveTarget,
   { selected, redact, scanLog, ...contents }: SelectedContents,
 ): Promise<WrittenArchive> {
-  const { disk, task } = target;
-  const { snapshot, history } = contents;
-  const { selection } = selected;
-  const write = redact ? writeRedactedArchive : writeArchive;
-  const logs = { partitions: snapshot.partitions, scanLog };
-  const scope = await findScope(selected, { logs, history }, task);
-  if (scope === null) return write(target, { ...contents, selection });
+  const { disk, task, codecs, random } = target;
+  const { selection, choice } = selected;
+  const logs = { partitions: contents.snapshot.partitions, scanLog };
+  const scope = (await findScope(selected, { logs, history: contents.history }, task)) ?? undefined;
+  let { snapshot, history } = contents;
+  history &&= await omitDeletedContents(history, choice, new Redactor(codecs, random), task);
+  if (history && scope) history = await narrowHistory(history, scope, task);
+  // A source that was itself filtered already has this check.
+  const checks = contents.checks.filter(({ check }) => !scope || check !== 'internalTopicsRewritten');
   const directory = target.createTempDirectory();
   try {
+    if (hasPart(selection, 'logs')) {
+      snapshot = await trimLogs(snapshot, { ...target, directory: `${directory}/trimmed` });
+      if (scope) snapshot = await narrowLogs(snapshot, scope, { ...target, directory });
+    }
+    const write = redact ? writeRedactedArchive : writeArchive;
     return await write(target, {
       ...contents,
       selection,
       scope,
-      // A source that was itself filtered already has this check.
-      checks: contents.checks.filter(({ check }) => check !== 'internalTopicsRewritten'),
-      history: history && (await narrowHistory(history, scope, task)),
-      snapshot: hasPart(selection, 'logs')
-        ? await narrowLogs(snapshot, scope, { ...target, directory })
-        : snapshot,
+      history,
+      snapshot,
+      checks: [...selected.checks, ...checks],
     });
   } finally {
     await disk.removeAsync(directory);

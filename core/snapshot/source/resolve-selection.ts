@@ -2,14 +2,17 @@ import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { isTransactionStateLog, readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
+import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
 import type {
   SnapshotArchivePart,
   SnapshotCheck,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import { type SourceTopic, TopicChoice } from '../scope/topic-choice.ts';
 import { assertPartitionReadable } from './assert-readable.ts';
 import { isCoordinatorTopic, type PartitionFilter } from './log-snapshot.ts';
 
@@ -20,27 +23,33 @@ export interface NameSelection {
   /** Set for a recipe or the demo. Before its start, the same names belonged to other topics and transactional IDs. */
   readonly start?: Pick<RecordedRun, 'sinceSeq' | 'startedAtMs'> | undefined;
   /** Set for the sandbox. Returns true for an event of one of its clients, all of whose names are selected. */
-  readonly ownsEvent?: (event: AnyEvent) => boolean;
+  readonly ownsEvent?: ((event: AnyEvent) => boolean) | undefined;
+}
+
+/** The part of a lab to which an export is limited. */
+export interface RunSelection extends Pick<NameSelection, 'start' | 'ownsEvent'> {
+  hasTopic(topic: SourceTopic): boolean;
 }
 
 export interface ResolvedSelection {
   /** Null if the whole source is selected. */
   readonly filter: NameSelection | null;
-  /** The selection, extended with the topics that its transactional IDs wrote to. */
+  /** The selection with the names of its topics, including those that its transactional IDs wrote to. */
   readonly selection: SnapshotSelection;
+  readonly choice: TopicChoice;
   readonly partitionFilter: PartitionFilter;
   readonly checks: readonly SnapshotCheck[];
 }
 
 /** The topics of a source, against which a selection is resolved. */
 export interface KnownTopics {
-  readonly topics: ReadonlySet<string>;
+  readonly topics: readonly SourceTopic[];
   /** Limits a selection without topics or transactional IDs, which otherwise matches everything. */
-  readonly run?: NameSelection | undefined;
+  readonly run?: RunSelection | undefined;
   /** The selection with which the source was exported, if it is a log snapshot. */
   readonly exportedSelection?: SnapshotSelection | undefined;
-  /** Returns the topics that a transactional ID wrote to, or undefined if the ID is unknown. */
-  readonly findTopics: (transactionalId: string) => Promise<ReadonlySet<string> | undefined>;
+  /** Returns the retained `__transaction_state` records of a transactional ID. */
+  readonly readTransactions: (transactionalId: string) => Promise<readonly TransactionRecordView[]>;
 }
 
 /** Returns true if the selection includes this part of a snapshot archive. */
@@ -49,40 +58,85 @@ export function hasPart({ parts }: Pick<SnapshotSelection, 'parts'>, part: Snaps
 }
 
 /**
- * Resolves the selected topics and transactional IDs to a partition filter. An empty selection matches everything and keeps
- * the filter of a source that is itself a log snapshot. Internal topics always match.
+ * Resolves the selected topics and transactional IDs to a partition filter. An empty selection matches everything but the deleted
+ * topics, and keeps the filter of a source that is itself a log snapshot. Internal topics always match.
  */
 export async function resolveSelection(
-  selection: SnapshotSelection,
+  { includesDeleted, ...selection }: SnapshotSelection,
   known: KnownTopics,
 ): Promise<ResolvedSelection> {
+  const { run, exportedSelection } = known;
   const checks: SnapshotCheck[] = [];
-  const topics = new Set<string>();
+  const isDefault = ({ deletedSeq }: SourceTopic) => includesDeleted || deletedSeq === undefined;
+  const candidates = isFiltered(selection)
+    ? await findSelected(selection, known, isDefault, checks)
+    : known.topics.filter((topic) => run?.hasTopic(topic) ?? !isCoordinatorTopic(topic.name));
+  const selected = isFiltered(selection) ? candidates : candidates.filter(isDefault);
+  const count = candidates.length - selected.length;
+  if (count > 0) checks.push({ check: 'deletedTopicsOmitted', outcome: 'note', params: { count } });
+  const choice = new TopicChoice(known.topics, selected);
+  const names = { topics: listNames(selected), transactionalIds: selection.transactionalIds };
+  const isNarrowed = isFiltered(selection) || count > 0;
+  const stored = isNarrowed ? names : (exportedSelection ?? selection);
+  const filter = isNarrowed
+    ? { ...names, start: run?.start }
+    : run
+      ? { ...names, start: run.start, ownsEvent: run.ownsEvent }
+      : null;
+  const isTopicSelected = createTopicFilter(filter?.topics ?? null);
+  const deletedTopics = selected.flatMap(({ key, deletedSeq }) => (deletedSeq === undefined ? [] : key));
+  return {
+    selection: {
+      ...selection,
+      topics: stored.topics,
+      transactionalIds: stored.transactionalIds,
+      // The end of the time range shows a reader that the logs are newer than the events.
+      toMs: selection.toMs ?? exportedSelection?.toMs ?? null,
+      ...(deletedTopics.length > 0 && { deletedTopics }),
+    },
+    filter,
+    choice,
+    partitionFilter: ({ topic }) => isTopicSelected(topic) && !choice.isNamesake(topic, { seq: PRESENT }),
+    checks,
+  };
+}
+
+/** Returns the topics that a selection lists or that its transactional IDs wrote to, and adds a check for each unknown name. */
+async function findSelected(
+  selection: SnapshotSelection,
+  { topics, readTransactions }: KnownTopics,
+  isDefault: (topic: SourceTopic) => boolean,
+  checks: SnapshotCheck[],
+): Promise<readonly SourceTopic[]> {
+  // A name selects the latest topic that had it.
+  const byKey = new Map(
+    topics.flatMap((topic) => [topic.name, topic.key].map((key) => [key, topic] as const)),
+  );
+  const all = new TopicChoice(topics, []);
+  const selected = new Map<string, SourceTopic>();
   for (const topic of selection.topics) {
-    if (known.topics.has(topic)) topics.add(topic);
+    const found = byKey.get(topic);
+    if (found) selected.set(found.key, found);
     else checks.push({ check: 'unknownTopic', outcome: 'bad', params: { topic } });
   }
   for (const transactionalId of selection.transactionalIds) {
-    const found = await known.findTopics(transactionalId);
-    if (found === undefined) {
+    const records = await readTransactions(transactionalId);
+    if (records.length === 0)
       checks.push({ check: 'unknownTransactionalId', outcome: 'bad', params: { transactionalId } });
-    }
-    for (const topic of found ?? []) if (!isCoordinatorTopic(topic)) topics.add(topic);
+    for (const { value, timestampMs } of records)
+      for (const partition of value?.partitions ?? []) {
+        const name = parsePartitionName(partition)?.topic ?? partition;
+        // A transaction can end after its topic has been replaced.
+        const atMs = value?.state === 'Ongoing' ? timestampMs : (value?.startedAtMs ?? timestampMs);
+        const found = all.find(name, { atMs }) ?? { name, key: name, firstSeq: 0 };
+        if (!isCoordinatorTopic(name) && isDefault(found)) selected.set(found.key, found);
+      }
   }
-  const chosen = isFiltered(selection)
-    ? { topics: [...topics].sort(), transactionalIds: selection.transactionalIds, start: known.run?.start }
-    : undefined;
-  const stored = chosen ?? known.exportedSelection ?? selection;
-  const filter = chosen ?? known.run ?? null;
-  const isTopicSelected = createTopicFilter(filter?.topics ?? null);
-  // The end of the time range shows a reader that the logs are newer than the events.
-  const toMs = selection.toMs ?? known.exportedSelection?.toMs ?? null;
-  return {
-    selection: { ...selection, topics: stored.topics, transactionalIds: stored.transactionalIds, toMs },
-    filter,
-    partitionFilter: ({ topic }) => isTopicSelected(topic),
-    checks,
-  };
+  return [...selected.values()];
+}
+
+function listNames(topics: readonly SourceTopic[]): readonly string[] {
+  return [...new Set(topics.map(({ name }) => name))].sort();
 }
 
 /** Returns true if a selection names topics or transactional IDs, and therefore excludes the other topics. */
@@ -97,25 +151,18 @@ export function createTopicFilter(topics: readonly string[] | null): (topic: str
 }
 
 /**
- * Returns the user topics that a transactional ID wrote to, according to the records retained in `__transaction_state`.
- * Returns undefined if the ID has no records.
- * @throws {NotALogError} If a file of that topic is unreadable.
+ * Returns the records of a transactional ID in the files of `__transaction_state`.
+ * @throws {NotALogError} If one of those files is unreadable.
  */
-export async function findTransactionTopics(
+export async function readStoredTransactions(
   disk: Disk,
   partitions: readonly PartitionFiles[],
   transactionalId: string,
   task: YieldingTask,
-): Promise<ReadonlySet<string> | undefined> {
+): Promise<readonly TransactionRecordView[]> {
   for (const files of partitions.filter(isTransactionStateLog)) assertPartitionReadable(disk, files);
-  let topics: Set<string> | undefined;
-  for await (const record of readTransactionLog(disk, partitions, task)) {
-    if (record.transactionalId !== transactionalId) continue;
-    topics ??= new Set();
-    for (const name of record.value?.partitions ?? []) {
-      const topic = parsePartitionName(name)?.topic ?? name;
-      if (!isCoordinatorTopic(topic)) topics.add(topic);
-    }
-  }
-  return topics;
+  const records: TransactionRecordView[] = [];
+  for await (const record of readTransactionLog(disk, partitions, task))
+    if (record.transactionalId === transactionalId) records.push(record);
+  return records;
 }

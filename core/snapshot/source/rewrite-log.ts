@@ -65,7 +65,7 @@ export function getFolder(path: string): string {
  */
 export async function rewriteLog(
   context: RewriteContext,
-  view: SnapshotPartitionView,
+  view: Omit<SnapshotPartitionView, 'isInternal' | 'sizeBytes'>,
   files: readonly SnapshotFile[],
   rewrite: Rewrite,
 ): Promise<{ readonly log?: LogCapture; readonly omissions: readonly Omission[] }> {

@@ -34,6 +34,14 @@ export const snapshotsEn = {
     '{count, plural, one {# request is omitted because it} other {# requests are omitted because they}} can contain names or records that are not selected.',
   'snapshots.check.internalTopicsRewritten':
     'The file’s copies of Kafka’s internal topics contain only the transactional IDs and consumer groups that belong to your selection.',
+  'snapshots.check.selectedByName':
+    'The creation time of {count, plural, one {# topic} other {# topics}} is unknown, so transactional IDs and groups are selected by topic name. They can include those of an earlier topic with the same name.',
+  'snapshots.check.deletedTopicsOmitted':
+    '{count, plural, one {# deleted topic is} other {# deleted topics are}} omitted.',
+  'snapshots.check.deletedRecordsOmitted':
+    'Deleted records are omitted from {count, plural, one {# partition} other {# partitions}}. A segment that also has later records is rewritten without them.',
+  'snapshots.check.deletedRequestsOmitted':
+    '{count, plural, one {# request is omitted because it contains} other {# requests are omitted because they contain}} deleted records.',
   'snapshots.check.notFilterable':
     '{file}: {bytes, plural, one {# byte is} other {# bytes are}} omitted, because corrupt or unreadable data cannot be filtered.',
   'snapshots.check.itemsSkipped':
@@ -165,10 +173,8 @@ export const snapshotsEn = {
   'export.counts':
     '{records, plural, one {# record} other {# records}}{markers, plural, =0 {} one {, # marker} other {, # markers}}',
   'export.deleted': 'deleted',
-  'export.deleted.shown': 'deleted, but the file can show its records',
-  'export.removed': '{contents}; can show removed records',
-  'export.removed.advice':
-    'The recording can still contain records that were removed from a ticked topic. To keep them out of the file, untick that topic or turn on redaction.{isLab, select, true { You can also start afresh and repeat your experiment without those records.} other {}}',
+  'export.deletedAt': 'deleted at {time}',
+  'export.deletedTopic': '{topic} (deleted)',
   'export.unfiltered':
     'When all topics are ticked, Kafka’s internal topics are copied unchanged. The file can then contain the names of deleted topics, and of the transactional IDs and consumer groups that used those topics.',
   'export.nothingTicked': 'Tick at least one topic.',

@@ -34,6 +34,12 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '요청 {count, number}개는 선택 범위 밖의 이름이나 레코드를 포함할 수 있어 스냅샷에서 제외됩니다.',
   'snapshots.check.internalTopicsRewritten':
     'Kafka 내부 토픽을 파일에 담을 때는 선택한 범위의 트랜잭션 ID와 컨슈머 그룹만 남깁니다.',
+  'snapshots.check.selectedByName':
+    '토픽 {count}개의 생성 시각을 알 수 없어 트랜잭션 ID와 컨슈머 그룹을 토픽 이름으로 고릅니다. 이름이 같은 예전 토픽의 ID와 그룹도 들어갈 수 있습니다.',
+  'snapshots.check.deletedTopicsOmitted': '삭제된 토픽 {count}개는 제외됩니다.',
+  'snapshots.check.deletedRecordsOmitted':
+    '파티션 {count}개에서 삭제된 레코드를 제외했습니다. 남은 레코드가 함께 들어 있는 세그먼트는 삭제된 레코드 없이 다시 썼습니다.',
+  'snapshots.check.deletedRequestsOmitted': '삭제된 레코드가 들어 있는 요청 {count}개는 제외됩니다.',
   'snapshots.check.notFilterable':
     '{file}: 손상되었거나 읽을 수 없는 데이터는 필터링할 수 없어 {bytes, number}바이트가 제외됩니다.',
   'snapshots.check.itemsSkipped':
@@ -161,10 +167,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '{origin, select, recipe {이 실습} external {외부{count, plural, =0 { 프로그램} other {: {programs}}}} demo {데모} other {샌드박스}}',
   'export.counts': '레코드 {records, number}개{markers, plural, =0 {} other {, 마커 #개}}',
   'export.deleted': '삭제됨',
-  'export.deleted.shown': '삭제됨, 파일에는 레코드가 남을 수 있음',
-  'export.removed': '{contents}, 지운 레코드도 남을 수 있음',
-  'export.removed.advice':
-    '실행 기록에는 선택한 토픽에서 지운 레코드가 아직 남아 있을 수 있습니다. 파일에 넣지 않으려면 그 토픽의 선택을 해제하거나 마스킹을 켜세요.{isLab, select, true { 새로 시작한 뒤 그 레코드 없이 실험을 다시 해도 됩니다.} other {}}',
+  'export.deletedAt': '{time}에 삭제됨',
+  'export.deletedTopic': '{topic}(삭제됨)',
   'export.unfiltered':
     '모든 토픽을 선택하면 Kafka 내부 토픽을 그대로 복사합니다. 그래서 삭제된 토픽의 이름과 그 토픽을 사용한 트랜잭션 ID, 컨슈머 그룹이 파일에 남을 수 있습니다.',
   'export.nothingTicked': '토픽을 하나 이상 선택하세요.',

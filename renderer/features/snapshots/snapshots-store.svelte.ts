@@ -118,13 +118,13 @@ export class SnapshotsStore {
     this.draft = new DraftStore(dependencies);
   }
 
-  /** The names of the topics to export. */
+  /** The keys of the topics to export. */
   readonly ticked: ReadonlySet<string> = $derived.by(
     () =>
       new Set(
         this.topics.value
-          .filter((topic) => this.#ticks.get(topic.name) ?? this.isDefault(topic))
-          .map(({ name }) => name),
+          .filter((topic) => this.#ticks.get(topic.key) ?? this.isDefault(topic))
+          .map(({ key }) => key),
       ),
   );
 
@@ -149,16 +149,6 @@ export class SnapshotsStore {
     if (this.#place === 'demo') return run === 'demo';
     if (this.#unticked?.includes(name)) return false;
     return isForeign ? name === this.#openTopic : this.#place === undefined || run === this.#place;
-  }
-
-  /** Returns true if the file can show records that are no longer in a topic's log. */
-  showsRemovedRecords({ name, removedSeq }: ExportTopicView): boolean {
-    const { run } = this.selection ?? {};
-    const recorded =
-      run === 'demo' ? this.#dependencies.demo.currentRun : run === 'sandbox' ? undefined : run;
-    // The handout of that recipe is about the records that compaction removed.
-    if (recorded?.id === 'compaction') return false;
-    return this.ticked.has(name) && !this.isRedacted && removedSeq > (recorded?.sinceSeq ?? 0);
   }
 
   /** The text of a saved run's recipe, so that its handout can be exported again. */
@@ -276,8 +266,8 @@ export class SnapshotsStore {
   }
 
   tick(topics: readonly ExportTopicView[], isTicked: boolean): void {
-    const input = { source: this.#source.id, topics: topics.map(({ name }) => name), isTicked };
-    for (const name of input.topics) this.#ticks.set(name, isTicked);
+    const input = { source: this.#source.id, topics: topics.map(({ key }) => key), isTicked };
+    for (const key of input.topics) this.#ticks.set(key, isTicked);
     void this.#dependencies.attempt(() => this.#session.call('snapshots.setTicked', input));
     this.#replan();
   }
@@ -285,10 +275,10 @@ export class SnapshotsStore {
   /** Ticks only the topics that a transactional ID wrote to. */
   async tickTopicsOf(transactionalId: string): Promise<void> {
     const input = { ...FULL_SELECTION, source: this.#source.id, transactionalIds: [transactionalId] };
-    const { selection } = await this.#session.call('snapshots.plan', input);
+    const { topicKeys } = await this.#session.call('snapshots.plan', input);
     for (const isTicked of [false, true])
       this.tick(
-        this.topics.value.filter(({ name }) => selection.topics.includes(name) === isTicked),
+        this.topics.value.filter(({ key }) => topicKeys.includes(key) === isTicked),
         isTicked,
       );
   }

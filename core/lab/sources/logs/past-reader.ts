@@ -105,7 +105,9 @@ async function* scanBatches(
       const { head } = stored;
       if (head.baseOffset >= storedEnd || head.leaderEpoch > state.leaderEpoch) break;
       const batch = log.relocate(stored);
-      if (batch === undefined) continue;
+      // An export omits the records below its log start offset, also from within a batch.
+      const isTrimmed = head.isSparse && Math.max(next, head.baseOffset) < present.logStartOffset;
+      if (batch === undefined || isTrimmed) continue;
       if (!isCurrent || next < Math.max(log.rewrittenEnd, present.logStartOffset))
         yield* scanRemoved(head.baseOffset);
       next = Math.max(next, head.lastOffset + 1);
@@ -161,5 +163,8 @@ function toRecordViews({ baseOffset, copy, offsets }: RecordedBatch): RecordView
     headers: [],
     sequence: baseSequence === NONE ? NONE : addSequence(baseSequence, index),
   }));
-  return sent.filter(({ offset }) => offsets?.includes(offset) ?? true);
+  // An export replaces the contents that it omits with null.
+  return sent.filter(
+    ({ offset, key, value }) => (key ?? value) !== null && (offsets?.includes(offset) ?? true),
+  );
 }

@@ -42,6 +42,9 @@ const RECIPE_CLIENTS_MAX = 2;
 /** The time that the demo's producers get to report the result of a step. */
 const DEMO_SETTLE_MS = 250;
 
+/** Returns true if a story includes the topic that a name means at a position. */
+export type StepTopicFilter = (topic: string, seq: Seq) => boolean;
+
 /** The moments from which a story is chosen. */
 interface StoryOptions {
   readonly includesDemo: boolean;
@@ -51,7 +54,7 @@ interface StoryOptions {
    */
   readonly demoSteps?: readonly StoryStep[] | undefined;
   /** By default every topic is included. */
-  readonly includesTopic?: ((topic: string) => boolean) | undefined;
+  readonly includesTopic?: StepTopicFilter | undefined;
   /** The recipe to which the story is limited. */
   readonly run?: RecordedRun | undefined;
   readonly recipes?: readonly RecordedRun[] | undefined;
@@ -69,9 +72,9 @@ export async function projectStory(
   task: YieldingTask,
 ): Promise<Story> {
   const { includesDemo, run, recipes = [] } = options;
-  const includesTopic = (topic: string) =>
-    (run?.topics.includes(topic) ?? true) && (options.includesTopic?.(topic) ?? true);
-  const demoSteps = selectDemoSteps(options.demoSteps ?? [], includesTopic);
+  const includesAt = (seq: Seq) => (topic: string) =>
+    (run?.topics.includes(topic) ?? true) && (options.includesTopic?.(topic, seq) ?? true);
+  const demoSteps = selectDemoSteps(options.demoSteps ?? [], includesAt);
   const recorded = histories.flatMap((history) => listMoments(history));
   const demoStartSeq = options.demoSteps?.[0]?.seq ?? 0;
   const all = (run ? histories.flatMap((history) => listScopedMoments(history, run)) : recorded).filter(
@@ -79,7 +82,7 @@ export async function projectStory(
       !moment.isOfDemo || (includesDemo && moment.entry.seq > demoStartSeq && !isDuring(moment, demoSteps)),
   );
   const included = options.includesTopic
-    ? all.flatMap((moment) => narrowMoment(moment, includesTopic) ?? [])
+    ? all.flatMap((moment) => narrowMoment(moment, includesAt(moment.entry.seq)) ?? [])
     : all;
   const notes = (options.notes ?? []).filter((note) => {
     const noted = 'seq' in note ? findNotedMoment(recorded, note.seq) : undefined;
@@ -98,6 +101,7 @@ export async function projectStory(
   let topic: string | undefined;
   for (const moment of chosen) {
     await task.yieldIfDue();
+    const includesTopic = includesAt(moment.entry.seq);
     topic = findTopic(moment, topic, includesTopic);
     const { history, seq, name, partition, processId = null } = moment;
     // The demo and the sandbox each have a producer A.
@@ -118,7 +122,8 @@ export async function projectStory(
   }
   // A story that consists of whole recipes is not marked as partial merely because other topics are excluded.
   const isOfRecipes =
-    steps.length > 0 && steps.every((step) => findStepRecipe(step, recipes)?.topics.every(includesTopic));
+    steps.length > 0 &&
+    steps.every((step) => findStepRecipe(step, recipes)?.topics.every(includesAt(step.seq)));
   const story = createStory(
     'sandbox',
     demoSteps.length > 0
@@ -132,9 +137,9 @@ export async function projectStory(
 }
 
 /** Returns all steps of a demo, or none if it has not begun, one of its topics is excluded, or they would take most of the story's room. */
-function selectDemoSteps(steps: readonly StoryStep[], includesTopic: (topic: string) => boolean) {
+function selectDemoSteps(steps: readonly StoryStep[], includesAt: (seq: Seq) => (topic: string) => boolean) {
   const fits = steps.length > 1 && steps.length <= STORY_LIMITS.steps / 2;
-  return fits && steps.flatMap(listDrawnTopics).every(includesTopic) ? steps : [];
+  return fits && steps.every((step) => listDrawnTopics(step).every(includesAt(step.seq))) ? steps : [];
 }
 
 /** A step of the demo lasts for as long as its screen is read, also during later work in the sandbox. Ends each step before that work. */

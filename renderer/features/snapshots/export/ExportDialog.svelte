@@ -28,7 +28,7 @@
   import TopicList from './TopicList.svelte';
   import { isTimeRangeInvalid } from './time-range.ts';
 
-  /** The checks that report missing logs, steps or notes. The others are shown on request. */
+  /** The checks that report missing logs, steps or notes, or an inexact selection. The others are shown on request. */
   const OMISSIONS = [
     'logOmitted',
     'topicTooLarge',
@@ -37,6 +37,9 @@
     'foldersOmitted',
     'notesOmitted',
     'timelineForgotten',
+    'deletedRecordsOmitted',
+    'deletedRequestsOmitted',
+    'selectedByName',
   ];
 
   const labWindow = useLabWindow();
@@ -154,9 +157,6 @@
         <p class="description"><b>{t('export.description')}:</b> {snapshots.description}</p>
       {/if}
       <TopicList />
-      {#if snapshots.topics.value.some((topic) => snapshots.showsRemovedRecords(topic))}
-        <b>{t('export.removed.advice', { isLab: String(source.isLive) })}</b>
-      {/if}
       {#if hasUnlistedNames}
         <p>{t('export.unfiltered')}</p>
       {/if}

@@ -5,6 +5,7 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Label from '../../../drawings/labels/Label.svelte';
   import { Labels } from '../../../drawings/labels/labels.ts';
+  import { formatTimestamp } from '../../../i18n/format-record.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import TextField from '../../../ui/controls/TextField.svelte';
@@ -18,7 +19,8 @@
   const UNTICKED_WIDTH = 320;
 
   const { snapshots } = useLabWindow();
-  const { t } = useText();
+  const text = useText();
+  const { t } = text;
   let filter = $state('');
   const all = $derived(snapshots.topics.value);
   /** One text, so that an append does not shorten every name again. */
@@ -30,7 +32,7 @@
       .filter(({ name }) => name.toLowerCase().includes(filter.trim().toLowerCase()))
       .sort((a, b) => Number(snapshots.isDefault(b)) - Number(snapshots.isDefault(a))),
   );
-  const unticked = $derived(all.map(({ name }) => name).filter((name) => !snapshots.ticked.has(name)));
+  const unticked = $derived(all.filter(({ key }) => !snapshots.ticked.has(key)));
   /** A list is not shortened like a name, which would join the start of its first name to the end of its last. */
   const programLabels = $derived(
     new Labels(
@@ -38,12 +40,12 @@
       'content',
     ),
   );
-  const areAllTicked = $derived(shown.every(({ name }) => snapshots.ticked.has(name)));
+  const areAllTicked = $derived(shown.every(({ key }) => snapshots.ticked.has(key)));
 
-  function formatOrigin({ name, run, isExternal, isForeign, isDeleted, programs }: ExportTopicView): string {
-    const origin = snapshots.recipe?.run.topics.includes(name)
+  function formatOrigin({ key, run, isExternal, isForeign, programs }: ExportTopicView): string {
+    const origin = snapshots.recipe?.run.topics.includes(key)
       ? 'recipe'
-      : run !== 'demo' && (isExternal || (isForeign && !isDeleted))
+      : run !== 'demo' && (isExternal || isForeign)
         ? 'external'
         : run;
     return origin
@@ -51,14 +53,20 @@
       : '';
   }
 
-  function formatContents(topic: ExportTopicView): string {
-    const { counts, sizeBytes, isDeleted } = topic;
-    const showsRemoved = snapshots.showsRemovedRecords(topic);
-    if (isDeleted) return t(showsRemoved ? 'export.deleted.shown' : 'export.deleted');
+  function formatContents({ counts, sizeBytes, isDeleted, deletedAtMs }: ExportTopicView): string {
+    if (isDeleted)
+      return deletedAtMs
+        ? t('export.deletedAt', { time: formatTimestamp(deletedAtMs, text, false).replace(/\.\d+$/, '') })
+        : t('export.deleted');
     if (sizeBytes === null) return t('export.noLog');
     const size = sizeBytes < 0 ? t('known.unknown') : formatBytes(sizeBytes);
-    const contents = counts === null ? size : t('export.counts', counts);
-    return showsRemoved ? t('export.removed', { contents }) : contents;
+    return counts === null ? size : t('export.counts', counts);
+  }
+
+  /** Marks a deleted topic, because a ticked one can have its name. */
+  function formatUnticked({ name, isDeleted }: ExportTopicView, width: number): string {
+    const topic = labels.fit(name, width, { size: 13, font: 'ui' });
+    return isDeleted && snapshots.ticked.has(name) ? t('export.deletedTopic', { topic }) : topic;
   }
 </script>
 
@@ -83,8 +91,8 @@
   </div>
   <KnownContent known={snapshots.topics.known}>
     <div class="rows" style:--rows={VISIBLE_ROWS + 0.5}>
-      {#each shown as topic (topic.name)}
-        {@const isTicked = snapshots.ticked.has(topic.name)}
+      {#each shown as topic (topic.key)}
+        {@const isTicked = snapshots.ticked.has(topic.key)}
         <label>
           <input type="checkbox" checked={isTicked} onchange={() => snapshots.tick([topic], !isTicked)}>
           <span class="mono"><Label text={topic.name} shorten={labels.fit} /></span>
@@ -105,7 +113,7 @@
       {#if unticked.length > 0}
         {@const names = unticked
           .slice(0, UNTICKED_NAMES_MAX)
-          .map((name, _, { length }) => labels.fit(name, UNTICKED_WIDTH / length, { size: 13, font: 'ui' }))}
+          .map((topic, _, { length }) => formatUnticked(topic, UNTICKED_WIDTH / length))}
 
         {t('export.unticked', { topics: formatNames({ names, more: unticked.length - names.length }, t) })}
       {/if}

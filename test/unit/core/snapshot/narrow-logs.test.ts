@@ -55,7 +55,10 @@ async function exportTopics(topics: readonly string[], partition = OFFSETS) {
     createTempDirectory,
   };
   const input = await openDirectoryInput(platform, harness.path('data'), 'data', task);
-  const selected = await resolveSelection({ topics, transactionalIds: [], fromMs: null, toMs: null }, input);
+  const selected = await resolveSelection(
+    { topics, transactionalIds: [], fromMs: null, toMs: null },
+    await input.readTopics(),
+  );
   const snapshot = await input.snapshot(selected.partitionFilter, task);
   await writeSelection(target, {
     ...input,
@@ -154,7 +157,8 @@ it.each([[[]], [['__consumer_offsets']]])(
 );
 
 it('omits the offsets of an earlier run with the same names', () => {
-  const scope = { allows: () => true, isWhole: () => false, sinceMs: 2 };
+  const names = { allows: () => true, isWhole: () => false };
+  const scope = { ...names, sinceMs: 2, checks: [], at: () => names };
   const records = [1, 2].map(
     (timestamp) => ({ ...createOffset('billing', 'orders'), timestamp }) as StoredRecord,
   );

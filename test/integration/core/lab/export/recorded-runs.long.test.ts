@@ -4,11 +4,9 @@ import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import type { LabEvent } from '#core/events/event-bus.ts';
 import { RECENT_DRAFTS_MAX, readRunText } from '#core/lab/export/drafts.ts';
-import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
 import { type Scene, toRunDraftKey, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { formatRunName } from '../../../../../renderer/features/snapshots/format-run.ts';
 import { listNotes, type RecordNote } from '../../../../../renderer/features/story/step-notes.ts';
@@ -57,15 +55,15 @@ test.each([
     await lab.think(10);
     const recorded = run === 'recipe' ? (await runRecipe(driver, 'duplicate')).run.recorded : undefined;
     if (run === 'demo') await driver.user.playDemo('kill');
-    const { removedSeq = 0, isDeleted } = (await findTopic(driver, topic)) ?? {};
-    const { sinceSeq = 0 } = recorded ?? sim.lab.demo.currentRun ?? {};
-    expect([isDeleted, removedSeq > 0, removedSeq <= sinceSeq]).toEqual([false, true, true]);
+    const rows = (await driver.calls['snapshots.listTopics']({})).filter(({ name }) => name === topic);
+    expect(rows.map(({ isDeleted }) => isDeleted)).toEqual([false, true]);
     const search = async (input: Parameters<ReplayLab['export']>[0]) => [
       [...(await readEntries(await driver.export(input)))].join().includes('MARKED'),
       readFileSync(await driver.export({ ...input, format: 'html' }), 'utf8').includes('MARKED'),
     ];
     expect(await search({ run: recorded ?? 'demo', topics: recorded?.topics ?? [] })).toEqual([false, false]);
-    expect(await search({ topics: [topic] })).toEqual([true, true]);
+    expect(await search({ topics: [topic] })).toEqual([false, false]);
+    expect(await search({ topics: rows.map(({ key }) => key) })).toEqual([true, true]);
   },
 );
 
@@ -99,7 +97,10 @@ test('names and outlines two recipes on topics of one name, and saves the text o
     undefined,
     'duplicate',
   ]);
-  expect((await findTopic(driver, 'payments', opened.source))?.removedSeq).toBeGreaterThan(0);
+  expect(await driver.calls['snapshots.listTopics'](opened)).toMatchObject([
+    { key: 'payments' },
+    { name: 'payments', isDeleted: true },
+  ]);
   // The Export dialog does not show that text, so another file must not have it.
   expect([...(await readEntries(await driver.export(opened)))].join()).not.toMatch(/Part 1|A is replaced/);
 });
@@ -189,32 +190,7 @@ test('leaves a note on the introduction of an earlier demo out of every later fi
     expect((await calls['snapshots.plan']({ ...EVERYTHING, run, notes })).omittedNotes).toEqual(notes);
 });
 
-test('reports each way of removing records that the recording keeps, until the next launch', async () => {
-  const driver = await ReplayLab.start();
-  const { sim } = driver;
-  const listRemoved = async () =>
-    (await driver.calls['snapshots.listTopics']({})).flatMap(({ name, removedSeq }) =>
-      removedSeq > 0 ? name : [],
-    );
-  await driver.user.playDemo('kill');
-  await driver.user.runExternalApp();
-  await (await runRecipe(driver, 'zombie')).leave();
-  expect(await listRemoved()).toEqual([]);
-  await runRecipe(driver, 'compaction');
-  const body = {
-    topics: [{ name: 'PRIVATE-topic', partitions: [{ partitionIndex: 0, offset: 1 }] }],
-    timeoutMs: 1_000,
-  };
-  const { platform, cluster } = sim.lab;
-  await sim.settle(
-    sendRawRequest(platform, { api: DeleteRecords, version: 2, body, port: cluster.port, clientId: 'admin' }),
-  );
-  expect(await listRemoved()).toEqual(['PRIVATE-topic', 'payments2']);
-  await driver.relaunch();
-  expect([await listRemoved(), (await findTopic(driver, 'demo-orders'))?.isDeleted]).toEqual([[], true]);
-});
-
-test('reports the records of a topic whose deletion has left the recording', async () => {
+test('lists a topic whose deletion has left the recording', async () => {
   const driver = await ReplayLab.start();
   const { lab } = driver.sim;
   await driver.user.runExternalApp();
@@ -229,9 +205,13 @@ test('reports the records of a topic whose deletion has left the recording', asy
   lab.journal.clear();
   vi.spyOn(lab, 'excerpts', 'get').mockReturnValue([{ history: replayHistory(events), events }]);
   expect(await driver.calls['snapshots.listTopics']({})).toMatchObject([
-    { name: 'PRIVATE-topic', removedSeq: 0 },
-    { name: 'payments', removedSeq: lab.history.first },
+    { name: 'PRIVATE-topic', isDeleted: false },
+    { name: 'payments', isDeleted: false },
+    { name: 'payments', isDeleted: true },
   ]);
+  expect([...(await readEntries(await driver.export({ topics: ['payments'] })))].join()).not.toContain(
+    'shop',
+  );
 });
 
 test('keeps the unticked topics of each source, also of a file that is opened again', async () => {

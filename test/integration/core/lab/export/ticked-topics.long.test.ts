@@ -48,7 +48,9 @@ async function plan(
   place: SavedRunKind | undefined | null,
   source?: string,
 ) {
-  const selection = selectTopics(await calls['snapshots.listTopics']({ source }), new Set(ticked), place);
+  const all = await calls['snapshots.listTopics']({ source });
+  const keys = ticked.map((topic) => all.find(({ name }) => name === topic)?.key ?? topic);
+  const selection = selectTopics(all, new Set(keys), place);
   const input = { ...EVERYTHING, source, ...requireNonNull(selection, 'a selection') };
   const { name, stepCount } = await calls['snapshots.plan'](input);
   return { input, stepCount, title: formatRunName(name, t) };

@@ -1,0 +1,91 @@
+import type { Task } from '#core/base/task.ts';
+import type { History } from '#core/history/history.ts';
+import {
+  describeDirectory,
+  listSourceTopics,
+  readTopicMentions,
+  type TopicMentions,
+} from '#core/snapshot/scope/source-topics.ts';
+import { type SourceTopic, toDeletedKey } from '#core/snapshot/scope/topic-choice.ts';
+import type { Source } from '../sources/source.ts';
+import { createLogScanner } from './export-source.ts';
+import { listTopicLifetimes, type RecordedTopic } from './topic-lifetimes.ts';
+
+/** Caches what the internal topics mention. The history records every later topic, so an entry is valid until its first position changes. */
+const MENTIONS = new WeakMap<History, { readonly first: number; readonly mentions: TopicMentions }>();
+
+/** Returns the topics that an export can select. They include the deleted ones that the recording or the internal topics still name. */
+export async function readSourceTopics(source: Source, task: Task): Promise<readonly SourceTopic[]> {
+  const { lab, cluster, logs, deletedTopics = [] } = source;
+  lab?.stateReporter.flush();
+  const recording = await source.readRecording();
+  const recorded = recording ? listTopicLifetimes(recording) : [];
+  // The export of a remote cluster has no history.
+  if (cluster?.fetcher) {
+    const existing = recorded.filter(({ deletedSeq }) => deletedSeq === undefined);
+    return listSourceTopics({ present: cluster.metadata.topics(), recorded: existing });
+  }
+  const names = (await logs.listPartitions(task)).map(({ topic }) => topic);
+  // A lesson's script deletes only its own topics, which its steps still draw.
+  if (source.isLesson)
+    return listSourceTopics({
+      present: [...names, ...recorded.map(({ name }) => name)].map((name) => ({ name, createdAtMs: 0 })),
+    });
+  const directory =
+    !cluster && logs.files ? describeDirectory(logs.files.disk, logs.files.directory, names) : undefined;
+  const mentions = recording || directory?.isOwn ? await readMentions(source, recording?.history, task) : [];
+  const deletedKeys = new Set(deletedTopics);
+  const deletedNames = new Set(deletedTopics.map((key) => key.replace(/@.*/, '')));
+  const topics = listSourceTopics({
+    present: cluster?.metadata.topics() ?? directory?.present ?? [],
+    recorded: mergeDemoRuns(
+      recorded.map((topic) =>
+        deletedKeys.has(toDeletedKey(topic))
+          ? { ...topic, deletedSeq: topic.deletedSeq ?? source.lastSeq }
+          : topic,
+      ),
+    ),
+    mentions: new Map([...Array.from(deletedNames, (name) => [name, Infinity] as const), ...mentions]),
+    isDeleted: (name) => Boolean(lab || directory?.isDeleted(name) || deletedNames.has(name)),
+  });
+  // A stopped client of an earlier visit can have used a topic that the recording lacks.
+  const configured = lab?.processes
+    .all()
+    .flatMap(({ settings }) => [settings.topic, settings.consumer?.topic]);
+  return topics.map((topic) =>
+    topic.workspace === undefined && configured?.includes(topic.name)
+      ? { ...topic, workspace: 'sandbox' }
+      : topic,
+  );
+}
+
+/** Joins the deleted topics of consecutive runs of the demo, of which every rehearsal would otherwise leave a row. */
+function mergeDemoRuns(recorded: readonly RecordedTopic[]): readonly RecordedTopic[] {
+  const isEndedDemo = ({ workspace, deletedSeq }: RecordedTopic) =>
+    workspace === 'demo' && deletedSeq !== undefined;
+  const merged: RecordedTopic[] = [];
+  for (const topic of recorded) {
+    const index = isEndedDemo(topic) ? merged.findLastIndex(({ name }) => name === topic.name) : -1;
+    const previous = merged[index];
+    if (previous && isEndedDemo(previous)) merged[index] = { ...previous, deletedSeq: topic.deletedSeq };
+    else merged.push(topic);
+  }
+  return merged;
+}
+
+async function readMentions(
+  { logs }: Source,
+  history: History | undefined,
+  task: Task,
+): Promise<TopicMentions> {
+  const { first = 0 } = history ?? {};
+  const cached = history && MENTIONS.get(history);
+  if (cached?.first === first) return cached.mentions;
+  const partitions = await logs.listPartitions(task);
+  // The export itself reports a partition that is offline or unreadable.
+  const mentions = await readTopicMentions({ partitions, scanLog: createLogScanner(logs) }, task).catch(
+    () => undefined,
+  );
+  if (history && mentions) MENTIONS.set(history, { first, mentions });
+  return mentions ?? cached?.mentions ?? new Map();
+}

@@ -1,0 +1,146 @@
+/** No export has a deleted record or the data of an unticked topic. `DELETION_SEEDS=1-100` runs more seeds. */
+import { readFileSync } from 'node:fs';
+import { constants, inflateRawSync } from 'node:zlib';
+import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js';
+import { join } from 'pathe';
+import { expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import type { ExportTopicView, SavedRunKind } from '#core/lab-api/views/snapshot-views.ts';
+import { selectTopics } from '../../../../../renderer/features/snapshots/export/select-topics.ts';
+import { isOfDeletedRecord, MARKER, MarkedLab, type Marker } from '../../../../support/lab/marked-lab.ts';
+import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { SimLab } from '../../../../support/lab/sim-lab.ts';
+import { toNativePath } from '../../../../support/system/files.ts';
+
+const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['DELETION_SEEDS'] ?? '1-3')
+  .split('-')
+  .map(Number);
+const SEEDS = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index);
+const ACTION_COUNT = 24;
+const GZIP = { magic: Buffer.from([0x1f, 0x8b, 0x08]), headerSize: 10 };
+
+/** Returns the markers in a file, in its ZIP entries, and in every gzip stream within those. */
+async function findMarkers(path: string): Promise<ReadonlySet<string>> {
+  const file = readFileSync(path);
+  const entries = /\.(fence|zip)$/.test(path)
+    ? await new ZipReader(new Uint8ArrayReader(new Uint8Array(file)), { useWebWorkers: false }).getEntries()
+    : [];
+  const parts = [file];
+  for (const entry of entries)
+    if (!entry.directory) parts.push(Buffer.from(await entry.getData(new Uint8ArrayWriter())));
+  for (const part of parts.slice(1))
+    for (let at = part.indexOf(GZIP.magic); at >= 0; at = part.indexOf(GZIP.magic, at + 1))
+      try {
+        parts.push(
+          inflateRawSync(part.subarray(at + GZIP.headerSize), { finishFlush: constants.Z_SYNC_FLUSH }),
+        );
+      } catch {
+        // Other bytes can look like the start of a stream.
+      }
+  const found = parts.flatMap((part) => part.toString('latin1').match(MARKER) ?? []);
+  // A following byte can look like a letter.
+  return new Set(found.map((text) => text.slice(0, 'MK0000'.length)));
+}
+
+/** A source, and what it has of the model. */
+interface Origin {
+  readonly name: string;
+  readonly source?: string;
+  readonly place: SavedRunKind | undefined | null;
+  /** The visit that it recorded; none for a directory. */
+  readonly visit?: number;
+}
+
+function findRow(rows: readonly ExportTopicView[], { topic }: Marker): ExportTopicView | undefined {
+  const keys =
+    topic.deletedInVisit === undefined
+      ? [topic.name]
+      : [`${topic.name}@${topic.id}`, `${topic.name}@earlier`];
+  return keys.flatMap((key) => rows.filter((row) => row.key === key))[0];
+}
+
+/** Returns true if a file with a marker's topic must have the marker. */
+function isRequired(marker: Marker, format: 'fence' | 'html', { visit }: Origin): boolean {
+  const { kind, topic } = marker;
+  const isRecorded = marker.visit === visit;
+  const hasLog = topic.deletedInVisit === undefined;
+  if (isOfDeletedRecord(marker)) return false;
+  if (kind === 'stepnote') return isRecorded;
+  if (kind === 'note') return visit !== undefined && (hasLog || isRecorded);
+  if (format === 'html') return (kind === 'key' || kind === 'value') && hasLog;
+  if (kind === 'id' || kind === 'group') return true;
+  // The timeline has no headers, and a request that also has deleted records is omitted.
+  return kind === 'client' ? isRecorded : hasLog || (isRecorded && kind !== 'header');
+}
+
+async function expectExports(driver: ReplayLab, model: MarkedLab, origin: Origin): Promise<void> {
+  const { source, place } = origin;
+  const rows = await driver.calls['snapshots.listTopics']({ source });
+  const story = source === undefined && {
+    story: { title: '', description: '', notes: await model.listNotes() },
+  };
+  const existing = rows.filter(({ isDeleted }) => !isDeleted);
+  const expectFile = async (
+    path: string,
+    isAllowed: (marker: Marker) => boolean,
+    isNeeded: typeof isAllowed,
+  ) => {
+    const found = await findMarkers(path);
+    const list = (matches: typeof isAllowed) => model.markers.filter(matches).map(({ text }) => text);
+    const has = ({ text }: Marker) => found.has(text.slice(0, 'MK0000'.length));
+    const leaked = list((marker) => has(marker) && (!isAllowed(marker) || isOfDeletedRecord(marker)));
+    const missing = list((marker) => !has(marker) && isAllowed(marker) && isNeeded(marker));
+    expect({ leaked, missing }, `${path} of ${origin.name} after ${model.actions.join(', ')}`).toEqual({
+      leaked: [],
+      missing: [],
+    });
+  };
+  for (const ticked of [undefined, existing, rows.filter(() => model.pick([true, false])), rows]) {
+    // Without ticks, the export gets the selection that the command line passes by default.
+    const selection = ticked ? selectTopics(rows, new Set(ticked.map(({ key }) => key)), place) : { includesDeleted: false };
+    const isTicked = (marker: Marker) => (ticked ?? existing).some((row) => row === findRow(rows, marker));
+    for (const format of selection ? (['fence', 'html'] as const) : []) {
+      const path = await driver.export({ source, ...selection, ...story, format });
+      await expectFile(path, isTicked, (marker) => isRequired(marker, format, origin));
+      if (format === 'html') continue;
+      const opened = await driver.calls['snapshots.open']({ path: toNativePath(path), upload: null });
+      expect(opened.checks.filter(({ outcome }) => outcome === 'bad')).toEqual([]);
+      await driver.calls['opened.close']({ id: opened.archiveId });
+    }
+  }
+  for (const { name: topic } of existing)
+    for (const format of ['zip', 'csv', 'json'] as const) {
+      const path = join(driver.folder, `${origin.name} ${topic} ${model.actions.length}.${format}`);
+      const part =
+        format === 'zip'
+          ? ({ kind: 'partition' } as const)
+          : ({ kind: 'records', format, fromOffset: 0, toOffset: null } as const);
+      await driver.calls['snapshots.save']({ source, topic, partition: 0, part, path: toNativePath(path) });
+      const isStored = (marker: Marker) =>
+        findRow(rows, marker)?.key === topic && marker.kind !== 'note' && marker.place?.partition === 0;
+      await expectFile(path, isStored, (marker) => !isOfDeletedRecord(marker));
+    }
+}
+
+test.each(SEEDS)('exports what is ticked and nothing that was deleted (seed %i)', async (seed) => {
+  const driver = new ReplayLab(await SimLab.start(seed % 3 === 0 ? 3 : 1));
+  const model = new MarkedLab(driver, seed);
+  while (model.actions.length < ACTION_COUNT || model.actions.at(-1)?.startsWith('restart'))
+    await model.act();
+  const { visit } = model;
+  await expectExports(driver, model, { name: 'the sandbox', place: 'sandbox', visit });
+  const story = { title: '', description: '', notes: await model.listNotes() };
+  const whole = await driver.export({ story });
+  await expectExports(driver, model, {
+    name: 'a snapshot',
+    ...(await driver.open(whole)),
+    place: null,
+    visit,
+  });
+
+  await model.restart();
+  await expectExports(driver, model, { name: 'the next launch', place: 'sandbox', visit: model.visit });
+  const { lastVisit } = await driver.calls['snapshots.listSavedRuns'](null);
+  const saved = await driver.open(requireNonNull(lastVisit, 'a saved run').path);
+  await expectExports(driver, model, { name: 'the saved run', ...saved, place: null, visit });
+});
