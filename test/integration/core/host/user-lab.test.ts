@@ -136,7 +136,7 @@ describe("Verify's saved commands", () => {
   async function createOldDirectory(): Promise<string> {
     const data = path.join(home, 'chosen');
     await (await start({ data })).stop();
-    fs.rmSync(`${data}/fencepost-lab.json`, { force: true });
+    removeRecursively(`${data}/fencepost-lab.json`);
     for (const name of ['fencepost-lab.json', 'fencepost-lab.corrupt.json'])
       fs.writeFileSync(`${data}/${name}`, JSON.stringify({ verifyForm: form }), { mode: 0o644 });
     return data;
