@@ -100,18 +100,20 @@ function isContradictory({ type, data }: TimelineLine): boolean {
 }
 
 /** Returns how many of the oldest lines must be omitted for a timeline to stay within the limits of `readTimeline`. */
-export function countExcessLines(
+export async function countExcessLines(
   lines: readonly Buffer[],
+  task: YieldingTask,
   name: EventEntry = ARCHIVE_FILES.timeline,
-): number {
-  let bytes = 0;
-  let values = 0;
-  const lastTooLarge = lines.findLastIndex((line) => {
+): Promise<number> {
+  let [bytes, values, count] = [0, 0, 0];
+  for (const line of lines.slice(-LIMITS.linesMax).reverse()) {
     bytes += line.length;
     values += countJsonValues(line);
-    return values > VALUES_MAX || bytes > ENTRY_BYTES_MAX[name];
-  });
-  return Math.max(lastTooLarge + 1, lines.length - LIMITS.linesMax);
+    if (values > VALUES_MAX || bytes > ENTRY_BYTES_MAX[name]) break;
+    count++;
+    await task.yieldIfDue();
+  }
+  return lines.length - count;
 }
 
 /**

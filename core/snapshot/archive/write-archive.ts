@@ -246,7 +246,7 @@ class ArchiveWriter {
       lines.push(Buffer.from(formatTimelineLine(event, scope, lookups)));
       await this.#target.task.yieldIfDue();
     }
-    const excess = countExcessLines(lines);
+    const excess = await countExcessLines(lines, this.#target.task);
     await this.#addPart('timeline', lines.slice(excess));
     return events.slice(excess);
   }
@@ -260,7 +260,7 @@ class ArchiveWriter {
     const lines = baseline.map((event) =>
       Buffer.from(formatTimelineLine(event, scope, { findProcessId, findPackets: () => undefined })),
     );
-    if (lines.length > 0 && countExcessLines(lines, ARCHIVE_FILES.baseline) === 0)
+    if (lines.length > 0 && (await countExcessLines(lines, this.#target.task, ARCHIVE_FILES.baseline)) === 0)
       await this.#addChunks(ARCHIVE_FILES.baseline, this.#nowMs, coalesceChunks(lines));
   }
 
