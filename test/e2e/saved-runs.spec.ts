@@ -1,5 +1,8 @@
-import { copyFileSync, mkdirSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmdirSync } from 'node:fs';
 import { expect } from '@playwright/test';
+import { formatCommandLine } from '#core/host/command-line.ts';
+import { getBuiltPath } from '#core/host/entries.ts';
+import { EXAMPLE_APPLICATION } from '#core/lab-api/verify-contract.ts';
 import { EXTERNAL_APP } from '../support/lab/lab-user.ts';
 import { readEntries } from '../support/snapshot/edit-archive.ts';
 import { expectNoViolations } from './accessibility.ts';
@@ -8,6 +11,7 @@ import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 import { StepControl } from './pages/step-control.ts';
+import { SEARCH_TIMEOUT_MS } from './pages/verify-page.ts';
 
 test('does not take another file of the same name for the previous run', async ({ page, lab }) => {
   await lab.user.commitRoutinely(await lab.user.startProducer('own-run'), 1);
@@ -128,8 +132,8 @@ test('ticks the topics of each place, saves on Enter, and keeps the run until it
 test('asks before another broker count discards a run that cannot be saved', async ({ page, lab }) => {
   const ui = new LabPage(page);
   const question = page.getByRole('dialog', { name: 'This run could not be saved' });
+  for (const name of ['1', '1.unfinished']) mkdirSync(`${lab.dataDirectory}/fencepost-run-${name}.fence.tmp`);
   await lab.user.runExternalApp();
-  mkdirSync(`${lab.dataDirectory}/fencepost-run-1.fence.tmp`);
   await ui.open(lab.url);
   await ui.goTo('Sandbox');
   await ui.button('1 broker').click();
@@ -139,4 +143,56 @@ test('asks before another broker count discards a run that cannot be saved', asy
   }
   await expect(ui.button('3 of 3 brokers running')).toBeVisible();
   await expect(page.getByText('The last steps of the previous run cannot be replayed')).toBeVisible();
+});
+
+test('stores a title once the disk accepts it, and names the run with it after a kill', async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  const dialog = new ExportDialog(page);
+  const obstacle = `${lab.dataDirectory}/fencepost-lab.json.tmp`;
+  await lab.user.runExternalApp();
+  await ui.open(lab.url);
+  await ui.goTo('Sandbox');
+  await dialog.openExpanded();
+  mkdirSync(obstacle);
+  await dialog.root.getByLabel('Title').fill('Week 3');
+  const warning = dialog.root.getByText('could not be saved in the data folder');
+  await expect(warning).toBeVisible();
+  rmdirSync(obstacle);
+  await expect(warning).toBeHidden();
+
+  lab.process.kill('SIGKILL');
+  await lab.quit();
+  await lab.launch();
+  await ui.open(lab.url);
+  await dialog.openSavedRun('Week 3');
+  await dialog.expectTicked([EXTERNAL_APP.topic]);
+});
+
+test('keeps the results of a running search when it is ended, and reports where they are', async ({
+  page,
+  lab,
+}) => {
+  test.setTimeout(SEARCH_TIMEOUT_MS);
+  const command = formatCommandLine([process.execPath, getBuiltPath('example.cjs'), 'faulty']);
+  const target = { ...EXAMPLE_APPLICATION, command, directory: lab.dataDirectory };
+  await lab.call('verify.start', { target, language: 'en', discardsResults: false });
+  await expect
+    .poll(async () => (await lab.call('verify.describe', null))?.hasUnsavedResults, {
+      timeout: SEARCH_TIMEOUT_MS,
+    })
+    .toBe(true);
+  let printed = '';
+  lab.process.stderr?.on('data', (chunk) => {
+    printed += chunk;
+  });
+  await lab.quit();
+  await expect.poll(() => printed).toMatch(/fault search are kept in .+\.zip\n/);
+  const [, path = ''] = /kept in (.+)/.exec(printed) ?? [];
+  expect(readFileSync(path, 'latin1')).toContain('report.html');
+  await lab.launch();
+  await new LabPage(page).open(lab.url);
+  await expect(page.getByText(`The results of your last fault search are in ${path}.`)).toBeVisible();
 });

@@ -2,8 +2,10 @@ import { expect } from '@playwright/test';
 import { startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createTransportPair } from '../support/lab/transport-pair.ts';
+import { readEntries } from '../support/snapshot/edit-archive.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test as base } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage, ProcessCard } from './pages/lab-page.ts';
 
 /** Starts the lab with a snapshot that has two producers of one name, and the open transaction of the first. */
@@ -29,7 +31,8 @@ const test = base.extend({
     await client.call('producers.send', { process: processId, count: 3 });
     await client.call('producers.flush', { process: processId });
     const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
-    const story = { title: 'Blocked LSO', description: 'Why does the consumer wait?', notes: [] };
+    const notes = [{ topic: 'orders', partition: 0, offset: 0, text: 'The LSO stops here' }];
+    const story = { title: 'Blocked LSO', description: 'Why does the consumer wait?', notes };
     await client.call('snapshots.export', { ...selection, path, scenario: null, story });
     await running.stop();
     await use([path]);
@@ -52,6 +55,12 @@ test('continues from a snapshot in the sandbox and returns to the lab', async ({
   await banner.getByRole('button', { name: 'Description' }).click();
   await expect(dialog).toContainText('Why does the consumer wait?');
   await page.keyboard.press('Escape');
+  const exporting = new ExportDialog(page);
+  await exporting.openExpanded();
+  await expect(exporting.root.getByLabel(/^orders-0, offset 0/)).toHaveValue('The LSO stops here');
+  const handIn = await readEntries(await (await exporting.download()).path());
+  expect(String(handIn.get('story.json'))).toContain('The LSO stops here');
+  await exporting.close();
   await ui.selectClient('A');
   await new ProcessCard(page, 'A').press('Restart');
   await expect(page.getByRole('gridcell', { name: /ABORT/ }).first()).toBeVisible();

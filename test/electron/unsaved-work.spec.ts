@@ -4,6 +4,7 @@ import { getBuiltPath } from '#core/host/entries.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { SEARCH_TIMEOUT_MS, VerifyPage } from '../e2e/pages/verify-page.ts';
 import { fillBeyondLimit } from '../support/lab/fill-beyond-limit.ts';
+import { readEntries } from '../support/snapshot/edit-archive.ts';
 import { fixturePath } from '../support/system/files.ts';
 import { test } from './desktop-window.ts';
 
@@ -56,4 +57,21 @@ test('leaving or closing a copy needs confirmation if its changed logs cannot be
   await window.answerMessageBox(question, 'Cancel');
   await app.evaluate((electron) => electron.app.quit());
   await Promise.all([app.waitForEvent('close'), window.answerMessageBox(question, 'Discard and Quit')]);
+});
+
+test('keeps an oversized copy without a question when the system shuts down', { tag: '@full' }, async ({
+  desktop,
+}) => {
+  const window = await desktop.start();
+  const { app, labPage } = window;
+  await window.drop(fixturePath('snapshots/zombie-is-fenced.fence'));
+  await labPage.button('Continue in the sandbox').click();
+  await labPage.button('Continue on a copy').click();
+  await expect(labPage.button('Return to my lab')).toBeVisible();
+  await fillBeyondLimit(createNodePlatform(), await labPage.readBootstrap(), 'load');
+  const closed = app.waitForEvent('close');
+  await app.evaluate(({ powerMonitor }) => void powerMonitor.emit('shutdown'));
+  await closed;
+  const entries = await readEntries(desktop.path('data/fencepost-kept-copy.fence'));
+  expect([...entries.keys()].join()).toContain('logs/load-0/');
 });

@@ -268,7 +268,9 @@ export class RunFiles {
         });
       return result;
     } finally {
-      await Promise.allSettled([folder, temporary].map((each) => disk.removeAsync(each)));
+      ignoreDiskError(() => disk.remove(temporary));
+      // After a kill, a folder is only removed if it still has its marker file, so that goes last.
+      await disk.removeAsync(path).finally(() => disk.removeAsync(folder));
     }
   }
 

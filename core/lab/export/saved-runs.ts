@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Cancel } from '#core/base/clock.ts';
+import { type Cancel, sleep } from '#core/base/clock.ts';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { joinFirst } from '#core/base/join-first.ts';
 import { describeError, type Message } from '#core/base/message.ts';
@@ -227,6 +227,8 @@ export class SavedRuns {
             ? lab.history.cluster.listTopics().map(({ name }) => name)
             : listOversizedTopics(lab, run);
         this.files.writeText(this.#getPath(run), this.#readText(run));
+        // Both this and the start of the export read the whole history.
+        await sleep(lab.clock, 0);
         await this.#exportTo(toUnfinishedPath(this.#getPath(run)), run, omitted, signal);
       }
     } catch (error) {

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
 import { readRunText } from '#core/lab/export/drafts.ts';
 import { LabClient } from '#core/lab-api/client.ts';
+import { toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { fillBeyondLimit } from '../../../support/lab/fill-beyond-limit.ts';
@@ -15,7 +16,7 @@ import {
   setLines,
   writeEntries,
 } from '../../../support/snapshot/edit-archive.ts';
-import { createTestDirectory } from '../../../support/system/files.ts';
+import { copyRecursively, createTestDirectory } from '../../../support/system/files.ts';
 
 const YEAR_MS = 365 * 24 * 3600 * 1000;
 const WAIT = { timeout: 60_000 };
@@ -231,6 +232,27 @@ test('gives each copy the notes of its sender, and saves no run for them alone',
   await client.call('snapshots.discardCopy', {});
   expect(readText()).toMatchObject({ description: '', notes: [] });
   expect((await client.call('snapshots.listSavedRuns', null)).runs).toEqual([]);
+});
+
+test('replays the work on a killed copy with its logs, which were temporary', async () => {
+  const data = join(folder, 'killed');
+  const { running, client, open, waitForCommand } = await start({ data });
+  await client.call('snapshots.startCopy', await open(exercise));
+  await client.call('producers.restart', { process: 'A' });
+  await waitForCommand('begin');
+  await running.lab.savedRuns?.saveInBackground(new AbortController().signal);
+  const key = toVisitDraftKey('lab', running.lab.startedAtMs);
+  const draft = { key, title: 'Hand-in', description: '', notes: [], editedAtMs: 1, isExported: false };
+  await client.call('snapshots.saveDraft', draft);
+  copyRecursively(data, `${data}-left`, (name) => !name.includes('.lock'));
+  const next = await start({ data: `${data}-left` });
+  const { runs } = await next.client.call('snapshots.listSavedRuns', null);
+  expect(runs).toMatchObject([{ name: { title: 'Hand-in', moment: { values: { client: 'A' } } } }]);
+  const { partitions } = await next.client.call('snapshots.open', {
+    path: runs[0]?.path ?? '',
+    upload: null,
+  });
+  expect(partitions).toContainEqual(expect.objectContaining({ topic: 'orders', logEndOffset: 4 }));
 });
 
 test('keeps all logs of an oversized copy when it is terminated, and reports where', async () => {
