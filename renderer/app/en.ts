@@ -60,7 +60,7 @@ export const appEn = {
 
   'connection.connecting': 'Connecting to the lab',
   'connection.lost': 'The connection to the lab is lost. Reconnecting; the values shown may be out of date.',
-  'connection.ended.title': 'This tab is no longer connected to the lab.',
+  'connection.ended.title': 'This window is no longer connected to the lab.',
   'connection.ended':
     'Fencepost was stopped or restarted, so nothing that you do here is saved. Start Fencepost if it is not running, and open the new URL printed in the terminal.',
   'connection.refreshFailed': 'A refresh failed. The values shown may be out of date.',

@@ -62,7 +62,7 @@ export const appKo: Record<keyof typeof appEn, string> = {
 
   'connection.connecting': '실습 환경에 연결하는 중입니다',
   'connection.lost': '실습 환경과 연결이 끊어져 다시 연결하는 중입니다. 표시된 값이 최신이 아닐 수 있습니다.',
-  'connection.ended.title': '이 탭은 더 이상 실습 환경에 연결되어 있지 않습니다.',
+  'connection.ended.title': '이 창은 더 이상 실습 환경에 연결되어 있지 않습니다.',
   'connection.ended':
     'Fencepost가 종료되었거나 다시 시작되어 여기서 하는 작업은 저장되지 않습니다. Fencepost가 꺼져 있다면 실행한 뒤 터미널에 출력된 새 URL을 여세요.',
   'connection.refreshFailed': '새로 고침에 실패했습니다. 표시된 값이 최신이 아닐 수 있습니다.',

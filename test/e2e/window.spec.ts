@@ -86,7 +86,7 @@ test('a tab that outlives its lab reports that nothing is saved, in its own lang
   await game.open();
   await lab.quit();
   await lab.launch();
-  await expect(page.getByText('이 탭은 더 이상 실습 환경에 연결되어 있지 않습니다.')).toBeVisible();
+  await expect(page.getByText('이 창은 더 이상 실습 환경에 연결되어 있지 않습니다.')).toBeVisible();
   await expect(page.getByText('다시 연결하는 중')).toBeHidden();
   await game.button('challenge.hint').click();
   await expect(page.getByText(/연결되어 있지 않아/).first()).toBeVisible();

@@ -30,9 +30,7 @@
 </script>
 
 {#if session.connectionState === 'ended'}
-  <div role="alert">
-    <ErrorBlock isBar title={text.t('connection.ended.title')} text={text.t('connection.ended')} />
-  </div>
+  <ErrorBlock isBar title={text.t('connection.ended.title')} text={text.t('connection.ended')} />
 {:else if session.connectionState === 'lost' && session.lab !== null}
   <div role="status"><ErrorBlock isBar glyph="waiting" title={text.t('connection.lost')} /></div>
 {:else if source.pollFailure}
