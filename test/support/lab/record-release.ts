@@ -13,7 +13,8 @@ import { chooseAction, isInProgress } from '#core/lab-api/views/demo-views.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { CourseProgress } from '#core/lab-api/views/lesson-views.ts';
 import { type Draft, type StoryText, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
-import { createTestDirectory, fixturePath } from '../system/files.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { createTestDirectory, fixturePath, repositoryPath } from '../system/files.ts';
 import { createTransportPair } from './transport-pair.ts';
 
 /** The contents of `written.json`: what the user entered. A field is absent if the release could not store it. */
@@ -51,14 +52,15 @@ const PRODUCER = {
   config: {},
 };
 
+const { version } = JSON.parse(fs.readFileSync(repositoryPath('package.json'), 'utf8'));
+const output = fixturePath(`releases/${version}`);
+// This fails if the folder exists, because later code must never replace what a release wrote.
+fs.mkdirSync(output);
 const folder = createTestDirectory();
 const running = await startLab({ data: `${folder}/data`, port: 0 });
 const [windowEnd, labEnd] = createTransportPair();
 running.serveWindow(labEnd);
 const client = new LabClient(windowEnd);
-const output = fixturePath(`releases/${(await client.call('app.about', null)).version}`);
-fs.rmSync(output, { recursive: true, force: true });
-fs.mkdirSync(output, { recursive: true });
 
 const replicated = await writeToThreeBrokers();
 await runDemo();
@@ -85,7 +87,7 @@ execFileSync(
   ],
   { cwd: folder },
 );
-fs.rmSync(folder, { recursive: true });
+removeRecursively(folder);
 
 async function poll<T>(read: () => Promise<T | undefined | false>): Promise<T> {
   for (;;) {
