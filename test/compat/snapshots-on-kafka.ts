@@ -4,7 +4,7 @@
  * README. Exits with 1 if a check fails.
  *
  * Snapshots are taken while idle, while five producers write, with an open transaction, after compaction, after
- * SIGKILL, while the lab's broker is down, with a topic filter, with redaction, on three brokers after failovers, and with
+ * SIGKILL, while the lab's broker is down, with a topic filter, with deleted records, with redaction, on three brokers after failovers, and with
  * prepared transactions whose markers Kafka must write.
  *
  *   npx tsx test/compat/snapshots-on-kafka.ts [--only NAME] [--port 22500] [--seed 1]
@@ -32,6 +32,7 @@ import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { CLIENT_VERSIONS, WireProducer } from '../support/protocol/wire-producer.ts';
+import { writeAndDeleteRecords } from './snapshots/deleted-records.ts';
 import { followReadme } from './snapshots/follow-readme.ts';
 import { prepareOpenTransactions } from './snapshots/prepare-transactions.ts';
 import { verifyOnKafka } from './snapshots/verify-on-kafka.ts';
@@ -136,6 +137,19 @@ const CASES: { readonly [name: string]: SnapshotCase } = {
       }
       await lab.snapshots?.export({ ...SELECT_ALL, topics: ['orders'] }, { path, scenario: null });
     }, 'filtered'),
+  'deleted-records': (path) =>
+    withLab(async (running) => {
+      const expected = await writeAndDeleteRecords(running.lab);
+      await exportLab(running, path);
+      const out = join(folder, 'deleted-records-compared');
+      await extractArchive({ disk, codecs, path, task: new Task({ clock }) }, out);
+      for await (const { topic, records, read_committed: consumer } of inspect(disk, `${out}/logs`)) {
+        const values = records.flatMap(({ offset, value }) =>
+          consumer.offsets.includes(offset) ? [value] : [],
+        );
+        if (expected.has(topic)) assert.deepEqual({ topic, values }, { topic, values: expected.get(topic) });
+      }
+    }, 'deleted'),
   redacted: (path) =>
     withLab(async ({ lab }) => {
       await writeSampleData(attachToBroker(lab.cluster.port), 'orders');

@@ -1,4 +1,4 @@
-/** Two pieces of work in one visit, each marked and exported. The second file must not receive anything of the first unnoticed. */
+/** Two pieces of work in one visit, each marked and exported. The second file has the first only if its topic is ticked. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
@@ -17,7 +17,6 @@ const CHANGES = ['kept', 'unticked', 'deleted', 'created again'] as const;
 const MARKS = ['record', 'title', 'description', 'step', 'remark'] as const;
 /** The buttons that export a recipe. The second is in the title bar. */
 const BUTTONS = ['Export this run', 'Export'] as const;
-const WARNING = /can show (its|removed) records/;
 
 type Kind = (typeof KINDS)[number];
 /** `name` is the prefix of its marks. */
@@ -173,9 +172,14 @@ for (const { first, second, change, button } of sample(CASES, { long: 6 }))
     expect(await dialog.root.getByText('ONE-description').isVisible()).toBe(isShared);
     await author.write(two);
     const row = author.row(one.topic);
-    const isTicked = !isRun(two) && (change === 'created again' || (change === 'kept' && first !== 'demo'));
-    if (one.topic !== two.topic) await expect(row.getByRole('checkbox')).toBeChecked({ checked: isTicked });
-    expect(WARNING.test(String(await row.textContent()))).toBe(isTicked && isRemoved);
+    const isTicked = !isRun(two) && change === 'kept' && first !== 'demo';
+    const own = isRemoved ? row.filter({ hasText: 'deleted' }) : row;
+    if (isRemoved || one.topic !== two.topic)
+      await expect(own.getByRole('checkbox')).toBeChecked({ checked: isTicked });
+    if (change === 'created again')
+      await expect(row.filter({ hasNotText: 'deleted' }).getByRole('checkbox')).toBeChecked({
+        checked: !isRun(two),
+      });
     // An earlier demo has no steps.
     const earlier = ['record', 'remark', ...(first === 'demo' ? [] : ['step'])];
     const expected = [...(isTicked ? listMarks(one, earlier) : []), ...listMarks(two)];
@@ -232,7 +236,6 @@ test('exports a recipe’s handout again after a reload', async ({ page, lab }) 
   await recipe.choose('Compact a key away');
   await recipe.finish();
   await author.openDialog(work);
-  await expect(author.dialog.topics).not.toContainText(WARNING);
   await author.write(work);
   const marks = await author.save();
   expect(marks[0]).toEqual(listMarks(work, ['title', 'description']));

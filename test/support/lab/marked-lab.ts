@@ -2,11 +2,10 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import { listTopicNotes, type Note, toVisitDraftKey } from '#core/lab-api/views/story-views.ts';
-import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { DEFAULT_SETTINGS } from '../../../renderer/features/sandbox/producer/producer-defaults.ts';
+import { deleteRecords } from './delete-records.ts';
 import type { ReplayLab } from './replay-lab.ts';
 import { StepLab } from './step-lab.ts';
 
@@ -246,17 +245,10 @@ export class MarkedLab {
       // An empty segment cannot be rolled.
       await this.#lab.press('topics.rollSegment', log).catch(() => undefined);
     }
-    const partitions = topic.startOffsets.map((start, partitionIndex) => {
-      const offset = start + this.#random.nextInt(this.#findEndOffset(topic, partitionIndex) - start + 1);
-      topic.startOffsets[partitionIndex] = offset;
-      return { partitionIndex, offset };
-    });
-    const { platform, cluster } = sim.lab;
-    const body = { topics: [{ name: topic.name, partitions }], timeoutMs: 1_000 };
-    for (const { port } of cluster.control?.brokers() ?? [])
-      await sim.settle(
-        sendRawRequest(platform, { api: DeleteRecords, version: 2, body, port, clientId: 'admin' }),
-      );
+    for (const [partition, start] of topic.startOffsets.entries())
+      topic.startOffsets[partition] =
+        start + this.#random.nextInt(this.#findEndOffset(topic, partition) - start + 1);
+    await sim.settle(deleteRecords(sim.lab, topic.name, topic.startOffsets));
   }
 
   async #deleteTopic(topic: MarkedTopic): Promise<void> {

@@ -41,7 +41,21 @@ export function upgradeRecording(
   const hasType = (wanted: EventType) =>
     [baseline, lines].some((each) => each.some(({ type }) => type === wanted));
   const numbered = (hasType('frame.received') ? lines : addArrivals(lines)).map(addException);
-  return hasType('topic.described') ? numbered : addTopicStates(numbered);
+  const described = hasType('topic.described') ? numbered : addTopicStates(numbered);
+  return hasType('log.recordsDeleted') ? described : addDeletions(described);
+}
+
+/** Upgrades a recording from before DeleteRecords had an event. A log start offset that rises during such a request is its effect. */
+function addDeletions(lines: readonly TimelineLine[]): readonly TimelineLine[] {
+  let receivedAtMs = Infinity;
+  const upgrade = (line: TimelineLine): TimelineLine[] => {
+    if (line.type === 'frame.exchanged' && line.data.api === 'DeleteRecords')
+      receivedAtMs = Math.min(receivedAtMs, line.data.receivedAtMs);
+    if (line.type !== 'log.startRaised' || line.atMs < receivedAtMs) return [line];
+    const { logStartOffset: endOffset, ...partition } = line.data;
+    return [{ ...line, type: 'log.recordsDeleted', data: { ...partition, endOffset } }, line];
+  };
+  return lines.toReversed().flatMap(upgrade).reverse();
 }
 
 /**

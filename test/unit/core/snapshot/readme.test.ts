@@ -60,6 +60,23 @@ it.each([
   expect((await render({}, { title })).split('\n')[0]).toBe(heading);
 });
 
+it('does not show a topic name as emphasis', async () => {
+  const partitions = [createPartition('_a_.__b__', 0, 0)];
+  const decided = [
+    {
+      transactionalId: 'id',
+      producerId: 0,
+      epoch: 0,
+      outcome: 'committed',
+      partitions: ['_a_.__b__-0'],
+    } as const,
+  ];
+  const rows = (await render({ partitions, decided }))
+    .split('\n')
+    .filter((line) => line.startsWith('|') && line.includes('.'));
+  expect(rows.filter((row) => row.includes(String.raw`\_a\_.\_\_b\_\_`))).toHaveLength(2);
+});
+
 it('does not let a title or a cluster ID add a command', async () => {
   const text = 'a\n```sh\nreboot\n```';
   expect(await render({ clusterId: text }, { title: text })).not.toMatch(/^reboot/m);

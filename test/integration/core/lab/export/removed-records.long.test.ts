@@ -1,0 +1,175 @@
+/** A replay keeps what the broker removed by itself, and loses only the contents of what a user deleted. */
+import { readFileSync } from 'node:fs';
+import { join } from 'pathe';
+import { expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
+import { deleteRecords } from '../../../../support/lab/delete-records.ts';
+import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { SimLab } from '../../../../support/lab/sim-lab.ts';
+import { StepLab } from '../../../../support/lab/step-lab.ts';
+import { RecipeUser } from '../../../../support/recipes/recipe-user.ts';
+import { getLines, readEntries, setLines, writeEntries } from '../../../../support/snapshot/edit-archive.ts';
+import { runCli } from '../../../../support/system/cli.ts';
+import { copyRecursively, createTestDirectory } from '../../../../support/system/files.ts';
+
+const findMarks = (contents: unknown) =>
+  [...new Set(String(contents).match(/MARK-(\d|id|refund|old|new|again)/g))].sort();
+const searchSnapshot = async (path: string) =>
+  findMarks(Buffer.concat([...(await readEntries(path)).values()]));
+
+async function runRecipe(driver: ReplayLab, id: string): Promise<RecipeUser> {
+  const recipe = requireNonNull(
+    RECIPES.find((each) => each.id === id),
+    id,
+  );
+  const user = await RecipeUser.start(new StepLab(driver.sim), recipe);
+  await user.pressNext();
+  return user;
+}
+
+/** Writes one transaction with one batch. */
+async function write({ sim }: ReplayLab, topic: string, transactionalId: string, values: readonly string[]) {
+  const config = {
+    'bootstrap.servers': sim.lab.cluster.bootstrap,
+    'transactional.id': transactionalId,
+    'linger.ms': '20',
+  };
+  const producer = new KafkaProducer({ platform: sim.lab.platform, config });
+  await sim.settle(producer.initTransactions());
+  producer.beginTransaction();
+  await sim.settle(
+    Promise.all(values.map((value) => producer.send({ topic, partition: 0, value: `${value} ` }))),
+  );
+  await sim.settle(producer.commitTransaction().then(() => producer.close()));
+}
+
+async function startWithRecords(): Promise<ReplayLab> {
+  const driver = new ReplayLab(await SimLab.start(1, { savesInBackground: true }));
+  await write(driver, 'orders', 'till', ['MARK-0', 'MARK-1', 'MARK-2', 'MARK-3']);
+  return driver;
+}
+
+/** Returns the values that each step of a source draws. */
+async function listDrawnValues(driver: ReplayLab, source: ReplayLab['live']) {
+  const { steps } = await driver.read(source);
+  return steps.map(({ en, scene }) => [en.headline, JSON.stringify(scene).match(/"value":"[^"]*"/g)]);
+}
+
+test.each([
+  ['compaction', 1],
+  ['failover', 3],
+] as const)(
+  'draws the records that the recipe %s removed, beside a deletion in another topic',
+  async (id, brokerCount) => {
+    const driver = new ReplayLab(await SimLab.start(brokerCount));
+    await write(driver, 'orders', 'till', ['MARK-0', 'MARK-1']);
+    await driver.sim.settle(deleteRecords(driver.sim.lab, 'orders', [1]));
+    const { recorded: run } = (await runRecipe(driver, id)).run;
+    const opened = await driver.open(await driver.export({ run, topics: run.topics }));
+    const { steps } = await driver.read(opened);
+    expect(JSON.stringify(steps)).toMatch(id === 'compaction' ? /"isRemoved":true/ : /truncated/i);
+    const live = await listDrawnValues(driver, { subject: 'sandbox' });
+    const exported = await listDrawnValues(driver, opened);
+    expect(live).toEqual(expect.arrayContaining(exported));
+    expect(new Set(exported.flatMap(([, values]) => values ?? [])).size).toBeGreaterThan(1);
+  },
+);
+
+test('keeps the steps of deleted records, and draws neither their values nor a tombstone', async () => {
+  const driver = await startWithRecords();
+  const before = await driver.read({ subject: 'sandbox' });
+  await driver.sim.settle(deleteRecords(driver.sim.lab, 'orders', [2]));
+  for (const [parts, marks] of [
+    [undefined, ['MARK-2', 'MARK-3']],
+    [['timeline'], []],
+  ] as const) {
+    const { steps } = await driver.read(await driver.open(await driver.export({ parts })));
+    expect(steps.map(({ en }) => en.headline)).toEqual(before.steps.map(({ en }) => en.headline));
+    expect(findMarks(JSON.stringify(steps))).toEqual(marks);
+    const lanes = steps.flatMap(({ scene }) => (scene.diagram === 'system' ? scene.lanes : []));
+    const records = lanes.flatMap(({ batches }) =>
+      batches.flatMap((batch) => (batch.marker ? [] : batch.records)),
+    );
+    expect(records.filter(({ value }) => value === null)).toEqual([]);
+  }
+});
+
+test('finds the deletions in a log snapshot from before they had an event', async () => {
+  const driver = await startWithRecords();
+  const entries = await readEntries(await driver.export({ parts: ['timeline', 'frames'] }));
+  const lines = getLines(entries, 'timeline.ndjson');
+  const { last } = driver.sim.lab.history;
+  await driver.sim.settle(deleteRecords(driver.sim.lab, 'orders', [2]));
+  const later = driver.sim.lab.journal.since(last).filter(({ type }) => type !== 'log.recordsDeleted');
+  setLines(entries, 'timeline.ndjson', [...lines, ...later.map((event) => JSON.stringify(event))]);
+  const path = join(driver.folder, 'old.fence');
+  writeEntries(path, entries);
+  expect(await searchSnapshot(path)).toHaveLength(4);
+  expect(await searchSnapshot(await driver.export(await driver.open(path)))).toEqual(['MARK-2', 'MARK-3']);
+});
+
+test('leaves out what was deleted between the last background save and a kill', async () => {
+  const driver = await startWithRecords();
+  const { sim } = driver;
+  await write(driver, 'refunds', 'MARK-id', ['MARK-refund']);
+  await sim.lab.savedRuns?.saveInBackground(new AbortController().signal);
+  await sim.settle(deleteRecords(sim.lab, 'orders', [2]));
+  await sim.settle(sim.lab.cluster.admin.deleteTopics(['refunds']));
+  const directory = createTestDirectory({ prefersMemory: true });
+  copyRecursively(sim.lab.directory, directory, (name) => !name.includes('.lock'));
+  const next = new ReplayLab(await SimLab.start(1, { directory }));
+  const { runs } = await next.calls['snapshots.listSavedRuns'](null);
+  const saved = await next.open(runs[0]?.path ?? '');
+  expect(await searchSnapshot(await next.export({ ...saved, includesDeleted: false }))).toEqual([
+    'MARK-2',
+    'MARK-3',
+  ]);
+  expect(await searchSnapshot(await next.export(saved))).toEqual([
+    'MARK-2',
+    'MARK-3',
+    'MARK-id',
+    'MARK-refund',
+  ]);
+});
+
+test('omits deleted data on the command line, except from a segment’s copy', async () => {
+  const driver = await startWithRecords();
+  const { sim, folder } = driver;
+  await write(driver, 'refunds', 'MARK-old', ['MARK-refund']);
+  await sim.settle(sim.lab.cluster.admin.deleteTopics(['refunds']));
+  await new StepLab(sim).think(10);
+  await write(driver, 'refunds', 'MARK-new', ['MARK-again']);
+  await sim.settle(deleteRecords(sim.lab, 'orders', [2]));
+  const whole = await driver.export();
+  await sim.settle(sim.lab.stop());
+  const run = async (source: string, name: string, ...options: string[]) => {
+    const out = join(folder, name);
+    const { status, out: stdout, err } = await runCli('export', source, '--out', out, '--force', ...options);
+    expect([status, err]).toEqual([0, '']);
+    return {
+      marks: name.endsWith('.fence') ? await searchSnapshot(out) : findMarks(readFileSync(out)),
+      stdout,
+    };
+  };
+  const remaining = ['MARK-2', 'MARK-3', 'MARK-again', 'MARK-new'];
+  for (const source of [sim.lab.directory, whole]) {
+    const { marks, stdout } = await run(source, 'out.fence');
+    expect(marks).toEqual(remaining);
+    expect(stdout).toMatch(/1 deleted topic is omitted/);
+    expect(stdout).toMatch(/1 partition stored deleted records/);
+  }
+  const { directory } = sim.lab;
+  expect((await run(directory, 'out.fence', '--include-deleted-topics')).marks).toEqual([
+    ...remaining,
+    'MARK-old',
+  ]);
+  expect((await run(directory, 'out.fence', '--transactional-id', 'MARK-old')).marks).toEqual(['MARK-old']);
+  const partition = ['--partition', 'orders-0'];
+  expect((await run(directory, 'out.csv', ...partition, '--format', 'csv')).marks).toEqual([
+    'MARK-2',
+    'MARK-3',
+  ]);
+  expect((await run(directory, 'out.log', ...partition, '--segment', '0')).marks).toHaveLength(4);
+});
