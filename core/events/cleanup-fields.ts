@@ -1,5 +1,6 @@
 /** The fields with which events describe compaction and retention. */
 import type { InferOutput } from 'valibot';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { SEGMENTS } from './cluster-fields.ts';
 import { decimal, flag, integer, list, nullable, oneOf, optional, struct } from './event-fields.ts';
 
@@ -36,6 +37,9 @@ export const CLEANING_EFFECT = struct({
 
 /** The limit that made retention delete segments. */
 export const DELETION_CAUSE = oneOf('time', 'size', 'logStartOffset');
+
+/** The records below `endOffset` that DeleteRecords removed from a partition, and the position of the latest such request. */
+export type RecordDeletion = TopicPartition & { readonly endOffset: number; readonly seq: number };
 
 /** A change of a leader's segments. `offset` is the end of the segments concerned, and `count` the number of removed items. */
 export type LogChange = { readonly offset: number } & (

@@ -40,9 +40,14 @@ export function formatContent(preview: string | null): string {
   return text === undefined ? (formatInteger(start) ?? preview) : formatText(text);
 }
 
-/** Formats a record's key, or its value if it has no key. */
+/** Formats a record's key, or its value if it has no key. A record whose contents an export omitted has neither. */
 export function formatRecordName({ key, value }: Readonly<Record<'key' | 'value', string | null>>): string {
-  return formatContent(key ?? value);
+  return formatContent(key ?? value ?? '?');
+}
+
+/** Formats a record's key or value. If both are missing, they are unknown, because a null value would mean a tombstone. */
+export function formatRecordPart(record: Readonly<Record<'key' | 'value', string | null>>, part: 'key' | 'value'): string {
+  return (record.key ?? record.value) === null ? formatRecordName(record) : formatContent(record[part]);
 }
 
 /** Reads four or eight bytes as Kafka's `IntegerDeserializer` and `LongDeserializer` do. Returns undefined for another size. */

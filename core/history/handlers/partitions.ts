@@ -1,6 +1,6 @@
 import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
-import type { EventPayload } from '#core/events/events.ts';
+import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { isLostToReusedSequence } from '../batch.ts';
 import type { Attempt, Copy } from '../entities.ts';
@@ -12,9 +12,6 @@ import type { Transactions } from './transactions.ts';
 
 const READS_MAX = 8;
 const EMPTY_LOG = { logStartOffset: 0, logEndOffset: 0, highWatermark: 0, lastStableOffset: 0 };
-
-/** The records that DeleteRecords requests removed from a partition, and the position of the latest such request. */
-export type RecordDeletion = EventPayload<'log.recordsDeleted'> & { readonly seq: Seq };
 
 /** Follows each partition's leadership and each replica's log. */
 export class Partitions {

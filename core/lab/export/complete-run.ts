@@ -1,7 +1,7 @@
 /** Turns what a killed lab left of a run into a whole saved run. */
 
 import { Task } from '#core/base/task.ts';
-import type { RecordDeletion } from '#core/history/handlers/partitions.ts';
+import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
 import type { History } from '#core/history/history.ts';
 import { findStepRecipe } from '#core/lab-api/run-name.ts';
 import { SELECTION_WITH_DELETED } from '#core/lab-api/views/snapshot-views.ts';

@@ -83,7 +83,10 @@ function compareTopics(a: SourceTopic, b: SourceTopic): number {
 
 async function countRecords({ logs }: Source, partitions: readonly SnapshotPartitionView[], task: Task) {
   const counts = { records: 0, markers: 0 };
-  for await (const { head } of scanBatches({ partitions, scanLog: createLogScanner(logs) }, () => true, task))
-    counts[head.isControl ? 'markers' : 'records'] += head.count;
+  const scanLog = createLogScanner(logs);
+  for (const partition of partitions)
+    for await (const { head } of scanBatches({ partitions: [partition], scanLog }, () => true, task))
+      // DeleteRecords can move the log start offset into a batch.
+      counts[head.isControl ? 'markers' : 'records'] += Math.min(head.count, head.lastOffset + 1 - partition.logStartOffset);
   return counts;
 }

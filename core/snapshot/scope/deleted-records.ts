@@ -8,7 +8,6 @@ import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventRedactor } from '#core/events/event-fields.ts';
 import { EVENT_BODY } from '#core/events/events.ts';
 import { SENT_BATCH, type SentBatch } from '#core/events/sent-batch.ts';
-import type { Seq } from '#core/history/timeline.ts';
 import { findPinPosition, type RecordPin } from '#core/lab-api/views/story-views.ts';
 import { decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
@@ -25,7 +24,7 @@ interface Deletion {
   /** Exclusive. */
   readonly endOffset: number;
   /** The position at which the log reached `endOffset`. An earlier write at an unknown offset can be one of the deleted ones. */
-  reachedSeq: Seq;
+  reachedSeq: number;
   /** The checksums of those records and their batches, which identify their retries. */
   readonly checksums: Set<number>;
 }
@@ -79,7 +78,7 @@ export function findRemovedNotes<Pin extends RecordPin>(
 }
 
 /** Identifies a partition among those of all topics that have had its name. */
-function toLogKey(choice: TopicChoice, { topic, partition }: TopicPartition, seq: Seq): string {
+function toLogKey(choice: TopicChoice, { topic, partition }: TopicPartition, seq: number): string {
   return `${choice.find(topic, { seq })?.key ?? topic} ${partition}`;
 }
 
@@ -180,7 +179,7 @@ class ContentEraser {
     }
   }
 
-  #locateBatch(batch: SentBatch, baseOffset: number | undefined, seq: Seq): void {
+  #locateBatch(batch: SentBatch, baseOffset: number | undefined, seq: number): void {
     const deletion = this.#find(batch, seq);
     if (deletion === undefined || baseOffset === undefined) return;
     this.#offsets.set(batch, baseOffset);
@@ -189,7 +188,7 @@ class ContentEraser {
     for (const crc of [batch.crc, ...(batch.recordCrcs?.slice(0, count) ?? [])]) deletion.checksums.add(crc);
   }
 
-  #eraseBatch(batch: SentBatch, frame: number, seq: Seq): SentBatch {
+  #eraseBatch(batch: SentBatch, frame: number, seq: number): SentBatch {
     const deletion = this.#find(batch, seq);
     if (deletion === undefined) return batch;
     const baseOffset = this.#offsets.get(batch);
@@ -204,7 +203,7 @@ class ContentEraser {
     );
   }
 
-  #hasDeletedRecords(frame: RecordedFrame | undefined, seq: Seq): boolean {
+  #hasDeletedRecords(frame: RecordedFrame | undefined, seq: number): boolean {
     const topics = frame ? listRecordTopics(frame).filter((topic) => this.#topics.has(topic)) : [];
     if (frame === undefined || topics.length === 0) return false;
     const { api, version, response } = frame;
@@ -224,7 +223,7 @@ class ContentEraser {
     return decoded?.responses.some(({ partitions }) => partitions.some(beginsBelow)) ?? true;
   }
 
-  #isDeleted(partition: TopicPartition, offset: number | undefined, seq: Seq): boolean {
+  #isDeleted(partition: TopicPartition, offset: number | undefined, seq: number): boolean {
     const deletion = this.#find(partition, seq);
     return (
       deletion !== undefined &&
@@ -232,7 +231,7 @@ class ContentEraser {
     );
   }
 
-  #find(partition: TopicPartition, seq: Seq): Deletion | undefined {
+  #find(partition: TopicPartition, seq: number): Deletion | undefined {
     return this.#topics.has(partition.topic)
       ? this.#deletions.get(toLogKey(this.#choice, partition, seq))
       : undefined;

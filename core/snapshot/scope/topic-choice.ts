@@ -4,7 +4,6 @@
  */
 import { groupBy } from '#core/base/group-by.ts';
 import type { TopicState } from '#core/events/cluster-fields.ts';
-import type { Seq } from '#core/history/timeline.ts';
 
 /** One topic, from its creation to its deletion. */
 export interface SourceTopic {
@@ -14,9 +13,9 @@ export interface SourceTopic {
   /** Absent if it is unknown. */
   readonly createdAtMs?: number | undefined;
   /** The position of its creation, or the first at which it was recorded. */
-  readonly firstSeq: Seq;
+  readonly firstSeq: number;
   /** The position of its deletion: 0 before the recording, and undefined if the topic exists. */
-  readonly deletedSeq?: Seq | undefined;
+  readonly deletedSeq?: number | undefined;
   /** Absent if no recording has the topic. */
   readonly workspace?: TopicState['workspace'] | undefined;
 }
@@ -27,7 +26,7 @@ export function toDeletedKey({ name, id }: { readonly name: string; readonly id:
 }
 
 /** A position in a recording, or for an internal record its timestamp (epoch ms). */
-export type Position = { readonly seq: Seq } | { readonly atMs: number };
+export type Position = { readonly seq: number } | { readonly atMs: number };
 
 /** The topics of a source, and which of them an export has. */
 export class TopicChoice {
@@ -62,7 +61,7 @@ export class TopicChoice {
   }
 
   /** Like `isNamesake`, but a step after a deletion can also belong to the next topic: a client starts before it creates its topic. */
-  isNamesakeStep(name: string, seq: Seq): boolean {
+  isNamesakeStep(name: string, seq: number): boolean {
     if (!this.isNamesake(name, { seq })) return false;
     const next = this.#byName.get(name)?.find(({ deletedSeq = Infinity }) => seq <= deletedSeq);
     return !this.#keys.has(next?.key ?? '');

@@ -2,7 +2,6 @@ import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import { PRESENT } from '#core/history/timeline.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { isTransactionStateLog, readTransactionLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
@@ -96,7 +95,7 @@ export async function resolveSelection(
     },
     filter,
     choice,
-    partitionFilter: ({ topic }) => isTopicSelected(topic) && !choice.isNamesake(topic, { seq: PRESENT }),
+    partitionFilter: ({ topic }) => isTopicSelected(topic) && !choice.isNamesake(topic, { seq: Infinity }),
     checks,
   };
 }

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The latest records of a consumer that fit, after a count of the others. Each has its transaction status if a lane still has it. */
 
-  import { formatContent } from '#core/format/record-content.ts';
+  import { formatRecordPart } from '#core/format/record-content.ts';
   import type { RecordStatus } from '#core/inspect/views/log-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Omitted from '../../ui/Omitted.svelte';
@@ -99,7 +99,7 @@
     <li
       class={['record', { tombstone: isDeletion }]}
       data-names={joinNames(key, value)}
-      title="{formatContent(key)} = {formatContent(value)}"
+      title="{formatRecordPart(record, 'key')} = {formatRecordPart(record, 'value')}"
       style:color="var(--{GLYPH_COLOURS[status ?? 'plain']})"
       style:background={isDeletion ? undefined : `var(--${GLYPH_BACKGROUNDS[status ?? 'plain']})`}
     >

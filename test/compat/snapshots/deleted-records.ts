@@ -33,7 +33,7 @@ const TOPICS: Record<string, readonly [readonly Transaction[], number, string, s
       ['ab', 'commitTransaction'],
       ['cd | ef', null],
     ],
-    6,
+    5,
     '',
   ],
 };

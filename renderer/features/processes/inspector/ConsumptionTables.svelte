@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The offsets and latest records of a consumer or a processor. */
-  import { formatContent } from '#core/format/record-content.ts';
+  import { formatRecordPart } from '#core/format/record-content.ts';
   import type { ConsumptionView } from '#core/lab-api/views/client-views.ts';
   import Label from '../../../drawings/labels/Label.svelte';
   import { Labels } from '../../../drawings/labels/labels.ts';
@@ -12,7 +12,7 @@
   const text = useText();
   const compare = (part: 'key' | 'value') =>
     new Labels(
-      consumption.records.map((record) => formatContent(record[part])),
+      consumption.records.map((record) => formatRecordPart(record, part)),
       'content',
     );
   const [keys, values] = $derived([compare('key'), compare('value')]);
@@ -61,8 +61,8 @@
               <b>{text.t('member.redelivered')}</b>
             {/if}
           </td>
-          <td><Label text={formatContent(key)} shorten={keys.fit} /></td>
-          <td><Label text={formatContent(value)} shorten={values.fit} /></td>
+          <td><Label text={formatRecordPart({ key, value }, 'key')} shorten={keys.fit} /></td>
+          <td><Label text={formatRecordPart({ key, value }, 'value')} shorten={values.fit} /></td>
         </tr>
       {/each}
     </tbody>

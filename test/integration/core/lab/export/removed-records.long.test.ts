@@ -81,6 +81,7 @@ test('keeps the steps of deleted records, and draws neither their values nor a t
   const driver = await startWithRecords();
   const before = await driver.read({ subject: 'sandbox' });
   await driver.sim.settle(deleteRecords(driver.sim.lab, 'orders', [2]));
+  expect(await driver.calls['snapshots.listTopics']({})).toMatchObject([{ counts: { records: 2 } }]);
   for (const [parts, marks] of [
     [undefined, ['MARK-2', 'MARK-3']],
     [['timeline'], []],
