@@ -46,7 +46,10 @@ export function formatRecordName({ key, value }: Readonly<Record<'key' | 'value'
 }
 
 /** Formats a record's key or value. If both are missing, they are unknown, because a null value would mean a tombstone. */
-export function formatRecordPart(record: Readonly<Record<'key' | 'value', string | null>>, part: 'key' | 'value'): string {
+export function formatRecordPart(
+  record: Readonly<Record<'key' | 'value', string | null>>,
+  part: 'key' | 'value',
+): string {
   return (record.key ?? record.value) === null ? formatRecordName(record) : formatContent(record[part]);
 }
 

@@ -1,6 +1,6 @@
 import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { isLostToReusedSequence } from '../batch.ts';
 import type { Attempt, Copy } from '../entities.ts';

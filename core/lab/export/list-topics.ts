@@ -85,8 +85,11 @@ async function countRecords({ logs }: Source, partitions: readonly SnapshotParti
   const counts = { records: 0, markers: 0 };
   const scanLog = createLogScanner(logs);
   for (const partition of partitions)
+    // DeleteRecords can move the log start offset into a batch.
     for await (const { head } of scanBatches({ partitions: [partition], scanLog }, () => true, task))
-      // DeleteRecords can move the log start offset into a batch.
-      counts[head.isControl ? 'markers' : 'records'] += Math.min(head.count, head.lastOffset + 1 - partition.logStartOffset);
+      counts[head.isControl ? 'markers' : 'records'] += Math.min(
+        head.count,
+        head.lastOffset + 1 - partition.logStartOffset,
+      );
   return counts;
 }

@@ -1,6 +1,6 @@
 import type { Clock } from '#core/base/clock.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { RecordDeletion } from '#core/events/cleanup-fields.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
 import type {
   SnapshotCheck,
   SnapshotScenario,

@@ -1,6 +1,6 @@
 /** Draws the batches and transaction markers of a lane. */
 
-import { formatContent } from '#core/format/record-content.ts';
+import { formatRecordPart } from '#core/format/record-content.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
@@ -86,7 +86,7 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
   // On a slide, a transaction status matters more than a value, which would be too small to read.
   const hasRoom =
     (showsValues && !(geometry.textSizeMin && status !== 'plain' && hasGlyph)) || (isStage && !hasGlyph);
-  const second = note ?? (record && formatContent(record.value));
+  const second = note ?? (record && formatRecordPart(record, 'value'));
   const value = (hasRoom || needsValues) && second !== key ? second : undefined;
   // The room is that of a batch's narrowest cell, so that keys of equal length get the same layout.
   const room = cellWidth - BATCH_GAP - 6;

@@ -1,5 +1,5 @@
 /** Exports the logs that Apache Kafka wrote, with the log start offset at many places. */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName } from '#core/format/file-names.ts';
@@ -7,6 +7,7 @@ import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { formatOffsetCheckpoint } from '#core/log/directory/checkpoint-file.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
@@ -64,7 +65,7 @@ test.each(sample(CASES, { long: 23 }))(
     const { disk, codecs } = harness;
     copyRecursively(fixturePath(`log-dirs/${fixture}/data`), directory);
     if (isClean) writeFileSync(`${directory}/.kafka_cleanshutdown`, '');
-    else rmSync(`${directory}/.kafka_cleanshutdown`, { force: true });
+    else removeRecursively(`${directory}/.kafka_cleanshutdown`);
     const starts = (await readReports(harness, directory)).map((partition) => ({
       partition,
       offset: Math.max(partition.logStartOffset, Math.ceil(partition.logEndOffset * share)),
@@ -98,7 +99,7 @@ test.each(sample(CASES, { long: 23 }))(
     expect(after.map(toVisible)).toEqual(before.map(toVisible));
     const files = harness.readFiles('out/logs');
     // Without the checkpoint, the report has every stored record.
-    rmSync(harness.path('out/logs/log-start-offset-checkpoint'));
+    removeRecursively(harness.path('out/logs/log-start-offset-checkpoint'));
     const stored = await readReports(harness, harness.path('out/logs'));
     for (const [index, { logStartOffset, ...partition }] of before.entries()) {
       const deleted = stored[index]?.records.filter(

@@ -97,7 +97,9 @@ async function expectExports(driver: ReplayLab, model: MarkedLab, origin: Origin
   };
   for (const ticked of [undefined, existing, rows.filter(() => model.pick([true, false])), rows]) {
     // Without ticks, the export gets the selection that the command line passes by default.
-    const selection = ticked ? selectTopics(rows, new Set(ticked.map(({ key }) => key)), place) : { includesDeleted: false };
+    const selection = ticked
+      ? selectTopics(rows, new Set(ticked.map(({ key }) => key)), place)
+      : { includesDeleted: false };
     const isTicked = (marker: Marker) => (ticked ?? existing).some((row) => row === findRow(rows, marker));
     for (const format of selection ? (['fence', 'html'] as const) : []) {
       const path = await driver.export({ source, ...selection, ...story, format });
