@@ -55,9 +55,11 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   timelineForgotten: () => 'the oldest timeline events are no longer retained',
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',
   notesOmitted: ({ count }) =>
-    `${pluralize(count, 'note is', 'notes are')} omitted for a position or topic that is not included`,
+    `${pluralize(count, 'note is', 'notes are')} omitted for a position, record or topic that is not included`,
   internalTopicsRewritten: () =>
     "the internal topics' segments are rewritten: only the selection's transactional IDs and groups remain, at their offsets",
+  internalTopicsUnfiltered: () =>
+    'the internal topics are not filtered, and can name deleted topics with their transactional IDs and groups',
   selectedByName: ({ count }) =>
     `the creation time of ${pluralize(count, 'topic')} is unknown, so IDs and groups are selected by topic name, and can be those of an earlier topic with that name`,
   deletedTopicsOmitted: ({ count }) =>

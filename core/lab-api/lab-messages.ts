@@ -110,6 +110,8 @@ export const labMessage = defineMessages({
     'The transactional.id {name} was not created by this lab. Using it fences its current producer and aborts its open transaction.',
   'lab.foreign.groupId':
     'Group {name} was not created by this lab. Joining it would take partitions from its consumers and overwrite its offsets.',
+  'lab.topicDeleted':
+    'The topic {topic} has been deleted. To export it, tick its row, or add --include-deleted-topics on the command line.',
   'lab.noTopic': 'Topic {topic} does not exist.',
   'lab.noTransactionalId': 'The transactional.id {transactionalId} was not found.',
   'lab.internalError': 'Internal error: {reason}',

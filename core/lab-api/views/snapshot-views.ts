@@ -16,7 +16,7 @@ import type { Note, StoryText } from './story-views.ts';
 export type SnapshotSelection = {
   /** Names, or the keys of deleted topics. If this and `transactionalIds` are both empty, all existing topics are included. */
   readonly topics: readonly string[];
-  /** Also includes the deleted topics that the selection matches without listing them. */
+  /** Also includes the deleted topics that the selection matches by name, by transactional ID or as a whole. */
   readonly includesDeleted?: boolean | undefined;
   /** In a resolved selection, the keys of its deleted topics. */
   readonly deletedTopics?: readonly string[] | undefined;
@@ -122,13 +122,15 @@ export type SnapshotCheckName =
   | 'timelineForgotten'
   /** There are no frames and no timeline: the source has only logs. */
   | 'onlyLogs'
-  /** `count`: notes are omitted, because their position or topic is not in the snapshot. */
+  /** `count`: notes are omitted, because their position, record or topic is not in the snapshot. */
   | 'notesOmitted'
   /** The segments of the coordinators' topics were rewritten with only the records that belong to the selection. */
   | 'internalTopicsRewritten'
   /** `count`: these topics have no known creation time, so their internal records can be those of an earlier topic of the same name. */
   | 'selectedByName'
-  /** `count`: deleted topics are omitted from a selection that lists no topics. */
+  /** Such topics are exported without a filter, so the internal topics can name deleted topics, with their IDs and groups. */
+  | 'internalTopicsUnfiltered'
+  /** `count`: deleted topics are omitted. It is an error, which also has `topic`, if a listed name has no other topic. */
   | 'deletedTopicsOmitted'
   /** `count`: these partitions stored records below their log start offset. Those are omitted, so one segment of each may be rewritten. */
   | 'deletedRecordsOmitted'

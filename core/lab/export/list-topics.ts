@@ -84,8 +84,8 @@ function compareTopics(a: SourceTopic, b: SourceTopic): number {
 async function countRecords({ logs }: Source, partitions: readonly SnapshotPartitionView[], task: Task) {
   const counts = { records: 0, markers: 0 };
   const scanLog = createLogScanner(logs);
+  // DeleteRecords can move the log start offset into a batch.
   for (const partition of partitions)
-    // DeleteRecords can move the log start offset into a batch.
     for await (const { head } of scanBatches({ partitions: [partition], scanLog }, () => true, task))
       counts[head.isControl ? 'markers' : 'records'] += Math.min(
         head.count,

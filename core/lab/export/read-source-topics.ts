@@ -46,7 +46,8 @@ export async function readSourceTopics(source: Source, task: Task): Promise<read
       ),
     ),
     mentions: new Map([...Array.from(deletedNames, (name) => [name, Infinity] as const), ...mentions]),
-    isDeleted: (name) => Boolean(lab || directory?.isDeleted(name) || deletedNames.has(name)),
+    isDeleted: (name) =>
+      source.deletedTopics ? deletedNames.has(name) : Boolean(lab || directory?.isDeleted(name)),
   });
   // A stopped client of an earlier visit can have used a topic that the recording lacks.
   const configured = lab?.processes

@@ -253,7 +253,8 @@ export class SnapshotService {
         ...(await this.#readStory(options, { source, selected }, task)),
       };
       if (format === 'fence') return this.#writeSnapshot(prepared, path);
-      return [...selected.checks, ...(await this.#writePage(prepared, path))];
+      const omitted = selected.checks.filter(({ check }) => check === 'deletedTopicsOmitted');
+      return [...omitted, ...(await this.#writePage(prepared, path))];
     });
   }
 
@@ -435,7 +436,10 @@ export class SnapshotService {
   async #resolve(selection: SnapshotSelection, { source: id, run }: ExportedSource, task: Task) {
     const opened = await this.#lab.getSource({ source: id });
     const source = await opened.prepareExport(this.#host, run);
+    // Each of these steps reads the whole recording, and a run is also saved while the user works.
+    await task.yieldIfDue();
     const topics = await readSourceTopics(opened, task);
+    await task.yieldIfDue();
     return { source, selected: await resolveSelection(selection, { ...source, topics }) };
   }
 
@@ -465,6 +469,8 @@ function matchRecipe(
 
 /** Returns the error message for a selected topic or transactional ID that does not exist. */
 function describeUnknownSelection({ check, params }: SnapshotCheck): Message {
+  if (check === 'deletedTopicsOmitted')
+    return labMessage('lab.topicDeleted', { topic: String(params['topic']) });
   return check === 'unknownTopic'
     ? labMessage('lab.noTopic', { topic: String(params['topic']) })
     : labMessage('lab.noTransactionalId', { transactionalId: String(params['transactionalId']) });

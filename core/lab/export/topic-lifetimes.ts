@@ -1,4 +1,6 @@
+import { groupBy } from '#core/base/group-by.ts';
 import type { TopicState } from '#core/events/cluster-fields.ts';
+import { countBy, type Seq } from '#core/history/timeline.ts';
 import type { TopicSpan } from '#core/lab-api/views/story-views.ts';
 import type { SourceTopic } from '#core/snapshot/scope/topic-choice.ts';
 import { findHistory, listHistories, listRecordedEvents, type Recording } from '../sources/recording.ts';
@@ -15,12 +17,14 @@ export type RecordedTopic = Identity & TopicSpan & Pick<SourceTopic, 'firstSeq' 
 export function listTopicLifetimes(recording: Recording): readonly RecordedTopic[] {
   const events = listRecordedEvents(recording);
   const { cluster, last } = recording.history;
-  const deletions = events.flatMap(({ type, data, seq }) =>
-    type === 'topic.deleted' ? { ...data, seq } : [],
+  const deletions = groupBy(
+    events.filter((event) => event.type === 'topic.deleted'),
+    ({ data }) => data.topic,
   );
-  // The deletion itself may have left the recording.
-  const findDeletion = ({ name, firstSeq }: RecordedTopic, bySeq: number) =>
-    deletions.find(({ topic, seq }) => topic === name && seq > firstSeq && seq <= bySeq)?.seq ?? bySeq;
+  const findDeletion = (name: string, afterSeq: Seq) => {
+    const ofName = deletions.get(name) ?? [];
+    return ofName[countBy(ofName, afterSeq)]?.seq ?? Infinity;
+  };
   const states = [
     ...listHistories(recording).flatMap(({ cluster, first }) =>
       cluster.listTopics(first).map((state) => ({ state, seq: first })),
@@ -30,8 +34,7 @@ export function listTopicLifetimes(recording: Recording): readonly RecordedTopic
       if (type !== 'topic.created') return [];
       // A topic is described only some time after its creation, and never if it is deleted by then.
       const { topic: name, topicId: id } = data;
-      const isUsed =
-        cluster.findTopic(name) || deletions.some((each) => each.topic === name && each.seq > seq);
+      const isUsed = cluster.findTopic(name) || findDeletion(name, seq) < Infinity;
       return isUsed
         ? [{ state: { name, id, workspace: 'sandbox', createdAtMs: Math.floor(atMs) }, seq }]
         : [];
@@ -44,7 +47,8 @@ export function listTopicLifetimes(recording: Recording): readonly RecordedTopic
     const { name, id, workspace, createdAtMs } = state;
     let topic = latest.get(name) ?? { name, id, workspace, firstSeq: seq };
     if (topic.id !== id) {
-      const sinceSeq = findDeletion(topic, seq);
+      // The deletion itself may have left the recording.
+      const sinceSeq = Math.min(findDeletion(name, topic.firstSeq), seq);
       replaced.push({ ...topic, endSeq: sinceSeq, deletedSeq: sinceSeq });
       // Versions before 0.10.0 did not record the time.
       const seenAtMs = findHistory(recording, seq)?.timeAt(seq);
@@ -55,7 +59,9 @@ export function listTopicLifetimes(recording: Recording): readonly RecordedTopic
   return [
     ...replaced,
     ...Array.from(latest.values(), (topic) =>
-      cluster.findTopic(topic.name) ? topic : { ...topic, deletedSeq: findDeletion(topic, last) },
+      cluster.findTopic(topic.name)
+        ? topic
+        : { ...topic, deletedSeq: Math.min(findDeletion(topic.name, topic.firstSeq), last) },
     ),
   ];
 }

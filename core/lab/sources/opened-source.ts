@@ -43,7 +43,7 @@ export async function createOpenedSource(
     lastSeq: whole?.history.last ?? 0,
     logs: past ? toLogSource(past) : opened,
     ...(state && { state, lanes: new LaneViews({ clock: platform.clock, getState: () => state }) }),
-    deletedTopics: opened.archive?.view.selection.deletedTopics,
+    deletedTopics: opened.archive && (opened.archive.view.selection.deletedTopics ?? []),
     isLesson: story?.subject === 'lesson',
     async readStory(task, { includesTopic = () => true, notes = story?.notes ?? [] } = {}) {
       const histories = whole ? listHistories(whole) : [];

@@ -120,7 +120,7 @@ function renderNotesSection(story: Story | null, { checks }: SnapshotManifest): 
     story?.description && `Description:\n\n${quote(story.description)}`,
     ...(story?.notes.map((note) => `On ${formatPin(note, story)}:\n\n${quote(note.text)}`) ?? []),
     omitted &&
-      `${pluralize(omitted, 'note is', 'notes are')} omitted for a position or topic that is not included.\n`,
+      `${pluralize(omitted, 'note is', 'notes are')} omitted for a position, record or topic that is not included.\n`,
   ].filter(Boolean);
   return paragraphs.length === 0 ? '' : `## Notes from the sender\n\n${paragraphs.join('\n')}\n`;
 }

@@ -42,6 +42,7 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   onlyLogs: {},
   notesOmitted: { count: number },
   internalTopicsRewritten: {},
+  internalTopicsUnfiltered: {},
   selectedByName: { count: number },
   deletedTopicsOmitted: { count: number },
   deletedRecordsOmitted: { count: number },

@@ -41,6 +41,7 @@ const KEPT_CHECKS: ReadonlySet<SnapshotCheckName> = new Set([
   'onlyLogs',
   'internalTopicsRewritten',
   'selectedByName',
+  'internalTopicsUnfiltered',
   'deletedTopicsOmitted',
   'deletedRecordsOmitted',
   'notFilterable',

@@ -36,8 +36,9 @@ export async function omitDeletedContents(
   redactor: EventRedactor,
   task: Task,
 ): Promise<SnapshotHistory> {
-  if (history.deletions.length === 0) return history;
-  const eraser = new ContentEraser(history, choice, redactor);
+  const startOffsets = findStartOffsets(history, choice);
+  if (startOffsets.size === 0) return history;
+  const eraser = new ContentEraser(history, choice, redactor, startOffsets);
   const eraseAll = async (events: readonly AnyEvent[]) => {
     const erased: AnyEvent[] = [];
     for (const event of events) {
@@ -59,22 +60,34 @@ export async function omitDeletedContents(
 
 /** Returns the pins of the records that were deleted, or had already left their log when the history began. */
 export function findRemovedNotes<Pin extends RecordPin>(
-  { baseline, events, deletions }: SnapshotHistory,
+  history: SnapshotHistory,
   choice: TopicChoice,
   pins: readonly Pin[],
 ): readonly Pin[] {
-  const startOffsets = new Map<string, number>();
-  for (const { type, data, seq } of [...baseline, ...events].sort((a, b) => b.seq - a.seq))
-    if (type === 'topic.described')
-      for (const { partition, logStartOffset } of data.changed)
-        startOffsets.set(toLogKey(choice, { topic: data.topic, partition }, seq), logStartOffset);
-  for (const deletion of deletions) {
-    const key = toLogKey(choice, deletion, deletion.seq);
-    startOffsets.set(key, Math.max(startOffsets.get(key) ?? 0, deletion.endOffset));
-  }
+  const startOffsets = findStartOffsets(history, choice);
   return pins.filter(
     (pin) => pin.offset < (startOffsets.get(toLogKey(choice, pin, findPinPosition(pin))) ?? 0),
   );
+}
+
+/**
+ * Returns the offset below which a log's records must not be exported, by `toLogKey`, unless it is 0. The history has no event for a
+ * deletion in an earlier visit, but begins with its log start offset.
+ */
+function findStartOffsets(
+  { baseline, events, deletions }: SnapshotHistory,
+  choice: TopicChoice,
+): ReadonlyMap<string, number> {
+  const offsets = new Map<string, number>();
+  const described = [...baseline, ...events].filter((event) => event.type === 'topic.described');
+  for (const { data, seq } of described.sort((a, b) => b.seq - a.seq))
+    for (const { partition, logStartOffset } of data.changed)
+      offsets.set(toLogKey(choice, { topic: data.topic, partition }, seq), logStartOffset);
+  for (const deletion of deletions) {
+    const key = toLogKey(choice, deletion, deletion.seq);
+    offsets.set(key, Math.max(offsets.get(key) ?? 0, deletion.endOffset));
+  }
+  return new Map([...offsets].filter(([, offset]) => offset > 0));
 }
 
 /** Identifies a partition among those of all topics that have had its name. */
@@ -88,6 +101,7 @@ class ContentEraser {
   readonly #history: SnapshotHistory;
   readonly #choice: TopicChoice;
   readonly #checksums: EventRedactor;
+  readonly #startOffsets: ReadonlyMap<string, number>;
   readonly #topics: ReadonlySet<string>;
   readonly #deletions = new Map<string, Deletion>();
   /** The offset at which a sent batch or an accumulator's record was stored. */
@@ -97,8 +111,14 @@ class ContentEraser {
   /** The processes that read such a topic. A processor prints the keys of its input. */
   readonly #readers = new Set<string>();
 
-  constructor(history: SnapshotHistory, choice: TopicChoice, redactor: EventRedactor) {
+  constructor(
+    history: SnapshotHistory,
+    choice: TopicChoice,
+    redactor: EventRedactor,
+    startOffsets: ReadonlyMap<string, number>,
+  ) {
     this.#history = history;
+    this.#startOffsets = startOffsets;
     this.#choice = choice;
     this.#checksums = {
       redactPreview: (text) => text,
@@ -204,10 +224,11 @@ class ContentEraser {
   }
 
   #hasDeletedRecords(frame: RecordedFrame | undefined, seq: number): boolean {
-    const topics = frame ? listRecordTopics(frame).filter((topic) => this.#topics.has(topic)) : [];
+    const topics = frame ? listRecordTopics(frame) : [];
     if (frame === undefined || topics.length === 0) return false;
     const { api, version, response } = frame;
-    if (api !== Fetch) return !this.#arrivals.has(frame.frame);
+    if (api !== Fetch)
+      return !this.#arrivals.has(frame.frame) && topics.some((topic) => this.#topics.has(topic));
     if (response === null) return false;
     const decoded = tryCodec(() => decodeResponseFrame(api, version, response)) as
       | ResponseData<typeof Fetch>
@@ -219,7 +240,11 @@ class ContentEraser {
     }: ResponseData<typeof Fetch>['responses'][number]['partitions'][number]) =>
       records !== null &&
       records.length >= 8 &&
-      topics.some((topic) => this.#isDeleted({ topic, partition }, Number(records.readBigInt64BE(0)), seq));
+      topics.some(
+        (topic) =>
+          records.readBigInt64BE(0) <
+          (this.#startOffsets.get(toLogKey(this.#choice, { topic, partition }, seq)) ?? 0),
+      );
     return decoded?.responses.some(({ partitions }) => partitions.some(beginsBelow)) ?? true;
   }
 

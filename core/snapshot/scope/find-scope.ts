@@ -85,11 +85,7 @@ export async function findScope(
   };
 }
 
-function checkCreationTimes({ selected }: TopicChoice): readonly SnapshotCheck[] {
-  const { length: count } = selected.filter(
-    ({ name, createdAtMs, deletedSeq }) =>
-      createdAtMs === undefined && deletedSeq === undefined && !isCoordinatorTopic(name),
-  );
+function checkCreationTimes({ undatedCount: count }: TopicChoice): readonly SnapshotCheck[] {
   return count === 0 ? [] : [{ check: 'selectedByName', outcome: 'note', params: { count } }];
 }
 

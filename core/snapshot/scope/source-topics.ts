@@ -70,9 +70,14 @@ export async function readTopicMentions(logs: ScannedLogs, task: Task): Promise<
 export function describeDirectory(disk: Disk, directory: string, names: readonly string[]) {
   const state = tryReadClusterState(disk, directory);
   const stored = new Map(state?.topics.map((topic) => [topic.name, topic]));
+  // A copy of a log snapshot has unknown defaults, but its internal topics were created by Fencepost.
+  const isComplete =
+    state?.hasUnknownDefaults === false ||
+    state?.topics.some(({ name, createdAtMs }) => isInternalTopic(name) && createdAtMs !== undefined) ===
+      true;
   return {
     present: [...new Set(names)].map((name): PresentTopic => stored.get(name) ?? { name }),
     isOwn: state !== undefined && state.importedMetadataOffset === undefined,
-    isDeleted: (name: string) => state?.hasUnknownDefaults === false && !stored.has(name),
+    isDeleted: (name: string) => isComplete && !stored.has(name),
   };
 }

@@ -4,6 +4,7 @@
  */
 import { groupBy } from '#core/base/group-by.ts';
 import type { TopicState } from '#core/events/cluster-fields.ts';
+import { isUserTopic } from '#core/protocol/internal-topics.ts';
 
 /** One topic, from its creation to its deletion. */
 export interface SourceTopic {
@@ -33,11 +34,21 @@ export class TopicChoice {
   readonly selected: readonly SourceTopic[];
   readonly #byName: ReadonlyMap<string, readonly SourceTopic[]>;
   readonly #keys: ReadonlySet<string>;
+  readonly #sharedNames: ReadonlySet<string>;
 
   constructor(all: readonly SourceTopic[], selected: readonly SourceTopic[]) {
     this.selected = selected;
     this.#byName = groupBy(all, ({ name }) => name);
     this.#keys = new Set(selected.map(({ key }) => key));
+    const omitted = new Set(all.flatMap(({ name, key }) => (this.#keys.has(key) ? [] : name)));
+    this.#sharedNames = new Set(selected.flatMap(({ name }) => (omitted.has(name) ? name : [])));
+  }
+
+  /** The number of selected topics that exist, and whose internal records cannot be told from those of an earlier topic. */
+  get undatedCount(): number {
+    return this.selected.filter(
+      ({ name, createdAtMs, deletedSeq }) => (createdAtMs ?? deletedSeq) === undefined && isUserTopic(name),
+    ).length;
   }
 
   /** Returns the topic that a name means at a position. */
@@ -50,9 +61,7 @@ export class TopicChoice {
 
   /** Returns true if a name belongs both to a selected topic and to another one. */
   isShared(name: string): boolean {
-    const topics = this.#byName.get(name) ?? [];
-    const count = topics.filter(({ key }) => this.#keys.has(key)).length;
-    return count > 0 && count < topics.length;
+    return this.#sharedNames.has(name);
   }
 
   /** Returns true if the name of a selected topic means another topic at a position. */

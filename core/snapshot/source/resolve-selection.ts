@@ -1,4 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
+import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
@@ -82,6 +83,10 @@ export async function resolveSelection(
     : run
       ? { ...names, start: run.start, ownsEvent: run.ownsEvent }
       : null;
+  const isCopied =
+    filter === null && !isFiltered(exportedSelection ?? selection) && hasPart(selection, 'logs');
+  if (isCopied && choice.undatedCount > 0 && known.topics.some(({ name }) => isCoordinatorTopic(name)))
+    checks.push({ check: 'internalTopicsUnfiltered', outcome: 'note', params: {} });
   const isTopicSelected = createTopicFilter(filter?.topics ?? null);
   const deletedTopics = selected.flatMap(({ key, deletedSeq }) => (deletedSeq === undefined ? [] : key));
   return {
@@ -107,16 +112,17 @@ async function findSelected(
   isDefault: (topic: SourceTopic) => boolean,
   checks: SnapshotCheck[],
 ): Promise<readonly SourceTopic[]> {
-  // A name selects the latest topic that had it.
-  const byKey = new Map(
-    topics.flatMap((topic) => [topic.name, topic.key].map((key) => [key, topic] as const)),
-  );
+  const byKey = new Map(topics.map((topic) => [topic.key, topic]));
+  const byName = groupBy(topics, ({ name }) => name);
   const all = new TopicChoice(topics, []);
   const selected = new Map<string, SourceTopic>();
   for (const topic of selection.topics) {
-    const found = byKey.get(topic);
-    if (found) selected.set(found.key, found);
-    else checks.push({ check: 'unknownTopic', outcome: 'bad', params: { topic } });
+    const named = byName.get(topic);
+    const found = named?.filter(isDefault) ?? [byKey.get(topic) ?? []].flat();
+    for (const each of found) selected.set(each.key, each);
+    if (found.length > 0) continue;
+    const params = { topic, ...(named && { count: named.length }) };
+    checks.push({ check: named ? 'deletedTopicsOmitted' : 'unknownTopic', outcome: 'bad', params });
   }
   for (const transactionalId of selection.transactionalIds) {
     const records = await readTransactions(transactionalId);

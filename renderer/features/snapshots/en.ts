@@ -34,6 +34,8 @@ export const snapshotsEn = {
     '{count, plural, one {# request is omitted because it} other {# requests are omitted because they}} can contain names or records that are not selected.',
   'snapshots.check.internalTopicsRewritten':
     'The file’s copies of Kafka’s internal topics contain only the transactional IDs and consumer groups that belong to your selection.',
+  'snapshots.check.internalTopicsUnfiltered':
+    'When all topics are ticked, Kafka’s internal topics are copied unchanged. The file can then contain the names of deleted topics, and of the transactional IDs and consumer groups that used those topics.',
   'snapshots.check.selectedByName':
     'The creation time of {count, plural, one {# topic} other {# topics}} is unknown, so transactional IDs and groups are selected by topic name. They can include those of an earlier topic with the same name.',
   'snapshots.check.deletedTopicsOmitted':
@@ -68,7 +70,7 @@ export const snapshotsEn = {
     'This run was saved without the log of the topic {topic}, because the log was too large. If the topic is still in the lab, export it from there.',
   'snapshots.check.onlyLogs': 'The source has only logs, so the snapshot has no timeline or requests.',
   'snapshots.check.notesOmitted':
-    '{count, plural, one {# note is omitted, because it is} other {# notes are omitted, because they are}} attached to a moment or a topic that the file does not include.',
+    '{count, plural, one {# note is omitted, because it is} other {# notes are omitted, because they are}} attached to a moment, a record or a topic that the file does not include.',
   'snapshots.check.redacted':
     'Keys, values and header values are redacted. The file omits requests, process output and lesson results. It still contains topic names, client IDs, transactional IDs, group names, header keys, host addresses and settings other than passwords. It also keeps your title, description and notes, the text of an exported lesson, and the original record sizes that the timeline shows.',
   'snapshots.check.notRedactable':
@@ -175,8 +177,6 @@ export const snapshotsEn = {
   'export.deleted': 'deleted',
   'export.deletedAt': 'deleted at {time}',
   'export.deletedTopic': '{topic} (deleted)',
-  'export.unfiltered':
-    'When all topics are ticked, Kafka’s internal topics are copied unchanged. The file can then contain the names of deleted topics, and of the transactional IDs and consumer groups that used those topics.',
   'export.nothingTicked': 'Tick at least one topic.',
   'export.noLog': 'no log, but the file can show its records',
   'export.summary':

@@ -34,6 +34,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '요청 {count, number}개는 선택 범위 밖의 이름이나 레코드를 포함할 수 있어 스냅샷에서 제외됩니다.',
   'snapshots.check.internalTopicsRewritten':
     'Kafka 내부 토픽을 파일에 담을 때는 선택한 범위의 트랜잭션 ID와 컨슈머 그룹만 남깁니다.',
+  'snapshots.check.internalTopicsUnfiltered':
+    '모든 토픽을 선택하면 Kafka 내부 토픽을 그대로 복사합니다. 그래서 삭제된 토픽의 이름과 그 토픽을 사용한 트랜잭션 ID, 컨슈머 그룹이 파일에 남을 수 있습니다.',
   'snapshots.check.selectedByName':
     '토픽 {count}개의 생성 시각을 알 수 없어 트랜잭션 ID와 컨슈머 그룹을 토픽 이름으로 고릅니다. 이름이 같은 예전 토픽의 ID와 그룹도 들어갈 수 있습니다.',
   'snapshots.check.deletedTopicsOmitted': '삭제된 토픽 {count}개는 제외됩니다.',
@@ -65,7 +67,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '{topic} 토픽의 로그는 용량 제한 때문에 이 실행에 저장되지 않았습니다. 실습 환경에 토픽이 남아 있다면 그곳에서 내보내세요.',
   'snapshots.check.onlyLogs': '원본에 로그만 있어 스냅샷에는 타임라인과 요청이 없습니다.',
   'snapshots.check.notesOmitted':
-    '메모 {count, number}개는 메모를 붙인 시점이나 토픽이 파일에 없어 제외됩니다.',
+    '메모 {count, number}개는 메모를 붙인 시점, 레코드 또는 토픽이 파일에 없어 제외됩니다.',
   'snapshots.check.redacted':
     '키, 값, 헤더 값은 마스킹되고 요청, 프로세스 출력, 레슨 결과는 제외됩니다. 토픽 이름, 클라이언트 ID, 트랜잭션 ID, 그룹 이름, 헤더 키, 호스트 주소, 설정(비밀번호 제외)은 그대로 남습니다. 타임라인의 레코드 크기와 레슨 본문, 직접 입력한 제목·설명·메모도 남습니다.',
   'snapshots.check.notRedactable':
@@ -169,8 +171,6 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'export.deleted': '삭제됨',
   'export.deletedAt': '{time}에 삭제됨',
   'export.deletedTopic': '{topic}(삭제됨)',
-  'export.unfiltered':
-    '모든 토픽을 선택하면 Kafka 내부 토픽을 그대로 복사합니다. 그래서 삭제된 토픽의 이름과 그 토픽을 사용한 트랜잭션 ID, 컨슈머 그룹이 파일에 남을 수 있습니다.',
   'export.nothingTicked': '토픽을 하나 이상 선택하세요.',
   'export.noLog': '로그 없음, 파일에는 레코드가 남을 수 있음',
   'export.summary':

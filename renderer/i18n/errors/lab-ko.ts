@@ -109,6 +109,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
     '이 실습에서 만들지 않은 transactional.id입니다({name}). 이 ID를 사용하면 기존 프로듀서가 펜싱되고 열린 트랜잭션이 중단됩니다.',
   'lab.foreign.groupId':
     '{name} 그룹은 이 실습에서 만든 것이 아닙니다. 참여하면 기존 컨슈머의 파티션을 가져오고 오프셋을 덮어씁니다.',
+  'lab.topicDeleted':
+    '{topic} 토픽은 삭제되었습니다. 내보내려면 그 행을 체크하거나 명령줄에 --include-deleted-topics를 붙이세요.',
   'lab.noTopic': '{topic} 토픽이 없습니다.',
   'lab.noTransactionalId': 'transactional.id({transactionalId})를 찾을 수 없습니다.',
   'lab.internalError': '내부 오류: {reason}',

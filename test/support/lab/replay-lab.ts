@@ -96,6 +96,7 @@ export class ReplayLab {
     const { source, subject } = this.live;
     await this.calls['snapshots.export']({
       ...EVERYTHING,
+      includesDeleted: !input.topics?.length,
       source,
       path: toNativePath(path),
       ...input,

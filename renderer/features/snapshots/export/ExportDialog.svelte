@@ -28,7 +28,7 @@
   import TopicList from './TopicList.svelte';
   import { isTimeRangeInvalid } from './time-range.ts';
 
-  /** The checks that report missing logs, steps or notes, or an inexact selection. The others are shown on request. */
+  /** The checks that report missing logs, steps or notes. The others are shown on request. */
   const OMISSIONS = [
     'logOmitted',
     'topicTooLarge',
@@ -39,8 +39,9 @@
     'timelineForgotten',
     'deletedRecordsOmitted',
     'deletedRequestsOmitted',
-    'selectedByName',
   ];
+  /** The checks that report unselected names in the internal topics, which a web page does not have. */
+  const INEXACT_LOGS = ['selectedByName', 'internalTopicsUnfiltered'];
 
   const labWindow = useLabWindow();
   const { snapshots, source, cursor, opener, panels, toasts } = labWindow;
@@ -55,7 +56,12 @@
   );
   const checks = $derived(exportedFile?.checks ?? plan?.checks ?? []);
   const omissions = $derived(
-    checks.filter(({ check, outcome }) => outcome === 'bad' || OMISSIONS.includes(check)),
+    checks.filter(
+      ({ check, outcome }) =>
+        outcome === 'bad' ||
+        OMISSIONS.includes(check) ||
+        (format === 'fence' && INEXACT_LOGS.includes(check)),
+    ),
   );
   const lacksEarlierSteps = $derived(
     source.capabilities.hasBrokerControl &&
@@ -63,13 +69,6 @@
       opener.savedRuns.value?.runs.some(
         ({ name }) => name.ending !== null || snapshots.selection?.run !== 'demo',
       ),
-  );
-  // The internal topics of a directory or a remote cluster can be too large to search for the list's deleted topics.
-  const hasUnlistedNames = $derived(
-    format === 'fence' &&
-      !snapshots.hasHistory &&
-      snapshots.selection?.topics.length === 0 &&
-      plan?.partitions.some(({ isInternal }) => isInternal),
   );
   const canExport = $derived(
     snapshots.isExportable &&
@@ -157,9 +156,6 @@
         <p class="description"><b>{t('export.description')}:</b> {snapshots.description}</p>
       {/if}
       <TopicList />
-      {#if hasUnlistedNames}
-        <p>{t('export.unfiltered')}</p>
-      {/if}
       {#if cursor.isPast}
         <b>{t(source.isLive ? 'export.rewound' : 'export.wholeRun')}</b>
       {/if}

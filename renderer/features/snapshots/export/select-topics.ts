@@ -23,7 +23,7 @@ export function selectTopics(
   | null {
   const topics = [...ticked];
   if (place && topics.length > 0 && topics.every((topic) => recipe?.topics.includes(topic)))
-    return { run: recipe, topics };
+    return { run: recipe, topics, includesDeleted: false };
   const whole = {
     topics: [],
     includesDeleted: all.some(({ key, isDeleted }) => isDeleted && ticked.has(key)),
@@ -33,5 +33,5 @@ export function selectTopics(
   if (ticked.size > 0 && isRun('demo')) return { run: 'demo', ...whole };
   if (place === 'sandbox' && isRun(place)) return { run: place, ...whole };
   if (ticked.size === all.length) return { run: undefined, ...whole };
-  return ticked.size > 0 ? { run: undefined, topics } : null;
+  return ticked.size > 0 ? { run: undefined, topics, includesDeleted: false } : null;
 }

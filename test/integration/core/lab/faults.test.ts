@@ -137,7 +137,8 @@ describe('broker restarts', () => {
     const files = readFiles(lab.directory);
     await settle(calls['broker.crash'](null));
     await settle(sleep(lab.clock, 1000));
-    expect([(lab.clock as SimClock).pendingCount, lab.faults.held]).toEqual([0, []]);
+    // The only timer is that of the run's background save.
+    expect([(lab.clock as SimClock).pendingCount, lab.faults.held]).toEqual([1, []]);
     await settle(lab.stop());
     expect(readFiles(lab.directory)).toEqual(files);
   });

@@ -274,7 +274,8 @@ test('offers a recipe’s text although its topic was used after it, also from t
   await driver.calls['snapshots.saveDraft']({ ...NO_TEXT, ...text, key, editedAtMs: 0, isExported: true });
   await user.leave();
   await driver.sim.settle((await launch().openTransaction('later', 'payments')).commitTransaction());
-  const plan = () => driver.calls['snapshots.plan']({ ...EVERYTHING, topics: ['payments'] });
+  const plan = () =>
+    driver.calls['snapshots.plan']({ ...EVERYTHING, includesDeleted: false, topics: ['payments'] });
   expect((await plan()).recipe).toMatchObject(text);
   await new StepLab(driver.sim).press('topics.delete', { topic: 'payments' });
   await driver.sim.settle(driver.sim.lab.createTopic('payments', 1));

@@ -1,12 +1,13 @@
 /** A replay keeps what the broker removed by itself, and loses only the contents of what a user deleted. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'pathe';
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { deleteRecords } from '../../../../support/lab/delete-records.ts';
-import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
 import { SimLab } from '../../../../support/lab/sim-lab.ts';
 import { StepLab } from '../../../../support/lab/step-lab.ts';
 import { RecipeUser } from '../../../../support/recipes/recipe-user.ts';
@@ -73,7 +74,7 @@ test.each([
     const live = await listDrawnValues(driver, { subject: 'sandbox' });
     const exported = await listDrawnValues(driver, opened);
     expect(live).toEqual(expect.arrayContaining(exported));
-    expect(new Set(exported.flatMap(([, values]) => values ?? [])).size).toBeGreaterThan(1);
+    expect(String(exported.at(-1))).toContain(id === 'compaction' ? '"v1"' : '"item-1"');
   },
 );
 
@@ -97,6 +98,23 @@ test('keeps the steps of deleted records, and draws neither their values nor a t
   }
 });
 
+test('omits a fetch of a batch whose first records were deleted in an earlier visit', async () => {
+  const driver = await startWithRecords();
+  const { sim } = driver;
+  await sim.settle(deleteRecords(sim.lab, 'orders', [2]));
+  await driver.relaunch();
+  const config = {
+    'bootstrap.servers': sim.lab.cluster.bootstrap,
+    'group.id': 'billing',
+    'auto.offset.reset': 'earliest',
+  };
+  const consumer = new KafkaConsumer({ platform: sim.lab.platform, config });
+  consumer.subscribe(['orders']);
+  await sim.waitFor(async () => expect(await consumer.poll(200)).toHaveLength(2));
+  await sim.settle(consumer.close());
+  expect(await searchSnapshot(await driver.export())).toEqual(['MARK-2', 'MARK-3']);
+});
+
 test('finds the deletions in a log snapshot from before they had an event', async () => {
   const driver = await startWithRecords();
   const entries = await readEntries(await driver.export({ parts: ['timeline', 'frames'] }));
@@ -115,7 +133,9 @@ test('leaves out what was deleted between the last background save and a kill', 
   const driver = await startWithRecords();
   const { sim } = driver;
   await write(driver, 'refunds', 'MARK-id', ['MARK-refund']);
-  await sim.lab.savedRuns?.saveInBackground(new AbortController().signal);
+  await sim.settle(
+    requireNonNull(sim.lab.savedRuns, 'saved runs').saveInBackground(new AbortController().signal),
+  );
   await sim.settle(deleteRecords(sim.lab, 'orders', [2]));
   await sim.settle(sim.lab.cluster.admin.deleteTopics(['refunds']));
   const directory = createTestDirectory({ prefersMemory: true });
@@ -167,10 +187,42 @@ test('omits deleted data on the command line, except from a segment’s copy', a
     'MARK-old',
   ]);
   expect((await run(directory, 'out.fence', '--transactional-id', 'MARK-old')).marks).toEqual(['MARK-old']);
+  const byName = ['--topic', 'refunds', '--include-deleted-topics'];
+  expect((await run(directory, 'out.fence', ...byName)).marks).toEqual([
+    'MARK-again',
+    'MARK-new',
+    'MARK-old',
+  ]);
   const partition = ['--partition', 'orders-0'];
   expect((await run(directory, 'out.csv', ...partition, '--format', 'csv')).marks).toEqual([
     'MARK-2',
     'MARK-3',
   ]);
   expect((await run(directory, 'out.log', ...partition, '--segment', '0')).marks).toHaveLength(4);
+});
+
+test('exports a deleted topic by its name only on request', async () => {
+  const driver = await startWithRecords();
+  await driver.sim.settle(driver.sim.lab.cluster.admin.deleteTopics(['orders']));
+  await expect(driver.export({ topics: ['orders'] })).rejects.toThrow(/orders has been deleted/);
+  expect(
+    await searchSnapshot(await driver.export({ topics: ['orders'], includesDeleted: true })),
+  ).toHaveLength(4);
+});
+
+test('reports that it cannot tell the IDs of a topic without a creation time from earlier ones', async () => {
+  const driver = await startWithRecords();
+  const listNotes = async (topics: readonly string[]) => {
+    const { checks } = await driver.calls['snapshots.plan']({ ...EVERYTHING, topics });
+    return checks.map(({ check }) => check).filter((check) => /ByName|Unfiltered/.test(check));
+  };
+  expect([await listNotes([]), await listNotes(['orders'])]).toEqual([[], []]);
+  await driver.sim.settle(driver.sim.lab.stop());
+  const path = join(driver.sim.lab.directory, 'fencepost.json');
+  writeFileSync(path, readFileSync(path, 'utf8').replaceAll(/"createdAtMs":\d+,/g, ''));
+  await driver.relaunch();
+  expect([await listNotes([]), await listNotes(['orders'])]).toEqual([
+    ['internalTopicsUnfiltered'],
+    ['selectedByName'],
+  ]);
 });
