@@ -15,7 +15,7 @@ export type RecordedTopic = Identity & TopicSpan & Pick<SourceTopic, 'firstSeq' 
  * external client wrote to moves to the sandbox when that demo ends.
  */
 export function listTopicLifetimes(recording: Recording): readonly RecordedTopic[] {
-  const events = listRecordedEvents(recording);
+  const events = listRecordedEvents(recording).filter(({ type }) => type.startsWith('topic.'));
   const { cluster, last } = recording.history;
   const deletions = groupBy(
     events.filter((event) => event.type === 'topic.deleted'),
