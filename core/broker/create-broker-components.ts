@@ -189,6 +189,7 @@ function createReplication(
         leader,
         brokerEpoch: metadata.broker(nodeId)?.epoch ?? -1,
         channel: new InterBrokerChannel(channelContext, 'fetcher'),
+        checkpointLogStartOffsets: () => logs.checkpointLogStartOffsets(),
       }),
   });
   signal.addEventListener('abort', () => partitions.close());

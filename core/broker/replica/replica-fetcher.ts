@@ -1,5 +1,5 @@
 import { type Clock, sleep } from '#core/base/clock.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import { recycle } from '#core/base/recycled-buffers.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
@@ -40,6 +40,8 @@ export interface ReplicaFetcherOptions {
   readonly channel: InterBrokerChannel;
   /** `replica.lag.time.max.ms` */
   readonly lagMsMax: number;
+  /** Makes the log start offsets durable. Throws on an I/O error. */
+  readonly checkpointLogStartOffsets: () => void;
 }
 
 /** The position of a partition as stored in the leader's fetch session. */
@@ -120,6 +122,7 @@ export class ReplicaFetcher {
     if (response.sessionId === 0) this.#resetSession();
     const outOfRange: FetchPosition[] = [];
     let records: Buffer | null = null;
+    let hasNewStart = false;
     for (const topic of response.responses) {
       for (const fetched of topic.partitions) {
         const position = session.positions.get(this.#toKey(topic, fetched.partitionIndex));
@@ -128,8 +131,11 @@ export class ReplicaFetcher {
         if (position === undefined || !this.#isCurrent(position)) this.#resetSession();
         else if (errorName(fetched.errorCode) === 'OFFSET_OUT_OF_RANGE') outOfRange.push(position);
         else this.#apply(position.partition, fetched);
+        if (position && position.partition.log.logStartOffset > position.logStartOffset) hasNewStart = true;
       }
     }
+    // The next fetch completes a DeleteRecords request, after which a kill must not restore the records.
+    if (hasNewStart) ignoreDiskError(this.#options.checkpointLogStartOffsets);
     // All records are views of one response buffer.
     if (records !== null) recycle(records);
     for (const position of outOfRange) await this.#resetOffset(position);

@@ -204,6 +204,9 @@ describe('replication', () => {
     const response = await request(1, DeleteRecords, 2, { topics, timeoutMs: 5000 });
     expect(response.topics[0]?.partitions).toMatchObject([{ errorCode: 0, lowWatermark: 2 }]);
     expect(getLog(2).logStartOffset).toBe(2);
+    // Without the checkpoint, the follower's folder would have the records again after a kill.
+    const checkpoint = path.join(options.directory, 'broker-2/log-start-offset-checkpoint');
+    expect(fs.readFileSync(checkpoint, 'utf8')).toContain('orders 0 2');
     await control('start 3');
     await awaitReplicas('c');
   });
