@@ -542,6 +542,7 @@ export class Lab implements LabContext {
       store.clear();
     this.removals.clear();
     this.processes.recordNumbers.clear();
+    this.processes.topicTimes.clear();
     this.recipes = [];
     forgetTicks();
     this.launchTarget = null;

@@ -2,6 +2,7 @@ import type { Task } from '#core/base/task.ts';
 import type { History } from '#core/history/history.ts';
 import {
   describeDirectory,
+  EARLIER_ID,
   listSourceTopics,
   readTopicMentions,
   type TopicMentions,
@@ -14,7 +15,7 @@ import { listTopicLifetimes, type RecordedTopic } from './topic-lifetimes.ts';
 /** Caches what the internal topics mention. The history records every later topic, so an entry is valid until its first position changes. */
 const MENTIONS = new WeakMap<History, { readonly first: number; readonly mentions: TopicMentions }>();
 
-/** Returns the topics that an export can select. They include the deleted ones that the recording or the internal topics still name. */
+/** Returns the topics that an export can select. They include the deleted ones that the recording, a client or an internal topic still names. */
 export async function readSourceTopics(source: Source, task: Task): Promise<readonly SourceTopic[]> {
   const { lab, cluster, logs, deletedTopics = [] } = source;
   lab?.stateReporter.flush();
@@ -33,9 +34,16 @@ export async function readSourceTopics(source: Source, task: Task): Promise<read
     });
   const directory =
     !cluster && logs.files ? describeDirectory(logs.files.disk, logs.files.directory, names) : undefined;
-  const mentions = recording || directory?.isOwn ? await readMentions(source, recording?.history, task) : [];
+  const mentions = new Map(
+    recording || directory?.isOwn ? await readMentions(source, recording?.history, task) : [],
+  );
+  const mention = (name: string, atMs: number) =>
+    mentions.set(name, Math.min(mentions.get(name) ?? Infinity, atMs));
+  for (const [name, atMs] of [...(lab?.processes.topicTimes.values() ?? [])].flat()) mention(name, atMs);
   const deletedKeys = new Set(deletedTopics);
   const deletedNames = new Set(deletedTopics.map((key) => key.replace(/@.*/, '')));
+  for (const name of deletedNames)
+    mention(name, deletedKeys.has(toDeletedKey({ name, id: EARLIER_ID })) ? -Infinity : Infinity);
   const topics = listSourceTopics({
     present: cluster?.metadata.topics() ?? directory?.present ?? [],
     recorded: mergeDemoRuns(
@@ -45,7 +53,7 @@ export async function readSourceTopics(source: Source, task: Task): Promise<read
           : topic,
       ),
     ),
-    mentions: new Map([...Array.from(deletedNames, (name) => [name, Infinity] as const), ...mentions]),
+    mentions,
     isDeleted: (name) =>
       source.deletedTopics ? deletedNames.has(name) : Boolean(lab || directory?.isDeleted(name)),
   });

@@ -9,6 +9,7 @@ import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/s
 import { randomUuid } from '#core/protocol/uuid.ts';
 import type { LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import { type FetchedSnapshot, snapshotFetchedLogs } from '#core/snapshot/fetch/snapshot-fetched-logs.ts';
+import { listSourceTopics } from '#core/snapshot/scope/source-topics.ts';
 import {
   isCoordinatorTopic,
   type PartitionFilter,
@@ -16,8 +17,8 @@ import {
 } from '#core/snapshot/source/log-snapshot.ts';
 import type { KnownTopics } from '#core/snapshot/source/resolve-selection.ts';
 import type { Cluster } from '../sources/cluster.ts';
-import { listClusterTopics } from './cluster-topics.ts';
 import type { ExportSource } from './export-source.ts';
+import { createTransactionReader } from './transaction-reader.ts';
 
 /**
  * Size limit for exporting an internal topic, which holds data for the whole cluster. The offset limit applies if the
@@ -43,7 +44,8 @@ export function createRemoteExport(context: RemoteExportContext): ExportSource &
   const { cluster, platform } = context;
   const { clock } = platform;
   return {
-    ...listClusterTopics(cluster, clock),
+    topics: listSourceTopics({ present: cluster.metadata.topics() }),
+    readTransactions: createTransactionReader(cluster, clock),
     getHistory: () => null,
     checks: [],
     canPreview: (partitions) =>

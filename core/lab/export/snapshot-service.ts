@@ -323,7 +323,9 @@ export class SnapshotService {
         { disk: platform.disk, path, task },
         { ...origin, report: options.report, page, getSource, story, selected, noteCount },
       );
-    if (prepared.story.steps.length === 0 && !options.redact)
+    // A topic can have the marker of a transaction that wrote only to its predecessor, and the source would label it with that ID.
+    const hasNamesake = selected.choice.selected.some(({ name }) => selected.choice.isShared(name));
+    if (prepared.story.steps.length === 0 && !options.redact && !hasNamesake)
       return write(() => this.#lab.getSource({ source: options.source }), prepared.story);
     return withPrivateSnapshot(
       { platform, host: this.#host, task },

@@ -12,11 +12,11 @@ import {
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import { captureHistory } from '../export/capture-history.ts';
-import { listClusterTopics } from '../export/cluster-topics.ts';
 import { listDrafts, listPositionNotes, listTitledRecipes } from '../export/drafts.ts';
 import { createLogScanner, type ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
 import { findRunScope, type RunScope } from '../export/run-scope.ts';
+import { createTransactionReader } from '../export/transaction-reader.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { createDemoRunFinder } from '../views/story/noted-moment.ts';
 import { projectStory } from '../views/story/project-story.ts';
@@ -149,6 +149,6 @@ function createEmbeddedExport(lab: LabContext, scope: RunScope | undefined): Exp
       release();
       return { partitions, checks };
     },
-    readTransactions: listClusterTopics(cluster, clock).readTransactions,
+    readTransactions: createTransactionReader(cluster, clock),
   };
 }

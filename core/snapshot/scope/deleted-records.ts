@@ -37,7 +37,7 @@ export async function omitDeletedContents(
   task: Task,
 ): Promise<SnapshotHistory> {
   const startOffsets = findStartOffsets(history, choice);
-  if (startOffsets.size === 0) return history;
+  if (startOffsets.size === 0 && listUnrecordedTopics(choice).length === 0) return history;
   const eraser = new ContentEraser(history, choice, redactor, startOffsets);
   const eraseAll = async (events: readonly AnyEvent[]) => {
     const erased: AnyEvent[] = [];
@@ -90,6 +90,11 @@ function findStartOffsets(
   return new Map([...offsets].filter(([, offset]) => offset > 0));
 }
 
+/** Returns the names of the selected topics that were deleted before the recording. Their log start offsets are unknown. */
+function listUnrecordedTopics({ selected }: TopicChoice): readonly string[] {
+  return selected.flatMap(({ name, deletedSeq }) => (deletedSeq === 0 ? name : []));
+}
+
 /** Identifies a partition among those of all topics that have had its name. */
 function toLogKey(choice: TopicChoice, { topic, partition }: TopicPartition, seq: number): string {
   return `${choice.find(topic, { seq })?.key ?? topic} ${partition}`;
@@ -102,7 +107,10 @@ class ContentEraser {
   readonly #choice: TopicChoice;
   readonly #checksums: EventRedactor;
   readonly #startOffsets: ReadonlyMap<string, number>;
+  /** The topics with a deletion in this history. */
   readonly #topics: ReadonlySet<string>;
+  /** The topics that can have had a deletion, also in an earlier visit. */
+  readonly #trimmedTopics: ReadonlySet<string>;
   readonly #deletions = new Map<string, Deletion>();
   /** The offset at which a sent batch or an accumulator's record was stored. */
   readonly #offsets = new Map<object, number>();
@@ -125,6 +133,10 @@ class ContentEraser {
       redactChecksum: (crc) => redactor.redactChecksum(crc),
     };
     this.#topics = new Set(history.deletions.map(({ topic }) => topic));
+    this.#trimmedTopics = new Set([
+      ...Array.from(startOffsets.keys(), (key) => key.replace(/[@ ].*/, '')),
+      ...listUnrecordedTopics(choice),
+    ]);
     for (const deletion of history.deletions.toSorted((a, b) => a.endOffset - b.endOffset)) {
       const { endOffset, seq } = deletion;
       this.#deletions.set(toLogKey(choice, deletion, seq), {
@@ -166,7 +178,8 @@ class ContentEraser {
         });
       case 'process.configured':
         if (this.#topics.has(data.consumer?.topic ?? '')) this.#readers.add(data.process);
-        return this.#topics.has(data.topic) ? change({ template: undefined }) : event;
+        // A template repeats the records that were made from it, including those that an earlier visit deleted.
+        return this.#trimmedTopics.has(data.topic) ? change({ template: undefined }) : event;
       case 'process.output':
         return this.#readers.has(data.process) ? empty() : event;
       default:

@@ -183,7 +183,9 @@ export class MarkedLab {
   /** Leaves a producer's card in the sandbox, which outlives the topic and the visit. */
   async #useSandbox(topic: MarkedTopic): Promise<void> {
     const { sim, calls } = this.#driver;
-    const names = { name: this.#mark('client', topic).text, transactionalId: this.#mark('id', topic).text };
+    // No internal record mentions the topic of a producer without a transactional ID.
+    const transactionalId = this.pick([true, false]) ? this.#mark('id', topic).text : null;
+    const names = { name: this.#mark('client', topic).text, transactionalId };
     const { id } = await sim.settle(
       Promise.resolve(calls['producers.start']({ ...DEFAULT_SETTINGS, ...names, topic: topic.name })),
     );
@@ -193,8 +195,10 @@ export class MarkedLab {
     const [key, value] = [this.#mark('key', topic), this.#mark('value', topic)];
     const template = { key: key.text, value: value.text, headers: [] };
     await lab.press('producers.send', { process: id, count: 1, template });
-    await lab.press('producers.commit', { process: id });
+    await lab.press(transactionalId ? 'producers.commit' : 'producers.flush', { process: id });
     await lab.press('producers.kill', { process: id });
+    // Auto mode makes the record's contents a setting of the card.
+    await lab.press('producers.startAuto', { process: id, count: 1, template, perSecond: 1 });
     for (const [partition, fromOffset] of before.entries())
       for (const batch of sim.lab.cluster.files?.readBatches({ topic: topic.name, partition }, fromOffset) ??
         [])

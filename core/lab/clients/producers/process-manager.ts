@@ -43,6 +43,11 @@ export interface StartedProcess {
 /** The registry of the lab's producer processes. Process IDs and client IDs are never reused. */
 export class ProcessManager {
   readonly recordNumbers = new RecordNumbers();
+  /**
+   * For each sandbox client by process ID, the creation time (epoch ms) of each topic that it first used. A client outlives its topic, and
+   * its settings can be the only data of that topic. Includes removed clients, whose settings remain in the history.
+   */
+  readonly topicTimes = new Map<string, readonly (readonly [topic: string, createdAtMs: number])[]>();
   /** Stops watching for commits and deleted topics. */
   readonly close: () => void;
   readonly #options: ProcessManagerOptions;
@@ -104,11 +109,13 @@ export class ProcessManager {
     }
   }
 
-  /** Lists a sandbox client without running it, with `label` unless a later one is in use. `restart` runs it. */
-  addStopped(settings: ProducerSettings, label?: string): void {
-    this.#register(settings, 'sandbox', label).announceStopped();
+  /** Lists a sandbox client without running it, with `label` unless a later one is in use. `restart` runs it. Returns its ID. */
+  addStopped(settings: ProducerSettings, label?: string): string {
+    const process = this.#register(settings, 'sandbox', label);
+    process.announceStopped();
     // A log snapshot or an earlier version's folder has records, but no stored letters.
     this.recordNumbers.reserveLetters(settings.topic, this.#countWriters(settings.topic));
+    return process.id;
   }
 
   #countWriters(topic: string): number {
