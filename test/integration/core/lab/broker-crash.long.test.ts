@@ -40,7 +40,17 @@ test.each([1, 2] as const)(
     })();
     for (let round = 0; round < 8; round++) {
       const count = committed.length;
-      await Promise.race([producing, vi.waitUntil(() => committed.length > count + 2, WAIT)]);
+      await Promise.race([producing, vi.waitUntil(() => committed.length > count + 2, WAIT)]).catch(
+        (cause) => {
+          const events = lab
+            .listEvents()
+            .slice(-60)
+            .map((event) => JSON.stringify(event));
+          throw new Error(`Round ${round} did not finish. The last events were:\n${events.join('\n')}`, {
+            cause,
+          });
+        },
+      );
       await calls[round % 4 === 3 ? 'broker.stop' : 'broker.crash'](null);
       await calls['lanes.list']({ topics: [topic], recordsMax: 100 });
       (await lab.cluster.files?.capture())?.release();
