@@ -13,6 +13,7 @@ import {
   optional,
   preview,
   struct,
+  time,
 } from './event-fields.ts';
 
 export const ISOLATION = oneOf('read_committed', 'read_uncommitted');
@@ -46,6 +47,8 @@ export const PROCESS_SETTINGS = {
       headers: list(struct({ key: freeText, value: freeText })),
     }),
   ),
+  templateTopic: optional(struct({ name, createdAtMs: time, hasDeletedRecords: optional(flag) })),
+  launchTopics: optional(list(struct({ name, createdAtMs: time }))),
   consumer: optional(
     struct({
       role: oneOf('consumer', 'processor'),

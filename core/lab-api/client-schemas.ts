@@ -28,6 +28,8 @@ export const recordTemplate = object({
 /** Transactions or sends per second in auto mode. */
 export const rate = pipe(number(), minValue(0), maxValue(1000));
 
+const datedTopic = { name: topic, createdAtMs: integerBetween(0, Number.MAX_SAFE_INTEGER) };
+
 /** `ProducerSettings` without `consumer`. */
 export const producerSettings = object({
   name: pipe(string(), maxLength(200)),
@@ -36,6 +38,8 @@ export const producerSettings = object({
   recordsPerTransaction: integerBetween(1, 10_000),
   transactionsPerSecond: rate,
   template: optional(recordTemplate),
+  templateTopic: optional(object({ ...datedTopic, hasDeletedRecords: optional(boolean()) })),
+  launchTopics: optional(pipe(array(object(datedTopic)), maxLength(2), readonly())),
   transactionTimeoutMs: integerBetween(1, 900_000),
   config: record(string(), string()),
   profile: optional(picklist(['2.x', '3.x', '4.x'])),

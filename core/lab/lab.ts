@@ -364,6 +364,7 @@ export class Lab implements LabContext {
       launcher,
       connection: createProcessConnection(cluster),
       findFrame: (clientId, api, errorCode) => history.clients.findLastFrame(clientId, api, errorCode),
+      findCreationTime: (topic) => cluster.metadata.topic(topic)?.createdAtMs,
       admit: (workspace, settings) => {
         this.requireWritable();
         this.workspaces.admit(workspace, settings);
@@ -542,7 +543,6 @@ export class Lab implements LabContext {
       store.clear();
     this.removals.clear();
     this.processes.recordNumbers.clear();
-    this.processes.topicTimes.clear();
     this.recipes = [];
     forgetTicks();
     this.launchTarget = null;

@@ -201,6 +201,9 @@ export type RecordTemplate = {
   readonly headers: readonly { readonly key: string; readonly value: string }[];
 };
 
+/** Identifies a topic among all that have had its name. `createdAtMs` (epoch ms) is 0 if it is unknown. */
+export type DatedTopic = { readonly name: string; readonly createdAtMs: number };
+
 /** The settings with which a producer, consumer or processor process is started. */
 export type ProducerSettings = {
   /** If set, the process is a consumer, or a processor that writes its output to `topic`. */
@@ -213,6 +216,10 @@ export type ProducerSettings = {
   readonly transactionsPerSecond: number;
   /** The template for the records that are sent automatically. Defaults to sample orders. */
   readonly template?: RecordTemplate | undefined;
+  /** The topic for which `template` was set. A template repeats its records, so it is exported only with them. The lab sets this. */
+  readonly templateTopic?: (DatedTopic & { readonly hasDeletedRecords?: boolean | undefined }) | undefined;
+  /** The topics of a sandbox client at its last launch, which it can outlive. The lab sets this. */
+  readonly launchTopics?: readonly DatedTopic[] | undefined;
   readonly transactionTimeoutMs: number;
   /** Additional producer properties. */
   readonly config: { readonly [key: string]: string };

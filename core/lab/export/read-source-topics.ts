@@ -1,13 +1,14 @@
 import type { Task } from '#core/base/task.ts';
 import type { History } from '#core/history/history.ts';
+import type { DatedTopic } from '#core/lab-api/views/lab-views.ts';
 import {
   describeDirectory,
-  EARLIER_ID,
   listSourceTopics,
   readTopicMentions,
   type TopicMentions,
 } from '#core/snapshot/scope/source-topics.ts';
 import { type SourceTopic, toDeletedKey } from '#core/snapshot/scope/topic-choice.ts';
+import { listHistories, listRecordedEvents, type Recording } from '../sources/recording.ts';
 import type { Source } from '../sources/source.ts';
 import { createLogScanner } from './export-source.ts';
 import { listTopicLifetimes, type RecordedTopic } from './topic-lifetimes.ts';
@@ -37,13 +38,10 @@ export async function readSourceTopics(source: Source, task: Task): Promise<read
   const mentions = new Map(
     recording || directory?.isOwn ? await readMentions(source, recording?.history, task) : [],
   );
-  const mention = (name: string, atMs: number) =>
-    mentions.set(name, Math.min(mentions.get(name) ?? Infinity, atMs));
-  for (const [name, atMs] of [...(lab?.processes.topicTimes.values() ?? [])].flat()) mention(name, atMs);
+  for (const { name, createdAtMs } of recording ? listClientTopics(recording) : [])
+    mentions.set(name, Math.min(mentions.get(name) ?? Infinity, createdAtMs));
   const deletedKeys = new Set(deletedTopics);
   const deletedNames = new Set(deletedTopics.map((key) => key.replace(/@.*/, '')));
-  for (const name of deletedNames)
-    mention(name, deletedKeys.has(toDeletedKey({ name, id: EARLIER_ID })) ? -Infinity : Infinity);
   const topics = listSourceTopics({
     present: cluster?.metadata.topics() ?? directory?.present ?? [],
     recorded: mergeDemoRuns(
@@ -53,7 +51,7 @@ export async function readSourceTopics(source: Source, task: Task): Promise<read
           : topic,
       ),
     ),
-    mentions,
+    mentions: new Map([...Array.from(deletedNames, (name) => [name, Infinity] as const), ...mentions]),
     isDeleted: (name) =>
       source.deletedTopics ? deletedNames.has(name) : Boolean(lab || directory?.isDeleted(name)),
   });
@@ -66,6 +64,16 @@ export async function readSourceTopics(source: Source, task: Task): Promise<read
       ? { ...topic, workspace: 'sandbox' }
       : topic,
   );
+}
+
+/** Returns the topics of the sandbox's clients. A client's settings can be the only data that is left of a topic. */
+function listClientTopics(recording: Recording): readonly DatedTopic[] {
+  return [
+    ...listHistories(recording).flatMap(({ processes, first }) =>
+      processes.list(first).map(({ settings }) => settings),
+    ),
+    ...listRecordedEvents(recording).flatMap(({ type, data }) => (type === 'process.configured' ? data : [])),
+  ].flatMap(({ launchTopics = [], templateTopic }) => launchTopics.concat(templateTopic ?? []));
 }
 
 /** Joins the deleted topics of consecutive runs of the demo, of which every rehearsal would otherwise leave a row. */

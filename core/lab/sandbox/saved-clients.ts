@@ -1,7 +1,6 @@
 import * as v from 'valibot';
 import type { Cancel } from '#core/base/clock.ts';
 import type { EventType, Json } from '#core/events/events.ts';
-import type { LabProcess } from '../clients/producers/lab-process.ts';
 import { PROCESS_LABEL } from '../clients/producers/process-manager.ts';
 import { NUMBERED_IDS_MAX } from '../clients/producers/record-numbers.ts';
 import { parseClientSettings } from '../clients/stored-settings.ts';
@@ -13,13 +12,7 @@ const STATE_KEY = 'clients';
 /** Dead clients stay listed until the user removes them, so their number has no other limit. */
 const CLIENTS_MAX = 100;
 const CLIENTS = v.pipe(
-  v.array(
-    v.object({
-      label: v.pipe(v.string(), v.regex(PROCESS_LABEL)),
-      settings: v.unknown(),
-      topicTimes: v.optional(v.array(v.tuple([v.string(), v.number()])), []),
-    }),
-  ),
+  v.array(v.object({ label: v.pipe(v.string(), v.regex(PROCESS_LABEL)), settings: v.unknown() })),
   v.maxLength(CLIENTS_MAX),
 );
 const NUMBERS_KEY = 'recordNumbers';
@@ -46,25 +39,15 @@ const NUMBERS_DELAY_MS = 2_000;
  * @param directory The directory of the cluster whose topics the clients use.
  */
 export function restoreClients(
-  { platform, bus, cluster, processes }: LabContext,
+  { platform, bus, processes }: LabContext,
   directory: string,
 ): { readonly isComplete: boolean; readonly stop: Cancel } {
   const state = new StateStore(platform.disk, directory, FILE_NAME);
-  const stored = (state.read(STATE_KEY, CLIENTS) ?? []).map((client) => ({
-    ...client,
-    settings: parseClientSettings(client.settings),
+  const stored = (state.read(STATE_KEY, CLIENTS) ?? []).map(({ label, settings }) => ({
+    label,
+    settings: parseClientSettings(settings),
   }));
-  for (const { label, settings, topicTimes } of stored)
-    if (settings) processes.topicTimes.set(processes.addStopped(settings, label), topicTimes);
-  const updateTopicTimes = ({ id, settings }: LabProcess) => {
-    const times = new Map(processes.topicTimes.get(id));
-    for (const name of [settings.topic, settings.consumer?.topic ?? settings.topic]) {
-      const createdAtMs = times.get(name) ?? cluster.metadata.topic(name)?.createdAtMs;
-      if (createdAtMs !== undefined) times.set(name, createdAtMs);
-    }
-    processes.topicTimes.set(id, [...times]);
-    return [...times];
-  };
+  for (const { label, settings } of stored) if (settings) processes.addStopped(settings, label);
   const { recordNumbers } = processes;
   recordNumbers.restore(state.read(NUMBERS_KEY, NUMBERS) ?? []);
   for (const [topic, count] of state.read(LETTERS_KEY, LETTERS) ?? [])
@@ -89,11 +72,7 @@ export function restoreClients(
       .all()
       .filter(({ workspace }) => workspace === 'sandbox')
       .slice(-CLIENTS_MAX)
-      .map((process) => ({
-        label: process.label,
-        settings: parseClientSettings(process.settings) ?? null,
-        topicTimes: updateTopicTimes(process),
-      }));
+      .map(({ label, settings }) => ({ label, settings: parseClientSettings(settings) ?? null }));
     store(STATE_KEY, clients);
   };
   const unsubscribe = bus.subscribe(({ type }) => {

@@ -14,7 +14,7 @@ import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import type { RecordedFrame, SnapshotHistory } from '../archive/write-archive.ts';
 import { tryCodec } from './coordinator-records.ts';
-import { listRecordTopics } from './narrow-history.ts';
+import { listRecordTopics, NO_TEMPLATE } from './narrow-history.ts';
 import type { TopicChoice } from './topic-choice.ts';
 
 const NO_CONTENTS = { key: null, value: null };
@@ -37,7 +37,8 @@ export async function omitDeletedContents(
   task: Task,
 ): Promise<SnapshotHistory> {
   const startOffsets = findStartOffsets(history, choice);
-  if (startOffsets.size === 0 && listUnrecordedTopics(choice).length === 0) return history;
+  if (startOffsets.size === 0 && ![...history.baseline, ...history.events].some(hasDeletedTemplate))
+    return history;
   const eraser = new ContentEraser(history, choice, redactor, startOffsets);
   const eraseAll = async (events: readonly AnyEvent[]) => {
     const erased: AnyEvent[] = [];
@@ -90,9 +91,9 @@ function findStartOffsets(
   return new Map([...offsets].filter(([, offset]) => offset > 0));
 }
 
-/** Returns the names of the selected topics that were deleted before the recording. Their log start offsets are unknown. */
-function listUnrecordedTopics({ selected }: TopicChoice): readonly string[] {
-  return selected.flatMap(({ name, deletedSeq }) => (deletedSeq === 0 ? name : []));
+/** Returns true for settings whose template made records before a deletion, which can have been in an earlier visit. */
+function hasDeletedTemplate({ type, data }: AnyEvent): boolean {
+  return type === 'process.configured' && data.templateTopic?.hasDeletedRecords === true;
 }
 
 /** Identifies a partition among those of all topics that have had its name. */
@@ -107,10 +108,7 @@ class ContentEraser {
   readonly #choice: TopicChoice;
   readonly #checksums: EventRedactor;
   readonly #startOffsets: ReadonlyMap<string, number>;
-  /** The topics with a deletion in this history. */
   readonly #topics: ReadonlySet<string>;
-  /** The topics that can have had a deletion, also in an earlier visit. */
-  readonly #trimmedTopics: ReadonlySet<string>;
   readonly #deletions = new Map<string, Deletion>();
   /** The offset at which a sent batch or an accumulator's record was stored. */
   readonly #offsets = new Map<object, number>();
@@ -133,10 +131,6 @@ class ContentEraser {
       redactChecksum: (crc) => redactor.redactChecksum(crc),
     };
     this.#topics = new Set(history.deletions.map(({ topic }) => topic));
-    this.#trimmedTopics = new Set([
-      ...Array.from(startOffsets.keys(), (key) => key.replace(/[@ ].*/, '')),
-      ...listUnrecordedTopics(choice),
-    ]);
     for (const deletion of history.deletions.toSorted((a, b) => a.endOffset - b.endOffset)) {
       const { endOffset, seq } = deletion;
       this.#deletions.set(toLogKey(choice, deletion, seq), {
@@ -176,10 +170,14 @@ class ContentEraser {
               : record,
           ),
         });
-      case 'process.configured':
+      case 'process.configured': {
         if (this.#topics.has(data.consumer?.topic ?? '')) this.#readers.add(data.process);
-        // A template repeats the records that were made from it, including those that an earlier visit deleted.
-        return this.#trimmedTopics.has(data.topic) ? change({ template: undefined }) : event;
+        const topic = data.templateTopic?.name ?? data.topic;
+        const isDeletedLater = this.#history.deletions.some(
+          (each) => each.topic === topic && each.seq >= seq,
+        );
+        return isDeletedLater || hasDeletedTemplate(event) ? change(NO_TEMPLATE) : event;
+      }
       case 'process.output':
         return this.#readers.has(data.process) ? empty() : event;
       default:

@@ -129,7 +129,7 @@ async function addFromHistory(
     if (start && event.seq <= start.sinceSeq) continue;
     const found = listEventNames(event, history);
     if (ownsEvent?.(event)) names.add(found);
-    else if (found.some(matchTopics(() => (isTopicUse(event) ? { seq: event.seq } : undefined))))
+    else if (found.some((name) => matchTopics(() => findUse(event, name[1]))(name)))
       names.add(omitTopics(found));
     else unrelated.push(omitTopics(found));
     await task.yieldIfDue();
@@ -142,13 +142,22 @@ async function addFromHistory(
   }
 }
 
-/** Returns true if a client wrote, read or committed. Settings, states and metadata go on naming a topic after its deletion. */
-function isTopicUse({ type, data }: AnyEvent): boolean {
-  if (type === 'frame.received' || type === 'frame.exchanged')
-    return data.api === 'Produce' || data.api === 'Fetch';
-  return (
-    type === 'producer.recordAppended' || type === 'recording.skipped' || type === 'group.offsetCommitted'
-  );
+/**
+ * Returns the position at which an event's client was launched for a topic, wrote, read or committed. States and metadata have none, because
+ * they go on naming a topic after its deletion.
+ */
+function findUse({ seq, type, data }: AnyEvent, topic: string): Position | undefined {
+  if (type === 'process.configured') {
+    const launched = data.launchTopics?.find(({ name }) => name === topic);
+    return launched && { atMs: launched.createdAtMs };
+  }
+  const isUse =
+    type === 'frame.received' || type === 'frame.exchanged'
+      ? data.api === 'Produce' || data.api === 'Fetch'
+      : type === 'producer.recordAppended' ||
+        type === 'recording.skipped' ||
+        type === 'group.offsetCommitted';
+  return isUse ? { seq } : undefined;
 }
 
 function omitTopics(names: readonly Name[]): readonly Name[] {

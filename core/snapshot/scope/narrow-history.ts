@@ -1,14 +1,14 @@
 /** Applies the scope of an export to its events and captured requests. */
 import type { Task } from '#core/base/task.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
-import type { EventPayload, EventType } from '#core/events/events.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { EventType } from '#core/events/events.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/protocol/decode-frame.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';
 import type { RecordedFrame, SnapshotHistory } from '../archive/write-archive.ts';
 import { isCoordinatorTopic } from '../source/log-snapshot.ts';
 import { narrowMessage, tryCodec } from './coordinator-records.ts';
-import { type AllowedNames, listNames, type Name, type NameFilter, type NameScope, narrow } from './names.ts';
+import { type AllowedNames, listNames, type Name, type NameScope, narrow } from './names.ts';
 
 /** The events that hold the state of an ID or a group, which is needed even while it uses only other topics. */
 const STATE_EVENTS: readonly EventType[] = ['txn.stateChanged', 'txn.described', 'group.described'];
@@ -41,6 +41,9 @@ export const FILTERABLE_APIS = new Set([
 ]);
 /** Kafka's `ConfigResource.Type.GROUP`. */
 const GROUP_RESOURCE_TYPE = 32;
+
+/** The changes that remove a client's template from its settings. */
+export const NO_TEMPLATE = { template: undefined, templateTopic: undefined };
 
 /** Returns the names in an event and the topics of its request. An incremental fetch has its topics only in the response. */
 export function listEventNames(
@@ -91,7 +94,7 @@ function narrowEvent(event: AnyEvent, names: readonly Name[], scope: NameScope):
   if (event.type === 'broker.handlerFailed')
     return { ...event, data: { ...event.data, message: '', stack: '' } };
   if (event.type === 'process.configured')
-    return narrow({ ...event, data: clearSettings(event.data, scope.allows, isWhole) }, scope.allows);
+    return narrow({ ...event, data: clearSettings(event, scope) }, scope.allows);
   const topics = names.filter(([kind]) => kind === 'topic');
   const isRelevant =
     topics.length === 0 ||
@@ -106,17 +109,19 @@ function narrowEvent(event: AnyEvent, names: readonly Name[], scope: NameScope):
  * Clears the side of a processor that is out of scope, so that the other side can still be replayed. A client outlives its topic, so it
  * keeps the name for the next one, but not the records.
  */
-function clearSettings(
-  settings: EventPayload<'process.configured'>,
-  allows: NameFilter,
-  isWhole: AllowedNames['isWhole'],
-) {
-  const { topic, consumer, template } = settings;
-  const clear = (...name: Name) => (allows(name) ? name[1] : '');
+function clearSettings({ seq, data: settings }: LabEvent<'process.configured'>, scope: NameScope) {
+  const { topic, consumer, templateTopic, launchTopics } = settings;
+  const clear = (...name: Name) => (scope.allows(name) ? name[1] : '');
+  const keepsTemplate = templateTopic
+    ? scope.at({ atMs: templateTopic.createdAtMs }).isWhole(templateTopic.name)
+    : scope.at({ seq }).isWhole(topic);
   return {
     ...settings,
     topic: clear('topic', topic),
-    template: isWhole(topic) ? template : undefined,
+    ...(!keepsTemplate && NO_TEMPLATE),
+    launchTopics: launchTopics?.filter(({ name, createdAtMs }) =>
+      scope.at({ atMs: createdAtMs }).allows(['topic', name]),
+    ),
     consumer: consumer && {
       ...consumer,
       topic: clear('topic', consumer.topic),

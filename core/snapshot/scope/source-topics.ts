@@ -7,9 +7,6 @@ import { tryReadClusterState } from '../source/directory-files.ts';
 import { listRecordNames, listUsedTopics, type ScannedLogs, visitTopic } from './coordinator-records.ts';
 import { type SourceTopic, toDeletedKey } from './topic-choice.ts';
 
-/** The ID of the topics of one name that were deleted before the recording. Nothing tells them apart, so one stands for all. */
-export const EARLIER_ID = 'earlier';
-
 /** A topic that a cluster or a log directory has now. */
 export type PresentTopic = Pick<SourceTopic, 'name' | 'createdAtMs'> & { readonly id?: string };
 
@@ -42,7 +39,8 @@ export function listSourceTopics(evidence: TopicEvidence): readonly SourceTopic[
   for (const [name, usedAtMs] of mentions) {
     const later = byName.get(name) ?? [];
     const isEarlier = later[0] ? usedAtMs < (later[0].createdAtMs ?? -Infinity) : isDeleted?.(name);
-    if (isEarlier) byName.set(name, [{ name, id: EARLIER_ID, firstSeq: 0, deletedSeq: 0 }, ...later]);
+    // Nothing tells several such topics apart, so one stands for all of them.
+    if (isEarlier) byName.set(name, [{ name, id: 'earlier', firstSeq: 0, deletedSeq: 0 }, ...later]);
     else if (later.length === 0) byName.set(name, [{ name, id: '', firstSeq: 0 }]);
   }
   return [...byName.values()].flat().map(({ id, ...topic }) => ({

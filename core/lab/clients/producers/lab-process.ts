@@ -9,6 +9,7 @@ import type { RecordName } from '#core/lab-api/record-template.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type { LabFailure, ProcessState, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
+import { dateSettings, type FindCreationTime } from '../date-settings.ts';
 import {
   type LaunchedProcess,
   LINE_CHARACTERS_MAX,
@@ -48,6 +49,7 @@ export interface LabProcessOptions {
   readonly bus: EventBus;
   /** Returns the number of a client's latest frame with this API and error code, or null. */
   readonly findFrame: (clientId: string, api: string, errorCode: number) => number | null;
+  readonly findCreationTime: FindCreationTime;
   /** Called when the producer is initialised. Returns the record after which it continues. */
   readonly takeOver: (process: LabProcess) => RecordName;
 }
@@ -165,6 +167,7 @@ export class LabProcess implements ProcessListener {
   async launch(launcher: ProcessLauncher): Promise<{ readonly ready: Promise<unknown> }> {
     this.#pauseMethod = launcher.pauseMethod;
     this.#prepareLaunch();
+    this.#dateSettings();
     this.#publishSettings({ isLaunch: true });
     try {
       this.#launched = await launcher.launch(this);
@@ -199,6 +202,7 @@ export class LabProcess implements ProcessListener {
 
   /** Publishes the settings of a process that is not launched, and marks it as dead. */
   announceStopped(): void {
+    this.settings = dateSettings(this.settings, this.#options.findCreationTime, false);
     this.#publishSettings({ isLaunch: true });
     this.#transitionTo('dead');
     this.#print('settings restored; not started');
@@ -241,11 +245,30 @@ export class LabProcess implements ProcessListener {
 
   /** Changes auto mode without waiting: a paused or busy process applies the change later, and a dead one at its restart. */
   setAuto(changes: Partial<AutoSettings>): void {
-    this.settings = { ...this.settings, ...changes };
+    this.settings = {
+      ...this.settings,
+      ...changes,
+      ...('template' in changes && { templateTopic: undefined }),
+    };
+    if ('template' in changes) this.#dateSettings();
     this.#publishSettings({ isLaunch: false });
     this.command({ kind: 'setAuto', auto: this.settings }).catch(() => undefined);
     const rate = this.settings.transactionsPerSecond;
     this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
+  }
+
+  /** Records that DeleteRecords was applied to a topic, and so possibly to the records of its template. */
+  noteDeletedRecords(topic: string): void {
+    const { templateTopic } = this.settings;
+    if (templateTopic?.name !== topic || templateTopic.hasDeletedRecords) return;
+    this.settings = { ...this.settings, templateTopic: { ...templateTopic, hasDeletedRecords: true } };
+    this.#publishSettings({ isLaunch: false });
+  }
+
+  /** Only the clients of the sandbox outlive their topics. */
+  #dateSettings(): void {
+    if (this.workspace === 'sandbox')
+      this.settings = dateSettings(this.settings, this.#options.findCreationTime, true);
   }
 
   /** Changes when a consumer or processor commits. Like `setAuto`, it does not wait for the process. */

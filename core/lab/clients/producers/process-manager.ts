@@ -25,6 +25,7 @@ export interface ProcessManagerOptions {
   readonly launcher: ProcessLauncher;
   readonly connection: LabProcessOptions['connection'];
   readonly findFrame: LabProcessOptions['findFrame'];
+  readonly findCreationTime: LabProcessOptions['findCreationTime'];
   /** Called before a process is launched. Throws to prevent the launch. */
   readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
 }
@@ -43,12 +44,7 @@ export interface StartedProcess {
 /** The registry of the lab's producer processes. Process IDs and client IDs are never reused. */
 export class ProcessManager {
   readonly recordNumbers = new RecordNumbers();
-  /**
-   * For each sandbox client by process ID, the creation time (epoch ms) of each topic that it first used. A client outlives its topic, and
-   * its settings can be the only data of that topic. Includes removed clients, whose settings remain in the history.
-   */
-  readonly topicTimes = new Map<string, readonly (readonly [topic: string, createdAtMs: number])[]>();
-  /** Stops watching for commits and deleted topics. */
+  /** Stops watching for commits and deletions. */
   readonly close: () => void;
   readonly #options: ProcessManagerOptions;
   readonly #processes = new Map<string, LabProcess>();
@@ -65,6 +61,11 @@ export class ProcessManager {
     this.close = options.bus.subscribe((event) => {
       this.recordNumbers.handle(event);
       const { type, data } = event;
+      // An event that is published here would reach later subscribers before this one.
+      if (type === 'log.recordsDeleted')
+        options.clock.schedule(0, () => {
+          for (const process of this.all()) process.noteDeletedRecords(data.topic);
+        });
       if (type !== 'topic.deleted') return;
       if (this.#countWriters(data.topic) === 0) this.recordNumbers.forgetTopic(data.topic);
       for (const process of this.all()) {
@@ -109,13 +110,11 @@ export class ProcessManager {
     }
   }
 
-  /** Lists a sandbox client without running it, with `label` unless a later one is in use. `restart` runs it. Returns its ID. */
-  addStopped(settings: ProducerSettings, label?: string): string {
-    const process = this.#register(settings, 'sandbox', label);
-    process.announceStopped();
+  /** Lists a sandbox client without running it, with `label` unless a later one is in use. `restart` runs it. */
+  addStopped(settings: ProducerSettings, label?: string): void {
+    this.#register(settings, 'sandbox', label).announceStopped();
     // A log snapshot or an earlier version's folder has records, but no stored letters.
     this.recordNumbers.reserveLetters(settings.topic, this.#countWriters(settings.topic));
-    return process.id;
   }
 
   #countWriters(topic: string): number {
@@ -130,7 +129,7 @@ export class ProcessManager {
   }
 
   #register(settings: ProducerSettings, workspace: Workspace, label?: string): LabProcess {
-    const { clock, bus, connection, findFrame } = this.#options;
+    const { clock, bus, connection, findFrame, findCreationTime } = this.#options;
     const id = createProcessId(...this.#takeLabel(workspace, label));
     const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
     const process = new LabProcess({
@@ -142,6 +141,7 @@ export class ProcessManager {
       clock,
       bus,
       findFrame,
+      findCreationTime,
       takeOver: (holder) => this.recordNumbers.takeOver(holder),
     });
     this.#processes.set(id, process);

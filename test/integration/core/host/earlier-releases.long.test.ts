@@ -100,7 +100,9 @@ async function expectState(client: LabClient, written: Written): Promise<void> {
   expect(Object.entries(await client.call('lessons.progress', null))).toEqual(Object.entries(progress));
   expect(await client.call('connections.list', null)).toEqual(connection ? [connection] : []);
   expect((await client.call('verify.readForm', null))?.application.command).toBe(written.verifyCommand);
-  expect((await client.call('producers.list', {})).value.map(({ settings }) => settings)).toEqual(clients);
+  const cards = (await client.call('producers.list', {})).value;
+  // The lab adds the identity of a card's topics when it restores the card.
+  expect(cards.map(({ settings: { launchTopics: _, ...settings } }) => settings)).toEqual(clients);
   // No screen has the title of the draft `sandbox` any more, but the Export dialog lists every note that was never exported.
   const shown = drafts.map(({ key, title, description, notes }) =>
     key === 'sandbox'

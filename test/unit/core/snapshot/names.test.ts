@@ -54,6 +54,8 @@ it('filters every string of an event that can name a topic, group, transactional
       'key keys message reason stack text value',
       // These are omitted with the topic, group or client beside them.
       'id instanceId memberId process.configured.name process.started.name state.name topicId',
+      // `clearSettings` handles these.
+      'launchTopics.name templateTopic.name',
       // These name nothing of the user's.
       'api assignor cause commitApi compressionType doing error exception experiment from letter opened release',
       'remoteAddress scenario signal software state to what',

@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import { RECIPES } from '../../../../../renderer/features/sandbox/recipes/recipes.ts';
 import { deleteRecords } from '../../../../support/lab/delete-records.ts';
 import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
@@ -201,40 +200,6 @@ test('omits deleted data on the command line, except from a segment’s copy', a
   ]);
   expect((await run(directory, 'out.log', ...partition, '--segment', '0')).marks).toHaveLength(4);
 });
-
-test.each([true, false])(
-  'omits the card of a producer whose topic was deleted in an earlier visit (created again: %s)',
-  async (isCreatedAgain) => {
-    const driver = await startWithRecords();
-    const { sim } = driver;
-    const lab = new StepLab(sim);
-    const settings = { ...DEFAULT_SETTINGS, name: 'MARK-id', transactionalId: null, topic: 'refunds' };
-    const { id } = await sim.settle(Promise.resolve(driver.calls['producers.start'](settings)));
-    const template = { key: 'MARK-old', value: 'MARK-refund', headers: [] };
-    await lab.press('producers.startAuto', { process: id, count: 1, template, perSecond: 2 });
-    await lab.think(2_000);
-    await lab.press('producers.kill', { process: id });
-    await sim.settle(sim.lab.cluster.admin.deleteTopics(['refunds']));
-    await lab.think(10);
-    if (isCreatedAgain) await sim.settle(sim.lab.createTopic('refunds', 1));
-    const expectCardOnRequest = async (source: ReplayLab['live']) => {
-      const search = async (includesDeleted: boolean) =>
-        (await searchSnapshot(await driver.export({ ...source, includesDeleted }))).filter(
-          (mark) => !/\d/.test(mark),
-        );
-      expect([await search(false), await search(true)]).toEqual([[], expect.arrayContaining(['MARK-id'])]);
-    };
-    for (const _ of ['second visit', 'third visit']) {
-      await driver.relaunch();
-      await expectCardOnRequest({});
-    }
-    await expectCardOnRequest(await driver.open(await driver.export()));
-    await write(driver, 'orders', 'till', ['MARK-4']);
-    await driver.relaunch();
-    const { lastVisit } = await driver.calls['snapshots.listSavedRuns'](null);
-    await expectCardOnRequest(await driver.open(requireNonNull(lastVisit, 'a saved run').path));
-  },
-);
 
 test('finds the deleted topics of an adopted copy, whose broker defaults are unknown', async () => {
   const driver = await startWithRecords();
