@@ -7,6 +7,11 @@ export interface NetworkSocket {
   onBytes(listener: (chunk: Buffer) => void): void;
   /** Registers a listener that is called once on close. `error` is undefined after a clean close. */
   onClose(listener: (error?: Error) => void): void;
+  /**
+   * Registers a listener that is called when the peer has stopped sending. The socket then stays writable until `end` is called. Without
+   * such a listener, it closes.
+   */
+  onEnd?(listener: () => void): void;
   /** Registers a listener that is called whenever all pending writes have been passed to the kernel. */
   onDrain(listener: () => void): void;
   /**

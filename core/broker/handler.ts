@@ -78,8 +78,8 @@ export interface RequestContext {
   readonly produceTrace?: ProduceTrace;
   /** Registers a listener that is called once when the connection closes. Returns a function that removes it. */
   onDisconnect(listener: () => void): () => void;
-  /** Reports that a Produce request waits for replication. See `Connection.markDelayed`. */
-  markDelayed(): void;
+  /** Reports what the request waits for. See `Connection.markWaiting`. */
+  markWaiting(state: 'delayed' | 'parked'): void;
 }
 
 /**

@@ -81,6 +81,7 @@ export class PausablePlatform {
           this.#held === undefined ? listener(chunk) : hold(Buffer.from(chunk), listener),
         ),
       onClose: (listener) => socket.onClose((error) => this.#run(() => listener(error))),
+      onEnd: (listener) => socket.onEnd?.(() => this.#run(listener)),
       onDrain: (listener) => socket.onDrain(() => this.#run(listener)),
       write: (chunks, onReleased) => {
         if (this.#held === undefined) return socket.write(chunks, onReleased);
@@ -92,6 +93,7 @@ export class PausablePlatform {
         socket.pause();
       },
       resume: () => {
+        if (isReading) return;
         isReading = true;
         socket.resume();
       },

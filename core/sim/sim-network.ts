@@ -65,6 +65,7 @@ class SimSocket implements NetworkSocket {
   }
 
   resume(): void {
+    if (!this.#isPaused) return;
     this.#isPaused = false;
     this.#deliverLater();
   }

@@ -164,7 +164,7 @@ function append(
 /** Appends one batch and, with acks=all, waits for its replication. A duplicate waits for the original batch. */
 function appendBatch(
   { acks, timeoutMs }: ProduceRequest,
-  { services: { replicas }, budget, markDelayed }: RequestContext,
+  { services: { replicas }, budget, markWaiting }: RequestContext,
   slot: PendingAppend,
   verificationGuard?: object,
 ): MaybePromise<AppendResult> {
@@ -178,7 +178,7 @@ function appendBatch(
   return andThen(replicas.append(slot, slot.batch.batchBytes, options), (result) => {
     if (acks !== ACKS_ALL || result.error !== 'NONE') return result;
     const replication = replicas.awaitReplication(slot, result.lastOffset + 1, timeoutMs);
-    if (replication instanceof Promise) markDelayed();
+    if (replication instanceof Promise) markWaiting('delayed');
     // As in Kafka, the offset is returned with the error, because the batch is in the leader's log.
     return andThen(replication, (error) => (error === 'NONE' ? result : { ...result, error }));
   });

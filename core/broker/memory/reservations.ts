@@ -47,6 +47,10 @@ export class Reservations {
     return false;
   }
 
+  isGranted(reservation: Reservation): boolean {
+    return this.#granted.has(reservation);
+  }
+
   /** Frees a granted reservation's memory, or withdraws a reservation that is still waiting. */
   release(reservation: Reservation): void {
     if (!this.#granted.delete(reservation)) this.#dequeue(reservation);

@@ -1,4 +1,4 @@
-import type { Clock } from '#core/base/clock.ts';
+import { type Clock, sleep } from '#core/base/clock.ts';
 import type { NetworkSocket } from '#core/base/network.ts';
 import { recycle } from '#core/base/recycled-buffers.ts';
 import type { Endpoint } from '#core/config/broker/listeners.ts';
@@ -6,6 +6,7 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import { FrameError, FrameSplitter } from '#core/protocol/frame.ts';
 import type { BufferHolder, MemoryPool } from '../memory/memory-pool.ts';
 import { CONTENTION_INTERVAL_MS, type Reservation } from '../memory/reservations.ts';
+import { type ConnectionState, isBusy, transition } from './connection-state.ts';
 import { parseSocketAddress } from './socket-server.ts';
 
 /**
@@ -47,8 +48,10 @@ const UNRESERVED_BYTES_MAX = 65536;
 const TRANSFER_MS_MAX = 10_000;
 /** See `readAhead`. */
 const READ_AHEAD_BYTES_MAX = 1024 * 1024;
-/** On loopback, a client that has closed its socket resets the connection at Kafka's next response, so writing the second one fails. */
+/** On loopback, a client that has closed its socket resets the connection at the next response, so writing the second one fails. */
 const RESPONSES_AFTER_CLOSE_MAX = 2;
+/** Time for a failed write to close the socket. Only that tells a closed client from one that has just stopped sending. */
+const WRITE_FAILURE_MS = 5;
 /** Estimated memory of a queued request in addition to its bytes. */
 const QUEUED_REQUEST_OVERHEAD_BYTES = 128;
 
@@ -58,6 +61,8 @@ const QUEUED_REQUEST_OVERHEAD_BYTES = 128;
  *
  * Reading pauses while a request is queued or a large one has no reservation, and processing pauses while the socket's
  * write buffer is full. All buffers count against the broker's `MemoryPool`.
+ *
+ * A client that stops sending still gets its responses. Unlike in Kafka, that excludes a parked request, which is cancelled at once.
  */
 export class Connection implements BufferHolder {
   readonly id: number;
@@ -82,18 +87,11 @@ export class Connection implements BufferHolder {
   #inFlightBytes = 0;
   /** The granted or waiting reservation for the large request that is being read or handled. */
   #reservation: Reservation | undefined;
-  #isReservationGranted = false;
-  #isRequestInFlight = false;
-  #isStalled = false;
-  #isDelayed = false;
   #readAheadBytes = 0;
-  #hasFrameError = false;
-  #isProcessingQueue = false;
-  #isPaused = false;
-  #isClosed = false;
-  /** True while the requests that the client sent before it disconnected are still being handled. */
-  #isDraining = false;
-  #responsesAfterClose = 0;
+  #state: ConnectionState = 'idle';
+  /** How the requests end: the client stopped sending, or the socket closed. Undefined while more can arrive. */
+  #ending: 'end' | 'close' | undefined;
+  #responsesAfterEnd = 0;
   #lastActiveMs: number;
 
   constructor(clock: Clock, bus: EventBus, options: ConnectionOptions) {
@@ -112,38 +110,34 @@ export class Connection implements BufferHolder {
     bus.publish('connection.opened', { connection: this.id, remoteAddress });
     this.#socket.onBytes((chunk) => this.#receive(chunk));
     this.#socket.onDrain(() => this.#handleDrain());
-    this.#socket.onClose(() => this.#handleSocketClose());
+    this.#socket.onEnd?.(() => this.#handleEnding('end'));
+    this.#socket.onClose(() => this.#handleEnding('close'));
   }
 
   get isClosed(): boolean {
-    return this.#isClosed;
+    return this.#state === 'closing' || this.#state === 'closed';
   }
 
   /** Monotonic time of the last read or response. A request in progress counts as activity. */
   get lastActiveMs(): number {
-    return this.#isRequestInFlight && !this.#isStalled ? this.#clock.monotonicMs() : this.#lastActiveMs;
+    return isBusy(this.#state) ? this.#clock.monotonicMs() : this.#lastActiveMs;
   }
 
   /** Registers a listener that is called once when the connection closes. Returns a function that removes it. */
   onClose(listener: () => void): () => void {
-    if (this.#isClosed) listener();
+    if (this.isClosed) listener();
     else this.#closeListeners.add(listener);
     return () => this.#closeListeners.delete(listener);
   }
 
   /** Flushes buffered responses and closes the connection. */
   close(): void {
-    if (this.#isClosed) return;
-    this.#flush();
-    this.#markClosed();
-    this.#socket.end();
-    this.#resume();
-    this.#clock.schedule(LINGER_MS, () => this.#socket.destroy());
+    this.#endSocket('closing');
   }
 
   /** Closes the connection at once and discards unsent responses. */
   destroy(): void {
-    this.#markClosed();
+    if (!this.isClosed) this.#markClosed('closing');
     this.#socket.destroy();
   }
 
@@ -155,26 +149,26 @@ export class Connection implements BufferHolder {
   }
 
   /**
-   * Releases the reservation of a request that may wait indefinitely, such as a long poll, so that it cannot block other clients.
-   * Its `bytes` then count as buffers of this connection, which the pool can evict.
-   * @param isDelayed True if the wait is certain to end, as that of a delay fault does.
+   * Releases the reservation of a request that may wait long, so that it cannot block other clients. Its `bytes` then count as buffers of
+   * this connection, which the pool can evict.
    */
-  markLongRunning(bytes: number, isDelayed = false): void {
+  unreserve(bytes: number): void {
     this.#inFlightBytes = bytes;
-    this.#isDelayed = isDelayed;
-    if (isDelayed) this.readAhead();
     this.#releaseReservation();
-    this.#processQueue();
+    this.#updateReading();
   }
 
   /**
-   * Reports that the request in progress waits for replication. It keeps its reservation, which limits the producers' rate, but
-   * becomes long-running if it blocks other requests for more than `CONTENTION_INTERVAL_MS`.
+   * Reports what the request in progress waits for. A delayed request that has a reservation keeps it, which limits the producers' rate,
+   * until it has blocked other requests for `CONTENTION_INTERVAL_MS`.
    */
-  markDelayed(): void {
-    this.#isDelayed = true;
-    this.readAhead();
-    this.#processQueue();
+  markWaiting(state: 'delayed' | 'parked'): void {
+    if (this.isClosed) return;
+    if (this.#state !== 'finishing') this.#setState(state);
+    else if (state === 'parked') this.#endSocket('closed');
+    if (state === 'delayed') this.readAhead();
+    this.#followEnding();
+    this.#updateReading();
   }
 
   /** Keeps reading, up to a limit, while the request in progress waits. A socket reports its end only after its data is read. */
@@ -183,7 +177,7 @@ export class Connection implements BufferHolder {
   }
 
   #receive(chunk: Buffer): void {
-    if (this.#isClosed || this.#hasFrameError) return;
+    if (this.isClosed || this.#requestQueue.at(-1) instanceof FrameError) return;
     this.#lastActiveMs = this.#clock.monotonicMs();
     try {
       this.#splitter.push(chunk, (frame) => {
@@ -193,16 +187,13 @@ export class Connection implements BufferHolder {
     } catch (error) {
       // Complete requests that precede the invalid frame still get their responses.
       if (!(error instanceof FrameError)) throw error;
-      this.#hasFrameError = true;
       this.#requestQueue.push(error);
     }
     this.#processQueue();
   }
 
   #processQueue(): void {
-    if (this.#isProcessingQueue) return;
-    this.#isProcessingQueue = true;
-    while (!this.#isRequestInFlight && !this.#isWriteBlocked && !this.#isClosed) {
+    while (this.#state === 'idle' && !this.#isWriteBlocked) {
       const frame = this.#requestQueue.shift();
       if (frame === undefined) break;
       if (frame instanceof FrameError) {
@@ -211,25 +202,24 @@ export class Connection implements BufferHolder {
       }
       this.#queuedBytes -= frame.length + QUEUED_REQUEST_OVERHEAD_BYTES;
       this.lastProgressMs = this.#lastActiveMs;
+      this.#setState('handling');
       const action = this.#handle(frame, this);
       if (action instanceof Promise) this.#awaitAction(action);
-      else {
-        this.#releaseReservation();
-        this.#applyAction(action);
-        // Otherwise a client that pipelines large fetches would delay all other connections.
-        if (action.kind === 'send' && this.#requestQueue.length > 0 && this.#memory.isTickExhausted)
-          this.#awaitAction(this.#memory.nextTick().then(() => ({ kind: 'noResponse' })));
-      }
+      else this.#complete(action);
     }
-    this.#isProcessingQueue = false;
     this.#flush();
-    if (this.#isDraining) this.#handleSocketClose();
-    if (this.#isClosed) return;
+    this.#followEnding();
+    this.#updateReading();
+  }
+
+  /** Pauses or resumes the socket, and reports the size of the buffers to the pool. */
+  #updateReading(): void {
+    if (this.isClosed) return;
     const readsAhead = this.#queuedBytes < this.#readAheadBytes && this.#memory.canReadAhead;
     const hasRoom = this.#requestQueue.length === 0 || readsAhead;
-    if (hasRoom && this.#reserveIfLarge()) this.#resume();
-    else this.#pause();
-    const isPartialFrameReserved = this.#isReservationGranted && !this.#isRequestInFlight;
+    if (hasRoom && this.#reserveIfLarge()) this.#socket.resume();
+    else this.#socket.pause();
+    const isPartialFrameReserved = this.#state === 'idle' && this.#isReserved;
     const partialBytes = isPartialFrameReserved ? 0 : this.#splitter.bufferedBytes;
     this.#memory.setBufferedBytes(
       this,
@@ -237,16 +227,20 @@ export class Connection implements BufferHolder {
     );
   }
 
+  get #isReserved(): boolean {
+    return this.#reservation !== undefined && this.#memory.reservations.isGranted(this.#reservation);
+  }
+
   /** Reserves memory for a large incomplete request. Returns whether reading may continue. */
   #reserveIfLarge(): boolean {
     if (this.#splitter.bufferedBytes <= UNRESERVED_BYTES_MAX) return true;
     // A request that cannot be handled yet would keep its reservation for an unlimited time.
-    if (this.#isRequestInFlight || this.#isWriteBlocked) return false;
+    if (this.#state !== 'idle' || this.#isWriteBlocked) return false;
     if (this.#reservation === undefined) {
       this.#reservation = this.#createReservation();
-      this.#isReservationGranted = this.#memory.reservations.reserve(this.#reservation);
+      this.#memory.reservations.reserve(this.#reservation);
     }
-    return this.#isReservationGranted;
+    return this.#isReserved;
   }
 
   #createReservation(): Reservation {
@@ -262,14 +256,14 @@ export class Connection implements BufferHolder {
       owner: this,
       onGranted: () => {
         last = sampleProgress();
-        this.#isReservationGranted = true;
         this.#processQueue();
       },
       onContention: () => {
         const current = sampleProgress();
         if (current.atMs - last.atMs < CONTENTION_INTERVAL_MS) return;
-        if (this.#isDelayed) this.markLongRunning(bytes);
-        if (this.#isRequestInFlight) return;
+        // A request that waits for replication still has its reservation after its client has gone.
+        if (this.#state !== 'idle' && this.#state !== 'handling') this.unreserve(bytes);
+        if (this.#state !== 'idle') return;
         if (current.receivedBytes - last.receivedBytes < (bytes * CONTENTION_INTERVAL_MS) / TRANSFER_MS_MAX)
           this.evict();
         last = current;
@@ -280,51 +274,48 @@ export class Connection implements BufferHolder {
   #releaseReservation(): void {
     const reservation = this.#reservation;
     if (reservation === undefined) return;
-    if (this.#isReservationGranted) this.#memory.countGarbage(reservation.bytes);
+    if (this.#isReserved) this.#memory.countGarbage(reservation.bytes);
     this.#reservation = undefined;
-    this.#isReservationGranted = false;
     this.#memory.reservations.release(reservation);
   }
 
   #awaitAction(action: Promise<ResponseAction>): void {
-    this.#isRequestInFlight = true;
     const finish = (resolved: ResponseAction): void => {
-      this.#isRequestInFlight = false;
-      this.#isDelayed = false;
-      this.#readAheadBytes = 0;
-      this.#inFlightBytes = 0;
-      this.#releaseReservation();
       this.#lastActiveMs = this.#clock.monotonicMs();
       this.lastProgressMs = this.#lastActiveMs;
-      if (!this.#isClosed) this.#applyAction(resolved);
+      this.#complete(resolved);
       this.#processQueue();
     };
     action.then(finish, (error) => finish({ kind: 'close', reason: `the request handler failed: ${error}` }));
   }
 
-  #applyAction(action: ResponseAction): void {
-    switch (action.kind) {
-      case 'send':
-        if (this.#isDraining && ++this.#responsesAfterClose === RESPONSES_AFTER_CLOSE_MAX)
-          this.#requestQueue = [];
-        for (const chunk of action.chunks) {
-          this.#sendBuffer.push(chunk);
-          this.#sendBufferBytes += chunk.length;
-        }
-        if (this.#sendBufferBytes >= FLUSH_BYTES) this.#flush();
-        return;
-      case 'noResponse':
-        return;
-      case 'close':
-        if (action.reason === undefined) this.close();
-        else this.#reject(action.reason);
-        return;
-      case 'stall':
-        // Queued requests are never processed, and reading pauses at the next complete frame.
-        this.#isRequestInFlight = true;
-        this.#isStalled = true;
-        return;
+  /** Ends the request in progress. */
+  #complete(action: ResponseAction): void {
+    this.#readAheadBytes = 0;
+    this.#inFlightBytes = 0;
+    this.#releaseReservation();
+    if (this.isClosed) return;
+    if (action.kind === 'send') this.#buffer(action.chunks);
+    if (action.kind === 'close' && action.reason !== undefined) this.#reject(action.reason);
+    else if (action.kind === 'close' || this.#state === 'finishing') this.close();
+    else this.#setState(action.kind === 'stall' ? 'stalled' : 'idle');
+    if (action.kind !== 'send' || this.#requestQueue.length === 0) return;
+    // Without a pause, a client that pipelines large fetches would also delay all other connections.
+    if (this.#ending === 'end' || this.#memory.isTickExhausted) {
+      this.#setState('handling');
+      const pause = sleep(this.#clock, this.#ending === 'end' ? WRITE_FAILURE_MS : 0);
+      this.#awaitAction(pause.then(() => ({ kind: 'noResponse' })));
     }
+  }
+
+  #buffer(chunks: readonly Buffer[]): void {
+    for (const chunk of chunks) {
+      this.#sendBuffer.push(chunk);
+      this.#sendBufferBytes += chunk.length;
+    }
+    if (this.#sendBufferBytes >= FLUSH_BYTES) this.#flush();
+    if (this.#ending !== undefined) this.#responsesAfterEnd++;
+    this.#dropIfUnanswerable();
   }
 
   #reject(reason: string): void {
@@ -353,42 +344,74 @@ export class Connection implements BufferHolder {
     this.#processQueue();
   }
 
-  #pause(): void {
-    if (this.#isPaused) return;
-    this.#isPaused = true;
-    this.#socket.pause();
+  #handleEnding(ending: 'end' | 'close'): void {
+    if (ending === 'close' && this.#state === 'closing') {
+      this.#setState('closed');
+      this.#publishClosed({ isByBroker: true });
+    }
+    if (this.isClosed) return;
+    const isFirst = this.#ending === undefined;
+    this.#ending = ending;
+    this.#dropIfUnanswerable();
+    this.#followEnding();
+    if (isFirst && !this.isClosed && this.#state !== 'finishing')
+      this.#bus.publish('connection.abandoned', { connection: this.id });
   }
 
-  #resume(): void {
-    if (!this.#isPaused) return;
-    this.#isPaused = false;
-    this.#socket.resume();
+  #dropIfUnanswerable(): void {
+    if (this.#ending === 'close' && this.#responsesAfterEnd >= RESPONSES_AFTER_CLOSE_MAX)
+      this.#requestQueue = [];
   }
 
   /**
-   * Like Kafka, first handles the requests that are already queued, because an acks=0 producer disconnects without waiting
-   * for them. They are dropped if the request in progress may wait indefinitely, or after `RESPONSES_AFTER_CLOSE_MAX` responses.
+   * Closes the connection of a client that has ended, once its requests are handled. Kafka handles them too, and an acks=0 producer
+   * disconnects without waiting for them. They are dropped behind a request that may wait indefinitely.
    */
-  #handleSocketClose(): void {
-    const willEnd = !this.#isStalled && (this.#isDelayed || this.#inFlightBytes === 0);
-    const wasDraining = this.#isDraining;
-    this.#isDraining = !this.#isClosed && this.#isRequestInFlight && willEnd && this.#requestQueue.length > 0;
-    if (this.#isDraining) {
-      if (!wasDraining) this.#bus.publish('connection.abandoned', { connection: this.id });
+  #followEnding(): void {
+    const state = this.#state;
+    if (this.#ending === undefined || state === 'finishing' || this.isClosed) return;
+    const willGoOn = state === 'handling' || state === 'delayed';
+    if (
+      willGoOn
+        ? this.#requestQueue.length > 0
+        : state === 'idle' && this.#isWriteBlocked && this.#ending === 'end'
+    )
       return;
-    }
-    const isByBroker = this.#isClosed;
-    if (!isByBroker) this.#markClosed();
-    this.#memory.setBufferedBytes(this, 0);
-    this.#bus.publish('connection.closed', { connection: this.id, isByBroker });
+    if (willGoOn) this.#setState('finishing');
+    else this.#endSocket('closed');
+    this.#publishClosed({ isByBroker: false });
   }
 
-  #markClosed(): void {
-    this.#isClosed = true;
+  #publishClosed(cause: { readonly isByBroker: boolean }): void {
+    this.#memory.setBufferedBytes(this, 0);
+    this.#bus.publish('connection.closed', { connection: this.id, ...cause });
+  }
+
+  #endSocket(state: 'closing' | 'closed'): void {
+    if (this.isClosed) return;
+    this.#flush();
+    this.#markClosed(state);
+    if (this.#ending === 'close') return;
+    this.#socket.end();
+    this.#socket.resume();
+    const cancel = this.#clock.schedule(LINGER_MS, () => this.#socket.destroy());
+    this.#socket.onClose(cancel);
+  }
+
+  #markClosed(state: 'closing' | 'closed'): void {
+    const from = this.#state;
+    this.#setState(from === 'finishing' ? 'closed' : state);
     this.#requestQueue = [];
     this.#splitter.clear();
-    if (!this.#isRequestInFlight) this.#releaseReservation();
+    if (!isBusy(from)) this.#releaseReservation();
+    if (from === 'finishing') this.#memory.setBufferedBytes(this, 0);
     for (const listener of this.#closeListeners) listener();
     this.#closeListeners.clear();
+    // The socket cannot report its close a second time.
+    if (this.#ending === 'close') this.#handleEnding('close');
+  }
+
+  #setState(state: ConnectionState): void {
+    this.#state = transition(this.#state, state);
   }
 }

@@ -45,14 +45,17 @@ interface DecodedRequest {
   readonly context: RequestContext;
 }
 
+/** The APIs whose requests wait for other clients, for as long as their sender allows. */
+const PARKING_APIS = new Set(['Fetch', 'JoinGroup', 'SyncGroup']);
+
 /** An exchange tracked for hooks or observers, with its monotonic start time. */
 type TrackedExchange = Exchange & {
   readonly startedMs: number;
   /** True for a Produce request that is not recorded. Its `requestFrame` is not a copy. */
   readonly isCounted: boolean;
   readonly disconnect: () => void;
-  /** Releases the request's memory reservation. See `Connection.markLongRunning`. */
-  readonly markLongRunning: (isDelayed?: boolean) => void;
+  /** Reports that a hook makes the request wait, and releases its memory reservation. */
+  readonly markWaiting: Connection['markWaiting'];
   /** The handler's response before the hooks ran. */
   handlerResponse?: Message;
   /** The response that a hook supplied. With acks=0 it is not sent. */
@@ -130,7 +133,7 @@ export class Dispatcher {
     if (!(result instanceof Promise)) return complete(result);
     // Release the memory reservation of a request that may wait indefinitely. Produce keeps it unless a hook holds the
     // request or it waits long for replication, because a client cannot otherwise prolong its handling.
-    if (request.served.api !== Produce) connection.markLongRunning(retainedBytes);
+    if (request.served.api !== Produce) connection.unreserve(retainedBytes);
     // A request that was waiting when the broker stopped gets no response, so none is recorded.
     return result.then((resolved) => complete(this.#signal.aborted ? 'close' : resolved));
   }
@@ -289,9 +292,9 @@ export class Dispatcher {
   #runHandler(request: DecodedRequest): DispatchResult | Promise<DispatchResult> {
     try {
       const result = request.served.handle(request.body, request.context);
-      return result instanceof Promise
-        ? result.catch((error) => this.#handleFailure(request, error))
-        : result;
+      if (!(result instanceof Promise)) return result;
+      if (PARKING_APIS.has(request.served.api.name)) request.context.markWaiting('parked');
+      return result.catch((error) => this.#handleFailure(request, error));
     } catch (error) {
       return this.#handleFailure(request, error);
     }
@@ -329,7 +332,10 @@ export class Dispatcher {
       receivedAtMs: this.#clock.nowMs(),
       disconnect: () => connection.close(),
       readAhead: () => connection.readAhead(),
-      markLongRunning: (isDelayed) => connection.markLongRunning(retainedBytes, isDelayed),
+      markWaiting(state) {
+        connection.markWaiting(state);
+        connection.unreserve(retainedBytes);
+      },
       isCounted,
       startedMs: this.#clock.monotonicMs(),
     };
@@ -361,8 +367,8 @@ export class Dispatcher {
     exchange: TrackedExchange,
     pending: InterceptAction | Promise<InterceptAction>,
   ): Promise<DispatchResult | undefined> {
-    if (pending instanceof Promise) exchange.markLongRunning();
-    else if (pending.kind === 'delay') exchange.markLongRunning(exchange.api === Produce);
+    if (pending instanceof Promise) exchange.markWaiting('parked');
+    else if (pending.kind === 'delay') exchange.markWaiting('delayed');
     const action = await pending;
     const expectsResponse = exchange.api !== Produce || exchange.request['acks'] !== 0;
     switch (action.kind) {
@@ -400,7 +406,7 @@ function createRequestContext(
     services,
     budget: new RequestBudget(services.memory),
     onDisconnect: (listener) => connection.onClose(listener),
-    markDelayed: () => connection.markDelayed(),
+    markWaiting: (state) => connection.markWaiting(state),
   };
 }
 

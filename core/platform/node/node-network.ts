@@ -47,6 +47,11 @@ class NodeSocket implements NetworkSocket {
     this.#socket.once('close', () => listener(this.#error));
   }
 
+  onEnd(listener: () => void): void {
+    this.#socket.allowHalfOpen = true;
+    this.#socket.once('end', listener);
+  }
+
   onDrain(listener: () => void): void {
     this.#socket.on('drain', listener);
   }
@@ -128,6 +133,7 @@ class PlaintextSocket extends NodeSocket {
   }
 
   override resume(): void {
+    if (!this.#isPaused) return;
     this.#isPaused = false;
     process.nextTick(this.#deliverHeldChunk);
   }

@@ -88,7 +88,7 @@ describe('memory pool', () => {
 
   test('frees the reservation of a request that waits indefinitely', async () => {
     const { handled, send } = await listen((frame, connection) => {
-      connection.markLongRunning(frame.length);
+      connection.unreserve(frame.length);
       return new Promise(() => undefined);
     });
     await send(5 * MIB);
@@ -131,7 +131,7 @@ describe('memory pool', () => {
 
 test('requests that wait for replication give up their reservations to other requests', async () => {
   const { clock, handled, send } = await listen((_, connection) => {
-    connection.markDelayed();
+    connection.markWaiting('delayed');
     return new Promise(() => undefined);
   });
   for (let i = 0; i < 3; i++) await send(0.75 * MIB);

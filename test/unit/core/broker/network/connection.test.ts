@@ -114,7 +114,7 @@ describe('broker connection', () => {
       );
       client.write([Buffer.concat(['one', 'two', 'three'].map(encodeFrame))]);
       await clock.advance(0);
-      if (isLongRunning) connection.markLongRunning(3);
+      if (isLongRunning) connection.markWaiting('parked');
       client.destroy();
       await clock.advance(0);
       for (const resolve of finish) {
@@ -136,7 +136,7 @@ describe('broker connection', () => {
       client.write([encodeFrame(body)]);
       await clock.advance(0);
     }
-    connection.markDelayed();
+    connection.markWaiting('delayed');
     client.end();
     await clock.advance(0);
     expect(events.includes('connection.abandoned')).toBe(row.isReported);
