@@ -6,7 +6,7 @@
  * | Ordinary text                           | `주문-1`, `{"eur":12}`        |
  * | Null; no bytes                          | `null`; `""`                  |
  * | Binary                                  | `0x00ff10`                    |
- * | Four or eight binary bytes              | `int32 -1`, `int64 42`        |
+ * | A plausible count or ID                 | `int32 -1`, `int64 42`        |
  * | Text that reads like one of those       | `"null"`, `"0xff"`            |
  * | Characters that are invisible otherwise | `a•`, `a¶b`, `a<U+200B>`      |
  *
@@ -29,6 +29,9 @@ const COLLAPSED_SPACES = / {2,}|^ | $/g;
 const PADDING = /([^ ]) {32,}(?:… *|$)/;
 /** The bundled fonts have no Unicode control pictures, which would all be drawn as the same box. */
 const SYMBOLS: Readonly<Record<string, string>> = { '\n': '¶', '\t': '<TAB>', '\r': '<CR>' };
+
+/** The largest magnitude that is shown as a number, by the number of bits. */
+const INTEGER_MAX = { 32: 10n ** 8n, 64: 2n ** 53n };
 
 /** Formats the preview of a key or value on one line. No two contents of up to 32 bytes have the same result. */
 export function formatContent(preview: string | null): string {
@@ -53,10 +56,29 @@ export function formatRecordPart(
   return (record.key ?? record.value) === null ? formatRecordName(record) : formatContent(record[part]);
 }
 
-/** Reads four or eight bytes as Kafka's `IntegerDeserializer` and `LongDeserializer` do. Returns undefined for another size. */
+/**
+ * Reads four or eight bytes as Kafka's `IntegerDeserializer` and `LongDeserializer` do. Returns undefined for another size, and for a number
+ * that is too large for a count or an ID: nothing records the type, and such bytes are more likely a float or text in another encoding.
+ */
 export function formatInteger(hex: string): string | undefined {
   const bits = hex.length * 4;
-  return bits === 32 || bits === 64 ? `int${bits} ${BigInt.asIntN(bits, BigInt(`0x${hex}`))}` : undefined;
+  if (bits !== 32 && bits !== 64) return undefined;
+  const value = BigInt.asIntN(bits, BigInt(`0x${hex}`));
+  return (value < 0 ? -value : value) <= INTEGER_MAX[bits] ? `int${bits} ${value}` : undefined;
+}
+
+/** Returns what Kafka's deserializers of numbers would read from four or eight bytes, the integer first. */
+export function listNumberReadings(hex: string): readonly string[] {
+  if (hex.length !== 8 && hex.length !== 16) return [];
+  const view = new DataView(parseHex(hex).buffer);
+  if (hex.length === 16) return [`int64 ${view.getBigInt64(0)}`, `double ${view.getFloat64(0)}`];
+  const float = view.getFloat32(0);
+  // Like Java, use the fewest digits that identify the float.
+  const rounded = Array.from({ length: 9 }, (_, index) => Number(float.toPrecision(index + 1)));
+  return [
+    `int32 ${view.getInt32(0)}`,
+    `float ${rounded.find((each) => Math.fround(each) === float) ?? float}`,
+  ];
 }
 
 /** Formats content that is known to be text on one line. */

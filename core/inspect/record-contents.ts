@@ -1,5 +1,10 @@
 import { decodeText, isUtf8 } from '#core/base/utf8.ts';
-import { DECODED_BYTES_MAX, decodePayload, type PayloadContext } from './payload/decode-payload.ts';
+import {
+  DECODED_BYTES_MAX,
+  decodePayload,
+  type PayloadContext,
+  withSchemaHeader,
+} from './payload/decode-payload.ts';
 import type { InspectedRecord } from './read/inspected-batch.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
 import { describeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
@@ -36,13 +41,17 @@ export function toRecordContentsView(
       ? undefined
       : findRecordSchemas(context.topic);
   const stored = schemas === undefined ? null : describeCoordinatorRecord(schemas, record);
-  const toView = (bytes: Buffer | null) =>
-    toContentView(bytes, bytesMax, isControl ? undefined : decodePayload(bytes, context));
+  const toView = (part: 'key' | 'value') =>
+    toContentView(
+      record[part],
+      bytesMax,
+      isControl ? undefined : decodePayload(record[part], withSchemaHeader(context, record.headers, part)),
+    );
   return {
     ...(stored === null ? {} : { stored }),
     offset: record.offset,
-    key: toView(record.key),
-    value: toView(record.value),
+    key: toView('key'),
+    value: toView('value'),
     headers: record.headers.map(({ key, value }) => ({ key, value: toContentView(value, bytesMax) })),
   };
 }
@@ -53,8 +62,8 @@ function toContentView(
   decoded?: ContentView['decoded'],
 ): ContentView | null {
   if (bytes === null) return null;
-  const isInteger = (bytes.length === 4 || bytes.length === 8) && decodeText(bytes) === undefined;
-  const isText = decoded === undefined && !isInteger && bytes[0] !== 0 && isUtf8(bytes);
+  const canBeNumber = (bytes.length === 4 || bytes.length === 8) && decodeText(bytes) === undefined;
+  const isText = decoded === undefined && !canBeNumber && bytes[0] !== 0 && isUtf8(bytes);
   let end = Math.min(bytes.length, bytesMax);
   // Truncate at a character boundary.
   while (isText && end < bytes.length && ((bytes[end] as number) & CONTINUATION_MASK) === CONTINUATION) end--;

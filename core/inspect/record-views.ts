@@ -3,7 +3,7 @@ import { recordSequence, recordTimestamp } from '#core/protocol/records/batch-re
 import type { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import { type PayloadContext, previewPayloadEnds } from './payload/decode-payload.ts';
+import { type PayloadContext, previewPayloadEnds, withSchemaHeader } from './payload/decode-payload.ts';
 import { openBoundedRecords, readBoundedLegacyRecords } from './read/bounded-records.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
 import { summarizeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
@@ -45,8 +45,11 @@ type RecordPreview = Pick<RecordView, 'key' | 'value' | 'stored'>;
 
 function createPreviewFormatter(context: PayloadContext): (record: KeyAndValue) => RecordPreview {
   const schemas = findRecordSchemas(context.topic);
-  return ({ key, value }) => {
-    const previews = { key: previewPayloadEnds(key, context), value: previewPayloadEnds(value, context) };
+  return ({ key, value, headers }) => {
+    const previews = {
+      key: previewPayloadEnds(key, withSchemaHeader(context, headers, 'key')),
+      value: previewPayloadEnds(value, withSchemaHeader(context, headers, 'value')),
+    };
     const stored = schemas === undefined ? null : summarizeCoordinatorRecord(schemas, { key, value });
     return stored === null ? previews : { ...previews, stored };
   };
@@ -55,6 +58,7 @@ function createPreviewFormatter(context: PayloadContext): (record: KeyAndValue) 
 interface KeyAndValue {
   readonly key: Buffer | null;
   readonly value: Buffer | null;
+  readonly headers?: Parameters<typeof withSchemaHeader>[1];
 }
 
 /**

@@ -6,13 +6,14 @@ import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { PartitionReader } from './pages/partition-reader.ts';
 import { readScannedRecords } from './pages/scanned-records.ts';
-import { decodePayload, previewPayload } from './payload/decode-payload.ts';
+import { decodePayload, previewPayload, withSchemaHeader } from './payload/decode-payload.ts';
 import type { InspectedRecord } from './read/inspected-batch.ts';
+import { compileSearch, type SearchPattern } from './search-pattern.ts';
 import type { SearchMatch, SearchView } from './views/record-views.ts';
 
 /** The text to find and where to look. */
 export interface SearchRequest<Partition> {
-  /** Matched against the stored UTF-8 bytes, ignoring case. */
+  /** Matched against the stored UTF-8 bytes and their displayed form, ignoring case. */
   readonly text: string;
   readonly matchesMax: number;
   /** In search order. `sizeBytes` is negative if unknown. */
@@ -21,9 +22,6 @@ export interface SearchRequest<Partition> {
   /** Previews the key and the value of a match. Defaults to the form of `inspect --json`. */
   readonly preview?: typeof previewPayload;
 }
-
-/** Returns the position of the first match, or −1. */
-type Matcher = (bytes: Buffer) => number;
 
 const EXCERPT_BYTES_BEFORE = 24;
 const EXCERPT_BYTES = 160;
@@ -39,7 +37,7 @@ export async function searchRecords<Partition extends TopicPartition>(
 ): Promise<SearchView> {
   const isSizeKnown = partitions.every(({ sizeBytes }) => sizeBytes >= 0);
   task.beginPhase('read', isSizeKnown ? partitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) : -1);
-  const find = compileMatcher(text);
+  const pattern = compileSearch(text);
   const matches: SearchMatch[] = [];
   const failures: SearchView['failures'][number][] = [];
   for (const source of partitions) {
@@ -48,7 +46,7 @@ export async function searchRecords<Partition extends TopicPartition>(
     const limit = matchesMax + 1 - matches.length;
     if (limit === 0) break;
     try {
-      const { found, failure } = await searchPartition(await open(source), { find, limit, preview }, task);
+      const { found, failure } = await searchPartition(await open(source), { pattern, limit, preview }, task);
       for (const match of found) matches.push({ topic, partition, ...match });
       if (failure !== undefined) failures.push({ topic, partition, reason: failure });
     } catch (error) {
@@ -59,24 +57,13 @@ export async function searchRecords<Partition extends TopicPartition>(
   return { matches: matches.slice(0, matchesMax), isTruncated: matches.length > matchesMax, failures };
 }
 
-/** Compiles a pattern over bytes read as Latin-1, which avoids decoding and lower-casing the data. */
-function compileMatcher(text: string): Matcher {
-  const toEscapes = (char: string): string => Buffer.from(char).toString('hex').replaceAll(/../g, '\\x$&');
-  const parts = [...text].map((char) => {
-    const forms = [...new Set([char, char.toLowerCase(), char.toUpperCase()])].map(toEscapes);
-    return Buffer.byteLength(char) === 1 ? `[${forms.join('')}]` : `(?:${forms.join('|')})`;
-  });
-  const pattern = new RegExp(parts.join(''));
-  return (bytes) => bytes.toString('latin1').search(pattern);
-}
-
 async function searchPartition(
   reader: PartitionReader,
   {
-    find,
+    pattern,
     limit,
     preview,
-  }: { readonly find: Matcher; readonly limit: number; readonly preview: typeof previewPayload },
+  }: { readonly pattern: SearchPattern; readonly limit: number; readonly preview: typeof previewPayload },
   task: Task,
 ) {
   const tracker = new TransactionTracker();
@@ -98,12 +85,13 @@ async function searchPartition(
       if (awaitingMarker.size === 0) break;
       continue;
     }
-    const records = await readScannedRecords(batch, (bytes) => find(bytes) >= 0);
+    // The field names and numbers of an Avro value are not in its bytes.
+    const records = await readScannedRecords(batch, reader.schemas ? undefined : pattern.mayMatch);
     if (records === undefined)
       failure ??= corruptionMessage('search.unreadableBatch', { offset: head.baseOffset });
     for (const record of records ?? []) {
       await task.yieldIfDue();
-      const match = record.offset >= reader.logStartOffset && matchRecord(record, find, reader, preview);
+      const match = record.offset >= reader.logStartOffset && matchRecord(record, pattern, reader, preview);
       if (!match) continue;
       if (transaction) awaitingMarker.add(transaction);
       if (found.set(match, transaction).size === limit) break;
@@ -119,27 +107,41 @@ async function searchPartition(
 }
 
 function matchRecord(
-  { offset, key, value, headers }: InspectedRecord,
-  find: Matcher,
+  record: InspectedRecord,
+  pattern: SearchPattern,
   reader: PartitionReader,
   preview: typeof previewPayload,
 ) {
-  const fields = [
-    ['value', value],
-    ['key', key],
-    ...headers.map((header) => ['header', Buffer.from(`${header.key}=${header.value}`), header] as const),
-  ] as const;
-  for (const [field, bytes, header] of fields) {
-    const stored = header ? [Buffer.from(header.key), header.value] : [bytes];
-    if (bytes === null || !stored.some((part) => part !== null && find(part) >= 0)) continue;
-    const json = decodePayload(bytes, reader)?.json;
-    const excerpt = createExcerpt(json ? Buffer.from(json) : bytes, find);
-    return { offset, field, excerpt, key: preview(key, reader), value: preview(value, reader) };
+  const { offset, key, value, headers } = record;
+  const contexts = {
+    key: withSchemaHeader(reader, headers, 'key'),
+    value: withSchemaHeader(reader, headers, 'value'),
+  };
+  const toMatch = (field: SearchMatch['field'], excerpt: string) => ({
+    offset,
+    field,
+    excerpt,
+    key: preview(key, contexts.key),
+    value: preview(value, contexts.value),
+  });
+  for (const field of ['value', 'key'] as const) {
+    const bytes = record[field];
+    if (bytes === null) continue;
+    const json = decodePayload(bytes, contexts[field])?.json;
+    const text = [json ? Buffer.from(json) : bytes, bytes].find((each) => pattern.find(each) >= 0);
+    const excerpt = pattern.matchBinary(bytes) ?? (text && createExcerpt(text, pattern));
+    if (excerpt !== undefined) return toMatch(field, excerpt);
+  }
+  for (const header of headers) {
+    const binary = header.value && pattern.matchBinary(header.value);
+    if (binary) return toMatch('header', `${header.key}=${binary}`);
+    const text = Buffer.concat([Buffer.from(`${header.key}=`), header.value ?? Buffer.alloc(0)]);
+    if (pattern.find(text) >= 0) return toMatch('header', createExcerpt(text, pattern));
   }
   return undefined;
 }
 
-function createExcerpt(bytes: Buffer, find: Matcher): string {
+function createExcerpt(bytes: Buffer, { find }: SearchPattern): string {
   const start = Math.max(0, find(bytes) - EXCERPT_BYTES_BEFORE);
   const end = start + EXCERPT_BYTES;
   // Slicing can split a character at either end.

@@ -48,7 +48,7 @@ test.each([
   [fromHex('ff'), '0xff'],
   [fromHex('ffffffff'), 'int32 -1'],
   [fromHex('000000000000002a'), 'int64 42'],
-  [fromHex('7fffffffffffffff'), 'int64 9223372036854775807'],
+  [fromHex('7fffffffffffffff'), '0x7fffffffffffffff'],
   ['\ufeffa\tb\n ', '<U+FEFF>a<TAB>b¶•'],
   ['record1'.padEnd(3200), 'record1…'],
 ])('writes %j as %s', (content, expected) => {

@@ -9,6 +9,12 @@ const JSON_LENGTH = { base: 16_384, perByte: 256, max: 16 * 1024 * 1024 };
 /** Compiling a schema cannot yield. */
 const NESTED_TYPES_MAX = 10_000;
 
+/** A larger decimal is shown as bytes. */
+const DECIMAL_MAX = { bytes: 64, scale: 200 };
+/** The parts of a name that avsc rejects. Registries still serve such schemas, with Korean field names or a hyphen in a namespace. */
+const INVALID_IN_NAME = /[^\w.]|(?<=^|\.)\d/g;
+const ESCAPED_IN_NAME = /__u([0-9a-f]{1,4})__/g;
+
 let valuesLeft = 0;
 
 const getLimit = ({ base, perByte, max }: typeof VALUES, bytes: Buffer): number =>
@@ -24,6 +30,29 @@ class CountedValue extends avro.types.LogicalType {
   override _fromValue({ value }: { readonly value: unknown }): unknown {
     spendValues(1);
     return Buffer.isBuffer(value) ? `0x${value.toString('hex')}` : value;
+  }
+}
+
+/** A decimal as text, because a number would round it. */
+class Decimal extends avro.types.LogicalType {
+  readonly #scale: number;
+
+  constructor(schema: avro.Schema, options: object) {
+    super(schema, options);
+    this.#scale = Object(schema).scale ?? 0;
+  }
+
+  override _fromValue(bytes: unknown): unknown {
+    const scale = this.#scale;
+    if (
+      !Buffer.isBuffer(bytes) ||
+      bytes.length > DECIMAL_MAX.bytes ||
+      !(scale >= 0 && scale <= DECIMAL_MAX.scale)
+    )
+      return bytes;
+    const value = BigInt.asIntN(8 * bytes.length, BigInt(`0x0${bytes.toString('hex')}`));
+    const digits = String(value < 0 ? -value : value).padStart(scale + 1, '0');
+    return `${value < 0 ? '-' : ''}${scale > 0 ? `${digits.slice(0, -scale)}.${digits.slice(-scale)}` : digits}`;
   }
 }
 
@@ -58,9 +87,27 @@ const wrapCounted = (type: unknown) => ({
 
 /** Wraps every nested type in `CountedValue`, and drops defaults, which only schema evolution needs. */
 function reviveSchema(key: string, value: unknown): unknown {
-  if (key === 'items' || key === 'values') return wrapCounted(value);
+  if (key === 'items' || key === 'values') return wrapCounted(escapeNames(value));
+  if (key === 'name' || key === 'namespace' || key === 'type') return escapeNames(value);
   if (key !== 'fields' || !Array.isArray(value)) return value;
   return value.map(({ name, type }) => ({ name, type: wrapCounted(type) }));
+}
+
+/** Escapes a name, or those in a union. */
+function escapeNames(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(escapeNames);
+  return typeof value === 'string'
+    ? value.replace(INVALID_IN_NAME, (unit) => `__u${unit.charCodeAt(0).toString(16)}__`)
+    : value;
+}
+
+/** Restores the names in a record or a union's branch. The keys of a map, which is a plain object, are data. */
+function restoreNames(value: unknown): unknown {
+  if (!(value instanceof Object) || Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype)
+    return value;
+  const restore = (key: string) =>
+    key.replace(ESCAPED_IN_NAME, (_, hex) => String.fromCharCode(Number.parseInt(hex, 16)));
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [restore(key), item]));
 }
 
 const unsupported = (): never => {
@@ -92,7 +139,7 @@ function stringifyBounded(decoded: unknown, lengthMax: number): string {
   return JSON.stringify(decoded, (key, value: unknown) => {
     length += key.length + (typeof value === 'string' ? value.length : 0);
     if (length > lengthMax) throw new RangeError('the Avro value is too long as JSON');
-    return value;
+    return restoreNames(value);
   });
 }
 
@@ -115,7 +162,11 @@ export function createAvroDecoder(
     }
     return reviveSchema(key, value);
   };
-  const options = { registry: {}, logicalTypes: { counted: CountedValue }, typeHook: substituteType };
+  const options = {
+    registry: {},
+    logicalTypes: { counted: CountedValue, decimal: Decimal },
+    typeHook: substituteType,
+  };
   const compile = (text: string) => {
     budget.charactersLeft -= text.length;
     if (budget.charactersLeft < 0) throw new RangeError('too much Avro schema text');

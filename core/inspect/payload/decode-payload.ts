@@ -4,14 +4,16 @@ import { CLUSTER_METADATA, isInternalTopic } from '#core/protocol/internal-topic
 import { decodeMetadataRecord, readMetadataRecordName } from '#core/protocol/stored/metadata-records.ts';
 import type { DecodedPayload } from '../views/record-views.ts';
 
-/** Returns the JSON of a value written with a schema, or null if the schema is unknown, unsupported or does not match. */
-export type SchemaDecoder = (schemaId: number, bytes: Buffer) => string | null;
+/** Returns the JSON of a topic's value, given its schema's number or GUID, or null if the schema is unknown, unsupported or does not match. */
+export type SchemaDecoder = (schemaId: number | string, bytes: Buffer, topic: string) => string | null;
 
 /** The origin of a key or value, which determines how it is decoded. */
 export interface PayloadContext {
   readonly topic: string | null;
   /** Present if the source has a `_schemas` topic. */
   readonly schemas?: SchemaDecoder | undefined;
+  /** The schema's GUID, if a header has it. The bytes then have no prefix. */
+  readonly guid?: string | undefined;
 }
 
 /** Larger values are not decoded, because their JSON would need many times their size in memory. */
@@ -19,20 +21,36 @@ export const DECODED_BYTES_MAX = 1024 * 1024;
 /** A zero byte and a 32-bit schema ID. */
 const FRAME_HEADER_SIZE = 5;
 const PLAUSIBLE_SCHEMA_ID_MAX = 1 << 24;
+const SCHEMA_HEADERS = { key: '__key_schema_id', value: '__value_schema_id' };
+const GUID_HEADER_SIZE = 17;
 const LONG_SIZE = 8;
 const PREVIEW_LENGTH_MAX = 200;
+
+/** Returns the context of a record's key or value. Confluent's serializers can put the byte 1 and the schema's GUID in a header. */
+export function withSchemaHeader(
+  context: PayloadContext,
+  headers: readonly { readonly key: string; readonly value: Buffer | null }[] | undefined,
+  part: 'key' | 'value',
+): PayloadContext {
+  const header = headers?.findLast(({ key }) => key === SCHEMA_HEADERS[part])?.value;
+  if (header?.length !== GUID_HEADER_SIZE || header[0] !== 1) return context;
+  const guid = header.toString('hex', 1).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  return { topic: context.topic, schemas: context.schemas, guid };
+}
 
 /** Decodes a KRaft metadata record or a value in schema registry framing. Returns undefined for anything else. */
 export function decodePayload(
   bytes: Buffer | null,
-  { topic, schemas }: PayloadContext,
+  { topic, schemas, guid }: PayloadContext,
 ): DecodedPayload | undefined {
   if (bytes === null || isInternalTopic(topic ?? '')) return undefined;
   if (topic === CLUSTER_METADATA) return decodeMetadata(bytes);
+  const decode = (id: number | string, start: number) =>
+    bytes.length > DECODED_BYTES_MAX ? null : (schemas?.(id, bytes.subarray(start), topic ?? '') ?? null);
+  if (guid !== undefined) return { label: `schema id ${guid}`, json: decode(guid, 0) };
   if (bytes[0] !== 0 || bytes.length <= FRAME_HEADER_SIZE) return undefined;
   const id = bytes.readInt32BE(1);
-  const json =
-    bytes.length > DECODED_BYTES_MAX ? null : (schemas?.(id, bytes.subarray(FRAME_HEADER_SIZE)) ?? null);
+  const json = decode(id, FRAME_HEADER_SIZE);
   // Guard against false positives: the schema registry format has only a zero byte as its magic, and a serialised long
   // usually starts with one too.
   const isPlausible = id > 0 && id < PLAUSIBLE_SCHEMA_ID_MAX && bytes.length !== LONG_SIZE;

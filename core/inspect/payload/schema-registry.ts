@@ -1,6 +1,7 @@
 /** Reads the schemas that Confluent Schema Registry and compatible registries store in Kafka. */
 
 import * as v from 'valibot';
+import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { PartitionReader } from '../pages/partition-reader.ts';
 import { readScannedRecords } from '../pages/scanned-records.ts';
@@ -19,12 +20,14 @@ const SCHEMA_RECORD = v.pipe(
   v.object({
     ...subjectVersion,
     id: v.number(),
+    guid: v.nullish(v.string()),
     schema: v.string(),
     schemaType: v.nullish(v.string(), 'AVRO'),
     references: v.nullish(v.array(v.object(subjectVersion)), []),
   }),
 );
 type Schema = v.InferOutput<typeof SCHEMA_RECORD>;
+type Reference = Schema['references'][number];
 
 /** Reads the first 32 MiB of `_schemas`. Deleted schemas are kept, because old records still use them. */
 export async function loadSchemaDecoder(reader: PartitionReader, task: YieldingTask): Promise<SchemaDecoder> {
@@ -40,24 +43,29 @@ export async function loadSchemaDecoder(reader: PartitionReader, task: YieldingT
     if (bytesLeft < 0) break;
   }
   const { createAvroDecoder } = await import('./avro-decoder.ts');
-  const byId = new Map(schemas.map((schema) => [schema.id, schema]));
+  const byId = groupBy(schemas, ({ id }) => id);
+  const byGuid = groupBy(schemas, ({ guid }) => guid);
   const byVersion = new Map(schemas.map((schema) => [toVersionKey(schema), schema]));
   const budget = { ...COMPILE_BUDGET };
-  const decoders = new Map<number, (bytes: Buffer) => string | null>();
-  return (id, bytes) => {
-    const schema = byId.get(id);
+  const chosen = new Map<string, Schema | undefined>();
+  const decoders = new Map<Schema, (bytes: Buffer) => string | null>();
+  return (id, bytes, topic) => {
+    const candidates = typeof id === 'number' ? byId.get(id) : byGuid.get(id);
+    const key = `${id} ${topic}`;
+    if (candidates && !chosen.has(key)) chosen.set(key, chooseSchema(candidates, topic));
+    const schema = chosen.get(key);
     if (schema?.schemaType === 'JSON') return bytes.toString();
     if (schema?.schemaType !== 'AVRO') return null;
     try {
-      if (!decoders.has(id)) {
+      if (!decoders.has(schema)) {
         // Cache a failing decoder before compiling, so that an invalid schema is not compiled again.
-        decoders.set(id, () => null);
+        decoders.set(schema, () => null);
         decoders.set(
-          id,
+          schema,
           createAvroDecoder(schema.schema, listReferences(schema, byVersion, new Set()), budget),
         );
       }
-      return decoders.get(id)?.(bytes) ?? null;
+      return decoders.get(schema)?.(bytes) ?? null;
     } catch {
       // avsc throws plain errors for invalid schemas and data. The caller shows the raw bytes instead.
       return null;
@@ -65,18 +73,43 @@ export async function loadSchemaDecoder(reader: PartitionReader, task: YieldingT
   };
 }
 
-function toVersionKey({ subject, version }: Schema['references'][number]): string {
-  return `${version} ${subject}`;
+/**
+ * Returns the schema that an ID means in a topic. Each registry context counts its IDs from 1, and a record does not name its context. So if
+ * they differ, only a subject that is named after the topic can decide.
+ */
+function chooseSchema(candidates: readonly Schema[], topic: string): Schema | undefined {
+  const findUnique = (schemas: readonly Schema[]) => {
+    // Within a context, the latest record of an ID replaces the others.
+    const latest = [...new Map(schemas.map((each) => [splitSubject(each).context, each])).values()];
+    return latest.every(({ schema }) => schema === latest[0]?.schema) ? latest[0] : undefined;
+  };
+  const subjects = [`${topic}-key`, `${topic}-value`];
+  return (
+    findUnique(candidates) ??
+    findUnique(candidates.filter((each) => subjects.includes(splitSubject(each).name)))
+  );
+}
+
+/** Splits a subject such as `:.staging:orders-value`. The default context is empty. */
+function splitSubject({ subject = '' }: Reference) {
+  const [context = ''] = /^:\.[^:]*:/.exec(subject) ?? [];
+  return { context, name: subject.slice(context.length) };
+}
+
+/** @param parentContext The context of the schema that has the reference. */
+function toVersionKey(reference: Reference, parentContext = ''): string {
+  const { context, name } = splitSubject(reference);
+  return `${reference.version} ${context || parentContext}${name}`;
 }
 
 function listReferences(
-  { references }: Schema,
+  schema: Schema,
   byVersion: ReadonlyMap<string, Schema>,
-  visited: Set<number>,
+  visited: Set<Schema>,
 ): readonly string[] {
-  return references.flatMap((reference) => {
-    const found = byVersion.get(toVersionKey(reference));
-    if (found === undefined || visited.has(found.id)) return [];
-    return [...listReferences(found, byVersion, visited.add(found.id)), found.schema];
+  return schema.references.flatMap((reference) => {
+    const found = byVersion.get(toVersionKey(reference, splitSubject(schema).context));
+    if (found === undefined || visited.has(found)) return [];
+    return [...listReferences(found, byVersion, visited.add(found)), found.schema];
   });
 }

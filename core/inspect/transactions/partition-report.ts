@@ -14,7 +14,12 @@ import {
 } from '../auxiliary/auxiliary-file.ts';
 import { formatJson } from '../dump/record-json.ts';
 import { type LogPosition, walkBatches } from '../pages/walk-batches.ts';
-import { decodePayload, type PayloadContext, previewPayload } from '../payload/decode-payload.ts';
+import {
+  decodePayload,
+  type PayloadContext,
+  previewPayload,
+  withSchemaHeader,
+} from '../payload/decode-payload.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import {
   decodeBatch,
@@ -241,7 +246,10 @@ function reportRecord(
   };
 }
 
-function decodeRecord({ key, value }: InspectedRecord, context: PayloadContext): RecordReport['decoded'] {
+function decodeRecord(
+  { key, value, headers }: InspectedRecord,
+  context: PayloadContext,
+): RecordReport['decoded'] {
   const schemas = findRecordSchemas(context.topic);
   const stored = schemas && key && decodeCoordinatorRecord(schemas, { key, value });
   if (stored?.kind === 'record')
@@ -249,8 +257,12 @@ function decodeRecord({ key, value }: InspectedRecord, context: PayloadContext):
       key: formatJson(stored.key),
       value: stored.value?.kind === 'read' ? formatCoordinatorValue(stored.value.node) : preview(value),
     };
-  if (!decodePayload(key, context) && !decodePayload(value, context)) return undefined;
-  return { key: previewPayload(key, context), value: previewPayload(value, context) };
+  const [ofKey, ofValue] = [
+    withSchemaHeader(context, headers, 'key'),
+    withSchemaHeader(context, headers, 'value'),
+  ];
+  if (!decodePayload(key, ofKey) && !decodePayload(value, ofValue)) return undefined;
+  return { key: previewPayload(key, ofKey), value: previewPayload(value, ofValue) };
 }
 
 /**

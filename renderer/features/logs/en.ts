@@ -36,7 +36,7 @@ export const logsEn = {
     '“{term}” is not a valid filter. Filter by pid, epoch, status, key, offset or txn (for example, pid:1000), or press Enter to search the records for this text.',
   'search.title': 'Search records',
   'search.description':
-    'Finds text in stored keys, values and headers, ignoring case. Binary-encoded numbers and corrupt batches are not searched.',
+    'Finds text or a displayed number in stored keys, values and headers, ignoring case. Corrupt batches are not searched.',
   'search.text': 'Text',
   'search.topic': 'Topic',
   'search.allTopics': 'All user topics',
@@ -90,6 +90,7 @@ export const logsEn = {
   'inspector.content.empty': 'empty (0 bytes)',
   'inspector.content.truncated': 'showing the first {shown} of {whole}',
   'inspector.content.header': 'header {name}',
+  'inspector.content.readings': 'if it is a number (Kafka stores no type)',
   'inspector.content.more': 'Show more',
   'inspector.content.save': 'To see the full content, save the records as CSV or JSON.',
   'inspector.why.plain': 'This record is not part of a transaction.',

@@ -34,7 +34,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
     '{term:은/는} 올바른 필터가 아닙니다. 텍스트로 검색하려면 Enter를 누르세요. 필터 항목: pid, epoch, status, key, offset, txn(예: pid:1000)',
   'search.title': '레코드 검색',
   'search.description':
-    '저장된 키, 값, 헤더에서 대소문자 구분 없이 텍스트를 찾습니다. 바이너리로 저장된 숫자와 손상된 배치는 검색하지 않습니다.',
+    '저장된 키, 값, 헤더에서 대소문자 구분 없이 텍스트나 화면에 표시된 숫자를 찾습니다. 손상된 배치는 검색하지 않습니다.',
   'search.text': '검색어',
   'search.topic': '토픽',
   'search.allTopics': '모든 사용자 토픽',
@@ -87,6 +87,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'inspector.content.empty': '비어 있음, 0바이트',
   'inspector.content.truncated': '{whole} 중 처음 {shown}만 표시',
   'inspector.content.header': '헤더 {name}',
+  'inspector.content.readings': '숫자로 읽으면(Kafka는 타입을 저장하지 않음)',
   'inspector.content.more': '더 보기',
   'inspector.content.save': '전체 내용을 보려면 레코드를 CSV나 JSON으로 저장하세요.',
   'inspector.why.plain': '이 레코드는 트랜잭션에 속하지 않습니다.',

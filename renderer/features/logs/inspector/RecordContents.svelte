@@ -3,7 +3,7 @@
 
   import { untrack } from 'svelte';
   import type { TopicPartition } from '#core/base/topic-partition.ts';
-  import { formatInteger } from '#core/format/record-content.ts';
+  import { listNumberReadings } from '#core/format/record-content.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import type { ContentView, RecordContentsView } from '#core/inspect/views/record-views.ts';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -84,16 +84,19 @@
     {:else if content.sizeBytes === 0}
       <span class="null">{text.t('inspector.content.empty')}</span>
     {:else}
-      {@const integer = content.form === 'hex' && formatInteger(content.text)}
+      {@const readings =
+        content.form === 'hex' && !content.decoded?.json ? listNumberReadings(content.text) : []}
       {#if content.decoded}
         <span class="size">{content.decoded.label}</span>
         {#if content.decoded.json !== null}
           <pre>{layoutContent({ form: 'text', text: content.decoded.json })}</pre>
         {/if}
-      {:else if integer}
-        <pre>{integer}</pre>
       {/if}
       <pre>{layoutContent(content)}</pre>
+      {#if readings.length > 0}
+        <span class="size">{text.t('inspector.content.readings')}</span>
+        <pre>{readings.join('\n')}</pre>
+      {/if}
       {#if isTruncated(content)}
         <span class="size"
           >{text.t('inspector.content.truncated', {

@@ -1,4 +1,4 @@
-/** Filter syntax of the record table: space-separated terms, all of which must match. */
+/** Filter syntax of the record table: space-separated terms, all of which must match. A value with spaces is quoted. */
 import { formatContent } from '#core/format/record-content.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
@@ -72,10 +72,11 @@ function parseNumberPredicate(text: string): ((value: number) => boolean) | unde
   }
 }
 
-/** Compiles a case-insensitive pattern in which `*` matches any text. */
+/** Compiles a case-insensitive pattern in which `*` matches any text. Quotation marks around it may belong to the text or not. */
 function compileGlob(pattern: string): (value: string | null) => boolean {
-  const escaped = pattern.split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
-  const test = new RegExp(`^${escaped.join('.*')}$`, 'i');
+  const quoted = /^"(.+)"$/.exec(pattern)?.[1];
+  const escaped = (quoted ?? pattern).split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
+  const test = new RegExp(`^(${quoted ? '"?' : ''})${escaped.join('.*')}\\1$`, 'i');
   return (value) => value !== null && test.test(value);
 }
 
@@ -120,8 +121,7 @@ function parseTerm(term: string): RecordFilter | undefined {
  */
 export function parseRecordFilter(text: string): ParsedFilter {
   const filters: RecordFilter[] = [];
-  for (const term of text.split(/\s+/)) {
-    if (term === '') continue;
+  for (const term of text.match(/\w+:"[^"]*"(?!\S)|\S+/g) ?? []) {
     const filter = parseTerm(term);
     if (filter === undefined) return { filter: null, badTerm: term };
     filters.push(filter);

@@ -37,6 +37,17 @@ describe('the record filter', () => {
     ]);
   });
 
+  it('takes a quoted value as one term', () => {
+    const keys = ['order 1001', '{"id":1}'];
+    const terms = ['key:"order 1001" pid:1000', 'key:"order *"', 'key:{"id":1}', 'key:"order 1002"'];
+    expect(terms.map((text) => parseRecordFilter(text).filter?.({ ...RECORD, keys }))).toEqual([
+      true,
+      true,
+      true,
+      false,
+    ]);
+  });
+
   it('treats * as the only wildcard', () => {
     expect(['key:o-*', 'key:o.20', 'txn:*-1', 'txn:order'].map(matches)).toEqual([true, false, true, false]);
   });
