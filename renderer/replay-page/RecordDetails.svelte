@@ -4,7 +4,7 @@
   import { joinFirst } from '#core/base/join-first.ts';
   import { findLsoBlocker } from '#core/base/lso-blocker.ts';
   import { partitionName } from '#core/base/topic-partition.ts';
-  import { formatContent, listNumberReadings } from '#core/format/record-content.ts';
+  import { formatContent, formatRecordPart, listNumberReadings } from '#core/format/record-content.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
@@ -38,11 +38,12 @@
     const record = batch.marker ? undefined : batch.records.find((each) => each.offset === offset);
     const readings = listNumberReadings(/^0x(\w+)$/.exec(formatContent(record?.value ?? null))?.[1] ?? '');
     const contents = record && [
-      createMonoRow(t('page.key'), formatContent(record.key)),
+      createMonoRow(t('page.key'), formatRecordPart(record, 'key')),
       createMonoRow(
         t('page.value'),
-        isTombstone(record) ? `null (${t('lane.tombstone')})` : formatContent(record.value),
+        isTombstone(record) ? `null (${t('lane.tombstone')})` : formatRecordPart(record, 'value'),
       ),
+      (record.key ?? record.value) === null && { label: '?', value: t('page.noContents') },
       readings.length > 0 && createMonoRow(t('inspector.content.readings'), readings.join(', ')),
       ...record.headers.map(([name, value]) =>
         createMonoRow(t('inspector.content.header', { name }), formatContent(value)),

@@ -29,6 +29,7 @@ export const replayPageEn = {
   'page.rejectedWrite': '{partition}, rejected write',
   'page.key': 'key',
   'page.value': 'value',
+  'page.noContents': 'The record was deleted before the export, or has neither a key nor a value.',
   'page.error': 'error',
   'page.currentEpoch': '{checker, select, coordinator {current epoch} other {epoch stored for this PID}}',
   'page.omitted.partial': 'Some steps of the run were not recorded or not selected.',

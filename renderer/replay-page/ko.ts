@@ -31,6 +31,7 @@ export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string }
   'page.rejectedWrite': '{partition}, 거부된 쓰기',
   'page.key': '키',
   'page.value': '값',
+  'page.noContents': '내보내기 전에 삭제된 레코드이거나, 키와 값이 모두 없는 레코드입니다.',
   'page.error': '오류',
   'page.currentEpoch': '{checker, select, coordinator {현재} other {이 PID로 저장된}} 에포크',
   'page.omitted.partial': '일부 단계는 기록되지 않았거나 선택 범위 밖에 있어 빠졌습니다.',
