@@ -1,5 +1,5 @@
 /** Turns the evidence collected from a source into a diagnosis. */
-import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
 import {
   compareSeverity,
   type DiagnosisView,
@@ -105,9 +105,12 @@ function limitFindings(
 
 /** Lists the errors of clients that a source cannot show. */
 function listUnobservable({ requests }: Evidence): readonly SkippedChecks[] {
+  const unseen = diagnosisMessage('diagnosis.unobservable.client');
   const client = {
     codes: ['redelivery'],
-    reason: diagnosisMessage('diagnosis.unobservable.client'),
+    reason: requests?.hasUnknownReads
+      ? joinSentences(unseen, diagnosisMessage('diagnosis.unobservable.reads'))
+      : unseen,
   } as const;
   if (requests?.hasAllClients && requests.isComplete) return [client];
   const key = requests?.hasAllClients ? 'diagnosis.unobservable.evicted' : 'diagnosis.unobservable.requests';

@@ -15,9 +15,9 @@ export function dropRepeated(
   const events = findings
     .filter(isEvent)
     .sort((a, b) => rank(a) - rank(b) || compareSeverity(b, a) || compareTime(a, b));
-  const toKey = ({ transactionalId, client, cause, error, topic, partition }: Finding) =>
+  const toKey = ({ transactionalId, client, groupId, cause, error, topic, partition }: Finding) =>
     JSON.stringify([
-      transactionalId ?? client,
+      transactionalId ?? client ?? groupId,
       cause ?? error,
       cause && partition === undefined ? null : [topic, partition],
     ]);

@@ -59,6 +59,8 @@ export interface RequestHistory {
   /** The requests that failed with an error that clients do not retry, oldest first. */
   readonly rejections: readonly Rejection[];
   readonly redeliveries: readonly Redelivery[];
+  /** True if Fetch requests were only counted, or returned records to an unknown instance. */
+  readonly hasUnknownReads: boolean;
   /** The PIDs whose WriteTxnMarkers request, or its response, waits for the user. */
   readonly heldMarkers: readonly number[];
   /** False if only the lab's own producers were observed. */
@@ -99,20 +101,25 @@ export interface SequenceGap extends TopicPartition {
   readonly isFilled: boolean;
 }
 
-/** Offsets that a member of a group fetched but did not commit, and that another member fetched too. `toOffset` is exclusive. */
+/** Offsets that a member of a group received but did not commit, and that the group then received again. `toOffset` is exclusive. */
 export interface Redelivery extends TopicPartition {
   readonly fromOffset: number;
   readonly toOffset: number;
   readonly groupId: string;
   readonly client: string;
   readonly otherClient: string;
-  /** The error of the first member's rejected commit. Undefined if it left the group instead. */
-  readonly error: ErrorName | undefined;
-  /** True if it committed `fromOffset`, which is the offset of the last record that it fetched. */
+  /**
+   * Why the first member could not commit them.
+   * - `left`, `stopped`: it sent LeaveGroup, or ended in another way that a clean shutdown can too.
+   * - `rejoined`: it sent LeaveGroup and joined again, and so had not left in order to shut down.
+   * - `removed`, `crashed`: the coordinator removed it, while it was connected or after it had disconnected.
+   * - `rejected`, `rebalanced`: its commit failed with `error`, because it was no longer a member or because of a rebalance.
+   */
+  readonly ending: 'left' | 'stopped' | 'rejoined' | 'removed' | 'crashed' | 'rejected' | 'rebalanced';
+  readonly error?: ErrorName;
+  /** True if it committed `fromOffset`, which is the offset of the last record that it received. */
   readonly hasCommittedLast: boolean;
-  /** True if it then joined again on the same connection, and so had not left in order to shut down. */
-  readonly hasRejoined: boolean;
-  /** The time of that commit or departure, and how long after the fetch it was. */
+  /** The time of the ending, and how long after the fetch it was. */
   readonly atMs: number;
   readonly heldMs: number;
 }

@@ -163,6 +163,7 @@ type EntryFields = {
   };
   /** A stable group gained or lost a member, or must assign its partitions again. */
   rebalanceBegun: { readonly groupId: string };
+  sessionExpired: EventPayload<'group.sessionExpired'>;
   groupRebalanced: {
     readonly groupId: string;
     readonly rebalance: Rebalance;

@@ -22,7 +22,7 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.title.removed-id': 'Removed transactional ID',
   'diagnosis.title.sequence-gap': 'Sequence gap',
   'diagnosis.title.offset-below-log-start': 'Committed offset below the log start',
-  'diagnosis.title.redelivery': 'Records delivered to two members of a group',
+  'diagnosis.title.redelivery': 'Records that a group received twice',
   'diagnosis.title.pending-offsets': 'Pending transactional offsets',
   'diagnosis.title.lag-without-records': 'Lag without readable records',
   'diagnosis.title.key-skew': 'Key skew',
@@ -147,15 +147,27 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.lostPartitions.advice':
     'The likely cause is processing that takes longer than the maximum poll interval, or a pause longer than the session timeout. Poll fewer records or raise the limit, and make it safe to process a record twice.',
   'diagnosis.redelivery':
-    '{client} fetched {partition} from offset {offset}, and another consumer of group {groupId} ({otherClient}) then received the same records (number of offsets: {count}).',
+    '{client} received {partition} from offset {offset} (number of offsets: {count}), and {otherClient} received the same records again for group {groupId}.',
   'diagnosis.redelivery.rejected':
-    'The first consumer’s commit, {age} after its fetch, was rejected with {error}.',
+    'The commit of {client}, {age} after it received them, was rejected with {error}.',
   'diagnosis.redelivery.left':
-    'The first consumer left the group {age} after its fetch, without committing them.',
+    '{client} left the group {age} after it received them, without committing them.',
+  'diagnosis.redelivery.rejoined':
+    '{client} left the group {age} after it received them, without committing them, and later joined again.',
+  'diagnosis.redelivery.stopped': '{client} had stopped or left the group without committing them.',
+  'diagnosis.redelivery.removed':
+    'The coordinator had removed {client} from the group before it committed them.',
+  'diagnosis.redelivery.crashed':
+    '{client} disconnected without committing them or leaving the group, and the coordinator removed it when its session timed out.',
+  'diagnosis.redelivery.crashed.advice':
+    'The likely cause is that the program was killed, or ended without closing its consumer. Any of these records that it had processed are processed again, so make it safe to process a record twice.',
+  'diagnosis.redelivery.earlier': 'Earlier, the group also received these offsets again: {offsets}.',
+  'diagnosis.redelivery.rebalanced.advice':
+    'A rebalance can also reject the commit of a correct consumer. Any of these records that it had processed are processed again.',
   'diagnosis.redelivery.behind':
-    'The first consumer committed offset {offset}, the offset of the last record that it fetched, and left the group. A group resumes at its committed offset, not after it.',
+    'This record returned at two restarts, and both consumers had committed offset {offset}, the record’s own offset. A group resumes at its committed offset, not after it.',
   'diagnosis.redelivery.behind.advice':
-    'This is expected if the consumer had not finished processing that record. Otherwise, its commit was too low by 1.',
+    'This is expected if neither consumer finished processing that record. Otherwise, the commit was too low by 1.',
   'diagnosis.redelivery.shutdown':
     'This is harmless if it shut down before processing them. Otherwise they are processed twice, as when a consumer exceeds the maximum poll interval.',
   'diagnosis.pending':
@@ -295,7 +307,9 @@ export const diagnosisMessage = defineMessages({
     'Kafka does not store rejected requests, so errors such as a sequence gap or a rejected offset commit are not checked, and fencing an idle producer looks like a restart.',
   'diagnosis.unobservable.evicted': 'Older requests are no longer in the history.',
   'diagnosis.unobservable.client':
-    'Errors that arise inside a client, such as an expired delivery.timeout.ms, a full buffer or a failed serializer, never reach a broker. Records that a group receives twice are found only after a LeaveGroup request or a rejected commit, so not after a crash.',
+    'Errors that arise inside a client, such as an expired delivery.timeout.ms, a full buffer or a failed serializer, never reach a broker. A broker sees which records a consumer received, not which it processed. Records that return after a rebalance or a seek, while their consumer stays in its group, are not reported unless its commit was rejected, because a correct consumer also discards records that it has fetched ahead.',
+  'diagnosis.unobservable.reads':
+    'Some Fetch requests were only counted, or could not be attributed to one consumer, so their records were not checked.',
 
   'diagnosis.abortChanged':
     'The transaction was not aborted because its state changed after the preview. Check it again.',

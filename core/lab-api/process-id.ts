@@ -2,6 +2,8 @@
  * Process IDs and labels. A label (`A`, `B`, …) is what the user sees; it is unique only within one run of a workspace. An ID is
  * unique for the lifetime of the lab, so events and batches are never attributed to another process with the same label.
  */
+import { isExternalInstance, toExternalClientId } from '#core/base/external-process.ts';
+
 const SEPARATOR = '@';
 
 /** Returns the ID of the process with `label` in run number `run`. In run 0, the initial sandbox, the ID equals the label. */
@@ -15,4 +17,12 @@ export function toProcessLabel(id: string | null): string | null;
 export function toProcessLabel(id: string | null): string | null {
   if (id?.startsWith(SEPARATOR)) return id.slice(SEPARATOR.length);
   return id?.split(SEPARATOR)[0] ?? null;
+}
+
+/** Names an external instance by its client.id, which the application's own log has, and by its label in the sandbox. */
+export function formatClient(id: string): string;
+export function formatClient(id: string | null): string | null;
+export function formatClient(id: string | null): string | null {
+  const label = toProcessLabel(id);
+  return id && isExternalInstance(id) ? `${toExternalClientId(id)} (${label})` : label;
 }

@@ -3,7 +3,7 @@ import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { diagnosisMessage, joinSentences } from '#core/lab-api/diagnosis-messages.ts';
 import { violationMessage } from '#core/lab-api/violation-messages.ts';
-import type { DeletedOffset } from '../evidence.ts';
+import type { DeletedOffset, Redelivery } from '../evidence.ts';
 import { formatDescribeGroupCommand, formatGetOffsetsCommand } from '../kafka-commands.ts';
 import { describeDuration, formatList, type Rule } from './rule.ts';
 
@@ -73,48 +73,84 @@ export const findOffsetsBelowLogStart: Rule = ({ deletedOffsets, target }) => {
   );
 };
 
-/** Reports records that two members of a group received. */
-export const findRedeliveredRecords: Rule = ({ requests, target }) =>
-  (requests?.redeliveries ?? []).map((redelivery) => {
-    const { topic, partition, fromOffset: offset, toOffset, groupId, client, error, atMs } = redelivery;
-    // A consumer that shuts down also leaves with records that it had fetched ahead, but never processed.
-    const isAmbiguous = error === undefined && !redelivery.hasRejoined;
-    const isBehind = isAmbiguous && redelivery.hasCommittedLast;
-    const params = {
-      client,
-      otherClient: redelivery.otherClient,
-      groupId,
-      partition: partitionName(redelivery),
-      offset,
-      count: toOffset - offset,
-      age: describeDuration(redelivery.heldMs),
-    };
+/** The advice for each ending. */
+const REDELIVERY_ADVICE = {
+  left: 'diagnosis.redelivery.shutdown',
+  stopped: 'diagnosis.redelivery.shutdown',
+  rebalanced: 'diagnosis.redelivery.rebalanced.advice',
+  rejoined: 'diagnosis.lostPartitions.advice',
+  removed: 'diagnosis.lostPartitions.advice',
+  rejected: 'diagnosis.lostPartitions.advice',
+  crashed: 'diagnosis.redelivery.crashed.advice',
+} as const;
+
+/** Returns true if clean stops and starts of a correct program leave the same requests. It also fetches records that it never processes. */
+const isRoutine = ({ ending }: Redelivery) => ['left', 'stopped', 'rebalanced'].includes(ending);
+
+/** Reports records that a group received again. A partition has one finding for all routine cases, and one for each other consumer. */
+export const findRedeliveredRecords: Rule = ({ requests, target }) => {
+  const toKey = (each: Redelivery) =>
+    JSON.stringify([each.groupId, partitionName(each), isRoutine(each) || each.client]);
+  return [...groupBy(requests?.redeliveries ?? [], toKey).values()].map((all) => {
+    const latest = all.at(-1) as Redelivery;
+    const { topic, partition, fromOffset: offset, groupId, client, ending, error, atMs } = latest;
+    const isInfo = isRoutine(latest);
     return {
-      severity: isAmbiguous ? 'info' : 'warning',
-      isAmbiguous,
+      severity: isInfo ? 'info' : 'warning',
+      isAmbiguous: error === undefined && (isInfo || ending === 'crashed'),
       cause: 'lost-partitions',
       topic,
       partition,
       groupId,
-      client,
+      // A finding about several consumers is not a repetition of the latest one's warning.
+      client: isInfo ? undefined : client,
       error,
       sinceMs: atMs,
-      observation: joinSentences(
-        diagnosisMessage('diagnosis.redelivery', params),
-        error
-          ? diagnosisMessage('diagnosis.redelivery.rejected', { ...params, error })
-          : diagnosisMessage(isBehind ? 'diagnosis.redelivery.behind' : 'diagnosis.redelivery.left', params),
-      ),
-      advice: isBehind
-        ? joinSentences(
-            diagnosisMessage('diagnosis.redelivery.behind.advice'),
-            violationMessage('verify.fix.offsetBehind'),
-          )
-        : diagnosisMessage(isAmbiguous ? 'diagnosis.redelivery.shutdown' : 'diagnosis.lostPartitions.advice'),
+      ...describeRedelivery(latest, all.slice(0, -1)),
       evidence: [{ label: diagnosisMessage('diagnosis.link.firstRecord'), topic, partition, offset }],
       command: formatDescribeGroupCommand(target, groupId),
     };
   });
+};
+
+function describeRedelivery(latest: Redelivery, earlier: readonly Redelivery[]) {
+  const { fromOffset: offset, toOffset, groupId, client, otherClient, ending, error = 'NONE' } = latest;
+  const age = describeDuration(latest.heldMs);
+  const count = toOffset - offset;
+  const params = {
+    client,
+    otherClient,
+    groupId,
+    partition: partitionName(latest),
+    offset,
+    count,
+    age,
+    error,
+  };
+  // One restart proves nothing: any consumer that stops with one record left commits that record's offset.
+  const isSameCommit = (each: Redelivery) =>
+    isRoutine(each) && !each.error && each.hasCommittedLast && each.fromOffset === offset;
+  const isBehind = isSameCommit(latest) && earlier.some(isSameCommit);
+  const how = ending === 'rebalanced' ? 'rejected' : ending;
+  const sentences = [
+    diagnosisMessage('diagnosis.redelivery', params),
+    diagnosisMessage(`diagnosis.redelivery.${isBehind ? 'behind' : how}`, params),
+  ];
+  const ranges = earlier.map(({ fromOffset: from, toOffset: to }) =>
+    to - from > 1 ? `${from}–${to - 1}` : `${from}`,
+  );
+  const offsets = formatList([...new Set(ranges.reverse())]);
+  if (offsets) sentences.push(diagnosisMessage('diagnosis.redelivery.earlier', { offsets }));
+  return {
+    observation: sentences.reduce(joinSentences),
+    advice: isBehind
+      ? joinSentences(
+          diagnosisMessage('diagnosis.redelivery.behind.advice'),
+          violationMessage('verify.fix.offsetBehind'),
+        )
+      : diagnosisMessage(REDELIVERY_ADVICE[ending]),
+  };
+}
 
 /** Reports topics in which a frequent key makes one partition much larger than the others. */
 export const findKeySkew: Rule = ({ samples, target }) =>

@@ -35,6 +35,7 @@ export class Rebalances {
       if (data.from === 'Empty' && !this.#settled.has(data.groupId)) this.#settled.set(data.groupId, []);
     }
     if (type === 'group.sessionExpired') {
+      this.#add({ kind: 'sessionExpired', seq, atMs, ...data });
       const members = this.#settled
         .get(data.groupId)
         ?.map((member) => (member.memberId === data.memberId ? { ...member, hasExpired: true } : member));

@@ -1,91 +1,145 @@
-import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { Redelivery } from '#core/doctor/evidence.ts';
-import type { Completion, Copy } from '#core/history/entities.ts';
+import { isExternalInstance, isExternalProcess } from '#core/base/external-process.ts';
+import {
+  isSamePartition,
+  parsePartitionName,
+  partitionName,
+  type TopicPartition,
+} from '#core/base/topic-partition.ts';
+import type { Redelivery, RequestHistory } from '#core/doctor/evidence.ts';
+import type { Copy, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
+import { ROLE_BY_API } from '#core/history/handlers/external-clients.ts';
+import type { History } from '#core/history/history.ts';
+import type { Partition } from '#core/history/partition.ts';
 import { findErrorCode } from '#core/history/request.ts';
-import { PRESENT } from '#core/history/timeline.ts';
+import { hasSenderDied } from '#core/history/stepping.ts';
+import { isBy, PRESENT, type Seq, type Stamp } from '#core/history/timeline.ts';
+import { formatClient } from '#core/lab-api/process-id.ts';
 import { type ErrorName, errorName } from '#core/protocol/errors.ts';
 
-const MEMBER_APIS = ['JoinGroup', 'ConsumerGroupHeartbeat', 'OffsetCommit'];
-const MEMBERSHIP_ERRORS: readonly ErrorName[] = [
-  'UNKNOWN_MEMBER_ID',
-  'ILLEGAL_GENERATION',
-  'REBALANCE_IN_PROGRESS',
-];
+/** The errors of a commit by a consumer that is no longer a member, and by a member that is overtaken by a rebalance. */
+const REMOVAL_ERRORS: readonly ErrorName[] = ['UNKNOWN_MEMBER_ID', 'FENCED_INSTANCE_ID'];
+const REBALANCE_ERRORS: readonly ErrorName[] = ['REBALANCE_IN_PROGRESS', 'ILLEGAL_GENERATION'];
 
-/** The offsets of one partition that a group member has fetched but not committed. `toOffset` is exclusive. */
-interface UncommittedRead extends TopicPartition {
-  readonly client: string;
-  readonly groupId: string;
-  readonly connection: number;
-  readonly fetchedAtMs: number;
-  fromOffset: number;
+/** An instance for as long as it has one member ID. A consumer that assigns its own partitions names its group only when it commits. */
+interface Member {
+  readonly processId: string;
+  readonly groupId?: string;
+  readonly memberId?: string | undefined;
+  /** The position of its latest group request that succeeded. */
+  acceptedSeq?: Seq;
+  left?: Stamp & { readonly connection: number };
+  hasRejoined?: boolean;
+  expired?: Stamp;
+  /** When the coordinator told it that it is no member, although it had not left. */
+  unknown?: Stamp;
+}
+
+/** The consecutive offsets of one partition that a member received. `toOffset` is exclusive. */
+interface Read {
+  readonly member: Member;
+  readonly request: Request;
+  readonly fetches: (Stamp & { readonly toOffset: number })[];
+  readonly fromOffset: number;
   toOffset: number;
   /** The offset of the last record that the application receives. It is below `fromOffset` if there is none. */
   lastOffset: number;
   /** The latest offset that the member has committed since it began this read. */
   committedOffset?: number;
-  /** The part that another member of the group has fetched since. */
-  refetched?: Pick<Redelivery, 'fromOffset' | 'toOffset' | 'otherClient'>;
-  /** The member's LeaveGroup request or rejected commit, after which it could no longer commit these offsets. */
-  ending?: { readonly atMs: number; readonly connection: number; readonly error: ErrorName | undefined };
-  hasRejoined?: boolean;
-  /** True once a consumer with its client.id has joined the group. Until then, one that fetches is no member. */
-  hasNamesake?: boolean;
+  /** Its latest commit, if that was rejected. */
+  rejection?: (Stamp & { readonly error: ErrorName }) | undefined;
 }
 
-type RedeliveredRead = UncommittedRead & Required<Pick<UncommittedRead, 'refetched' | 'ending'>>;
+type Ending = Pick<Redelivery, 'ending' | 'error' | 'atMs'>;
+
+/** Finds the records that a group received again, because the member that had them could no longer commit them. Oldest first. */
+export function findRedeliveries(history: History): Pick<RequestHistory, 'redeliveries' | 'hasUnknownReads'> {
+  const reads = new Reads(history);
+  for (const entry of history.listEntries()) reads.handle(entry);
+  // The offsets of a deleted topic mean nothing in a later one of its name, whose findings therefore replace them.
+  const byName = new Map<string, readonly Redelivery[]>();
+  for (const [partition, all] of reads.byPartition) {
+    const found = all.flatMap((read) => toRedelivery(history, partition, read, all) ?? []);
+    if (found.length > 0) byName.set(partitionName(partition), found);
+  }
+  return { redeliveries: [...byName.values()].flat(), hasUnknownReads: reads.hasUnknown };
+}
+
+function findInstance({ processId: id }: Request): string | null {
+  return id !== null && isExternalProcess(id) && !isExternalInstance(id) ? null : id;
+}
+
+function toRedelivery(
+  history: History,
+  { topic, partition }: TopicPartition,
+  read: Read,
+  all: readonly Read[],
+): Redelivery | undefined {
+  const { member, committedOffset, lastOffset } = read;
+  const { groupId } = member;
+  if (groupId === undefined) return undefined;
+  // A response has whole batches, so it can begin before the offset at which the group resumed.
+  const resumed = history.cluster.groups
+    .get(groupId, read.request.seq)
+    ?.partitions.find((each) => isSamePartition(each, { topic, partition }))?.committedOffset;
+  const uncommitted = Math.max(read.fromOffset, committedOffset ?? resumed ?? 0);
+  if (uncommitted > lastOffset) return undefined;
+  const isRepeat = (each: Read) =>
+    each.request.seq > read.request.seq &&
+    each.member.groupId === groupId &&
+    each.fromOffset <= lastOffset &&
+    each.toOffset > uncommitted;
+  const again = all.find(isRepeat);
+  const ending = again && findEnding(history, read, again.request);
+  if (!again || !ending) return undefined;
+  const fromOffset = Math.max(uncommitted, again.fromOffset);
+  const fetch = read.fetches.find(({ toOffset }) => toOffset > fromOffset) as Stamp;
+  return {
+    topic,
+    partition,
+    groupId,
+    fromOffset,
+    toOffset: Math.min(lastOffset + 1, Math.max(...all.filter(isRepeat).map(({ toOffset }) => toOffset))),
+    client: formatClient(member.processId),
+    otherClient: formatClient(again.member.processId),
+    ...ending,
+    heldMs: ending.atMs - fetch.atMs,
+    hasCommittedLast: committedOffset === lastOffset,
+  };
+}
 
 /**
- * Finds the records that two members of a group received, because the first one left the group or its commit was rejected. A Fetch
- * request names no member, so members are told apart by their connections: two JVMs have the same default client.id.
+ * Returns why a member could not commit a read that was then repeated. Undefined if it was still in its group, because a correct
+ * consumer also discards the records that it has fetched ahead when a rebalance takes its partition.
  */
-export function findRedeliveries(entries: readonly Entry[]): readonly Redelivery[] {
-  const groupIds = findGroupIds(entries);
-  const reads = new UncommittedReads();
-  /** By partition name and last offset. */
-  const copies = new Map<string, Copy>();
-  for (const entry of entries) {
-    if (entry.kind === 'appended')
-      copies.set(`${partitionName(entry.copy.append)} ${entry.copy.append.lastOffset}`, entry.copy);
-    if (entry.kind === 'offsetCommitted') reads.commit(entry.request?.clientId ?? '', entry, entry.offset);
-    if (entry.kind === 'topicDeleted') reads.closeTopic(entry.topic);
-    if (entry.kind !== 'requestCompleted') continue;
-    const { completion, atMs } = entry;
-    const client = completion.clientId ?? '';
-    const groupId = groupIds.get(client);
-    if (!groupId) continue;
-    const { connection, fetched: { ranges = [], isReadCommitted = false } = {} } = completion;
-    for (const range of ranges) {
-      const lastOffset = findLastDelivered(range, isReadCommitted, copies);
-      reads.add({ ...range, lastOffset, client, groupId, connection, fetchedAtMs: atMs });
-    }
-    reads.observeMembership(client, completion, atMs);
+function findEnding(
+  history: History,
+  { member, request, rejection }: Read,
+  again: Stamp,
+): Ending | undefined {
+  const { processId, groupId = '', memberId, left, expired, unknown } = member;
+  const listMembers = (at: Seq) => history.cluster.groups.get(groupId, at)?.members;
+  const hasStopped = (at: Seq) =>
+    hasSenderDied(history, request, at) || history.externalClients.find(processId, at)?.isConnected === false;
+  if (rejection && REMOVAL_ERRORS.includes(rejection.error)) return { ending: 'rejected', ...rejection };
+  if (expired && isBy(expired, again.seq) && expired.seq > request.seq) {
+    if (!hasStopped(expired.seq)) return { ending: 'removed', atMs: expired.atMs };
+    // A static member does not leave its group when it shuts down.
+    const isStatic = listMembers(expired.seq)?.some((each) => each.memberId === memberId && each.instanceId);
+    return { ending: isStatic ? 'stopped' : 'crashed', atMs: expired.atMs };
   }
-  return reads.listRedelivered().map((read) => {
-    const { refetched, ending, fetchedAtMs, lastOffset, hasRejoined = false } = read;
-    return {
-      ...read,
-      ...refetched,
-      toOffset: Math.min(refetched.toOffset, lastOffset + 1),
-      atMs: ending.atMs,
-      heldMs: ending.atMs - fetchedAtMs,
-      error: ending.error,
-      hasRejoined,
-      hasCommittedLast: read.committedOffset === lastOffset,
-    };
-  });
-}
-
-/** Returns whether another member fetched a record of a read that its own member can no longer commit. */
-function isRedelivered(read: UncommittedRead | undefined): read is RedeliveredRead {
-  if (!read?.refetched || !read.ending) return false;
-  return read.refetched.fromOffset <= read.lastOffset;
+  const hasLeft = left && isBy(left, again.seq);
+  if (hasLeft && member.hasRejoined) return { ending: 'rejoined', atMs: left.atMs };
+  const isGone = memberId && listMembers(again.seq)?.every((each) => each.memberId !== memberId);
+  if (unknown && (isGone || isBy(unknown, again.seq))) return { ending: 'removed', atMs: unknown.atMs };
+  if (rejection) return { ending: 'rebalanced', ...rejection };
+  if (hasLeft) return { ending: 'left', atMs: left.atMs };
+  return isGone || hasStopped(again.seq) ? { ending: 'stopped', atMs: again.atMs } : undefined;
 }
 
 /** Returns the last offset of a read that the application receives. A consumer skips markers and, with read_committed, aborted records. */
 function findLastDelivered(
-  range: TopicPartition & Pick<UncommittedRead, 'fromOffset' | 'toOffset'>,
+  range: TopicPartition & Pick<Read, 'fromOffset' | 'toOffset'>,
   isReadCommitted: boolean,
   copies: ReadonlyMap<string, Copy>,
 ): number {
@@ -101,92 +155,108 @@ function findLastDelivered(
   return offset;
 }
 
-/** Returns the group of each client.id, or null if it is used in several, whose Fetch requests cannot be told apart. */
-function findGroupIds(entries: readonly Entry[]): ReadonlyMap<string | null, string | null> {
-  const groupIds = new Map<string | null, string | null>();
-  for (const entry of entries) {
-    if (entry.kind !== 'requestCompleted' || !MEMBER_APIS.includes(entry.completion.api)) continue;
-    const { clientId, groupId = null } = entry.completion;
-    groupIds.set(clientId, !groupIds.has(clientId) || groupIds.get(clientId) === groupId ? groupId : null);
-  }
-  return groupIds;
+/** Returns true if a member's next fetch of a partition is part of its previous read. */
+function continues(previous: Read, fromOffset: number, all: readonly Read[]): boolean {
+  const { member, rejection, toOffset } = previous;
+  const latest = all.findLast((each) => each.member.groupId === member.groupId) ?? previous;
+  // A member that has not noticed its removal fetches on. Any other has been given the partition anew.
+  if (latest !== previous) return fromOffset === toOffset && (member.acceptedSeq ?? 0) < latest.request.seq;
+  if (rejection || member.expired) return fromOffset === toOffset;
+  // After a rebalance, it fetches again what it had fetched ahead.
+  return previous.fromOffset <= fromOffset && fromOffset <= toOffset;
 }
 
-class UncommittedReads {
-  /** The reads that no other consumer has fetched, by partition name and connection. */
-  readonly #exclusive = new Map<string, Map<number, UncommittedRead>>();
-  /** The latest read that another consumer has fetched too, by client.id and partition name. */
-  readonly #refetched = new Map<string, UncommittedRead>();
-  /** The redelivered reads of deleted topics, by client.id and partition name. */
-  readonly #closed = new Map<string, RedeliveredRead>();
+/** Collects what each member received and committed. */
+class Reads {
+  /** In the order in which they began. */
+  readonly byPartition = new Map<Partition, Read[]>();
+  hasUnknown = false;
+  readonly #history: History;
+  /** By connection. The first Fetch request can precede the evidence that tells two consumers with one client.id apart. */
+  readonly #fetchers = new Map<number, string | null>();
+  /** The latest of each process ID. */
+  readonly #members = new Map<string, Member>();
+  /** By partition name and last offset. */
+  readonly #copies = new Map<string, Copy>();
 
-  /** Returns the latest redelivered read of each client.id and partition name. */
-  listRedelivered(): readonly RedeliveredRead[] {
-    const latest = new Map(this.#closed);
-    for (const [key, read] of this.#refetched) if (isRedelivered(read)) latest.set(key, read);
-    return [...latest.values()];
+  constructor(history: History) {
+    this.#history = history;
+    for (const entry of history.listEntries(PRESENT, true))
+      if (entry.kind === 'requestCompleted' && entry.request.api === 'Fetch' && findInstance(entry.request))
+        this.#fetchers.set(entry.completion.connection, entry.request.processId);
   }
 
-  add(read: UncommittedRead): void {
-    const name = partitionName(read);
-    const reads = this.#exclusive.get(name) ?? new Map<number, UncommittedRead>();
-    this.#exclusive.set(name, reads);
-    for (const [connection, other] of reads) {
-      const fromOffset = Math.max(other.fromOffset, read.fromOffset);
-      const toOffset = Math.min(other.toOffset, read.toOffset);
-      if (connection === read.connection || other.groupId !== read.groupId || fromOffset >= toOffset)
-        continue;
-      if (other.client === read.client && !other.hasNamesake) continue;
-      reads.delete(connection);
-      const key = `${other.client} ${name}`;
-      const overlap = { ...other, refetched: { fromOffset, toOffset, otherClient: read.client } };
-      // A routine rebalance must not replace an earlier read whose consumer did fail to commit.
-      if (isRedelivered(overlap) || !isRedelivered(this.#refetched.get(key)))
-        this.#refetched.set(key, overlap);
-    }
-    const previous = reads.get(read.connection);
-    if (previous?.toOffset === read.fromOffset && !previous.hasRejoined) {
-      previous.toOffset = read.toOffset;
-      if (read.lastOffset >= read.fromOffset) previous.lastOffset = read.lastOffset;
-    } else reads.set(read.connection, read);
-  }
-
-  commit(client: string, partition: TopicPartition, offset: number): void {
-    const reads = this.#exclusive.get(partitionName(partition));
-    for (const [connection, read] of reads ?? []) {
-      if (read.client !== client) continue;
-      read.committedOffset = offset;
-      if (offset >= read.toOffset) reads?.delete(connection);
-      else read.fromOffset = Math.max(read.fromOffset, offset);
+  handle(entry: Entry): void {
+    if (entry.kind === 'appended')
+      this.#copies.set(`${partitionName(entry.copy.append)} ${entry.copy.append.lastOffset}`, entry.copy);
+    else if (entry.kind === 'offsetCommitted') this.#onCommitted(entry);
+    else if (entry.kind === 'requestsSkipped') this.hasUnknown ||= entry.gap.fetchRequests > 0;
+    else if (entry.kind === 'sessionExpired') {
+      for (const member of this.#members.values())
+        if (member.memberId === entry.memberId && !member.left) member.expired = entry;
+    } else if (entry.kind === 'requestCompleted') {
+      const { connection, fetched } = entry.completion;
+      const processId = (fetched && this.#fetchers.get(connection)) ?? findInstance(entry.request);
+      // The lab's own readers have no process, and no group.
+      if (fetched && processId === null && entry.request.processId !== null) this.hasUnknown = true;
+      if (processId === null) return;
+      const member = this.#members.get(processId) ?? { processId };
+      this.#members.set(processId, member);
+      if (entry.completion.groupId) this.#onGroupRequest(member, entry);
+      else this.#onFetched(member, entry);
     }
   }
 
-  /** Stops following the reads of a deleted topic, because a later topic of that name has other records at their offsets. */
-  closeTopic(topic: string): void {
-    for (const [key, read] of this.#refetched) {
-      if (read.topic !== topic) continue;
-      this.#refetched.delete(key);
-      if (isRedelivered(read)) this.#closed.set(key, read);
+  #onFetched(member: Member, { seq, atMs, request, completion }: Entry<'requestCompleted'>): void {
+    const { ranges = [], isReadCommitted = false } = completion.fetched ?? {};
+    for (const range of ranges) {
+      const partition = this.#history.partitions.find(range, seq);
+      if (partition === undefined) continue;
+      const { fromOffset, toOffset } = range;
+      const lastOffset = findLastDelivered(range, isReadCommitted, this.#copies);
+      const fetch = { seq, atMs, toOffset };
+      const reads = this.byPartition.get(partition) ?? [];
+      this.byPartition.set(partition, reads);
+      const previous = reads.findLast((each) => each.member === member);
+      if (previous && continues(previous, fromOffset, reads)) {
+        previous.fetches.push(fetch);
+        previous.toOffset = Math.max(previous.toOffset, toOffset);
+        if (lastOffset >= fromOffset) previous.lastOffset = Math.max(previous.lastOffset, lastOffset);
+      } else reads.push({ member, request, fetches: [fetch], fromOffset, toOffset, lastOffset });
     }
-    for (const reads of this.#exclusive.values())
-      for (const [connection, read] of reads) if (read.topic === topic) reads.delete(connection);
   }
 
-  observeMembership(client: string, completion: Completion, atMs: number): void {
-    const { api, connection, partitions } = completion;
+  #onCommitted(entry: Entry<'offsetCommitted'>): void {
+    const { request, isPending, offset } = entry;
+    const member = this.#members.get(request?.processId ?? '');
+    const groupId = request?.arrival?.groupId;
+    const read = this.#findRead(entry, entry.seq, (each) => each === member || each.groupId === groupId);
+    // The producer sends the offsets of a transaction, and older versions of its request name no member.
+    if (read && (isPending || read.member === member))
+      Object.assign(read, { committedOffset: offset, rejection: undefined });
+  }
+
+  #onGroupRequest(member: Member, { seq, atMs, completion }: Entry<'requestCompleted'>): void {
+    const { api, connection, groupId, memberId, partitions } = completion;
     const error = errorName(findErrorCode(completion));
-    const isRejected = api === 'OffsetCommit' && MEMBERSHIP_ERRORS.includes(error);
-    if (!isRejected && api !== 'JoinGroup' && api !== 'LeaveGroup') return;
-    const exclusive = [...this.#exclusive.values()].flatMap((reads) => [...reads.values()]);
-    // A member can rejoin after its topic was deleted, but its commits are then about another topic.
-    const closed = api === 'JoinGroup' ? this.#closed.values() : [];
-    for (const read of [...exclusive, ...this.#refetched.values(), ...closed]) {
-      if (read.client !== client) continue;
-      if (api === 'JoinGroup') read.hasNamesake = true;
-      if (api === 'JoinGroup' && read.ending?.connection === connection) read.hasRejoined = true;
-      if (isRejected && partitions.includes(partitionName(read))) read.ending = { atMs, connection, error };
-      // A partition that had already moved was not lost by leaving.
-      if (api === 'LeaveGroup' && !read.refetched) read.ending ??= { atMs, connection, error: undefined };
+    if (api === 'LeaveGroup') member.left ??= { seq, atMs, connection };
+    if (ROLE_BY_API.get(api) !== 'consumer' || !groupId) return;
+    // A new consumer in the same OS process can be taken for the old one while that is closing, but it has its own connection.
+    if (api === 'JoinGroup' && member.left?.connection === connection) member.hasRejoined = true;
+    if (error === 'NONE') member.acceptedSeq = seq;
+    if (error === 'UNKNOWN_MEMBER_ID' && !member.left) member.unknown ??= { seq, atMs };
+    if (member.groupId === undefined) Object.assign(member, { groupId, memberId });
+    else if (error === 'NONE' && memberId && memberId !== member.memberId)
+      this.#members.set(member.processId, { processId: member.processId, groupId, memberId });
+    if (api !== 'OffsetCommit' || ![...REMOVAL_ERRORS, ...REBALANCE_ERRORS].includes(error)) return;
+    for (const partition of partitions.flatMap((name) => parsePartitionName(name) ?? [])) {
+      const read = this.#findRead(partition, seq, (each) => each === member);
+      if (read) read.rejection = { seq, atMs, error };
     }
+  }
+
+  #findRead(name: TopicPartition, at: Seq, isReader: (member: Member) => boolean): Read | undefined {
+    const partition = this.#history.partitions.find(name, at);
+    return partition && this.byPartition.get(partition)?.findLast(({ member }) => isReader(member));
   }
 }

@@ -1,10 +1,9 @@
-import { isExternalInstance, toExternalClientId } from '#core/base/external-process.ts';
 import type { Rejection, RequestHistory, SequenceGap } from '#core/doctor/evidence.ts';
 import type { Entry, RejectedWrite } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
 import { getCallerOutcome } from '#core/history/request.ts';
 import { PRESENT } from '#core/history/timeline.ts';
-import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { formatClient } from '#core/lab-api/process-id.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import type { Cluster } from '../sources/cluster.ts';
 import { findRedeliveries } from './find-redeliveries.ts';
@@ -67,7 +66,7 @@ export function readRequestHistory(
   }
   return {
     rejections: [...rejections.values()].slice(-REJECTIONS_MAX).map((toRejection) => toRejection()),
-    redeliveries: findRedeliveries(entries),
+    ...findRedeliveries(history),
     heldMarkers: history.faults.held
       .values()
       .flatMap(({ request: { api, arrival } }) =>
@@ -130,10 +129,4 @@ function findSequenceGap(write: RejectedWrite, { partitions }: History): Sequenc
     acknowledged: lost[0] && { count, offset: lost[0].append.baseOffset },
     isFilled: inGap.some((copy) => copy.seq > seq),
   };
-}
-
-/** Names an external instance by its client.id, which the application's own log has, and by its label in the sandbox. */
-function formatClient(processId: string | null): string | null {
-  const label = toProcessLabel(processId);
-  return processId && isExternalInstance(processId) ? `${toExternalClientId(processId)} (${label})` : label;
 }

@@ -34,7 +34,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.title.removed-id': '삭제된 트랜잭션 ID',
   'diagnosis.title.sequence-gap': '시퀀스 번호 누락',
   'diagnosis.title.offset-below-log-start': '로그 시작보다 앞에 있는 커밋된 오프셋',
-  'diagnosis.title.redelivery': '그룹의 두 멤버에게 전달된 레코드',
+  'diagnosis.title.redelivery': '그룹이 두 번 받은 레코드',
   'diagnosis.title.pending-offsets': '커밋 대기 중인 트랜잭션 오프셋',
   'diagnosis.title.lag-without-records': '읽을 레코드가 없는 랙',
   'diagnosis.title.key-skew': '키 쏠림',
@@ -147,15 +147,27 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.lostPartitions.advice':
     '처리 시간이 최대 poll 간격을 넘었거나 프로세스가 세션 타임아웃보다 오래 멈췄을 가능성이 큽니다. 한 번에 가져오는 레코드를 줄이거나 제한을 늘리고, 같은 레코드를 두 번 처리해도 안전하게 만드세요.',
   'diagnosis.redelivery':
-    '{client} 클라이언트가 {partition}의 오프셋 {offset}부터 가져간 레코드(오프셋 {count}개)를 {groupId} 그룹의 다른 컨슈머({otherClient})도 받았습니다.',
+    '{client} 컨슈머가 {partition}의 오프셋 {offset}부터 받은 레코드(오프셋 {count}개)를 {groupId} 그룹의 {otherClient} 컨슈머가 다시 받았습니다.',
   'diagnosis.redelivery.rejected':
-    '첫 컨슈머가 레코드를 가져간 지 {age} 뒤에 보낸 커밋은 {error} 오류로 거부되었습니다.',
+    '{client} 컨슈머가 레코드를 받은 지 {age} 뒤에 보낸 커밋은 {error} 오류로 거부되었습니다.',
   'diagnosis.redelivery.left':
-    '첫 컨슈머는 오프셋을 커밋하지 않은 채, 레코드를 가져간 지 {age} 만에 그룹을 떠났습니다.',
+    '{client} 컨슈머는 오프셋을 커밋하지 않은 채, 레코드를 받은 지 {age} 만에 그룹을 떠났습니다.',
+  'diagnosis.redelivery.rejoined':
+    '{client} 컨슈머는 오프셋을 커밋하지 않은 채 레코드를 받은 지 {age} 만에 그룹을 떠났다가, 나중에 다시 참여했습니다.',
+  'diagnosis.redelivery.stopped': '{client} 컨슈머는 오프셋을 커밋하지 않은 채 종료했거나 그룹을 떠났습니다.',
+  'diagnosis.redelivery.removed':
+    '{client} 컨슈머가 오프셋을 커밋하기 전에 코디네이터가 이 컨슈머를 그룹에서 제거했습니다.',
+  'diagnosis.redelivery.crashed':
+    '{client} 컨슈머는 오프셋을 커밋하지도 그룹을 떠나지도 않은 채 연결이 끊겼고, 세션이 만료되자 코디네이터가 그룹에서 제거했습니다.',
+  'diagnosis.redelivery.crashed.advice':
+    '프로그램이 강제 종료되었거나 컨슈머를 닫지 않고 끝났을 가능성이 큽니다. 이미 처리한 레코드도 다시 처리되므로, 같은 레코드를 두 번 처리해도 안전하게 만드세요.',
+  'diagnosis.redelivery.earlier': '그 전에도 이 그룹은 다음 오프셋을 다시 받았습니다: {offsets}.',
+  'diagnosis.redelivery.rebalanced.advice':
+    '리밸런스 중에는 올바른 컨슈머의 커밋도 거부될 수 있습니다. 이 레코드 중 이미 처리한 것은 다시 처리됩니다.',
   'diagnosis.redelivery.behind':
-    '첫 컨슈머는 마지막으로 가져간 레코드의 오프셋({offset})을 그대로 커밋하고 그룹을 떠났습니다. 그룹은 커밋된 오프셋의 다음이 아니라 바로 그 오프셋부터 다시 읽습니다.',
+    '이 레코드는 두 번의 재시작에서 모두 다시 전달되었고, 두 컨슈머 모두 이 레코드의 오프셋({offset})을 그대로 커밋했습니다. 그룹은 커밋된 오프셋의 다음이 아니라 바로 그 오프셋부터 다시 읽습니다.',
   'diagnosis.redelivery.behind.advice':
-    '그 레코드의 처리를 끝내지 못했다면 정상적인 동작입니다. 처리를 끝냈다면 커밋한 오프셋이 1만큼 작은 것입니다.',
+    '두 컨슈머 모두 그 레코드의 처리를 끝내지 못했다면 정상적인 동작입니다. 처리를 끝냈다면 커밋한 오프셋이 1만큼 작은 것입니다.',
   'diagnosis.redelivery.shutdown':
     '처리하기 전에 종료한 것이라면 문제가 없습니다. 최대 poll 간격을 넘긴 경우처럼 이미 처리를 시작했다면 이 레코드는 두 번 처리됩니다.',
   'diagnosis.pending':
@@ -295,7 +307,9 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     'Kafka는 거부한 요청을 저장하지 않으므로 시퀀스 번호 누락이나 오프셋 커밋 거부 같은 오류는 검사할 수 없고, 유휴 프로듀서의 펜싱은 재시작과 구별되지 않습니다.',
   'diagnosis.unobservable.evicted': '오래된 요청은 기록에 남아 있지 않습니다.',
   'diagnosis.unobservable.client':
-    'delivery.timeout.ms 초과, 버퍼 부족, 직렬화 실패처럼 클라이언트 안에서 생긴 오류는 브로커에 전달되지 않습니다. 그룹에 두 번 전달된 레코드는 LeaveGroup 요청이나 거부된 커밋이 있을 때만 찾으므로, 컨슈머가 비정상 종료된 경우에는 감지하지 못합니다.',
+    'delivery.timeout.ms 초과, 버퍼 부족, 직렬화 실패처럼 클라이언트 안에서 생긴 오류는 브로커에 전달되지 않습니다. 브로커는 컨슈머가 어떤 레코드를 받았는지만 알고, 처리했는지는 알지 못합니다. 올바른 컨슈머도 미리 가져온 레코드를 버리므로, 컨슈머가 그룹에 남아 있는 동안 리밸런스나 seek 때문에 다시 받은 레코드는 커밋이 거부된 경우에만 보고합니다.',
+  'diagnosis.unobservable.reads':
+    '일부 Fetch 요청은 개수만 기록되었거나 어느 컨슈머가 보냈는지 알 수 없어서, 그 레코드는 검사하지 않았습니다.',
 
   'diagnosis.abortChanged': '미리 보기 이후 상태가 바뀌어 트랜잭션을 중단하지 않았습니다. 다시 진단하세요.',
   'diagnosis.link.firstRecord': '첫 레코드',

@@ -62,6 +62,7 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   processReplaced: null,
   osProcessIdentified: null,
   rebalanceBegun: null,
+  sessionExpired: null,
   transactionBegun: null,
   processPrinted: null,
   commandObserved: null,

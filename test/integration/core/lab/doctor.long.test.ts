@@ -655,7 +655,9 @@ simulate(
     expect(findings).toMatchObject([
       { severity: 'warning', code: 'redelivery', groupId: 'shipping', evidence: [{ offset: 0 }] },
     ]);
-    expect(findings[0]?.observation.text).toMatch(/^slow fetched payments-0 from offset 0, .* \(fast\) /);
+    expect(findings[0]?.observation.text).toMatch(
+      /^slow \(\w\) received payments-0 from offset 0 .* fast \(\w\) /,
+    );
     expect(findings[0]?.advice?.text).toContain('maximum poll interval');
     expect(await explain('CommitFailedException', { history: lab.history })).toEqual([
       'confirmed lost-partitions',
@@ -691,11 +693,12 @@ simulate(
 
 for (const [isTransactional, offset, expected] of [
   [false, 1, /without committing them.* maximum poll interval/],
-  [false, 2, /committed offset 2, .* plus 1\.$/],
+  // A correct consumer that stops with one record left commits the same offset.
+  [false, 2, /without committing them.* maximum poll interval\.$/],
   [false, 3, /^$/],
   // The marker at offset 3 is fetched too, but is no record.
   [true, 1, /without committing them.* maximum poll interval/],
-  [true, 2, /committed offset 2, .* plus 1\.$/],
+  [true, 2, /without committing them.* maximum poll interval\.$/],
   [true, 3, /^$/],
 ] as const)
   simulate(
@@ -717,7 +720,7 @@ for (const [isTransactional, offset, expected] of [
   );
 
 for (const [isolationLevel, offset, expected] of [
-  ['read_committed', 0, /number of offsets: 1\).* committed offset 0, .* plus 1\.$/],
+  ['read_committed', 0, /number of offsets: 1\).* without committing them/],
   ['read_committed', 1, /^$/],
   ['read_uncommitted', 1, /without committing them/],
 ] as const)
@@ -866,7 +869,7 @@ simulate(
       const fast = await receive({ 'client.id': client });
       await expect(slow.commitSync()).rejects.toThrow();
       const { findings } = await run({ history: lab.history });
-      expect(findings).toMatchObject([{ observation: { text: expect.stringContaining(`(${client})`) } }]);
+      expect(findings).toMatchObject([{ observation: { text: expect.stringContaining(`and ${client} (`) } }]);
       await Promise.all([slow.close(), fast.close()]);
       await withAdmin(lab, (admin) => admin.deleteTopics([PARTITION.topic]));
       await lab.createTopic(PARTITION.topic, 1);
@@ -882,9 +885,10 @@ simulate(
     await (await receive(client)).close();
     await (await receive(client, true)).close();
     expect(await list({ history: lab.history })).toEqual([]);
-    await (await receive(client)).close();
     await (await receive({ ...client, 'group.id': 'audit' })).close();
     expect(await list({ history: lab.history })).toEqual([]);
+    await (await receive(client)).close();
+    expect(await list({ history: lab.history })).toEqual(['info redelivery lost-partitions']);
   },
 );
 
