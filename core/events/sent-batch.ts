@@ -1,5 +1,5 @@
 import type { InferOutput } from 'valibot';
-import { checksum, integer, list, name, ofContents, preview, struct } from './event-fields.ts';
+import { checksum, decimal, integer, list, name, ofContents, preview, struct } from './event-fields.ts';
 
 /** The start of a record's key and value, for display. */
 export type RecordPreview = InferOutput<typeof RECORD_PREVIEW>;
@@ -19,6 +19,8 @@ export const SENT_BATCH = struct({
    * batch.
    */
   crc: checksum,
+  /** The highest timestamp of its records (epoch ms). Version 0.9.0 and earlier did not record it. */
+  maxTimestamp: ofContents(decimal),
   /** Previews of the batch's first records. Empty if they cannot be decoded or are too expensive to decompress. */
   records: list(RECORD_PREVIEW),
   /**

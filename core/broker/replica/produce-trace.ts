@@ -57,7 +57,7 @@ export class ProduceTrace {
       partitionData.flatMap(({ index, records }) => {
         const batch = readHeader(records);
         if (batch === undefined) return [];
-        const { baseSequence, lastSequence, recordCount, crc } = batch;
+        const { baseSequence, lastSequence, recordCount, crc, maxTimestamp } = batch;
         const topic = name || (topics.findName(topicId) ?? topicId);
         return {
           topic,
@@ -66,6 +66,7 @@ export class ProduceTrace {
           lastSequence,
           recordCount,
           crc,
+          maxTimestamp,
           ...describeContents(batch),
         };
       }),

@@ -26,6 +26,8 @@ const RESUME_MS = 500;
 const RECONNECT_MS_MAX = 2_000;
 /** A client has at most this many requests in flight on a connection: the default of max.in.flight.requests.per.connection. */
 const IN_FLIGHT_MAX = 5;
+/** A client retries a batch for this long: Java's default of delivery.timeout.ms. */
+const DELIVERY_MS_MAX = 120_000;
 /** The errors after which a client may close its connection to look for the coordinator. */
 const COORDINATOR_ERRORS: readonly number[] = [
   ERRORS.NOT_COORDINATOR.code,
@@ -313,7 +315,10 @@ function isReplacedBy(closed: Connection, { openedAtMs }: Connection, sent: Requ
   const crcs = 'batches' in sent ? sent.batches.map(({ crc }) => crc) : [];
   return closed.writes.some(({ abandoned, attempts }) => {
     const isUnanswered = abandoned !== undefined;
-    const isResent = attempts.some((each) => crcs.includes(each.sent.crc));
-    return isSoon ? isUnanswered || isResent : isUnanswered && isResent;
+    const resent = attempts.find((each) => crcs.includes(each.sent.crc))?.sent;
+    if (resent === undefined) return isSoon && isUnanswered;
+    // The next run of a program repeats the bytes only if it sets its own timestamps, which are then seldom recent.
+    const isRecent = Math.abs(openedAtMs - (resent.maxTimestamp ?? 0)) <= DELIVERY_MS_MAX;
+    return isSoon || isUnanswered || isRecent;
   });
 }

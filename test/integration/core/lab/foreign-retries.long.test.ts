@@ -143,6 +143,21 @@ const BEHAVIOURS: readonly Behaviour[] = [
       await program.send(['a'], SAME_BYTES);
     },
   },
+  ...[false, true].map(
+    (hasOwnTimestamp): Behaviour => ({
+      name: hasOwnTimestamp
+        ? 'a later run that sends the same bytes, because it sets its own timestamps'
+        : 'a timeout while the response is on its way, and a slow reconnection',
+      async play({ driver: { sim }, program }) {
+        const options = hasOwnTimestamp ? { timestamp: sim.lab.clock.nowMs() - 86_400_000 } : {};
+        await program.send(['a', 'b'], options);
+        await program.disconnect();
+        await sim.settle(sleep(sim.lab.clock, 7_000));
+        await program.send(['a', 'b'], { ...options, ...SAME_BYTES });
+      },
+      ...(hasOwnTimestamp && { marked: [], cardCount: 2 }),
+    }),
+  ),
   {
     name: 'a regrouped retry that loses its ACK too',
     play: script([number(1), { losesAck: true }], [number(2), { losesAck: true }], [number(3)]),
