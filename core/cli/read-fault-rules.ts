@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import * as v from 'valibot';
-import { FAULT_RULE, type FaultRule } from '#core/protocol/fault-rule.ts';
+import { type FaultRule, FILE_FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { UsageError } from './command.ts';
 
 const FILE_BYTES_MAX = 1024 * 1024;
@@ -25,7 +25,7 @@ export async function readFaultRules(file: string): Promise<readonly FaultRule[]
   }
   if (!Array.isArray(json)) throw fail('expected a JSON array of rules');
   return json.map((rule, index) => {
-    const parsed = v.safeParse(FAULT_RULE, rule);
+    const parsed = v.safeParse(FILE_FAULT_RULE, rule);
     if (parsed.success) return parsed.output;
     const problems = parsed.issues.map((issue) =>
       [v.getDotPath(issue) ?? [], issue.message].flat().join(': '),

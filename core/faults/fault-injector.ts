@@ -48,11 +48,17 @@ export interface FaultInjectorOptions {
   readonly isExempt?:
     | ((clientId: string | null, exchange: Exchange, response?: Message) => boolean)
     | undefined;
+  /** Decides the condition `process` of a rule that was added at a position. */
+  readonly isTarget?: ((process: string, addedSeq: number, exchange: Exchange) => boolean) | undefined;
   /** Called before each `fault.applied` event. */
   readonly onApplied?: (exchange: Exchange) => void;
 }
 
-type RuleState = Omit<ActiveFault, 'appliedCount'> & { matchedCount: number; appliedCount: number };
+type RuleState = Omit<ActiveFault, 'appliedCount'> & {
+  readonly addedSeq: number;
+  matchedCount: number;
+  appliedCount: number;
+};
 
 /**
  * Applies fault rules to a broker's requests and responses. If several rules trigger on the same message, only the oldest is applied; the
@@ -90,7 +96,14 @@ export class FaultInjector {
   add(rule: FaultRule): number {
     this.#attach();
     const id = ++this.#lastId;
-    this.#rules.set(id, { id, rule, phase: getFaultPhase(rule), matchedCount: 0, appliedCount: 0 });
+    this.#rules.set(id, {
+      id,
+      rule,
+      phase: getFaultPhase(rule),
+      addedSeq: this.#options.bus.seq,
+      matchedCount: 0,
+      appliedCount: 0,
+    });
     this.#options.bus.publish('fault.added', { id, rule });
     return id;
   }
@@ -156,11 +169,14 @@ export class FaultInjector {
   }
 
   #intercept(exchange: Exchange, response?: Message): InterceptAction | Promise<InterceptAction> {
-    const { bus, topics, isExempt, onApplied } = this.#options;
+    const { bus, topics, isExempt, isTarget, onApplied } = this.#options;
     const { frame, clientId, api } = exchange;
     const phase = response === undefined ? 'request' : 'response';
     const matching = [...this.#rules.values()].filter(
-      (state) => state.phase === phase && matches(state.rule, exchange, topics),
+      ({ rule, ...state }) =>
+        state.phase === phase &&
+        matches(rule, exchange, topics) &&
+        (rule.process === undefined || isTarget?.(rule.process, state.addedSeq, exchange)),
     );
     if ((matching.length === 0 && !this.#isStep) || isExempt?.(clientId, exchange, response)) return PASS;
     for (const state of matching) state.matchedCount++;

@@ -100,6 +100,7 @@ export function isOvertaken({ seq, attempt, partition }: Copy): boolean {
     .slice(countBy(copies, findFirstSeq(attempt)), countBy(copies, seq - 1))
     .some(
       (other) =>
+        other.attempt?.request.processId === attempt?.request.processId &&
         other.attempt?.request.clientId === attempt?.request.clientId &&
         findFirstSeq(other.attempt) > findFirstSeq(attempt),
     );

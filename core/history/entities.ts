@@ -117,6 +117,7 @@ export interface Copy extends Stamp {
   readonly reads: {
     readonly seq: Seq;
     readonly clientId: string | null;
+    readonly processId: string | null;
     readonly isReadCommitted: boolean;
   }[];
 }

@@ -18,7 +18,9 @@ export function findClient(
   history: History,
   processId: string,
   at: Seq,
-): (Sender & { readonly role: string | null }) | undefined {
+):
+  | { readonly clientId: string; readonly transactionalId: string | null; readonly role: string | null }
+  | undefined {
   const own = history.processes.find(processId, at);
   if (own === undefined) return history.externalClients.find(processId, at);
   const { transactionalId, consumer } = own.settings;
@@ -28,7 +30,7 @@ export function findClient(
 /** Returns true if the markers of a PID were being stepped at a position. */
 export function hasSteppedMarkers(history: History, producerId: number, at: Seq): boolean {
   const transactionalId = history.producerIds.findTransactionalId(producerId);
-  return transactionalId !== null && isInScope(history, { transactionalId, clientId: null }, at);
+  return transactionalId !== null && isInScope(history, { transactionalId }, at);
 }
 
 /** Returns true if a lab process or an external client was being stepped at a position. */
@@ -36,7 +38,9 @@ export function isStepped(history: History, processId: string | null | undefined
   const target = history.faults.stepping.at(at)?.target;
   if (!processId || !target) return false;
   const sender = findClient(history, processId, at);
-  return sender === undefined ? target.process === processId : isInScope(history, sender, at);
+  return sender === undefined
+    ? target.process === processId
+    : isInScope(history, { ...sender, process: processId }, at);
 }
 
 /** Returns true if the lab process that sent a request had died by a position. The death of an external client is not observed. */

@@ -611,6 +611,7 @@ export const labContract = {
   'requests.list': query(
     object({
       ...sourceRef,
+      /** Client IDs, or the names that `formatClient` gives the instances of one. */
       clientIds: array(string()),
       apis: array(string()),
       topics: array(string()),

@@ -173,6 +173,7 @@ export class Lab implements LabContext {
   readonly bus: EventBus;
   readonly journal: Journal;
   /** Heartbeats and empty fetches, which would otherwise fill the timeline and evict the journal's events. */
+  readonly #tracker: InstanceTracker;
   readonly #idleJournal: Journal;
   readonly frames: FrameStore;
   readonly topicResolver: TopicNameResolver;
@@ -351,13 +352,15 @@ export class Lab implements LabContext {
     this.#diskReserve = options.diskReserve;
     this.frames = frames;
     this.topicResolver = createTopicResolver(cluster);
-    this.faults = createFaultInjector(
-      this,
-      (clientId) => isLabConsumer(clientId) || this.workspaces.isTemporaryClient(clientId),
-    );
+    this.faults = this.#createFaults();
     this.snapshots = snapshotPlatform && new SnapshotService(this, snapshotPlatform);
     this.searches = options.searches;
     this.history = history;
+    this.#tracker = new InstanceTracker(
+      history,
+      (observation) => bus.publish('client.observed', observation),
+      (clientId) => this.processes.createExternalId(clientId),
+    );
     this.processes = new ProcessManager({
       clock,
       bus,
@@ -386,6 +389,14 @@ export class Lab implements LabContext {
     this.lessons = new LessonRunner(this, options.lessons ?? []);
     this.#subscribe();
     this.stateReporter = new StateReporter(this);
+  }
+
+  #createFaults(): FaultInjector {
+    return createFaultInjector(
+      this,
+      (clientId) => isLabConsumer(clientId) || this.workspaces.isTemporaryClient(clientId),
+      (...target) => this.#tracker.isFaultTarget(...target),
+    );
   }
 
   #createWorkspaces(): Workspaces {
@@ -427,12 +438,7 @@ export class Lab implements LabContext {
       history.trim(journal.lastEvictedSeq);
     };
     this.#recording.add(bus.subscribe((event) => this.#record(event)));
-    const tracker = new InstanceTracker(
-      history,
-      (observation) => bus.publish('client.observed', observation),
-      (clientId) => this.processes.createExternalId(clientId),
-    );
-    this.#recording.add(bus.track(tracker));
+    this.#recording.add(bus.track(this.#tracker));
     this.scope.add(
       bus.subscribe(({ type, data, nodeId }) => {
         if (type === 'broker.stateChanged' && data.state === 'stopping') this.faults.dropHeld(nodeId);

@@ -57,8 +57,8 @@ const MATCH = objectSchema({
   fromBroker: v.optional(v.boolean('must be true or false')),
 });
 
-/** The schema of `FaultRule`. */
-export const FAULT_RULE = objectSchema({
+/** The schema of a rule in a fault file. */
+export const FILE_FAULT_RULE = objectSchema({
   // Reject arrays explicitly, because valibot would accept `[]` as an object with no conditions.
   match: v.pipe(
     v.unknown(),
@@ -93,6 +93,9 @@ export const FAULT_RULE = objectSchema({
     ]),
   ),
 });
+
+/** The schema of `FaultRule`. `process` is the card of an external instance, and spares the others that share its client.id. */
+export const FAULT_RULE = objectSchema({ ...FILE_FAULT_RULE.entries, process: name });
 
 /**
  * An action on the requests that meet every condition in `match`. `when` defaults to `once`, and `phase` to

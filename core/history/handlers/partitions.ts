@@ -245,17 +245,19 @@ export class Partitions {
     else this.#onFetched(event);
   }
 
-  #onFetched({ seq, nodeId, data: { clientId, fetched } }: LabEvent<'frame.exchanged'>): void {
+  #onFetched({ seq, nodeId, data: { frame, clientId, fetched } }: LabEvent<'frame.exchanged'>): void {
     if (fetched === undefined) return;
     const { isReadCommitted } = fetched;
+    const processId = this.#requests.findOpen(frame)?.processId ?? null;
     const isRepeated = (read: Copy['reads'][number]) =>
-      read.clientId === clientId && read.isReadCommitted === isReadCommitted;
+      (read.processId ?? read.clientId) === (processId ?? clientId) &&
+      read.isReadCommitted === isReadCommitted;
     for (const range of fetched.ranges)
       for (const { reads } of this.find(range)
         ?.getReplica(nodeId)
         .readRange(range.fromOffset, range.toOffset) ?? [])
         if (reads.length < READS_MAX && !reads.some(isRepeated))
-          reads.push({ seq, clientId, isReadCommitted });
+          reads.push({ seq, clientId, processId, isReadCommitted });
   }
 
   #onOffsetCommitted({ seq, atMs, data }: LabEvent<'group.offsetCommitted'>): void {

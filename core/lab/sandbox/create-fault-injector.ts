@@ -9,6 +9,7 @@ import { createTopicResolver, requireCapability } from '../sources/cluster.ts';
 export function createFaultInjector(
   { cluster, bus, frames }: Pick<LabContext, 'cluster' | 'bus' | 'frames'>,
   isExempt?: FaultInjectorOptions['isExempt'],
+  isTarget?: FaultInjectorOptions['isTarget'],
 ): FaultInjector {
   const topics = createTopicResolver(cluster);
   return new FaultInjector({
@@ -19,6 +20,7 @@ export function createFaultInjector(
     bus,
     topics,
     isExempt,
+    isTarget,
     // Store a held or delayed request now, so that the user can inspect it before it completes.
     onApplied: (exchange) =>
       frames.add({ ...exchange, response: null, responseFrame: null, tookMs: 0 }, topics),

@@ -171,7 +171,7 @@ export class Stepper {
     const isOwn =
       target?.process === processId && (transactionalId !== null || !isExternalProcess(processId));
     if (isInScope(history, sender, PRESENT)) return true;
-    const isNext = isOwn || (!this.#isExclusive && (!target || this.#succeedsTarget(processId)));
+    const isNext = isOwn || (!this.#isExclusive && (!target || this.#succeedsTarget(processId, clientId)));
     if (isNext && !isOwn) {
       this.#isPinned = false;
       // Otherwise two programs that started after the switch was pressed would take turns.
@@ -185,11 +185,15 @@ export class Stepper {
   /**
    * Returns true if stepping turns to a sender by itself, while no message waits: from a producer that has left, because the next run
    * of a program can have another ID, or to a program that the user has started since, unless the target is a pinned external producer.
+   * The next run of a program with the same client.id does not wait for the messages that its predecessor left.
    */
-  #succeedsTarget(processId: string): boolean {
+  #succeedsTarget(processId: string, clientId: string | null): boolean {
     const { history } = this.#lab;
-    if (this.#bystanders.has(processId) || hasWaitingStep(history, PRESENT)) return false;
+    if (this.#bystanders.has(processId)) return false;
     const stepped = this.#listProducers().filter((id) => isStepped(history, id, PRESENT));
+    const { clientId: targetId, transactionalId } = history.faults.stepping.latest?.target ?? {};
+    const isNextRun = stepped.length === 0 && transactionalId === null && targetId === clientId;
+    if (!isNextRun && hasWaitingStep(history, PRESENT)) return false;
     const isNewProgram =
       isExternalProcess(processId) && !history.externalClients.find(processId, this.#chosenSeq);
     return isNewProgram ? !(this.#isPinned && stepped.some(isExternalProcess)) : stepped.length === 0;

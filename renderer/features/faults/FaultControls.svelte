@@ -12,6 +12,8 @@
 
   interface Props {
     readonly clientId: string;
+    /** The process ID of an external instance, which can share its client.id with others. */
+    readonly instance?: string | undefined;
     /** False for a consumer, to which the Produce faults do not apply. */
     readonly isProducer: boolean;
     /** Omit it unless the client is an external member of a group. */
@@ -20,12 +22,13 @@
     readonly expectsAcks?: boolean;
   }
 
-  const { clientId, isProducer, offsetCommit, expectsAcks = true }: Props = $props();
+  const { clientId, instance, isProducer, offsetCommit, expectsAcks = true }: Props = $props();
   const labWindow = useLabWindow();
   const { session } = labWindow;
   const { t } = useText();
   const faults = useFaults();
   const toggle = useFaultToggle();
+  const rules = $derived(faults.value.rules.filter(({ rule }) => (rule.process ?? instance) === instance));
   /** The APIs, errors and ranges that the fault editor offers. Undefined while it is closed. */
   let choices: FaultChoicesView | undefined = $state.raw();
 
@@ -38,7 +41,7 @@
   <span>{t(session.lacks('faults') ? 'remoteLab.noFaults' : 'fault.title')}</span>
   <div class="button-row">
     {#each isProducer ? PRESETS : [] as preset (preset.kind)}
-      {@const active = faults.value.rules.find(
+      {@const active = rules.find(
         (fault) => fault.rule.match.clientId === clientId && findPreset(fault) === preset,
       )}
       <Button
@@ -48,13 +51,16 @@
         disabled={preset.kind === 'loseResponse' && !expectsAcks && active === undefined}
         title={t(`fault.hint.${preset.kind}`)}
         onclick={() =>
-          toggle({ match: { api: preset.api, clientId }, action: { kind: preset.kind } }, active?.id)}
+          toggle(
+            { match: { api: preset.api, clientId }, action: { kind: preset.kind }, process: instance },
+            active?.id,
+          )}
       >
         {t(`fault.preset.${preset.kind}`)}
       </Button>
     {/each}
     {#if offsetCommit !== undefined}
-      {@const active = faults.value.rules.find(
+      {@const active = rules.find(
         (fault) => fault.rule.match.clientId === offsetCommit?.clientId && holdsOffsetCommit(fault),
       )}
       <Button
@@ -62,7 +68,9 @@
         isPressed={active !== undefined}
         disabled={offsetCommit === null}
         title={offsetCommit ? t('fault.hint.offsetCommit', offsetCommit) : t('fault.hint.noOffsetCommit')}
-        onclick={() => offsetCommit && toggle({ match: offsetCommit, action: { kind: 'hold' } }, active?.id)}
+        onclick={() =>
+          offsetCommit &&
+          toggle({ match: offsetCommit, action: { kind: 'hold' }, process: instance }, active?.id)}
       >
         {t('fault.preset.offsetCommit')}
       </Button>
@@ -75,6 +83,7 @@
 {#if choices}
   <FaultDialog
     {clientId}
+    {instance}
     api={isProducer ? 'Produce' : 'Fetch'}
     {choices}
     onClose={() => (choices = undefined)}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The editor for any fault rule. */
   import { untrack } from 'svelte';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { FaultChoicesView } from '#core/lab-api/views/fault-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -19,16 +20,18 @@
 
   interface Props {
     readonly clientId: string;
+    readonly instance: string | undefined;
     readonly api: string;
     readonly choices: FaultChoicesView;
     readonly onClose: () => void;
   }
 
   const ACTIONS = ['loseRequest', 'loseResponse', 'delay', 'hold', 'error', 'disconnect'] as const;
+  const SCOPES = ['instance', 'all'] as const;
   const PHASES = ['request', 'response'] as const;
   const TRIGGERS = ['once', 'nth', 'always', 'probability'] as const;
 
-  const { clientId, api, choices, onClose }: Props = $props();
+  const { clientId, instance, api, choices, onClose }: Props = $props();
   const labWindow = useLabWindow();
   const { session } = labWindow;
   const { t } = useText();
@@ -40,11 +43,17 @@
   const { apis, hasTopic, hasTransactionalId, hasResponse, values } = $derived(
     limitFaultForm(form, choices.apis, sender),
   );
+  let scope: 'instance' | 'all' = $state('instance');
+  const hasInstance = $derived(instance !== undefined && form.clientId === clientId);
   const invalid = $derived(listInvalidFields(form, choices));
 
   async function add(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    if (await labWindow.attempt(() => session.call('faults.add', toFaultRule(values)))) onClose();
+    const rule = {
+      ...toFaultRule(values),
+      process: hasInstance && scope === 'instance' ? instance : undefined,
+    };
+    if (await labWindow.attempt(() => session.call('faults.add', rule))) onClose();
   }
 </script>
 
@@ -70,6 +79,16 @@
         onChange={(chosen) => (form.api = chosen)}
       />
       <TextField label="client.id" isMono placeholder={t('fault.any')} bind:value={form.clientId} />
+      {#if hasInstance}
+        <Select
+          label={t('fault.field.scope')}
+          options={SCOPES.map((value) => ({
+            value,
+            label: t(`fault.scope.${value}`, { client: toProcessLabel(instance ?? '') }),
+          }))}
+          bind:value={scope}
+        />
+      {/if}
       {#if hasTopic}
         <TextField
           label={t('fault.field.topic')}

@@ -1,5 +1,6 @@
 /** Builds fault injection rules from the editor’s fields, and formats active rules for display. */
 import type { InputOf } from '#core/lab-api/contract.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { FaultChoicesView, FaultsView } from '#core/lab-api/views/fault-views.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
@@ -45,12 +46,14 @@ export function holdsReplication({ rule: { match } }: Fault): boolean {
 
 /** Describes an active rule in one line. */
 export function describeFault(fault: Fault, t: Translate): string {
-  const { match, action, when = { kind: 'once' } } = fault.rule;
+  const { match, action, process, when = { kind: 'once' } } = fault.rule;
+  const client =
+    process && match.clientId ? `${match.clientId} (${toProcessLabel(process)})` : match.clientId;
   if (holdsReplication(fault)) return t('fault.pending.replication');
   const preset = holdsOffsetCommit(fault) ? 'offsetCommit' : findPreset(fault)?.kind;
-  if (preset !== undefined) return t(`fault.pending.${preset}`, { client: match.clientId ?? '' });
+  if (preset !== undefined) return t(`fault.pending.${preset}`, { client: client ?? '' });
   const conditions = Object.entries({
-    'client.id': match.clientId,
+    'client.id': client,
     topic: match.topic,
     'transactional.id': match.transactionalId,
   });

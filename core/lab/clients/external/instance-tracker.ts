@@ -14,7 +14,9 @@ import {
   ROLE_BY_API,
 } from '#core/history/handlers/external-clients.ts';
 import type { History } from '#core/history/history.ts';
+import type { Seq } from '#core/history/timeline.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
+import type { Exchange } from '#core/protocol/interceptor.ts';
 import { matchInstances, PURPOSE_BY_API, type Purpose } from './match-instance.ts';
 
 const CONNECTIONS_MAX = 2_000;
@@ -24,10 +26,10 @@ const CLOSED_MAX = 256;
 const RESUME_MS = 500;
 /** A client reconnects within this time after a timeout. Java's reconnect.backoff.max.ms is one second, plus jitter. */
 const RECONNECT_MS_MAX = 2_000;
-/** A client has at most this many requests in flight on a connection: the default of max.in.flight.requests.per.connection. */
-const IN_FLIGHT_MAX = 5;
 /** A client retries a batch for this long: Java's default of delivery.timeout.ms. */
 const DELIVERY_MS_MAX = 120_000;
+/** A client has at most this many requests in flight on a connection: the default of max.in.flight.requests.per.connection. */
+const IN_FLIGHT_MAX = 5;
 /** The errors after which a client may close its connection to look for the coordinator. */
 const COORDINATOR_ERRORS: readonly number[] = [
   ERRORS.NOT_COORDINATOR.code,
@@ -89,6 +91,22 @@ export class InstanceTracker implements SenderTracker {
     else if (type === 'fault.applied') id ??= this.#open.get(data.connection)?.sender;
     else id ??= producerIds.findOwner(data.producerId, data.producerEpoch);
     return id && isExternalInstance(id) ? id : undefined;
+  }
+
+  /**
+   * Returns true if a fault that was added on a card at a position applies to a request with the fault's client.id. Once the card's
+   * program has disconnected, the fault passes to one that started after it was added, such as its next run.
+   */
+  isFaultTarget(card: string, addedSeq: Seq, { frame, connection, clientId }: Exchange): boolean {
+    const { requests, externalClients } = this.#history;
+    const sender = requests.findOpen(frame)?.processId ?? this.#open.get(connection)?.sender;
+    const isTarget = (id: string) =>
+      id === card ||
+      externalClients.findCard(id) === card ||
+      (!externalClients.find(card)?.isConnected && !externalClients.find(id, addedSeq));
+    if (sender && isExternalInstance(sender)) return isTarget(sender);
+    // A new connection names its instance only later, so it is spared while another one can have opened it.
+    return this.#listInstances(clientId ?? '').every(({ id, isConnected }) => !isConnected || isTarget(id));
   }
 
   observe(event: AnyEvent): void {

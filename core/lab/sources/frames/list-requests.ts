@@ -1,8 +1,11 @@
+import { isExternalInstance } from '#core/base/external-process.ts';
+import { groupBy } from '#core/base/group-by.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { Gap } from '#core/history/entry.ts';
 import type { ProcessLookup } from '#core/history/handlers/clients.ts';
 import { findErrorCode } from '#core/history/request.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
+import { formatClient } from '#core/lab-api/process-id.ts';
 import type { RequestListView, RequestView } from '#core/lab-api/views/request-views.ts';
 import type { GapView } from '#core/lab-api/views/sequence-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
@@ -24,14 +27,20 @@ export async function listRequests(
 ): Promise<Omit<RequestListView, 'gaps'>> {
   const matching: StoredFrame[] = [];
   const [clientIds, apis, topics] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  /** The client.id of each external instance, by its name. */
+  const instances = new Map<string, string | null>();
   for (const stored of frames) {
     if (stored.clientId) clientIds.add(stored.clientId);
+    const instance = nameInstance(stored);
+    if (instance) instances.set(instance, stored.clientId);
     apis.add(stored.api.name);
     for (const topic of stored.topics) topics.add(topic);
     if (matches(stored, filter)) matching.push(stored);
     const pause = task.yieldIfDue();
     if (pause !== undefined) await pause;
   }
+  for (const namesakes of groupBy([...instances], ([, clientId]) => clientId).values())
+    if (namesakes.length > 1) for (const [name] of namesakes) clientIds.add(name);
   return {
     requests: matching.slice(0, REQUESTS_MAX).map((stored) => toRequestView(stored, findProcessId)),
     matchCount: matching.length,
@@ -45,9 +54,12 @@ export function listGaps(
   gaps: readonly Gap[],
   { clientIds, apis, topics }: RequestFilter,
 ): readonly GapView[] {
+  // Requests are counted by client.id, so a gap concerns each of its instances.
+  const isNameOf = (clientId: string | null, name: string) =>
+    name === clientId || name.startsWith(`${clientId} (`);
   const keep = (api: string, count: number) => (apis.length === 0 || apis.includes(api) ? count : 0);
   return gaps
-    .filter((gap) => clientIds.length === 0 || clientIds.includes(gap.clientId ?? ''))
+    .filter((gap) => clientIds.length === 0 || clientIds.some((name) => isNameOf(gap.clientId, name)))
     .filter((gap) => topics.length === 0 || topics.some((topic) => gap.topics.includes(topic)))
     .map((gap) =>
       toGapView({
@@ -92,12 +104,17 @@ function getOutcome({ completion, response, expectsResponse }: StoredFrame): Req
   return expectsResponse ? 'noResponse' : 'acksZero';
 }
 
+function nameInstance({ processId }: StoredFrame): string | undefined {
+  return processId && isExternalInstance(processId) ? formatClient(processId) : undefined;
+}
+
 function matches(stored: StoredFrame, filter: RequestFilter): boolean {
   const { clientIds, apis, topics, untilFrame } = filter;
   return (
     (untilFrame === null || stored.frame <= untilFrame) &&
     (apis.length === 0 ? filter.includeIdle || !isPeriodic(stored) : apis.includes(stored.api.name)) &&
-    (clientIds.length === 0 || clientIds.includes(stored.clientId ?? '')) &&
+    (clientIds.length === 0 ||
+      clientIds.some((name) => name === stored.clientId || name === nameInstance(stored))) &&
     (topics.length === 0 || topics.some((topic) => stored.topics.includes(topic))) &&
     (!filter.onlyErrors || hasErrorOrFault(stored)) &&
     containsText(stored, filter.text.trim())

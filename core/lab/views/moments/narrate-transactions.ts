@@ -46,7 +46,7 @@ export function narrateState(entry: Entry<'transactionChanged'>, context: Contex
   const isOwnerAlive = isAlive(context, processId, transaction.epochSeq);
   const result = { ...values, ...describeResult(transaction, context), isAlive: String(isOwnerAlive) };
   if (values['cause'] === 'late') return { ...base, name: 'lateApplied', values: result };
-  if (isInScope(context.history, { ...change, clientId: null }, seq)) return { ...base, name: 'completed' };
+  if (isInScope(context.history, change, seq)) return { ...base, name: 'completed' };
   if (!decision.isCommit) return { ...base, name: 'aborted', values: result };
   const reads = context.inputs.findCommitted(transaction);
   // Streams and Spring often follow a commit with one that has only offsets.
@@ -198,8 +198,7 @@ function describeTransaction(
     partition: findFirstPartition(transaction, at),
     key: transaction,
     isRoutine: cause === 'commit',
-    isTimed:
-      cause === 'timeout' && !isSkipped && !isInScope(history, { transactionalId, clientId: null }, at),
+    isTimed: cause === 'timeout' && !isSkipped && !isInScope(history, { transactionalId }, at),
     weight: isRequested ? undefined : 'fault',
     values: {
       cause,

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The part of a client's card that is shown on request: its faults, less common calls, settings and details. */
+  import { isExternalInstance } from '#core/base/external-process.ts';
   import type { SystemClient } from '#core/lab-api/views/system-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -29,6 +30,7 @@
     isProducer={client.role !== 'consumer'}
     expectsAcks={client.settings?.config['acks'] !== '0'}
     clientId={client.clientId}
+    instance={isExternalInstance(client.id) ? client.id : undefined}
     offsetCommit={client.groupId === null ? undefined : external?.offsetCommit}
   />
 </div>

@@ -121,7 +121,7 @@ export async function readProgress(call: CallLab, run: RecipeRun): Promise<Recip
     lanes: lanes.value,
     waiting: waiting.filter(({ from }) => nodes.includes(from)),
     retries: retries.filter(({ from }) => nodes.includes(from)),
-    isStepped: isSameProducer({ clientId, ...settings }, faults.value.stepping.target),
+    isStepped: isSameProducer({ ...settings, process: id }, faults.value.stepping.target),
     stickyRuns: diagram?.stickyRuns ?? [],
     rules: listRules(faults.value, clients),
     brokers,

@@ -86,7 +86,11 @@ export class SteppingStore {
   }
 
   #isStepped(client: SystemClient | undefined): boolean {
-    return client !== undefined && client.role !== 'consumer' && isSameProducer(client, this.state.target);
+    return (
+      client !== undefined &&
+      client.role !== 'consumer' &&
+      isSameProducer({ ...client, process: client.id }, this.state.target)
+    );
   }
 
   #start(processId: string | undefined, options: InputOf<'faults.startStepping'>): Promise<void> {

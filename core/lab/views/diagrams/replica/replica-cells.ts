@@ -1,5 +1,5 @@
 import { getFate } from '#core/history/batch.ts';
-import type { Attempt, Copy } from '#core/history/entities.ts';
+import type { Attempt, Copy, Request } from '#core/history/entities.ts';
 import type { Partition, Replica } from '#core/history/partition.ts';
 import { findErrorCode, getBrokerOutcome, getCallerOutcome } from '#core/history/request.ts';
 import { isBy, type Seq, sliceBy } from '#core/history/timeline.ts';
@@ -20,7 +20,7 @@ const TAIL_COLUMNS = 6;
 const ACKS_PER_COLUMN_MAX = 2;
 
 /** Selects the clients whose responses a diagram shows. */
-export type ClientFilter = (clientId: string | null) => boolean;
+export type ClientFilter = (sender: Pick<Request, 'clientId' | 'processId'>) => boolean;
 
 interface ReplicaScope {
   readonly partition: Partition;
@@ -103,7 +103,7 @@ export class ReplicaCells {
   describeFetched(): Pick<ReplicaDiagramView, 'fetched' | 'fetchedCount'> {
     const { partition, at, includes } = this.#scope;
     const fetched = partition.copies
-      .map((copy) => ({ copy, reads: sliceBy(copy.reads, at).filter(({ clientId }) => includes(clientId)) }))
+      .map((copy) => ({ copy, reads: sliceBy(copy.reads, at).filter(includes) }))
       .filter(({ reads }) => reads.length > 0);
     const received = fetched.flatMap(({ copy, reads }) => {
       const isSkipped =
@@ -187,7 +187,7 @@ export class ReplicaCells {
 function listAcks(copy: Copy, { at, includes }: ReplicaScope): Ack[] {
   return (copy.attempt?.batch.attempts ?? [])
     .filter((attempt) => (attempt.copy ?? attempt.original) === copy && isBy(attempt.request, at))
-    .filter(({ request }) => includes(request.clientId) && request.arrival?.acks !== 0)
+    .filter(({ request }) => includes(request) && request.arrival?.acks !== 0)
     .map((attempt) => {
       const { frame, nodeId = -1, completed } = attempt.request;
       const response = isBy(completed, at) ? completed : undefined;

@@ -1,3 +1,4 @@
+import { isExternalInstance } from '#core/base/external-process.ts';
 import { isSamePartition } from '#core/base/topic-partition.ts';
 import type { History } from '#core/history/history.ts';
 import type { Partition } from '#core/history/partition.ts';
@@ -32,8 +33,12 @@ export function buildReplicaView(
   const leadership = partition?.leadership.at(at);
   if (partition === undefined || leadership === undefined) return null;
   const { leader, leaderEpoch, replicas, isr, elr } = leadership;
-  const includes: ClientFilter = (clientId) =>
-    clientIds.length === 0 ? !isBrokerClientId(clientId) : clientIds.includes(clientId ?? '');
+  const toCard = (id: string) => history.externalClients.findCard(id, at);
+  const card = query.process && isExternalInstance(query.process) && toCard(query.process);
+  const includes: ClientFilter = ({ clientId, processId }) => {
+    if (card) return processId !== null && toCard(processId) === card;
+    return clientIds.length === 0 ? !isBrokerClientId(clientId) : clientIds.includes(clientId ?? '');
+  };
   const highWatermark =
     partition.getOffsets(at).highWatermark ?? live?.metadata.partition(topicPartition)?.highWatermark ?? null;
   const brokers = history.brokers.states
@@ -79,7 +84,7 @@ function describeRequests(
     .listEntries(at)
     .flatMap((entry) => (entry.kind === 'requestReceived' ? entry.request.attempts : []))
     .filter(({ sent }) => isSamePartition(sent, partition))
-    .filter(({ request }) => request.seq > (partition.createdSeq ?? 0) && includes(request.clientId));
+    .filter(({ request }) => request.seq > (partition.createdSeq ?? 0) && includes(request));
   // A request that a resumed broker reads late is older than its retry, and its producer no longer waits for it.
   const last = attempts.findLast(({ request }) => !request.isLate && isBy(request.completed, at));
   const completion = last?.baseOffset === undefined ? last?.request.completed?.data : undefined;
