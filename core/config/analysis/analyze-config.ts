@@ -79,7 +79,7 @@ export type ProfileComparison = {
 export type ConfigAnalysis = {
   readonly format: ConfigFormat;
   readonly client: AnalyzedClientType;
-  /** Null if any input about Kafka was not read. `findings` then names that input, and there are no other results. */
+  /** Null if unread input could change the result. `findings` then names that input, and there are no other results. */
   readonly starts: boolean | null;
   /** The form that the unread input appears to have. */
   readonly otherForm: OtherForm | null;
@@ -130,7 +130,7 @@ interface ConfigInput {
 
 /**
  * Analyses text in any `ConfigFormat` for a Java client profile: effective values, unknown keys, errors, findings and
- * differences from other profiles. If any input about Kafka was not read, returns only the findings that name it.
+ * differences from other profiles. If unread input could change the result, returns only the findings that name it.
  *
  * Assumes that third-party classes are on the classpath and that omitted serializers and servers are set elsewhere.
  * Configuration errors are returned, not thrown.
@@ -157,11 +157,12 @@ function analyzeClient(
 ): ConfigAnalysis {
   const pasted = readPastedConfig(text, selectedProfile, selection);
   const { format, client, profile = selectedProfile } = pasted;
-  if (pasted.unread.length > 0) return decline(text, pasted, profile);
   const given = new Map(pasted.entries.map((entry) => [entry.key, entry]));
   const assumesBootstrap = ![...given.keys()].some((key) => stripBom(key) === BOOTSTRAP_KEY);
   const springKeys = pasted.findings?.find(({ code }) => code === 'spring-defaults')?.keys ?? [];
   const input: ConfigInput = { client: CLIENT_ANALYZERS[client], given, springKeys, assumesBootstrap };
+  if (pasted.unread.length > 0 && !failsHoweverSpelled(input, pasted, profile))
+    return decline(text, pasted, profile);
   const current = evaluateProfile(input, profile);
   const { resolved, startupError } = current;
   // A client logs its settings after it has validated them, so the emulated release differs from the logged one.
@@ -171,6 +172,7 @@ function analyzeClient(
   }
   const otherProfiles = pasted.profile ? [] : CLIENT_PROFILES.filter((other) => other !== profile);
   const findings: readonly ConfigFinding[] = [
+    ...pasted.unread,
     ...(assumesBootstrap ? [BOOTSTRAP_ASSUMED] : []),
     ...(resolved?.findings(profile, given) ?? []),
     ...lintPropertiesText(pasted.entries, { profile, given, serializers: input.client.serializers }),
@@ -193,6 +195,23 @@ function analyzeClient(
     findings: findings.filter(({ code }) => format !== 'client-log' || code !== 'jaas-elsewhere'),
     elsewhere: otherProfiles.map((other) => compareProfiles(input, current, evaluateProfile(input, other))),
   };
+}
+
+/**
+ * Returns true if only misspelled keys were not read, and the client fails for the same reason whether it ignores them or receives
+ * the intended settings. A framework may translate such keys, so no other verdict is certain.
+ */
+function failsHoweverSpelled(input: ConfigInput, { unread }: PastedConfig, profile: ClientProfile): boolean {
+  const given = new Map(input.given);
+  for (const { code, keys, params } of unread) {
+    const entry = given.get(keys[0] ?? '');
+    if (code !== 'misspelled' || entry === undefined) return false;
+    given.set(String(params['nearest']), entry);
+  }
+  const [written, intended] = [input, { ...input, given }].map(
+    (each) => evaluateProfile(each, profile).startupError,
+  );
+  return written !== null && JSON.stringify(written) === JSON.stringify(intended);
 }
 
 function describeInput({ format, client, springProfiles }: PastedConfig, profile: ClientProfile) {

@@ -29,7 +29,7 @@ export interface PastedConfig {
   readonly entries: readonly PropertyEntry[];
   /**
    * Every part of the text that is neither in `entries` nor irrelevant to the client. A reader must account for all of
-   * its input in one of these three ways, because a verdict is given only if this list is empty.
+   * its input in one of these three ways, because Doctor reports that a client starts only if this list is empty.
    */
   readonly unread: readonly ConfigFinding[];
   /** Set if the text shows the client's version. */

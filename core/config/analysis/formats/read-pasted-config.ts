@@ -1,6 +1,11 @@
 import type { ClientProfile } from '../../client/client-profile.ts';
 import { CLIENT_TABLES } from '../../client/profile-tables.ts';
-import { type PropertyEntry, parseProperties, stripBom } from '../../definition/parse-properties.ts';
+import {
+  type PropertyEntry,
+  parseProperties,
+  startsWithBom,
+  stripBom,
+} from '../../definition/parse-properties.ts';
 import { hasKey } from '../unknown-key.ts';
 import type { AnalyzedClientType, ConfigSelection, PastedConfig } from './pasted-config.ts';
 import { readClientLog } from './read-client-log.ts';
@@ -27,7 +32,9 @@ export function readPastedConfig(
 }
 
 function readProperties(text: string, selection: ConfigSelection): PastedConfig {
-  const { entries, malformedLine: line } = parseProperties(text);
+  const { entries: parsed, malformedLine: line } = parseProperties(text);
+  // After a byte order mark, Java reads a comment or a blank line as a key, which the client ignores.
+  const entries = parsed.filter(({ key }) => !(startsWithBom(key) && /^([#!]|$)/.test(stripBom(key))));
   const client = selection.client ?? inferClient(entries);
   const unread = line === null ? [] : [toUnread('malformed-escape', { line })];
   if (line === null && entries.length === 0) unread.push(toUnread('no-settings', { line }));

@@ -296,6 +296,13 @@ describe('a byte order mark', () => {
     },
   );
 
+  test.each(['\ufeff# producer', '\u00ef\u00bb\u00bf!producer', '\ufeff'])(
+    'is harmless in the line %j',
+    (line) => {
+      expect(analyzeConfig(`${line}\n${BASE}`, '4.x')).toMatchObject({ starts: true, unknown: [] });
+    },
+  );
+
   test('is not reported after the start of the file', () => {
     expect(getFindingCodes('client.id=\ufeffa')).not.toContain('byte-order-mark');
   });
@@ -348,4 +355,20 @@ describe('consumer config analysis', () => {
       { params: { nearest: 'max.poll.records' } },
     ]);
   });
+});
+
+describe('a misspelled key', () => {
+  test('does not hide a failure that is independent of it', () => {
+    const { starts, startupError, findings } = analyze('lingr.ms=5\nacks=1\nenable.idempotence=true');
+    expect(starts).toBe(false);
+    expect(startupError?.sentence).toContain('Must set acks to all');
+    expect(findings).toContainEqual(expect.objectContaining({ code: 'misspelled', keys: ['lingr.ms'] }));
+  });
+
+  test.each(['lingr.ms=5', 'acks=1\nenable.idempotence=true\nACKS=all'])(
+    'prevents a verdict on %j',
+    (lines) => {
+      expect(analyze(lines).starts).toBeNull();
+    },
+  );
 });
