@@ -86,7 +86,7 @@ function readMagic(file: DiskFile): number {
 async function extractZip({ codecs, task }: LogArchive, file: DiskFile, writer: EntryWriter): Promise<void> {
   // The writer limits the size, because it does not count zeros.
   const limits = { entriesMax: ENTRIES_MAX, bytesMax: Infinity, yieldIfDue: async () => task.yieldIfDue() };
-  const reader = await ZipReader.open(file, codecs, limits);
+  const reader = await ZipReader.open(file, codecs, { ...limits, allowsWindowsNames: true });
   task.beginPhase('read', file.size());
   for (const entry of reader.entries) {
     await writer.write({ ...entry, type: 'file', chunks: reader.read(entry) });

@@ -44,6 +44,8 @@ interface ZipLimits {
   readonly entriesMax: number;
   /** Maximum total uncompressed size. */
   readonly bytesMax: number;
+  /** Whether names may be in a code page, as Explorer writes them, or have the backslashes of PowerShell 5.1's Compress-Archive. */
+  readonly allowsWindowsNames?: boolean;
   /** Called between entries. Throws to cancel. */
   readonly yieldIfDue: () => Promise<void> | undefined;
 }
@@ -172,7 +174,9 @@ async function* readCentralDirectory(file: DiskFile, limits: ZipLimits): AsyncGe
   }
   const reader = new zip.ZipReader(new HeaderReader(file), {
     strictness: 'strict',
-    filenameEncoding: 'utf-8',
+    ...(limits.allowsWindowsNames
+      ? { normalizeFilename: (name) => name.replaceAll('\\', '/') }
+      : { filenameEncoding: 'utf-8' }),
     // `validateEntryName` is stricter and reports the reason.
     filenameValidation: 'tolerant',
   });

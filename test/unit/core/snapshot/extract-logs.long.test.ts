@@ -49,6 +49,42 @@ it.each(FORMATS)(
   },
 );
 
+it('extracts a ZIP file whose names have backslashes and are in a Windows code page', async () => {
+  const toCp949 = (flagsAt: number) => (header: Buffer) => {
+    header.writeUInt16LE(0, flagsAt);
+    header.write('b7ceb1d7', header.indexOf('NAME'), 'hex');
+  };
+  const { path } = await extract(
+    buildZip([{ name: 'NAME\\meta.properties', local: toCp949(6), central: toCp949(8) }]),
+  );
+  expect(fs.readdirSync(path)).toEqual(['meta.properties']);
+});
+
+it('rejects a ZIP file with a path that leaves it through backslashes', async () => {
+  await expectRejection(extract(buildZip([{ name: 'a\\..\\..\\b' }])), 'outside the archive');
+});
+
+/** Returns a sparse file of 4,096 bytes as `tar -S --format=posix` stores it, with the data `abcd`. */
+function toSparse(map: string, pax = {}): TarEntry {
+  return {
+    name: 'GNUSparseFile.1/meta.properties',
+    pax: {
+      'GNU.sparse.major': '1',
+      'GNU.sparse.name': 'meta.properties',
+      'GNU.sparse.realsize': '4096',
+      ...pax,
+    },
+    data: Buffer.from(`${map.padEnd(512, '\0')}abcd`),
+  };
+}
+
+it('expands a sparse file', async () => {
+  const { root } = await extract(await buildTar([toSparse('3\n0\n1\n1024\n3\n4096\n0\n')]));
+  expect(fs.readFileSync(`${root}/meta.properties`, 'latin1')).toBe(
+    `${'a'.padEnd(1024, '\0')}bcd`.padEnd(4096, '\0'),
+  );
+});
+
 it.each(FORMATS)('rejects a %s that expands beyond the limit', async (_, build) => {
   const bytes = await build([{ name: 'a', data: Buffer.alloc(2 * MIB, 'a') }]);
   await expectRejection(extract(bytes, { extractedBytesMax: MIB }), 'exceeds the limit');
@@ -80,6 +116,8 @@ it.each<[readonly TarEntry[], string]>([
   [[{ name: 'a', type: 'symlink', linkname: '..' }, { name: 'a/b' }], 'is a link'],
   [[{ name: 'a', type: 'link', linkname: '/etc/passwd' }], 'is a link'],
   [[{ name: 'a', type: 'fifo' }], 'not a regular file; extract the archive'],
+  [[toSparse('1\n4095\n4\n')], 'does not match its data'],
+  [[toSparse('1\n0\n4\n', { 'GNU.sparse.realsize': String(1024 * MIB) })], 'is stored as a sparse file'],
   [[{ name: './a' }, { name: 'a' }], 'appears twice'],
   [[{ name: 'a', pax: { size: String(2 ** 52) } }], 'free'],
 ])('rejects a tar archive with %j', async (entries, reason) => {
