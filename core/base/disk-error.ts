@@ -41,6 +41,7 @@ const MESSAGE_KEYS: {
   ESYMLINK: 'disk.link',
   ESPECIAL: 'disk.specialFile',
   ETOOLARGE: 'disk.tooLarge',
+  ENOTUTF8: 'disk.notUtf8',
 };
 
 /** Creates an error that callers handle like one from the operating system. */

@@ -1,6 +1,8 @@
 /** `fencepost doctor SOURCE`: diagnoses a log directory, a log snapshot or a cluster without changing it. */
 
+import { describeDiskError } from '#core/base/disk-error.ts';
 import { Task, type TaskControl } from '#core/base/task.ts';
+import { createUserTextDecoder } from '#core/base/user-text.ts';
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
 import { explainError } from '#core/doctor/errors/explain-error.ts';
 import { EventBus } from '#core/events/event-bus.ts';
@@ -103,9 +105,14 @@ async function formatWithLessons(explanation: ErrorExplanationView): Promise<str
 
 /** Reads standard input, keeping only the end that is examined. */
 async function readStandardInput(): Promise<string> {
+  const decode = createUserTextDecoder('standard input');
   let text = '';
-  for await (const chunk of process.stdin.setEncoding('utf8')) text = (text + chunk).slice(-ERROR_TEXT_MAX);
-  return text;
+  try {
+    for await (const chunk of process.stdin) text = (text + decode(chunk, false)).slice(-ERROR_TEXT_MAX);
+    return text + decode(new Uint8Array(), true);
+  } catch (error) {
+    throw new UsageError(`standard input: ${describeDiskError(error as Error).text}`);
+  }
 }
 
 async function diagnoseCluster(settings: ConnectionSettings, control: Control): Promise<DiagnosisView> {

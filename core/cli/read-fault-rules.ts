@@ -1,6 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import * as v from 'valibot';
+import { describeDiskError } from '#core/base/disk-error.ts';
+import { decodeUserText } from '#core/base/user-text.ts';
 import { type FaultRule, FILE_FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { UsageError } from './command.ts';
 
@@ -18,10 +20,9 @@ export async function readFaultRules(file: string): Promise<readonly FaultRule[]
     const bytes = await buffer(createReadStream(file, { end: FILE_BYTES_MAX }));
     if (bytes.length > FILE_BYTES_MAX)
       throw new Error('the file is larger than 1 MiB; pass a JSON array of rules');
-    // TextDecoder removes the byte order mark that Windows editors write.
-    json = JSON.parse(new TextDecoder().decode(bytes));
+    json = JSON.parse(decodeUserText(bytes, file));
   } catch (error) {
-    throw fail((error as Error).message);
+    throw fail(describeDiskError(error as Error).text);
   }
   if (!Array.isArray(json)) throw fail('expected a JSON array of rules');
   return json.map((rule, index) => {

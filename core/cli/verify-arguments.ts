@@ -1,8 +1,10 @@
 /** Validates the options of `fencepost verify`. */
+
 import { readFileSync, statSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import * as v from 'valibot';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { decodeUserText } from '#core/base/user-text.ts';
 import { parseAddress } from '#core/client/network/cluster.ts';
 import type { Guarantee, SearchFault } from '#core/lab-api/views/verify-views.ts';
 import { tryParseJson } from '#core/snapshot/archive/text-entry.ts';
@@ -160,7 +162,7 @@ function readTemplates(path: string, inputs: Workload['inputs']): Workload['temp
   const stat = accessFile(option, () => statSync(path));
   if (!stat.isFile() || stat.size > RECORDS_KIB_MAX * 1024)
     throw new UsageError(`${option}: expected a file of at most ${RECORDS_KIB_MAX} KiB`);
-  const templates = accessFile(option, () => readFileSync(path, 'utf8'))
+  const templates = accessFile(option, () => decodeUserText(readFileSync(path), path))
     .split('\n')
     .flatMap((line, index) => {
       if (line.trim() === '') return [];

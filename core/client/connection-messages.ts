@@ -6,6 +6,8 @@ export const connectionMessage = defineMessages({
   'connection.notSmallFile': 'it is not a regular file of at most {mebibytes} MiB',
   'connection.malformedProperties':
     'Line {line} of {path} has a malformed Unicode escape. Write paths with forward slashes or doubled backslashes.',
+  'connection.notProperties':
+    '{path} has no setting of a Java client. Write one setting per line, such as security.protocol=SASL_SSL.',
   'connection.invalidBootstrap':
     'bootstrap.servers is missing or invalid. Enter a comma-separated list of host:port, such as localhost:9092.',
   'connection.invalidProtocol': 'security.protocol must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.',

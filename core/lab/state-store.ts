@@ -5,6 +5,7 @@ import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { findFreeName } from '#core/base/free-name.ts';
 import { readSmallFile } from '#core/base/read-small-file.ts';
 import { NewerRevisionError } from '#core/base/stored-format.ts';
+import { decodeUserText } from '#core/base/user-text.ts';
 import type { Json } from '#core/events/events.ts';
 import type { CorruptSettingsView } from '#core/lab-api/views/lab-views.ts';
 import { STATE_FORMAT } from './state-format.ts';
@@ -119,11 +120,7 @@ export function rejectNewerState(disk: Disk, directory: string): void {
 /** Returns no entries for a missing file, an error that does not mean corruption, or undefined for an unreadable or malformed file. */
 function loadEntries(disk: Disk, path: string): Map<string, unknown> | Error | undefined {
   try {
-    // Windows editors may add a byte order mark.
-    const contents = STATE_FORMAT.upgrade(
-      path,
-      JSON.parse(readSmallFile(disk, path).toString('utf8').trimStart()),
-    );
+    const contents = STATE_FORMAT.upgrade(path, JSON.parse(decodeUserText(readSmallFile(disk, path), path)));
     return contents && new Map(Object.entries(contents));
   } catch (error) {
     if (error instanceof NewerRevisionError) return error;

@@ -1,7 +1,8 @@
-import { isUtf8 } from 'node:buffer';
 import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
+import { decodeUserText } from '#core/base/user-text.ts';
+import { classifyKey } from '#core/config/analysis/unknown-key.ts';
 import { parseProperties, stripBom } from '#core/config/definition/parse-properties.ts';
 import { ConnectionError } from '../connection-error.ts';
 import { connectionMessage } from '../connection-messages.ts';
@@ -12,34 +13,44 @@ const MAX_FILE_MEBIBYTES = 4;
 export type ClientProperties = { readonly [key: string]: string };
 
 /**
- * Reads a `client.properties` file in UTF-8 or ISO 8859-1.
+ * Reads a `client.properties` file.
  * @throws {ConnectionError} If it is unreadable or malformed.
  */
 export function readClientProperties(disk: Disk, path: string): ClientProperties {
-  const bytes = readSettingsFile(disk, path, 'client.properties');
-  return parseClientProperties(bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1'), path);
+  return parseClientProperties(readSettingsFile(disk, path, 'client.properties', decodeUserText), path);
 }
 
 /**
  * Parses the text of a `client.properties`.
- * @throws {ConnectionError} If it is malformed.
+ * @throws {ConnectionError} If it is malformed or has another format. Ignoring it would leave the connection unprotected.
  */
 export function parseClientProperties(text: string, path = 'client.properties'): ClientProperties {
   const { entries, malformedLine: line } = parseProperties(stripBom(text));
-  if (line === null) return Object.fromEntries(entries.map(({ key, value }) => [key, value]));
-  throw new ConnectionError('settings', connectionMessage('connection.malformedProperties', { path, line }));
+  if (line !== null)
+    throw new ConnectionError(
+      'settings',
+      connectionMessage('connection.malformedProperties', { path, line }),
+    );
+  if (entries.length > 0 && entries.every(({ key }) => classifyKey(key, '4.x', 'producer') === null))
+    throw new ConnectionError('settings', connectionMessage('connection.notProperties', { path }));
+  return Object.fromEntries(entries.map(({ key, value }) => [key, value]));
 }
 
 /**
- * Reads the file that a setting refers to.
+ * Reads the file that a setting refers to, and returns the result of `decode` for its bytes.
  * @throws {ConnectionError} If it is unreadable, too large, or a pipe or device, which could block the process.
  */
-export function readSettingsFile(disk: Disk, path: string, setting: string): Buffer {
+export function readSettingsFile<T>(
+  disk: Disk,
+  path: string,
+  setting: string,
+  decode: (bytes: Buffer, path: string) => T,
+): T {
   let reason: Message;
   try {
     const stat = disk.stat(path);
     if (stat === undefined || (stat.isFile && stat.size <= MAX_FILE_MEBIBYTES << 20))
-      return disk.readFile(path);
+      return decode(disk.readFile(path), path);
     reason = connectionMessage('connection.notSmallFile', { mebibytes: MAX_FILE_MEBIBYTES });
   } catch (error) {
     if (!isDiskError(error)) throw error;

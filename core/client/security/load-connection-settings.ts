@@ -66,8 +66,11 @@ function readProtocol(properties: ClientProperties): string {
     if (/^(SASL_)?(PLAINTEXT|SSL)$/.test(protocol)) return protocol;
     throw new ConnectionError('settings', connectionMessage('connection.invalidProtocol'));
   }
+  // The setting can be in another notation, such as KAFKA_SECURITY_PROTOCOL, or YAML's `protocol: SSL`.
+  const isAboutSecurity = ([key, value]: [string, string]): boolean =>
+    (/(^|[\W_])(ssl|sasl|security)[\W_]/i.test(key) && value !== '') || /^\W?(SSL|SASL_\w+)\W*$/.test(value);
   const setting =
-    Object.keys(properties).find((key) => /(^|\.)(ssl|sasl|security)\./.test(key) && properties[key]) ??
+    Object.entries(properties).find(isAboutSecurity)?.[0] ??
     /\w*(SSL|SASL)\w*:\/\//i.exec(properties['bootstrap.servers'] ?? '')?.[0];
   if (setting === undefined) return 'PLAINTEXT';
   throw new ConnectionError('settings', connectionMessage('connection.missingProtocol', { setting }));

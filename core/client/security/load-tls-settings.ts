@@ -2,11 +2,14 @@ import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import type { Disk } from '#core/base/disk.ts';
 import type { TlsSettings } from '#core/base/network.ts';
+import { decodeUserText } from '#core/base/user-text.ts';
 import { ConnectionError } from '../connection-error.ts';
 import { connectionMessage } from '../connection-messages.ts';
 import { type ClientProperties, readSettingsFile } from './client-properties.ts';
 
 const JAVA_STORES_BY_MAGIC: { readonly [hex: string]: string } = { feedfeed: 'JKS', cececece: 'JCEKS' };
+/** The first byte of a PKCS12 store, or of any other DER structure. */
+const DER_SEQUENCE = 0x30;
 const PEM_BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----([\s\S]*?)-----END \1-----/g;
 
 interface StoreContext {
@@ -59,13 +62,15 @@ async function readStoreFile(
   const location = properties[setting];
   if (!location) return undefined;
   const path = resolve(baseDirectory, location);
-  const bytes = readSettingsFile(disk, path, setting);
-  const javaType = JAVA_STORES_BY_MAGIC[bytes.toString('hex', 0, 4)];
-  if (javaType !== undefined) throw createUnsupportedStoreError(setting, javaType);
-  if (declaredType === 'PEM' || bytes.includes('-----BEGIN ')) return { setting, pem: bytes.toString() };
+  const contents = readSettingsFile(disk, path, setting, (bytes) => {
+    const javaType = JAVA_STORES_BY_MAGIC[bytes.toString('hex', 0, 4)];
+    if (javaType !== undefined) throw createUnsupportedStoreError(setting, javaType);
+    return bytes[0] === DER_SEQUENCE && !bytes.includes('-----BEGIN ') ? bytes : decodeUserText(bytes, path);
+  });
+  if (typeof contents === 'string') return { setting, pem: contents };
   const { convertPkcs12ToPem } = await import('./pkcs12.ts');
   try {
-    return { setting, pem: convertPkcs12ToPem(bytes, properties[`${prefix}.password`] ?? '') };
+    return { setting, pem: convertPkcs12ToPem(contents, properties[`${prefix}.password`] ?? '') };
   } catch {
     throw new ConnectionError(
       'settings',

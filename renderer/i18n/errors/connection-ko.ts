@@ -6,6 +6,8 @@ export const connectionMessagesKo: Translation<typeof connectionMessage> = {
   'connection.notSmallFile': '{mebibytes} MiB 이하의 일반 파일이 아닙니다',
   'connection.malformedProperties':
     '{path}의 {line}번째 줄에 잘못된 유니코드 이스케이프가 있습니다. 경로에는 슬래시(/)를 쓰거나 백슬래시를 두 번 쓰세요.',
+  'connection.notProperties':
+    '{path}에 Java 클라이언트 설정이 없습니다. security.protocol=SASL_SSL처럼 한 줄에 설정을 하나씩 적으세요.',
   'connection.invalidBootstrap':
     'bootstrap.servers가 없거나 올바르지 않습니다. localhost:9092처럼 host:port를 쉼표로 구분해 입력하세요.',
   'connection.invalidProtocol':

@@ -1,7 +1,10 @@
+import fs from 'node:fs';
+import { join } from 'pathe';
 import { expect, it } from 'vitest';
-import type { ClientProperties } from '#core/client/security/client-properties.ts';
+import { type ClientProperties, parseClientProperties } from '#core/client/security/client-properties.ts';
 import { loadConnectionSettings } from '#core/client/security/load-connection-settings.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
 import {
   readPem,
   TLS,
@@ -9,6 +12,7 @@ import {
   useSasl,
   useStore,
 } from '../../../../support/client/security-properties.ts';
+import { createTestDirectory } from '../../../../support/system/files.ts';
 
 function load(properties: ClientProperties) {
   return loadConnectionSettings(
@@ -56,4 +60,21 @@ it.each<[string, ClientProperties]>([
   const error = await load(properties).catch((thrown) => thrown);
   expect(error).toMatchObject({ kind: 'settings', message: expect.stringContaining(reason) });
   expect(JSON.stringify(error)).not.toContain('-secret');
+});
+
+it.each([
+  ['{"security.protocol": "SASL_SSL"}', 'has no setting of a Java client'],
+  ['KafkaClient {\n  PlainLoginModule required;\n};', 'has no setting of a Java client'],
+  ['acks=all\nKAFKA_SECURITY_PROTOCOL=ssl', 'security.protocol is not'],
+  ['acks: all\nsecurity:\n  protocol: SASL_SSL', 'security.protocol is not'],
+])('does not connect in plaintext with the settings %j', async (text, reason) => {
+  await expect(async () => load(parseClientProperties(text))).rejects.toThrow(reason);
+});
+
+it('reads a certificate that PowerShell saved as UTF-16', async ({ onTestFinished }) => {
+  const directory = createTestDirectory();
+  onTestFinished(() => removeRecursively(directory));
+  const path = join(directory, 'ca.pem');
+  fs.writeFileSync(path, `\ufeff${readPem('ca.crt')}`, 'utf16le');
+  expect((await load({ ...TLS, 'ssl.truststore.location': path })).tls?.ca).toEqual(readPem('ca.crt'));
 });
