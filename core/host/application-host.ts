@@ -37,6 +37,9 @@ import { isListenError } from './running-lab.ts';
 import { prepareShellCommand } from './shell-command.ts';
 import { Watchdog } from './watchdog.ts';
 
+/** Makes `System.out` and `System.err` write UTF-8 instead of the ANSI code page. Java 17 knows only these names, and Java 25 still reads them. */
+const JAVA_UTF8_OUTPUT = '-Dsun.stdout.encoding=UTF-8 -Dsun.stderr.encoding=UTF-8';
+
 /** Below the ephemeral ports of every system, so that no connection takes a port before a starting application binds it. */
 const PORTS = { first: 20_000, count: 12_000 };
 const KILL_TIMEOUT_MS = 15_000;
@@ -130,7 +133,7 @@ export class ApplicationHost implements VerifyHost {
       TEMP: directory,
       // The JVM ignores TMPDIR, and Kafka Streams keeps its state under java.io.tmpdir by default.
       // Its optimising compiler would take much of a short run's CPU time; spring-boot:run turns it off too.
-      JAVA_TOOL_OPTIONS: `-XX:TieredStopAtLevel=1 ${JAVA_TOOL_OPTIONS} -Djava.io.tmpdir="${directory}"`,
+      JAVA_TOOL_OPTIONS: `-XX:TieredStopAtLevel=1 ${JAVA_UTF8_OUTPUT} ${JAVA_TOOL_OPTIONS} -Djava.io.tmpdir="${directory}"`,
     };
     return this.#spawn(program, args, { env }, onLine);
   }
@@ -162,7 +165,8 @@ export class ApplicationHost implements VerifyHost {
     // Some applications run until their standard input ends. A brief command must not wait for it, as at a password prompt.
     const child = start(program, args, {
       ...options,
-      env: { ...options.env, [PROCESS_TAG]: createProcessTag(tagPath) },
+      // The output is read as UTF-8, but on Windows, Python writes to a pipe in the ANSI code page.
+      env: { ...options.env, PYTHONIOENCODING: 'utf-8', [PROCESS_TAG]: createProcessTag(tagPath) },
       stdio: [isBrief ? 'ignore' : 'pipe', 'pipe', 'pipe'],
       detached: this.hasSignals,
       windowsHide: true,

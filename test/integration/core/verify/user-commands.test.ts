@@ -27,6 +27,10 @@ test('keeps a row that spans many chunks whole', async (context) => {
   expect(stdout.map(({ length }) => length)).toEqual([100_007, 4]);
 });
 
+test('makes Python write UTF-8 to the pipe, whatever the code page', async (context) => {
+  expect((await read(context, 'console.log(process.env.PYTHONIOENCODING)')).stdout).toEqual(['utf-8']);
+});
+
 test.concurrent.for([
   ['many rows', "for (let n = 0; n < 9; n++) console.log('x'.repeat(1e6))"],
   ['a row that never ends', "process.stdout.write(' '.repeat(9e6)); setInterval(Date, 1e3)"],
