@@ -90,7 +90,12 @@ export function createPackageConfig(electron) {
       category: 'public.app-category.developer-tools',
       // Ad-hoc signature. electron-builder's default entitlements allow JIT and libraries without a team ID.
       identity: '-',
-      extendInfo: { CFBundleDocumentTypes: MAC_DOCUMENTS },
+      extendInfo: {
+        CFBundleDocumentTypes: MAC_DOCUMENTS,
+        // Since macOS 15, the system asks the user before an application connects to the local network, and shows this text.
+        NSLocalNetworkUsageDescription:
+          'Fencepost connects to the Kafka clusters that you choose on your local network.',
+      },
     },
     win: { target: 'nsis' },
     nsis: {
