@@ -17,6 +17,11 @@ export const labMessage = defineMessages({
     'The records of {transactionalId} were not found in the part of __transaction_state that could be downloaded.',
   'lab.readDenied': 'This user is not authorised to read topic {topic}.',
   'lab.readFailed': 'Cannot read {partition}: {reason}',
+  'lab.readStopped':
+    'Reading {partition} stopped at offset {offset}, before its end at offset {end}: the broker returned no more records.',
+  'lab.demoNeedsKafka3':
+    'The demo needs Kafka 3.0 or newer, because this cluster cannot list its transactions.',
+  'lab.textTooLong': 'The text is too long.',
   'lab.topicNotPropagated':
     'The controller accepted the change to topic {topic}, but the brokers have not applied it.',
   'lab.noSegment': '{partition} has no segment {segment}.',
@@ -137,6 +142,8 @@ export const labMessage = defineMessages({
   'hint.hexDigits': 'Enter two hexadecimal digits per byte, such as 00 ff 1a.',
   'hint.selectTopics': 'Select its topics by name instead.',
   'hint.grantRead': 'Connect as a user that has the Read permission (ACL) on the topic.',
+  'hint.shortenText': 'Shorten it, or paste only the relevant part.',
+  'hint.readAgain': 'Tiered storage may be slow, or the log may have been truncated. Try again.',
   'hint.checkBrokers': 'Check that all brokers are running, then try again.',
   'hint.offsetGap': 'It may be an offset gap. Check the offset summary.',
   'hint.deleted': 'It may have been deleted since the list was loaded.',

@@ -81,7 +81,7 @@ interface InFlightRequest {
   readonly version: number;
   readonly correlationId: number;
   readonly sentAtMs: number;
-  readonly deadlineMs: number;
+  deadlineMs: number;
   readonly resolve: (body: unknown) => void;
   readonly reject: (error: KafkaError) => void;
 }
@@ -104,6 +104,7 @@ export class ClientConnection {
   #firstBytes: Buffer | undefined;
   #socketError: Error | undefined;
   #lastUsedMs: number;
+  #throttledUntilMs = 0;
   #cancelTimer: Cancel = () => undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
 
@@ -139,6 +140,10 @@ export class ClientConnection {
   get lastUsedMs(): number {
     return this.#lastUsedMs;
   }
+  /** How much longer the broker reads no request from this connection, to enforce a quota (KIP-219). It counts towards no timeout. */
+  get throttleDelayMs(): number {
+    return Math.max(0, this.#throttledUntilMs - this.#context.clock.monotonicMs());
+  }
 
   /**
    * Sends a request. Resolves with the decoded response, or immediately with `undefined` if none is expected. Rejects
@@ -159,7 +164,7 @@ export class ClientConnection {
     request.onSent?.(correlationId);
     if (!request.expectsResponse) return Promise.resolve(undefined);
     return new Promise((resolve, reject) => {
-      const deadlineMs = sentAtMs + request.timeoutMs;
+      const deadlineMs = Math.max(sentAtMs, this.#throttledUntilMs) + request.timeoutMs;
       this.#inFlight.push({ api, version, correlationId, sentAtMs, deadlineMs, resolve, reject });
       this.#armTimer(deadlineMs);
     });
@@ -209,6 +214,11 @@ export class ClientConnection {
     const body = readBody(reader, request.api, request.version);
     this.#inFlight.shift();
     this.#lastUsedMs = this.#context.clock.monotonicMs();
+    const { throttleTimeMs = 0 } = body as { readonly throttleTimeMs?: number };
+    if (throttleTimeMs > 0) {
+      this.#throttledUntilMs = this.#lastUsedMs + throttleTimeMs;
+      for (const waiting of this.#inFlight) waiting.deadlineMs += throttleTimeMs;
+    }
     const { observer } = this.#context;
     observer.onResponse?.({
       ...this.#createNotice(request.api, request.version, correlationId),

@@ -13,6 +13,7 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { CONSUMER_REPLICA_ID, READ_COMMITTED, READ_UNCOMMITTED } from '#core/protocol/messages/01-fetch.ts';
 import {
+  EARLIEST_LOCAL_TIMESTAMP,
   EARLIEST_TIMESTAMP,
   LATEST_TIMESTAMP,
   ListOffsets,
@@ -25,7 +26,6 @@ type ListOffsetsRequest = RequestData<typeof ListOffsets>;
 type PartitionRequest = ListOffsetsRequest['topics'][number]['partitions'][number];
 
 const MAX_TIMESTAMP = -3;
-const EARLIEST_LOCAL = -4;
 const LATEST_TIERED = -5;
 const EARLIEST_PENDING_UPLOAD = -6;
 /** The minimum request version for each special timestamp. */
@@ -33,7 +33,7 @@ const MIN_VERSION_BY_TIMESTAMP = new Map([
   [LATEST_TIMESTAMP, 0],
   [EARLIEST_TIMESTAMP, 0],
   [MAX_TIMESTAMP, 7],
-  [EARLIEST_LOCAL, 8],
+  [EARLIEST_LOCAL_TIMESTAMP, 8],
   [LATEST_TIERED, 9],
   [EARLIEST_PENDING_UPLOAD, 11],
 ]);
@@ -141,7 +141,7 @@ async function findOffset(
       ? replicas.localPartition({ topic, partition }, currentLeaderEpoch)
       : replicas.leaderPartition({ topic, partition }, currentLeaderEpoch);
   if (typeof replica === 'string') return toErrorResult(replica);
-  const isEarliest = timestamp === EARLIEST_TIMESTAMP || timestamp === EARLIEST_LOCAL;
+  const isEarliest = timestamp === EARLIEST_TIMESTAMP || timestamp === EARLIEST_LOCAL_TIMESTAMP;
   // A new leader must not return a lower offset than its predecessor did (KIP-207).
   if (replicaId === CONSUMER_REPLICA_ID && !isEarliest && replica.isHighWatermarkStale)
     return toErrorResult(
@@ -152,7 +152,7 @@ async function findOffset(
     case LATEST_TIMESTAMP:
       return { ...NOT_FOUND, offset: getLatestOffset(log, isolation), leaderEpoch: log.leaderEpoch };
     case EARLIEST_TIMESTAMP:
-    case EARLIEST_LOCAL:
+    case EARLIEST_LOCAL_TIMESTAMP:
       return {
         ...NOT_FOUND,
         offset: log.logStartOffset,

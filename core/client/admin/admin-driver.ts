@@ -25,6 +25,8 @@ import { type AdminResult, settle, throwIfError, unwrap } from './admin-result.t
 const UNKNOWN_TOPIC_RETRIES = 4;
 /** The number of brokers that `requestAny` tries in addition to the bootstrap addresses. */
 const FAILOVER_NODES = 2;
+/** A request that exceeds a quota is retried for this many API timeouts, because the broker is working and has set the delay. */
+const THROTTLED_TIMEOUTS = 12;
 const KEY_TYPES = { group: 0, transaction: 1 } as const;
 
 export interface AdminOptions {
@@ -194,10 +196,13 @@ export class AdminDriver {
   ): Promise<T> {
     const { clock } = this.#platform;
     const { client, backoff } = this.#core;
-    const deadline = new Deadline(clock, this.config['default.api.timeout.ms']);
+    const timeoutMs = this.config['default.api.timeout.ms'];
+    const usualDeadline = new Deadline(clock, timeoutMs);
+    const throttledDeadline = new Deadline(clock, THROTTLED_TIMEOUTS * timeoutMs);
     for (let failures = 0; ; failures++) {
       const result = await settle(attempt());
       if (!(result instanceof KafkaError)) return result;
+      const deadline = result.error === 'THROTTLING_QUOTA_EXCEEDED' ? throttledDeadline : usualDeadline;
       const isMissing = result.error === 'UNKNOWN_TOPIC_OR_PARTITION' && failures >= UNKNOWN_TOPIC_RETRIES;
       const isStopped = client.isClosed || this.#shouldStopRetrying(getFailedPartitions());
       if (!result.retriable || isMissing || deadline.isExpired || isStopped) throw result;

@@ -8,7 +8,7 @@ import {
   READ_COMMITTED,
   READ_UNCOMMITTED,
 } from '#core/protocol/messages/01-fetch.ts';
-import { ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
+import { EARLIEST_LOCAL_TIMESTAMP, ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
 import { WriteTxnMarkers } from '#core/protocol/messages/27-write-txn-markers.ts';
 import { DescribeLogDirs } from '#core/protocol/messages/35-describe-log-dirs.ts';
 import { DescribeProducers } from '#core/protocol/messages/61-describe-producers.ts';
@@ -83,7 +83,7 @@ export function listOffsets(
   return driver.requestLeaders(partitions, async (leader, ledPartitions) => {
     const { topics } = await driver.request(leader, {
       api: ListOffsets,
-      versions: { min: 2 },
+      versions: { min: timestamp === EARLIEST_LOCAL_TIMESTAMP ? 8 : 2 },
       body: {
         replicaId: CONSUMER_REPLICA_ID,
         isolationLevel: isReadCommitted ? READ_COMMITTED : READ_UNCOMMITTED,
@@ -143,16 +143,16 @@ export async function fetchPartition(
       api: Fetch,
       versions: { max: FETCH_VERSION_MAX },
       body: {
-        maxWaitMs: 0,
-        minBytes: 1,
+        // With no minimum size, the broker waits only for a read from tiered storage.
+        maxWaitMs: Math.floor(driver.config['request.timeout.ms'] / 2),
+        minBytes: 0,
         maxBytes,
         isolationLevel: isReadCommitted ? READ_COMMITTED : READ_UNCOMMITTED,
         topics: [{ topic: partition.topic, partitions }],
       },
     });
     throwIfError(response);
-    // A broker enforces a fetch quota by returning an empty response. It also delays the next request, so the client
-    // needs no throttle delay.
+    // A broker enforces a fetch quota by returning an empty response.
     if (response.responses.length === 0 && response.throttleTimeMs > 0)
       throw new KafkaError('THROTTLING_QUOTA_EXCEEDED');
     return indexResults(

@@ -174,8 +174,11 @@ export class NetworkClient {
     return { version, body: response as ResponseData<A> };
   }
 
-  /** Waits until the node is ready, then sends. Rejects with a `ConnectionError` if connecting fails or times out. */
+  /** Waits until the node is ready and its throttle time is over, then sends. Rejects with a `ConnectionError` if connecting fails or times out. */
   async request<A>(node: Node, request: ClientRequest<A>): Promise<ClientResponse<A>> {
+    const { connection } = this.#getNodeConnection(node);
+    if (connection?.throttleDelayMs)
+      await this.changed.wait(this.#platform.clock, connection.throttleDelayMs, () => connection.isClosed);
     if (!(await this.awaitReady(node, this.#options.requestTimeoutMs))) {
       const reason = connectionMessage(this.#isClosed ? 'connection.closed' : 'connection.timedOut');
       throw this.#getNodeConnection(node).lastFailure ?? createUnreachableError(node, reason);

@@ -84,6 +84,8 @@ export interface ClusterMetadata {
   groups(): readonly GroupView[];
   /** Returns true if some broker has never listed its transactions or groups, because it is unreachable or lacks the API. */
   isIncomplete?(part: 'transactions' | 'groups'): boolean;
+  /** Returns false if a broker lacks the API that lists transactions. */
+  canListTransactions?(): boolean;
 }
 
 /** Operations that every Kafka cluster offers through its admin API. */

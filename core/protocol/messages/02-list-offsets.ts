@@ -9,6 +9,8 @@ import { array, int8, int16, int32, int64, string, struct } from '../schema/fiel
 export const LATEST_TIMESTAMP = -1;
 /** The `timestamp` that requests the log start offset. */
 export const EARLIEST_TIMESTAMP = -2;
+/** The `timestamp` that requests the first offset on the broker's own disk, as opposed to tiered storage (v8). */
+export const EARLIEST_LOCAL_TIMESTAMP = -4;
 
 export const ListOffsets = defineApi({
   key: 2,

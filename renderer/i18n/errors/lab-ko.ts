@@ -17,6 +17,11 @@ export const labMessagesKo: Translation<typeof labMessage> = {
     '__transaction_state에서 다운로드할 수 있는 범위에 {transactionalId}의 레코드가 없습니다.',
   'lab.readDenied': '이 사용자에게는 {topic} 토픽을 읽을 권한이 없습니다.',
   'lab.readFailed': '{partition} 파티션을 읽을 수 없습니다: {reason}',
+  'lab.readStopped':
+    '브로커가 레코드를 더 보내지 않아 {partition} 파티션을 끝(오프셋 {end})까지 읽지 못하고 오프셋 {offset}에서 멈췄습니다.',
+  'lab.demoNeedsKafka3':
+    '이 클러스터는 트랜잭션 목록 조회를 지원하지 않습니다. 데모에는 Kafka 3.0 이상이 필요합니다.',
+  'lab.textTooLong': '텍스트가 너무 깁니다.',
   'lab.topicNotPropagated': '컨트롤러가 {topic} 토픽의 변경을 수락했지만 브로커에 아직 반영되지 않았습니다.',
   'lab.noSegment': '{partition}에 {segment} 세그먼트가 없습니다.',
   'lab.noDownload': '다운로드할 파일({download})이 더 이상 없습니다.',
@@ -136,6 +141,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.hexDigits': '00 ff 1a처럼 바이트마다 16진수 두 자리를 입력하세요.',
   'hint.selectTopics': '대신 토픽을 이름으로 선택하세요.',
   'hint.grantRead': '해당 토픽의 Read 권한(ACL)이 있는 사용자로 연결하세요.',
+  'hint.shortenText': '내용을 줄이거나 필요한 부분만 붙여 넣으세요.',
+  'hint.readAgain': '계층형 스토리지가 느리거나 로그가 잘렸을 수 있습니다. 다시 시도하세요.',
   'hint.checkBrokers': '모든 브로커가 실행 중인지 확인한 뒤 다시 시도하세요.',
   'hint.offsetGap': '오프셋 갭일 수 있습니다. 오프셋 요약을 확인하세요.',
   'hint.deleted': '목록을 불러온 뒤 삭제되었을 수 있습니다.',

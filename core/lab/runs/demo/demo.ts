@@ -183,9 +183,11 @@ export class Demo {
   }
 }
 
-/** Fails if the cluster is read-only, or if its readable settings show that `initTransactions()` could only time out. */
+/** Fails if the cluster is read-only or too old, or if its readable settings show that `initTransactions()` could only time out. */
 async function requireUsableCluster(lab: LabContext): Promise<void> {
   lab.requireWritable();
+  if (lab.cluster.metadata.canListTransactions?.() === false)
+    throw labError('CONFIG', labMessage('lab.demoNeedsKafka3'), 'hint.useEmbeddedBroker');
   const uncreatable = await findUncreatableTopic(lab.cluster, TRANSACTION_STATE).catch(() => undefined);
   if (uncreatable === undefined) return;
   const { observation: message, advice: hint } = describeUncreatable(uncreatable);

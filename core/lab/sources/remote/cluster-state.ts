@@ -24,6 +24,8 @@ export interface RemoteState {
   /** The errors of the partitions that had no reachable leader, keyed by partition name. */
   readonly offline: ReadonlyMap<string, KafkaError>;
   readonly transactions: CoordinatorListing<ClusterTransaction>;
+  /** False before Kafka 3.0, which added ListTransactions and DescribeTransactions. */
+  readonly canListTransactions: boolean;
   readonly groups: CoordinatorListing<GroupView>;
 }
 
@@ -35,5 +37,6 @@ export const INITIAL_STATE: RemoteState = {
   partitions: new Map(),
   offline: new Map(),
   transactions: { byId: new Map(), isKnown: false },
+  canListTransactions: true,
   groups: { byId: new Map(), isKnown: false },
 };

@@ -1,11 +1,17 @@
 import { RECYCLABLE_BYTES_MAX } from '#core/base/recycled-buffers.ts';
 import { awaitCancellable, type YieldingTask } from '#core/base/task.ts';
-import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AdminDriver } from '#core/client/admin/admin-driver.ts';
 import { settle, unwrap } from '#core/client/admin/admin-result.ts';
 import { fetchPartition, listOffsets } from '#core/client/admin/partition-requests.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#core/protocol/messages/02-list-offsets.ts';
+import {
+  EARLIEST_LOCAL_TIMESTAMP,
+  EARLIEST_TIMESTAMP,
+  LATEST_TIMESTAMP,
+} from '#core/protocol/messages/02-list-offsets.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import type { FetchedBatches, FetchRange, LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import { toReadError } from './remote-errors.ts';
@@ -15,11 +21,6 @@ import { toReadError } from './remote-errors.ts';
  * for the rest of the response in a recyclable buffer.
  */
 const FETCH_BYTES = { min: 128 * 1024, max: RECYCLABLE_BYTES_MAX - 4096 };
-/**
- * The number of consecutive empty fetches below the high watermark after which a scan ends. One is not enough: it can
- * mean that compaction removed the remaining records, or that tiered storage is slow.
- */
-const EMPTY_FETCHES_MAX = 5;
 
 /** Creates a fetcher that downloads a cluster's logs with Fetch and ListOffsets requests. */
 export function createLogFetcher(driver: AdminDriver): LogFetcher {
@@ -42,7 +43,7 @@ export function createLogFetcher(driver: AdminDriver): LogFetcher {
 /**
  * Yields a partition's stored batches from the batch that contains `fromOffset`. It follows leader
  * changes, and skips offsets that retention deletes meanwhile.
- * @throws {LabError} If the partition is forbidden, deleted, or has no reachable leader within the driver's timeout.
+ * @throws {LabError} If the partition is forbidden or deleted, or if records of the range do not arrive within the driver's timeout.
  * @throws {TaskCancelledError}
  */
 export async function* fetchBatches(
@@ -52,23 +53,64 @@ export async function* fetchBatches(
   task: YieldingTask,
 ): AsyncGenerator<FetchedBatches, void> {
   let { fromOffset: offset, toOffset } = range;
-  let maxBytes = FETCH_BYTES.min;
-  for (let emptyFetches = 0; offset < (toOffset ?? Infinity) && emptyFetches < EMPTY_FETCHES_MAX; ) {
-    const fetched = await awaitCancellable(task, fetchRetained(driver, partition, offset, maxBytes));
+  for (let maxBytes = FETCH_BYTES.min; offset < (toOffset ?? Infinity); ) {
+    const fetched = await awaitCancellable(
+      task,
+      fetchNext(driver, partition, { offset, toOffset, maxBytes }),
+    );
     if (fetched === undefined) return;
-    toOffset ??= fetched.highWatermark;
-    const end = toOffset;
-    const batches = fetched.records === null ? [] : [...iterateBatches(fetched.records)];
+    const { batches, logStartOffset, end } = fetched;
+    yield { batches: batches.filter(({ baseOffset }) => baseOffset < end), logStartOffset };
     const last = batches.at(-1);
-    emptyFetches = last === undefined ? emptyFetches + 1 : 0;
+    if (last === undefined) return;
     // The offset field of a legacy message holds its last offset.
-    if (last !== undefined) offset = Math.max(offset, last.magic < 2 ? last.baseOffset : last.lastOffset) + 1;
+    offset = Math.max(offset, last.magic < 2 ? last.baseOffset : last.lastOffset) + 1;
+    toOffset = end;
     maxBytes = Math.min(2 * maxBytes, FETCH_BYTES.max);
-    yield {
-      batches: batches.filter(({ baseOffset }) => baseOffset < end),
-      logStartOffset: fetched.logStartOffset,
-    };
   }
+}
+
+/**
+ * Fetches the next batches of a range. It returns none only if the range has no more, and repeats any other empty fetch: tiered storage
+ * responds without records until it has read them, and a new leader's high watermark can lag.
+ */
+async function fetchNext(
+  driver: AdminDriver,
+  partition: TopicPartition,
+  { offset, toOffset, maxBytes }: { offset: number; toOffset: number | undefined; maxBytes: number },
+) {
+  let end = toOffset;
+  const attempt = async () => {
+    const fetched = await fetchRetained(driver, partition, offset, maxBytes);
+    if (fetched === undefined) return undefined;
+    const { records, logStartOffset, highWatermark } = fetched;
+    end ??= highWatermark;
+    const batches = records === null ? [] : [...iterateBatches(records)];
+    const next = Math.max(offset, logStartOffset);
+    if (
+      batches.length > 0 ||
+      next >= end ||
+      (highWatermark >= end && !records?.length && (await isLocal(driver, partition, next)))
+    )
+      return { batches, logStartOffset, end };
+    throw new KafkaError('OFFSET_NOT_AVAILABLE');
+  };
+  const result = await settle(driver.withRetries(attempt));
+  if (result !== undefined && !(result instanceof KafkaError)) return result;
+  // A read without an end may start beyond the log.
+  if (end === undefined) return undefined;
+  const params = { partition: partitionName(partition), offset: String(offset), end: String(end) };
+  throw labError('CANNOT_READ', labMessage('lab.readStopped', params), 'hint.readAgain');
+}
+
+/**
+ * Returns true if an offset is on the leader's own disk. An empty fetch then means that compaction has removed the remaining records.
+ * A broker that does not know this request has no tiered storage.
+ */
+async function isLocal(driver: AdminDriver, partition: TopicPartition, offset: number): Promise<boolean> {
+  const [start] = await listOffsets(driver, [partition], { timestamp: EARLIEST_LOCAL_TIMESTAMP });
+  if (start instanceof KafkaError) return start.error === 'UNSUPPORTED_VERSION';
+  return start !== undefined && start.offset <= offset;
 }
 
 /** Fetches from `offset`, or from the log start offset if that is higher. Returns undefined if `offset` is beyond the log. */

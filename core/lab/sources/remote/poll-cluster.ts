@@ -72,6 +72,9 @@ export async function pollCluster(
         each.transactionalId,
         toClusterTransaction(each, stateTopic),
       ]),
+      canListTransactions: !transactions.some(
+        (each) => each instanceof KafkaError && each.error === 'UNSUPPORTED_VERSION',
+      ),
       groups: merge(previous.groups, groups, ({ group, committed }) => [
         group.groupId,
         toGroupView(group, { committed, pending: pending.get(group.groupId) ?? [] }, findHighWatermark),

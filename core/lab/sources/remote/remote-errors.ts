@@ -39,7 +39,9 @@ export function toReadError(error: unknown, partition: TopicPartition): unknown 
     partition: partitionName(partition),
     reason: localizable.message,
   });
-  return new LabError(createLabFailure({ code, exception, message, hint: localizable.hint }));
+  // The usual advice for a timeout is about writes.
+  const hint = error.error === 'REQUEST_TIMED_OUT' ? labMessage('hint.checkBrokers') : localizable.hint;
+  return new LabError(createLabFailure({ code, exception, message, hint }));
 }
 
 /** Describes a partial outage. LEADER_NOT_AVAILABLE names no broker, so its message names the offline partitions instead. */

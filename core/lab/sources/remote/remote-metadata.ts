@@ -56,6 +56,7 @@ export function createRemoteMetadata(driver: AdminDriver, getState: () => Remote
       transactions().find((each) => each.producerId === producerId)?.transactionalId,
     coordinatorPartition: (id) => findCoordinatorPartition(id, getState().topics.get(TRANSACTION_STATE)),
     groups: () => [...getState().groups.byId.values()],
+    canListTransactions: () => getState().canListTransactions,
     isIncomplete: (part) => !getState()[part].isKnown,
   };
 }

@@ -1,11 +1,14 @@
 import { expect, test, vi } from 'vitest';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { PASS } from '#core/protocol/interceptor.ts';
+import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
+import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { getBroker } from '../../../../../support/lab/embedded-broker.ts';
 import { sendExternally } from '../../../../../support/lab/external-client.ts';
 import { startRemoteLab } from '../../../../../support/lab/remote-lab.ts';
@@ -53,6 +56,23 @@ test('rejects commands until writing is enabled', async () => {
   await expectFailure(calls['demo.act']({ kind: 'start', producer: 'A' }), 'READ_ONLY');
   await expectFailure(calls['lab.reset']({ includeProgress: false }), 'READ_ONLY');
   await expectFailure(calls['lab.startAfresh']({ confirmed: [] }), 'READ_ONLY');
+});
+
+test('rejects the demo at once on a cluster that cannot list transactions, like Kafka 2.8', async () => {
+  const { server, local } = await startRemoteLab();
+  getBroker(server.lab).interceptor.onResponse(ApiVersions.key, (_, response) => {
+    const { apiKeys } = response as ResponseData<typeof ApiVersions>;
+    return {
+      kind: 'respond',
+      response: { ...response, apiKeys: apiKeys.filter(({ apiKey }) => apiKey < 65) },
+    };
+  });
+  await local.lab.remote.disconnect();
+  const lab = await local.lab.remote.connect({ bootstrap: server.lab.cluster.bootstrap });
+  await lab.remote.setWritable(true);
+  await expect(createLabHandlers(lab)['demo.act']({ kind: 'start', producer: 'A' })).rejects.toThrow(
+    'needs Kafka 3.0',
+  );
 });
 
 test('starts afresh only after a confirmation, because the run is not saved', async () => {
