@@ -16,6 +16,7 @@ import sirv from 'sirv';
 import { type RawData, type WebSocket, WebSocketServer } from 'ws';
 import type { Json } from '#core/events/events.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
+import { MESSAGE_BYTES_MAX } from '#core/lab-api/transport.ts';
 import { isFromOtherUser } from '#core/platform/node/tcp-sockets.ts';
 import { getAssetHeaders } from './static-files.ts';
 
@@ -24,8 +25,6 @@ const TOKEN_BYTES = 24;
 const LAUNCH_PATH = '/launch/';
 /** The lifetime of a launch URL that no browser requests. */
 const LAUNCH_TIMEOUT_MS = 120_000;
-/** Maximum size of an incoming WebSocket message. */
-const MESSAGE_BYTES_MAX = 1024 * 1024;
 
 export interface LoopbackHostOptions {
   /** The port to listen on, or 0 for any free port. */

@@ -541,7 +541,7 @@ export const labContract = {
   /** Evaluates a pasted configuration as the given Java client version would. */
   'config.examine': query(
     object({
-      text: pipe(string(), maxLength(65_536)),
+      text: pipe(string(), maxLength(262_144)),
       profile: picklist(['2.x', '3.x', '4.x']),
       client: optional(picklist(['producer', 'consumer'])),
       springProfile: optional(pipe(string(), maxLength(65_536))),

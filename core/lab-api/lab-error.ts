@@ -32,3 +32,8 @@ export function createLabFailure({
 }: Pick<LabFailure, 'code' | 'exception'> & LabFailure['localizable']): LabFailure {
   return { code, exception, message: message.text, hint: hint?.text ?? null, localizable: { message, hint } };
 }
+
+/** Creates the error for input, usually a pasted text, that exceeds the limit of its call or of the transport. */
+export function createTooLongError(): LabError {
+  return labError('BAD_INPUT', labMessage('lab.textTooLong'), 'hint.shortenText');
+}

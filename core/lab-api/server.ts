@@ -10,7 +10,7 @@ import type { TaskControl } from '#core/base/task.ts';
 import type { EventBatch, EventFeed } from '#core/events/event-feed.ts';
 import type { Json } from '#core/events/events.ts';
 import { type CallName, type LabHandlers, labContract } from './contract.ts';
-import { LabError, labError } from './lab-error.ts';
+import { createTooLongError, LabError, labError } from './lab-error.ts';
 import { labMessage } from './lab-messages.ts';
 import type { LabTransport, ServerMessage } from './transport.ts';
 import type { LabFailure } from './views/lab-views.ts';
@@ -96,6 +96,7 @@ function dispatch(
   const parsed = safeParse(labContract[call].input as GenericSchema<unknown, Json>, input);
   if (!parsed.success) {
     const [issue] = parsed.issues;
+    if (issue.type === 'max_length' && typeof issue.input === 'string') throw createTooLongError();
     const path = issue.path?.map((step) => String(step.key)).join('.') ?? 'input';
     throw labError('BAD_INPUT', verbatim(`${call}: ${path}: ${issue.message}`));
   }

@@ -31,3 +31,6 @@ export type ServerMessage =
   | { readonly kind: 'response'; readonly id: number; readonly ok: false; readonly failure: LabFailure }
   | { readonly kind: 'progress'; readonly id: number; readonly progress: TaskProgress }
   | { readonly kind: 'events'; readonly batch: EventBatch };
+
+/** The maximum size of a WebSocket message to the lab, which closes the connection after a larger one. */
+export const MESSAGE_BYTES_MAX = 1024 * 1024;

@@ -30,6 +30,14 @@ test('the config doctor reports disabled idempotence, misspelled keys and an inv
     page.getByText(/ConfigException: Must set acks to all in order to use the idempotent producer/),
   ).toBeVisible();
 
+  // The first text exceeds the limit of the call, and the second that of the WebSocket.
+  for (const length of [300_000, 1_100_000]) {
+    await properties.fill(`#${'x'.repeat(length)}`);
+    await expect(page.getByText('The text is too long.')).toBeVisible();
+    await properties.fill(`#${'x'.repeat(90_000)}\nacks=all`);
+    await expect(page.getByRole('heading', { name: /starts with these settings/ })).toBeVisible();
+  }
+
   await properties.fill('bootstrap.servers=localhost:9092\ntransactional.id=null\n');
   await expect(page.getByRole('row', { name: /^transactional\.id/ })).toContainText('"null"');
 

@@ -1,4 +1,5 @@
-import type { LabTransport } from '#core/lab-api/transport.ts';
+import { createTooLongError } from '#core/lab-api/lab-error.ts';
+import { type LabTransport, MESSAGE_BYTES_MAX } from '#core/lab-api/transport.ts';
 import { readAccessKey, storeAccessKey, watchAccessKey } from './access-key.ts';
 
 type Message = Parameters<LabTransport['send']>[0];
@@ -63,7 +64,11 @@ function createTransport(channel: Pick<LabTransport, 'send' | 'close'>) {
 function openSocket(address: string): Promise<LabTransport> {
   const socket = new WebSocket(address);
   const { transport, receive, notifyClosed } = createTransport({
-    send: (message) => socket.send(JSON.stringify(message)),
+    send(message) {
+      const json = JSON.stringify(message);
+      if (new TextEncoder().encode(json).length > MESSAGE_BYTES_MAX) throw createTooLongError();
+      socket.send(json);
+    },
     close: () => socket.close(),
   });
   socket.addEventListener('message', (event: MessageEvent<string>) => receive(JSON.parse(event.data)));
