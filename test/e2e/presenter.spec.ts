@@ -141,6 +141,39 @@ test('allows improvising, survives a reload and closes with Esc', async ({ page,
   await expect(presenter.main).toBeHidden();
 });
 
+test('shows the answers of the quiz only in a run that asked its question', async ({ page, lab }) => {
+  const { ui, presenter } = await openLab(page, lab.url);
+  await presenter.open();
+  for (const name of PATHS.pause.slice(0, 2)) await ui.step(name).click();
+  await expect(presenter.headline).toContainText('A is paused');
+  await ui.improvise('Skip to the timeout');
+  await ui.step('Resume A').click();
+  await ui.step('Let A send').click();
+  await expect(ui.step('Inspect the rejection')).toBeEnabled();
+  await expect(presenter.main.getByRole('button', { name: /Append the batch/ })).toHaveCount(0);
+});
+
+test('keeps Details off a sandbox that has no room beside it', async ({ page, lab }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const { ui, presenter } = await openLab(page, lab.url);
+  await ui.openSandbox();
+  await (await ui.addProducer()).press('Send');
+  await ui.button('Add consumer').click();
+  await presenter.open();
+  await ui.button('Details').click();
+  const details = presenter.main.getByLabel('Details', { exact: true });
+  for (const _ of ['with controls', 'without']) {
+    await expect(async () => {
+      const [panel, broker] = [
+        await details.boundingBox(),
+        await presenter.main.locator('.broker').boundingBox(),
+      ];
+      expect(panel?.y).toBeGreaterThanOrEqual((broker?.y ?? Infinity) + (broker?.height ?? 0));
+    }).toPass({ timeout: 30_000 });
+    await ui.button('Controls').click();
+  }
+});
+
 test('Space advances again after a control was used or left with the keyboard', async ({ page, lab }) => {
   const { ui, presenter } = await openLab(page, lab.url);
   const { keyboard } = page;

@@ -67,7 +67,7 @@
           />
         {/if}
       </KnownContent>
-      {#if ['zombie', 'rejected'].includes(view.situation) && !selection.current}
+      {#if demo.showsQuiz && !selection.current}
         <PredictQuestion values={view.values} />
       {/if}
       <DemoRecipes />

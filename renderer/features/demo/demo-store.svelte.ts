@@ -138,6 +138,12 @@ export class DemoStore {
     return (this.view?.steps.length ?? 1) - 1;
   }
 
+  /** True at the quiz's question, and at the rejection that answers it. A run in which A timed out has no such question. */
+  get showsQuiz(): boolean {
+    const { situation, steps = [] } = this.view ?? {};
+    return situation === 'zombie' || (situation === 'rejected' && steps.at(-2)?.situation === 'zombie');
+  }
+
   /** True once there is a run that starting over would discard. */
   get hasStarted(): boolean {
     return (this.run.value?.situation ?? 'ready') !== 'ready';

@@ -51,7 +51,7 @@
     >
   </MoreActions>
   {#snippet answers()}
-    {#if view.situation === 'zombie' || view.situation === 'rejected'}
+    {#if demo.showsQuiz}
       <PredictQuestion values={view.values} isStage />
     {/if}
     <DemoRecipes isStage />

@@ -70,7 +70,10 @@
   /** Whether docked details would leave the figure less than the width that it declares in `data-width-min`. */
   let lacksRoom = $state(false);
   const isDocked = $derived(hasDetails && !isPointedAt && !lacksRoom);
+  /** Only a selected item's details may cover the figure. The step's own are a few lines, which fit below it. */
+  const isBelow = $derived(isDetailsRequested && lacksRoom);
   let coversLeft = $state(false);
+  let ruler: HTMLElement;
 
   $effect(() => {
     void selected;
@@ -83,15 +86,13 @@
 
   /** Decides whether the details overlay the figure, and on which side: opposite the selected record, or else the newest ones. */
   function placeDetails(): void {
-    const panelWidth = stage.querySelector('aside')?.offsetWidth;
-    if (!picture || panelWidth === undefined) return;
+    if (!picture) return;
+    const panelWidth = ruler.offsetWidth;
     const { left } = picture.getBoundingClientRect();
     // The slide has the same padding on both sides.
     const uncoveredRight = stage.offsetWidth - left - panelWidth;
     const widthMin = picture.querySelector<HTMLElement>('[data-width-min]')?.dataset['widthMin'];
     lacksRoom = uncoveredRight - left < Number(widthMin ?? 0);
-    // The panel must not move onto a button that the speaker is pressing.
-    if (!selected && picture.matches(':focus-within')) return;
     const pointed = isPointedAt ? picture.querySelector(':focus') : null;
     const chosen = selected && (pointed ?? picture.querySelector('[aria-selected="true"]'));
     const cells = chosen ? [chosen] : [...picture.querySelectorAll('[role="gridcell"]')];
@@ -130,6 +131,7 @@
 {/if}
 <StatusBanners />
 <div class="stage" bind:this={stage}>
+  <div class="ruler" bind:this={ruler}></div>
   <div class={['slide', { compact: bar }]}>
     <!-- The window announces the demo's steps itself. -->
     <header
@@ -164,7 +166,10 @@
       </div>
       {#if !isDocked}
         {@render answers?.()}
-        {#if hasDetails}
+        {#if isBelow}
+          <section class="details below" aria-label={t('presenter.details')}>{@render details()}</section>
+        {/if}
+        {#if selected}
           {@render sidePanel()}
         {/if}
       {/if}
@@ -234,9 +239,16 @@
       --unit: min(100vw / 1024, 100vh / 768);
     }
   }
+  aside,
+  .ruler {
+    width: max(390px, 410 * var(--unit));
+  }
+  /* Measures the side panel while it is not shown. */
+  .ruler {
+    position: absolute;
+  }
   aside {
     display: flex;
-    width: max(390px, 410 * var(--unit));
     border-left: 1px solid var(--line);
   }
   .body {
@@ -262,6 +274,13 @@
     min-height: 0;
     padding: var(--pad-panel);
     overflow: auto;
+  }
+  .below {
+    flex: none;
+    gap: 2px;
+    max-height: 25%;
+    padding: 6px 0 0;
+    border-top: 1px solid var(--line);
   }
   footer {
     display: flex;
