@@ -98,6 +98,14 @@ export const GROUP_STATE = struct({
   ),
 });
 
+/** A group member whose heartbeats have stopped, and the session timeout at which its coordinator removes it. */
+export type SilentMember = InferOutput<typeof SILENT_MEMBER>;
+export const SILENT_MEMBER = struct({ memberId: name, timeoutMs: decimal, expiresAtMs: time });
+
+/** An offset in a partition. */
+export type PartitionOffset = InferOutput<typeof PARTITION_OFFSET>;
+export const PARTITION_OFFSET = struct({ topic: name, partition: integer, offset: decimal });
+
 /** Returns the distinct topics of a transactional ID's or a group's partitions. */
 export function listTopics({ partitions }: TransactionalIdState | GroupState): string[] {
   return [...new Set(partitions.map(({ topic }) => topic))];

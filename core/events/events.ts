@@ -21,7 +21,14 @@ import {
   RECEIVED_RECORD,
   WORKSPACE,
 } from './client-fields.ts';
-import { GROUP_STATE, PARTITION_STATE, TOPIC_STATE, TRANSACTIONAL_ID_STATE } from './cluster-fields.ts';
+import {
+  GROUP_STATE,
+  PARTITION_OFFSET,
+  PARTITION_STATE,
+  SILENT_MEMBER,
+  TOPIC_STATE,
+  TRANSACTIONAL_ID_STATE,
+} from './cluster-fields.ts';
 import {
   decimal,
   type Field,
@@ -201,6 +208,8 @@ const DIRECT_EVENTS = {
           ),
         }),
       ),
+      /** The offsets that ListOffsets returned for the timestamp −1 (latest), for up to 20 partitions. */
+      latestOffsets: optional(list(PARTITION_OFFSET)),
       /** The node ID of the first coordinator in a FindCoordinator response. */
       coordinatorId: optional(integer),
       groupId: optional(nullable(name)),
@@ -660,6 +669,10 @@ const DIRECT_EVENTS = {
     { groupId: name, memberId: name },
     'A member sent no heartbeat within its session timeout, and is being removed.',
   ),
+  'group.silenceChanged': event(
+    { groupId: name, members: list(SILENT_MEMBER) },
+    'The lab recorded which members of a group have stopped sending heartbeats.',
+  ),
   'group.described': event(
     {
       groupId: name,
@@ -687,6 +700,10 @@ const DIRECT_EVENTS = {
   'client.observed': event(
     { process: name, clientId: name, ...EXTERNAL_CLIENT_FIELDS },
     'The lab recorded facts about an external client, which its recorded requests do not imply.',
+  ),
+  'client.startedAtEnd': event(
+    { process: name, offsets: list(PARTITION_OFFSET) },
+    'An external consumer without committed offsets began to fetch at the end of partitions that had records.',
   ),
   'client.changed': event(
     { clientId: name },

@@ -39,6 +39,10 @@ export function createBaseline(history: History, at: Seq): readonly AnyEvent[] {
   describeTransactionalIds(history, at, emit);
   for (const state of cluster.groups.values(at))
     emit('group.described', { groupId: state.groupId, topics: listTopics(state), state });
+  for (const [groupId, members] of history.rebalances.silent.entries(at))
+    emit('group.silenceChanged', { groupId, members });
+  for (const [id, offsets] of history.rebalances.startsAtEnd.entries(at))
+    emit('client.startedAtEnd', { process: id, offsets });
   for (const process of history.processes.list(at)) describeProcess(history, process, at, emit);
   describeStepping(history, at, emit);
   return events;

@@ -164,6 +164,16 @@ type EntryFields = {
   /** A stable group gained or lost a member, or must assign its partitions again. */
   rebalanceBegun: { readonly groupId: string };
   sessionExpired: EventPayload<'group.sessionExpired'>;
+  /** A new member is in a rebalance that waits for a silent member. */
+  joinDelayed: { readonly groupId: string; readonly processId: string };
+  /** A static member took over the assignment of its `group.instance.id` without a rebalance (KIP-345). */
+  memberReturned: {
+    readonly groupId: string;
+    readonly processId: string;
+    /** The process ID that had the assignment before. */
+    readonly previous: string;
+    readonly partitionCount: number;
+  };
   groupRebalanced: {
     readonly groupId: string;
     readonly rebalance: Rebalance;

@@ -71,6 +71,16 @@ export const RUNS: { readonly [name: string]: Run } = {
     actions: `topic 2, producer, A startAuto 1, wait 1, A startAuto 2, A stopAuto, consumer, wait 4, B commit, consumer, wait 4, B kill, wait 14,
       C kill, consumer, wait 14`,
   },
+  'consumer-waits': {
+    actions: `topic 1, consumer, wait 4, consumer, wait 4, A pause, A resume, wait 3, A kill, A restart, wait 1, A kill, wait 14`,
+  },
+  'program-starts-at-end': { actions: 'topic 1, producer, A send, java1 poll 5, A send' },
+  'first-batch-rejected': {
+    actions: `topic 1, producer batch.size=1 linger.ms=0 delivery.timeout.ms=8000, inject Produce error error=NOT_ENOUGH_REPLICAS, A send dave 3, wait 9`,
+  },
+  'first-batch-retried': {
+    actions: `topic 1, producer batch.size=1 linger.ms=0 enable.idempotence=false, inject Produce error error=NOT_ENOUGH_REPLICAS, A send dave 3, wait 2`,
+  },
   processor: {
     actions: `topic 1, producer, A send, processor enricher, wait 4, B commit, A send, B kill, B restart, B commit,
       inject TxnOffsetCommit hold, A send, B kill, wait 12, deliver`,

@@ -180,6 +180,11 @@ export class TranscriptUser {
         this.#programs.set(name, { ...program, producer, ...(id && { isOpen: false }) });
         if (id) ignoreResult(producer.initTransactions());
       },
+      poll: ([seconds]) => {
+        const consumer = this.#lab.launch().createConsumer();
+        consumer.subscribe([topic]);
+        return consumer.poll(Number(seconds) * 1_000);
+      },
       send: () => ignoreResult(begin().send({ topic, partition: 0, value: this.#takeValue() })),
       sendOffsets: () =>
         begin().sendOffsetsToTransaction(

@@ -6,6 +6,7 @@ import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
 import { Fetch, READ_COMMITTED } from '#core/protocol/messages/01-fetch.ts';
+import { LATEST_TIMESTAMP, ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -14,7 +15,7 @@ import {
   listTransactionalIds,
   type TopicNameResolver,
 } from '#core/protocol/request-resources.ts';
-import type { ResponseData } from '#core/protocol/schema/api.ts';
+import type { RequestData, ResponseData } from '#core/protocol/schema/api.ts';
 
 type Message = { readonly [field: string]: unknown };
 
@@ -143,13 +144,32 @@ function findOffsetRange(records: Buffer): { fromOffset: number; toOffset: numbe
   return range;
 }
 
+function listLatestOffsets({ request, response }: CompletedExchange) {
+  const { topics: requested = [] } = request as Partial<RequestData<typeof ListOffsets>>;
+  const { topics = [] } = response as Partial<ResponseData<typeof ListOffsets>>;
+  const offsets = topics.flatMap(({ name: topic, partitions }) =>
+    partitions.map(({ partitionIndex: partition, offset }) => ({ topic, partition, offset })),
+  );
+  return offsets
+    .slice(0, PARTITIONS_MAX)
+    .filter(({ topic, partition }) =>
+      requested
+        .find(({ name }) => name === topic)
+        ?.partitions.some((each) => each.partitionIndex === partition && each.timestamp === LATEST_TIMESTAMP),
+    );
+}
+
 function describeResult(
   exchange: CompletedExchange,
   topics: TopicNameResolver,
-): Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes' | 'fetched' | 'coordinatorId'> {
+): Pick<
+  EventPayload<'frame.exchanged'>,
+  'assigned' | 'fetchedBytes' | 'fetched' | 'latestOffsets' | 'coordinatorId'
+> {
   const { api, version, response } = exchange;
   if (response === null) return {};
   if (api.key === Fetch.key) return describeFetch(exchange, topics);
+  if (api.key === ListOffsets.key) return { latestOffsets: listLatestOffsets(exchange) };
   if (api.key === FindCoordinator.key) {
     const { coordinators, nodeId } = response as Partial<ResponseData<typeof FindCoordinator>>;
     return { coordinatorId: coordinators?.[0]?.nodeId ?? nodeId };

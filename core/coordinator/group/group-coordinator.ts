@@ -14,6 +14,7 @@ import {
   CoordinatorRuntime,
   type ErrorResponseBuilder,
 } from '../runtime/coordinator-runtime.ts';
+import type { PendingTimeout } from '../runtime/coordinator-timer.ts';
 import { joinErrorResponse } from './classic/classic-group.ts';
 import { syncErrorResponse } from './classic/classic-rebalance.ts';
 import { heartbeatGroup, joinGroup, leaveGroup, syncGroup } from './classic-request-routing.ts';
@@ -164,6 +165,12 @@ export class GroupCoordinator {
 
   #read<A>(groupId: string, operation: (shard: GroupShard) => A): CoordinatorOutcome<A> {
     return this.#runtime.read(this.partitionFor(groupId), operation);
+  }
+
+  /** Returns a member's session timeout, if it is running. */
+  findSession(groupId: string, memberId: string): PendingTimeout | undefined {
+    const outcome = this.#read(groupId, (shard) => shard.findSession(groupId, memberId));
+    return outcome.error === 'NONE' ? outcome.response : undefined;
   }
 
   /** Lets a member's session timeout elapse now. Does nothing while the coordinator is loading. */

@@ -9,7 +9,7 @@ import type {
   ReplayContext,
   TransactionEnd,
 } from '../runtime/coordinator-shard.ts';
-import type { CoordinatorTimer } from '../runtime/coordinator-timer.ts';
+import type { CoordinatorTimer, PendingTimeout } from '../runtime/coordinator-timer.ts';
 import { ClassicGroup } from './classic/classic-group.ts';
 import { ClassicMember } from './classic/classic-member.ts';
 import { ClassicMembership } from './classic/classic-membership.ts';
@@ -161,6 +161,14 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
     const member = group.members.get(memberId);
     if (member !== undefined && group.isInState('Stable', 'PreparingRebalance'))
       this.#rebalance.refreshSession(group, member);
+  }
+
+  /** Returns a member's session timeout, if it is running. */
+  findSession(groupId: string, memberId: string): PendingTimeout | undefined {
+    const group = this.groups.get(groupId);
+    return group?.type === 'classic'
+      ? this.#rebalance.findSession(group, memberId)
+      : this.consumer.timers.findSession({ groupId, memberId });
   }
 
   /** Shortens a member's session timeout to zero, so that it expires in the normal way. */

@@ -3,6 +3,7 @@
 /** The changes that a user would recognise. Each has a headline and an explanation; `core/lab/views/moments` defines when it applies. */
 export const MOMENT_NAMES = [
   ...['process', 'ready', 'autoSend', 'connection', 'rebalance', 'offsetsCommitted'],
+  ...['joining', 'returned'],
   ...['readyToBegin', 'restarted', 'zombie', 'replaced', 'renewed'],
   'buffered',
   ...['stored', 'storedLate', 'retried', 'duplicated', 'deduplicated', 'reprocessing', 'outputDuplicated'],
@@ -24,6 +25,7 @@ export type MomentName = (typeof MOMENT_NAMES)[number];
 export const CONDITION_NAMES = [
   ...['brokerDown', 'noLeader', 'underMinIsr', 'brokerPaused', 'replicationHeld', 'markerHeld'],
   ...['held', 'overtaken', 'blocked', 'brokerAbsent'],
+  ...['silentMember', 'surplusMember', 'startedAtEnd'],
 ] as const;
 
 /** The recorded values that fill the placeholders of a message. */

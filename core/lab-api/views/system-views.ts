@@ -2,12 +2,19 @@
 import type { Cause } from './cause-views.ts';
 import type { ClientSummary, ConsumptionView, ExternalClientView } from './client-views.ts';
 import type { BrokerView, EpochHistoryEntry, ProducerSettings, TransactionView } from './lab-views.ts';
+import type { Condition } from './moment-views.ts';
 import type { ProtocolView, SystemNode } from './protocol-views.ts';
 
 export type { SystemNode };
 
 /** The maximum number of lanes drawn for a topic, unless a step concerns more of the topic's partitions. */
 export const TOPIC_LANES_MAX = 4;
+
+/** A condition of one consumer. `expiresAtMs` is the time (epoch ms) at which a session timeout ends it. */
+export type ConsumerWait = Pick<Condition, 'values'> & {
+  readonly name: Extract<Condition['name'], 'silentMember' | 'surplusMember' | 'startedAtEnd'>;
+  readonly expiresAtMs?: number;
+};
 
 /** A lab process or an external client. */
 export type SystemClient = ClientSummary & {
@@ -25,6 +32,10 @@ export type SystemClient = ClientSummary & {
   readonly topics: readonly string[];
   /** A restarted lab process's previous instance, if its epoch is fenced and the transactional ID has had no transaction since the restart. */
   readonly earlier?: ClientSummary | undefined;
+  /** Why it receives no records, or none from some partitions. The texts are `client.wait.<name>`. */
+  readonly wait?: ConsumerWait | undefined;
+  /** The end (epoch ms) of its session, while its group has it as a member although its heartbeats have stopped. */
+  readonly expiresAtMs?: number | undefined;
   /** Null for an external client. */
   readonly settings: ProducerSettings | null;
   /** Null for a producer, and for an external client, whose application the lab cannot observe. */

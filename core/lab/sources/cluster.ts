@@ -1,5 +1,6 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
+import type { PendingTimeout } from '#core/coordinator/runtime/coordinator-timer.ts';
 import type { LogCleanup } from '#core/events/cleanup-fields.ts';
 import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -164,6 +165,8 @@ export interface BrokerControl {
    * @throws {LabError} NOT_ABORTED if the coordinator cannot write its decision.
    */
   skipToTimeout(transactionalId: string): void;
+  /** Returns a group member's session timeout, or undefined unless both it and its coordinator are running. */
+  findSession(groupId: string, memberId: string): PendingTimeout | undefined;
   /** Lets a group member's session timeout elapse now. The member is removed asynchronously. */
   skipToSessionTimeout(groupId: string, memberId: string): void;
   /**

@@ -13,6 +13,7 @@ import type { Field } from '#core/events/event-fields.ts';
 import type { EventType } from '#core/events/events.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { findSilentMembers } from '../clients/silent-members.ts';
 import type { ClusterPartition } from './cluster.ts';
 import { describeTopic, type ObservedLab } from './lab-state.ts';
 
@@ -58,6 +59,7 @@ export class StateReporter {
   #isClosed = false;
   #pauseEndMs = 0;
   #cancelTimer: Cancel | undefined;
+  #cancelSilenceCheck: Cancel | undefined;
 
   constructor(lab: ObservedLab) {
     this.#lab = lab;
@@ -118,6 +120,7 @@ export class StateReporter {
   close(): void {
     this.#isClosed = true;
     this.#unsubscribe();
+    this.#cancelSilenceCheck?.();
     this.#cancelTimer?.();
     this.#due = undefined;
   }
@@ -196,6 +199,23 @@ export class StateReporter {
       const state = findChange(GROUP_STATE, group, recorded.get(groupId));
       if (state) bus.publish('group.described', { groupId, topics: listTopics(state), state });
     }
+    this.#reportSilence();
+  }
+
+  #reportSilence(): void {
+    const { bus, clock, history } = this.#lab;
+    let nextMs = Infinity;
+    for (const group of history.cluster.groups.values()) {
+      const { groupId } = group;
+      const { members, dueMs } = findSilentMembers(this.#lab, group);
+      nextMs = Math.min(nextMs, dueMs);
+      if (JSON.stringify(members) !== JSON.stringify(history.rebalances.silent.get(groupId) ?? []))
+        bus.publish('group.silenceChanged', { groupId, members });
+    }
+    // No event marks a missing heartbeat.
+    this.#cancelSilenceCheck?.();
+    if (nextMs < Infinity)
+      this.#cancelSilenceCheck = clock.schedule(nextMs - clock.nowMs(), () => this.request('groups'));
   }
 }
 
@@ -208,6 +228,7 @@ function findExtent({ type, data }: AnyEvent): Extent | undefined {
   if (type === 'log.appended') return data.topic === CONSUMER_OFFSETS ? 'groups' : undefined;
   if (type === 'frame.exchanged') return data.groupId ? 'groups' : undefined;
   if (type === 'group.stateChanged' || type === 'group.offsetCommitted') return 'groups';
+  if (type === 'process.stateChanged' || (type === 'client.observed' && data.hasLeft)) return 'groups';
   // A new transactional ID needs its owner.
   if (type === 'txn.stateChanged') return data.cause === 'initProducerId' ? 'all' : undefined;
   return TRIGGERS.has(type) ? 'all' : undefined;

@@ -33,6 +33,8 @@
     /** The view's clients that belong in this column. */
     readonly clients: readonly SystemClient[];
     readonly selected: SystemClient | undefined;
+    /** The time of the view (epoch ms). */
+    readonly nowMs: number;
     /** Without connectors, a card describes its latest message if that failed. */
     readonly hasConnectors: boolean;
     /** Whether the parent has a fixed height, so that cards need to fold only when they exceed it. */
@@ -57,6 +59,7 @@
     lanes,
     clients,
     selected,
+    nowMs,
     hasConnectors,
     fillsParent,
     isBrief,
@@ -187,6 +190,10 @@
     return last && member && (member.committedOffset ?? 0) > last.offset;
   }
 
+  function countSeconds(expiresAtMs: number | undefined): number {
+    return expiresAtMs === undefined ? 0 : Math.max(1, Math.ceil((expiresAtMs - nowMs) / 1000));
+  }
+
   /** A lane names the error of a rejected write, but a coordinator's error has no other place. */
   function findFailure({ id }: SystemClient) {
     const latest = findLastSent(view, id);
@@ -281,6 +288,12 @@
         {@render fenced?.(client)}
       {/if}
       <!-- Below the buttons, which a new row would otherwise move. -->
+      {#if client.wait}
+        {@const { name, values, expiresAtMs } = client.wait}
+        <p class="wait">{t(`client.wait.${name}`, { ...values, seconds: countSeconds(expiresAtMs) })}</p>
+      {:else if client.expiresAtMs}
+        <p class="detail" role="timer">{t('client.silent', { seconds: countSeconds(client.expiresAtMs) })}</p>
+      {/if}
       {@render (showsGroup ? received : input)(client)}
       <CauseNote {view} node="client:{client.id}" />
       {#if failure}
@@ -387,6 +400,10 @@
     column-gap: 0.24em;
     color: var(--text-3);
   }
+  .wait {
+    color: var(--status-open);
+  }
+  .wait,
   .failure {
     font-weight: var(--fw-strong);
     overflow-wrap: anywhere;

@@ -199,6 +199,8 @@
   const unread = $derived.by(() => {
     const topic = topics.filter(({ name }) => isOpen(name)).at(view.protocol ? 0 : -1);
     if (!draws('consumers') || topic?.partitionCount !== listLanes(topic?.name).length) return undefined;
+    // Beside a consumer that waits, the records that another would receive only distract.
+    if (!script && consumers.some(({ wait }) => wait)) return undefined;
     // A lesson or a slide has no room for both a consumer's card and the preview.
     const readers = consumers.filter((client) => isPlain || !hasDeparted(client));
     return readers.some((client) => client.topics.includes(topic.name)) ? undefined : topic.name;
@@ -260,6 +262,7 @@
     {lanes}
     {clients}
     {selected}
+    {nowMs}
     hasConnectors={!isStacked}
     fillsParent={controls !== undefined && !isStacked && clients !== others}
     isBrief={isPlain}

@@ -88,6 +88,13 @@ export const systemEn = {
   'client.assignment.notMember': 'not in the group',
   'client.assignment.unknown': 'assignment unknown',
   'client.assignment.commitsFor': 'commits the offsets of {client}',
+  'client.silent': 'Still a member. Its session times out in {seconds, number} s.',
+  'client.wait.silentMember':
+    'Waits {partition, select, none {for} other {to take over {partition} from}} {member}, whose session times out in {seconds, number} s.',
+  'client.wait.surplusMember':
+    'Receives nothing: {members, number} members share {count, plural, one {# partition} other {# partitions}}.',
+  'client.wait.startedAtEnd':
+    'Started at the end, at offset {offset} of {partition}. Receives only new records.',
   'client.noTransactions': 'No transactions',
   'client.read': 'Read from {topic}:',
   'client.readAgain': 'Read again from {topic}:',

@@ -89,6 +89,12 @@ export const systemKo: Record<keyof typeof systemEn, string> = {
   'client.assignment.notMember': '그룹에 없음',
   'client.assignment.unknown': '할당 알 수 없음',
   'client.assignment.commitsFor': '{client}의 오프셋을 커밋',
+  'client.silent': '아직 그룹의 멤버입니다. {seconds, number}초 뒤에 세션이 만료됩니다.',
+  'client.wait.silentMember':
+    '{partition, select, none {} other {{partition} 파티션을 가진 }}{member}의 세션 만료를 기다립니다. {seconds, number}초 남았습니다.',
+  'client.wait.surplusMember':
+    '멤버는 {members, number}개인데 파티션은 {count, number}개뿐이라 받는 레코드가 없습니다.',
+  'client.wait.startedAtEnd': '{partition}의 끝(오프셋 {offset})에서 시작해 새 레코드만 받습니다.',
   'client.noTransactions': '트랜잭션 사용 안 함',
   'client.read': '{topic}에서 읽음:',
   'client.readAgain': '{topic}에서 다시 읽음:',

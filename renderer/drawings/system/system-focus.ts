@@ -49,11 +49,12 @@ export function hasDeparted({ status }: SystemClient): boolean {
   return DEPARTED_STATUSES.includes(status) || status === 'disconnected';
 }
 
-/** A producer whose connection now serves another transactional ID is only disconnected. An open transaction still needs its card. */
+/** A producer whose connection now serves another transactional ID is only disconnected. An open transaction or session still needs its card. */
 function hasFinished(
-  { status, transactionalId, heldEpoch }: SystemClient,
+  { status, transactionalId, heldEpoch, expiresAtMs }: SystemClient,
   { transactions }: SystemView,
 ): boolean {
+  if (expiresAtMs !== undefined) return false;
   const state = transactions.find((each) => each.transactionalId === transactionalId)?.state;
   if (state === 'Ongoing' && heldEpoch?.standing === 'current') return false;
   return DEPARTED_STATUSES.includes(status) || (status === 'disconnected' && state !== undefined);
@@ -72,7 +73,7 @@ export function listFolded(view: SystemView, selected: SystemClient | undefined)
 
 /**
  * Returns the least size of each card that never folds to a line, by process ID: the selected one, its other instances or group members,
- * and the consumers of its output.
+ * the consumers of its output, and any of those that wait or are waited for.
  */
 export function sizeCards(
   { clients }: SystemView,
@@ -88,7 +89,12 @@ export function sizeCards(
       selected.role !== 'consumer' &&
       topics.includes(selected.topics.at(-1) ?? ''),
   );
-  const summarised = [...peers.slice(-SUMMARIES_MAX), ...consumers.slice(0, SUMMARIES_MAX)];
+  const stalled = [...peers, ...consumers].filter(({ wait, expiresAtMs }) => wait ?? expiresAtMs);
+  const summarised = [
+    ...peers.slice(-SUMMARIES_MAX),
+    ...consumers.slice(0, SUMMARIES_MAX),
+    ...stalled.slice(-SUMMARIES_MAX),
+  ];
   return new Map([...summarised.map(({ id }): [string, CardSize] => [id, 'summary']), [selected.id, 'open']]);
 }
 

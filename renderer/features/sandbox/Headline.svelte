@@ -36,10 +36,14 @@
   const { headline, detail } = $derived(
     isRestored ? formatRestored() : moment ? formatMoment(moment, t) : formatInvitation(),
   );
-  const { checker, partition, transactionalId, errorCode, endedBy } = $derived(moment?.values ?? {});
+  const { checker, partition, transactionalId, errorCode, endedBy, firstSequence } = $derived(
+    moment?.values ?? {},
+  );
   /** The usual causes of an error whose actual cause is not recorded. */
   const error = $derived(
-    moment?.name === 'rejected' && !endedBy ? formatErrorCode(Number(errorCode), translator) : undefined,
+    moment?.name === 'rejected' && !endedBy && !firstSequence
+      ? formatErrorCode(Number(errorCode), translator)
+      : undefined,
   );
   const nodes = $derived({
     client: `client:${moment?.processId}`,

@@ -1,7 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import type { CoordinatorTimer } from '../../runtime/coordinator-timer.ts';
+import type { CoordinatorTimer, PendingTimeout } from '../../runtime/coordinator-timer.ts';
 import type { SyncGroupResult } from '../group-requests.ts';
 import { type ClassicGroup, type GroupState, joinErrorResponse } from './classic-group.ts';
 import type { ClassicMember } from './classic-member.ts';
@@ -218,6 +218,13 @@ export class ClassicRebalance {
         this.#completeJoin(group, 'members that did not rejoin were removed');
       }
     });
+  }
+
+  /** Returns a member's session timeout, or undefined while a pending request keeps the member alive. */
+  findSession(group: ClassicGroup, memberId: string): PendingTimeout | undefined {
+    const member = group.members.get(memberId);
+    if (member === undefined || member.isAwaitingJoin || member.syncCallback !== undefined) return undefined;
+    return this.#timers.find(memberTimerKey(group, memberId));
   }
 
   cancelMemberTimer(group: ClassicGroup, memberId: string): void {

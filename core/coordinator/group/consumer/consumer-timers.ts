@@ -1,4 +1,4 @@
-import type { CoordinatorTimer } from '../../runtime/coordinator-timer.ts';
+import type { CoordinatorTimer, PendingTimeout } from '../../runtime/coordinator-timer.ts';
 
 /** Fences a member. If `memberEpoch` is given, does so only if the member is still at that epoch. */
 export type FenceMember = (fence: {
@@ -32,6 +32,10 @@ export class ConsumerTimers {
   /** Starts or restarts the member's session timeout. */
   scheduleSessionTimeout(memberKey: GroupMemberKey, timeoutMs: number): void {
     this.#schedule('session', memberKey, { timeoutMs, reason: 'its session expired' });
+  }
+
+  findSession(memberKey: GroupMemberKey): PendingTimeout | undefined {
+    return this.#timer.find(timerKey('session', memberKey));
   }
 
   /** Starts the timeout within which the member must revoke its partitions and advance past `memberEpoch`. */

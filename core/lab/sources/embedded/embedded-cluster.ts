@@ -159,6 +159,10 @@ export class EmbeddedCluster implements Cluster {
     },
     rollSegment: (partition) => rollSegment(this.#router, partition),
     cleanLog: (partition) => cleanLog(this.#router, partition),
+    findSession: (groupId, memberId) => {
+      const node = this.#router.findCoordinator(CONSUMER_OFFSETS, groupId);
+      return node?.state === 'running' ? node.broker.groups.findSession(groupId, memberId) : undefined;
+    },
     skipToSessionTimeout: (groupId, memberId) =>
       this.#requireCoordinator(CONSUMER_OFFSETS, groupId).groups.expireSession(groupId, memberId),
     skipToTimeout: (transactionalId) => {

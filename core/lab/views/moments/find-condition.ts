@@ -13,6 +13,7 @@ import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults
 import { type HeadlineView, UNATTENDED_AGE_MIN_MS } from '#core/lab-api/views/moment-views.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { isAlive, isPaused, isUnattended, nameClient } from './change.ts';
+import { listWaits } from './consumer-waits.ts';
 import { describeMessage } from './narrate-steps.ts';
 
 type Found = NonNullable<HeadlineView['condition']> | undefined;
@@ -41,6 +42,7 @@ const RULES: readonly ((sandbox: Sandbox) => Found)[] = [
   findPausedReplica,
   findBrokerHold,
   findBlockedLso,
+  findWaitingConsumer,
   findAbsentBrokers,
 ];
 
@@ -169,6 +171,18 @@ function hidesRecords({ history, at }: Sandbox, state: Sandbox['partitions'][num
       ?.read(at)
       .filter(({ append }) => append.baseOffset >= state.lastStableOffset && !isOpen(append))
       .some((copy) => ['committed', 'plain'].includes(partition.getStatus(copy, at))),
+  );
+}
+
+/** Prefers the headline's own client, and then the newest. */
+function findWaitingConsumer(sandbox: Sandbox): Found {
+  const topics = listSubjectTopics(sandbox);
+  const waits = listWaits(sandbox).filter(({ topic }) => topic === undefined || sandbox.includesTopic(topic));
+  const found =
+    waits.find(({ card }) => card === sandbox.subject?.processId) ??
+    waits.findLast(({ topic }) => topics.length === 0 || topics.includes(topic ?? ''));
+  return (
+    found && { name: found.wait.name, values: { ...nameClient(sandbox, found.card), ...found.wait.values } }
   );
 }
 

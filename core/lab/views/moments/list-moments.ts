@@ -214,6 +214,12 @@ function isOpening(entry: Entry, open: Moment): boolean {
     case 'brokerChanged':
       return entry.state === 'stopping' || entry.state === 'starting';
     default:
-      return ['transactionBegun', 'rebalanceBegun', 'processReplaced', 'timeSkipped'].includes(entry.kind);
+      return [
+        'sessionExpired',
+        'transactionBegun',
+        'rebalanceBegun',
+        'processReplaced',
+        'timeSkipped',
+      ].includes(entry.kind);
   }
 }

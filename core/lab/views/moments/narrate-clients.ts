@@ -124,6 +124,32 @@ export function narrateInitialization(entry: Entry<'epochAssigned'>, context: Co
   return { ...base, name: 'replaced', values: { ...values, previous: toProcessLabel(holder) ?? 'unknown' } };
 }
 
+/** Narrates the start of a wait for a silent member, so that a story has a step for it. The condition explains the wait. */
+export function narrateDelayedJoin(
+  { processId, groupId }: Entry<'joinDelayed'>,
+  { history, at }: Context,
+): Change | undefined {
+  // A processor's start is told by its epoch.
+  if (history.processes.find(processId, at)?.settings.transactionalId) return undefined;
+  // An external consumer names no topic until it has an assignment.
+  const partition = history.cluster.groups.get(groupId, at)?.partitions[0];
+  const weight = isExternalProcess(processId) ? 'fault' : 'action';
+  return { name: 'joining', processId, partition, values: { groupId }, weight, key: toStartKey(processId) };
+}
+
+/** Narrates the return of a static member. That of a lab's processor is told by its restart. */
+export function narrateReturn(entry: Entry<'memberReturned'>, { history, at }: Context): Change | undefined {
+  const { processId, groupId, partitionCount: count } = entry;
+  if (history.processes.find(processId, at)?.settings.consumer?.role === 'processor') return undefined;
+  const previous =
+    entry.previous === processId
+      ? 'none'
+      : toProcessLabel(history.externalClients.findCard(entry.previous, at));
+  const isProgress = history.externalClients.findCard(processId, at) !== processId;
+  const weight = isExternalProcess(processId) ? undefined : 'action';
+  return { name: 'returned', processId, values: { groupId, previous, count }, isProgress, weight };
+}
+
 /** Narrates a completed rebalance. */
 export function narrateRebalance(
   entry: Entry<'groupRebalanced'>,

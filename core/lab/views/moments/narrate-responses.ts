@@ -1,7 +1,7 @@
 /** The moments that only a response shows: rejections, and requests that succeed without a change of a transaction. */
 
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { Request } from '#core/history/entities.ts';
+import type { Attempt, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import { findErrorCode, getCallerOutcome, isDiscarded } from '#core/history/request.ts';
@@ -75,7 +75,26 @@ export function narrateRejectedWrite(
   const partitionEpoch = write.checker === 'partition' ? currentEpoch : null;
   const isRetry = Boolean(attempt?.evidence);
   const failure = narrateFailure({ ...write, call: 'write', partitionEpoch, isRetry }, context);
-  return failure && { ...base, ...failure, values: { ...failure.values, partition: partitionName(write) } };
+  const isOutOfOrder = write.errorCode === ERRORS.OUT_OF_ORDER_SEQUENCE_NUMBER.code && !write.isInjected;
+  const overtaking = isOutOfOrder && attempt && describeOvertaking(attempt, write, context);
+  const values = { ...failure?.values, ...overtaking, partition: partitionName(write) };
+  return failure && { ...base, ...failure, values };
+}
+
+/** Returns the sequence number with which a later batch began a producer's state in a partition, before its first batch was retried. */
+function describeOvertaking(
+  { sent, batch }: Attempt,
+  { producerId, producerEpoch }: Entry<'rejected'>['write'],
+  { history, at }: Context,
+): NarrationValues | undefined {
+  if (sent.baseSequence !== 0) return undefined;
+  const first = history.partitions
+    .find(sent, at)
+    ?.read(at)
+    .find(({ append }) => append.producerId === producerId && append.producerEpoch === producerEpoch);
+  const isLater =
+    first && first.append.baseSequence > 0 && first.seq > (batch.attempts[0]?.request.seq ?? at);
+  return isLater ? { firstSequence: first.append.baseSequence } : undefined;
 }
 
 /**

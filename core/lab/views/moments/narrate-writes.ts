@@ -8,6 +8,7 @@ import {
   getFate,
   isCertainRetry,
   isLostToReusedSequence,
+  isOvertaken,
 } from '#core/history/batch.ts';
 import type { Attempt, Copy, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
@@ -72,12 +73,16 @@ export function narrateAppend({ copy }: Entry<'appended'>, context: Context): Ch
     const cause = context.findPrevious(processId);
     // An earlier copy that is no duplicate was lost with its leader.
     const wasLost = attempt.batch.attempts.some((each) => each.copy && each.copy.seq < copy.seq);
+    // The headline would otherwise keep calling the batch that overtook this one the latest.
+    const isReordered = isOvertaken(copy);
+    const isAwaited =
+      wasLost || RETRY_CAUSES.includes(cause?.name) || (isReordered && cause?.name === 'stored');
     return {
       ...base,
       name: 'retried',
+      values: { ...base.values, ...(isReordered && { reordered: 'true' }) },
       isProgress: append.isTransactional,
-      weight:
-        wasLost || RETRY_CAUSES.includes(cause?.name) ? cause?.weight : weighUnrequested(processId, context),
+      weight: isAwaited ? cause?.weight : weighUnrequested(processId, context),
     };
   }
   if (reads === undefined)

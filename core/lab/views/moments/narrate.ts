@@ -18,6 +18,8 @@ const RULES: { readonly [Kind in Entry['kind']]: Rule<Kind> | null } = {
   clientReconnected: clients.narrateConnection,
   clientDisconnected: clients.narrateConnection,
   epochAssigned: clients.narrateInitialization,
+  joinDelayed: clients.narrateDelayedJoin,
+  memberReturned: clients.narrateReturn,
   groupRebalanced: clients.narrateRebalance,
 
   batchChanged: writes.narrateBuffering,

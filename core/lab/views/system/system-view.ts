@@ -6,6 +6,7 @@ import type { SystemClient, SystemView } from '#core/lab-api/views/system-views.
 import type { LabState } from '../../sources/lab-state.ts';
 import { classifyOldEpoch } from '../client-status.ts';
 import { listExternalClients } from '../external-client-views.ts';
+import { listSilentMembers, listWaits } from '../moments/consumer-waits.ts';
 import { toProcessView } from '../process-views.ts';
 import { listGroups, listTransactions } from './coordinators.ts';
 import { connect } from './links.ts';
@@ -39,7 +40,7 @@ export function buildSystemView(
     ...findEarlierInstance(process, state),
   }));
   const external = listExternalClients(state).map((client) => toExternalClient(client, state));
-  const all = [...own, ...external];
+  const all = addWaits([...own, ...external], state);
   const named = all.filter(({ id, clientId, consumer }) =>
     scope.process ? [id, consumer?.id].includes(scope.process) : scope.clientIds.includes(clientId),
   );
@@ -63,6 +64,20 @@ export function buildSystemView(
   const skippedMs = sumSkips(state, parts, script?.afterSeq ?? Math.max(0, ...writeSeqs));
   const protocol = script && !script.showsState ? null : buildProtocolView(state, parts, script);
   return { seq: Math.min(at, history.last), ...parts, links, messages, skippedMs, protocol };
+}
+
+function addWaits(clients: readonly SystemClient[], state: LabState): SystemClient[] {
+  const waits = listWaits(state);
+  const silent = state.history.cluster.groups
+    .values(state.at)
+    .flatMap((group) => listSilentMembers(state, group));
+  return clients.map((client) => {
+    const { wait } = waits.find(({ card }) => card === client.id) ?? {};
+    const { expiresAtMs } = silent.find(({ card }) => card === client.id) ?? {};
+    // The status "left" would read as having left the group.
+    const status = expiresAtMs && client.status === 'left' ? 'disconnected' : client.status;
+    return { ...client, status, ...(wait && { wait }), ...(expiresAtMs && { expiresAtMs }) };
+  });
 }
 
 /** Adds up the skips of the client that was skipped last. Those of different clients overlap. */

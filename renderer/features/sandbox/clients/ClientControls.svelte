@@ -42,7 +42,12 @@
   const latestCall = $derived(
     labStore.system.value?.protocol?.calls.find((each) => each.processId === client.id),
   );
-  const hint = $derived(process && session.lab && findCardHint(process, session.lab, latestCall));
+  const hint = $derived.by(() => {
+    const found = process && session.lab && findCardHint(process, session.lab, latestCall);
+    // The card itself explains a wait, and counts down every session timeout but a remote cluster's.
+    if (found?.name === 'noHeartbeats') return session.isRemote ? found : undefined;
+    return client.wait && found?.tone === 'note' ? undefined : found;
+  });
   let focused: HTMLElement | undefined;
 
   // A button that its own action disables, such as Commit, would leave the keyboard focus on the page's body.

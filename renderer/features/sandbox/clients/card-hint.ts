@@ -47,7 +47,6 @@ const HINTS = {
     ['brokerDown', 'note', (it) => it.consumption && it.isBrokerDown],
     ['noTopic', 'note', (it) => it.consumption?.partitions.length === 0],
     ['joining', 'note', (it) => it.consumption?.hasJoined === false],
-    ['unassigned', 'note', (it) => it.assigned?.length === 0],
     ['findingOffsets', 'note', (it) => it.assigned?.some(({ position }) => position === null)],
     ['otherVersion', 'note', (it) => it.transactionVersion && it.transactionVersion !== it.versionAtRestart],
     // After Begin, and after a delayed EndTxn has ended the transaction.

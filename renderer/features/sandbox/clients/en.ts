@@ -45,7 +45,6 @@ export const clientsEn = {
   'hint.begun': 'Only the producer is in a transaction. The coordinator has none open.',
   'hint.noTopic': 'Create the input topic to continue.',
   'hint.joining': 'Joining the group…',
-  'hint.unassigned': 'Each partition has only one consumer in a group, and none is left.',
   'hint.findingOffsets': 'Waiting for the group’s offsets, which an open transaction can block.',
   'hint.otherVersion': 'Still uses TV{version}. Kill and restart it to use TV{selected}.',
   'hint.lag': 'Group lag: {lag, plural, one {# offset} other {# offsets}}, including any markers.',

@@ -45,8 +45,6 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'hint.begun': '프로듀서만 트랜잭션을 진행 중입니다. 코디네이터에는 열린 트랜잭션이 없습니다.',
   'hint.noTopic': '입력 토픽을 만들면 이어서 읽습니다.',
   'hint.joining': '그룹에 참여하는 중…',
-  'hint.unassigned':
-    '각 파티션은 그룹 안에서 한 컨슈머만 읽는데, 이 컨슈머에게 할당할 파티션이 남아 있지 않습니다.',
   'hint.findingOffsets':
     '그룹의 오프셋을 기다리는 중입니다. 열린 트랜잭션 때문에 오프셋이 확정되지 않았을 수 있습니다.',
   'hint.otherVersion':

@@ -31,6 +31,12 @@ export const momentsEn = {
     '{subject} {change, select, joined {joined} replaced {replaced {previous} in} other {is no longer in}} the group {groupId}.',
   'moment.rebalance.detail':
     '{count, plural, =0 {The group assigns each partition to at most one member.} other {This rebalance moved {count, plural, one {# partition.} other {# partitions. For example,}} {to} took {partition} from {from}. It continues at the group’s committed offset, if there is one.}}',
+  'moment.joining': '{subject} requested to join the group {groupId}.',
+  'moment.joining.detail': 'A new member receives records only after the group has assigned it partitions.',
+  'moment.returned':
+    '{subject} {previous, select, none {returned to} other {took {previous}’s place in}} the group {groupId} without a rebalance.',
+  'moment.returned.detail':
+    'It has the same group.instance.id{previous, select, none { as before} other { as {previous}}}, so it {count, plural, =0 {is the same static member} one {keeps that static member’s partition} other {keeps that static member’s # partitions}}. The other members are not interrupted.',
   'moment.expired': 'The coordinator removed {expired}, whose session had timed out without a heartbeat.',
   'moment.offsetsCommitted': '{subject} committed its offsets.',
   'moment.offsetsCommitted.detail':
@@ -66,6 +72,7 @@ export const momentsEn = {
   'moment.retried': '{subject} retried, and the broker stored the batch once.',
   'moment.retried.detail':
     'The first attempt left nothing in the leader’s log. The retried batch is at offset {offset} of {partition}.',
+  'moment.reordered': 'A later batch was stored first, so the order of the records changed.',
   'moment.duplicated':
     '{evidence, select, likely {The broker probably stored a duplicate from {client}} other {{subject} retried, and the broker stored a duplicate batch}}.',
   // The stored stories of earlier versions have no `cause`.
@@ -107,6 +114,8 @@ export const momentsEn = {
   'moment.rejected': 'The {call} from {client} returned an error.',
   'moment.rejected.detail':
     '{isInjected, select, true {An injected fault returned} other {The response was}} {error}.',
+  'moment.firstSequence':
+    'The producer’s first batch failed, and the broker had no sequence number to compare with yet, so it stored a later batch (sequence {firstSequence}). It now rejects every retry of the first batch (sequence 0), as Kafka does. Idempotence keeps the order only once a batch is stored.',
   'moment.fenced':
     'The broker rejected {client}’s {call}, because {cause, select, timeout {its transaction had timed out} both {it had timed out and {by} has replaced it} other {{by} has replaced {client}}}.',
   'moment.fenced.detail':
@@ -320,6 +329,12 @@ export const momentsEn = {
     '{Client} sent another EndTxn, and the first is still held. Delivered during the next transaction, it can wrongly end that one under TV1. TV2 prevents this.',
   'condition.blocked':
     'The {isDecided, select, true {} other {open }}transaction of {client} blocks the LSO. read_committed consumers wait at offset {offset} of {partition}.',
+  'condition.silentMember':
+    '{isGone, select, true {{member} stopped without leaving the group} other {No heartbeats arrive from {member}}}, so {client} {partition, select, none {is assigned no partitions} other {cannot take over {partition}}} until {member}’s session times out ({setting} = {timeoutMs}).{advice, select, close { Wait for that. Next time, close the consumer before its program ends.} restart { Wait for that, or restart {member} with the same group.instance.id.} other {}}',
+  'condition.surplusMember':
+    '{Client} receives nothing, because the group has {members, number} members, {topic} has {count, plural, one {# partition} other {# partitions}}, and each partition goes to one member. Use more partitions or fewer members, or give {client} its own group.id.',
+  'condition.startedAtEnd':
+    '{Client} had no committed offset and started at the end of {partition}, as auto.offset.reset=latest does. Send a new record. To read the old ones, use a new group.id with auto.offset.reset=earliest (console consumer: --from-beginning; KafkaJS: fromBeginning: true).',
   'condition.brokerAbsent':
     '{count, plural, one {Broker {nodeIds} is} other {Brokers {nodeIds} are}} not running. Other replicas in the ISR lead the partitions, and a broker rejoins the ISR once it has caught up.',
 };

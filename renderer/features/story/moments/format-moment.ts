@@ -21,6 +21,8 @@ const ADDITIONS = [
   'indexFile',
   'tombstone',
   'noClientId',
+  'reordered',
+  'firstSequence',
 ] as const;
 const COMPACTION_LIMITS = [
   ...['logEnd', 'activeSegment', 'openTransaction', 'highWatermark'],

@@ -31,6 +31,12 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{subject:이/가} {groupId} {change, select, joined {그룹에 참여했습니다} replaced {그룹에서 {previous:을/를} 대체했습니다} other {그룹에서 빠졌습니다}}.',
   'moment.rebalance.detail':
     '{count, plural, =0 {그룹은 각 파티션을 한 멤버에게만 할당합니다.} other {리밸런스로 파티션 #개가 재할당되었습니다. {count, plural, =1 {} other {그중 }}{from:이/가} 읽던 {partition} 파티션은 {to:이/가} 맡습니다. 커밋된 오프셋이 있으면 거기서부터 이어서 읽습니다.}}',
+  'moment.joining': '{subject:이/가} {groupId} 그룹에 참여를 요청했습니다.',
+  'moment.joining.detail': '새 멤버는 그룹에서 파티션을 할당받아야 레코드를 받습니다.',
+  'moment.returned':
+    '{subject:이/가} 리밸런스 없이 {groupId} {previous, select, none {그룹에 복귀했습니다} other {그룹에서 {previous}의 자리를 이어받았습니다}}.',
+  'moment.returned.detail':
+    'group.instance.id가 {previous, select, none {이전과} other {{previous}의 것과}} 같으므로 {count, plural, =0 {같은 정적 멤버로 취급됩니다} other {그 정적 멤버의 파티션 #개를 그대로 맡습니다}}. 다른 멤버는 멈추지 않습니다.',
   'moment.expired': '하트비트가 끊겨 세션이 만료되었기 때문에 코디네이터가 {expired:을/를} 제외했습니다.',
   'moment.offsetsCommitted': '{subject:이/가} 오프셋을 커밋했습니다.',
   'moment.offsetsCommitted.detail': '재시작이나 리밸런스 뒤에 {groupId} 그룹은 이 오프셋부터 읽습니다.',
@@ -64,6 +70,7 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.retried': '{subject:이/가} 재전송했고 배치는 한 번만 저장되었습니다.',
   'moment.retried.detail':
     '처음 보낸 배치는 리더의 로그에 없습니다. 재전송한 배치는 {partition}의 오프셋 {offset}에 저장되었습니다.',
+  'moment.reordered': '나중에 보낸 배치가 먼저 저장되어 레코드의 순서가 바뀌었습니다.',
   'moment.duplicated':
     '{evidence, select, likely {{client}의 레코드가 중복 저장된 것으로 보입니다} other {{subject:이/가} 재전송해 배치가 중복 저장되었습니다}}.',
   'moment.duplicated.detail':
@@ -102,6 +109,8 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
   'moment.rejected': '{client}의 {call}에 오류가 반환되었습니다.',
   'moment.rejected.detail':
     '{isInjected, select, true {장애 주입으로 반환된 오류는} other {응답은}} {error}입니다.',
+  'moment.firstSequence':
+    '프로듀서의 첫 배치가 실패했을 때 브로커에는 비교할 시퀀스 번호가 아직 없어서, 뒤의 배치(시퀀스 {firstSequence})가 먼저 저장되었습니다. 이제 첫 배치(시퀀스 0)는 재전송할 때마다 거부되며, Kafka도 똑같이 동작합니다. 멱등성은 배치가 하나 저장된 뒤부터 순서를 보장합니다.',
   'moment.fenced':
     '{cause, select, timeout {트랜잭션이 이미 타임아웃되어} both {타임아웃 뒤에 {by:이/가} {client:을/를} 대체했으므로} other {{by:이/가} {client:을/를} 대체했으므로}} 브로커가 {client}의 {call:을/를} 거부했습니다.',
   'moment.fenced.detail':
@@ -310,6 +319,12 @@ export const momentsKo: Record<keyof typeof momentsEn, string> = {
     '{Client:이/가} EndTxn을 한 번 더 보냈고 처음 요청은 아직 보류 중입니다. 보류된 요청이 다음 트랜잭션 도중에 전달되면 TV1에서는 그 트랜잭션이 잘못 종료될 수 있지만 TV2에서는 영향이 없습니다.',
   'condition.blocked':
     '{client}의 {isDecided, select, true {} other {열린 }}트랜잭션이 LSO를 막고 있습니다. read_committed 컨슈머는 {partition}의 오프셋 {offset}에서 기다립니다.',
+  'condition.silentMember':
+    '{isGone, select, true {{member:이/가} 그룹을 탈퇴하지 않고 종료되어} other {{member}의 하트비트가 끊겨}}, {member}의 세션이 만료될 때까지({setting} = {timeoutMs}) {client:은/는} {partition, select, none {파티션을 할당받지} other {{partition} 파티션을 넘겨받지}} 못합니다.{advice, select, close { 만료를 기다리세요. 다음부터는 프로그램이 끝나기 전에 컨슈머를 닫으세요.} restart { 만료를 기다리거나, 같은 group.instance.id로 {member:을/를} 다시 시작하세요.} other {}}',
+  'condition.surplusMember':
+    '그룹의 멤버는 {members, number}개인데 {topic}의 파티션은 {count, number}개이고 각 파티션은 한 멤버만 읽으므로, {client:은/는} 레코드를 받지 못합니다. 파티션을 늘리거나 멤버를 줄이거나, {client}에 다른 group.id를 지정하세요.',
+  'condition.startedAtEnd':
+    '{Client:은/는} 커밋된 오프셋이 없어 auto.offset.reset=latest의 동작대로 {partition}의 끝에서 시작했습니다. 새 레코드를 보내 보세요. 기존 레코드를 읽으려면 새 group.id에 auto.offset.reset=earliest를 지정하세요(콘솔 컨슈머는 --from-beginning, KafkaJS는 fromBeginning: true).',
   'condition.brokerAbsent':
     '{count, plural, other {{nodeIds}번}} 브로커가 멈춰 있습니다. ISR의 다른 레플리카가 리더를 맡으며, 멈춘 브로커는 다시 실행되어 리더를 따라잡으면 ISR에 복귀합니다.',
 };

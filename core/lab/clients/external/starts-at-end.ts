@@ -1,0 +1,42 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
+import type { Cancel } from '#core/base/clock.ts';
+import { isExternalInstance } from '#core/base/external-process.ts';
+import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
+import type { PartitionOffset } from '#core/events/cluster-fields.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import type { History } from '#core/history/history.ts';
+import { findErrorCode } from '#core/history/request.ts';
+
+const LOOKUPS_MAX = 1_000;
+
+/**
+ * Publishes `client.startedAtEnd`. No request carries `auto.offset.reset`, and programs also look up the latest offset to measure their
+ * lag. The evidence is therefore that lookup, followed by an empty fetch of a consumer that has never received a record. It needs an
+ * event of its own, because a recording keeps empty fetches only briefly.
+ */
+export function reportStartsAtEnd(bus: EventBus, history: History): Cancel {
+  /** By client.id and partition, because a lookup can precede the request that reveals its connection's instance. */
+  const lookups = new BoundedMap<string, PartitionOffset & { readonly seq: number }>(LOOKUPS_MAX);
+  return bus.subscribe(({ seq, process: id, type, data }) => {
+    if (type !== 'frame.exchanged') return;
+    for (const latest of data.latestOffsets ?? [])
+      lookups.set(`${partitionName(latest)} ${data.clientId}`, { ...latest, seq });
+    if (data.fetchedBytes !== 0 || !id || !isExternalInstance(id) || findErrorCode(data) !== 0) return;
+    const client = history.externalClients.find(id);
+    if (client?.isolation !== null || history.rebalances.startsAtEnd.get(id)) return;
+    const offsets = data.partitions.flatMap((name) => {
+      const lookup = lookups.get(`${name} ${data.clientId}`);
+      if (lookup === undefined) return [];
+      const { seq: lookupSeq, ...start } = lookup;
+      // A Java consumer soon commits the offset at which it started.
+      const wasCommitted = history.cluster.groups
+        .get(client.groupId ?? '', lookupSeq)
+        ?.partitions.some((each) => isSamePartition(each, start) && each.committedOffset !== null);
+      const { logStartOffset = Infinity } = history.cluster.findPartition(start) ?? {};
+      return !wasCommitted && logStartOffset < start.offset ? start : [];
+    });
+    // The other listeners have yet to receive this event.
+    if (offsets.length > 0)
+      queueMicrotask(() => bus.publish('client.startedAtEnd', { process: id, offsets }));
+  });
+}

@@ -1,0 +1,138 @@
+/** The reasons why an external consumer receives nothing, live and in both kinds of export. */
+
+import { expect, it } from 'vitest';
+import { sleep } from '#core/base/clock.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { startProgramLab } from '../../../../support/lab/external-programs.ts';
+
+type Config = Readonly<Record<string, string>>;
+
+const EARLIEST = { 'auto.offset.reset': 'earliest' };
+
+async function start() {
+  const { sim, lab, calls, driver, launch } = await startProgramLab();
+  await sim.settle(lab.createTopic('news', 1));
+  const wait = (seconds: number) => sim.settle(sleep(lab.clock, seconds * 1_000));
+  const listClients = async () => (await calls['diagrams.system']({}))?.clients ?? [];
+  return {
+    lab,
+    driver,
+    wait,
+    listClients,
+    async send() {
+      const producer = launch().createProducer({ 'client.id': 'writer' });
+      await sim.settle(producer.send({ topic: 'news', value: 'headline' }));
+      await sim.settle(producer.close());
+      await wait(1);
+    },
+    /** Starts a program that keeps polling, and gives it time to join. */
+    async consume(config: Config = {}) {
+      const program = launch();
+      const consumer = program.createConsumer(config);
+      let isRunning = true;
+      consumer.subscribe(['news']);
+      const polling = (async () => {
+        while (isRunning) await consumer.poll(200);
+      })().catch(() => undefined);
+      await wait(7);
+      return {
+        kill() {
+          isRunning = false;
+          program.kill();
+        },
+        async close() {
+          isRunning = false;
+          await sim.settle(polling.then(() => consumer.close()));
+        },
+      };
+    },
+    /** Returns the reasons on the cards, and the headline's condition. */
+    async read() {
+      const cards = (await listClients()).flatMap(({ id, wait, expiresAtMs }) =>
+        wait || expiresAtMs ? `${toProcessLabel(id)} ${wait?.name ?? 'silent'}` : [],
+      );
+      return [...cards, (await calls['story.headline']({ isLive: true })).condition?.name ?? 'none'];
+    },
+    listMoments: async () => (await calls['story.moments']({ sinceSeq: 0 })).value,
+  };
+}
+
+it('counts down to the removal of a killed member, twice, and keeps the wait in a replay', async () => {
+  const { lab, consume, read, wait, listClients, driver } = await start();
+  let running = await consume();
+  for (const [dead, waiting] of ['AB', 'BC']) {
+    running.kill();
+    running = await consume();
+    expect(await read()).toEqual([`${dead} silent`, `${waiting} silentMember`, 'silentMember']);
+    const { status, expiresAtMs = 0 } = (await listClients()).find((each) => each.expiresAtMs) ?? {};
+    expect(status).toBe('disconnected');
+    await wait((expiresAtMs - lab.clock.nowMs() - 100) / 1_000);
+    expect(await read()).toHaveLength(3);
+    await wait(0.2);
+    expect(await read()).toEqual(['none']);
+    await wait(2);
+  }
+  const { steps } = await driver.expectSameWhenReopened();
+  const waits = steps.filter(({ en }) => en.body.includes('stopped without leaving the group'));
+  expect(waits.map(({ en }) => en.headline)).toEqual([
+    'Consumer B requested to join the group billing.',
+    'Consumer C requested to join the group billing.',
+  ]);
+});
+
+it('blames neither a member that closed, nor one with rare heartbeats', async () => {
+  const { lab, consume, read, wait } = await start();
+  const types = new Set<string>();
+  lab.bus.subscribe(({ type }) => types.add(type));
+  await (await consume()).close();
+  await consume({ 'heartbeat.interval.ms': '15000' });
+  await wait(60);
+  expect(await read()).toEqual(['none']);
+  expect(types).not.toContain('group.silenceChanged');
+});
+
+it('explains a start at the end until a record arrives, and not to a consumer that has read everything', async () => {
+  const { consume, send, read, wait, driver } = await start();
+  await send();
+  await (await consume({ ...EARLIEST, 'group.id': 'archive' })).close();
+  await consume({ 'group.id': 'archive' });
+  await consume({ ...EARLIEST, 'group.id': 'audit', 'enable.auto.commit': 'false' });
+  expect(await read()).toEqual(['none']);
+  await consume();
+  // By now it has committed the offset at which it started.
+  await wait(10);
+  expect(await read()).toEqual(['E startedAtEnd', 'startedAtEnd']);
+  await send();
+  expect(await read()).toEqual(['none']);
+  await consume({ 'group.id': 'late' });
+  expect(await read()).toEqual(['G startedAtEnd', 'startedAtEnd']);
+  const { steps } = await driver.expectSameWhenReopened();
+  expect(steps.filter(({ en }) => en.body.includes('auto.offset.reset=latest'))).toHaveLength(2);
+});
+
+it('explains a surplus member until it gets the partition', async () => {
+  const { consume, read, wait } = await start();
+  const members = { A: await consume(), B: await consume() };
+  const [card = '', condition] = await read();
+  expect([card.slice(2), condition]).toEqual(['surplusMember', 'surplusMember']);
+  await members[card.startsWith('A') ? 'B' : 'A'].close();
+  await wait(5);
+  expect(await read()).toEqual(['none']);
+});
+
+it('does not call the return of a static member a rebalance', async () => {
+  const { consume, listMoments, driver } = await start();
+  let running = await consume({ 'group.instance.id': 'desk-1' });
+  for (let count = 0; count < 2; count++) {
+    await running.close();
+    running = await consume({ 'group.instance.id': 'desk-1' });
+  }
+  expect(
+    (await listMoments()).map(({ name, values }) => [name, values['client'], values['previous']]),
+  ).toEqual([
+    ['rebalance', 'A', undefined],
+    ['returned', 'B', 'A'],
+    ['returned', 'C', 'B'],
+  ]);
+  await driver.expectSameWhenReopened();
+});
