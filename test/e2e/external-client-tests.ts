@@ -81,6 +81,14 @@ export function defineExternalClientTests(software: string, connect: Connect): v
     await expect(sandbox.ui.clients).toHaveText(/left/);
   });
 
+  test('a fault belongs to the card on which it was added', async ({ page, sandbox }) => {
+    await sandbox.start('A');
+    await sandbox.inject('Lose next ACK');
+    await expect(page.getByText('The next ACK to pay (A) will be lost.')).toBeVisible();
+    await sandbox.start('B');
+    await expect(sandbox.ui.button('Lose next ACK')).toHaveAttribute('aria-pressed', 'false');
+  });
+
   test('a commit returns only after its waiting EndTxn is delivered', async ({ sandbox }) => {
     const producer = await sandbox.start('A');
     const offset = await producer.send('k');

@@ -35,7 +35,7 @@ for (const [example, api] of [
       ]);
       await expect(page.getByText(String(application.pid), { exact: true })).toBeVisible();
       await ui.button('Hold next offset commit').click();
-      await expect(page.getByText(/The next offset commit from \S+ will be held/)).toBeVisible();
+      await expect(page.getByText(/The next offset commit from \S+ \([A-Z]\) will be held/)).toBeVisible();
       await sendOrder();
       await expect(page.getByRole('article')).toHaveAccessibleName(new RegExp(`^${api},`));
     } finally {
