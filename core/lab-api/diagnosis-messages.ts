@@ -160,16 +160,16 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.redelivery.crashed':
     '{client} disconnected without committing them or leaving the group, and the coordinator removed it when its session timed out.',
   'diagnosis.redelivery.crashed.advice':
-    'The likely cause is that the program was killed, or ended without closing its consumer. Any of these records that it had processed are processed again, so make it safe to process a record twice.',
+    'The likely cause is that the program was killed, or ended without leaving its group. Any records that it had already processed are processed again, so make it safe to process a record twice.',
   'diagnosis.redelivery.earlier': 'Earlier, the group also received these offsets again: {offsets}.',
   'diagnosis.redelivery.rebalanced.advice':
-    'A rebalance can also reject the commit of a correct consumer. Any of these records that it had processed are processed again.',
+    'A rebalance can also reject the commit of a correct consumer. Any records that the consumer had already processed are processed again.',
   'diagnosis.redelivery.behind':
     'This record returned at two restarts, and both consumers had committed offset {offset}, the record’s own offset. A group resumes at its committed offset, not after it.',
   'diagnosis.redelivery.behind.advice':
     'This is expected if neither consumer finished processing that record. Otherwise, the commit was too low by 1.',
   'diagnosis.redelivery.shutdown':
-    'This is harmless if it shut down before processing them. Otherwise they are processed twice, as when a consumer exceeds the maximum poll interval.',
+    'This is harmless if the consumer shut down before processing the records. Otherwise they are processed twice, as when a consumer exceeds the maximum poll interval.',
   'diagnosis.pending':
     '{producer} sent an offset of group {groupId} for {partition} in a transaction that has been open for {age}.',
   'diagnosis.pending.unread':

@@ -136,10 +136,10 @@ function describeRedelivery(latest: Redelivery, earlier: readonly Redelivery[]) 
     diagnosisMessage('diagnosis.redelivery', params),
     diagnosisMessage(`diagnosis.redelivery.${isBehind ? 'behind' : how}`, params),
   ];
-  const ranges = earlier.map(({ fromOffset: from, toOffset: to }) =>
+  const ranges = [latest, ...earlier.toReversed()].map(({ fromOffset: from, toOffset: to }) =>
     to - from > 1 ? `${from}–${to - 1}` : `${from}`,
   );
-  const offsets = formatList([...new Set(ranges.reverse())]);
+  const offsets = formatList([...new Set(ranges)].slice(1));
   if (offsets) sentences.push(diagnosisMessage('diagnosis.redelivery.earlier', { offsets }));
   return {
     observation: sentences.reduce(joinSentences),

@@ -65,8 +65,11 @@ export function findRedeliveries(history: History): Pick<RequestHistory, 'redeli
   return { redeliveries: [...byName.values()].flat(), hasUnknownReads: reads.hasUnknown };
 }
 
-function findInstance({ processId: id }: Request): string | null {
-  return id !== null && isExternalProcess(id) && !isExternalInstance(id) ? null : id;
+/** Returns null for a request of no known instance. A fault search names its instances by their client.id. */
+function findInstance({ clients }: History, { processId: id }: Request): string | null {
+  const isUnknown =
+    id !== null && isExternalProcess(id) && !isExternalInstance(id) && !clients.findInstance(id);
+  return isUnknown ? null : id;
 }
 
 function toRedelivery(
@@ -120,7 +123,9 @@ function findEnding(
   const { processId, groupId = '', memberId, left, expired, unknown } = member;
   const listMembers = (at: Seq) => history.cluster.groups.get(groupId, at)?.members;
   const hasStopped = (at: Seq) =>
-    hasSenderDied(history, request, at) || history.externalClients.find(processId, at)?.isConnected === false;
+    isExternalInstance(processId)
+      ? !history.externalClients.find(processId, at)?.isConnected
+      : hasSenderDied(history, request, at);
   if (rejection && REMOVAL_ERRORS.includes(rejection.error)) return { ending: 'rejected', ...rejection };
   if (expired && isBy(expired, again.seq) && expired.seq > request.seq) {
     if (!hasStopped(expired.seq)) return { ending: 'removed', atMs: expired.atMs };
@@ -182,7 +187,11 @@ class Reads {
   constructor(history: History) {
     this.#history = history;
     for (const entry of history.listEntries(PRESENT, true))
-      if (entry.kind === 'requestCompleted' && entry.request.api === 'Fetch' && findInstance(entry.request))
+      if (
+        entry.kind === 'requestCompleted' &&
+        entry.request.api === 'Fetch' &&
+        findInstance(history, entry.request)
+      )
         this.#fetchers.set(entry.completion.connection, entry.request.processId);
   }
 
@@ -196,7 +205,8 @@ class Reads {
         if (member.memberId === entry.memberId && !member.left) member.expired = entry;
     } else if (entry.kind === 'requestCompleted') {
       const { connection, fetched } = entry.completion;
-      const processId = (fetched && this.#fetchers.get(connection)) ?? findInstance(entry.request);
+      const processId =
+        (fetched && this.#fetchers.get(connection)) ?? findInstance(this.#history, entry.request);
       // The lab's own readers have no process, and no group.
       if (fetched && processId === null && entry.request.processId !== null) this.hasUnknown = true;
       if (processId === null) return;
