@@ -1,17 +1,17 @@
 /** Formats the results of scenario claims for the terminal. */
 
-import { COURSE_TEXT } from '#core/course/scenarios/catalogue.ts';
+import { formatMessage } from '#core/base/format-message.ts';
+import { CATALOGUE, COURSE_TEXT } from '#core/course/scenarios/catalogue.ts';
+import {
+  CLAIM_MESSAGES,
+  formatCheck,
+  formatVariant,
+  judgeClaim,
+  judgeMisconception,
+  type ObservedCheck,
+} from '#core/lab-api/claim-messages.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
-import type {
-  ClaimConclusion,
-  ClaimOutcome,
-  ScenarioCheckView,
-  ScenarioVariant,
-} from '#core/lab-api/views/scenario-views.ts';
-
-const EXPECTED_LABEL = { en: 'expected', ko: '기댓값' };
-
-type CheckValues = Pick<ScenarioCheckView, 'id' | 'expected' | 'observed'>;
+import type { ClaimConclusion, ClaimOutcome, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 
 /** Formats the `verdict` field of `--json`, for example `holds before 4.0`. The values are a stable interface. */
 export function formatJsonVerdict(verdict: ClaimConclusion): string {
@@ -31,26 +31,8 @@ export function formatJsonVerdict(verdict: ClaimConclusion): string {
   }
 }
 
-/** Formats a claim's conclusion with the wording of the UI. Returns '' if it adds nothing to the claim's result. */
-function formatConclusion({ result, verdict }: ClaimOutcome): string {
-  switch (verdict.kind) {
-    case 'holds':
-      return 'confirmed';
-    case 'doesNotHold':
-      return result === 'failed' ? '' : 'course differs from Kafka';
-    case 'inconclusive':
-      return '';
-    case 'since':
-      return `confirmed since Kafka ${verdict.version}`;
-    case 'until':
-      return `confirmed before Kafka ${verdict.version}`;
-    case 'measured':
-      return `measured: ${verdict.value}`;
-  }
-}
-
 /** Joins the expected or the observed values of the checks for `--json`, for example `order: B0 B1 B2; offsets: 0 11 21`. */
-export function formatCheckValues(checks: readonly CheckValues[], field: 'expected' | 'observed'): string {
+export function formatCheckValues(checks: readonly ObservedCheck[], field: 'expected' | 'observed'): string {
   return checks
     .filter((check) => field === 'observed' || check.expected !== '')
     .map((check) => `${check.id}: ${check[field]}`)
@@ -63,34 +45,41 @@ export function formatScenarioHeading(id: string, language: ScenarioLanguage): s
   return `scenario ${id}${title === undefined ? '' : `: ${title}`}`;
 }
 
-/** Formats a claim's result and statement, followed by one labelled line per check. */
+/** Formats a claim and the misconceptions that the run tested, each with its result, and one labelled line per check. */
 export function formatClaim(
   outcome: ClaimOutcome,
   run: {
     /** The Kafka release and transaction version of the run, or null if unknown. */
     readonly variant: ScenarioVariant | null;
     readonly scenario: string;
-    readonly checks: readonly CheckValues[];
+    readonly checks: readonly ObservedCheck[];
     readonly language: ScenarioLanguage;
   },
 ): readonly string[] {
-  const { claim, result, sources } = outcome;
-  const { variant, scenario, checks, language } = run;
+  const { claim, sources } = outcome;
+  const { scenario, checks, language } = run;
   const { claims, scenarios } = COURSE_TEXT[language];
-  const versions =
-    variant === null
-      ? []
-      : [`built-in broker as ${variant.release ?? variant.profile}`, `TV${variant.transactionVersion}`];
-  const labels = [...versions, ...sources];
-  const labelSuffix = labels.length === 0 ? '' : ` (${labels.join(', ')})`;
-  const heading = `${result.toUpperCase()} ${claim} ${formatConclusion(outcome)}`.trimEnd();
-  const statement = claims[claim]?.statement ?? '';
+  const messages = CLAIM_MESSAGES[language];
+  const variants = CATALOGUE.flatMap((each) => (each.claims.includes(claim) ? each.variants : []));
+  const variant = run.variant && formatVariant(run.variant, variants);
+  const claimRun = { outcome, checks, variant, text: scenarios[scenario], language };
+  const origin = [
+    ...(variant === null ? [] : [formatMessage(messages.observed, { variant })]),
+    ...sources.flatMap((source) => (source === 'measured' ? [] : messages.sources[source])),
+  ];
   return [
-    `${heading}${labelSuffix} ${statement}`,
-    ...checks.map(({ id, expected, observed }) => {
-      // A snapshot from another version can contain checks that have no label here.
-      const label = scenarios[scenario]?.checks[id] ?? id;
-      return `      ${label}: ${observed}${expected === '' ? '' : ` (${EXPECTED_LABEL[language]} ${expected})`}`;
+    `${claim} "${claimRun.text?.statement ?? claims[claim]?.statement ?? ''}"`,
+    `    ${judgeClaim(claimRun).sentence}`,
+    ...(origin.length === 0 ? [] : [`    ${origin.join('; ')}:`]),
+    ...checks.map((check) => `      ${formatCheck(check, claimRun).join(': ')}`),
+    ...(claims[claim]?.misconceptions ?? []).flatMap((misconception) => {
+      const { sentence, evidence } = judgeMisconception(misconception, claimRun);
+      if (evidence === undefined) return [];
+      return [
+        `${formatMessage(messages.misconception, { claim })} "${misconception.statement}"`,
+        `    ${sentence}`,
+        `      ${evidence}`,
+      ];
     }),
   ];
 }

@@ -4,10 +4,12 @@
  */
 
 import { resolve } from 'node:path';
+import { formatMessage } from '#core/base/format-message.ts';
 import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import type { Scenario } from '#core/lab/runs/scenarios/scenario.ts';
+import { CLAIM_MESSAGES } from '#core/lab-api/claim-messages.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import {
   type ClaimId,
@@ -127,10 +129,10 @@ async function runAllVariants(lab: Lab, selected: readonly Scenario[], args: Run
       printClaim(view, outcome, elapsedMs, args);
     }
   }
-  const totals = SCENARIO_RESULTS.map(
-    (kind) => `${outcomes.filter(({ result }) => result === kind).length} ${kind}`,
+  const totals = Object.fromEntries(
+    SCENARIO_RESULTS.map((kind) => [kind, outcomes.filter(({ result }) => result === kind).length]),
   );
-  if (!args.json) printLine(totals.join(', '));
+  if (!args.json) printLine(formatMessage(CLAIM_MESSAGES[args.language].totals, totals));
   return outcomes.every(({ ok }) => ok) ? EXIT_OK : EXIT_FAILED;
 }
 

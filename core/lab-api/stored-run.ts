@@ -48,6 +48,8 @@ const CHECK = v.object({
   id: COERCED_STRING,
   expected: COERCED_STRING,
   observed: COERCED_STRING,
+  supportsClaim: v.exactOptional(v.boolean()),
+  supportsMisconception: v.exactOptional(v.boolean()),
 });
 const VARIANT = v.object({
   profile: v.picklist(['2.x', '3.x', '4.x']),

@@ -372,7 +372,9 @@ test('checks a claim, cancels a measurement and links to the lesson', async ({ p
     .getByRole('button', { name: /^Check/ })
     .first()
     .click();
-  await expect(claim('C41')).toContainText(/Result on the built-in broker.*course differs from Kafka/s);
+  await expect(claim('C41')).toContainText(
+    /not the transactional.id.”\s*On Kafka 4.3.1 TV2 this does not hold/,
+  );
   await claim('C41')
     .getByRole('button', { name: /^Lesson/ })
     .click();

@@ -17,6 +17,8 @@ export interface ProducedBatch {
   /** The whole request. */
   readonly requestBytes: Buffer;
   readonly transactionalId: string | null;
+  /** -1 stands for `all`. */
+  readonly acks: number;
   readonly batch: RecordBatch;
   /** The name of the response's error code; undefined if there was no response. */
   readonly error: string | undefined;
@@ -38,7 +40,7 @@ export function listProducedBatches(
 function decodeProducedBatch(context: ScriptContext, frame: number): ProducedBatch {
   const stored = context.lab.frames.get(frame);
   if (stored === undefined) throw labError('FAILED', labMessage('lab.scenarioEvicted'), 'hint.runAgain');
-  const { transactionalId, topicData } = decodeRequestFrame(Produce, stored.version, stored.request);
+  const { transactionalId, acks, topicData } = decodeRequestFrame(Produce, stored.version, stored.request);
   const bytes = requireNonNull(topicData[0]?.partitionData[0]?.records, 'a batch');
   const partitionResponse =
     stored.response === null ? undefined : decodePartitionResponse(stored.response, stored.version);
@@ -47,6 +49,7 @@ function decodeProducedBatch(context: ScriptContext, frame: number): ProducedBat
     version: stored.version,
     requestBytes: stored.request,
     transactionalId,
+    acks,
     batch: new RecordBatch(bytes),
     error: partitionResponse === undefined ? undefined : errorName(partitionResponse.errorCode),
     baseOffset: partitionResponse?.baseOffset,

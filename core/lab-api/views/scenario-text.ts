@@ -14,6 +14,8 @@ export type Statement = {
   readonly statement: string;
   /** Corrections and version differences. */
   readonly note?: string;
+  /** For a misconception, the ID of the check that tests it. */
+  readonly check?: string;
 };
 
 /** A claim from the course notes. Scenarios check its own statement. */
@@ -26,6 +28,8 @@ export type ClaimText = Statement & {
 export type ScenarioText = {
   /** A claim that several scenarios test is defined in the first of them. */
   readonly claims?: { readonly [C in ClaimId]?: ClaimText };
+  /** The statement that the scenario tests, if that is a part of the claim's note instead of the claim. */
+  readonly statement?: string;
   readonly title: string;
   readonly charts?: {
     readonly [chart: string]: {
@@ -35,8 +39,8 @@ export type ScenarioText = {
       readonly bars?: { readonly [label: string]: string };
     };
   };
-  /** Labels that explain each check's values and units. */
-  readonly checks: { readonly [check: string]: string };
+  /** Each check's label, optionally with a message for its value. `{value}` is the whole value, and `{0}`, `{1}` and so on are its parts. */
+  readonly checks: { readonly [check: string]: string | readonly [label: string, value: string] };
 };
 
 /** The text of all claims and scenarios, by language and ID. */

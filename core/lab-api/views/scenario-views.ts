@@ -76,7 +76,7 @@ export type CheckLink =
   | { readonly kind: 'transaction'; readonly transactionalId: string };
 
 /**
- * A comparison of an expected and an observed value. Values are Kafka identifiers and numbers and are not translated.
+ * A comparison of an expected and an observed value. Values are Kafka identifiers and numbers, which `formatCheck` puts into words.
  */
 export type ScenarioCheckView = {
   readonly claim: ClaimId;
@@ -86,6 +86,10 @@ export type ScenarioCheckView = {
   readonly expected: string;
   readonly observed: string;
   readonly result: ScenarioResult;
+  /** Whether the observed value agrees with the claim. Required of one check, unless a passed run always means that the claim holds. */
+  readonly supportsClaim?: boolean;
+  /** Whether the observed value agrees with the misconception that names this check. */
+  readonly supportsMisconception?: boolean;
   readonly sources: readonly ResultSource[];
   readonly refs: readonly CheckLink[];
 };

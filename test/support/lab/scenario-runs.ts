@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
-import type { Scenario } from '#core/lab/runs/scenarios/scenario.ts';
+import { type Scenario, usesKip890 } from '#core/lab/runs/scenarios/scenario.ts';
+import { formatCheck, judgeClaim, judgeMisconception } from '#core/lab-api/claim-messages.ts';
 import type { ClaimId, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 
 /** Every variant of every scenario, with a test title. */
@@ -42,6 +43,15 @@ const OUTCOMES: { readonly [C in ClaimId]?: object } = {
   C41: FALSE_IN_KAFKA,
 };
 
+/** Whether the claims that are not always true hold in a variant, according to Apache Kafka. */
+const HOLDS: { readonly [C in ClaimId]?: (run: ScenarioRunView) => boolean } = {
+  C04: ({ release }) => release === '2.3.1',
+  C14: ({ profile }) => profile !== '4.x',
+  C27: ({ profile }) => profile !== '2.x',
+  C40: (run) => !usesKip890(run),
+  C41: () => false,
+};
+
 /**
  * Asserts that a run finished without failed checks, and has the expected results and its texts.
  */
@@ -59,13 +69,25 @@ export function expectSuccessfulRun({ claims, text }: Scenario, run: ScenarioRun
   );
   expect(run.charts.filter(({ id }) => text.en.charts?.[id] === undefined)).toEqual([]);
   expect(run.outcomes).toMatchObject(claims.map((claim) => ({ claim, ok: true })));
-  const bumpsEpoch = run.profile === '4.x' && run.transactionVersion === 2;
   const conclusive = run.outcomes.filter(
     ({ claim, result }) => result !== 'inconclusive' || !TIMED.includes(claim),
   );
   for (const outcome of conclusive) {
-    const special = outcome.claim === 'C40' && bumpsEpoch ? FALSE_IN_KAFKA : OUTCOMES[outcome.claim];
+    const special = outcome.claim === 'C40' && usesKip890(run) ? FALSE_IN_KAFKA : OUTCOMES[outcome.claim];
     expect(outcome).toMatchObject({ result: 'passed', verdict: { kind: 'holds' }, ...special });
     if (run.profile !== '4.x') expect(outcome.sources).toContain('emulated-client');
+    for (const language of ['en', 'ko'] as const) {
+      const own = checks.filter(({ claim }) => claim === outcome.claim);
+      const claimRun = { outcome, checks: own, variant: null, text: text[language], language };
+      const { holds } = judgeClaim(claimRun);
+      // C07 promises a gain that depends on the machine.
+      if (outcome.claim === 'C07') expect(holds).toBeDefined();
+      else expect(holds).toBe(HOLDS[outcome.claim]?.(run) ?? true);
+      expect(own.flatMap((check) => formatCheck(check, claimRun)).join()).not.toMatch(/NONE|\[\]|[{}]/);
+      for (const each of text[language].claims?.[outcome.claim]?.misconceptions ?? []) {
+        const held = each.status === 'outdated' && run.profile === '2.x';
+        expect(judgeMisconception(each, claimRun).holds).toBe(each.check && held);
+      }
+    }
   }
 }

@@ -14,7 +14,7 @@ const PRODUCE_VERSION = 12;
 export interface RawProducer {
   readonly clientId: string;
   readonly producerId: number;
-  /** Sends one batch to partition 0, with one record per key. Returns the error name and base offset, such as `NONE 0`. */
+  /** Sends one batch to partition 0, with one record per key. Returns the base offset, such as `offset=0`, or the error's name. */
   produce(baseSequence: number, keys: readonly string[]): Promise<string>;
 }
 
@@ -38,7 +38,7 @@ export async function startRawProducer(
     const body = { transactionalId: null, acks: -1, timeoutMs: TIMEOUT_MS, topicData };
     const { responses } = await context.sendRequest(Produce, PRODUCE_VERSION, body, { clientId });
     const response = requireNonNull(responses[0]?.partitionResponses[0], 'a response for partition 0');
-    return `${errorName(response.errorCode)} ${response.baseOffset}`;
+    return response.errorCode === 0 ? `offset=${response.baseOffset}` : errorName(response.errorCode);
   };
   return { clientId, producerId, produce };
 }

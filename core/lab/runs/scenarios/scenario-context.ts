@@ -29,7 +29,7 @@ interface CheckLinks {
 }
 
 /** The fields that checks and observations share. */
-interface CheckFields extends CheckLinks {
+interface CheckFields extends CheckLinks, Pick<ScenarioCheckView, 'supportsClaim' | 'supportsMisconception'> {
   /** Defaults to the scenario's first claim. */
   readonly claim?: ClaimId;
   /** Defaults to the scenario's `resultSources`. */
@@ -94,18 +94,21 @@ export class ScenarioContext extends ScriptContext {
 
   #record(check: Pick<ScenarioCheckView, 'id' | 'expected' | 'result'>, fields: CheckFields): void {
     const { scenario } = this.#options;
+    const { supportsClaim, supportsMisconception } = fields;
     const sources = new Set(fields.sources ?? scenario.resultSources);
     if (this.variant.profile !== '4.x') sources.add('emulated-client');
     this.#options.scenarioRun.check({
       claim: requireNonNull(fields.claim ?? scenario.claims[0], 'a claim'),
       ...check,
       observed: formatValue(fields.observed),
+      ...(supportsClaim === undefined ? {} : { supportsClaim }),
+      ...(supportsMisconception === undefined ? {} : { supportsMisconception }),
       refs: toLinks(fields),
       sources: sources.size > 0 ? [...sources] : ['measured'],
     });
   }
 
-  /** Sets the conclusion that applies if a claim's checks pass. The default is that the claim holds. */
+  /** Adds a version or a measurement to the conclusion about a claim whose checks pass. */
   setConclusion(claim: ClaimId, conclusion: ClaimConclusion): void {
     this.#options.scenarioRun.setConclusion(claim, conclusion);
   }

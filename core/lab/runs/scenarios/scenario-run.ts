@@ -159,9 +159,11 @@ export class ScenarioRun {
   }
 
   #decideClaimOutcome(claim: ClaimId): ClaimOutcome {
+    const checks = this.#steps.flatMap((step) => step.checks).filter((check) => check.claim === claim);
+    const isRefuted = checks.some(({ supportsClaim }) => supportsClaim === false);
     return decideOutcome(claim, {
-      checks: this.#steps.flatMap((step) => step.checks).filter((check) => check.claim === claim),
-      verdict: this.#conclusions.get(claim) ?? { kind: 'holds' },
+      checks,
+      verdict: this.#conclusions.get(claim) ?? { kind: isRefuted ? 'doesNotHold' : 'holds' },
       isComplete: this.#state === 'done',
     });
   }

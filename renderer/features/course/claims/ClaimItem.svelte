@@ -2,9 +2,17 @@
   /** What courses say, what Kafka does, and the scenarios that check or measure it on this computer. */
 
   import type { Snippet } from 'svelte';
+  import { formatMessage } from '#core/base/format-message.ts';
+  import {
+    CLAIM_MESSAGES,
+    formatVariant,
+    type Judgement,
+    judgeClaim,
+    judgeMisconception,
+  } from '#core/lab-api/claim-messages.ts';
   import type { InputOf } from '#core/lab-api/contract.ts';
   import type { Statement } from '#core/lab-api/views/scenario-text.ts';
-  import type { ClaimId, ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+  import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailureDetails } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -13,8 +21,9 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Progress from '../../../ui/Progress.svelte';
   import BarChart from './BarChart.svelte';
+  import ClaimJudgement from './ClaimJudgement.svelte';
   import ClaimResult from './ClaimResult.svelte';
-  import { formatVariant, STATUS_GLYPHS } from './claim-results.ts';
+  import { STATUS_GLYPHS } from './claim-results.ts';
 
   const { claim, children }: { readonly claim: ClaimId; readonly children?: Snippet } = $props();
   const labWindow = useLabWindow();
@@ -25,6 +34,25 @@
   const claimText = $derived(courseText?.claims[claim]);
   const view = $derived(course.scenarios.value);
   const scenarios = $derived(view?.scenarios.filter(({ claims }) => claims.includes(claim)) ?? []);
+  const allVariants = $derived(scenarios.flatMap(({ variants }) => variants));
+  const runs = $derived(
+    (view?.lastRuns ?? []).flatMap((run) => {
+      const outcome = run.outcomes.find((each) => each.claim === claim);
+      if (outcome === undefined) return [];
+      const checks = run.steps.flatMap((step) => step.checks).filter((check) => check.claim === claim);
+      const variant = formatVariant(run, allVariants);
+      return {
+        ...run,
+        outcome,
+        checks,
+        variant,
+        text: courseText?.scenarios[run.scenario],
+        language: text.language,
+      };
+    }),
+  );
+  /** The runs that test the claim itself, not a part of its note. */
+  const claimRuns = $derived(runs.filter((run) => run.text?.statement === undefined));
 
   /** Cancels the running scenario, whose load would distort a measurement, and starts `next`. */
   async function replaceRun(next: InputOf<'scenarios.run'> | null): Promise<void> {
@@ -36,11 +64,16 @@
   }
 </script>
 
-{#snippet quote({ status = 'true', statement, note }: Statement)}
-  <p>
-    <small><Chip glyph={STATUS_GLYPHS[status]} label={t(`claims.status.${status}`)} /></small>
-    {status === 'true' ? statement : `“${statement}”`}
-  </p>
+{#snippet quote({ status = 'true', statement, note }: Statement, judgements: readonly Judgement[])}
+  <section>
+    <p>
+      <small><Chip glyph={STATUS_GLYPHS[status]} label={t(`claims.status.${status}`)} /></small>
+      {status === 'true' ? statement : `“${statement}”`}
+    </p>
+    {#each new Map(judgements.map((each) => [each.sentence, each])) as [sentence, judgement] (sentence)}
+      <ClaimJudgement {judgement} {status} />
+    {/each}
+  </section>
   <p>
     {#if note}
       <small>{t(status === 'true' ? 'claims.details' : 'claims.actual')}</small> {note}
@@ -48,18 +81,14 @@
   </p>
 {/snippet}
 
-{#snippet result(run: ScenarioRunView, variants: readonly ScenarioVariant[])}
-  {@const messages = courseText?.scenarios[run.scenario]}
-  {@const outcome = run.outcomes.find((each) => each.claim === claim)}
+{#snippet result(run: (typeof runs)[number])}
   <div class="result">
-    <b>{t('claims.result', { variant: formatVariant(run, variants) })}</b>
+    <b>{formatMessage(CLAIM_MESSAGES[text.language].observed, { variant: run.variant })}</b>
     {#if run.error}
       <ErrorBlock isBar title={t('lesson.error')} {...formatFailureDetails(run.error, text)} />
-    {:else if outcome?.result === 'inconclusive'}
-      <p>{t('scenarios.timingOutOfRange')}</p>
     {/if}
     {#each run.charts as { id, bars } (id)}
-      {@const labels = messages?.charts?.[id]}
+      {@const labels = run.text?.charts?.[id]}
       <BarChart
         title={labels?.title ?? id}
         unit={labels?.unit}
@@ -67,22 +96,26 @@
         note={bars.some(({ stats }) => stats.min < stats.max) ? t('lesson.chartLegend') : undefined}
       />
     {/each}
-    {#if outcome}
-      <ClaimResult
-        {outcome}
-        {messages}
-        checks={run.steps.flatMap(({ checks }) => checks).filter((check) => check.claim === claim)}
-      />
-    {/if}
+    <ClaimResult {run} />
   </div>
 {/snippet}
 
 <article aria-label={claim}>
-  {#each claimText ? [...(claimText.misconceptions ?? []), claimText] : [] as each (each.statement)}
-    {@render quote(each)}
+  {#each claimText?.misconceptions ?? [] as each (each.statement)}
+    {@render quote(
+      each,
+      claimRuns.map((run) => judgeMisconception(each, run)),
+    )}
   {/each}
+  {#if claimText}
+    {@render quote(claimText, claimRuns.map(judgeClaim))}
+  {/if}
   {#each scenarios as { id, variants } (id)}
-    {@const runs = view?.lastRuns.filter(({ scenario }) => scenario === id) ?? []}
+    {@const ownRuns = runs.filter(({ scenario }) => scenario === id)}
+    {@const statement = courseText?.scenarios[id]?.statement}
+    {#if statement}
+      {@render quote({ statement }, ownRuns.map(judgeClaim))}
+    {/if}
     <div class="row">
       {#if view?.current?.scenario === id}
         {@const { steps } = view.current}
@@ -92,7 +125,7 @@
         <Button size="small" onclick={() => replaceRun(null)}>{t('action.cancel')}</Button>
       {:else}
         <!-- The other versions are offered once there is a result to compare them with. -->
-        {#each runs.length > 0 ? variants : variants.slice(0, 1) as variant (formatVariant(variant))}
+        {#each ownRuns.length > 0 ? variants : variants.slice(0, 1) as variant (formatVariant(variant))}
           {@const { profile, transactionVersion } = variant}
           <Button
             size="small"
@@ -108,8 +141,8 @@
         <span>{courseText?.scenarios[id]?.title}</span>
       {/if}
     </div>
-    {#each runs as run (run.runId)}
-      {@render result(run, variants)}
+    {#each ownRuns as run (run.runId)}
+      {@render result(run)}
     {/each}
   {/each}
   {#if children}
@@ -150,6 +183,5 @@
     display: grid;
     grid-column: 1 / -1;
     gap: 8px;
-    max-width: 48rem;
   }
 </style>

@@ -1,54 +1,39 @@
 <script lang="ts">
-  /** The outcome of checking a claim, with the expected and observed values. */
+  /** The values that a run observed. An expected value has no tick, which would read as a confirmation of a false claim. */
 
-  import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
-  import type { ClaimOutcome, ScenarioCheckView } from '#core/lab-api/views/scenario-views.ts';
-  import Glyph from '../../../drawings/glyphs/Glyph.svelte';
-  import { useText } from '../../../i18n/use-text.svelte.ts';
-  import Chip from '../../../ui/Chip.svelte';
-  import { formatClaimResult, getOutcomeGlyph, RESULT_GLYPHS } from './claim-results.ts';
+  import { type ClaimRun, formatCheck } from '#core/lab-api/claim-messages.ts';
   import SourceLabels from './SourceLabels.svelte';
 
-  interface Props {
-    readonly outcome: ClaimOutcome;
-    readonly checks: readonly Omit<ScenarioCheckView, 'claim' | 'refs'>[];
-    /** Undefined for a scenario of another version. */
-    readonly messages: ScenarioText | undefined;
-  }
-
-  const { outcome, checks, messages }: Props = $props();
-  const text = useText();
+  const { run }: { readonly run: ClaimRun } = $props();
 </script>
 
-<div><Chip glyph={getOutcomeGlyph(outcome)} label={formatClaimResult(outcome, text)} wraps /></div>
-<SourceLabels sources={outcome.sources} />
+<SourceLabels sources={run.outcome.sources} />
 <dl>
-  {#each checks as check, i (i)}
+  {#each run.checks as check, i (i)}
+    {@const [label, value] = formatCheck(check, run)}
     <div>
-      <dt>
-        <Glyph name={RESULT_GLYPHS[check.result]} size={10} />
-        <span class="sr-only">{text.t(`scenarios.result.${check.result}`)}</span>
-        {messages?.checks[check.id] ?? check.id}
-      </dt>
-      <dd class="mono">{check.observed}</dd>
-      {#if check.expected !== '' && check.expected !== check.observed}
-        <dd class="mono expected">{text.t('scenarios.expected')}: {check.expected}</dd>
-      {/if}
+      <dt>{label}</dt>
+      <dd class={{ failed: check.result === 'failed' }}>{value}</dd>
     </div>
   {/each}
 </dl>
 
 <style>
-  dl {
+  div {
     display: grid;
-    gap: 6px;
-  }
-  dd {
-    margin: 0 0 0 16px;
+    grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr));
+    gap: 0 24px;
+    padding: 4px 0;
+    border-top: 1px solid var(--line);
     overflow-wrap: anywhere;
   }
-  .expected {
-    color: var(--text-3);
-    font-size: var(--fs-dense);
+  dt {
+    color: var(--text-2);
+  }
+  dd {
+    margin: 0;
+  }
+  .failed {
+    color: var(--result-fails);
   }
 </style>

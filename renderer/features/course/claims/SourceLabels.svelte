@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Labels a result as measured, recorded or emulated, with a definition on hover. */
+  import { CLAIM_MESSAGES } from '#core/lab-api/claim-messages.ts';
   import type { ResultSource } from '#core/lab-api/views/scenario-views.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
 
@@ -13,7 +14,9 @@
 
 <span class="sources">
   {#each sources as source, i (i)}
-    <span title={text.t(`scenarios.sourceHint.${source}`)}>{text.t(`scenarios.source.${source}`)}</span>
+    <span title={text.t(`scenarios.sourceHint.${source}`)}
+      >{CLAIM_MESSAGES[text.language].sources[source]}</span
+    >
   {/each}
 </span>
 

@@ -1,12 +1,13 @@
 <script lang="ts">
   /** The scenario run stored in a snapshot archive, with each claim's result and checks. */
+  import { formatVariant, judgeClaim } from '#core/lab-api/claim-messages.ts';
   import { parseStoredOutcomes, parseStoredVariant } from '#core/lab-api/stored-run.ts';
   import type { SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import ClaimJudgement from '../../course/claims/ClaimJudgement.svelte';
   import ClaimResult from '../../course/claims/ClaimResult.svelte';
-  import { formatVariant } from '../../course/claims/claim-results.ts';
 
   interface Props {
     readonly scenario: SnapshotScenario;
@@ -18,15 +19,19 @@
   const courseText = $derived(course.claimText.value?.[text.language]);
   const messages = $derived(courseText?.scenarios[scenario.id]);
   const title = $derived(messages?.title ?? scenario.id);
-  const variant = $derived(parseStoredVariant(scenario));
+  const stored = $derived(parseStoredVariant(scenario));
+  const variant = $derived(stored && formatVariant(stored));
   const outcomes = $derived(parseStoredOutcomes(scenario));
 </script>
 
-<InspectorSection title={variant === null ? title : `${title} (${formatVariant(variant)})`}>
+<InspectorSection title={variant === null ? title : `${title} (${variant})`}>
   {#each outcomes as { checks, ...outcome }}
+    {@const run = { outcome, checks, variant, text: messages, language: text.language }}
+    {@const claim = courseText?.claims[outcome.claim]}
     <p class="prose">
-      <span class="mono">{outcome.claim}</span> {courseText?.claims[outcome.claim]?.statement ?? ''}
+      <span class="mono">{outcome.claim}</span> “{messages?.statement ?? claim?.statement ?? ''}”
     </p>
-    <ClaimResult {outcome} {checks} {messages} />
+    <ClaimJudgement judgement={judgeClaim(run)} status={claim?.status} />
+    <ClaimResult {run} />
   {/each}
 </InspectorSection>

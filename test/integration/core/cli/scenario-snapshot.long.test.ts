@@ -23,8 +23,8 @@ describe('the log snapshot of a scenario run', { timeout: 240_000 }, () => {
   it('shows the original results as text and as JSON when opened', async () => {
     const run = await fencepost('scenario', 'run', 'next-sequence-only', '--snapshots', folder);
     expect(run.status).toBe(0);
-    expect(run.out).toContain('Response to sequence 3 (error, offset): NONE 3 (expected NONE 3)');
-    expect(run.out).toMatch(/^scenario next-sequence-only: .+\nPASSED C21 /);
+    expect(run.out).toContain('Response to sequence 3: offset=3');
+    expect(run.out).toMatch(/^scenario next-sequence-only: .+\nC21 .+\n +On Kafka 4.3.1 this holds\.\n/);
     const archive = join(folder, 'next-sequence-only-4.x-tv2.fence');
     const opened = await fencepost('open', archive);
     // The claim and the expected and observed values are reproduced verbatim.
@@ -32,7 +32,7 @@ describe('the log snapshot of a scenario run', { timeout: 240_000 }, () => {
     expect(opened.out).toContain('scenario next-sequence-only: ');
     expect(opened.out).not.toContain('{"');
     expect((await fencepost('open', archive, '--language', 'ko')).out).toMatch(
-      /PASSED C21 confirmed .*[가-힣]/,
+      /C21 .*[가-힣].*\n +Kafka 4.3.1에서는 이 설명이 맞습니다/,
     );
     const { scenario } = JSON.parse((await fencepost('open', archive, '--json')).out);
     expect(scenario.definition).toMatchObject({ profile: '4.x', transactionVersion: 2 });

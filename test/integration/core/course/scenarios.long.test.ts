@@ -13,6 +13,8 @@ import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const SAMPLE = [
   'keyless-in-turn',
+  'batch-size-bound',
+  'idempotence-default',
   'at-most-once',
   'order-kept',
   'killed-mid-transaction',

@@ -29,13 +29,14 @@ export const batchSizeBound: Scenario = {
   chapter: 'batching',
   claims: ['C10', 'C12'],
   variants: [KAFKA_4_TV2],
-  steps: ['many', 'large'],
+  steps: ['many', 'single', 'large'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
   await context.step('many', () => sendManyRecords(context));
+  await context.step('single', () => sendSingleRecord(context));
   await context.step('large', () => sendLargeRecord(context));
 }
 
@@ -60,16 +61,10 @@ async function sendManyRecords(context: ScenarioContext): Promise<void> {
   const sizes = full.map(({ size }) => size);
   context.check('bound', {
     claim: 'C10',
-    expected: `≤ ${BATCH_SIZE}`,
+    expected: `${BATCH_SIZE - RECORD_BYTES_MAX}–${BATCH_SIZE}`,
     observed: sizes,
-    ok: sizes.length > 1 && sizes.every((size) => size <= BATCH_SIZE),
+    ok: sizes.length > 1 && sizes.every((size) => size <= BATCH_SIZE && size > BATCH_SIZE - RECORD_BYTES_MAX),
     refs: full.map(({ partition, baseOffset }) => ({ kind: 'batch', topic, partition, baseOffset })),
-  });
-  context.check('close', {
-    claim: 'C10',
-    expected: `> ${BATCH_SIZE - RECORD_BYTES_MAX}`,
-    observed: sizes,
-    ok: sizes.every((size) => size > BATCH_SIZE - RECORD_BYTES_MAX),
   });
   context.check('reasons', {
     claim: 'C10',
@@ -78,6 +73,30 @@ async function sendManyRecords(context: ScenarioContext): Promise<void> {
   });
   await process.command({ kind: 'flush' });
   await sent;
+  checkPartialBatch(context, 'flushed', listTopicEvents(context, mark, 'log.appended', topic)[full.length]);
+}
+
+/** Sends one record and nothing after it, so that only linger.ms can close its batch. */
+async function sendSingleRecord(context: ScenarioContext): Promise<void> {
+  const topic = await context.createTopic('single');
+  const process = await context.startReadyProducer({ name: 'single', topic, config: { 'linger.ms': '100' } });
+  const mark = context.mark();
+  await send(process, createKeylessRecords(1, VALUE_SIZE));
+  checkPartialBatch(context, 'single', listTopicEvents(context, mark, 'log.appended', topic)[0]);
+}
+
+function checkPartialBatch(
+  context: ScenarioContext,
+  id: string,
+  batch?: { readonly size: number; readonly recordCount: number },
+): void {
+  const { size = 0, recordCount = 0 } = batch ?? {};
+  context.check(id, {
+    expected: `< ${BATCH_SIZE - RECORD_BYTES_MAX}`,
+    observed: [size, recordCount],
+    ok: size > 0 && size < BATCH_SIZE - RECORD_BYTES_MAX,
+    ...(id === 'single' && { supportsMisconception: recordCount !== 1 }),
+  });
 }
 
 async function sendLargeRecord(context: ScenarioContext): Promise<void> {

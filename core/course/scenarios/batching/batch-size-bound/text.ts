@@ -9,6 +9,7 @@ const en = {
       misconceptions: [
         {
           status: 'false',
+          check: 'single',
           statement: 'A batch is sent when it has a minimum number of records.',
           note: 'The Java producer has no such setting. batch.size counts bytes, and a batch with one record is also sent when linger.ms expires.',
         },
@@ -20,13 +21,14 @@ const en = {
   },
   title: 'batch.size with small and large records',
   checks: {
-    bound: 'Batch sizes, at most batch.size (bytes)',
-    close: 'Batch sizes, within one record of batch.size (bytes)',
+    bound: ['Full batches, with batch.size=16384', '{value} bytes'],
     reasons: 'Batches closed because the next record did not fit',
-    counts: 'Records per batch (small, large, small)',
-    larger: "Size of the large record's batch (bytes)",
+    counts: 'Records in each batch after a small, a large and a small record',
+    larger: ["The large record's batch, with batch.size=16384", '{value} bytes'],
     atOnce: 'Batches sent before flush()',
-    whole: 'Sizes of the stored values (bytes)',
+    whole: ['Sizes of the stored values', '{value} bytes'],
+    flushed: ['The last batch, sent by flush()', '{0} bytes, {1} records'],
+    single: ['The batch sent after one send(), with linger.ms=100', '{0} bytes, {1} record'],
   },
 } satisfies ScenarioText;
 
@@ -39,6 +41,7 @@ const ko: typeof en = {
       misconceptions: [
         {
           status: 'false',
+          check: 'single',
           statement: '배치는 레코드가 최소 개수만큼 모여야 전송됩니다.',
           note: 'Java 프로듀서에는 그런 설정이 없습니다. batch.size는 바이트 단위이며, 레코드가 하나뿐인 배치도 linger.ms가 지나면 전송됩니다.',
         },
@@ -50,13 +53,14 @@ const ko: typeof en = {
   },
   title: 'batch.size와 레코드 크기',
   checks: {
-    bound: '배치 크기: batch.size 이하(바이트)',
-    close: '배치 크기: 남은 공간이 레코드 하나 미만(바이트)',
+    bound: ['가득 찬 배치(batch.size=16384)', '{value}바이트'],
     reasons: '다음 레코드가 들어가지 않아 닫힌 배치 수',
-    counts: '배치별 레코드 수(작은 것, 큰 것, 작은 것)',
-    larger: '큰 레코드의 배치 크기(바이트)',
+    counts: '작은 레코드, 큰 레코드, 작은 레코드를 보냈을 때의 배치별 레코드 수',
+    larger: ['큰 레코드의 배치(batch.size=16384)', '{value}바이트'],
     atOnce: 'flush() 전에 전송된 배치 수',
-    whole: '저장된 값의 크기(바이트)',
+    whole: ['저장된 값의 크기', '{value}바이트'],
+    flushed: ['flush()로 전송된 마지막 배치', '{0}바이트, 레코드 {1}개'],
+    single: ['send()를 한 번만 호출했을 때 전송된 배치(linger.ms=100)', '{0}바이트, 레코드 {1}개'],
   },
 };
 

@@ -82,6 +82,7 @@ function compare(context: ScenarioContext, cells: readonly BatchingCell[]): void
     expected: `> ${Math.round(smallBatchRate)}/s`,
     observed: `${Math.round(largeBatchRate)}/s ${largeBatchRate > smallBatchRate ? '>' : '≤'} ${Math.round(smallBatchRate)}/s`,
     isInRange: largeBatchRate > smallBatchRate,
+    supportsClaim: largeBatchRate > smallBatchRate,
   });
   const [noLingerP50Ms, lingerP50Ms] = [0, LINGER_MS].map(
     (lingerMs) => findCell(LARGE_BATCH_SIZE, lingerMs)?.latency.summary.p50Ms.median ?? Number.NaN,
@@ -96,18 +97,17 @@ function compare(context: ScenarioContext, cells: readonly BatchingCell[]): void
     expected: `< ${lingerP50Ms.toFixed(1)} ms`,
     observed: `${noLingerP50Ms.toFixed(1)} ms`,
     isInRange: noLingerP50Ms < lingerP50Ms,
+    supportsClaim: noLingerP50Ms < lingerP50Ms,
   });
   addMetricChart(context, listVariants(cells, 'latency'), 'p50Ms');
-  const grid = cells.map(formatCell).join('; ');
-  context.observe('grid', { observed: grid });
+  context.observe('p99', { observed: cells.map(formatCell).join('; ') });
   context.setConclusion('C15', {
     kind: 'measured',
     value: `${Math.round(smallBatchRate)}/s → ${Math.round(largeBatchRate)}/s, p50 ${noLingerP50Ms.toFixed(1)} → ${lingerP50Ms.toFixed(1)} ms`,
   });
 }
 
-/** Formats a grid cell, such as `1024/0 ms: 40k/s, p99 3.1 ms`. */
-function formatCell({ batchSize, lingerMs, throughput, latency }: BatchingCell): string {
-  const thousands = Math.round(throughput.summary.recordsPerSecond.median / 1_000);
-  return `${batchSize}/${lingerMs} ms: ${thousands}k/s, p99 ${latency.summary.p99Ms.median.toFixed(1)} ms`;
+/** Formats a grid cell's 99th percentile latency, such as `batch.size=1024 linger.ms=0: 3.1 ms`. */
+function formatCell({ batchSize, lingerMs, latency }: BatchingCell): string {
+  return `batch.size=${batchSize} linger.ms=${lingerMs}: ${latency.summary.p99Ms.median.toFixed(1)} ms`;
 }

@@ -13,12 +13,12 @@ const en = {
     p50Ms: { title: 'Median latency by batch.size and linger.ms', unit: 'ms' },
   },
   checks: {
-    runs: 'Configurations × rounds completed without errors',
-    records: 'Records per batch at full speed (small, large)',
-    throughput: 'Throughput of large versus small batches (records/s)',
+    runs: ['Measurements completed without errors', 'configurations: {0}, rounds of each: {1}'],
+    records: ['Records per batch at full speed', '{0} with batch.size=1024, {1} with batch.size=65536'],
+    throughput: ['Throughput', '{0} records/s with large batches, {3} records/s with small batches'],
     latency: 'Median latency with batch.size=65536, linger.ms=50',
     atOnce: 'Median latency with batch.size=65536, linger.ms=0',
-    grid: 'Records/s and p99 latency for each batch.size/linger.ms',
+    p99: '99th percentile latency',
   },
 } satisfies ScenarioText;
 
@@ -35,12 +35,12 @@ const ko: typeof en = {
     p50Ms: { title: 'batch.size, linger.ms별 지연 시간 중앙값', unit: 'ms' },
   },
   checks: {
-    runs: '오류 없이 끝난 설정 수 × 반복 횟수',
-    records: '최대 속도로 보낼 때의 배치당 레코드 수(작은 배치, 큰 배치)',
-    throughput: '큰 배치와 작은 배치의 처리량(레코드/초)',
+    runs: ['오류 없이 끝난 측정', '설정 {0}개, 각 {1}회'],
+    records: ['최대 속도로 보낼 때의 배치당 레코드 수', 'batch.size=1024: {0}개, batch.size=65536: {1}개'],
+    throughput: ['처리량', '큰 배치: 초당 {0}개, 작은 배치: 초당 {3}개'],
     latency: '지연 시간 중앙값: batch.size=65536, linger.ms=50',
     atOnce: '지연 시간 중앙값: batch.size=65536, linger.ms=0',
-    grid: 'batch.size/linger.ms별 초당 레코드 수와 p99 지연 시간',
+    p99: '지연 시간 99번째 백분위수',
   },
 };
 

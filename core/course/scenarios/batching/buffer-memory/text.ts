@@ -9,12 +9,12 @@ const en = {
   },
   title: "When the producer's buffer is full",
   checks: {
-    fits: 'max.block.ms=500: records acknowledged / failed',
+    fits: ['Stalled broker, max.block.ms=500', '{0} records acknowledged, {1} failed'],
     error: 'Exception for the last record',
-    memory: 'Free plus allocated buffer memory (bytes)',
+    memory: ['Free plus allocated buffer memory', '{value} bytes'],
     blocked: 'Time for which send() blocked',
-    granted: 'send() calls that blocked / resumed',
-    all: 'Default max.block.ms: records acknowledged / failed',
+    granted: ['The broker responds in time: send() calls', '{0} blocked, {1} resumed'],
+    all: ['The broker responds in time: records', '{0} acknowledged, {1} failed'],
   },
 } satisfies ScenarioText;
 
@@ -27,12 +27,12 @@ const ko: typeof en = {
   },
   title: '프로듀서 버퍼가 가득 찼을 때',
   checks: {
-    fits: 'max.block.ms=500: 성공 / 실패한 레코드 수',
+    fits: ['브로커가 멈춘 상태, max.block.ms=500', '레코드 {0}개 성공, {1}개 실패'],
     error: '마지막 레코드의 예외',
-    memory: '남은 버퍼와 할당된 버퍼의 합(바이트)',
+    memory: ['남은 버퍼와 할당된 버퍼의 합', '{value}바이트'],
     blocked: 'send()가 블로킹된 시간',
-    granted: '블로킹된 / 재개된 send() 호출 수',
-    all: '기본 max.block.ms: 성공 / 실패한 레코드 수',
+    granted: ['브로커가 제때 응답한 경우의 send() 호출', '{0}개 블로킹, {1}개 재개'],
+    all: ['브로커가 제때 응답한 경우의 레코드', '{0}개 성공, {1}개 실패'],
   },
 };
 

@@ -44,8 +44,9 @@ function compare(context: ScenarioContext, rows: readonly CodecRow[]): void {
   const lz4SnappyMaxRatio = Math.max(ratio('lz4'), ratio('snappy'));
   context.check('ratio', {
     expected: 'gzip, zstd > lz4, snappy',
-    observed: formatPerCodec(rows, ({ ratio: value }) => value.toFixed(1)),
+    observed: formatPerCodec(rows, ({ ratio: value }) => `${value.toFixed(1)}×`),
     ok: gzipZstdMinRatio > lz4SnappyMaxRatio,
+    supportsClaim: gzipZstdMinRatio > lz4SnappyMaxRatio,
   });
   context.addChart(
     'micros',
@@ -55,12 +56,12 @@ function compare(context: ScenarioContext, rows: readonly CodecRow[]): void {
   const lz4SnappyMaxMicros = Math.max(micros('lz4'), micros('snappy'));
   context.observe('micros', {
     expected: 'lz4, snappy < gzip, zstd',
-    observed: formatPerCodec(rows, ({ compressMicros }) => `${Math.round(compressMicros.min)}`),
+    observed: formatPerCodec(rows, ({ compressMicros }) => `${Math.round(compressMicros.min)} µs`),
     isInRange: lz4SnappyMaxMicros < gzipZstdMinMicros,
   });
-  const p50 = formatPerCodec(rows, ({ producer }) => producer.summary.p50Ms.median.toFixed(1));
+  const p50 = formatPerCodec(rows, ({ producer }) => `${producer.summary.p50Ms.median.toFixed(1)} ms`);
   context.observe('p50', { observed: p50 });
-  const decompress = formatPerCodec(rows, ({ decompressMicros }) => `${Math.round(decompressMicros.min)}`);
+  const decompress = formatPerCodec(rows, ({ decompressMicros }) => `${Math.round(decompressMicros.min)} µs`);
   context.observe('decompress', { observed: decompress });
   context.setConclusion('C16', {
     kind: 'measured',

@@ -13,7 +13,7 @@ const en = {
     micros: { title: 'Shortest time to compress 16 KiB', unit: 'µs' },
   },
   checks: {
-    runs: 'Configurations × rounds completed without errors',
+    runs: ['Measurements completed without errors', 'configurations: {0}, rounds of each: {1}'],
     ratio: 'Compression ratio (original ÷ compressed size)',
     micros: 'Shortest compression time (µs)',
     decompress: 'Shortest decompression time (µs)',
@@ -34,7 +34,7 @@ const ko: typeof en = {
     micros: { title: '16 KiB를 압축하는 최소 시간', unit: 'µs' },
   },
   checks: {
-    runs: '오류 없이 끝난 설정 수 × 반복 횟수',
+    runs: ['오류 없이 끝난 측정', '설정 {0}개, 각 {1}회'],
     ratio: '압축률(원본 크기 ÷ 압축 후 크기)',
     micros: '최소 압축 시간(µs)',
     decompress: '최소 압축 해제 시간(µs)',

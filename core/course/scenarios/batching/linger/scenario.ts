@@ -81,8 +81,12 @@ async function checkDefaultLinger(context: ScenarioContext): Promise<void> {
   const closed = listTopicEvents(context, mark, 'producer.batchClosed', topic);
   const shortestWaitMs = Math.min(...closed.map(({ waitedMs }) => waitedMs));
   const hasZeroDefault = context.variant.profile !== '4.x';
-  const measurement = { claim: 'C14', observed: `${shortestWaitMs.toFixed(2)} ms` } as const;
   const hasLingered = shortestWaitMs >= KAFKA_4_DEFAULT_LINGER_MS;
+  const measurement = {
+    claim: 'C14',
+    observed: `${shortestWaitMs.toFixed(2)} ms`,
+    supportsClaim: !hasLingered,
+  } as const;
   // A busy machine can lengthen a wait but never shorten it, so only the minimum of 5 ms is a check that can fail.
   if (hasZeroDefault)
     context.observe('shortest', {

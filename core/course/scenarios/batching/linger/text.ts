@@ -14,12 +14,15 @@ const en = {
   },
   title: 'linger.ms and its default',
   checks: {
-    batch: 'Records per batch',
+    batch: 'Records in the batch, with linger.ms=300',
     reason: 'Setting that closed the batch',
     waited: 'Time for which the batch waited',
-    shortest: 'Shortest wait of 20 single records',
-    single: 'Batches × records per batch',
-    behind: 'Records in the in-flight batch and in the next',
+    shortest: 'Default settings: shortest wait of 20 records sent one by one',
+    single: ['Default settings: batches of those records', '{0} batches of {1} record each'],
+    behind: [
+      'With linger.ms=0 and a busy sender: records per batch',
+      '{0} in the batch in flight, {1} in the next',
+    ],
   },
 } satisfies ScenarioText;
 
@@ -37,12 +40,15 @@ const ko: typeof en = {
   },
   title: 'linger.ms와 기본값',
   checks: {
-    batch: '배치당 레코드 수',
+    batch: '배치의 레코드 수(linger.ms=300)',
     reason: '배치를 닫게 한 설정',
     waited: '배치의 대기 시간',
-    shortest: '하나씩 보낸 레코드 20개의 최소 대기 시간',
-    single: '배치 수 × 배치당 레코드 수',
-    behind: '전송 중인 배치와 다음 배치의 레코드 수',
+    shortest: '기본 설정: 하나씩 보낸 레코드 20개의 최소 대기 시간',
+    single: ['기본 설정: 그 레코드들의 배치', '레코드 {1}개짜리 배치 {0}개'],
+    behind: [
+      'linger.ms=0이고 앞선 요청이 진행 중일 때의 배치별 레코드 수',
+      '전송 중인 배치 {0}개, 다음 배치 {1}개',
+    ],
   },
 };
 

@@ -15,8 +15,8 @@ const en = {
     brokerRefuses: 'Broker limit: error code (10 is MESSAGE_TOO_LARGE)',
     brokerException: 'Broker limit: exception from send()',
     nothingStored: 'Broker limit: records stored',
-    largestStored: 'Broker limit: largest accepted batch (bytes)',
-    topicRefuses: 'Topic limit: error code',
+    largestStored: ['Broker limit: largest accepted batch', '{value} bytes'],
+    topicRefuses: 'Topic limit: error code (10 is MESSAGE_TOO_LARGE)',
     topicStored: 'Topic limit: records stored',
   },
 } satisfies ScenarioText;
@@ -36,8 +36,8 @@ const ko: typeof en = {
     brokerRefuses: '브로커 제한: 오류 코드(10은 MESSAGE_TOO_LARGE)',
     brokerException: '브로커 제한: send()의 예외',
     nothingStored: '브로커 제한: 저장된 레코드 수',
-    largestStored: '브로커 제한: 허용되는 최대 배치(바이트)',
-    topicRefuses: '토픽 제한: 오류 코드',
+    largestStored: ['브로커 제한: 허용되는 최대 배치', '{value}바이트'],
+    topicRefuses: '토픽 제한: 오류 코드(10은 MESSAGE_TOO_LARGE)',
     topicStored: '토픽 제한: 저장된 레코드 수',
   },
 };

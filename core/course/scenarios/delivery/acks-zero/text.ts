@@ -16,10 +16,10 @@ const en = {
     answers0: 'acks=0: Produce responses',
     answers1: 'acks=1: Produce responses',
     answersAll: 'acks=all: Produce responses',
-    stored: 'Record stored with each setting',
-    runs: 'Configurations × rounds completed without errors',
-    throughput: 'Throughput with acks=0 / 1 / all (records/s)',
-    latency: 'Median latency with acks=0 / 1 / all (ms)',
+    stored: ['Record stored', 'acks=0: {0}, acks=1: {1}, acks=all: {2}'],
+    runs: ['Measurements completed without errors', 'configurations: {0}, rounds of each: {1}'],
+    throughput: ['Throughput', 'acks=0: {0} records/s, acks=1: {1} records/s, acks=all: {2} records/s'],
+    latency: ['Median latency', 'acks=0: {0} ms, acks=1: {1} ms, acks=all: {2} ms'],
   },
 } satisfies ScenarioText;
 
@@ -39,10 +39,10 @@ const ko: typeof en = {
     answers0: 'acks=0: Produce 응답 수',
     answers1: 'acks=1: Produce 응답 수',
     answersAll: 'acks=all: Produce 응답 수',
-    stored: '설정별로 저장된 레코드',
-    runs: '오류 없이 끝난 설정 수 × 반복 횟수',
-    throughput: 'acks=0 / 1 / all의 처리량(레코드/초)',
-    latency: 'acks=0 / 1 / all의 지연 시간 중앙값(ms)',
+    stored: ['저장된 레코드', 'acks=0: {0}, acks=1: {1}, acks=all: {2}'],
+    runs: ['오류 없이 끝난 측정', '설정 {0}개, 각 {1}회'],
+    throughput: ['처리량', 'acks=0: 초당 {0}개, acks=1: 초당 {1}개, acks=all: 초당 {2}개'],
+    latency: ['지연 시간 중앙값', 'acks=0: {0} ms, acks=1: {1} ms, acks=all: {2} ms'],
   },
 };
 

@@ -28,7 +28,7 @@ async function run(context: ScenarioContext): Promise<void> {
     const responses: string[] = [];
     for (let index = 0; index < batches; index++) responses.push(await sendBatch(started, index));
     context.check('six', {
-      expected: 'NONE 0, NONE 2, NONE 4, NONE 6, NONE 8, NONE 10',
+      expected: 'offset=0, offset=2, offset=4, offset=6, offset=8, offset=10',
       observed: responses.join(', '),
       refs: listBatchRefs(context, topic),
     });
@@ -38,12 +38,12 @@ async function run(context: ScenarioContext): Promise<void> {
     const mark = context.mark();
     const response = await sendBatch(producer, 1);
     const duplicates = context.events(mark).filter(({ type }) => type === 'log.duplicate');
-    context.check('fifth', { expected: 'NONE 2', observed: response });
+    context.check('fifth', { expected: 'offset=2', observed: response });
     context.check('recognised', { expected: 1, observed: duplicates.length });
   });
   await context.step('sixth', async () => {
     const response = await sendBatch(producer, 0);
-    context.check('sixth', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1', observed: response });
+    context.check('sixth', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER', observed: response });
     context.check('endOffset', { expected: batches * RECORDS_PER_BATCH, observed: context.endOffset(topic) });
   });
 }

@@ -10,11 +10,11 @@ const en = {
   },
   title: 'Resending old batches',
   checks: {
-    six: 'Responses to the six batches (error, offset)',
-    fifth: 'Response to the resent second batch (error, offset)',
+    six: 'Responses to the six batches',
+    fifth: 'Response to the resent second batch (the fifth from the end)',
     recognised: 'Duplicates detected',
-    sixth: 'Response to the resent first batch (error, offset)',
-    endOffset: 'Log end offset (LEO)',
+    sixth: 'Response to the resent first batch (the sixth from the end)',
+    endOffset: 'Records in the log, of the 12 in the six batches',
   },
 } satisfies ScenarioText;
 
@@ -27,11 +27,11 @@ const ko: typeof en = {
   },
   title: '오래된 배치 재전송',
   checks: {
-    six: '배치 6개의 응답(오류, 오프셋)',
-    fifth: '재전송한 두 번째 배치의 응답(오류, 오프셋)',
+    six: '배치 6개의 응답',
+    fifth: '재전송한 두 번째 배치(끝에서 다섯 번째)의 응답',
     recognised: '감지된 중복 수',
-    sixth: '재전송한 첫 번째 배치의 응답(오류, 오프셋)',
-    endOffset: '로그 끝 오프셋(LEO)',
+    sixth: '재전송한 첫 번째 배치(끝에서 여섯 번째)의 응답',
+    endOffset: '로그의 레코드 수(배치 6개의 레코드는 12개)',
   },
 };
 

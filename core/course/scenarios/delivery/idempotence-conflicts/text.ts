@@ -15,7 +15,7 @@ const en = {
     acks1: 'Exception with acks=1',
     retries0: 'Exception with retries=0',
     inFlight6: 'Exception with max.in.flight.requests.per.connection=6',
-    frames: 'Requests sent by the four producers',
+    frames: 'Requests sent by the four conflicting producers',
   },
 } satisfies ScenarioText;
 
@@ -34,7 +34,7 @@ const ko: typeof en = {
     acks1: 'acks=1의 예외',
     retries0: 'retries=0의 예외',
     inFlight6: 'max.in.flight.requests.per.connection=6의 예외',
-    frames: '프로듀서 4개가 보낸 요청 수',
+    frames: '설정이 충돌한 프로듀서 4개가 보낸 요청 수',
   },
 };
 

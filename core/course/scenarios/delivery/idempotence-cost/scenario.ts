@@ -47,6 +47,7 @@ async function measure(context: ScenarioContext): Promise<void> {
     expected: `≤ ${COST_PERCENT_MAX}%`,
     observed: `${formatPercent(median)}%`,
     isInRange: median <= COST_PERCENT_MAX,
+    supportsClaim: median <= COST_PERCENT_MAX,
   });
   context.setConclusion('C25', { kind: 'measured', value });
 }

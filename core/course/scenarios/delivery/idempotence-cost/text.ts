@@ -18,7 +18,7 @@ const en = {
   },
   checks: {
     pairs: 'Pairs of runs completed without errors',
-    cost: 'Median throughput loss',
+    cost: 'Median throughput loss (a negative loss is a gain)',
   },
 } satisfies ScenarioText;
 
@@ -40,7 +40,7 @@ const ko: typeof en = {
   },
   checks: {
     pairs: '오류 없이 끝난 측정 쌍의 수',
-    cost: '처리량 감소율의 중앙값',
+    cost: '처리량 감소율의 중앙값(음수이면 증가)',
   },
 };
 

@@ -3,13 +3,15 @@ import { catchFailure, send } from '#core/lab/runs/producer-actions.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { listBatchRefs } from '../../../steps/log-contents.ts';
+import { listProducedBatches } from '../../../steps/produce-frames.ts';
 import { ORDER_RECORD } from '../../../steps/producer-helpers.ts';
 import { text } from './text.ts';
 
 type Profile = ScenarioContext['variant']['profile'];
 
-const HAS_PRODUCER_ID = '≥ 0';
-const NO_PRODUCER_ID = '-1';
+/** A stored batch has a producer ID only if its producer is idempotent. */
+const IDEMPOTENT = 'enable.idempotence=true';
+const NOT_IDEMPOTENT = 'enable.idempotence=false';
 const NONE = 'NONE';
 const ACKS_LOG_MESSAGE = "Idempotence will be disabled because acks is set to 1, not set to 'all'.";
 /**
@@ -18,13 +20,13 @@ const ACKS_LOG_MESSAGE = "Idempotence will be disabled because acks is set to 1,
  */
 const DEFAULT_EFFECTIVE_RELEASE = '3.0.1';
 
-/** The expected producer IDs, and the log message about acks=1, for each client generation. */
+/** The expected idempotence, and the log message about acks=1, for each client generation. */
 const EXPECTED: {
   readonly [P in Profile]: { readonly byDefault: string; readonly note: string; readonly inFlight: string };
 } = {
-  '2.x': { byDefault: NO_PRODUCER_ID, note: NONE, inFlight: NO_PRODUCER_ID },
-  '3.x': { byDefault: HAS_PRODUCER_ID, note: ACKS_LOG_MESSAGE, inFlight: NO_PRODUCER_ID },
-  '4.x': { byDefault: HAS_PRODUCER_ID, note: ACKS_LOG_MESSAGE, inFlight: 'ConfigException' },
+  '2.x': { byDefault: NOT_IDEMPOTENT, note: '[]', inFlight: NOT_IDEMPOTENT },
+  '3.x': { byDefault: IDEMPOTENT, note: ACKS_LOG_MESSAGE, inFlight: NOT_IDEMPOTENT },
+  '4.x': { byDefault: IDEMPOTENT, note: ACKS_LOG_MESSAGE, inFlight: 'ConfigException' },
 };
 
 /**
@@ -50,15 +52,24 @@ async function run(context: ScenarioContext): Promise<void> {
   };
   await context.step('nothing', async () => {
     const process = await context.startReadyProducer({ name: 'producer', topic: topics.nothing });
-    await checkProducerId(context, process, { id: 'default', expected: expected.byDefault });
+    const mark = context.mark();
+    const { observed, refs } = await observeIdempotence(context, process);
+    const acks = listProducedBatches(context, mark, process.clientId)[0]?.acks;
+    context.check('defaults', {
+      expected: `${expected.byDefault}, acks=${expected.byDefault === IDEMPOTENT ? 'all' : 1}`,
+      observed: `${observed}, acks=${acks === -1 ? 'all' : acks}`,
+      supportsClaim: observed === IDEMPOTENT,
+      supportsMisconception: observed === NOT_IDEMPOTENT && acks === 1,
+      refs,
+    });
   });
   await context.step('acks', async () => {
     const config = { acks: '1' };
     const { process, ready } = await context.startProducer({ name: 'producer', topic: topics.acks, config });
     const failure = await catchFailure(ready);
     context.check('told', { expected: NONE, observed: failure?.exception ?? failure?.code ?? NONE, process });
-    await checkProducerId(context, process, { id: 'acks', expected: NO_PRODUCER_ID });
-    context.check('note', { expected: expected.note, observed: process.configNotes.join(' ') || NONE });
+    context.check('acks', { expected: NOT_IDEMPOTENT, ...(await observeIdempotence(context, process)) });
+    context.check('note', { expected: expected.note, observed: process.configNotes });
   });
   await context.step('inFlight', async () => {
     const config = { 'max.in.flight.requests.per.connection': '6' };
@@ -69,7 +80,10 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     const failure = await catchFailure(ready);
     if (failure === undefined) {
-      await checkProducerId(context, process, { id: 'inFlight', expected: expected.inFlight });
+      context.check('inFlight', {
+        expected: expected.inFlight,
+        ...(await observeIdempotence(context, process)),
+      });
       return;
     }
     context.check('inFlight', {
@@ -81,17 +95,12 @@ async function run(context: ScenarioContext): Promise<void> {
   context.setConclusion('C27', { kind: 'since', version: DEFAULT_EFFECTIVE_RELEASE });
 }
 
-/** Sends a record and checks whether the stored batch has a producer ID. */
-async function checkProducerId(
-  context: ScenarioContext,
-  process: LabProcess,
-  { id, expected }: { readonly id: string; readonly expected: string },
-): Promise<void> {
+/** Sends a record, and returns whether the stored batch is idempotent. */
+async function observeIdempotence(context: ScenarioContext, process: LabProcess) {
   await send(process, [ORDER_RECORD]);
   const { topic } = process.settings;
   const observed = context
     .batches(topic, 0)
-    .map(({ hasProducerId, producerId }) => (hasProducerId ? HAS_PRODUCER_ID : String(producerId)))
-    .join(' ');
-  context.check(id, { expected, observed, refs: listBatchRefs(context, topic) });
+    .map(({ hasProducerId }) => (hasProducerId ? IDEMPOTENT : NOT_IDEMPOTENT));
+  return { observed: observed.join(' '), refs: listBatchRefs(context, topic) };
 }

@@ -23,7 +23,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const producer = await context.step('next', async () => {
     const started = await startRawProducer(context, topic);
     const responses = [await started.produce(0, ['s0', 's1']), await started.produce(2, ['s2'])];
-    context.check('inOrder', { expected: 'NONE 0, NONE 2', observed: responses.join(', ') });
+    context.check('inOrder', { expected: 'offset=0, offset=2', observed: responses.join(', ') });
     return started;
   });
   await context.step('gap', async () => {
@@ -31,11 +31,11 @@ async function run(context: ScenarioContext): Promise<void> {
     const sequence = 4;
     const gap = await producer.produce(sequence, [`s${sequence}`]);
     const [frame] = context.frames(mark, { clientId: producer.clientId, api: 'Produce' });
-    context.check('gap', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1', observed: gap, responses: [frame] });
+    context.check('gap', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER', observed: gap, responses: [frame] });
   });
   await context.step('fill', async () => {
     const next = await producer.produce(3, ['s3']);
-    context.check('next', { expected: 'NONE 3', observed: next });
+    context.check('next', { expected: 'offset=3', observed: next });
     context.check('onDisk', {
       expected: 's0 s1 s2 s3',
       observed: formatStoredKeys(context, topic),
@@ -45,8 +45,8 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('unknown', async () => {
     const other = await startRawProducer(context, topic, 'raw-new-pid');
     const first = await other.produce(7, ['t7']);
-    context.check('unknown', { expected: 'NONE 4', observed: first });
+    context.check('unknown', { expected: 'offset=4', observed: first });
     const gap = await other.produce(9, ['t9']);
-    context.check('unknownGap', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1', observed: gap });
+    context.check('unknownGap', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER', observed: gap });
   });
 }

@@ -9,12 +9,12 @@ const en = {
   },
   title: 'A gap in the sequence numbers',
   checks: {
-    inOrder: 'Responses to the two batches (error, offset)',
-    gap: 'Response to sequence 4 (error, offset)',
-    next: 'Response to sequence 3 (error, offset)',
+    inOrder: 'Responses to the batches with sequences 0–1 and 2',
+    gap: 'Response to sequence 4, which skips 3',
+    next: 'Response to sequence 3',
     onDisk: 'Records in the log',
-    unknown: 'New PID: response to sequence 7 (error, offset)',
-    unknownGap: 'New PID: response to sequence 9 (error, offset)',
+    unknown: 'The exception, a new PID: response to its first batch, with sequence 7',
+    unknownGap: 'The same PID: response to sequence 9, which skips 8',
   },
 } satisfies ScenarioText;
 
@@ -27,12 +27,12 @@ const ko: typeof en = {
   },
   title: '시퀀스 번호를 건너뛰었을 때',
   checks: {
-    inOrder: '두 배치의 응답(오류, 오프셋)',
-    gap: '시퀀스 4의 응답(오류, 오프셋)',
-    next: '시퀀스 3의 응답(오류, 오프셋)',
+    inOrder: '시퀀스가 0~1인 배치와 2인 배치의 응답',
+    gap: '3을 건너뛴 시퀀스 4의 응답',
+    next: '시퀀스 3의 응답',
     onDisk: '로그의 레코드',
-    unknown: '새 PID: 시퀀스 7의 응답(오류, 오프셋)',
-    unknownGap: '새 PID: 시퀀스 9의 응답(오류, 오프셋)',
+    unknown: '예외인 새 PID: 첫 배치(시퀀스 7)의 응답',
+    unknownGap: '같은 PID: 8을 건너뛴 시퀀스 9의 응답',
   },
 };
 

@@ -1,7 +1,12 @@
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { listBatchRefs } from '../../../steps/log-contents.ts';
-import { formatBatchOrder, sendThreeBatches, THREE_BATCHES_CONFIG } from '../../../steps/three-batches.ts';
+import {
+  formatBatchOrder,
+  listBatchNames,
+  sendThreeBatches,
+  THREE_BATCHES_CONFIG,
+} from '../../../steps/three-batches.ts';
 import { text } from './text.ts';
 
 /** Claim C22: an idempotent producer preserves ordering with several requests in flight. */
@@ -35,6 +40,10 @@ async function run(context: ScenarioContext): Promise<void> {
       observed: requests.map(({ batch }) => batch.baseSequence),
       requests,
     });
+    const names = requests.map(({ batch }) => listBatchNames(batch)[0]);
+    const acknowledged = requests.findIndex(({ error }, i) => names[i] === 'B1' && error === 'NONE');
+    const ahead = names.slice(0, acknowledged).filter((name) => name === 'B2');
+    context.check('ahead', { expected: 'B2', observed: ahead, supportsMisconception: ahead.length === 0 });
     context.check('answers', {
       expected: 'NONE, NOT_ENOUGH_REPLICAS, OUT_OF_ORDER_SEQUENCE_NUMBER, NONE, NONE',
       observed: requests.map(({ error }) => error ?? 'null').join(', '),

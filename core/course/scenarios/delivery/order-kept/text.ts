@@ -9,6 +9,7 @@ const en = {
       misconceptions: [
         {
           status: 'false',
+          check: 'ahead',
           statement: 'A producer waits for each ACK before it sends the next batch.',
           note: 'By default, it has up to five requests in flight to each broker.',
         },
@@ -17,10 +18,11 @@ const en = {
   },
   title: 'One of three batches fails, with idempotence',
   checks: {
-    sequences: 'First sequence number of each request',
-    answers: 'Error in each response',
+    sequences: 'First sequence number of each request (B0 starts at 0, B1 at 11, B2 at 21)',
+    answers: 'Response to each request',
     order: 'Batch order in the log',
     offsets: 'Base offset of each batch',
+    ahead: 'Later batches sent before B1 was acknowledged',
   },
 } satisfies ScenarioText;
 
@@ -33,6 +35,7 @@ const ko: typeof en = {
       misconceptions: [
         {
           status: 'false',
+          check: 'ahead',
           statement: '프로듀서는 ACK를 받은 뒤에야 다음 배치를 보냅니다.',
           note: '기본 설정에서는 응답을 기다리지 않고 브로커마다 요청을 5개까지 보냅니다.',
         },
@@ -41,10 +44,11 @@ const ko: typeof en = {
   },
   title: '배치 3개 중 하나가 실패할 때: 멱등성 사용',
   checks: {
-    sequences: '요청별 첫 시퀀스 번호',
-    answers: '응답별 오류',
+    sequences: '요청별 첫 시퀀스 번호(B0은 0, B1은 11, B2는 21부터)',
+    answers: '요청별 응답',
     order: '로그의 배치 순서',
     offsets: '배치별 시작 오프셋',
+    ahead: 'B1의 ACK를 받기 전에 전송된 다음 배치',
   },
 };
 

@@ -9,7 +9,7 @@ const en = {
   },
   title: 'One of three batches fails, without idempotence',
   checks: {
-    answers: 'Five in flight: error in each response',
+    answers: 'Five in flight: responses to B0, B1, B2 and the resent B1',
     order: 'Five in flight: batch order in the log',
     orderOfOne: 'One in flight: batch order in the log',
   },
@@ -24,7 +24,7 @@ const ko: typeof en = {
   },
   title: '배치 3개 중 하나가 실패할 때: 멱등성 미사용',
   checks: {
-    answers: '동시 요청 5개: 응답별 오류',
+    answers: '동시 요청 5개: B0, B1, B2, 재전송한 B1의 응답',
     order: '동시 요청 5개: 로그의 배치 순서',
     orderOfOne: '동시 요청 1개: 로그의 배치 순서',
   },

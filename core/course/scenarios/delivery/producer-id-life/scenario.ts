@@ -35,7 +35,7 @@ async function run(context: ScenarioContext): Promise<void> {
     const second = await waitForProducerId(context, restartMark, nonTransactional);
     context.check('newId', {
       expected: `≠ ${first.producerId}`,
-      observed: second.producerId,
+      observed: `${first.producerId} → ${second.producerId}`,
       ok: first.producerId !== second.producerId,
       responses: [first, second],
     });
@@ -47,13 +47,14 @@ async function run(context: ScenarioContext): Promise<void> {
     const restartMark = await restart(context, transactional);
     const second = await waitForProducerId(context, restartMark, transactional);
     context.check('sameId', {
-      expected: first.producerId,
-      observed: second.producerId,
+      expected: `${first.producerId} → ${first.producerId}`,
+      observed: `${first.producerId} → ${second.producerId}`,
+      supportsMisconception: first.producerId !== second.producerId,
       responses: [first, second],
     });
     context.check('nextEpoch', {
-      expected: first.producerEpoch + 1,
-      observed: second.producerEpoch,
+      expected: `${first.producerEpoch} → ${first.producerEpoch + 1}`,
+      observed: `${first.producerEpoch} → ${second.producerEpoch}`,
       transactionalId,
     });
   });

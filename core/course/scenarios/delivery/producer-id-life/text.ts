@@ -9,6 +9,7 @@ const en = {
       misconceptions: [
         {
           status: 'false',
+          check: 'sameId',
           statement: 'Every producer receives a new PID each time it starts.',
           note: 'With a transactional.id, the PID stays the same and the epoch increases.',
         },
@@ -17,10 +18,10 @@ const en = {
   },
   title: 'The producer ID after a restart',
   checks: {
-    newId: 'Without transactional.id: producer ID after the restart',
-    onDisk: 'Producer ID of each batch',
-    sameId: 'With transactional.id: producer ID after the restart',
-    nextEpoch: 'With transactional.id: epoch after the restart',
+    newId: 'Without transactional.id: producer ID across the restart',
+    onDisk: 'Without transactional.id: producer ID of each stored batch',
+    sameId: 'With transactional.id: producer ID across the restart',
+    nextEpoch: 'With transactional.id: epoch across the restart',
   },
 } satisfies ScenarioText;
 
@@ -32,6 +33,7 @@ const ko: typeof en = {
       misconceptions: [
         {
           status: 'false',
+          check: 'sameId',
           statement: '모든 프로듀서는 시작할 때마다 새 PID를 받습니다.',
           note: 'transactional.id가 있으면 PID는 유지되고 에포크가 올라갑니다.',
         },
@@ -40,10 +42,10 @@ const ko: typeof en = {
   },
   title: '재시작 후의 프로듀서 ID',
   checks: {
-    newId: 'transactional.id 없음: 재시작 후 프로듀서 ID',
-    onDisk: '배치별 프로듀서 ID',
-    sameId: 'transactional.id 있음: 재시작 후 프로듀서 ID',
-    nextEpoch: 'transactional.id 있음: 재시작 후 에포크',
+    newId: 'transactional.id 없음: 재시작 전후의 프로듀서 ID',
+    onDisk: 'transactional.id 없음: 저장된 배치별 프로듀서 ID',
+    sameId: 'transactional.id 있음: 재시작 전후의 프로듀서 ID',
+    nextEpoch: 'transactional.id 있음: 재시작 전후의 에포크',
   },
 };
 

@@ -16,24 +16,25 @@ const RECORD_COUNT = 5;
  * The partitions chosen from 2.4 to 3.9.1. Each new batch calls RoundRobinPartitioner twice and discards the first
  * result, so one of the three partitions is skipped.
  */
-const PARTITIONS_WITH_SKIP_BUG = '1 0 1 0 1';
+const PARTITIONS_WITH_SKIP_BUG = 'P1 P0 P1 P0 P1';
 /** The last release whose default partitioner is round robin for keyless records. */
 const LAST_ROUND_ROBIN_RELEASE = '2.3.1';
 
 /** The expected distribution of the five records. */
 interface ExpectedDistribution {
   readonly batches: string;
-  readonly order: string;
+  /** The distance from each record's partition to the next one's. */
+  readonly step: number;
   readonly storedValues: string;
 }
 const ROUND_ROBIN: ExpectedDistribution = {
   batches: '2 2 1',
-  order: '+1 +1 +1 +1',
-  storedValues: 'record1 record4, record2 record5, record3',
+  step: 1,
+  storedValues: 'record1 record4 | record2 record5 | record3',
 };
 const SINGLE_PARTITION: ExpectedDistribution = {
   batches: '5',
-  order: '+0 +0 +0 +0',
+  step: 0,
   storedValues: 'record1 record2 record3 record4 record5',
 };
 
@@ -88,11 +89,13 @@ async function checkExplicitPartitioner(context: ScenarioContext): Promise<void>
   });
   const observed = await sendFiveRecords(context, process, topic);
   if (context.variant.profile === '4.x') {
-    context.check('exact', { expected: '0 1 2 0 1', observed: observed.partitions });
     checkDistribution(context, topic, 'named', ROUND_ROBIN, observed);
     return;
   }
-  context.check('skips', { expected: PARTITIONS_WITH_SKIP_BUG, observed: observed.partitions });
+  context.check('skips', {
+    expected: PARTITIONS_WITH_SKIP_BUG,
+    observed: formatPartitions(observed.partitions),
+  });
 }
 
 interface ObservedDistribution {
@@ -100,7 +103,7 @@ interface ObservedDistribution {
   readonly partitions: readonly number[];
   /** The record count of each closed batch, largest first. */
   readonly batches: readonly number[];
-  /** The stored values per partition, in order of first use: `record1 record4, record2 record5, record3`. */
+  /** The stored values per partition, in order of first use: `record1 record4 | record2 record5 | record3`. */
   readonly storedValues: string;
 }
 
@@ -129,7 +132,7 @@ function formatStoredValues(context: ScenarioContext, topic: string, partitions:
       .filter((record) => record.partition === partition)
       .map(({ value }) => value.trimEnd())
       .join(' ');
-  return [...new Set(partitions)].map(valuesIn).join(', ');
+  return [...new Set(partitions)].map(valuesIn).join(' | ');
 }
 
 function checkDistribution(
@@ -140,15 +143,20 @@ function checkDistribution(
   observed: ObservedDistribution,
 ): void {
   const refs = [...new Set(observed.partitions)].map((partition) => createFirstBatchRef(topic, partition));
+  const partitions = formatPartitions(observed.partitions);
+  // The first partition is random, except with RoundRobinPartitioner.
+  const first = step === 'named' ? 0 : (observed.partitions[0] ?? 0);
+  const rotate = (distance: number) =>
+    formatPartitions(observed.partitions.map((_, i) => (first + i * distance) % PARTITIONS));
+  context.check(`${step}Partitions`, {
+    expected: rotate(expected.step),
+    observed: partitions,
+    ...(step === 'default' && { supportsClaim: partitions === rotate(1) }),
+  });
   context.check(`${step}Batches`, { expected: expected.batches, observed: observed.batches, refs });
-  context.check(`${step}Order`, { expected: expected.order, observed: formatPartitionChanges(observed) });
   context.check(`${step}Disk`, { expected: expected.storedValues, observed: observed.storedValues, refs });
 }
 
-/** Formats the distance from each record's partition to the next, which does not depend on the starting partition. */
-function formatPartitionChanges({ partitions }: ObservedDistribution): string {
-  return partitions
-    .slice(1)
-    .map((partition, i) => `+${(partition - (partitions[i] ?? 0) + PARTITIONS) % PARTITIONS}`)
-    .join(' ');
+function formatPartitions(partitions: readonly number[]): string {
+  return partitions.map((partition) => `P${partition}`).join(' ');
 }

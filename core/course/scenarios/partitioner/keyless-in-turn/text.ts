@@ -10,14 +10,13 @@ const en = {
   },
   title: 'Five records without keys',
   checks: {
-    defaultBatches: 'Default: records per batch',
-    defaultOrder: 'Default: partition change between records (+1 next, +0 same)',
-    defaultDisk: 'Default: stored records, grouped by partition',
-    exact: 'Round robin: partitions of record1 to record5',
-    namedBatches: 'Round robin: records per batch',
-    namedOrder: 'Round robin: partition change between records (+1 next)',
-    namedDisk: 'Round robin: stored records, grouped by partition',
-    skips: 'Round robin with bug KAFKA-9965: partitions of record1 to record5',
+    defaultBatches: 'Default partitioner: records per batch',
+    defaultDisk: 'Default partitioner: stored records, grouped by partition',
+    namedBatches: 'Only if RoundRobinPartitioner is set: records per batch',
+    namedDisk: 'Only if RoundRobinPartitioner is set: stored records, grouped by partition',
+    skips: 'Only if RoundRobinPartitioner is set, with its bug KAFKA-9965: partitions of record1 to record5',
+    defaultPartitions: 'Default partitioner: partitions of record1 to record5',
+    namedPartitions: 'Only if RoundRobinPartitioner is set: partitions of record1 to record5',
   },
 } satisfies ScenarioText;
 
@@ -31,14 +30,13 @@ const ko: typeof en = {
   },
   title: '키 없는 레코드 5개',
   checks: {
-    defaultBatches: '기본: 배치별 레코드 수',
-    defaultOrder: '기본: 레코드 간 파티션 변화(+1 다음, +0 그대로)',
-    defaultDisk: '기본: 파티션별로 저장된 레코드',
-    exact: '라운드 로빈: record1~record5의 파티션',
-    namedBatches: '라운드 로빈: 배치별 레코드 수',
-    namedOrder: '라운드 로빈: 레코드 간 파티션 변화(+1 다음)',
-    namedDisk: '라운드 로빈: 파티션별로 저장된 레코드',
-    skips: '라운드 로빈(KAFKA-9965 버그): record1~record5의 파티션',
+    defaultBatches: '기본 파티셔너: 배치별 레코드 수',
+    defaultDisk: '기본 파티셔너: 파티션별로 저장된 레코드',
+    namedBatches: 'RoundRobinPartitioner를 직접 지정한 경우: 배치별 레코드 수',
+    namedDisk: 'RoundRobinPartitioner를 직접 지정한 경우: 파티션별로 저장된 레코드',
+    skips: 'RoundRobinPartitioner를 직접 지정한 경우(KAFKA-9965 버그): record1~record5의 파티션',
+    defaultPartitions: '기본 파티셔너: record1~record5의 파티션',
+    namedPartitions: 'RoundRobinPartitioner를 직접 지정한 경우: record1~record5의 파티션',
   },
 };
 

@@ -65,7 +65,11 @@ function compare(context: ScenarioContext, topic: string): void {
     .find(({ old, recent }) => recent.partition >= PARTITIONS_BEFORE && recent.offset < old.offset);
   context.check('order', {
     expected: `< ${reordered?.old.offset ?? '?'}`,
-    observed: reordered?.recent.offset ?? '?',
+    observed: reordered
+      ? [reordered.old, reordered.recent]
+          .map(({ partition, offset }) => `P${partition}@${offset}`)
+          .join(' → ')
+      : '?',
     ok: reordered !== undefined,
     refs:
       reordered === undefined

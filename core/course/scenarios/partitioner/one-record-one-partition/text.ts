@@ -9,8 +9,8 @@ const en = {
   title: 'Where a record is stored',
   charts: { found: { title: "Values found in each partition's .log file", unit: 'records' } },
   checks: {
-    once: 'Values found exactly once',
-    used: 'Partitions that contain records',
+    once: ['Records found exactly once in the .log files', '{value} of 30'],
+    used: ['Partitions that contain records', '{value} of 3'],
   },
 } satisfies ScenarioText;
 
@@ -23,8 +23,8 @@ const ko: typeof en = {
   title: '레코드가 저장되는 위치',
   charts: { found: { title: '파티션별 .log 파일에서 찾은 값', unit: '개' } },
   checks: {
-    once: '정확히 한 번 발견된 값의 수',
-    used: '레코드가 있는 파티션 수',
+    once: ['.log 파일에서 정확히 한 번 발견된 레코드', '30개 중 {value}개'],
+    used: ['레코드가 있는 파티션', '3개 중 {value}개'],
   },
 };
 

@@ -80,12 +80,10 @@ function checkRepeatedKeys(context: ScenarioContext, topic: string): void {
 
 function checkTestVectors(context: ScenarioContext, topic: string): void {
   const found = readKeyPartitions(context, topic);
-  context.check('java', {
+  context.check('testKeys', {
     sources: ['recorded'],
-    expected: JAVA_TEST_VECTORS.map(([, partition]) => partition).join(''),
-    observed: listTestVectorKeys()
-      .map((key) => found.get(key) ?? '?')
-      .join(''),
+    expected: JAVA_TEST_VECTORS.length,
+    observed: JAVA_TEST_VECTORS.filter(([key, partition]) => found.get(key) === partition).length,
   });
 }
 

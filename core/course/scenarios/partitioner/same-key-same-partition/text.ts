@@ -19,14 +19,14 @@ const en = {
     matches: { title: 'Keys in the same partition as here, out of 500 (recorded clients)', unit: 'keys' },
   },
   checks: {
-    records: 'Records stored',
-    together: 'Keys with both records in one partition',
-    java: 'Partition of each test key (one digit per key)',
-    recorded: 'Keys partitioned as in Java',
-    kafkajs: 'Keys partitioned as in kafkajs',
-    murmur2Random: 'Keys partitioned as in librdkafka (murmur2_random)',
-    librdkafka: 'Keys partitioned as in librdkafka (default, CRC32)',
+    records: 'Records stored (500 keys, each sent twice)',
+    together: ['Keys with both records in one partition', '{value} of 500'],
+    recorded: ['Keys partitioned as in Java', '{value} of 500'],
+    kafkajs: ['Keys partitioned as in kafkajs', '{value} of 500'],
+    murmur2Random: ['Keys partitioned as in librdkafka (murmur2_random)', '{value} of 500'],
+    librdkafka: ['Keys partitioned as in librdkafka (default, CRC32)', '{value} of 500'],
     rules: 'Clients that the key tester matches for all 500 keys',
+    testKeys: ['Test keys partitioned as in Java', '{value} of 14'],
   },
 } satisfies ScenarioText;
 
@@ -47,14 +47,14 @@ const ko: typeof en = {
   title: '클라이언트별 키 파티셔닝',
   charts: { matches: { title: '500개 중 파티션이 일치하는 키(실제 클라이언트의 기록)', unit: '개' } },
   checks: {
-    records: '저장된 레코드 수',
-    together: '두 레코드가 같은 파티션에 있는 키의 수',
-    java: '테스트 키의 파티션(키당 한 자리)',
-    recorded: 'Java와 파티션이 같은 키의 수',
-    kafkajs: 'kafkajs와 파티션이 같은 키의 수',
-    murmur2Random: 'librdkafka(murmur2_random)와 파티션이 같은 키의 수',
-    librdkafka: 'librdkafka(기본값 CRC32)와 파티션이 같은 키의 수',
+    records: '저장된 레코드 수(키 500개를 두 번씩 전송)',
+    together: ['두 레코드가 같은 파티션에 있는 키', '500개 중 {value}개'],
+    recorded: ['Java와 파티션이 같은 키', '500개 중 {value}개'],
+    kafkajs: ['kafkajs와 파티션이 같은 키', '500개 중 {value}개'],
+    murmur2Random: ['librdkafka(murmur2_random)와 파티션이 같은 키', '500개 중 {value}개'],
+    librdkafka: ['librdkafka(기본값 CRC32)와 파티션이 같은 키', '500개 중 {value}개'],
     rules: '키 500개의 파티션이 모두 키 테스터의 결과와 같은 클라이언트',
+    testKeys: ['Java와 파티션이 같은 테스트 키', '14개 중 {value}개'],
   },
 };
 

@@ -50,6 +50,7 @@ async function run(context: ScenarioContext): Promise<void> {
       expected: `> ${(OVERLOAD_SHARE * 100).toFixed(0)}%`,
       observed: percent('sticky'),
       isInRange: share('sticky') > OVERLOAD_SHARE,
+      supportsClaim: share('sticky') > OVERLOAD_SHARE,
     });
     context.observe('builtIn', {
       expected: `≤ ${((share('sticky') - SHARE_REDUCTION_MIN) * 100).toFixed(0)}%`,

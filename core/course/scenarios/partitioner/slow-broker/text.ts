@@ -22,8 +22,8 @@ const en = {
     },
   },
   checks: {
-    runs: 'Configurations × rounds completed without errors',
-    inTurn: 'Round robin: records per broker',
+    runs: ['Measurements completed without errors', 'configurations: {0}, rounds of each: {1}'],
+    inTurn: ['Round robin: records per broker', '{0} on the slow broker, {1} and {2} on the others'],
     sticky: "Sticky 2.4: slow broker's share of the records",
     builtIn: "Sticky 3.3+: slow broker's share of the records",
     p99: '99th percentile latency (ms)',
@@ -43,8 +43,8 @@ const ko: typeof en = {
     share: { title: '느린 브로커가 받은 레코드 비율(균등하면 33%)', unit: '%', bars: PARTITIONER_LABELS.ko },
   },
   checks: {
-    runs: '오류 없이 끝난 설정 수 × 반복 횟수',
-    inTurn: '라운드 로빈: 브로커별 레코드 수',
+    runs: ['오류 없이 끝난 측정', '설정 {0}개, 각 {1}회'],
+    inTurn: ['라운드 로빈: 브로커별 레코드 수', '느린 브로커 {0}개, 나머지 {1}개와 {2}개'],
     sticky: '스티키 2.4: 느린 브로커가 받은 레코드 비율',
     builtIn: '스티키 3.3+: 느린 브로커가 받은 레코드 비율',
     p99: '지연 시간 99번째 백분위수(ms)',

@@ -64,10 +64,13 @@ function compare(context: ScenarioContext, variants: readonly BenchmarkVariantVi
     observed: formatMedians(variants, 'requests'),
   });
   const median = (id: string, metric: MetricName): number => getMedian(variants, id, metric);
+  const isWorse =
+    median('roundRobin', 'ratio') < Math.min(median('sticky', 'ratio'), median('builtIn', 'ratio'));
   context.check('ratio', {
     expected: 'RoundRobin < Sticky, BuiltIn',
     observed: formatMedians(variants, 'ratio', 2),
-    ok: median('roundRobin', 'ratio') < Math.min(median('sticky', 'ratio'), median('builtIn', 'ratio')),
+    ok: isWorse,
+    supportsClaim: isWorse,
   });
   const sizeFactor = (id: string): number => median('roundRobin', 'bytesOnDisk') / median(id, 'bytesOnDisk');
   context.check('bytes', {

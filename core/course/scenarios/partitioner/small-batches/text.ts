@@ -23,7 +23,7 @@ const en = {
     },
   },
   checks: {
-    runs: 'Configurations × rounds completed without errors',
+    runs: ['Measurements completed without errors', 'configurations: {0}, rounds of each: {1}'],
     recordsPerBatch: 'Records per batch',
     requests: 'Produce requests',
     ratio: 'Compression ratio (record bytes ÷ bytes on disk)',
@@ -49,7 +49,7 @@ const ko: typeof en = {
     ratio: { title: 'zstd 압축률', unit: '원본 크기 / 디스크 사용량', bars: PARTITIONER_LABELS.ko },
   },
   checks: {
-    runs: '오류 없이 끝난 설정 수 × 반복 횟수',
+    runs: ['오류 없이 끝난 측정', '설정 {0}개, 각 {1}회'],
     recordsPerBatch: '배치당 레코드 수',
     requests: 'Produce 요청 수',
     ratio: '압축률(레코드 크기 ÷ 디스크 사용량)',

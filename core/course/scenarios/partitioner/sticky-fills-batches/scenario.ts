@@ -83,6 +83,7 @@ async function checkFullBatches(context: ScenarioContext, mark: number, topic: s
     expected: closed.length,
     observed: closedBySize.length,
     ok: closed.length > 0 && closedBySize.length === closed.length,
+    supportsClaim: closedBySize.length === closed.length,
   });
   context.check('sizes', {
     expected: `${BATCH_SIZE - RECORD_BYTES_MAX}–${BATCH_SIZE}`,

@@ -12,12 +12,12 @@ const en = {
   charts: { spread: { title: 'Records per partition, sticky with batch.size=100', unit: 'records' } },
   checks: {
     reasons: 'Batches closed because they were full',
-    sizes: 'Size of the batches sent before flush() (bytes)',
+    sizes: ['Size of the batches sent before flush(), with batch.size=16384', '{value} bytes'],
     rows: 'Consecutive records sent to one partition',
     rowsAreBatches: 'Consecutive records sent to one partition (one batch each)',
     flushed: 'Records sent by flush()',
     moves: 'Partitions that received a full batch',
-    acknowledged: 'Records acknowledged',
+    acknowledged: 'Records sent to measure the distribution',
     spread: 'Largest deviation from an even distribution',
   },
 } satisfies ScenarioText;
@@ -34,12 +34,12 @@ const ko: typeof en = {
   charts: { spread: { title: '파티션별 레코드 수(스티키, batch.size=100)', unit: '개' } },
   checks: {
     reasons: '가득 차서 닫힌 배치 수',
-    sizes: 'flush() 전에 전송된 배치 크기(바이트)',
+    sizes: ['flush() 전에 전송된 배치 크기(batch.size=16384)', '{value}바이트'],
     rows: '한 파티션에 연속으로 보낸 레코드 수',
     rowsAreBatches: '한 파티션에 연속으로 보낸 레코드 수(배치 하나 분량)',
     flushed: 'flush()로 전송된 레코드 수',
     moves: '가득 찬 배치를 받은 파티션 수',
-    acknowledged: 'ACK를 받은 레코드 수',
+    acknowledged: '분포를 측정하려고 보낸 레코드 수',
     spread: '균등 분배 대비 최대 편차',
   },
 };

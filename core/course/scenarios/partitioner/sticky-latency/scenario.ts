@@ -8,6 +8,7 @@ import { text } from './text.ts';
 const LOAD = { rounds: 3, burst: 64, bursts: 60 } as const;
 const PARTITIONS = 16;
 const BROKERS = 3;
+const CLAIMED_GAIN_PERCENT = 30;
 
 /** Claim C07: measures latency and CPU time with round-robin and sticky partitioning on this machine. */
 export const stickyLatency: Scenario = {
@@ -51,13 +52,16 @@ function compare(context: ScenarioContext, variants: readonly BenchmarkVariantVi
   context.observe('p50', { observed: formatMedians(variants, 'p50Ms', 2) });
   context.observe('cpu', { observed: formatMedians(variants, 'cpuMs') });
   context.observe('p99', { observed: formatMedians(variants, 'p99Ms', 2) });
-  const formatChange = (metric: MetricName): string =>
-    formatSigned(
-      Math.round(
-        (getMedian(variants, 'builtIn', metric) / getMedian(variants, 'roundRobin', metric) - 1) * 100,
-      ),
+  const getChange = (metric: MetricName): number =>
+    Math.round(
+      (getMedian(variants, 'builtIn', metric) / getMedian(variants, 'roundRobin', metric) - 1) * 100,
     );
-  const [latency, cpu] = [formatChange('p50Ms'), formatChange('cpuMs')];
+  const changes = [getChange('p50Ms'), getChange('cpuMs')] as const;
+  const [latency, cpu] = changes.map(formatSigned);
+  context.observe('change', {
+    observed: `${latency}% / ${cpu}%`,
+    supportsClaim: changes[0] <= -CLAIMED_GAIN_PERCENT && changes[1] < 0,
+  });
   context.setConclusion('C07', { kind: 'measured', value: `p50 ${latency}%, CPU ${cpu}%` });
 }
 

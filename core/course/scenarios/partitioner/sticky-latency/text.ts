@@ -21,12 +21,13 @@ const en = {
     oneBroker: { title: 'Median latency, one broker', unit: 'ms', bars: PARTITIONER_LABELS.en },
   },
   checks: {
-    runs: 'Configurations × rounds completed without errors',
+    runs: ['Measurements completed without errors', 'configurations: {0}, rounds of each: {1}'],
     requests: 'Produce requests',
     p50: 'Median latency with 3 brokers (ms)',
     p50OneBroker: 'Median latency with one broker (ms)',
     p99: '99th percentile latency (ms)',
     cpu: 'Producer CPU time (ms)',
+    change: ['Sticky 3.3+ compared with round robin', 'median latency {0}, CPU time {1}'],
   },
 } satisfies ScenarioText;
 
@@ -50,12 +51,13 @@ const ko: typeof en = {
     oneBroker: { title: '지연 시간 중앙값, 브로커 1대', unit: 'ms', bars: PARTITIONER_LABELS.ko },
   },
   checks: {
-    runs: '오류 없이 끝난 설정 수 × 반복 횟수',
+    runs: ['오류 없이 끝난 측정', '설정 {0}개, 각 {1}회'],
     requests: 'Produce 요청 수',
     p50: '브로커 3대의 지연 시간 중앙값(ms)',
     p50OneBroker: '브로커 1대의 지연 시간 중앙값(ms)',
     p99: '지연 시간 99번째 백분위수(ms)',
     cpu: '프로듀서 CPU 시간(ms)',
+    change: ['라운드 로빈 대비 스티키 3.3+', '지연 시간 중앙값 {0}, CPU 시간 {1}'],
   },
 };
 

@@ -64,7 +64,11 @@ async function loseRecord(context: ScenarioContext): Promise<void> {
     const [truncation] = listTopicEvents(context, mark, 'log.truncated', topic);
     context.check('truncated', { expected: REPLICATED_KEYS.length, observed: truncation?.logEndOffset });
     const consumed = await consumeKeys(context, topic, 'read_uncommitted');
-    context.check('lost', { expected: 'A B C E', observed: consumed });
+    context.check('lost', {
+      expected: 'A B C E',
+      observed: consumed,
+      supportsMisconception: consumed.includes('D'),
+    });
   });
 }
 

@@ -8,6 +8,7 @@ const en = {
       misconceptions: [
         {
           status: 'false',
+          check: 'lost',
           statement: 'With acks=1, an acknowledged record is not lost.',
           note: 'The leader sends the ACK without waiting for a copy. If the leader fails before a follower copies it, it is lost.',
         },
@@ -16,13 +17,13 @@ const en = {
   },
   title: 'acks and a leader failure',
   checks: {
-    acknowledged: 'acks=1: error from send() for D',
-    leader: 'acks=1: leader after the failure (broker ID)',
+    acknowledged: 'acks=1: result of send() for D, which only the leader has',
+    leader: ['acks=1: leader after the failure', 'broker {value}'],
     reused: "acks=1: records in the new leader's log",
     truncated: 'acks=1: offset to which broker 1 truncated its log',
-    lost: 'acks=1: records consumed',
+    lost: 'acks=1: records consumed, of the acknowledged A to E',
     unacknowledged: 'acks=all: Produce responses for D while replication is held',
-    retried: 'acks=all: error from send() for D',
+    retried: 'acks=all: result of send() for D, after a retry',
     kept: 'acks=all: records consumed',
   },
 } satisfies ScenarioText;
@@ -36,6 +37,7 @@ const ko: typeof en = {
       misconceptions: [
         {
           status: 'false',
+          check: 'lost',
           statement: 'acks=1이면 ACK를 받은 레코드는 유실되지 않습니다.',
           note: 'ACK를 보내는 시점에는 레코드가 리더에만 저장되어 있을 수 있습니다. 팔로워가 복제하기 전에 리더가 죽으면 유실됩니다.',
         },
@@ -44,13 +46,13 @@ const ko: typeof en = {
   },
   title: 'acks와 리더 장애',
   checks: {
-    acknowledged: 'acks=1: D의 send() 오류',
-    leader: 'acks=1: 장애 후의 리더(브로커 ID)',
+    acknowledged: 'acks=1: 리더에만 저장된 D의 send() 결과',
+    leader: ['acks=1: 장애 후의 리더', '브로커 {value}'],
     reused: 'acks=1: 새 리더의 로그에 있는 레코드',
     truncated: 'acks=1: 브로커 1이 로그를 잘라 낸 오프셋',
-    lost: 'acks=1: 컨슈머가 읽은 레코드',
+    lost: 'acks=1: ACK를 받은 A~E 중 컨슈머가 읽은 레코드',
     unacknowledged: 'acks=all: 복제 보류 중 D에 대한 Produce 응답 수',
-    retried: 'acks=all: D의 send() 오류',
+    retried: 'acks=all: 재전송된 D의 send() 결과',
     kept: 'acks=all: 컨슈머가 읽은 레코드',
   },
 };

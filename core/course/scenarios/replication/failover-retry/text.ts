@@ -1,6 +1,7 @@
 import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 
 const en = {
+  statement: 'A new leader recognises the retry of a batch that the previous leader stored and replicated.',
   title: 'A retry reaches a new leader',
   checks: {
     replicated: 'High watermark before the failure (offset)',
@@ -12,6 +13,7 @@ const en = {
 } satisfies ScenarioText;
 
 const ko: typeof en = {
+  statement: '이전 리더가 저장하고 복제한 배치가 재전송되면 새 리더도 중복임을 알아봅니다.',
   title: '새 리더가 받은 재전송',
   checks: {
     replicated: '장애 전의 하이 워터마크(오프셋)',

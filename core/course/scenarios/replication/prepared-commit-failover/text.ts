@@ -1,6 +1,7 @@
 import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 
 const en = {
+  statement: 'A new coordinator completes a commit that the previous coordinator decided.',
   title: 'The coordinator fails during a commit',
   checks: {
     prepared: 'Transaction state when commitTransaction() has returned',
@@ -14,6 +15,7 @@ const en = {
 } satisfies ScenarioText;
 
 const ko: typeof en = {
+  statement: '이전 코디네이터가 결정한 커밋은 새 코디네이터가 완료합니다.',
   title: '커밋 도중의 코디네이터 장애',
   checks: {
     prepared: 'commitTransaction() 반환 직후의 트랜잭션 상태',

@@ -74,7 +74,6 @@ async function run(context: ScenarioContext): Promise<void> {
   await step('second', openSecondTransaction);
   await step('arrive', releaseDelayedEndTxn);
   await step('abort', endSecondTransaction);
-  context.setConclusion('C40', { kind: 'doesNotHold' });
 }
 
 /** Starts a producer and holds its first EndTxn, so that a retry ends the transaction. */
@@ -102,9 +101,11 @@ async function openSecondTransaction(
   { id, process, topic, expected }: ProtocolCase,
 ): Promise<void> {
   await runTransaction(process, createOrders(0, 'o-2'), 'open');
+  const epochs = listDataBatches(context, topic, 0).map((batch) => batch.producerEpoch);
   context.check(`epochs${id}`, {
     expected: expected.epochs,
-    observed: listDataBatches(context, topic, 0).map((batch) => batch.producerEpoch),
+    observed: epochs,
+    ...(id === 'Tv2' && { supportsClaim: new Set(epochs).size === 1 }),
     process,
   });
 }

@@ -61,10 +61,11 @@ function checkSession(
     observed: batches.map((batch) => batch.producerId),
     refs,
   });
-  const epochs = batches.map((batch) => batch.producerEpoch).join(' ');
+  const epochs = batches.map((batch) => batch.producerEpoch);
   context.check('epochs', {
     expected: keys.map((_, n) => producerEpoch + (bumpsEpoch ? n : 0)),
     observed: epochs,
+    supportsClaim: new Set(epochs).size === 1,
     refs,
   });
   // Sequence numbers restart at 0 with each epoch.
@@ -73,7 +74,6 @@ function checkSession(
     observed: batches.map((batch) => batch.baseSequence),
     refs,
   });
-  if (bumpsEpoch) context.setConclusion('C40', { kind: 'doesNotHold' });
 }
 
 /**

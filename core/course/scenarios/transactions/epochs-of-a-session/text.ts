@@ -11,9 +11,9 @@ const en = {
   },
   title: 'Epochs within a producer session',
   checks: {
-    producerIds: 'Producer ID of each batch',
-    epochs: 'Epoch of each batch',
-    sequences: 'First sequence number of each batch',
+    producerIds: 'Producer ID of three transactions in one session',
+    epochs: 'Epoch of each transaction',
+    sequences: 'First sequence number of each transaction',
     afterRestart: 'PID and epoch after the restart',
   },
 } satisfies ScenarioText;
@@ -29,9 +29,9 @@ const ko: typeof en = {
   },
   title: '프로듀서 세션의 에포크',
   checks: {
-    producerIds: '배치별 프로듀서 ID',
-    epochs: '배치별 에포크',
-    sequences: '배치별 첫 시퀀스 번호',
+    producerIds: '한 세션의 트랜잭션 3개의 프로듀서 ID',
+    epochs: '트랜잭션별 에포크',
+    sequences: '트랜잭션별 첫 시퀀스 번호',
     afterRestart: '재시작 후 PID와 에포크',
   },
 };

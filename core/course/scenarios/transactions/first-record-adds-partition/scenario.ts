@@ -89,9 +89,9 @@ async function sendFirstRecord(
     observed: `${value?.state} ${value?.partitions.join(' ')}`,
     transactionalId,
   });
-  context.check('timer', {
-    expected: `≥ ${sentAtMs}`,
-    observed: startedAtMs,
+  context.check('started', {
+    expected: '≥ 0',
+    observed: startedAtMs - sentAtMs,
     ok: startedAtMs >= sentAtMs,
     transactionalId,
   });
@@ -118,9 +118,9 @@ async function addSecondPartition(
     observed: formatStates(records),
     transactionalId,
   });
-  context.check('notRefreshed', {
-    expected: startedAtMs,
-    observed: value?.startedAtMs,
+  context.check('moved', {
+    expected: 0,
+    observed: (value?.startedAtMs ?? Number.NaN) - startedAtMs,
     transactionalId,
   });
 }

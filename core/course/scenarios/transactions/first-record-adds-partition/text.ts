@@ -10,15 +10,18 @@ const en = {
   },
   title: 'Adding partitions to a transaction',
   checks: {
-    noTimer: 'Transaction state and start time (−1: not started)',
+    noTimer: [
+      'After beginTransaction()',
+      'state {0}, start time {1} (−1 means that the timeout has not started)',
+    ],
     requests: 'Requests for the first record',
     produceVersion: 'Produce version (12 and later add the partition)',
     ongoing: 'State and partitions after the first record',
-    timer: 'Start time, no earlier than the first send() (Unix ms)',
     union: 'State and partitions after the second record',
     records: 'States in __transaction_state',
-    notRefreshed: 'Start time, unchanged by the second record (Unix ms)',
-    timeout: 'Default transaction timeout (ms)',
+    timeout: ['Default transaction timeout', '{value} ms'],
+    started: ['Start of the timeout', '{value} ms after the first send()'],
+    moved: ['The second record moved that start by', '{value} ms'],
   },
 } satisfies ScenarioText;
 
@@ -32,15 +35,15 @@ const ko: typeof en = {
   },
   title: '트랜잭션에 파티션 추가하기',
   checks: {
-    noTimer: '트랜잭션 상태와 시작 시각(−1은 시작 전)',
+    noTimer: ['beginTransaction() 직후', '상태 {0}, 시작 시각 {1}(−1은 타이머가 시작되지 않았다는 뜻)'],
     requests: '첫 레코드를 보낼 때의 요청',
     produceVersion: 'Produce 버전(12부터 파티션 자동 추가)',
     ongoing: '첫 레코드 후의 상태와 파티션',
-    timer: '시작 시각: 첫 send() 이후(Unix ms)',
     union: '두 번째 레코드 후의 상태와 파티션',
     records: '__transaction_state에 기록된 상태',
-    notRefreshed: '시작 시각: 두 번째 레코드 후에도 그대로(Unix ms)',
-    timeout: '기본 트랜잭션 타임아웃(ms)',
+    timeout: ['기본 트랜잭션 타임아웃', '{value} ms'],
+    started: ['타이머가 시작된 시점', '첫 send()의 {value} ms 뒤'],
+    moved: ['두 번째 레코드로 시작 시점이 밀린 시간', '{value} ms'],
   },
 };
 

@@ -12,7 +12,7 @@ const en = {
   checks: {
     next0: 'Marker in partition 0 (type@offset)',
     next1: 'Marker in partition 1 (type@offset)',
-    untouched: 'Markers in unused partition 2 ([] is empty)',
+    untouched: 'Markers in unused partition 2',
     bytes: "Header fields of the marker's batch",
     deliveredUncommitted: 'read_uncommitted: offsets consumed from partition 0',
     endUncommitted: 'read_uncommitted: end offset',
@@ -33,7 +33,7 @@ const ko: typeof en = {
   checks: {
     next0: '파티션 0의 마커(종류@오프셋)',
     next1: '파티션 1의 마커(종류@오프셋)',
-    untouched: '쓰지 않은 파티션 2의 마커([]는 없음)',
+    untouched: '쓰지 않은 파티션 2의 마커',
     bytes: '마커 배치의 헤더 필드',
     deliveredUncommitted: 'read_uncommitted: 파티션 0에서 읽은 오프셋',
     endUncommitted: 'read_uncommitted: 끝 오프셋',

@@ -95,6 +95,7 @@ async function sendWithStaleEpoch(context: ScenarioContext, older: LabProcess): 
   context.check('thrown', {
     expected: isTv2 ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED',
     observed: outcome,
+    supportsMisconception: outcome === 'NONE',
   });
   context.check('kept', { expected: keysBefore, observed: formatStoredKeys(context, older.settings.topic) });
 }

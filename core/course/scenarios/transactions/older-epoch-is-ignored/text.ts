@@ -9,8 +9,9 @@ const en = {
       misconceptions: [
         {
           status: 'false',
+          check: 'thrown',
           statement: 'Writes with an older epoch are ignored.',
-          note: 'They are rejected with INVALID_PRODUCER_EPOCH, so the old producer receives an exception.',
+          note: 'They are rejected with INVALID_PRODUCER_EPOCH or PRODUCER_FENCED, so the old producer receives an exception.',
         },
       ],
     },
@@ -23,8 +24,8 @@ const en = {
     raised: 'PID and epoch stored for the second instance',
     told: 'PID and epoch returned to the second instance',
     refused: 'Error code returned for the old epoch',
-    thrown: 'Error from send()',
-    kept: 'Records in the log (unchanged)',
+    thrown: "The old producer's send() of o-2 ended with",
+    kept: 'Records in the log afterwards',
   },
 } satisfies ScenarioText;
 
@@ -37,8 +38,9 @@ const ko: typeof en = {
       misconceptions: [
         {
           status: 'false',
+          check: 'thrown',
           statement: '이전 에포크의 쓰기는 무시됩니다.',
-          note: '조용히 무시되는 것이 아니라 INVALID_PRODUCER_EPOCH로 거부되며, 이전 프로듀서에는 예외가 발생합니다.',
+          note: '조용히 무시되는 것이 아니라 INVALID_PRODUCER_EPOCH나 PRODUCER_FENCED로 거부되며, 이전 프로듀서에는 예외가 발생합니다.',
         },
       ],
     },
@@ -51,8 +53,8 @@ const ko: typeof en = {
     raised: '코디네이터에 저장된 새 프로듀서의 PID와 에포크',
     told: '새 프로듀서가 받은 PID와 에포크',
     refused: '이전 에포크의 요청에 반환된 오류 코드',
-    thrown: 'send()의 오류',
-    kept: '로그의 레코드(변화 없음)',
+    thrown: '이전 프로듀서가 보낸 o-2의 send() 결과',
+    kept: '그 뒤 로그에 있는 레코드',
   },
 };
 

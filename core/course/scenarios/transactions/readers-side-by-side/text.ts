@@ -10,7 +10,8 @@ const en = {
   },
   title: 'read_committed versus read_uncommitted',
   checks: {
-    decidedUncommitted: 'Records consumed with read_uncommitted',
+    decidedUncommitted:
+      'Records consumed with read_uncommitted (c: committed, a: aborted, p: no transaction, o: left open)',
     decidedCommitted: 'Records consumed with read_committed',
     aborted: 'Aborted transactions in the Fetch response',
     openUncommitted: 'While open: records consumed with read_uncommitted',
@@ -33,7 +34,7 @@ const ko: typeof en = {
   },
   title: 'read_committed와 read_uncommitted 비교',
   checks: {
-    decidedUncommitted: 'read_uncommitted로 읽은 레코드',
+    decidedUncommitted: 'read_uncommitted로 읽은 레코드(c: 커밋, a: 중단, p: 트랜잭션 없음, o: 진행 중)',
     decidedCommitted: 'read_committed로 읽은 레코드',
     aborted: 'Fetch 응답의 중단된 트랜잭션 목록',
     openUncommitted: '진행 중: read_uncommitted로 읽은 레코드',

@@ -151,5 +151,9 @@ async function checkNextCall(
     await producer.commitTransaction();
   });
   const expected = RESULTS[context.variant.transactionVersion === 2 ? 2 : 1][call];
-  context.check(call, { expected: expected.join(' → '), observed: `${result} → ${recovery}` });
+  context.check(call, {
+    expected: expected.join(' → '),
+    observed: `${result} → ${recovery}`,
+    ...(call === 'offsets' && { supportsMisconception: result !== FENCED }),
+  });
 }

@@ -13,6 +13,7 @@ const en = {
         },
         {
           status: 'false',
+          check: 'offsets',
           statement: 'ProducerFencedException means that another instance has taken over.',
           note: 'A timeout also raises the epoch, so a producer can receive it although no other instance exists.',
         },
@@ -24,12 +25,14 @@ const en = {
     marker: 'Marker (type@offset)',
     epoch: "Marker's epoch (producer's epoch + 1)",
     states: 'States in __transaction_state',
-    delivered: 'Records consumed with read_committed ([] is empty)',
-    abort: 'Next call is abortTransaction(): its result, then that of a new transaction',
-    send: 'Next call is send(): its result, then that of an abort and a new transaction',
-    commit: 'Next call is commitTransaction(): its result, then that of an abort and a new transaction',
-    offsets:
-      'Next call is sendOffsetsToTransaction(): its result, then that of an abort and a new transaction',
+    delivered: 'Records consumed with read_committed',
+    abort: ['Next call after the timeout: abortTransaction()', '{0}; a new transaction: {1}'],
+    send: ['Next call after the timeout: send()', '{0}; an abort and a new transaction: {1}'],
+    commit: ['Next call after the timeout: commitTransaction()', '{0}; an abort and a new transaction: {1}'],
+    offsets: [
+      'Next call after the timeout, with no other instance: sendOffsetsToTransaction()',
+      '{0}; an abort and a new transaction: {1}',
+    ],
   },
 } satisfies ScenarioText;
 
@@ -46,6 +49,7 @@ const ko: typeof en = {
         },
         {
           status: 'false',
+          check: 'offsets',
           statement: 'ProducerFencedException은 다른 인스턴스가 작업을 넘겨받았다는 뜻입니다.',
           note: '타임아웃으로도 에포크가 올라가므로, 다른 인스턴스가 없어도 이 예외가 발생할 수 있습니다.',
         },
@@ -57,11 +61,14 @@ const ko: typeof en = {
     marker: '마커(종류@오프셋)',
     epoch: '마커의 에포크(프로듀서 에포크 + 1)',
     states: '__transaction_state에 기록된 상태',
-    delivered: 'read_committed로 읽은 레코드([]는 없음)',
-    abort: '다음 호출이 abortTransaction()일 때: 그 결과, 새 트랜잭션의 결과',
-    send: '다음 호출이 send()일 때: 그 결과, 중단 후 새 트랜잭션의 결과',
-    commit: '다음 호출이 commitTransaction()일 때: 그 결과, 중단 후 새 트랜잭션의 결과',
-    offsets: '다음 호출이 sendOffsetsToTransaction()일 때: 그 결과, 중단 후 새 트랜잭션의 결과',
+    delivered: 'read_committed로 읽은 레코드',
+    abort: ['타임아웃 뒤 첫 호출이 abortTransaction()일 때', '{0}. 새 트랜잭션: {1}'],
+    send: ['타임아웃 뒤 첫 호출이 send()일 때', '{0}. 중단 후 새 트랜잭션: {1}'],
+    commit: ['타임아웃 뒤 첫 호출이 commitTransaction()일 때', '{0}. 중단 후 새 트랜잭션: {1}'],
+    offsets: [
+      '다른 인스턴스 없이, 타임아웃 뒤 첫 호출이 sendOffsetsToTransaction()일 때',
+      '{0}. 중단 후 새 트랜잭션: {1}',
+    ],
   },
 };
 

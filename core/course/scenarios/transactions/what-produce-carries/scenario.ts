@@ -49,7 +49,12 @@ async function produce(
 function checkRequest(context: ScenarioContext, sent: ProducedBatch, transactionalId: string): void {
   const idPosition = sent.requestBytes.indexOf(transactionalId);
   const batchPosition = sent.requestBytes.indexOf(sent.batch.batchBytes);
-  context.check('field', { expected: transactionalId, observed: sent.transactionalId, requests: [sent] });
+  context.check('field', {
+    expected: transactionalId,
+    observed: sent.transactionalId,
+    supportsClaim: !sent.transactionalId,
+    requests: [sent],
+  });
   // The transactional ID field precedes the batches.
   context.check('place', {
     expected: `1–${batchPosition - 1}`,
@@ -57,7 +62,6 @@ function checkRequest(context: ScenarioContext, sent: ProducedBatch, transaction
     ok: idPosition > 0 && idPosition < batchPosition,
     requests: [sent],
   });
-  context.setConclusion('C41', { kind: 'doesNotHold' });
 }
 
 /** Checks that the stored batch has the producer ID, epoch and sequence number, but not the transactional ID. */
@@ -72,8 +76,8 @@ function checkStoredBatch(
   if (stored === undefined) throw new ScenarioFailure('The broker did not store the batch.');
   const refs = toBatchRefs(topic, [stored]);
   context.check('notInBatch', {
-    expected: '−1',
-    observed: String(stored.batchBytes.indexOf(transactionalId)).replace('-', '−'),
+    expected: [],
+    observed: stored.batchBytes.includes(transactionalId) ? transactionalId : [],
     refs,
   });
   context.check('sent', {

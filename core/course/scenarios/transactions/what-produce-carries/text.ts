@@ -13,8 +13,8 @@ const en = {
   checks: {
     version: 'Produce version (12 and later add the partition)',
     field: 'transactionalId field of the request',
-    place: 'Byte position of the ID in the request (before the batch)',
-    notInBatch: 'Byte position of the ID in the batch (−1: not found)',
+    place: ['Position of that ID in the request, before the batch', 'byte {value}'],
+    notInBatch: 'transactional.id inside the record batch',
     sent: 'Batch header in the request',
     numbers: 'Batch header in the log',
   },
@@ -32,8 +32,8 @@ const ko: typeof en = {
   checks: {
     version: 'Produce 버전(12부터 파티션 자동 추가)',
     field: '요청의 transactionalId 필드',
-    place: '요청 내 ID의 바이트 위치(배치보다 앞)',
-    notInBatch: '배치 내 ID의 바이트 위치(−1은 없음)',
+    place: ['요청에서 그 ID의 위치(배치보다 앞)', '{value}번 바이트'],
+    notInBatch: '레코드 배치 안의 transactional.id',
     sent: '요청에 담긴 배치 헤더',
     numbers: '로그에 저장된 배치 헤더',
   },
