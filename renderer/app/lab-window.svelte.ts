@@ -1,5 +1,5 @@
-import { createContext, untrack } from 'svelte';
-import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
+import { createContext, tick, untrack } from 'svelte';
+import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { CommandTarget } from '#core/doctor/kafka-commands.ts';
 import type { ChallengeId, LessonId } from '#core/lab-api/course-outline.ts';
 import type { RecordedRun } from '#core/lab-api/recorded-run.ts';
@@ -322,23 +322,24 @@ export class LabWindow {
     await this.attempt(() => this.logs.openHexView());
   }
 
-  /** Opens the batch that contains an offset, or just the partition if there is none. */
+  /** Selects the record at an offset in Logs. If the record is gone, shows its place in the table and reports that instead. */
   async openOffset(ref: TopicPartition, offset: number): Promise<void> {
     await this.attempt(async () => {
       const sourceId = this.source.id;
-      const read = await this.logs.readBatches(ref, {
-        fromOffset: offset,
-        direction: 'up',
-        recordsMax: 1,
-      });
+      const batch = await this.logs.findBatchOfRecord(ref, offset);
       if (sourceId !== this.source.id) return;
-      const batch = read.find(
-        (candidate) => candidate.baseOffset <= offset && candidate.lastOffset >= offset,
-      );
       if (batch !== undefined) return this.openBatch(ref, batch.baseOffset, offset);
       this.goTo('logs');
       this.logs.showTable();
+      this.selection.clear();
       await this.logs.openPartition(ref);
+      // A committed offset is often the log end, where no record is missing.
+      if ((await this.logs.jumpTo(offset)) === null) return;
+      // A newly opened partition selects its newest record, which would be taken for the requested one.
+      await tick();
+      this.selection.clearDefault();
+      const text = `${partitionName(ref)} @${offset}`;
+      this.toasts.add({ glyph: 'gap', title: '', titleKey: this.logs.explainMissing(offset), text });
     });
   }
 

@@ -91,3 +91,43 @@ test('follows a tombstone through compaction and retention', async ({ page, lab 
   await ui.button('members-0').click();
   await expect(page.getByText('This partition’s records were deleted')).toBeVisible();
 });
+
+test('a jump selects one record, or reports that compaction removed it', async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  const topic = 'prices';
+  await ui.open(lab.url);
+  await lab.call('topics.create', { topic, partitions: 1 });
+  await lab.call('topics.configure', { topic, configs: { 'cleanup.policy': 'compact' }, isConfirmed: true });
+  const brokers = [await ui.readBootstrap()];
+  const producer = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING }).producer();
+  await producer.connect();
+  // Compaction removes offset 0 with its batch, and offset 2 from inside a batch.
+  for (const keys of [['apple'], ['pear', 'plum', 'fig'], ['apple', 'plum']])
+    await producer.send({ topic, messages: keys.map((key) => ({ key, value: '100' })) });
+  await producer.disconnect();
+  for (const call of ['topics.rollSegment', 'topics.cleanLog'] as const)
+    await lab.call(call, { topic, partition: 0, isConfirmed: true });
+  const grid = page.getByRole('grid', { name: 'Records of prices-0' });
+  const selected = grid.getByRole('row', { selected: true });
+  const field = page.getByRole('searchbox', { name: 'Jump to an offset or a time' });
+  const jump = (offset: string) => field.fill(offset).then(() => field.press('Enter'));
+
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox').fill('@prices-0:2');
+  await page.getByRole('option', { name: /prices-0/ }).click();
+  await expect(page.getByText('prices-0 @2', { exact: true })).toBeVisible();
+  await expect(selected).toHaveCount(0);
+  await expect(ui.inspector).toBeHidden();
+
+  await jump('3');
+  await expect(selected).toHaveText([/fig/]);
+  await expect(grid.getByRole('row', { name: /^2 offset gap/ })).toContainText('compacted away');
+  for (const offset of ['2', '0']) {
+    await jump(offset);
+    await expect(page.locator('[data-jump]').getByText('There is no record at this offset')).toBeVisible();
+    await expect(selected).toHaveCount(0);
+  }
+
+  await page.locator('[data-filter] input').fill('key:grape');
+  await expect(page.getByText('0 matches in 4 loaded rows')).toBeVisible();
+});

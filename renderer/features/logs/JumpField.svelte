@@ -34,16 +34,18 @@
     await labWindow.attempt(async () => {
       const offset =
         target.kind === 'offset' ? target.offset : await logs.findOffsetForTime(target.timestampMs);
-      const batch = offset === null ? null : await logs.jumpTo(offset);
-      if (offset === null || batch === null) {
+      if (offset === null || (await logs.jumpTo(offset)) === null) {
         error = text.t(logs.partition?.isEndKnown ? `jump.none.${target.kind}` : 'logs.unscanned');
         return;
       }
+      const batch = await logs.findBatchOfRecord(partition, offset);
       // Render the rows and the inspector in separate frames.
       await nextFrame();
       // The rows are on screen before this, so the user may have moved on already.
       if (selection.current !== selected) return;
-      selection.selectBatch(partition, batch.baseOffset, Math.max(batch.baseOffset, offset));
+      if (batch) return selection.selectBatch(partition, batch.baseOffset, offset);
+      selection.clear();
+      error = text.t(logs.explainMissing(offset));
     });
   }
 

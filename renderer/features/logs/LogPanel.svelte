@@ -19,6 +19,7 @@
   import Panel from '../../ui/Panel.svelte';
   import LogBytes from './bytes/LogBytes.svelte';
   import { explainEmptyLog } from './empty-log.ts';
+  import { getRecordRows } from './paging/log-rows.ts';
   import SaveMenu from './SaveMenu.svelte';
   import { useSearch } from './search/search-store.svelte.ts';
   import OffsetSummaryPanel from './summary/OffsetSummaryPanel.svelte';
@@ -65,6 +66,13 @@
       return text.t('logs.summaryOffsets', { offsets: formatOffsets(logStartOffset, logEndOffset - 1) });
     if (logs.isFiltering && !logs.filtered.batches.isLoaded) return undefined;
     const { batches } = logs;
+    if (logs.isFiltering) {
+      const [matching, all] =
+        logs.mode === 'batches'
+          ? [logs.matchingBatchRows, batches]
+          : [logs.matchingRows, batches.flatMap(getRecordRows)];
+      return text.t('logs.summaryMatches', { matches: matching.length, count: all.length });
+    }
     const markers = batches.filter((batch) => batch.marker !== null).length;
     const records = batches.reduce((sum, batch) => sum + (batch.marker ? 0 : batch.recordCount), 0);
     return text.t('logs.summary', { records, markers });

@@ -19,6 +19,7 @@ export const logsEn = {
   'logs.batches': 'Batches',
   'logs.summary':
     '{records, plural, one {# record} other {# records}}, {markers, plural, one {# marker} other {# markers}}',
+  'logs.summaryMatches': '{matches, plural, one {# match} other {# matches}} in {count, number} loaded rows',
   'logs.summaryOffsets': 'log offsets {offsets}',
   'logs.removed': 'unknown: no longer in the log, and not recorded',
   'logs.noRecord':
@@ -259,6 +260,8 @@ export const logsEn = {
     '{text} is neither an offset nor a time. Use an offset (1042), a time (20:50:01.123), a date and time (2026-11-30 20:50:01) or Unix time in ms (@1764499320900).',
   'jump.none.time': 'No record has a timestamp at or after the time you entered.',
   'jump.none.offset': 'The log has no record at or after this offset.',
+  'jump.gap': 'There is no record at this offset. The table marks the offset gap.',
+  'jump.beforeStart': 'There is no record at this offset, because the log now starts after it.',
   'jump.newest': 'Jump to latest',
 
   'offsetSummary.title': 'Offset summary',

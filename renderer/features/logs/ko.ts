@@ -19,6 +19,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.view': '보기 방식',
   'logs.batches': '배치',
   'logs.summary': '레코드 {records, number}개, 마커 {markers, number}개',
+  'logs.summaryMatches': '불러온 {count, number}행 중 {matches, plural, other {#행}} 일치',
   'logs.summaryOffsets': '로그 오프셋 {offsets}',
   'logs.removed': '알 수 없음: 지금은 로그에 없고 기록도 남아 있지 않음',
   'logs.noRecord': '{count, plural, other {읽을 수 있는 레코드가 없는 오프셋}}. Enter로 원인 보기',
@@ -255,6 +256,8 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
     '{text:은/는} 올바른 오프셋이나 시각이 아닙니다. 오프셋(1042), 시각(20:50:01.123), 날짜와 시각(2026-11-30 20:50:01), 타임스탬프(@1764499320900) 중 하나로 입력하세요.',
   'jump.none.time': '입력한 시각 이후의 레코드가 없습니다.',
   'jump.none.offset': '이 오프셋부터는 레코드가 없습니다.',
+  'jump.gap': '이 오프셋에는 레코드가 없습니다. 표에 오프셋 갭으로 표시됩니다.',
+  'jump.beforeStart': '로그의 시작 오프셋보다 앞이어서 이 오프셋에는 레코드가 없습니다.',
   'jump.newest': '최신 레코드로',
 
   'offsetSummary.title': '오프셋 요약',

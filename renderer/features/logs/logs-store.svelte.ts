@@ -11,6 +11,7 @@ import { LiveView, loadViews, toKnown } from '../../app/connection/live-view.sve
 import { Labels } from '../../drawings/labels/labels.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
+import { hasRecordAt } from './paging/batch-slices.ts';
 import { FilteredLog } from './paging/filtered-log.svelte.ts';
 import type { BatchRangeQuery, LogBounds, PageUnit } from './paging/log-pages.ts';
 import { createBatchRow, getRecordRows, getRowRecord } from './paging/log-rows.ts';
@@ -324,6 +325,17 @@ export class LogsStore implements CursorFollower {
     if (shown !== undefined) return shown;
     const [next] = await this.#readBatches({ fromOffset: offset, direction: 'up', recordsMax: 1 });
     return next ?? null;
+  }
+
+  /** Returns the batch with the record or marker at exactly this offset, or undefined if there is none. */
+  async findBatchOfRecord(ref: TopicPartition, offset: number): Promise<BatchView | undefined> {
+    const read = await this.readBatches(ref, { fromOffset: offset, direction: 'up', recordsMax: 1 });
+    return read.find((batch) => hasRecordAt(batch, offset));
+  }
+
+  /** Returns the message for an offset of the open partition that has no record. */
+  explainMissing(offset: number): 'jump.beforeStart' | 'jump.gap' {
+    return offset < this.#logStart ? 'jump.beforeStart' : 'jump.gap';
   }
 
   /** Returns the offset of the first record at or after a timestamp, or null if there is none. */

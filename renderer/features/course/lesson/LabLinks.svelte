@@ -35,10 +35,11 @@
     await labWindow.cursor.moveTo(null);
     if (shown === undefined) return;
     const { log, file } = shown;
-    await labWindow.openOffset(
-      shown,
-      file?.batchOffset ?? log.spans[0]?.lastOffset ?? log.batches[0]?.baseOffset ?? 0,
-    );
+    const offset = file?.batchOffset ?? log.spans[0]?.lastOffset;
+    const [first] = log.batches;
+    // Compaction may have removed the record at a batch's base offset.
+    if (offset === undefined && first) await labWindow.openBatch(shown, first.baseOffset);
+    else await labWindow.openOffset(shown, offset ?? 0);
     if (file?.batchOffset !== undefined) await labWindow.logs.openHexView();
     else if (file)
       await labWindow.logs.showBytes({

@@ -73,9 +73,9 @@
   const selectedRecordOffset = $derived.by(() => {
     if (batch === null || batch.marker !== null) return null;
     const selectedRecord = batch.records.find(({ offset }) => offset === selected.offset);
-    // Fall back to the first record only for an unsliced batch. In a large batch, the slice with the selected record
-    // may still be loading.
-    return (selectedRecord ?? (batch.slice === undefined ? batch.records[0] : undefined))?.offset ?? null;
+    // The base offset stands for the batch, whose first record may be compacted away. A large batch's slice may still be loading.
+    const isWholeBatch = batch.slice === undefined && selected.offset === batch.baseOffset;
+    return (selectedRecord ?? (isWholeBatch ? batch.records[0] : undefined))?.offset ?? null;
   });
   const sequences = $derived.by(() => {
     if (batch === null || batch.baseSequence < 0) return '-1';

@@ -10,6 +10,15 @@ export function getLoadedRange({ slice, baseOffset, lastOffset }: BatchView): Ex
   return slice ?? { from: baseOffset, to: lastOffset };
 }
 
+/** Returns whether a batch has a record or marker at an offset. Compaction removes records, but keeps the batch's offset range. */
+export function hasRecordAt(
+  { baseOffset, lastOffset, recordCount, records }: BatchView,
+  offset: number,
+): boolean {
+  if (offset < baseOffset || offset > lastOffset) return false;
+  return recordCount > lastOffset - baseOffset || records.some((record) => record.offset === offset);
+}
+
 /** Returns whether the batch's records within `margin` offsets of `offset` are loaded. */
 export function isLoadedAround(batch: BatchView, offset: number, margin: number): boolean {
   const { from, to } = getLoadedRange(batch);

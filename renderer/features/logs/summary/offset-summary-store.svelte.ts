@@ -23,7 +23,7 @@ export class OffsetSummaryStore {
   failure: LabFailure | null = $state.raw(null);
   wasCancelled = $state(false);
   #result: OffsetSummaryResult | null = $state.raw(null);
-  /** Offset gaps found by the background integrity check. */
+  /** Offset gaps found by the background integrity check, or by `findLiveGaps`. */
   #knownGaps: { readonly ref: TopicPartition; readonly gaps: readonly OffsetGap[] } | null = $state.raw(null);
   #highlighted: { readonly ref: TopicPartition; readonly offset: number } | null = $state.raw(null);
   readonly #session: LabSession;
@@ -47,10 +47,11 @@ export class OffsetSummaryStore {
 
   /** Returns the known offset gaps of a partition and their causes. */
   getGaps(ref: TopicPartition): readonly OffsetGap[] {
-    const scanned = this.getSummary(ref)?.partition.holes;
-    if (scanned !== undefined) return scanned;
     const knownGaps = this.#knownGaps;
-    return knownGaps !== null && isSamePartition(knownGaps.ref, ref) ? knownGaps.gaps : [];
+    const known = knownGaps !== null && isSamePartition(knownGaps.ref, ref) ? knownGaps.gaps : [];
+    const scanned = this.getSummary(ref)?.partition.holes;
+    // A live log may have been compacted since its summary.
+    return this.#source.isLive ? [...(scanned ?? []), ...known] : (scanned ?? known);
   }
 
   /** Loads the gaps found by the background check, without scanning. Does nothing for the lab's own partitions. */
@@ -61,6 +62,17 @@ export class OffsetSummaryStore {
     const target = { topic, partition };
     const value = await this.#session.call('opened.offsetGaps', { id, topic, partition });
     if (id === this.#source.id) this.#knownGaps = value === null ? null : { ref: target, gaps: value };
+  }
+
+  /** Finds the gaps of one of the lab's partitions. Keeps no summary, which would be out of date by the time the user opens it. */
+  async findLiveGaps({ topic, partition }: TopicPartition, signal: AbortSignal): Promise<void> {
+    const { value } = await this.#session.call(
+      'logs.summary',
+      { ...this.#source.ref, topic, partition },
+      { signal },
+    );
+    if (!signal.aborted)
+      this.#knownGaps = { ref: { topic, partition }, gaps: value.partitions[0]?.holes ?? [] };
   }
 
   /** Returns the offset passed to `explainOffset` for this partition, or null. */

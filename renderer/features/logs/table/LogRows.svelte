@@ -63,8 +63,16 @@
     untrack(() => current.measure(all, shown));
   });
 
-  const isSelected = (row: DataRow) => inspected.isSelected(partition, row.batch);
-  const isLinked = (row: DataRow) => inspected.isLinked(partition, row.batch);
+  /** A batch whose first record was compacted away is selected by its first remaining one, as in the inspector. */
+  const isSelected = (row: DataRow) =>
+    inspected.isSelected(partition, row.batch) &&
+    (row.kind === 'batch' ||
+      row.offset === selectedOffset ||
+      (row.recordIndex === 0 && selectedOffset === row.batch.baseOffset));
+  const isLinked = (row: DataRow) =>
+    inspected.isSelected(partition, row.batch)
+      ? row.batch.isTransactional
+      : inspected.isLinked(partition, row.batch);
   const selectedOffset = $derived.by(() => {
     const selected = selection.current;
     return selected?.kind === 'batch' && isSamePartition(selected, partition) ? selected.offset : null;
@@ -79,6 +87,23 @@
   $effect(() => {
     if (checkedEndOffset === null || checkedPartitionKey === '') return;
     untrack(() => void labWindow.attempt(() => offsetSummary.loadKnownGaps(partition)));
+  });
+
+  /** The lab has no background check, so a gap starts a scan. Only a change in the closed segments can make another gap. */
+  const scanKey = $derived.by(() => {
+    const { source, cursor } = labWindow;
+    if (!source.isLive || !hasFiles || cursor.isPast) return '';
+    const isKnown = (row: GapRow) =>
+      gaps.some((gap) => gap.fromOffset <= row.last && gap.toOffset >= row.first);
+    if (logs.scroll.rows.every((row) => row.kind !== 'gap' || isKnown(row))) return '';
+    return `${partitionName(partition)} ${partition.segments.map((each) => each.isActive || each.sizeBytes)}`;
+  });
+  $effect(() => {
+    if (scanKey === '') return;
+    const scan = new AbortController();
+    // After a failure, the row still offers the offset summary, which reports it.
+    untrack(() => offsetSummary.findLiveGaps(partition, scan.signal)).catch(() => undefined);
+    return () => scan.abort();
   });
 
   /** Describes the known causes of an offset gap, or just its size if no scan has found a cause. */

@@ -7,6 +7,7 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import IconButton from '../../../ui/controls/IconButton.svelte';
+  import { hasRecordAt } from '../../logs/paging/batch-slices.ts';
   import { findBatch, listNotes, type RecordNote } from '../step-notes.ts';
   import { useReplay } from './replay-store.svelte.ts';
 
@@ -33,9 +34,11 @@
 
   function open(note: RecordNote): void {
     const { topic, partition, offset } = note;
-    const baseOffset = findBatch(shown?.scene, note)?.baseOffset;
-    if (baseOffset === undefined) void labWindow.openOffset({ topic, partition }, offset);
-    else labWindow.selection.select({ kind: 'batch', topic, partition, baseOffset, offset });
+    const batch = findBatch(shown?.scene, note);
+    if (batch === undefined || !hasRecordAt(batch, offset))
+      void labWindow.openOffset({ topic, partition }, offset);
+    else
+      labWindow.selection.select({ kind: 'batch', topic, partition, baseOffset: batch.baseOffset, offset });
   }
 </script>
 
