@@ -5,6 +5,7 @@ import { describeError } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { formatCommandLine } from '#core/host/command-line.ts';
+import { resolveChildProgram } from '#core/host/entries.ts';
 import { listReplayOptions } from '#core/lab-api/replay-options.ts';
 import {
   countReplays,
@@ -48,7 +49,10 @@ const SHARED_STATE_HINT =
 
 /** Runs the search and returns the exit status. Status 1 always means a violation, never a failure of the search itself. */
 export function runVerify(command: readonly string[], args: VerifyArguments): Promise<number> {
-  const search = parseSearchOptions(args);
+  const search = {
+    ...parseSearchOptions(args),
+    isExample: command.includes(resolveChildProgram('example').path),
+  };
   if (args.database === undefined && command.some((word) => /\{database(-port)?\}/.test(word)))
     throw new UsageError('{database} and {database-port} need --database HOST:PORT');
   const out = args.out ?? (args.replay === undefined ? DEFAULT_OUT : join(DEFAULT_OUT, 'replay'));

@@ -1,16 +1,16 @@
 import { defineMessages, type Message, type Translation } from '#core/base/message.ts';
 
+const NO_AUTO_COMMIT = 'If automatic commits are on, turn them off.';
+const NO_AUTO_COMMIT_KO = '자동 커밋이 켜져 있다면 끄세요.';
+
 /** Sentences that several fixes share. */
 const SHARED = {
   skipAborts:
     'If no producer writes your input in transactions, leave these faults out with --skip aborted-input --skip open-input.',
   exit: 'Exit without committing, and let a supervisor restart the application at the committed offsets.',
-  transact:
-    'Turn automatic commits off, and commit all output and the offsets in one transaction. If it fails, exit.',
-  commitAfterAck:
-    'Turn automatic commits off. Commit an offset only after all output before it is acknowledged or, with transactions, in the same transaction. If a send fails, exit without committing.',
-  commitAfterStore:
-    'Turn automatic commits off. Make all writes for a record in one database transaction, and commit an offset only after every record before it is stored. After a database error, exit without committing. A record can then arrive twice, so give its ID a unique key and ignore a conflict.',
+  transact: `Commit all output and the offsets in one transaction. If it fails, exit. ${NO_AUTO_COMMIT}`,
+  commitAfterAck: `Commit an offset only after all output before it is acknowledged or, with transactions, in the same transaction. If a send fails, exit without committing. ${NO_AUTO_COMMIT}`,
+  commitAfterStore: `Make all writes for a record in one database transaction, and commit an offset only after every record before it is stored. After a database error, exit without committing. A record can then arrive twice, so give its ID a unique key and ignore a conflict. ${NO_AUTO_COMMIT}`,
   acceptAfterAck:
     'Report success only after the ACK or, with transactions, the commit. Respond with an error otherwise.',
   ownConsumerFactory:
@@ -115,8 +115,7 @@ export const violationMessage = defineMessages({
     'A service that resends after a failure, as an outbox does, delivers at least once. Let its consumers skip IDs that they have seen, and check it with --guarantee at-least-once.',
   'verify.cause.offsetsOutside':
     'The application sent no TxnOffsetCommit, so its transaction commits the output without the input offsets.',
-  'verify.fix.offsetsOutside':
-    'Turn automatic commits off. Once every send has succeeded, commit the offsets inside the transaction (sendOffsetsToTransaction).',
+  'verify.fix.offsetsOutside': `Once every send has succeeded, commit the offsets inside the transaction (sendOffsetsToTransaction). ${NO_AUTO_COMMIT}`,
   'verify.cause.offsetBehind':
     'The transaction that wrote the output committed an offset that is not past the input record.',
   'verify.fix.offsetBehind': 'Commit the offset of the last processed record plus 1.',
@@ -170,8 +169,7 @@ export const violationMessage = defineMessages({
   'verify.spring.commitBeforeStore': `${SHARED.springStore} ${SHARED.springRetry}`,
   'verify.cause.commitOnShutdown':
     'After SIGTERM, the application committed an offset past a record that it had fetched but not finished.',
-  'verify.fix.commitOnShutdown':
-    'Turn automatic commits off, and give every commit the offset of the last finished record plus 1. A commit without offsets also covers unfinished records.',
+  'verify.fix.commitOnShutdown': `Give every commit the offset of the last finished record plus 1. A commit without offsets also covers unfinished records. ${NO_AUTO_COMMIT}`,
   'verify.cause.skippedRedelivery':
     'An instance was interrupted after it had fetched the record. The next one fetched it again, and committed a later offset without writing its output.',
   'verify.fix.skippedRedelivery':
@@ -214,12 +212,9 @@ const SHARED_KO = {
   skipAborts:
     '입력 토픽에 트랜잭션으로 쓰는 프로듀서가 없다면 --skip aborted-input --skip open-input으로 이 장애를 제외하세요.',
   exit: '커밋하지 말고 프로세스를 종료하세요. 프로세스 관리자로 애플리케이션을 재시작해 커밋된 오프셋부터 다시 처리해야 합니다.',
-  transact:
-    '자동 커밋을 끄고 모든 출력과 오프셋을 한 트랜잭션으로 커밋하세요. 트랜잭션이 실패하면 종료하세요.',
-  commitAfterAck:
-    '자동 커밋을 끄고, 앞선 출력의 ACK를 모두 받은 뒤에만 오프셋을 커밋하세요. 트랜잭션을 쓴다면 같은 트랜잭션 안에서 커밋하세요. 전송이 실패하면 커밋하지 말고 종료하세요.',
-  commitAfterStore:
-    '자동 커밋을 끄세요. 레코드 하나를 처리할 때의 쓰기는 하나의 데이터베이스 트랜잭션에 넣고, 앞선 레코드가 모두 저장된 뒤에만 오프셋을 커밋하세요. 데이터베이스 오류가 나면 커밋하지 말고 종료하세요. 그러면 같은 레코드를 두 번 받을 수 있으므로 ID에 유니크 키를 걸고 충돌은 무시하세요.',
+  transact: `모든 출력과 오프셋을 한 트랜잭션으로 커밋하세요. 트랜잭션이 실패하면 종료하세요. ${NO_AUTO_COMMIT_KO}`,
+  commitAfterAck: `앞선 출력의 ACK를 모두 받은 뒤에만 오프셋을 커밋하세요. 트랜잭션을 쓴다면 같은 트랜잭션 안에서 커밋하세요. 전송이 실패하면 커밋하지 말고 종료하세요. ${NO_AUTO_COMMIT_KO}`,
+  commitAfterStore: `레코드 하나를 처리할 때의 쓰기는 하나의 데이터베이스 트랜잭션에 넣고, 앞선 레코드가 모두 저장된 뒤에만 오프셋을 커밋하세요. 데이터베이스 오류가 나면 커밋하지 말고 종료하세요. 그러면 같은 레코드를 두 번 받을 수 있으므로 ID에 유니크 키를 걸고 충돌은 무시하세요. ${NO_AUTO_COMMIT_KO}`,
   acceptAfterAck:
     '성공 응답은 ACK를 받은 뒤에만 보내세요. 트랜잭션을 쓴다면 커밋까지 끝난 뒤에 보내야 합니다. 그 밖의 경우에는 오류로 응답하세요.',
   ownConsumerFactory:
@@ -322,8 +317,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
     '아웃박스처럼 실패 후 다시 보내는 서비스는 적어도 한 번 전송만 보장합니다. 컨슈머가 이미 처리한 ID를 건너뛰게 하고, --guarantee at-least-once로 검사하세요.',
   'verify.cause.offsetsOutside':
     '애플리케이션이 TxnOffsetCommit을 보내지 않아서, 트랜잭션이 입력 오프셋 없이 출력만 커밋합니다.',
-  'verify.fix.offsetsOutside':
-    '자동 커밋을 끄고, 모든 전송이 성공한 뒤에 오프셋을 트랜잭션 안에서 커밋하세요(sendOffsetsToTransaction).',
+  'verify.fix.offsetsOutside': `모든 전송이 성공한 뒤에 오프셋을 트랜잭션 안에서 커밋하세요(sendOffsetsToTransaction). ${NO_AUTO_COMMIT_KO}`,
   'verify.cause.offsetBehind': '출력과 함께 커밋한 오프셋이 입력 레코드의 오프셋보다 크지 않습니다.',
   'verify.fix.offsetBehind': '마지막으로 처리한 레코드의 오프셋에 1을 더해 커밋하세요.',
   'verify.cause.unfencedZombie':
@@ -376,8 +370,7 @@ export const violationMessagesKo: Translation<typeof violationMessage> = {
   'verify.spring.commitBeforeStore': `${SHARED_KO.springStore} ${SHARED_KO.springRetry}`,
   'verify.cause.commitOnShutdown':
     '애플리케이션이 SIGTERM을 받자, 가져온 레코드의 처리가 끝나지 않았는데도 그 뒤의 오프셋을 커밋했습니다.',
-  'verify.fix.commitOnShutdown':
-    '자동 커밋을 끄고, 마지막으로 처리를 끝낸 레코드의 오프셋에 1을 더한 값을 매번 명시해 커밋하세요. 오프셋을 생략하면 처리가 끝나지 않은 레코드까지 커밋에 포함됩니다.',
+  'verify.fix.commitOnShutdown': `마지막으로 처리를 끝낸 레코드의 오프셋에 1을 더한 값을 매번 명시해 커밋하세요. 오프셋을 생략하면 처리가 끝나지 않은 레코드까지 커밋에 포함됩니다. ${NO_AUTO_COMMIT_KO}`,
   'verify.cause.skippedRedelivery':
     '레코드를 가져온 인스턴스가 도중에 멈췄습니다. 다음 인스턴스는 그 레코드를 다시 가져왔지만 출력을 쓰지 않고 그 뒤의 오프셋을 커밋했습니다.',
   'verify.fix.skippedRedelivery':

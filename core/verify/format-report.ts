@@ -26,6 +26,8 @@ export interface PageOptions {
   readonly allowsRestart: boolean;
   /** The page does not reveal this address. */
   readonly database?: object | undefined;
+  /** True for the bundled example, whose command the reader does not have, so that the page offers no replay. */
+  readonly isExample?: boolean;
   /** Defaults to English. */
   readonly language?: ReportLanguage | undefined;
 }
@@ -87,7 +89,7 @@ function listSections(report: VerifyReport, options: PageOptions, language: Repo
           section('fault', 'text', [describeOccurrence(violation, report)]),
           section('cause', 'text', [violation.cause ?? verifyMessage('verify.page.noCause')]),
           section('fix', 'text', [violation.fix]),
-          section('replay', 'command', [formatReplayTemplate(violation, options)]),
+          section('replay', 'command', options.isExample ? [] : [formatReplayTemplate(violation, options)]),
           section('around', 'log', output),
           section(
             'others',

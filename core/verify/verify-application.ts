@@ -63,6 +63,8 @@ export interface VerifyOptions
   readonly outDirectory: string;
   /** The language of the report page and of the titles of the log snapshots. Defaults to English. */
   readonly language?: ReportLanguage | undefined;
+  /** True if the application is the bundled example. */
+  readonly isExample?: boolean;
   /** Saves every trial's log snapshot, not only those of violations, forced restarts and trials without a verdict. */
   readonly keepsTrials: boolean;
   /** Stops the search, which then resolves with what it has found. */

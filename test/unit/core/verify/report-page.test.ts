@@ -40,6 +40,12 @@ test('gives the cause, the fix and the replay command without the commands of th
   expect(JSON.stringify(page)).not.toContain('secret');
 });
 
+test('does not ask for the command of the bundled example', () => {
+  expect(JSON.stringify(describePage(REPORT, { ...OPTIONS, isExample: true }))).not.toContain(
+    '--replay failure',
+  );
+});
+
 test('shows the risks of a pass, and the plan only on request', () => {
   const risks = [verifyMessage('verify.risk.oneBroker')];
   const { en } = describePage({ ...REPORT, result: 'passed', violations: [], risks }, OPTIONS);
