@@ -1,11 +1,13 @@
 import type { Icon } from '../../ui/icon.ts';
 
-/** One result in the command palette. Both its title and its hint are searched. */
+/** One result in the command palette. Its title, hint and keywords are searched. */
 export interface PaletteEntry {
   /** Unique within the group. Defaults to the title. */
   readonly id?: string;
   readonly title: string;
   readonly hint?: string;
+  /** Other words for it, in both languages and in lower case. They are not displayed. */
+  readonly keywords?: string;
   /** Text below the title. */
   readonly description?: string;
   readonly icon: Icon;
@@ -30,7 +32,9 @@ function rank(entry: PaletteEntry, query: string): number {
   const hint = entry.hint?.toLowerCase();
   if (title === query || hint === query) return 3;
   if (title.startsWith(query)) return 2;
-  return title.includes(query) || hint?.includes(query) ? 1 : 0;
+  return title.includes(query) || hint?.includes(query) || ` ${entry.keywords ?? ''}`.includes(` ${query}`)
+    ? 1
+    : 0;
 }
 
 /** Returns the entries that match a query, ignoring case: exact matches first, then prefixes, then substrings. */

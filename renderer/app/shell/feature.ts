@@ -53,9 +53,25 @@ export const createShellFeature: FeatureFactory = (labWindow, { t }) => {
         toasts.add({ glyph: 'waiting', title: t('toast.exposed', { address }) });
     },
     commands: () => [
-      { title: t('palette.theme'), icon: SunMoon, run: () => settings.toggleTheme() },
-      { title: t('palette.language'), icon: Languages, run: toggleLanguage },
-      { title: t('palette.keys'), hint: '?', icon: Keyboard, run: showShortcuts },
+      {
+        title: t('palette.theme'),
+        keywords: 'theme dark mode light mode appearance 테마 다크 모드 다크모드 라이트 모드 어두운 밝은',
+        icon: SunMoon,
+        run: () => settings.toggleTheme(),
+      },
+      {
+        title: t('palette.language'),
+        keywords: 'language english korean 언어 영어 한국어 한글',
+        icon: Languages,
+        run: toggleLanguage,
+      },
+      {
+        title: t('palette.keys'),
+        keywords: 'keyboard shortcuts 키보드 단축키',
+        hint: '?',
+        icon: Keyboard,
+        run: showShortcuts,
+      },
     ],
     shortcuts: [
       {

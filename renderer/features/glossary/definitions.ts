@@ -127,7 +127,7 @@ function defineProtocol({ apis, states }: ReferenceView, { t }: Translator): rea
       name,
       facts: t('glossary.state', { owner }),
       meaning:
-        t('glossary.state.transaction', { name }) +
+        t(`glossary.state.${owner}`, { name }) +
         t('glossary.state.previous', { previous: previous.join(', ') }),
     })),
   ].map((each) => ({ ...each, kind: 'protocol', spellings: [each.name] }));

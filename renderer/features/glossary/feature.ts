@@ -7,12 +7,12 @@ import { glossaryEn } from './en.ts';
 import GlossaryDialog from './GlossaryDialog.svelte';
 import { GlossaryStore, setGlossary } from './glossary-store.svelte.ts';
 import { glossaryKo } from './ko.ts';
-import { searchLessons } from './lesson-search.ts';
-import { createPattern, searchTexts } from './text-search.ts';
+import { searchLessons, searchStatements } from './lesson-search.ts';
+import { createPattern } from './text-search.ts';
 
 /** More definitions would push the lessons out of the palette's view. */
 const DEFINITIONS_MAX = 3;
-const STATEMENTS_MAX = 2;
+const STATEMENTS_MAX = 3;
 const GLOSSARY_NAMES = [glossaryEn, glossaryKo]
   .map((text) => `${text['glossary.title']} ${text['glossary.hint']}`)
   .join();
@@ -60,7 +60,7 @@ export const createGlossaryFeature: FeatureFactory = (labWindow, text) => {
   }
 
   function listClaimEntries(query: string) {
-    return searchTexts(glossary.statements, query)
+    return searchStatements(glossary.statements, query)
       .slice(0, STATEMENTS_MAX)
       .map(
         ({

@@ -58,6 +58,17 @@ export function indexStatements({ en, ko }: CourseText): readonly IndexedStateme
   });
 }
 
+/** Returns the statements of the claim with this ID, or else those on a subject. Corrections come first, because a course omits them. */
+export function searchStatements(
+  statements: readonly IndexedStatement[],
+  query: string,
+): readonly IndexedStatement[] {
+  const byId = statements.filter(({ claim }) => claim === query.toUpperCase().replace(/^C(?=\d$)/, 'C0'));
+  if (byId.length > 0) return byId;
+  const isTrue = ({ text }: IndexedStatement) => Number((text.en.status ?? 'true') === 'true');
+  return searchTexts(statements, query).toSorted((a, b) => isTrue(a) - isTrue(b));
+}
+
 /** Prepares a lesson for searching. Omits the prediction's options, most of which are wrong. */
 export function indexLesson(lesson: LessonView, statements: readonly IndexedStatement[]): IndexedLesson {
   const languages = Object.values(lesson.text);

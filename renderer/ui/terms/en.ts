@@ -1,5 +1,11 @@
 /** English text for the definitions of Kafka's terms. The glossary takes the text before the first colon as the name. */
 export const termsEn = {
+  'term.broker':
+    'Broker: a Kafka server. It stores partitions, and serves the requests of producers and consumers.',
+  'term.cluster': 'Cluster: the brokers that work together and share the partitions of all topics.',
+  'term.topic': 'Topic: a named stream of records, such as orders. It is stored in one or more partitions.',
+  'term.producer': 'Producer: a client that writes records to topics.',
+  'term.consumer': 'Consumer: a client that reads records from topics. Reading a record does not delete it.',
   'term.record': 'Record (message): one entry of a partition, with a value and an optional key.',
   'term.loss': 'Loss: a record that was sent is not stored, or a stored one is never processed.',
   'term.partition':
@@ -61,10 +67,13 @@ export const termsEn = {
     'acks: the confirmation that a producer waits for: none (0), the leader (1) or all in-sync replicas (all).',
   'term.atMostOnce': 'At most once: a record may be lost but is never duplicated.',
   'term.atLeastOnce': 'At least once: a record is sent until it is acknowledged, so it may be duplicated.',
-  'term.exactlyOnce': 'Exactly once: output records and consumed offsets are committed in one transaction.',
+  'term.exactlyOnce':
+    'Exactly once (EOS): output records and consumed offsets are committed in one transaction.',
   'term.partitioner': 'Partitioner: the part of the producer that chooses the partition of each record.',
   'term.sticky':
     'Sticky partitioning: records without a key go to the same partition until about one batch is filled; then the producer switches partition.',
+  'term.accumulator':
+    'Record accumulator: the producer’s buffer, in which send() collects records into batches for each partition. A background thread sends the batches.',
   'term.batchSize':
     'batch.size: the size in bytes at which the batch for a partition is full and ready to send.',
   'term.lingerMs': 'linger.ms: how long a batch that is not full waits for more records.',

@@ -2,6 +2,11 @@ import type { termsEn } from './en.ts';
 
 /** Korean text for the definitions of Kafka's terms. */
 export const termsKo: Record<keyof typeof termsEn, string> = {
+  'term.broker': '브로커: Kafka 서버입니다. 파티션을 저장하고 프로듀서와 컨슈머의 요청을 처리합니다.',
+  'term.cluster': '클러스터: 토픽의 파티션을 나누어 맡으며 함께 동작하는 브로커들입니다.',
+  'term.topic': '토픽: orders처럼 이름을 붙인 레코드의 흐름입니다. 하나 이상의 파티션에 저장됩니다.',
+  'term.producer': '프로듀서: 토픽에 레코드를 쓰는 클라이언트입니다.',
+  'term.consumer': '컨슈머: 토픽에서 레코드를 읽는 클라이언트입니다. 레코드는 읽어도 지워지지 않습니다.',
   'term.record': '레코드(메시지): 파티션에 저장되는 데이터 한 건입니다. 값을 담으며 키도 붙일 수 있습니다.',
   'term.loss': '유실: 전송한 레코드가 저장되지 않거나, 저장된 레코드가 끝내 처리되지 않는 것입니다.',
   'term.partition':
@@ -63,10 +68,12 @@ export const termsKo: Record<keyof typeof termsEn, string> = {
     'acks: 프로듀서가 전송 성공으로 판단하는 기준입니다. 0은 응답을 기다리지 않고, 1은 리더가, all은 ISR 전체가 저장할 때까지 기다립니다.',
   'term.atMostOnce': '최대 한 번 전송: 레코드가 유실될 수 있지만 중복되지는 않습니다.',
   'term.atLeastOnce': '적어도 한 번 전송: ACK를 받을 때까지 재전송하므로 레코드가 중복될 수 있습니다.',
-  'term.exactlyOnce': '정확히 한 번 전송: 출력 레코드와 컨슈머 오프셋을 하나의 트랜잭션으로 커밋합니다.',
+  'term.exactlyOnce': '정확히 한 번 전송(EOS): 출력 레코드와 컨슈머 오프셋을 하나의 트랜잭션으로 커밋합니다.',
   'term.partitioner': '파티셔너: 프로듀서에서 각 레코드를 보낼 파티션을 정하는 구성 요소입니다.',
   'term.sticky':
     '스티키 파티셔닝: 키가 없는 레코드를 배치 하나 분량만큼 한 파티션에 보낸 뒤 파티션을 바꿉니다.',
+  'term.accumulator':
+    '레코드 어큐뮬레이터: send()로 받은 레코드를 파티션별 배치로 모아 두는 프로듀서의 버퍼입니다. 배치는 백그라운드 스레드가 전송합니다.',
   'term.batchSize': 'batch.size: 파티션별 배치의 크기(바이트)입니다. 이만큼 찬 배치는 전송 대상이 됩니다.',
   'term.lingerMs': 'linger.ms: 가득 차지 않은 배치가 레코드를 더 기다리는 시간입니다.',
   'term.bufferMemory':

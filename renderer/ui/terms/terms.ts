@@ -1,5 +1,10 @@
 /** The English and Korean spellings of each term. Its definition is the message `term.<id>`. */
 export const SPELLINGS = {
+  broker: ['broker', '브로커'],
+  cluster: ['cluster', '클러스터'],
+  topic: ['topic', '토픽'],
+  producer: ['producer', '프로듀서'],
+  consumer: ['consumer', '컨슈머'],
   record: ['record', 'message', '레코드', '메시지'],
   loss: ['loss', 'lost', '유실', '손실', '소실'],
   partition: ['partition', '파티션'],
@@ -45,9 +50,10 @@ export const SPELLINGS = {
   acks: ['acks'],
   atMostOnce: ['at most once', '최대 한 번 전송'],
   atLeastOnce: ['at least once', '적어도 한 번 전송', '최소 한 번'],
-  exactlyOnce: ['exactly once', '정확히 한 번 전송'],
+  exactlyOnce: ['exactly once', 'EOS', '정확히 한 번 전송'],
   partitioner: ['partitioner', '파티셔너'],
   sticky: ['sticky', '스티키'],
+  accumulator: ['accumulator', 'RecordAccumulator', '어큐뮬레이터'],
   batchSize: ['batch.size'],
   lingerMs: ['linger.ms'],
   bufferMemory: ['buffer.memory'],
@@ -92,6 +98,11 @@ export type TermId = keyof typeof SPELLINGS;
 
 /** The terms that only the glossary defines, because they are too frequent to underline. */
 const UNMARKED: readonly TermId[] = [
+  'broker',
+  'cluster',
+  'topic',
+  'producer',
+  'consumer',
   'record',
   'loss',
   'partition',

@@ -34,3 +34,8 @@ describe('searchPalette', () => {
     );
   });
 });
+
+it('finds an entry by the start of a keyword', () => {
+  const entries = [{ title: 'Change the theme', keywords: 'dark mode 다크' } as PaletteEntry];
+  expect(['Dark', '다크', 'ark'].map((query) => findMatches(query, entries).length)).toEqual([1, 1, 0]);
+});

@@ -14,6 +14,7 @@ import {
   indexLesson,
   indexStatements,
   searchLessons,
+  searchStatements,
 } from '../../../../renderer/features/glossary/lesson-search.ts';
 import { SETTINGS_KO } from '../../../../renderer/features/glossary/settings-ko.ts';
 import { searchTexts } from '../../../../renderer/features/glossary/text-search.ts';
@@ -43,6 +44,12 @@ test.each([
   ['segment', 'segment'],
   ['Segments', 'segment'],
   ['lag', 'lag'],
+  ['브로커', 'broker'],
+  ['토픽', 'topic'],
+  ['프로듀서', 'producer'],
+  ['컨슈머', 'consumer'],
+  ['EOS', 'exactlyOnce'],
+  ['accumulator', 'accumulator'],
   ['DescribeProducersRequest', 'DescribeProducers'],
   ['PREPARE_EPOCH_FENCE', 'transaction PrepareEpochFence'],
   ['CompletingRebalance', 'group CompletingRebalance'],
@@ -157,6 +164,22 @@ test('finds the root cause of a long stack trace', () => {
 test.each(statements)('finds a statement of $claim by its text, in either language', (each) => {
   for (const { statement } of Object.values(each.text))
     expect(searchTexts(statements, statement)).toContain(each);
+});
+
+test.each([
+  ['linger.ms', 'C14'],
+  ['C04', 'C04'],
+  ['c4', 'C04'],
+])('a search for "%s" finds the claim %s first', (query, claim) => {
+  expect(searchStatements(statements, query)[0]?.claim).toBe(claim);
+});
+
+test('gives every state a meaning before the states that it can follow', () => {
+  for (const definitions of [en, ko]) {
+    const states = definitions.filter(({ kind, id }) => kind === 'protocol' && id.includes(' '));
+    expect(states).toHaveLength(COORDINATOR_STATES.length);
+    expect(states.filter(({ meaning }) => !meaning.includes('. '))).toEqual([]);
+  }
 });
 
 test('finds the client error that a question describes', () => {
