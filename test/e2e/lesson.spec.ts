@@ -56,7 +56,7 @@ test('a lesson answers a prediction, compares an edited run and saves the progre
   await ui.button('Partitioning').click();
   await expect(main).toContainText(
     new RegExp(
-      `Predictions to review\\s*Where does a record go.*1 of ${LESSONS.length} lessons finished`,
+      `Predictions to review \\(1\\)\\s*Where does a record go.*1 of ${LESSONS.length} lessons finished`,
       's',
     ),
   );

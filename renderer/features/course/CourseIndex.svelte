@@ -69,7 +69,7 @@
     </ul>
     {#if missed.length > 0}
       <div class="block review">
-        <h2>{t('course.review')}</h2>
+        <h2>{t('course.review', { count: missed.length })}</h2>
         {#each missed as lesson (lesson.id)}
           <button type="button" class="link" onclick={() => labWindow.openLesson(lesson.id)}>
             {lesson.text[text.language].question}
@@ -125,8 +125,8 @@
   }
   .block {
     display: grid;
-    gap: 8px;
-    padding: 14px;
+    gap: 4px;
+    padding: 10px 14px;
   }
   .link {
     text-align: left;
@@ -135,6 +135,7 @@
   .review {
     align-content: start;
     min-height: 4.5rem;
+    padding-bottom: 0;
     overflow: auto;
   }
   .progress {

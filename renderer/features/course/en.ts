@@ -9,7 +9,7 @@ export const courseEn = {
   'course.chapters': 'Chapters',
   'course.finished': 'finished',
   'course.progress': '{done} of {count} lessons finished',
-  'course.review': 'Predictions to review',
+  'course.review': 'Predictions to review ({count})',
   'chapter.partitioning': 'Partitioning',
   'chapter.partitioning.question': 'Which partition gets a record?',
   'chapter.partitioning.problem':

@@ -11,7 +11,7 @@ export const courseKo: typeof courseEn = {
   'course.chapters': '목차',
   'course.finished': '완료',
   'course.progress': '레슨 {count}개 중 {done}개 완료',
-  'course.review': '다시 풀어 볼 문제',
+  'course.review': '다시 풀어 볼 문제 {count}개',
   'chapter.partitioning': '파티셔닝',
   'chapter.partitioning.question': '레코드는 어느 파티션으로 갈까요?',
   'chapter.partitioning.problem':

@@ -101,6 +101,7 @@
 {/snippet}
 
 <article aria-label={claim}>
+  <span class="id mono faint">{claim}</span>
   {#each claimText?.misconceptions ?? [] as each (each.statement)}
     {@render quote(
       each,
@@ -152,6 +153,7 @@
 
 <style>
   article {
+    position: relative;
     display: grid;
     grid-template-columns: 1fr 1fr;
     gap: 8px 24px;
@@ -171,6 +173,11 @@
     min-height: 1.5rem;
     color: var(--text-2);
     font-size: var(--fs-dense);
+  }
+  .id {
+    position: absolute;
+    top: 10px;
+    right: 14px;
   }
   .row {
     display: flex;

@@ -29,6 +29,8 @@ const en = {
     whole: ['Sizes of the stored values', '{value} bytes'],
     flushed: ['The last batch, sent by flush()', '{0} bytes, {1} records'],
     single: ['The batch sent after one send(), with linger.ms=100', '{0} bytes, {1} record'],
+    // Stored in log snapshots up to 0.9.0.
+    close: 'Batch sizes, within one record of batch.size (bytes)',
   },
 } satisfies ScenarioText;
 
@@ -61,6 +63,7 @@ const ko: typeof en = {
     whole: ['저장된 값의 크기', '{value}바이트'],
     flushed: ['flush()로 전송된 마지막 배치', '{0}바이트, 레코드 {1}개'],
     single: ['send()를 한 번만 호출했을 때 전송된 배치(linger.ms=100)', '{0}바이트, 레코드 {1}개'],
+    close: '배치 크기: 남은 공간이 레코드 하나 미만(바이트)',
   },
 };
 

@@ -19,6 +19,8 @@ const en = {
     latency: 'Median latency with batch.size=65536, linger.ms=50',
     atOnce: 'Median latency with batch.size=65536, linger.ms=0',
     p99: '99th percentile latency',
+    // Stored in log snapshots up to 0.9.0.
+    grid: 'Records/s and p99 latency for each batch.size/linger.ms',
   },
 } satisfies ScenarioText;
 
@@ -41,6 +43,7 @@ const ko: typeof en = {
     latency: '지연 시간 중앙값: batch.size=65536, linger.ms=50',
     atOnce: '지연 시간 중앙값: batch.size=65536, linger.ms=0',
     p99: '지연 시간 99번째 백분위수',
+    grid: 'batch.size/linger.ms별 초당 레코드 수와 p99 지연 시간',
   },
 };
 

@@ -15,9 +15,9 @@ const en = {
   checks: {
     runs: ['Measurements completed without errors', 'configurations: {0}, rounds of each: {1}'],
     ratio: 'Compression ratio (original ÷ compressed size)',
-    micros: 'Shortest compression time (µs)',
-    decompress: 'Shortest decompression time (µs)',
-    p50: 'Median latency from send() to ACK (ms)',
+    micros: 'Shortest compression time',
+    decompress: 'Shortest decompression time',
+    p50: 'Median latency from send() to ACK, of which compression is only a small part',
   },
 } satisfies ScenarioText;
 
@@ -36,9 +36,9 @@ const ko: typeof en = {
   checks: {
     runs: ['오류 없이 끝난 측정', '설정 {0}개, 각 {1}회'],
     ratio: '압축률(원본 크기 ÷ 압축 후 크기)',
-    micros: '최소 압축 시간(µs)',
-    decompress: '최소 압축 해제 시간(µs)',
-    p50: 'send()부터 ACK까지의 지연 시간 중앙값(ms)',
+    micros: '최소 압축 시간',
+    decompress: '최소 압축 해제 시간',
+    p50: 'send()부터 ACK까지의 지연 시간 중앙값(압축 시간은 그중 일부일 뿐)',
   },
 };
 

@@ -68,7 +68,7 @@ async function run(context: ScenarioContext): Promise<void> {
     const { process, ready } = await context.startProducer({ name: 'producer', topic: topics.acks, config });
     const failure = await catchFailure(ready);
     context.check('told', { expected: NONE, observed: failure?.exception ?? failure?.code ?? NONE, process });
-    context.check('acks', { expected: NOT_IDEMPOTENT, ...(await observeIdempotence(context, process)) });
+    context.check('withAcks1', { expected: NOT_IDEMPOTENT, ...(await observeIdempotence(context, process)) });
     context.check('note', { expected: expected.note, observed: process.configNotes });
   });
   await context.step('inFlight', async () => {
@@ -80,13 +80,13 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     const failure = await catchFailure(ready);
     if (failure === undefined) {
-      context.check('inFlight', {
+      context.check('withSixInFlight', {
         expected: expected.inFlight,
         ...(await observeIdempotence(context, process)),
       });
       return;
     }
-    context.check('inFlight', {
+    context.check('withSixInFlight', {
       expected: expected.inFlight,
       observed: failure.exception ?? failure.code,
       process,

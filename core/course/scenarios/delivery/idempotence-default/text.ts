@@ -17,11 +17,15 @@ const en = {
   },
   title: 'When enable.idempotence is not set',
   checks: {
-    acks: 'With acks=1, the producer ran with',
+    withAcks1: 'With acks=1, the producer ran with',
     told: 'With acks=1, starting the producer gave',
     note: "With acks=1, the client's log message",
-    inFlight: 'With six requests in flight',
+    withSixInFlight: 'With six requests in flight',
     defaults: 'With nothing set, the producer ran with',
+    // Stored in log snapshots up to 0.9.0.
+    default: 'Defaults: producer ID in the batch',
+    acks: 'acks=1: producer ID in the batch',
+    inFlight: 'Six in flight: producer ID or exception',
   },
 } satisfies ScenarioText;
 
@@ -43,11 +47,14 @@ const ko: typeof en = {
   },
   title: 'enable.idempotence를 설정하지 않았을 때',
   checks: {
-    acks: 'acks=1일 때의 실제 동작',
+    withAcks1: 'acks=1일 때의 실제 동작',
     told: 'acks=1일 때의 프로듀서 시작 결과',
     note: 'acks=1일 때의 클라이언트 로그 메시지',
-    inFlight: '동시 요청이 6개일 때',
+    withSixInFlight: '동시 요청이 6개일 때',
     defaults: '아무것도 설정하지 않았을 때의 실제 동작',
+    default: '기본 설정: 배치의 프로듀서 ID',
+    acks: 'acks=1: 배치의 프로듀서 ID',
+    inFlight: '동시 요청 6개: 프로듀서 ID 또는 예외',
   },
 };
 

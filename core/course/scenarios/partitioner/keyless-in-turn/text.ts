@@ -17,6 +17,10 @@ const en = {
     skips: 'Only if RoundRobinPartitioner is set, with its bug KAFKA-9965: partitions of record1 to record5',
     defaultPartitions: 'Default partitioner: partitions of record1 to record5',
     namedPartitions: 'Only if RoundRobinPartitioner is set: partitions of record1 to record5',
+    // Stored in log snapshots up to 0.9.0.
+    defaultOrder: 'Default: partition change between records (+1 next, +0 same)',
+    exact: 'Round robin: partitions of record1 to record5',
+    namedOrder: 'Round robin: partition change between records (+1 next)',
   },
 } satisfies ScenarioText;
 
@@ -37,6 +41,9 @@ const ko: typeof en = {
     skips: 'RoundRobinPartitioner를 직접 지정한 경우(KAFKA-9965 버그): record1~record5의 파티션',
     defaultPartitions: '기본 파티셔너: record1~record5의 파티션',
     namedPartitions: 'RoundRobinPartitioner를 직접 지정한 경우: record1~record5의 파티션',
+    defaultOrder: '기본: 레코드 간 파티션 변화(+1 다음, +0 그대로)',
+    exact: '라운드 로빈: record1~record5의 파티션',
+    namedOrder: '라운드 로빈: 레코드 간 파티션 변화(+1 다음)',
   },
 };
 

@@ -63,7 +63,7 @@ function compare(context: ScenarioContext, topic: string): void {
       recent: after.get(key) as StoredTextRecord,
     }))
     .find(({ old, recent }) => recent.partition >= PARTITIONS_BEFORE && recent.offset < old.offset);
-  context.check('order', {
+  context.check('split', {
     expected: `< ${reordered?.old.offset ?? '?'}`,
     observed: reordered
       ? [reordered.old, reordered.recent]

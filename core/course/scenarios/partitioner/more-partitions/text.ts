@@ -12,7 +12,9 @@ const en = {
     count: 'Partitions after adding two to the three',
     records: 'Records stored (1,000 keys, sent before and after)',
     moved: ['Keys that changed partition', '{value} of 1,000'],
-    order: "One such key's older and newer record (partition@offset)",
+    split: "One such key's older and newer record (partition@offset)",
+    // Stored in log snapshots up to 0.9.0.
+    order: "Offset of a remapped key's newer record, compared with its older record",
   },
 } satisfies ScenarioText;
 
@@ -28,7 +30,8 @@ const ko: typeof en = {
     count: '3개에 2개를 추가한 뒤의 파티션 수',
     records: '저장된 레코드 수(키 1,000개를 추가 전후에 전송)',
     moved: ['파티션이 바뀐 키', '1,000개 중 {value}개'],
-    order: '그중 한 키의 이전 레코드와 나중 레코드(파티션@오프셋)',
+    split: '그중 한 키의 이전 레코드와 나중 레코드(파티션@오프셋)',
+    order: '파티션이 바뀐 키의 나중 레코드 오프셋(이전 레코드와 비교)',
   },
 };
 

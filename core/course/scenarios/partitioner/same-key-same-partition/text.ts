@@ -27,6 +27,8 @@ const en = {
     librdkafka: ['Keys partitioned as in librdkafka (default, CRC32)', '{value} of 500'],
     rules: 'Clients that the key tester matches for all 500 keys',
     testKeys: ['Test keys partitioned as in Java', '{value} of 14'],
+    // Stored in log snapshots up to 0.9.0.
+    java: 'Partition of each test key (one digit per key)',
   },
 } satisfies ScenarioText;
 
@@ -55,6 +57,7 @@ const ko: typeof en = {
     librdkafka: ['librdkafka(기본값 CRC32)와 파티션이 같은 키', '500개 중 {value}개'],
     rules: '키 500개의 파티션이 모두 키 테스터의 결과와 같은 클라이언트',
     testKeys: ['Java와 파티션이 같은 테스트 키', '14개 중 {value}개'],
+    java: '테스트 키의 파티션(키당 한 자리)',
   },
 };
 

@@ -13,7 +13,7 @@ const en = {
   checks: {
     reasons: 'Batches closed because they were full',
     sizes: ['Size of the batches sent before flush(), with batch.size=16384', '{value} bytes'],
-    rows: 'Consecutive records sent to one partition',
+    rows: 'Consecutive records sent to one partition (several batches if it was chosen again)',
     rowsAreBatches: 'Consecutive records sent to one partition (one batch each)',
     flushed: 'Records sent by flush()',
     moves: 'Partitions that received a full batch',
@@ -35,7 +35,7 @@ const ko: typeof en = {
   checks: {
     reasons: '가득 차서 닫힌 배치 수',
     sizes: ['flush() 전에 전송된 배치 크기(batch.size=16384)', '{value}바이트'],
-    rows: '한 파티션에 연속으로 보낸 레코드 수',
+    rows: '한 파티션에 연속으로 보낸 레코드 수(같은 파티션이 다시 선택되면 여러 배치 분량)',
     rowsAreBatches: '한 파티션에 연속으로 보낸 레코드 수(배치 하나 분량)',
     flushed: 'flush()로 전송된 레코드 수',
     moves: '가득 찬 배치를 받은 파티션 수',

@@ -22,6 +22,9 @@ const en = {
     timeout: ['Default transaction timeout', '{value} ms'],
     started: ['Start of the timeout', '{value} ms after the first send()'],
     moved: ['The second record moved that start by', '{value} ms'],
+    // Stored in log snapshots up to 0.9.0.
+    timer: 'Start time, no earlier than the first send() (Unix ms)',
+    notRefreshed: 'Start time, unchanged by the second record (Unix ms)',
   },
 } satisfies ScenarioText;
 
@@ -44,6 +47,8 @@ const ko: typeof en = {
     timeout: ['기본 트랜잭션 타임아웃', '{value} ms'],
     started: ['타이머가 시작된 시점', '첫 send()의 {value} ms 뒤'],
     moved: ['두 번째 레코드로 시작 시점이 밀린 시간', '{value} ms'],
+    timer: '시작 시각: 첫 send() 이후(Unix ms)',
+    notRefreshed: '시작 시각: 두 번째 레코드 후에도 그대로(Unix ms)',
   },
 };
 

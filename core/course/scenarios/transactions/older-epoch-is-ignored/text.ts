@@ -21,7 +21,8 @@ const en = {
     written: 'Transaction state after initTransactions()',
     bound: 'PID and epoch stored for the first producer',
     firstEpoch: 'Epoch of a new transactional.id',
-    raised: 'PID and epoch stored for the second instance',
+    raised:
+      'PID and epoch stored for the second instance (with TV2, a commit before it also raised the epoch)',
     told: 'PID and epoch returned to the second instance',
     refused: 'Error code returned for the old epoch',
     thrown: "The old producer's send() of o-2 ended with",
@@ -50,7 +51,7 @@ const ko: typeof en = {
     written: 'initTransactions() 후 트랜잭션 상태',
     bound: '코디네이터에 저장된 첫 프로듀서의 PID와 에포크',
     firstEpoch: '새 transactional.id의 에포크',
-    raised: '코디네이터에 저장된 새 프로듀서의 PID와 에포크',
+    raised: '코디네이터에 저장된 새 프로듀서의 PID와 에포크(TV2에서는 앞선 커밋으로도 에포크가 올라감)',
     told: '새 프로듀서가 받은 PID와 에포크',
     refused: '이전 에포크의 요청에 반환된 오류 코드',
     thrown: '이전 프로듀서가 보낸 o-2의 send() 결과',

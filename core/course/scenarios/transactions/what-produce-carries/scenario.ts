@@ -75,7 +75,7 @@ function checkStoredBatch(
   const [stored] = listDataBatches(context, topic, 0);
   if (stored === undefined) throw new ScenarioFailure('The broker did not store the batch.');
   const refs = toBatchRefs(topic, [stored]);
-  context.check('notInBatch', {
+  context.check('idInBatch', {
     expected: [],
     observed: stored.batchBytes.includes(transactionalId) ? transactionalId : [],
     refs,

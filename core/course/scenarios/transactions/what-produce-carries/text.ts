@@ -14,9 +14,11 @@ const en = {
     version: 'Produce version (12 and later add the partition)',
     field: 'transactionalId field of the request',
     place: ['Position of that ID in the request, before the batch', 'byte {value}'],
-    notInBatch: 'transactional.id inside the record batch',
+    idInBatch: 'transactional.id inside the record batch',
     sent: 'Batch header in the request',
     numbers: 'Batch header in the log',
+    // Stored in log snapshots up to 0.9.0.
+    notInBatch: 'Byte position of the ID in the batch (−1: not found)',
   },
 } satisfies ScenarioText;
 
@@ -33,9 +35,10 @@ const ko: typeof en = {
     version: 'Produce 버전(12부터 파티션 자동 추가)',
     field: '요청의 transactionalId 필드',
     place: ['요청에서 그 ID의 위치(배치보다 앞)', '{value}번 바이트'],
-    notInBatch: '레코드 배치 안의 transactional.id',
+    idInBatch: '레코드 배치 안의 transactional.id',
     sent: '요청에 담긴 배치 헤더',
     numbers: '로그에 저장된 배치 헤더',
+    notInBatch: '배치 내 ID의 바이트 위치(−1은 없음)',
   },
 };
 
