@@ -55,7 +55,7 @@ export const createShellFeature: FeatureFactory = (labWindow, { t }) => {
     commands: () => [
       {
         title: t('palette.theme'),
-        keywords: 'theme dark mode light mode appearance 테마 다크 모드 다크모드 라이트 모드 어두운 밝은',
+        keywords: 'theme dark mode light mode appearance 테마 다크 모드 다크모드 라이트 모드',
         icon: SunMoon,
         run: () => settings.toggleTheme(),
       },
