@@ -87,7 +87,7 @@ test('the config doctor hides the previous result if the input cannot be analyse
   await page.getByRole('tab', { name: 'Configuration' }).click();
   const result = page.getByText('starts with these settings');
   await expect(result).toBeVisible();
-  await page.getByRole('textbox', { name: 'producer.properties' }).fill('a '.repeat(33_000));
+  await page.getByRole('textbox', { name: 'producer.properties' }).fill('a '.repeat(132_000));
   await expect(page.getByRole('main').getByRole('alert')).toBeVisible();
   await expect(result).toBeHidden();
 });
