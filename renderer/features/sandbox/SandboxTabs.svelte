@@ -89,6 +89,7 @@
           lanes={labStore.lanes.value}
           clients={system.clients}
           selected={sandbox.client}
+          nowMs={labWindow.ticker.nowMs}
           hasConnectors={false}
           showsEarlier
           fillsParent
