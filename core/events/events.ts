@@ -215,6 +215,8 @@ const DIRECT_EVENTS = {
       groupId: optional(nullable(name)),
       /** The group member in the request, or else in the response. */
       memberId: optional(name),
+      /** ConsumerGroupHeartbeat only: 0 joins the group, and a negative epoch leaves it (KIP-848). */
+      memberEpoch: optional(integer),
       /** The client library's name and version in an ApiVersions request (KIP-511). */
       software: optional(name),
     },

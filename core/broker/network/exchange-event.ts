@@ -96,6 +96,7 @@ export function toExchangeEvent(
     partitions: listPartitions(request, topics),
     groupId: (request['groupId'] as string | undefined) || undefined,
     memberId: ((request['memberId'] || response?.['memberId']) as string | undefined) || undefined,
+    memberEpoch: request['memberEpoch'] as number | undefined,
     software: software ? `${software} ${request['clientSoftwareVersion']}` : undefined,
     ...describeResult(exchange, topics),
   };

@@ -21,7 +21,7 @@ import { type ErrorName, errorName } from '#core/protocol/errors.ts';
 const REMOVAL_ERRORS: readonly ErrorName[] = ['UNKNOWN_MEMBER_ID', 'FENCED_INSTANCE_ID'];
 const REBALANCE_ERRORS: readonly ErrorName[] = ['REBALANCE_IN_PROGRESS', 'ILLEGAL_GENERATION'];
 
-/** An instance for as long as it has one member ID. A consumer that assigns its own partitions names its group only when it commits. */
+/** An instance from its joining a group until it joins as a new member. A consumer that assigns its own partitions names its group only when it commits. */
 interface Member {
   readonly processId: string;
   readonly groupId?: string;
@@ -247,16 +247,17 @@ class Reads {
   }
 
   #onGroupRequest(member: Member, { seq, atMs, completion }: Entry<'requestCompleted'>): void {
-    const { api, connection, groupId, memberId, partitions } = completion;
+    const { api, connection, groupId, memberId, memberEpoch = 1, partitions } = completion;
     const error = errorName(findErrorCode(completion));
-    if (api === 'LeaveGroup') member.left ??= { seq, atMs, connection };
+    const isJoin = api === 'JoinGroup' || memberEpoch === 0;
+    if (api === 'LeaveGroup' || memberEpoch < 0) member.left ??= { seq, atMs, connection };
     if (ROLE_BY_API.get(api) !== 'consumer' || !groupId) return;
     // A new consumer in the same OS process can be taken for the old one while that is closing, but it has its own connection.
-    if (api === 'JoinGroup' && member.left?.connection === connection) member.hasRejoined = true;
+    if (isJoin && member.left?.connection === connection) member.hasRejoined = true;
     if (error === 'NONE') member.acceptedSeq = seq;
     if (error === 'UNKNOWN_MEMBER_ID' && !member.left) member.unknown ??= { seq, atMs };
     if (member.groupId === undefined) Object.assign(member, { groupId, memberId });
-    else if (error === 'NONE' && memberId && memberId !== member.memberId)
+    else if (error === 'NONE' && memberId && (memberId !== member.memberId || memberEpoch === 0))
       this.#members.set(member.processId, { processId: member.processId, groupId, memberId });
     if (api !== 'OffsetCommit' || ![...REMOVAL_ERRORS, ...REBALANCE_ERRORS].includes(error)) return;
     for (const partition of partitions.flatMap((name) => parsePartitionName(name) ?? [])) {

@@ -1,9 +1,12 @@
 /** Programs that share a client.id, as all do that keep the default of librdkafka or KafkaJS. */
 import { describe, expect, it } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
+import { AdminDriver } from '#core/client/admin/admin-driver.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-group-heartbeat.ts';
 import { startProgramLab } from '../../../support/lab/external-programs.ts';
 
 type Config = Record<string, string>;
@@ -161,6 +164,26 @@ describe('Doctor', () => {
     await first.close();
     await receive();
     expect(await diagnose()).toEqual(matching(/^info: .* REBALANCE_IN_PROGRESS\. A rebalance can also/));
+  });
+
+  it('warns of a member that leaves and joins again with one member ID, as under group.protocol=consumer', async () => {
+    const { write, receive, diagnose, sim, lab } = await start();
+    await write(1);
+    // The scripted requests do not look for the coordinator, which would create its topic.
+    await receive({ 'client.id': 'audit', 'group.id': 'audit' });
+    const config = { 'bootstrap.servers': lab.cluster.bootstrap, 'client.id': 'app' };
+    const driver = new AdminDriver({ platform: lab.platform, config });
+    const member = { groupId: 'billing', memberId: 'desk', rebalanceTimeoutMs: 6_000, topicPartitions: [] };
+    const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000 }];
+    for (const memberEpoch of [0, -1, 0]) {
+      const body = { ...member, memberEpoch, subscribedTopicNames: ['pay'] };
+      await sim.settle(driver.requestAny({ api: ConsumerGroupHeartbeat, body }));
+      if (memberEpoch < 0) continue;
+      const fetch = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: 'pay', partitions }] };
+      await sim.settle(driver.requestAny({ api: Fetch, body: fetch, versions: { max: 12 } }));
+    }
+    driver.close();
+    expect(await diagnose()).toEqual(matching(/^warning: app \(B\) .* joined again.* poll interval/));
   });
 
   it('keeps a warning when its consumer returns and commits without fetching', async () => {
