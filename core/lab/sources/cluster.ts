@@ -1,7 +1,7 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
-import type { PendingTimeout } from '#core/coordinator/runtime/coordinator-timer.ts';
 import type { LogCleanup } from '#core/events/cleanup-fields.ts';
+import type { SilentMember } from '#core/events/cluster-fields.ts';
 import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -166,7 +166,7 @@ export interface BrokerControl {
    */
   skipToTimeout(transactionalId: string): void;
   /** Returns a group member's session timeout, or undefined unless both it and its coordinator are running. */
-  findSession(groupId: string, memberId: string): PendingTimeout | undefined;
+  findSession(groupId: string, memberId: string): Omit<SilentMember, 'memberId'> | undefined;
   /** Lets a group member's session timeout elapse now. The member is removed asynchronously. */
   skipToSessionTimeout(groupId: string, memberId: string): void;
   /**
