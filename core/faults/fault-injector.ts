@@ -48,17 +48,13 @@ export interface FaultInjectorOptions {
   readonly isExempt?:
     | ((clientId: string | null, exchange: Exchange, response?: Message) => boolean)
     | undefined;
-  /** Decides the condition `process` of a rule that was added at a position. */
-  readonly isTarget?: ((process: string, addedSeq: number, exchange: Exchange) => boolean) | undefined;
+  /** Decides the condition `process` of a rule. */
+  readonly isTarget?: ((process: string, exchange: Exchange) => boolean) | undefined;
   /** Called before each `fault.applied` event. */
   readonly onApplied?: (exchange: Exchange) => void;
 }
 
-type RuleState = Omit<ActiveFault, 'appliedCount'> & {
-  readonly addedSeq: number;
-  matchedCount: number;
-  appliedCount: number;
-};
+type RuleState = Omit<ActiveFault, 'appliedCount'> & { matchedCount: number; appliedCount: number };
 
 /**
  * Applies fault rules to a broker's requests and responses. If several rules trigger on the same message, only the oldest is applied; the
@@ -96,14 +92,7 @@ export class FaultInjector {
   add(rule: FaultRule): number {
     this.#attach();
     const id = ++this.#lastId;
-    this.#rules.set(id, {
-      id,
-      rule,
-      phase: getFaultPhase(rule),
-      addedSeq: this.#options.bus.seq,
-      matchedCount: 0,
-      appliedCount: 0,
-    });
+    this.#rules.set(id, { id, rule, phase: getFaultPhase(rule), matchedCount: 0, appliedCount: 0 });
     this.#options.bus.publish('fault.added', { id, rule });
     return id;
   }
@@ -176,7 +165,7 @@ export class FaultInjector {
       ({ rule, ...state }) =>
         state.phase === phase &&
         matches(rule, exchange, topics) &&
-        (rule.process === undefined || isTarget?.(rule.process, state.addedSeq, exchange)),
+        (rule.process === undefined || isTarget?.(rule.process, exchange)),
     );
     if ((matching.length === 0 && !this.#isStep) || isExempt?.(clientId, exchange, response)) return PASS;
     for (const state of matching) state.matchedCount++;

@@ -69,6 +69,8 @@ export class InstanceTracker implements SenderTracker {
   readonly #createId: (clientId: string) => string;
   readonly #open = new BoundedMap<number | undefined, Connection>(CONNECTIONS_MAX);
   readonly #closed = new BoundedMap<number, Connection>(CLOSED_MAX);
+  /** The position at which each client last disconnected. */
+  readonly #endSeqs = new BoundedMap<string, Seq>(CLOSED_MAX);
   #resumedAtMs = Number.NEGATIVE_INFINITY;
 
   /** @param createId Returns the process ID of a new instance. */
@@ -94,16 +96,16 @@ export class InstanceTracker implements SenderTracker {
   }
 
   /**
-   * Returns true if a fault that was added on a card at a position applies to a request with the fault's client.id. Once the card's
-   * program has disconnected, the fault passes to one that started after it was added, such as its next run.
+   * Returns true if a fault that was added on a card applies to a request with the fault's client.id. Once the card's
+   * program has disconnected, the fault passes to one that started after that, such as its next run.
    */
-  isFaultTarget(card: string, addedSeq: Seq, { frame, connection, clientId }: Exchange): boolean {
+  isFaultTarget(card: string, { frame, connection, clientId }: Exchange): boolean {
     const { requests, externalClients } = this.#history;
     const sender = requests.findOpen(frame)?.processId ?? this.#open.get(connection)?.sender;
     const isTarget = (id: string) =>
       id === card ||
       externalClients.findCard(id) === card ||
-      (!externalClients.find(card)?.isConnected && !externalClients.find(id, addedSeq));
+      (!externalClients.find(card)?.isConnected && !externalClients.find(id, this.#endSeqs.get(card) ?? 0));
     if (sender && isExternalInstance(sender)) return isTarget(sender);
     // A new connection names its instance only later, so it is spared while another one can have opened it.
     return this.#listInstances(clientId ?? '').every(({ id, isConnected }) => !isConnected || isTarget(id));
@@ -293,8 +295,10 @@ export class InstanceTracker implements SenderTracker {
 
   /** Reports a client as disconnected if it has no connection left. */
   #release(id: string | undefined, hasLeft: boolean): void {
-    if (id && this.#history.externalClients.find(id)?.isConnected && this.#listConnections(id).length === 0)
-      this.#report(id, { isConnected: false, hasLeft });
+    if (!id || !this.#history.externalClients.find(id)?.isConnected || this.#listConnections(id).length > 0)
+      return;
+    this.#endSeqs.set(id, this.#history.last);
+    this.#report(id, { isConnected: false, hasLeft });
   }
 
   #report(processId: string | undefined, changes: Omit<Observation, 'process' | 'clientId'>): void {

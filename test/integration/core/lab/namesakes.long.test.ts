@@ -217,6 +217,16 @@ describe('a fault on a card', () => {
     expect(lab.faults.rules).toEqual([]);
   });
 
+  it('of a program that has ended hits the run that has replaced it', async () => {
+    const { produce, calls, findId, sim, lab, wait } = await start();
+    await (await produce()).close();
+    await wait(100);
+    const next = await produce();
+    await calls['faults.add'](onCard(findId('A')));
+    await sim.settle(next.send());
+    expect(lab.faults.rules).toEqual([]);
+  });
+
   it('of a program that has ended waits for the next run', async () => {
     const { produce, calls, findId, sim, lab, wait } = await start();
     const [first, second] = [await produce(), await produce()];
