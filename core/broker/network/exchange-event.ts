@@ -5,7 +5,7 @@ import type { SentBatch } from '#core/events/sent-batch.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
-import { Fetch, READ_COMMITTED } from '#core/protocol/messages/01-fetch.ts';
+import { closesFetchSession, Fetch, READ_COMMITTED } from '#core/protocol/messages/01-fetch.ts';
 import { LATEST_TIMESTAMP, ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
@@ -97,6 +97,7 @@ export function toExchangeEvent(
     groupId: (request['groupId'] as string | undefined) || undefined,
     memberId: ((request['memberId'] || response?.['memberId']) as string | undefined) || undefined,
     memberEpoch: request['memberEpoch'] as number | undefined,
+    closesSession: (api === Fetch && closesFetchSession(request)) || undefined,
     software: software ? `${software} ${request['clientSoftwareVersion']}` : undefined,
     ...describeResult(exchange, topics),
   };

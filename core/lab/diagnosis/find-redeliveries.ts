@@ -30,6 +30,8 @@ interface Member {
   acceptedSeq?: Seq;
   left?: Stamp & { readonly connection: number };
   hasRejoined?: boolean;
+  /** True if it ended a fetch session, which a process that is killed cannot do. */
+  hasClosed?: boolean;
   expired?: Stamp;
   /** When the coordinator told it that it is no member, although it had not left. */
   unknown?: Stamp;
@@ -129,9 +131,9 @@ function findEnding(
   if (rejection && REMOVAL_ERRORS.includes(rejection.error)) return { ending: 'rejected', ...rejection };
   if (expired && isBy(expired, again.seq) && expired.seq > request.seq) {
     if (!hasStopped(expired.seq)) return { ending: 'removed', atMs: expired.atMs };
-    // A static member does not leave its group when it shuts down.
+    // Neither a static member nor Kafka Streams leaves its group when it shuts down.
     const isStatic = listMembers(expired.seq)?.some((each) => each.memberId === memberId && each.instanceId);
-    return { ending: isStatic ? 'stopped' : 'crashed', atMs: expired.atMs };
+    return { ending: isStatic || member.hasClosed ? 'stopped' : 'crashed', atMs: expired.atMs };
   }
   const hasLeft = left && isBy(left, again.seq);
   if (hasLeft && member.hasRejoined) return { ending: 'rejoined', atMs: left.atMs };
@@ -210,14 +212,16 @@ class Reads {
       // The lab's own readers have no process, and no group.
       if (fetched && processId === null && entry.request.processId !== null) this.hasUnknown = true;
       if (processId === null) return;
-      const member = this.#members.get(processId) ?? { processId };
+      const member: Member = this.#members.get(processId) ?? { processId };
       this.#members.set(processId, member);
+      member.hasClosed ||= entry.completion.closesSession === true;
       if (entry.completion.groupId) this.#onGroupRequest(member, entry);
       else this.#onFetched(member, entry);
     }
   }
 
   #onFetched(member: Member, { seq, atMs, request, completion }: Entry<'requestCompleted'>): void {
+    if (completion.fetched) member.hasClosed = false;
     const { ranges = [], isReadCommitted = false } = completion.fetched ?? {};
     for (const range of ranges) {
       const partition = this.#history.partitions.find(range, seq);

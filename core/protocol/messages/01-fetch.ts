@@ -120,3 +120,13 @@ export const Fetch = defineApi({
     ),
   }),
 });
+
+/** Returns true if a request ends a fetch session without starting another (KIP-227). */
+export function closesFetchSession({
+  sessionId,
+  sessionEpoch,
+}: {
+  readonly [field: string]: unknown;
+}): boolean {
+  return sessionEpoch === -1 && Boolean(sessionId);
+}

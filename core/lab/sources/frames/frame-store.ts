@@ -5,7 +5,7 @@ import { findErrorCode } from '#core/history/request.ts';
 import { PRESENT, type Seq, sliceBy } from '#core/history/timeline.ts';
 import type { RequestView } from '#core/lab-api/views/request-views.ts';
 import type { CompletedExchange } from '#core/protocol/interceptor.ts';
-import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { closesFetchSession, Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { Heartbeat } from '#core/protocol/messages/12-heartbeat.ts';
 import { SaslAuthenticate } from '#core/protocol/messages/36-sasl-authenticate.ts';
 import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-group-heartbeat.ts';
@@ -86,7 +86,10 @@ export class FrameStore {
    */
   isIdleEvent({ type, data }: AnyEvent): boolean {
     if (type !== 'frame.exchanged') return false;
-    return this.get(data.frame)?.isIdle ?? (data.fetchedBytes === 0 && findErrorCode(data) === 0);
+    return (
+      this.get(data.frame)?.isIdle ??
+      (data.fetchedBytes === 0 && !data.closesSession && findErrorCode(data) === 0)
+    );
   }
 
   /** Discards all stored exchanges. */
@@ -231,6 +234,7 @@ function isIdleExchange({ api, request, response }: CompletedExchange): boolean 
   // Under KIP-848, heartbeats also join (epoch 0), leave (negative epoch) and deliver assignments.
   if (api === ConsumerGroupHeartbeat) return Number(request['memberEpoch']) > 0 && !response['assignment'];
   if (api !== Fetch) return api === Heartbeat;
+  if (closesFetchSession(request)) return false;
   const { responses = [] } = response as Partial<ResponseData<typeof Fetch>>;
   return responses.every(({ partitions }) =>
     partitions.every(

@@ -1,7 +1,8 @@
 /** Programs that share a client.id, as all do that keep the default of librdkafka or KafkaJS. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { AdminDriver } from '#core/client/admin/admin-driver.ts';
+import { ClassicMembership } from '#core/client/consumer/group/classic-membership.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
@@ -127,6 +128,20 @@ describe('Doctor', () => {
     expect(await diagnose()).toEqual([]);
     await receive();
     expect(await diagnose()).toEqual(matching(/^warning: app \(A\) .* and app \(C\) .* was killed/));
+  });
+
+  it('does not warn of a consumer that closes but stays in its group, as Kafka Streams does', async () => {
+    const { write, receive, diagnose, wait } = await start();
+    await write(3);
+    const first = await receive();
+    await first.commit(1);
+    // This client ends its fetch session only if no fetch is in flight.
+    await wait(1_000);
+    vi.spyOn(ClassicMembership.prototype, 'leave').mockResolvedValueOnce();
+    await first.close();
+    await wait(10_000);
+    await receive();
+    expect(await diagnose()).toEqual(matching(/^info: app \(A\) .* offset 1/));
   });
 
   it.each([{}, STATIC])(
